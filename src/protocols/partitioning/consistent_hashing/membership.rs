@@ -76,6 +76,11 @@ impl Layout {
         self.place(&*self.next, key)
     }
 
+    /// Returns true if both use the same tables, not only equal ones.
+    pub fn shares_tables_with(&self, other: &Layout) -> bool {
+        std::ptr::addr_eq(&raw const *self.owners, &raw const *other.owners)
+    }
+
     /// Every server that a write to a key has to reach, the one that serves it first.
     pub fn holders(&self, key: u64) -> Vec<NodeId> {
         let mut holders = self.authorities(key);

@@ -114,6 +114,8 @@ pub struct ConsistentHashing {
     copies_on_one_server: bool,
     tokens_collide: bool,
     any_membership: bool,
+    /// The tables of the initial membership, which all servers share. None with a flaw that misplaces copies.
+    first_layout: Option<Layout>,
     /// The initial keys, each with a bit for every server that holds it.
     first_keys: Rc<[(Key, u64)]>,
 }
@@ -179,6 +181,7 @@ impl Protocol for ConsistentHashing {
             copies_on_one_server: flaw("copies_on_one_server"),
             tokens_collide: flaw("tokens_collide"),
             any_membership: flaw("any_membership"),
+            first_layout: None,
             first_keys: [].into(),
         };
         let layout = store.layout(MANAGER, store.first_membership());
@@ -188,11 +191,14 @@ impl Protocol for ConsistentHashing {
             (key, holders.fold(0, |bits, node| bits | bit(node)))
         };
         store.first_keys = (1..=count("keys")).map(first).collect();
+        let flawed = store.tokens_collide || store.copies_on_one_server;
+        store.first_layout = (!flawed).then_some(layout);
         store
     }
 
     fn init(&self, me: NodeId) -> State {
-        let layout = self.layout(me, self.first_membership());
+        let own = || self.layout(me, self.first_membership());
+        let layout = self.first_layout.clone().unwrap_or_else(own);
         let mut keys = Keys::default();
         for (key, _) in self.first_keys.iter().filter(|(_, holders)| holders & bit(me) != 0) {
             keys.keep(key, Entry { version: Version(1, 0), ..Entry::default() });

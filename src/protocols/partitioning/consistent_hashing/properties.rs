@@ -75,7 +75,11 @@ impl Past {
     }
 
     fn begin(&mut self, servers: &All<'_>) {
-        self.seen = vec![Seen::default(); servers.states.len()];
+        // Servers that share their first tables agree and have all their keys, so nothing is checked.
+        let first = &servers.states[MANAGER.index()].layout;
+        let share = servers.states.iter().all(|state| state.layout.shares_tables_with(first));
+        let number = if share { first.membership.number } else { 0 };
+        self.seen = vec![Seen { number, ..Seen::default() }; servers.states.len()];
         for state in servers.states {
             state.keys.iter().for_each(|(key, entry)| self.acknowledge(key, entry.version));
             self.owners = state.layout.membership.owners.iter().map(|server| server.id).collect();
