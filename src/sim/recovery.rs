@@ -81,7 +81,8 @@ fn act(cluster: &mut Cluster, action: &Action) {
 /// Delivers all messages, the oldest first. Returns false if the servers never stop sending new ones.
 fn deliver_all(cluster: &mut Cluster) -> bool {
     for _ in 0..MESSAGES {
-        let flights = cluster.world.core.flights().map(|(_, flight)| (flight.sent_step, flight.name));
+        let flights =
+            cluster.world.core.flights().map(|(_, flight)| (flight.sent_step, flight.name));
         let Some((_, name)) = flights.min() else { return true };
         act(cluster, &Action::Deliver(MessageRef::Named(name)));
     }
