@@ -9,8 +9,10 @@ use crate::service::Consistency;
 pub struct Judgement {
     /// The promise.
     pub promise: Consistency,
-    /// Whether it was kept; `None` if the work ran out before that was known.
+    /// Whether it was kept; `None` if that is undecided.
     pub kept: Option<bool>,
+    /// True if it is undecided because these calls cannot decide it, and not because the work ran out.
+    pub needs_calls: bool,
     /// An order that explains every answer, if one is known. It contains the last call of each
     /// transaction.
     pub order: Vec<Effect>,
@@ -26,7 +28,15 @@ impl Judgement {
     /// The judgement of an empty history: the promise is kept.
     pub fn of_nothing(promise: Consistency) -> Judgement {
         let (order, against) = (Vec::new(), Vec::new());
-        Judgement { promise, kept: Some(true), order, against, shown: Vec::new(), told: Vec::new() }
+        Judgement {
+            promise,
+            kept: Some(true),
+            needs_calls: false,
+            order,
+            against,
+            shown: Vec::new(),
+            told: Vec::new(),
+        }
     }
 
     /// The judgement that follows from a verdict on single operations, with its explanation.
@@ -54,6 +64,7 @@ impl Judgement {
         Judgement {
             promise,
             kept,
+            needs_calls: false,
             order: order.map(effect).collect(),
             against: report.against(promise).map_or(Vec::new(), |found| history.calls_of(found)),
             shown: report.anomalies.iter().map(|anomaly| anomaly.kind).collect(),

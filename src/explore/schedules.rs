@@ -114,9 +114,7 @@ impl Schedules {
     pub fn breach(&self, state: &Situation) -> Option<Breach> {
         let place = self.violated(state)?;
         if place == self.entry.info.properties.len() {
-            let Recovery::Failed(because) = recovery::judge_without_clock(&state.cluster) else {
-                return None;
-            };
+            let because = self.unrecovered(state)?;
             let at = state.cluster.world.core.now;
             return Some(Breach { kind: BreachKind::Recovery, at, because });
         }
@@ -150,6 +148,14 @@ impl Schedules {
         match states.last().and_then(|state| self.breach(state)) {
             Some(breach) => as_counterexample(&scenario, &breach),
             None => scenario,
+        }
+    }
+
+    /// Returns what stays unfinished if no further fault follows a state.
+    fn unrecovered(&self, state: &Situation) -> Option<String> {
+        match recovery::judge_without_clock(&state.cluster, &self.setup) {
+            Recovery::Failed(what) => Some(what),
+            Recovery::Complete | Recovery::Pending => None,
         }
     }
 
@@ -318,7 +324,7 @@ impl Model for Schedules {
             return verdicts.all().iter().position(|verdict| verdict.broken());
         }
         // The place after the last property stands for the recovery.
-        let fails = || matches!(recovery::judge_without_clock(&state.cluster), Recovery::Failed(_));
-        (self.progress && fails()).then_some(self.entry.info.properties.len())
+        (self.progress && self.unrecovered(state).is_some())
+            .then_some(self.entry.info.properties.len())
     }
 }

@@ -98,7 +98,7 @@ pub fn judge(scenario: &Scenario) -> Result<Found, String> {
     if breach.is_none() && scenario.setup.clients.key && scenario.names().clients > 0 {
         let limits = check::Limits { states: HISTORY_STATES };
         let judgement = session.judge(session.promise(), &limits);
-        undecided = judgement.kept.is_none();
+        undecided = judgement.kept.is_none() && !judgement.needs_calls;
         if judgement.kept == Some(false) {
             let kind = BreachKind::History(judgement.promise);
             let because = judgement.because();

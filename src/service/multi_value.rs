@@ -125,7 +125,7 @@ impl Service for MultiValue {
                     Some(MultiValueOut::Values(values)) if values.len() < 2 => {
                         Found::Value(values.first().cloned())
                     }
-                    // For the checker, a register has only one value.
+                    Some(MultiValueOut::Values(values)) => Found::Siblings(values.to_vec()),
                     _ => Found::Unknown,
                 };
                 Access::Read { key, found }

@@ -75,6 +75,8 @@ pub enum Found {
     Value(Option<Rc<str>>),
     /// A list that was appended to.
     List(Vec<Rc<str>>),
+    /// The values of several concurrent writes, all of which the store has kept.
+    Siblings(Vec<Rc<str>>),
     /// There was no answer.
     Unknown,
 }

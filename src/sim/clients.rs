@@ -33,13 +33,12 @@ pub trait Callers {
     /// The number of calls, and the last one of each client.
     fn last_calls(&self) -> (usize, Vec<Call>);
 
-    /// Checks the calls against a consistency model. `calm_since` is the time of the last fault, if
-    /// the cluster has no fault now.
+    /// Checks the calls against a consistency model.
     fn judge(
         &self,
         promise: Consistency,
         names: NodeNames,
-        calm_since: Option<Time>,
+        calm: Option<judge::Calm>,
         limits: Limits,
     ) -> Work<Judgement>;
 }
@@ -175,10 +174,10 @@ impl<S: Service> Callers for Clients<S> {
         &self,
         promise: Consistency,
         names: NodeNames,
-        calm_since: Option<Time>,
+        calm: Option<judge::Calm>,
         limits: Limits,
     ) -> Work<Judgement> {
-        judge::judge(self.0.clone(), promise, names, calm_since, limits)
+        judge::judge(self.0.clone(), promise, names, calm, limits)
     }
 }
 

@@ -9,10 +9,16 @@ use crate::check::turns::Work;
 use crate::check::{self, History, Judgement, Limits, Outcome, explain, isolation, registers};
 use crate::order::sort_by_key;
 use crate::service::{Consistency, Service};
-use crate::view::{NodeNames, SECOND, Span, Time};
+use crate::view::{NodeNames, Span, Time};
 
-/// After this time without a write or a fault, copies should agree.
-const QUIET: Time = 2 * SECOND;
+/// The end of the faults of a cluster that has none now.
+#[derive(Clone, Copy)]
+pub struct Calm {
+    /// The time of the last fault.
+    pub since: Time,
+    /// After this time without a write or a fault, the protocol's copies should agree.
+    pub recovery_time: Time,
+}
 
 /// A client with its operations and answers in the service's types.
 #[derive(Clone)]
@@ -27,22 +33,21 @@ pub struct Caller<S: Service> {
     pub token: Option<Token>,
 }
 
-/// Checks the calls of all clients, and gives the reason. `calm_since` is the time of the last
-/// fault, if the cluster has no fault now.
+/// Checks the calls of all clients, and gives the reason.
 pub fn judge<S: Service>(
     clients: Box<[Rc<Caller<S>>]>,
     promise: Consistency,
     names: NodeNames,
-    calm_since: Option<Time>,
+    calm: Option<Calm>,
     limits: Limits,
 ) -> Work<Judgement> {
     // Which checker the service needs is a constant, so the compiler leaves the other one out. It
     // would keep both if this were one `async fn`.
     match S::INFO.promise {
         _ if S::INFO.ops.is_empty() => Box::pin(async move { Judgement::of_nothing(promise) }),
-        Consistency::Linearizable => Box::pin(async move {
-            operations(&sent(&clients), promise, names, calm_since, limits).await
-        }),
+        Consistency::Linearizable => {
+            Box::pin(async move { operations(&sent(&clients), promise, names, calm, limits).await })
+        }
         _ => Box::pin(async move {
             let history = transactions(&sent(&clients), names);
             let report = isolation::judge_in_turns(&history, &limits).await;
@@ -87,7 +92,7 @@ async fn operations<S: Service>(
     calls: &Sent<'_, S>,
     promise: Consistency,
     names: NodeNames,
-    calm_since: Option<Time>,
+    calm: Option<Calm>,
     limits: Limits,
 ) -> Judgement {
     let mut history = History::<S>::new();
@@ -125,8 +130,8 @@ async fn operations<S: Service>(
         Ending::Open => Time::MAX,
     });
     let written = written.max().unwrap_or(0);
-    if let Some(calm_since) = calm_since {
-        let quiet_from = calm_since.max(written).saturating_add(QUIET);
+    if let Some(calm) = calm {
+        let quiet_from = calm.since.max(written).saturating_add(calm.recovery_time);
         registers.settle(|place| calls[place].2.called_at >= quiet_from);
     }
     registers::judge(&history, &registers, promise, judgement, &limits).await

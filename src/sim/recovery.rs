@@ -9,11 +9,8 @@ use crate::view::{MILLISECOND, Time};
 /// The maximum delay of messages while a cluster recovers. Timeouts are made for such a network.
 pub const PROMPT: Time = 20 * MILLISECOND;
 
-/// How often each timer fires before a cluster without a clock counts as unable to recover.
-const ROUNDS: usize = 12;
-
-/// The most messages that a cluster without a clock exchanges between two timeouts.
-const MESSAGES: usize = 1_000;
+/// The most events for which a cluster without a clock is followed.
+const EVENTS: usize = 20_000;
 
 /// Checks a cluster whose nodes have all been up, with fast links, since `calm_since`.
 pub fn judge(cluster: &Cluster, setup: &Setup, calm_since: Time) -> Recovery {
@@ -46,47 +43,49 @@ pub fn judge(cluster: &Cluster, setup: &Setup, calm_since: Time) -> Recovery {
     engine.unrecovered(up, names).map_or(Recovery::Complete, Recovery::Failed)
 }
 
-/// Checks a cluster without a clock. All faults end. Then every message arrives before the next timer
-/// fires, and all timers fire in turn.
-pub fn judge_without_clock(cluster: &Cluster) -> Recovery {
+/// Checks a cluster without a clock. All faults end, and the clock starts: messages arrive at once,
+/// and timers fire when they are due, so that leases and sessions can expire.
+pub fn judge_without_clock(cluster: &Cluster, setup: &Setup) -> Recovery {
     let mut cluster = cluster.clone();
-    let names = cluster.world.names();
-    let faults_end = [Action::Restart(Target::All), Action::Resume(Target::All), Action::Heal];
-    faults_end.iter().for_each(|action| act(&mut cluster, action));
-    for _ in 0..ROUNDS {
-        for node in names.all() {
-            let timers: Vec<&str> = untimed::timers(&cluster, node).collect();
-            for timer in timers {
-                if !deliver_all(&mut cluster) {
-                    return Recovery::Pending;
-                }
-                if unfinished(&cluster).is_none() {
-                    return Recovery::Complete;
-                }
-                let timer = timer.to_string();
-                act(&mut cluster, &Action::Fire { target: Target::Node(node), timer });
-            }
+    let now = cluster.world.core.now;
+    let time = cluster.engine.recovery_time(&setup.params);
+    // As with a clock: time for the open calls, and after them for the servers.
+    let spans = [time, setup.clients.patience(setup.params.servers), time];
+    let deadline = spans.into_iter().fold(now, Time::saturating_add);
+    for action in [Action::Restart(Target::All), Action::Resume(Target::All), Action::Heal] {
+        // An error means that there was no such fault.
+        let _ = untimed::act(&mut cluster, &action, now);
+    }
+    for _ in 0..EVENTS {
+        let (at, action) = match next_delivery(&cluster) {
+            Some(delivery) => delivery,
+            None => match (unfinished(&cluster), next_timeout(&cluster)) {
+                (None, _) => return Recovery::Complete,
+                (Some(_), Some((at, timeout))) if at <= deadline => (at, timeout),
+                (Some(what), _) => return Recovery::Failed(what),
+            },
+        };
+        if untimed::act(&mut cluster, &action, at).is_err() {
+            break;
         }
     }
-    deliver_all(&mut cluster);
-    unfinished(&cluster).map_or(Recovery::Complete, Recovery::Failed)
+    Recovery::Pending
 }
 
-/// Takes an action one millisecond after the last one. An impossible action has no effect.
-fn act(cluster: &mut Cluster, action: &Action) {
-    let at = cluster.world.core.now + MILLISECOND;
-    let _ = untimed::act(cluster, action, at);
+/// Returns the delivery of the oldest message, with its time.
+fn next_delivery(cluster: &Cluster) -> Option<(Time, Action)> {
+    let core = &cluster.world.core;
+    let (_, name) = core.flights().map(|(_, flight)| (flight.sent_step, flight.name)).min()?;
+    Some((core.now, Action::Deliver(MessageRef::Named(name))))
 }
 
-/// Delivers all messages, the oldest first. Returns false if the servers never stop sending new ones.
-fn deliver_all(cluster: &mut Cluster) -> bool {
-    for _ in 0..MESSAGES {
-        let flights =
-            cluster.world.core.flights().map(|(_, flight)| (flight.sent_step, flight.name));
-        let Some((_, name)) = flights.min() else { return true };
-        act(cluster, &Action::Deliver(MessageRef::Named(name)));
-    }
-    false
+/// Returns the timeout that is due first, with its time.
+fn next_timeout(Cluster { world, .. }: &Cluster) -> Option<(Time, Action)> {
+    let names = world.names();
+    let timers = names.all().flat_map(|node| world.core.timers(node).map(move |it| (node, it)));
+    let (node, first) = timers.min_by_key(|(_, timer)| timer.due_at)?;
+    let timer = world.timer_name(names.is_client(node), first.tag).to_string();
+    Some((first.due_at.max(world.core.now), Action::Fire { target: Target::Node(node), timer }))
 }
 
 /// Returns what is left to do: a call without an answer, or what the servers have not repaired.

@@ -10,6 +10,7 @@ use super::digest::Digest;
 use super::history::{History, SEGMENT};
 use super::info::{Info, MarkKind, PropertyKind};
 use super::intervene;
+use super::judge::Calm;
 use super::memory;
 use super::protocol::Protocol;
 use super::recovery;
@@ -31,6 +32,8 @@ use crate::view::{MILLISECOND, MessageName, MessageView, NodeId, NodeNames, Pane
 
 /// The maximum message delay for a network in which copies should become equal.
 const CALM: Time = 200 * MILLISECOND;
+/// The shortest quiet phase, after which clients should read the same.
+const QUIET: Time = 2_000 * MILLISECOND;
 
 /// The source of the next event.
 #[derive(Clone, Copy)]
@@ -553,12 +556,14 @@ impl Session for Run {
     }
 
     fn judge_in_turns(&self, promise: Consistency, limits: Limits) -> Work<Judgement> {
-        self.live.engine.callers().judge(promise, self.names(), self.calm_since(CALM), limits)
+        let recovery_time = self.live.engine.recovery_time(&self.setup.params).max(QUIET);
+        let calm = self.calm_since(CALM).map(|since| Calm { since, recovery_time });
+        self.live.engine.callers().judge(promise, self.names(), calm, limits)
     }
 
     fn recovery(&self) -> Recovery {
         match self.calm_since(recovery::PROMPT) {
-            _ if self.setup.manual => recovery::judge_without_clock(&self.live),
+            _ if self.setup.manual => recovery::judge_without_clock(&self.live, &self.setup),
             Some(calm_since) => recovery::judge(&self.live, &self.setup, calm_since),
             None => Recovery::Pending,
         }

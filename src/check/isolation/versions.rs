@@ -116,7 +116,7 @@ impl<'a> Versions<'a> {
     pub fn seen(&self, key: usize, found: &Found) -> Seen {
         let first = self.keys[key].first;
         match found {
-            Found::Unknown => Seen::Unknown,
+            Found::Unknown | Found::Siblings(_) => Seen::Unknown,
             Found::Version(0) | Found::Given(_) => Seen::Version(first),
             Found::Version(number) => match self.tagged(key, *number).next() {
                 Some(version) => Seen::Version(version),

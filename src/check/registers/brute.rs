@@ -1,5 +1,7 @@
 //! Compares the models with their definitions on thousands of small histories, in every order.
 
+use std::collections::BTreeMap;
+
 use super::History;
 use super::models::{Finding, judge};
 use crate::check::chance::Chance;
@@ -190,4 +192,39 @@ fn every_model_agrees_with_its_definition() {
     // Each model allows and forbids enough histories for a meaningful test.
     let common = CASES / 20..CASES * 19 / 20;
     assert!(allowed.iter().all(|count| common.contains(count)), "{allowed:?}");
+}
+
+/// Whether some final value of each key explains what every client has read last since the key was
+/// written, and every value that was read was also written.
+fn converged(calls: &[Call]) -> bool {
+    ["x", "y"].into_iter().all(|name| {
+        let calls = || calls.iter().filter(move |call| key(call) == name);
+        let values: Vec<Option<&str>> = calls().filter_map(written).chain([None]).collect();
+        let mut last = BTreeMap::new();
+        for call in calls() {
+            if written(call).is_some() {
+                last.clear();
+            }
+            last.extend(read(call).map(|found| (&call.client, found)));
+        }
+        calls().filter_map(read).all(|found| values.contains(&found))
+            && values.iter().any(|value| last.values().all(|found| found == value))
+    })
+}
+
+#[test]
+fn eventual_consistency_agrees_with_its_definition() {
+    let mut chance = Chance(2);
+    let (mut agreed, mut differed) = (0, 0);
+    for case in 0..CASES {
+        let calls = random(&mut chance);
+        let mut history = History::of(&calls);
+        history.settle(|_| true);
+        let found = finish(judge(&history, Consistency::Eventual, &mut 1_000));
+        let violated = matches!(found, Finding::Violated(_));
+        assert_eq!(violated, !converged(calls.calls()), "case {case}: {:#?}", calls.calls());
+        agreed += u32::from(found == Finding::Satisfied);
+        differed += u32::from(matches!(found, Finding::Violated(calls) if calls.len() == 2));
+    }
+    assert!(agreed > 100 && differed > 100, "{agreed} and {differed}");
 }

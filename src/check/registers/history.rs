@@ -27,6 +27,8 @@ pub(super) struct Call {
     pub key: usize,
     /// What it read, if that is known.
     pub read: Option<Value>,
+    /// What it read instead, if that was more than one value.
+    pub siblings: Vec<Rc<str>>,
     /// What it wrote.
     pub write: Option<Write>,
     /// Its outcome.
@@ -80,6 +82,12 @@ impl Call {
     pub fn done(&self) -> bool {
         self.end == End::Done
     }
+
+    /// Returns true if both calls read the same value, or the same siblings in any order.
+    pub fn agrees_with(&self, other: &Call) -> bool {
+        let includes = |a: &Call, b: &Call| b.siblings.iter().all(|it| a.siblings.contains(it));
+        self.read == other.read && includes(self, other) && includes(other, self)
+    }
 }
 
 impl History {
@@ -112,12 +120,15 @@ impl History {
 
     fn call(&mut self, client: &str, statements: &[Statement], end: End) {
         let (mut key, mut read, mut write) = (None, None, None);
+        let mut siblings = Vec::new();
         for statement in statements {
             let Statement::Access(access) = statement else { continue };
             let (of, wrote) = match access {
                 Access::Read { key, found } => {
-                    if let Found::Value(value) | Found::Given(value) = found {
-                        read = Some(value.clone());
+                    match found {
+                        Found::Value(value) | Found::Given(value) => read = Some(value.clone()),
+                        Found::Siblings(values) => siblings.clone_from(values),
+                        _ => {}
                     }
                     (key, None)
                 }
@@ -131,7 +142,7 @@ impl History {
         self.foreign |= key.is_none() && end != End::Refused;
         let client = place(&mut self.clients, client);
         let key = key.unwrap_or(0);
-        self.calls.push(Call { client, key, read, write, end, quiet: false });
+        self.calls.push(Call { client, key, read, siblings, write, end, quiet: false });
     }
 
     /// The number of clients.

@@ -14,6 +14,7 @@
 //! | writes follow reads | the same | what a client has read before what it writes later |
 //!
 //! *Eventual* consistency says nothing about an order: after a quiet phase all clients read the same.
+//! It is undecided until two clients have read a key after its last write.
 //!
 //! Lamport, *How to Make a Multiprocessor Computer*, 1979. Ahamad et al., *Causal Memory*, 1995. Lipton
 //! & Sandberg, *PRAM*, 1988. Terry et al., *Session Guarantees for Weakly Consistent Replicated Data*,
@@ -70,7 +71,7 @@ pub async fn judge(
         false => report.judgement(account, history, promise),
     };
     judgement.told.push(report.strongest());
-    if let Some((model, calls)) = report.next().filter(|_| judgement.kept == Some(true)) {
+    if let Some((model, calls)) = report.next().filter(|_| judgement.kept != Some(false)) {
         judgement.told.extend(explain(account, history, model, calls));
     }
     judgement
@@ -112,6 +113,10 @@ impl Report {
                 judgement.against = calls.clone();
                 judgement.told = explain(account, history, promise, calls);
             }
+            Some((_, Finding::Open(why))) => {
+                (judgement.kept, judgement.needs_calls) = (None, true);
+                judgement.told = vec![format!("Undecided whether this is {title}: {why}.")];
+            }
             _ => {
                 judgement.kept = None;
                 judgement.told = vec![format!("Undecided: too much work to check {title}.")];
@@ -131,7 +136,7 @@ impl Report {
         let orders = strongest.iter().filter(|model| **model != Consistency::Eventual).count();
         let each = if orders > 1 { ", each by itself" } else { "" };
         match titles.split_last() {
-            None => "The answers satisfy none of the weaker models.".to_string(),
+            None => "None of the weaker models is known to hold.".to_string(),
             Some((only, [])) => format!("The strongest model that the answers satisfy: {only}."),
             Some((last, others)) => {
                 let others = others.join(", ");
@@ -160,7 +165,10 @@ fn explain(
     let last = calls.iter().rev().find(reads).or(calls.last()).copied().unwrap_or(0);
     let (client, key) = (history.client(history.calls[last].client), history.key(last));
     let why = match model {
-        _ if history.sources(last).is_empty() => {
+        Consistency::Sequential if !history.calls[last].siblings.is_empty() => {
+            format!("{client} read several values of {key} at once.")
+        }
+        _ if reads(&&last) && history.sources(last).is_empty() => {
             format!("{client} read a value of {key} that was never written.")
         }
         Consistency::Sequential => "no single order explains these answers.".to_string(),

@@ -17,6 +17,8 @@ pub(super) enum Finding {
     Violated(Vec<usize>),
     /// The work ran out.
     Undecided,
+    /// The history neither proves nor refutes it, for this reason.
+    Open(&'static str),
 }
 
 /// The write that each call reads, by its place; `None` where that is open, or the initial value.
@@ -24,6 +26,21 @@ type Sources = Vec<Option<usize>>;
 
 /// Judges a history by a model.
 pub(super) async fn judge(history: &History, model: Consistency, budget: &mut u64) -> Finding {
+    let siblings = history.calls.iter().position(|call| !call.siblings.is_empty());
+    match (model, siblings) {
+        (Consistency::Eventual, _) | (_, None) => judge_values(history, model, budget).await,
+        // A single order of all writes leaves a single value.
+        (Consistency::Sequential, Some(read)) => Finding::Violated(vec![read]),
+        // Views do not cover siblings, but the other reads can still contradict each other.
+        _ => match judge_values(history, model, budget).await {
+            Finding::Satisfied => Finding::Open("a read returned several values"),
+            other => other,
+        },
+    }
+}
+
+/// Judges a history by a model. Reads of siblings are not part of any view.
+async fn judge_values(history: &History, model: Consistency, budget: &mut u64) -> Finding {
     if history.calls.len() > CALLS_MAX {
         return Finding::Undecided;
     }
@@ -79,18 +96,36 @@ fn counts(call: &Call) -> bool {
     call.done() && call.read.is_some()
 }
 
-/// After a quiet phase all reads of a key have to find the same.
+/// Compares the *final* reads: the last one of each client and key, if no write of the key follows.
+/// A difference proves a violation only after a quiet phase.
 fn converges(history: &History) -> Finding {
-    let quiet = |call: &Call| call.quiet && counts(call);
-    for (late, call) in history.calls.iter().enumerate().filter(|(_, call)| quiet(call)) {
-        let other = history.calls[..late]
-            .iter()
-            .position(|other| quiet(other) && other.key == call.key && other.read != call.read);
-        if let Some(other) = other {
-            return Finding::Violated(vec![other, late]);
+    let calls = &history.calls;
+    let reads = |call: &Call| call.write.is_none() && (counts(call) || !call.siblings.is_empty());
+    let is_final = |&at: &usize| {
+        let mut later = calls[at + 1..].iter().filter(|later| later.key == calls[at].key);
+        let outdates = |later: &Call| match later.write {
+            Some(_) => later.end != End::Refused,
+            None => later.client == calls[at].client && reads(later),
+        };
+        reads(&calls[at]) && !later.any(outdates)
+    };
+    let finals: Vec<usize> = (0..calls.len()).filter(is_final).collect();
+    let (mut compared, mut differ) = (false, false);
+    for (place, &late) in finals.iter().enumerate() {
+        for &early in finals[..place].iter().filter(|&&it| calls[it].key == calls[late].key) {
+            let agree = calls[early].agrees_with(&calls[late]);
+            if !agree && calls[early].quiet && calls[late].quiet {
+                return Finding::Violated(vec![early, late]);
+            }
+            compared = true;
+            differ |= !agree;
         }
     }
-    Finding::Satisfied
+    match (compared, differ) {
+        (true, false) => Finding::Satisfied,
+        (true, true) => Finding::Open("the last reads differ, but no quiet phase came before them"),
+        (false, _) => Finding::Open("no two clients have read a key after its last write"),
+    }
 }
 
 /// Looks for every view that a model asks for. The error is a small set of calls that contradict

@@ -3,7 +3,9 @@
 use super::{History, Report, judge};
 use crate::check::turns::finish;
 use crate::check::{self, Judgement, Limits, Outcome, explain, linearizability};
-use crate::service::{Consistency, KeyValue, KeyValueOp, KeyValueOut};
+use crate::service::{
+    Consistency, KeyValue, KeyValueOp, KeyValueOut, MultiValue, MultiValueOp, MultiValueOut,
+};
 use Consistency::{
     Causal, Eventual, MonotonicReads, MonotonicWrites, Pram, ReadYourWrites, Sequential,
     WritesFollowReads,
@@ -182,7 +184,7 @@ fn a_violation_is_told_with_the_calls_that_show_it() {
             "  P2 get x → 1",
             "  P2 get x → absent",
             "The strongest models that the answers satisfy, each by itself: read your writes, monotonic \
-             writes, writes follow reads and eventual.",
+             writes and writes follow reads.",
         ]
     );
     assert_eq!(judgement.title(), "not monotonic reads");
@@ -190,7 +192,7 @@ fn a_violation_is_told_with_the_calls_that_show_it() {
 
 #[test]
 fn a_kept_promise_is_told_with_the_next_model_that_is_not() {
-    let judgement = told("P1: W(x)1 W(x)2\n P2: R(y)0 R(x)1 R(x)1", Eventual);
+    let judgement = told("P1: W(x)1 W(x)2 R(x)2\n P2: R(y)0 R(x)1 R(x)1 R(x)2", Eventual);
     assert_eq!(judgement.kept, Some(true));
     assert_eq!(judgement.told[0], "As promised: eventual.");
     assert_eq!(
@@ -226,13 +228,39 @@ fn what_was_never_written_satisfies_nothing() {
 #[test]
 fn after_a_quiet_phase_all_clients_have_to_read_the_same() {
     let mut history = History::of(&history("P1: W(x)1 W(x)2 R(x)1 R(x)1\n P2: R(x)0 R(x)1 R(x)2"));
-    let eventual = |history: &History| {
-        let report = finish(Report::new(history, &Limits::default()));
-        report.satisfied().any(|model| model == Eventual)
-    };
-    assert!(eventual(&history));
+    assert_eq!(kept(&history, Eventual), None, "the copies may still be on their way");
     history.settle(|call| call >= 5);
-    assert!(!eventual(&history));
+    assert_eq!(kept(&history, Eventual), Some(false));
     history.settle(|call| call >= 6);
-    assert!(eventual(&history));
+    assert_eq!(kept(&history, Eventual), None, "P2 has not read since");
+}
+
+fn kept(history: &History, model: Consistency) -> Option<bool> {
+    match finish(super::models::judge(history, model, &mut 1_000)) {
+        super::Finding::Satisfied => Some(true),
+        super::Finding::Violated(_) => Some(false),
+        _ => None,
+    }
+}
+
+#[test]
+fn siblings_are_not_sequential_but_can_converge() {
+    let after_reads = |answers: [&[&str]; 2]| {
+        let mut calls = check::History::<MultiValue>::new();
+        let writes =
+            ["1", "2"].map(|it| (MultiValueOp::Put("x".into(), it.into()), MultiValueOut::Ok));
+        let reads = answers.map(|values| {
+            let values = values.iter().map(|&value| value.into()).collect();
+            (MultiValueOp::Get("x".into()), MultiValueOut::Values(values))
+        });
+        for (at, (op, out)) in (0..).zip(writes.into_iter().chain(reads)) {
+            let call = calls.call(["c1", "c2"][at as usize % 2], op, 2 * at);
+            calls.close(call, Outcome::Done { out, at: 2 * at + 1 });
+        }
+        let mut history = History::of(&calls);
+        history.settle(|call| call >= 2);
+        [Sequential, Causal, Eventual].map(|model| kept(&history, model))
+    };
+    assert_eq!(after_reads([&["1", "2"], &["2", "1"]]), [Some(false), None, Some(true)]);
+    assert_eq!(after_reads([&["1", "2"], &["2"]]), [Some(false), None, Some(false)]);
 }

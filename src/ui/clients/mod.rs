@@ -164,7 +164,7 @@ fn verdict(store: &Store, history: &Known) -> Html {
                         </ol>
                     </details>
                 }
-                if judgement.kept.is_none() {
+                if judgement.kept.is_none() && !judgement.needs_calls {
                     <SmallButton onclick={store.on(Command::Study(Request::Judge))}>
     {"Search longer"}
     </SmallButton>

@@ -110,3 +110,37 @@ fn without_a_flaw_no_run_of_some_length_breaks_anything() {
         assert!(search.distinct() > 1_000, "{protocol}: {}", search.distinct());
     }
 }
+
+/// Returns the counterexample if a few steps lead to a state without recovery, or to a violation.
+fn dead_end(lines: &str) -> Option<String> {
+    let parsed = parse(&format!("interleave 1\nclock off\n{lines}\n"));
+    let scenario = parsed.scenario.unwrap_or_else(|| panic!("{:?}", parsed.diagnostics));
+    let model = Schedules::new(&scenario, Bounds::default()).expect("a model").with_progress();
+    let mut search = Search::new(model, Limits { depth: 4, ..Limits::default() });
+    let End::Violated(state, _) = search.run() else { return None };
+    let (actions, states) = search.path(state);
+    Some(search.model().counterexample(&actions, &states).to_text())
+}
+
+#[test]
+fn a_state_without_recovery_is_a_counterexample() {
+    // A client creates its node and crashes. The node stays, and all others wait behind it.
+    let text = dead_end("coordination nodes=3\nflaw nodes_stay").expect("a dead end");
+    assert!(text.contains("crash") && text.contains("expect not recovered"), "{text}");
+    let replayed = parse(&text).scenario.expect("a scenario");
+    assert!(run(&replayed).expect("it starts").passed(), "{text}");
+}
+
+#[test]
+fn without_a_flaw_every_state_recovers() {
+    for lines in [
+        // This one recovers only when a session expires, so time has to pass.
+        "coordination nodes=3",
+        "raft nodes=3 clients=1\nc1 put x 1",
+        "paxos nodes=3 clients=1\nc1 propose x",
+        "multi_paxos nodes=3 clients=1\nc1 put x 1",
+        "atomic_commit nodes=3 clients=1\nc1 transfer alice bob 30",
+    ] {
+        assert_eq!(dead_end(lines), None);
+    }
+}
