@@ -332,7 +332,7 @@ impl Reader {
             "at" => self.at(cursor, known),
             "from" => self.rule(cursor, known),
             "expect" => self.expect(cursor, known),
-            _ if is_action(word, known) => self.bare_action(cursor, known),
+            _ if is_action(word, known) || is_client_name(word) => self.bare_action(cursor, known),
             _ => Err(unknown_start(cursor).offering(self.starts(Some(known)))),
         }
     }
@@ -806,17 +806,19 @@ fn is_action(word: &str, known: Known) -> bool {
 }
 
 fn is_known_start(word: &str) -> bool {
-    let is_client = word.starts_with('c')
-        && word.len() > 1
-        && word[1..].bytes().all(|digit| digit.is_ascii_digit());
-    KEYWORDS.contains(&word) || LANES.contains(&word) || VERBS.contains(&word) || is_client
+    [KEYWORDS, &LANES, VERBS].iter().any(|words| words.contains(&word)) || is_client_name(word)
+}
+
+/// Returns true for `c1`, `c2` and so on, even if the run has no such client.
+fn is_client_name(word: &str) -> bool {
+    word.strip_prefix('c').is_some_and(|number| number.parse::<u64>().is_ok())
 }
 
 fn unknown_start(cursor: &Cursor<'_>) -> Fault {
     let Some(token) = cursor.peek() else { return cursor.missing("a line of a scenario") };
     let protocols = words_of(CATALOG, |entry| entry.info.id);
     let known = [KEYWORDS, &protocols, VERBS, &LANES].concat();
-    let message = format_args!("{} begins no line of a scenario", quote(&token.text));
+    let message = format_args!("a line of a scenario cannot begin with {}", quote(&token.text));
     cursor.at(token, message).expected(one_of(KEYWORDS)).nearest(&token.text, &known)
 }
 

@@ -30,7 +30,7 @@ fn only_fault(text: &str) -> String {
 
 /// The line, and what the message must contain: its column and its words.
 const FAULTS: &[(&str, &[&str])] = &[
-    ("frobnicate", &["column 1", "begins no line"]),
+    ("frobnicate", &["column 1", "cannot begin with"]),
     ("sed 42", &["column 1", "did you mean `seed`"]),
     ("seed 42 43", &["column 9", "too much"]),
     ("seed -1", &["column 6", "not a whole number"]),
