@@ -120,9 +120,7 @@ impl Scene {
         let names = session.names();
         let links = links(session);
         let cut = |a: u32, b: u32| {
-            let ends = (NodeId(a.min(b)), NodeId(a.max(b)));
-            let link = links.iter().find(|link| (link.a, link.b) == ends);
-            link.is_some_and(|link| link.there.cut && link.back.cut)
+            session.link(NodeId(a), NodeId(b)).cut && session.link(NodeId(b), NodeId(a)).cut
         };
         // Usually no link is cut, and then no search is needed.
         let whole = !links.iter().any(|link| link.there.cut && link.back.cut);

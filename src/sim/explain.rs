@@ -60,7 +60,10 @@ pub fn fault(action: &Action, names: NodeNames) -> Option<String> {
         Target::All => "every server".to_string(),
         Target::Role(role) => format!("the {role}"),
     };
-    let list = |side: &[Target]| side.iter().map(name).collect::<Vec<_>>().join(", ");
+    let list = |side: &[Target]| match side.len() {
+        ..=6 => side.iter().map(name).collect::<Vec<_>>().join(", "),
+        count => format!("{} and {} other nodes", name(&side[0]), count - 1),
+    };
     let text = match action {
         Action::Crash(target) => {
             format!("{} crashes. Only what is on its disk remains.", name(target))

@@ -50,7 +50,8 @@ impl Link {
         };
         let links = scene.links.iter().map(|link| Link::new(link, layout, apart(link)));
         let many = layout.crowded || scene.names.servers > MANY;
-        links.filter(|link| !many || link.ways.iter().any(|way| way.cut || way.held)).collect()
+        let faulty = |link: &Link| !link.apart && link.ways.iter().any(|way| way.cut || way.held);
+        links.filter(|link| !many || faulty(link)).collect()
     }
 
     fn new(link: &LinkPair, layout: &Layout, apart: bool) -> Link {

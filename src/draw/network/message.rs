@@ -135,11 +135,22 @@ pub fn heap<'a>(heaps: &mut Vec<Heap<'a>>, flight: &'a Flight, at: Point, reach:
     }
 }
 
-/// The number of messages in a heap, beside its picture. It stands over everything else.
-pub fn times(heap: &Heap<'_>, reach: f64) -> Option<Element> {
-    let at = heap.at.moved(-reach * 0.7, -reach * 0.5);
-    let number = Element::text(at, 12.0, format!("{}×", heap.count)).bold().end();
-    (heap.count > 1).then(|| number.stroke(Colour::Paper, 3.0))
+/// With more heaps than this, their numbers would cover each other and the messages.
+const NUMBERED: usize = 12;
+
+/// The number of messages in each heap, beside its picture. They stand over everything else.
+pub fn counts(heaps: &[Heap<'_>], reach: f64) -> Vec<Element> {
+    let several = heaps.iter().filter(|heap| heap.count > 1);
+    if several.clone().count() > NUMBERED {
+        return Vec::new();
+    }
+    let number = |heap: &Heap<'_>| {
+        let count = format!("{}×", heap.count);
+        let mut at = heap.at.moved(-reach * 0.7, -reach * 0.5);
+        at.x = at.x.max(text::width(&count, 12.0, true));
+        Element::text(at, 12.0, count).bold().end().stroke(Colour::Paper, 3.0)
+    };
+    several.map(number).collect()
 }
 
 /// The part of its way that a message has travelled. What was delivered by hand in the instant in
@@ -176,8 +187,7 @@ pub fn all(scene: &Scene, layout: &Layout, recent: u64) -> Vec<Element> {
         let at = place(layout, scene, flight, now, &waiting);
         heap(&mut heaps, flight, at, layout.message());
     }
-    let counts: Vec<Element> =
-        heaps.iter().filter_map(|heap| times(heap, layout.message())).collect();
+    let counts = counts(&heaps, layout.message());
     for Heap { flight, at, count } in heaps {
         let mut picture = picture(flight, letters.letter(flight.kind), layout.message());
         picture.shape = crate::draw::Shape::Group(at);

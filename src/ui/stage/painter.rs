@@ -209,7 +209,7 @@ impl Painter {
             let _ = context.draw_image_with_html_canvas_element(picture, x, y);
         }
         self.look(context);
-        for count in heaps.iter().filter_map(|heap| message::times(heap, layout.message())) {
+        for count in message::counts(&heaps, layout.message()) {
             self.draw(&count);
         }
     }
@@ -251,7 +251,9 @@ impl Painter {
             for (nth, running) in node.timers.iter().take(layout.timers()).enumerate() {
                 let (radius, left, colour) = timer(layout, node.id, nth, running, shown);
                 let end = left * TAU - FRAC_PI_2;
-                for (colour, end) in [(Colour::Line, TAU - FRAC_PI_2), (colour, end)] {
+                // In a crowd, the full circles behind the arcs only add noise and painting time.
+                let track = (!layout.crowded).then_some((Colour::Line, TAU - FRAC_PI_2));
+                for (colour, end) in track.into_iter().chain([(colour, end)]) {
                     context.set_stroke_style_str(canvas.colour(colour));
                     context.begin_path();
                     let _ = context.arc(at.x, at.y, radius, -FRAC_PI_2, end);
