@@ -3,11 +3,9 @@
 // Trunk's program is one file. Here the protocol engines, which `src/protocols/engine.rs` marks, get
 // files of their own, and the service worker gets the list of all files.
 
-import { execFile, execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 
 const page = process.env.TRUNK_STAGING_DIR;
 const release = process.env.TRUNK_PROFILE === 'release';
@@ -31,21 +29,20 @@ run('wasm-split-cli', compiled, folder, '--out-name=interleave');
 run('wasm-bindgen', main, `--out-dir=${folder}`, '--target=web', '--no-typescript', '--keep-lld-exports');
 rmSync(main);
 
-// Engines share many files of a few hundred bytes. Starting `wasm-opt` for each takes minutes and
-// saves nothing. The others keep all processors busy, the largest first.
+// The same as `wasm-opt -Oz`. There are more than a hundred files, and the command would take
+// seconds to start for each.
 if (release) {
-  const size = (file) => statSync(join(folder, file)).size;
-  const files = readdirSync(folder).filter((file) => file.endsWith('.wasm') && size(file) > 2_000);
-  files.sort((a, b) => size(b) - size(a));
-  const features = ['bulk-memory', 'bulk-memory-opt', 'multivalue', 'mutable-globals',
-    'nontrapping-float-to-int', 'reference-types', 'sign-ext'].map((feature) => `--enable-${feature}`);
-  const start = promisify(execFile);
-  await Promise.all(Array.from({ length: availableParallelism() }, async () => {
-    while (files.length) {
-      const path = join(folder, files.shift());
-      await start('wasm-opt', ['-Oz', ...features, path, '-o', path]);
-    }
-  }));
+  const { default: binaryen } = await import('binaryen');
+  binaryen.setOptimizeLevel(2);
+  binaryen.setShrinkLevel(2);
+  for (const file of readdirSync(folder).filter((name) => name.endsWith('.wasm'))) {
+    const module = binaryen.readBinary(readFileSync(join(folder, file)));
+    module.optimize();
+    // Instances of a generic function compress better next to each other.
+    module.runPasses(['reorder-functions-by-name', 'strip-producers']);
+    writeFileSync(join(folder, file), module.emitBinary());
+    module.dispose();
+  }
 }
 
 // The worker's list contains neither the document and the worker itself nor files that only other

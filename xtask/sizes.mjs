@@ -1,4 +1,4 @@
-// Prints the size of the page, uncompressed and as a browser downloads it (brotli), and the hashes
+// Prints the size of a first visit, uncompressed and as a browser downloads it (brotli), and the hashes
 // of its inline scripts for the content security policy of a host.
 // Usage: node xtask/sizes.mjs DIRECTORY
 import { createHash } from 'node:crypto';
@@ -12,19 +12,16 @@ const options = { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } };
 
 const rows = readdirSync(directory, { recursive: true, withFileTypes: true })
   .filter((entry) => entry.isFile())
-  .map((entry) => {
-    const path = join(entry.parentPath ?? entry.path, entry.name);
+  .map((entry) => join(entry.parentPath, entry.name))
+  .filter((path) => !isLater(path))
+  .map((path) => {
     const bytes = readFileSync(path);
     return { path, bytes: bytes.length, brotli: brotliCompressSync(bytes, options).length };
   })
   .sort((a, b) => b.brotli - a.brotli);
 
-const total = (path, files) => {
-  const sum = (key) => files.reduce((sum, file) => sum + file[key], 0);
-  return { path, bytes: sum('bytes'), brotli: sum('brotli') };
-};
-const first = rows.filter((row) => !isLater(row.path));
-rows.push(total('in all', rows), total('first visit', first));
+const sum = (key) => rows.reduce((total, file) => total + file[key], 0);
+rows.push({ path: 'first visit', bytes: sum('bytes'), brotli: sum('brotli') });
 console.log(`${'bytes'.padStart(10)}${'brotli'.padStart(10)}`);
 for (const { path, bytes, brotli } of rows) {
   console.log(`${String(bytes).padStart(10)}${String(brotli).padStart(10)}  ${path}`);

@@ -7,7 +7,7 @@ import { library } from './site.mjs';
 
 /** Builds the command line if it is out of date, and returns its path. */
 function program() {
-  const build = ['build', '--locked', '--bin', 'interleave', '--message-format', 'json'];
+  const build = ['build', '--locked', '--release', '--bin', 'interleave', '--message-format', 'json'];
   const told = execFileSync('cargo', build, {
     cwd: project,
     encoding: 'utf8',

@@ -29,10 +29,6 @@ impl PageTools {
         wasm_target()?;
         let mut directories = tools::provide(&[WASM_BINDGEN, WASM_SPLIT, TRUNK])?;
         npm_packages()?;
-        let on_path = tools::version_of(Path::new("wasm-opt"));
-        if on_path.as_deref() != Some(tools::WASM_OPT_VERSION) {
-            directories.push(run::project_root().join("node_modules/.bin"));
-        }
         crates()?;
         let rest = env::var_os("PATH").unwrap_or_default();
         directories.extend(env::split_paths(&rest));
@@ -83,7 +79,7 @@ pub fn browser() -> Result<PathBuf, Failure> {
     )))
 }
 
-/// Checks Node.js and npm, which the tests and `wasm-opt` need.
+/// Checks Node.js and npm, which the tests and the build's hooks need.
 pub fn node() -> Result<(), Failure> {
     let hint = install_hint("nodejs npm", "node", "OpenJS.NodeJS.LTS");
     let needed = tools::NODE_MAJOR_MIN;

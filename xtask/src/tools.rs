@@ -51,9 +51,6 @@ pub const WASM_SPLIT: CargoTool = CargoTool {
     minutes: 1,
 };
 
-/// The release of binaryen; its npm package has two zeros more.
-pub const WASM_OPT_VERSION: &str = "132";
-
 /// The first Node.js that playwright-core runs on.
 pub const NODE_MAJOR_MIN: u32 = 20;
 
@@ -202,7 +199,6 @@ mod tests {
         assert!(project_file("Cargo.lock").contains(&locked));
 
         let npm = project_file("package.json");
-        assert!(npm.contains(&format!("\"binaryen\": \"{WASM_OPT_VERSION}.0.0\"")));
         assert!(npm.contains(&format!("\"node\": \">={NODE_MAJOR_MIN}\"")));
     }
 }
