@@ -5,16 +5,16 @@
 //   node tests/browser/bench.mjs FILE      the same without building; FILE is what
 //                                          `interleave bench --json` printed
 //   … --write                              rewrites docs/benchmarks.md
-//   … --only sizes,load,frames,diagram,idle,rates,seek,memory,hostile,hours
+//   … --only sizes,load,embeds,frames,gossip,diagram,idle,rates,seek,memory,search,hostile,hours
 
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { brotliCompressSync, constants } from 'node:zlib';
 import { isLater } from '../../xtask/later.mjs';
-import { dist, launch, project, serve } from './site.mjs';
+import { dist, launch, library, project, serve } from './site.mjs';
 
 const KB = 1_000;
 const MB = 1_000_000;
@@ -26,6 +26,7 @@ const { values: options, positionals } = parseArgs({
   options: { write: { type: 'boolean' }, only: { type: 'string' } },
 });
 const native = positionals.length ? JSON.parse(readFileSync(positionals[0], 'utf8')) : undefined;
+const program = process.env.INTERLEAVE ?? join(project, 'target/page/interleave');
 const rows = [];
 
 /** A row of the table: what, the result, the budget, and whether it is kept. */
@@ -49,6 +50,7 @@ function sizes() {
   const params = { [constants.BROTLI_PARAM_QUALITY]: 11 };
   const files = readdirSync(dist, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
+    .filter((entry) => entry.name.startsWith('split_') || !isLater(join(entry.parentPath, entry.name)))
     .map((entry) => {
       const path = join(entry.parentPath ?? entry.path, entry.name);
       const [bytes, later] = [readFileSync(path), isLater(path)];
@@ -80,28 +82,44 @@ const SLOW_4G = {
 
 async function load(browser) {
   const server = await serve({ compress: true });
-  const loads = [];
-  // On the first visit the server compresses the files, so it does not count.
-  for (let visit = 0; visit < 4; visit += 1) {
-    const { page, cdp, close } = await visitor(browser);
-    await page.addInitScript(watchForButtons);
-    await cdp.send('Network.enable');
-    await cdp.send('Network.emulateNetworkConditions', SLOW_4G);
-    await cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-    await page.goto(`${server.root}#/`, { waitUntil: 'commit' });
-    await page.waitForFunction(() => globalThis.usableAt, undefined, { timeout: 120_000 });
-    const seen = await page.evaluate(() => ({
-      paint: performance.getEntriesByName('first-contentful-paint')[0]?.startTime,
-      usable: globalThis.usableAt,
-    }));
-    if (visit > 0) loads.push(seen);
-    await close();
+  for (const [place, address] of [['home', ''], ['laboratory', '#/']]) {
+    const loads = [];
+    // On the first visit the server compresses the files, so it does not count.
+    await slowVisit(browser, server.root + address);
+    while (loads.length < 3) loads.push(await slowVisit(browser, server.root + address));
+    const middle = (key) => ascending(loads.map((seen) => seen[key]))[1];
+    const [paint, usable, shift] = [middle('paint'), middle('usable'), middle('shift')];
+    row('First load', `${place}: text and poster`, ms(paint), '≤ 1.5 s', paint <= 1_500);
+    row('First load', `${place}: usable`, ms(usable), '≤ 5 s', usable <= 5_000);
+    row('First load', `${place}: layout shift`, shift.toFixed(3), '< 0.01', shift < 0.01);
   }
   await server.close();
-  const middle = (key) => ascending(loads.map((seen) => seen[key]))[1];
-  const [paint, usable] = [middle('paint'), middle('usable')];
-  row('First load', 'first paint, slow 4G, 4× CPU', ms(paint), '≤ 1.8 s', paint <= 1_800);
-  row('First load', 'usable, slow 4G, 4× CPU', ms(usable), '≤ 5 s', usable <= 5_000);
+}
+
+/** Visits an address with an empty cache, a slow network and a slow processor. */
+async function slowVisit(browser, address) {
+  const { page, cdp, close } = await visitor(browser, { serviceWorkers: 'block' });
+  await page.addInitScript(watchForButtons);
+  await page.addInitScript(sumLayoutShifts);
+  await cdp.send('Network.enable');
+  await cdp.send('Network.emulateNetworkConditions', SLOW_4G);
+  await cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  await page.goto(address, { waitUntil: 'commit' });
+  await page.waitForFunction(() => globalThis.usableAt, undefined, { polling: 500, timeout: 120_000 });
+  const seen = await page.evaluate(() => ({
+    paint: performance.getEntriesByName('first-contentful-paint')[0]?.startTime,
+    usable: globalThis.usableAt,
+    shift: globalThis.layoutShift,
+  }));
+  await close();
+  return seen;
+}
+
+/** Runs in the page: records the cumulative layout shift. */
+function sumLayoutShifts() {
+  globalThis.layoutShift = 0;
+  const add = (list) => list.getEntries().forEach(({ value }) => (globalThis.layoutShift += value));
+  new PerformanceObserver(add).observe({ type: 'layout-shift', buffered: true });
 }
 
 /** Runs in the page: records when the transport was first painted. */
@@ -114,12 +132,43 @@ function watchForButtons() {
   watch.observe(document, { childList: true, subtree: true });
 }
 
-async function visitor(browser, viewport = { width: 1440, height: 900 }) {
-  const context = await browser.newContext({ viewport });
+async function visitor(browser, settings = {}) {
+  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, ...settings });
   const page = await context.newPage();
   page.on('pageerror', (error) => console.error(`the page threw: ${error}`));
   const cdp = await context.newCDPSession(page);
   return { page, cdp, close: () => context.close() };
+}
+
+// --- embeds -------------------------------------------------------------------------------------
+
+const EMBEDDED = ['raft-first-election', 'raft-split-vote', 'raft-figure-8', 'paxos-duel',
+  'raft-beside-multi-paxos', 'clocks-smaller-not-earlier', 'consistent-hashing-mod-n', 'mvcc-write-skew'];
+
+/** An article on another site with eight figures, read from top to bottom. */
+async function embeds(browser) {
+  const server = await serve({ compress: true, headers: { 'cache-control': 'max-age=600' } });
+  const directory = mkdtempSync(join(tmpdir(), 'interleave-'));
+  const figure = (id) =>
+    `<p><iframe src="${server.root}?embed=1#/g/${id}" width="720" height="480" loading="lazy"></iframe>`;
+  writeFileSync(join(directory, 'index.html'), EMBEDDED.map(figure).join('\n'));
+  const article = await serve({ directory });
+  const { page, close } = await visitor(browser);
+  await page.goto(article.root, { timeout: 120_000 });
+  for (const frame of await page.locator('iframe').all()) {
+    await frame.scrollIntoViewIfNeeded();
+    await frame.contentFrame().locator('#app[data-status=paused]').waitFor();
+  }
+  row('Embeds', 'eight figures of six systems: downloaded', kb(server.sent()), '≤ 1 MB', server.sent() <= MB);
+  // The browser goes on compiling and collecting garbage for a while.
+  await page.waitForTimeout(15_000);
+  const system = await browser.newBrowserCDPSession();
+  const [before, seconds] = [await worked(system), 15];
+  await page.waitForTimeout(seconds * 1_000);
+  const percent = (((await worked(system)) - before) / seconds) * 100;
+  row('Embeds', 'eight figures at rest: processor', `${percent.toFixed(1)} %`, '≤ 1 %', percent <= 1);
+  await Promise.all([close(), server.close(), article.close()]);
+  rmSync(directory, { recursive: true });
 }
 
 // --- frames -------------------------------------------------------------------------------------
@@ -157,12 +206,26 @@ async function frames(browser, server) {
   }
 }
 
+/** The largest clusters of the library, played without pauses at captions. */
+async function gossip(browser, server) {
+  for (const id of ['gossip-push-pull', 'swim-large']) {
+    const { page, cdp, close } = await visitor(browser);
+    await visit(page, server, new Map(library()).get(id).replaceAll(/^say .*\n/gm, ''), 0);
+    await page.locator('#play').click();
+    await page.waitForTimeout(2_000);
+    await cdp.send('Performance.enable');
+    const { rate, script } = await watched(page, cdp, 5_000);
+    row('Frames', `64 nodes, ${id}: frames a second`, `${rate.toFixed(1)} (script ${ms(script)})`, '60', rate >= 59);
+    await close();
+  }
+}
+
 /** Opens a text at a virtual time, in seconds, by a link. */
 async function visit(page, server, text, at) {
   const fragment = linkOf(text, at);
   await page.goto(server.root + fragment);
   await page.waitForSelector('html[data-boot=ready]', { state: 'attached' });
-  await page.waitForSelector('#play');
+  await page.waitForSelector('#app[data-status]:not([data-status=seeking])', { timeout: 120_000 });
 }
 
 /** Waits until a run has at least so many events. Returns how many it has when it rests. */
@@ -179,7 +242,6 @@ async function eventsOf(page, least) {
 
 /** The link from the command line, which uses the same code as the page. */
 function linkOf(text, at) {
-  const program = process.env.INTERLEAVE ?? join(project, 'target/page/interleave');
   return execFileSync(program, ['link', '-', '--at', `${at}s`], { input: text, encoding: 'utf8' }).trim();
 }
 
@@ -237,7 +299,7 @@ async function diagram(browser, server) {
   for (const [look, out] of [['some fifty in sight', 0], ['all in sight', 60]]) {
     const { page, cdp, close } = await visitor(browser);
     await visit(page, server, HASTY, 1.35);
-    const head = await eventsOf(page, 10_000);
+    await eventsOf(page, 10_000);
     await page.keyboard.press('g');
     await page.waitForFunction(() => document.querySelector('.spacetime canvas')?.width > 0);
     await page.evaluate(turnWheel, { ctrlKey: true, deltaY: 100, times: out });
@@ -379,8 +441,7 @@ const HASTY = [
 async function seek(browser, server) {
   const { page, close } = await visitor(browser);
   await visit(page, server, HASTY, 11.6);
-  const head = await page.evaluate(() => Number(document.getElementById('app').dataset.head));
-  if (head < 100_000) throw new Error(`the long run has ${head} events only`);
+  const head = await eventsOf(page, 100_000);
   const spent = ascending(
     await page.evaluate((last) => {
       let state = 1;
@@ -404,8 +465,7 @@ async function memory(browser, server) {
   const { page, cdp, close } = await visitor(browser);
   await page.addInitScript(keepMemory);
   await visit(page, server, HASTY, 112);
-  const head = await page.evaluate(() => Number(document.getElementById('app').dataset.head));
-  if (head < 1_000_000) throw new Error(`the long run has ${head} events only`);
+  const head = await eventsOf(page, 1_000_000);
   const wasm = await page.evaluate(() => globalThis.wasmMemory.buffer.byteLength);
   await cdp.send('Performance.enable');
   const { metrics } = await cdp.send('Performance.getMetrics');
@@ -432,6 +492,30 @@ function keepMemory() {
       return result;
     };
   }
+}
+
+// --- search -------------------------------------------------------------------------------------
+
+/** The same exhaustive search in the page's worker and on the command line. */
+async function search(browser, server) {
+  const text = 'interleave 1\nraft nodes=3 clients=0\n';
+  const { page, close } = await visitor(browser, { serviceWorkers: 'block' });
+  await visit(page, server, text, 0);
+  await page.getByRole('tab', { name: /^Properties/ }).click();
+  await page.getByRole('button', { name: 'Find a counterexample…' }).first().click();
+  await page.locator('#find-method').selectOption('Every order of events');
+  const begin = performance.now();
+  await page.locator('#find-go').click();
+  const answer = await page.locator('#find-answer').getByText(/ states/).innerText({ timeout: 300_000 });
+  const states = Number(/([\d,]+) states/.exec(answer)[1].replaceAll(',', ''));
+  const here = states / ((performance.now() - begin) / 1_000);
+  await close();
+  // The worker has one processor, so the command line gets one, too.
+  const command = ['-c', '0', program, 'explore', '-', '--states', String(states), '--json'];
+  const report = JSON.parse(execFileSync('taskset', command, { input: text, encoding: 'utf8' }));
+  const there = (report.states_per_second * report.distinct) / report.states;
+  row('Search', 'Raft, 3 servers: distinct states a second, browser/native',
+    `${here.toFixed(0)}/${there.toFixed(0)} = ${(here / there).toFixed(2)}`, '≥ 0.5', here >= there / 2);
 }
 
 // --- what strangers may send --------------------------------------------------------------------
@@ -515,7 +599,6 @@ const HOURS = 3;
 
 /** Runs a scenario on the command line, up to a time. */
 function runNatively(id, until) {
-  const program = process.env.INTERLEAVE ?? join(project, 'target/page/interleave');
   const given = ['run', id, '--until', until, '--json'];
   try {
     return JSON.parse(execFileSync(program, given, { encoding: 'utf8', maxBuffer: 2 ** 28 }));
@@ -527,7 +610,6 @@ function runNatively(id, until) {
 
 /** The scenario of the library with the most events in its first minute. */
 function busiest() {
-  const program = process.env.INTERLEAVE ?? join(project, 'target/page/interleave');
   const { library } = JSON.parse(execFileSync(program, ['list', '--json'], { encoding: 'utf8' }));
   const counts = library.map(({ id }) => [id, runNatively(id, '60s')]);
   const single = counts.filter(([, end]) => !end.lanes).map(([id, end]) => [id, end.steps]);
@@ -594,7 +676,7 @@ function page(version) {
     .replaceAll(/\{table: ([^}]+)\}/g, (_, group) => table(group));
 }
 
-const parts = { sizes, load, frames, diagram, idle, rates, seek, memory, hostile, hours };
+const parts = { sizes, load, embeds, frames, gossip, diagram, idle, rates, seek, memory, search, hostile, hours };
 const chosen = options.only?.split(',') ?? Object.keys(parts);
 const browser = await launch(['--enable-precise-memory-info']);
 const server = await serve();

@@ -90,7 +90,7 @@ const TYPES = {
 
 /**
  * Serves `dist/` below `base`, on a port that the system chooses; with `compress` as public hosts
- * do, each file compressed once.
+ * do, each file compressed once. Then `sent()` returns the number of bytes so far.
  */
 export async function serve({ base = '/', headers = {}, types = {}, directory = dist, compress } = {}) {
   const packed = new Map();
@@ -98,6 +98,7 @@ export async function serve({ base = '/', headers = {}, types = {}, directory = 
     throw new Error(`${directory} holds no page: run \`cargo xtask build\` first`);
   }
   const requests = [];
+  let sent = 0;
   const server = createServer((request, response) => {
     const path = decodeURIComponent(new URL(request.url, 'http://server').pathname);
     requests.push(path);
@@ -111,6 +112,7 @@ export async function serve({ base = '/', headers = {}, types = {}, directory = 
     const type = { ...TYPES, ...types }[extname(found)] ?? 'application/octet-stream';
     if (!compress) return answer(response, 200, type, readFileSync(found), common);
     if (!packed.has(found)) packed.set(found, brotliCompressSync(readFileSync(found)));
+    sent += packed.get(found).length;
     const encoded = { ...common, 'content-encoding': 'br' };
     answer(response, 200, type, packed.get(found), encoded);
   });
@@ -120,7 +122,7 @@ export async function serve({ base = '/', headers = {}, types = {}, directory = 
     server.closeAllConnections();
     return new Promise((done) => server.close(done));
   };
-  return { origin, root: origin + base, requests, close };
+  return { origin, root: origin + base, requests, sent: () => sent, close };
 }
 
 export const FRAME_PATH = '/__frame';
