@@ -118,3 +118,9 @@ fn a_deposed_leader_sends_its_waiting_clients_elsewhere() {
     assert_eq!(seen.answers, [(C1, 1, Answer::Redirect(None))]);
     assert!(lab.state.requests.waiting.is_empty());
 }
+
+#[test]
+fn the_note_of_a_request_names_its_index() {
+    let seen = Lab::leader(2, &[1]).request(C1, 1, "put x 1");
+    assert_eq!(seen.text("request_appended"), "put x 1 at index 3");
+}

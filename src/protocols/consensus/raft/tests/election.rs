@@ -1,6 +1,7 @@
 //! Figure 2: elections, terms, and what is persistent.
 
 use super::lab::*;
+use crate::protocols::blocks::quorum::bit;
 use crate::protocols::consensus::raft::state::Role;
 use crate::protocols::consensus::raft::{ELECTION, HEARTBEAT, Msg};
 
@@ -50,6 +51,7 @@ fn the_same_vote_twice_counts_once_and_refusals_do_not_count() {
     lab.receive(N3, vote(1, false));
     lab.receive(N3, vote(1, false));
     lab.receive(N4, vote(1, false));
+    assert_eq!(lab.state.votes_refused, bit(N3) | bit(N4));
     assert_eq!(lab.state.role, Role::Candidate);
     lab.receive(N5, vote(1, true));
     assert_eq!(lab.state.role, Role::Leader);
@@ -75,6 +77,7 @@ fn an_even_cluster_needs_more_than_half() {
     assert_eq!(lab.state.role, Role::Candidate);
     let mut flawed = Lab::new(4, &["quorum_too_small"]);
     flawed.timer(ELECTION);
+    assert_eq!(flawed.state.role, Role::Candidate, "the flaw still needs 2 of 4 votes");
     flawed.receive(N2, vote(1, true));
     assert_eq!(flawed.state.role, Role::Leader);
 }

@@ -4,6 +4,7 @@ mod lab;
 
 mod clients;
 mod election;
+mod recovery;
 mod replication;
 mod shown;
 

@@ -1,9 +1,12 @@
 //! Figure 2: AppendEntries, its results, and when an entry counts as committed.
 
+use std::rc::Rc;
+
 use super::lab::*;
 use crate::protocols::consensus::raft::log::{Index, Term};
 use crate::protocols::consensus::raft::state::Role;
-use crate::protocols::consensus::raft::{AppendOutcome, HEARTBEAT};
+use crate::protocols::consensus::raft::{AppendOutcome, HEARTBEAT, Msg};
+use crate::sim::digest::Digest;
 
 const FIGURE_7: [Term; 10] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 
@@ -190,6 +193,89 @@ fn a_probe_sends_a_batch_and_waits() {
     assert_eq!(lab.timer(HEARTBEAT).appends()[0], (2, 2, vec![1, 4, 4], 0), "again");
     let seen = lab.receive(N2, success(7, 2, 5));
     assert_eq!(seen.appends(), [(2, 5, vec![5, 5, 6], 0)]);
+}
+
+/// The leader's log may have changed since that term, so the index may mean another entry.
+#[test]
+fn acknowledgements_of_an_earlier_term_commit_nothing() {
+    let mut lab = Lab::leader(4, &[1, 2]);
+    for from in [N2, N3] {
+        assert_eq!(lab.receive(from, success(2, 2, 3)).notes, ["stale_reply_ignored"]);
+    }
+    assert_eq!((lab.state.commit_index, lab.state.peers[1].match_index), (0, 0));
+}
+
+#[test]
+fn each_follower_gets_the_entries_from_its_own_next_index() {
+    let mut lab = Lab::leader(4, &[1, 2]);
+    lab.receive(N3, conflict(4, 2, (1, 1, 1)));
+    let appends = lab.timer(HEARTBEAT).appends();
+    assert_eq!(appends[..3], [(2, 2, vec![4], 0), (3, 1, vec![2, 4], 0), (4, 2, vec![4], 0)]);
+}
+
+#[test]
+fn messages_with_the_same_entries_share_their_memory() {
+    let mut lab = Lab::leader(2, &[]);
+    lab.receive(N3, success(2, 0, 1));
+    let entries = |(_, msg)| match msg {
+        Msg::AppendEntries(request) => request.entries,
+        _ => None,
+    };
+    let batches: Vec<_> = lab.timer(HEARTBEAT).sent.into_iter().filter_map(entries).collect();
+    assert_eq!(batches.len(), 3, "n3 needs no entries");
+    assert!(batches.iter().all(|batch| Rc::ptr_eq(batch, &batches[0])));
+}
+
+#[test]
+fn probing_ends_only_when_the_logs_agree_up_to_the_probe() {
+    let mut lab = Lab::leader(4, &[1, 2]);
+    assert!(lab.receive(N2, success(4, 0, 1)).sent.is_empty());
+    assert!(lab.state.peers[1].probing);
+    assert_eq!(lab.receive(N2, success(4, 2, 3)).notes, ["follower_matched"]);
+    assert!(lab.receive(N2, success(4, 2, 3)).notes.is_empty());
+}
+
+#[test]
+fn only_a_new_copy_of_an_uncommitted_entry_reports_a_withheld_commit() {
+    let mut lab = Lab::with(3, &[1, 2]);
+    lab.receive(N2, append(3, (2, 2), &[], 1));
+    lab.lead();
+    lab.receive(N2, success(4, 1, 2));
+    assert!(lab.receive(N3, success(4, 1, 2)).notes.contains(&"commit_withheld"));
+    assert!(lab.receive(N3, success(4, 1, 2)).notes.is_empty(), "a duplicate");
+    assert!(lab.receive(N4, success(4, 0, 1)).notes.is_empty(), "entry 1 is committed");
+}
+
+#[test]
+fn a_leader_skips_a_whole_term_that_only_the_follower_has() {
+    let mut lab = Lab::leader(5, &[1, 1, 1, 1, 4]);
+    // The follower's log has the terms 1, 2, 2, 2, 2.
+    let seen = lab.receive(N2, conflict(5, 5, (2, 2, 5)));
+    assert_eq!(seen.appends(), [(2, 1, vec![1, 1, 1], 0)]);
+}
+
+#[test]
+fn the_notes_of_a_follower_say_what_it_stores_and_why_it_refuses() {
+    let mut lab = Lab::with(4, &[1]);
+    for (previous, id, text) in [
+        ((1, 1), "entries_appended", "2 entries up to 3"),
+        ((1, 1), "entries_known", "2 to 3 are in the log already"),
+        ((4, 5), "append_refused", "the log ends at 3, before 5"),
+        ((2, 1), "append_refused", "index 1 holds term 1, not 2"),
+    ] {
+        assert_eq!(lab.receive(N2, append(4, previous, &[4, 4], 0)).text(id), text);
+    }
+}
+
+/// Exhaustive search treats states with the same hash as one state.
+#[test]
+fn logs_are_compared_and_hashed_by_their_entries() {
+    let (mut log, short) = (entries(&[1, 2]), entries(&[1]));
+    assert_ne!(log, short);
+    assert_ne!(Digest::of(&log), Digest::of(&short));
+    log.truncate_from(2);
+    assert_eq!(log, short);
+    assert_eq!(Digest::of(&log), Digest::of(&short));
 }
 
 /// The followers of Figure 7, and the next step of a leader of term 8 after one refusal.
