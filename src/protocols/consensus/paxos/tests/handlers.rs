@@ -169,3 +169,67 @@ fn a_crash_leaves_what_the_paper_puts_on_stable_storage() {
         assert_eq!(text(&new), text(&fresh));
     }
 }
+
+#[test]
+fn a_proposer_that_is_not_an_acceptor_does_not_count_itself() {
+    let paxos = paxos((5, 3, 1), &[]);
+    let mut state = paxos.init(N4);
+    assert_eq!(request(&paxos, &mut state, "x").sent.len(), 3);
+    assert_eq!((state.promised, state.promises), (Ballot::default(), 0));
+}
+
+#[test]
+fn quorum_too_small_needs_two_promises_of_five() {
+    let paxos = all(&["quorum_too_small"]);
+    let mut state = paxos.init(N1);
+    request(&paxos, &mut state, "x");
+    assert_eq!(state.phase, Phase::Prepare);
+    receive(&paxos, &mut state, N2, promise(1, N1, None));
+    assert_eq!(state.phase, Phase::Accept);
+}
+
+#[test]
+fn a_proposer_adopts_the_first_reported_value_of_a_reused_ballot() {
+    let paxos = all(&["ballot_reused"]);
+    let mut state = paxos.init(N2);
+    request(&paxos, &mut state, "x");
+    receive(&paxos, &mut state, N3, promise(1, N2, Some(proposal(1, N1, "y"))));
+    receive(&paxos, &mut state, N4, promise(1, N2, Some(proposal(1, N1, "z"))));
+    assert_eq!(state.proposed.as_deref(), Some("y"));
+}
+
+#[test]
+fn an_inquiry_starts_a_ballot_unless_one_is_in_progress() {
+    let paxos = all(&[]);
+    let mut state = paxos.init(N1);
+    for _ in 0..2 {
+        receive(&paxos, &mut state, N5, Msg::Inquire);
+        assert_eq!((state.phase, state.ballot), (Phase::Prepare, ballot(1, N1)));
+    }
+}
+
+#[test]
+fn phase_2_has_its_own_timeout_unless_the_proposer_is_backing_off() {
+    for overtaken in [false, true] {
+        let paxos = all(&[]);
+        let mut state = paxos.init(N1);
+        request(&paxos, &mut state, "x");
+        if overtaken {
+            let nack = Msg::Nack { ballot: ballot(1, N1), promised: ballot(1, N2) };
+            receive(&paxos, &mut state, N2, nack);
+        }
+        receive(&paxos, &mut state, N3, promise(1, N1, None));
+        let seen = receive(&paxos, &mut state, N4, promise(1, N1, None));
+        assert_eq!(seen.timers.contains(&(RETRY, true)), !overtaken);
+        assert_eq!(fire(&paxos, &mut state, RETRY).notes.contains(&"timed_out"), !overtaken);
+    }
+}
+
+#[test]
+fn a_proposer_that_knows_the_chosen_value_does_not_retry() {
+    let paxos = all(&[]);
+    let mut state = State { learned: Some("x".into()), ..paxos.init(N1) };
+    receive(&paxos, &mut state, N5, Msg::Inquire);
+    assert!(fire(&paxos, &mut state, RETRY).sent.is_empty());
+    assert_eq!(state.phase, Phase::Idle);
+}

@@ -4,4 +4,5 @@ mod explore;
 mod handlers;
 mod lab;
 mod published;
+mod recovery;
 mod shown;

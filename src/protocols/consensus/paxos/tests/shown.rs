@@ -149,3 +149,17 @@ fn a_ballot_has_one_value_and_is_begun_once_and_what_is_learned_is_chosen() {
     watched.at(N1, |_, state| state.ballot = ballot(2, N1));
     assert!(watched.found().contains(&"ballot_new"));
 }
+
+#[test]
+fn every_message_has_the_kind_of_its_name() {
+    for (msg, name) in [
+        (Msg::Prepare(ballot(1, N1)), "Prepare"),
+        (promise(1, N1, None), "Promise"),
+        (accept(1, N1, "x"), "Accept"),
+        (Msg::Accepted(proposal(1, N1, "x")), "Accepted"),
+        (Msg::Nack { ballot: ballot(1, N1), promised: ballot(1, N2) }, "Nack"),
+        (Msg::Inquire, "Inquire"),
+    ] {
+        assert_eq!(Paxos::INFO.messages[Paxos::kind(&msg)].id, name);
+    }
+}
