@@ -87,3 +87,13 @@ fn sessions_are_rebuilt_after_a_crash() {
     lab.receive(N2, heartbeat("1.2", 1));
     assert_eq!(lab.state.machine, machine);
 }
+
+#[test]
+fn a_leader_records_each_new_request_for_the_validity_check() {
+    let mut lab = Lab::leader(&[]);
+    for client in [C1, C2, C1] {
+        lab.request(client, 1, "put x 1");
+    }
+    assert_eq!(lab.state.intake.count, 2);
+    assert_eq!(lab.state.intake.last.as_deref(), Some(&asked(C2, 1, "put x 1")));
+}

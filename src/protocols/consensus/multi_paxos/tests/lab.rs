@@ -35,6 +35,8 @@ pub struct Seen {
     pub timers: Vec<&'static str>,
     pub answers: Vec<(NodeId, u64, Answer<KeyValueOut>)>,
     pub notes: Vec<&'static str>,
+    /// The text of each note.
+    pub texts: Vec<String>,
 }
 
 impl Lab {
@@ -142,6 +144,7 @@ impl Lab {
                     assert!(info.notes.iter().any(|note| note.id == id), "{id}");
                     assert!(!text.is_empty(), "{id} says nothing");
                     seen.notes.push(id);
+                    seen.texts.push(text);
                 }
             }
         }
@@ -150,6 +153,11 @@ impl Lab {
 }
 
 impl Seen {
+    /// The text of the first note with this id.
+    pub fn text(&self, id: &str) -> &str {
+        &self.texts[self.notes.iter().position(|note| *note == id).expect(id)]
+    }
+
     /// The only message that was sent.
     pub fn only(&self) -> &Msg {
         assert_eq!(self.sent.len(), 1, "{:?}", self.sent);

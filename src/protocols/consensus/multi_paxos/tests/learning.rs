@@ -28,6 +28,7 @@ fn of_what_was_accepted_in_another_ballot_it_cannot_be_told() {
     assert_eq!(seen.sent, [(N3, Msg::Learn(Learn { first: 1 }))]);
     let seen = lab.receive(N3, chosen(1, &[proposal("2.3", "put x 2")], 1));
     assert_eq!(seen.notes, ["applied", "caught_up"]);
+    assert_eq!(seen.text("caught_up"), "slots 1 to 1 are learned");
     assert_eq!((lab.state.chosen, lab.value()), (1, Some("2")));
     let own = lab.state.accepted.get(1);
     assert_eq!(own, Some(&proposal("1.2", "put x 1")), "learning is not accepting");

@@ -9,4 +9,5 @@ mod learning;
 mod naive;
 mod phase1;
 mod phase2;
+mod recovery;
 mod shown;

@@ -62,6 +62,7 @@ fn a_majority_of_promises_makes_a_leader_and_a_promise_counts_once() {
 fn a_small_quorum_is_a_flaw() {
     let mut lab = Lab::new(&["quorum_too_small"]);
     lab.timer(ELECTION);
+    assert_eq!(lab.state.role, Role::Candidate, "the flaw still needs 2 of 5 promises");
     lab.receive(N2, promise(ballot("1.1"), &[]));
     assert_eq!(lab.state.role, Role::Leader);
 }
@@ -98,6 +99,13 @@ fn a_higher_ballot_ends_leadership_whatever_it_comes_with() {
         assert!(lab.state.open.is_empty() && lab.state.queue.is_empty());
         assert_eq!(seen.answers.len(), 4, "who waits is sent elsewhere");
     }
+}
+
+#[test]
+fn a_refusal_that_ends_leadership_is_not_reported_as_stale() {
+    let seen = Lab::leader(&[]).receive(N2, nack("1.1", "2.2"));
+    assert_eq!(seen.notes, ["stepped_down"]);
+    assert_eq!(seen.text("stepped_down"), "no longer leader of ballot 1.1: 2.2");
 }
 
 #[test]

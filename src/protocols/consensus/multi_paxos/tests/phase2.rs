@@ -2,6 +2,7 @@
 
 use super::lab::*;
 use crate::protocols::consensus::multi_paxos::*;
+use crate::sim::digest::Digest;
 
 #[test]
 fn a_request_is_proposed_to_all_and_chosen_by_a_majority() {
@@ -141,4 +142,20 @@ fn the_example_of_the_paper() {
     assert_eq!(lab.state.applied, 139, "138 and 139 were known already");
     assert_eq!(seen.proposed(), ["140 get x (c1)"]);
     assert_eq!(lab.request(C2, 1, "put x 1").proposed(), ["141 put x 1 (c2)"]);
+}
+
+/// Exhaustive search treats states with the same hash as one state.
+#[test]
+fn ledgers_are_compared_and_hashed_by_their_slots_in_any_order_of_arrival() {
+    let [ordered, reordered, other] = [[1, 3], [3, 1], [2, 3]].map(|slots| {
+        let mut lab = Lab::new(&[]);
+        for slot in slots {
+            lab.receive(N2, accept("1.2", slot, "", 0));
+        }
+        lab.state.accepted
+    });
+    assert_eq!(ordered, reordered);
+    assert_eq!(Digest::of(&ordered), Digest::of(&reordered));
+    assert_ne!(ordered, other);
+    assert_ne!(Digest::of(&ordered), Digest::of(&other));
 }

@@ -200,3 +200,19 @@ fn what_is_given_wrongly_is_said() {
     let many = format!("log{}", " 1.1".repeat(201));
     assert_eq!(give(&many).expect_err("too many"), "at most 200 slots can be given");
 }
+
+#[test]
+fn every_message_has_the_kind_of_its_name() {
+    for (msg, name) in [
+        (prepare("1.1", 1), "Prepare"),
+        (promise(ballot("1.1"), &[]), "Promise"),
+        (accept("1.1", 1, "", 0), "Accept"),
+        (accepted("1.1", 1), "Accepted"),
+        (nack("1.1", "1.2"), "Nack"),
+        (heartbeat("1.1", 0), "Heartbeat"),
+        (Msg::Learn(Learn { first: 1 }), "Learn"),
+        (chosen(1, &[], 0), "Chosen"),
+    ] {
+        assert_eq!(MultiPaxos::INFO.messages[MultiPaxos::kind(&msg)].id, name);
+    }
+}
