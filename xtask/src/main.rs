@@ -4,6 +4,7 @@
 
 mod arguments;
 mod bench;
+mod mutants;
 mod page;
 mod release;
 mod run;
@@ -59,6 +60,12 @@ const COMMANDS: &[Command] = &[
         usage: "screenshots [NAME…] [--no-build]",
         summary: "set up what is missing, then make the pictures of target/screenshots/",
         run: bench::screenshots,
+    },
+    Command {
+        name: "mutants",
+        usage: "mutants [ENGINE…] [--iterate]",
+        summary: "put small bugs into the consensus engines, and list those that no test catches",
+        run: mutants::mutants,
     },
     Command {
         name: "help",

@@ -51,6 +51,15 @@ pub const WASM_SPLIT: CargoTool = CargoTool {
     minutes: 1,
 };
 
+/// Mutation testing. The page does not need it.
+pub const MUTANTS: CargoTool = CargoTool {
+    program: "cargo-mutants",
+    package: "cargo-mutants",
+    version: "27.1.0",
+    features: &[],
+    minutes: 2,
+};
+
 /// The release of binaryen; its npm package has two zeros more.
 pub const WASM_OPT_VERSION: &str = "132";
 
@@ -90,12 +99,14 @@ fn compile(tools: &[&CargoTool], home: &Path) -> Result<(), Failure> {
     let names: Vec<&str> = tools.iter().map(|tool| tool.program).collect();
     let cores = thread::available_parallelism().map_or(1, usize::from);
     let minutes = tools.iter().map(|tool| tool.minutes).sum::<usize>().div_ceil(cores);
-    run::say(&format!(
-        "compiling {}, only this once: about {minutes} min on {cores} cores; the first build of \
-         the page takes {} min more",
-        names.join(", "),
-        PAGE_MINUTES.div_ceil(cores)
-    ));
+    let list = names.join(", ");
+    let mut line =
+        format!("compiling {list}, only this once: about {minutes} min on {cores} cores");
+    if names != [MUTANTS.program] {
+        let more = PAGE_MINUTES.div_ceil(cores);
+        line += &format!("; the first build of the page takes {more} min more");
+    }
+    run::say(&line);
     // The tools have many dependencies in common: a shared directory compiles each only once.
     let shared = home.join("target");
     for tool in tools {
