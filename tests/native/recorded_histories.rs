@@ -295,3 +295,32 @@ fn porcupine() {
     judged::<Register>(porcupine_log);
     judged::<Texts>(porcupine_maps);
 }
+
+fn verdict(text: &str) -> Result<Option<bool>, String> {
+    let recordings = recording::read(text)?;
+    Ok(finish(judge(&recordings[0], None, None, Limits::default())?).0.kept)
+}
+
+#[test]
+fn values_that_would_be_misread_are_refused() {
+    for (call, end, why) in [
+        (":txn [[:w :x {:a 1}]]", ":txn [[:w :x {:a 1}]]", "numbers or texts"),
+        (":txn [[:r :x nil]]", ":txn [[:r :x {:a 2}]]", "numbers or texts"),
+        (":write {:a 1}", ":write {:a 1}", "a number, a text or nil"),
+        (":read nil", ":read [7 8 9]", "a number, a text or nil"),
+        (":read [5 nil]", ":read [9 nil]", "the key of its read"),
+        (":write 1", ":read 7", "differs from the call of line 1"),
+        (":cas [5 [nil 1]]", ":cas [5 [nil 1]]", "from or to nil"),
+        (":write 1", ":write 1\n0 :invoke :read 1", "has a key"),
+    ] {
+        let error = verdict(&format!("0 :invoke {call}\n0 :ok {end}\n")).expect_err(call);
+        assert!(error.starts_with("line ") && error.contains(why), "{error}");
+    }
+}
+
+#[test]
+fn other_fields_and_a_byte_order_mark_hide_no_event() {
+    let text = "\u{feff}{:type :invoke :f :read :process 0 :meta 1 :latency ##Inf}\n\
+                {:type :ok :f :read :value 2 :process 0 :meta 1}";
+    assert_eq!(verdict(text), Ok(Some(false)));
+}

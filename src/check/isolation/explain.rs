@@ -7,7 +7,7 @@ use super::reads::Fault;
 use super::report::Report;
 use super::versions::{Seen, Versions};
 use crate::order::sort_by_key;
-use crate::service::{Access, Consistency};
+use crate::service::{Access, Consistency, Found};
 
 /// How many transactions of an order are written out.
 const LINES_MAX: usize = 40;
@@ -108,6 +108,10 @@ fn line(versions: &Versions<'_>, transaction: usize) -> String {
     let mut did = Vec::new();
     for (at, access) in whole.accesses.iter().enumerate().take(ACCESSES_MAX) {
         did.push(match access {
+            // The value is known even if its writer is not.
+            Access::Read { key, found: Found::Value(Some(value)) } => {
+                format!("read {key} = {value}")
+            }
             Access::Read { key, found } => {
                 let key = versions.key(key);
                 read(versions, key, versions.seen(key, found))

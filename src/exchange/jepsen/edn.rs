@@ -34,6 +34,11 @@ impl Edn {
         }
     }
 
+    /// The value as a register holds it: a word or nothing. `None` for lists and maps.
+    pub fn scalar(&self) -> Option<Option<Rc<str>>> {
+        matches!(self, Edn::Nil | Edn::Word(_)).then(|| self.word().cloned())
+    }
+
     /// The elements of a list.
     pub fn list(&self) -> Option<&[Edn]> {
         match self {
@@ -99,7 +104,8 @@ impl<'a> Reader<'a> {
             Some('[') => Ok(Edn::List(self.items(']', depth)?)),
             Some('(') => Ok(Edn::List(self.items(')', depth)?)),
             Some('{') => self.map(depth),
-            Some('#') => self.tagged(depth),
+            // `##Inf` and `##NaN` are numbers.
+            Some('#') if !self.rest().starts_with("##") => self.tagged(depth),
             Some(')' | ']' | '}') => Err(self.fault("a value is missing")),
             Some(letter) => {
                 // A keyword is represented by its name.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::edn::{Edn, Reader};
-use super::service::{Answers, Request, words};
+use super::service::{Answers, REGISTER, Request, answer, words};
 use crate::check::isolation::{self, Status, Transaction};
 use crate::check::{History, Outcome};
 use crate::scenario::diagnostic::quote;
@@ -55,6 +55,7 @@ enum Ending {
 
 /// Parses all histories of a text. The error names the line.
 pub fn read(text: &str) -> Result<Vec<Recording>, String> {
+    let text = text.trim_start_matches('\u{feff}');
     let mut whole = Vec::new();
     let mut events = Events::default();
     let mut reader = Reader::new(text, 1);
@@ -71,7 +72,7 @@ pub fn read(text: &str) -> Result<Vec<Recording>, String> {
                 history.iter().try_for_each(|event| events.event(event, line))?;
                 let name = value.get("id").and_then(Edn::word).map(ToString::to_string);
                 whole.push(Recording { name, calls: events.calls });
-            } else if value.get("meta").is_none() {
+            } else if value.get("type").is_some() || value.get("meta").is_none() {
                 events.event(&value, line)?;
             }
             reader.skip(&['[', '(', ']', ')']);
@@ -197,9 +198,22 @@ impl Events {
         let Some(call) = self.open.remove(&process) else {
             return Err(format!("line {line}: {process} has an answer, but called nothing"));
         };
+        let called = &self.calls[call];
+        if differ(&called.asked.function, &asked.function) || differ(&called.asked.key, &asked.key)
+        {
+            let other = called.line;
+            return Err(format!(
+                "line {line}: the function or the key differs from the call of line {other}"
+            ));
+        }
         self.calls[call].end = Some(End { kind, value: asked.value, error, at, line });
         Ok(())
     }
+}
+
+/// Returns true if both events have a field, with different values.
+fn differ<T: PartialEq>(call: &Option<T>, end: &Option<T>) -> bool {
+    call.is_some() && end.is_some() && call != end
 }
 
 impl Recording {
@@ -233,7 +247,7 @@ impl Recording {
                 {
                     return Err(format!(
                         "line {line}: {element} is appended to {key} a second time, so that \
-                         nobody can tell whose it is"
+                         its writer is ambiguous"
                     ));
                 }
                 accesses.push(access);
@@ -259,10 +273,17 @@ impl Recording {
     /// Returns its calls as operations of a service. The error names the line.
     pub fn calls<S: Answers>(&self) -> Result<History<S>, String> {
         let asked = self.calls.iter().map(|call| {
-            let words = words(&call.asked, S::INFO.ops);
-            words.ok_or(format!("line {}: a request is neither a text nor a function", call.line))
+            words(&call.asked, S::INFO.ops).map_err(|why| format!("line {}: {why}", call.line))
         });
         let asked: Vec<Vec<Rc<str>>> = asked.collect::<Result<_, _>>()?;
+        let has_key = |words: &Vec<Rc<str>>| words.get(1).is_some_and(|key| **key != *REGISTER);
+        if let Some(odd) = asked.iter().position(|words| has_key(words) != has_key(&asked[0])) {
+            let (line, first) = (self.calls[odd].line, self.calls[0].line);
+            return Err(format!(
+                "line {line}: only one of this call and that of line {first} has a key; \
+                 a read of a single register is `:invoke :read nil`"
+            ));
+        }
         // Some stores return an empty text for a key that was never written.
         let empty = asked.iter().flatten().any(|word| word.is_empty());
         let mut history = History::new();
@@ -274,11 +295,8 @@ impl Recording {
             let Some(end) = &call.end else { continue };
             let out = match end.kind {
                 Ending::Ok => {
-                    let answer = match &end.value {
-                        // With a key of its own, the value stands behind it.
-                        Edn::List(list) if list.len() == 2 => &list[1],
-                        value => value,
-                    };
+                    let answer = answer(&words, &end.value);
+                    let answer = answer.map_err(|why| format!("line {}: {why}", end.line))?;
                     let answer = answer.word().filter(|word| empty || !word.is_empty());
                     let out = S::answer(&op, answer, call.asked.function.is_none());
                     Some(out.ok_or(format!("line {}: an answer is missing", end.line))?)
@@ -301,7 +319,8 @@ impl Recording {
 
 fn wrong_access(at: usize) -> String {
     format!(
-        "part {} is none of [\"append\",key,value], [\"w\",key,value], [\"r\",key,found]",
+        "part {} is none of [\"append\",key,value], [\"w\",key,value], [\"r\",key,found], \
+         with numbers or texts as values",
         at + 1
     )
 }
@@ -312,7 +331,7 @@ fn access(step: &Edn, answered: bool) -> Option<Access> {
     let key = key.word()?.clone();
     Some(match &**kind.word()? {
         "append" => Access::Append { key, element: value.word()?.clone() },
-        "w" => Access::Write { key, value: value.word().cloned(), version: None },
+        "w" => Access::Write { key, value: value.scalar()?, version: None },
         "r" => {
             let words = |list: &[Edn]| {
                 list.iter().map(|item| item.word().cloned()).collect::<Option<Vec<_>>>()
@@ -320,7 +339,7 @@ fn access(step: &Edn, answered: bool) -> Option<Access> {
             let found = match value {
                 _ if !answered => Found::Unknown,
                 Edn::List(list) => Found::List(words(list)?),
-                value => Found::Value(value.word().cloned()),
+                value => Found::Value(value.scalar()?),
             };
             Access::Read { key, found }
         }

@@ -6,7 +6,9 @@ use super::edn::Edn;
 use crate::service::{Consensus, KeyValue, KeyValueOp, KeyValueOut, OpInfo, Propose, Service};
 
 /// The key of a store with a single key.
-const REGISTER: &str = "register";
+pub(super) const REGISTER: &str = "register";
+
+const NOT_SCALAR: &str = "a value must be a number, a text or nil";
 
 /// Other tools' names for our operations.
 const NAMES: [(&str, &str); 4] = [("read", "get"), ("r", "get"), ("write", "put"), ("w", "put")];
@@ -59,13 +61,13 @@ impl Answers for Consensus {
 
 /// The words of a request as in a scenario: the operation, then its arguments. A store without keys
 /// is treated as one with a single key.
-pub(super) fn words(request: &Request, ops: &[OpInfo]) -> Option<Vec<Rc<str>>> {
+pub(super) fn words(request: &Request, ops: &[OpInfo]) -> Result<Vec<Rc<str>>, &'static str> {
     let Some(function) = &request.function else {
-        return Some(request.value.word()?.split(' ').map(Rc::from).collect());
+        let text = request.value.word().ok_or("a request is neither a text nor a function")?;
+        return Ok(text.split(' ').map(Rc::from).collect());
     };
     let mut args = Vec::new();
-    request.key.iter().for_each(|key| flatten(key, &mut args));
-    flatten(&request.value, &mut args);
+    request.key.iter().chain([&request.value]).try_for_each(|arg| flatten(arg, &mut args))?;
     let mut name = NAMES
         .iter()
         .find(|(theirs, _)| **theirs == **function)
@@ -73,18 +75,37 @@ pub(super) fn words(request: &Request, ops: &[OpInfo]) -> Option<Vec<Rc<str>>> {
     if name == "put" && args.last() == Some(&None) {
         name = "delete";
     }
+    if name == "cas" && args.iter().rev().take(2).any(Option::is_none) {
+        return Err("a `cas` from or to nil cannot be checked; write an initial value first");
+    }
     let mut words: Vec<Rc<str>> = args.into_iter().flatten().collect();
     let wanted = ops.iter().find(|op| op.name == name).map_or(&[][..], |op| op.args);
     if wanted.first() == Some(&"key") && words.len() + 1 == wanted.len() {
         words.insert(0, REGISTER.into());
     }
     words.insert(0, name.into());
-    Some(words)
+    Ok(words)
 }
 
-fn flatten(value: &Edn, words: &mut Vec<Option<Rc<str>>>) {
-    match value {
-        Edn::List(list) => list.iter().for_each(|item| flatten(item, words)),
-        value => words.push(value.word().cloned()),
+/// The value that a request returned. A read may name its key before the value.
+pub(super) fn answer<'a>(request: &[&str], value: &'a Edn) -> Result<&'a Edn, &'static str> {
+    let (key, value) = match value.list() {
+        Some([key, value]) => (Some(key), value),
+        _ => (None, value),
+    };
+    match request {
+        ["get", asked] if key.is_some_and(|key| *key != Edn::Word((*asked).into())) => {
+            Err("the answer is a pair that does not begin with the key of its read")
+        }
+        ["get", _] if value.scalar().is_none() => Err(NOT_SCALAR),
+        _ => Ok(value),
     }
+}
+
+fn flatten(value: &Edn, words: &mut Vec<Option<Rc<str>>>) -> Result<(), &'static str> {
+    if let Edn::List(list) = value {
+        return list.iter().try_for_each(|item| flatten(item, words));
+    }
+    words.push(value.scalar().ok_or(NOT_SCALAR)?);
+    Ok(())
 }
