@@ -173,3 +173,21 @@ test('the dialog for logs is accessible', async (fixture) => {
   await said(app, '5 events match');
   assert.deepEqual(await axe(), []);
 });
+
+test('a client history that is dropped onto the page is judged', async ({ open, app, page, axe }) => {
+  await open({ hash: '#/g/ping-first' });
+  await drop(page, 'history.txt', '0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read nil\n');
+  await said(app, /^Not linearizable/);
+  assert.deepEqual(await axe(), []);
+  await app().getByLabel('The store promises').selectOption({ label: 'sequential' });
+  await said(app, /^As promised: sequential/);
+  await app().getByLabel('The store promises').selectOption({ index: 0 });
+
+  const skew = ['invoke', 'ok'].flatMap((type) => [['x', 'y'], ['y', 'x']].map(([from, to], process) => (
+    { type, process, f: 'txn', value: [['r', from, null], ['w', to, 1]] })));
+  await drop(page, 'history.json', JSON.stringify(skew));
+  assert.match(await said(app, /^Not serializable/), /snapshot isolation/);
+
+  await drop(page, 'history.edn', '{:type :invoke :f :read :process 0}\n{:type :ok :f :read :process 1}');
+  await said(app, /line 2: p1 has an answer/);
+});

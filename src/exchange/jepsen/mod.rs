@@ -10,5 +10,7 @@ mod service;
 
 /// Returns true if a text is a client history: it contains an event of a call.
 pub fn is_history(text: &str) -> bool {
-    text.contains(":invoke") || text.contains("\"invoke\"")
+    // A scenario may use the word in a caption, and a log in a name such as `Server::invoke`.
+    let is_scenario = text.lines().any(|line| line.starts_with("interleave "));
+    !is_scenario && [" :invoke", "\t:invoke", "\"invoke\""].iter().any(|word| text.contains(word))
 }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::exchange::MAX_LOG;
 use crate::exchange::expression::is_log;
+use crate::exchange::jepsen::is_history;
 use crate::exchange::picture;
 use crate::scenario::limits::MAX_TEXT;
 use crate::ui::components::button::SmallButton;
@@ -48,7 +49,8 @@ pub fn OpenFile() -> Html {
         <>
             <SmallButton {onclick}>{"Open a file…"}</SmallButton>
             <input type="file" id="open-file" ref={field} hidden={true} tabindex="-1"
-                aria-hidden="true" accept=".scenario,.log,.txt,.svg,.png,text/plain" {onchange} />
+                aria-hidden="true" {onchange}
+                accept=".scenario,.log,.txt,.edn,.json,.jsonl,.svg,.png,.gif,text/plain" />
         </>
     }
 }
@@ -76,7 +78,7 @@ pub fn open_file(store: &Store, file: Option<File>) {
             false => JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string()),
         };
         let refused = match text {
-            Some(text) if wants_log || is_log(&text) => {
+            Some(text) if wants_log || is_log(&text) || is_history(&text) => {
                 return store.send(Command::OpenLog(name.into(), text.into()));
             }
             Some(text) if text.len() <= MAX_TEXT => return store.send(Command::OpenText(text)),

@@ -6,9 +6,11 @@ use gloo_timers::callback::Timeout;
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use super::history::History;
 use super::reading::{Cut, Drawable, cut, expression, fault};
 use super::{LogText, matcher, show};
 use crate::exchange::expression::{Expression, Source};
+use crate::exchange::jepsen::is_history;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::files::OpenFile;
 use crate::ui::state::store::{Command, use_store};
@@ -38,6 +40,7 @@ pub fn Import(props: &ImportProps) -> Html {
     let ImportProps { log } = props;
     let store = use_store();
     let known = use_memo(log.text.clone(), |text| Source::new(text));
+    let history = use_memo(log.text.clone(), |text| is_history(text));
     let (expression, format) = expression(log, &known);
     let outcome = use_outcome(log, &known, &expression);
     // The execution that is shown.
@@ -90,31 +93,38 @@ pub fn Import(props: &ImportProps) -> Html {
         <>
             <p class="doc">
                 {"Opens logs with vector clocks, as ShiViz and GoVector write them, as a space-time \
-                  diagram. The log stays on this machine."}
+                  diagram. Checks client histories of Jepsen, Elle and Porcupine. \
+                  The file stays on this machine."}
             </p>
             <label class="sr" for="log-text">{"The log"}</label>
             <textarea id="log-text" spellcheck="false" autocomplete="off" wrap="off" rows="10"
                 placeholder="Paste a log here, or drop its file onto the page."
                 value={log.text.to_string()} oninput={on_text} />
-            <div class="ask expression">
-                {field("log-event", "How an event reads (RegExp)", &expression.event,
-                    |log, event| log.expression.event = event)}
-                {field("log-delimiter", "Between executions, if several", &expression.delimiter,
-                    |log, delimiter| log.expression.delimiter = delimiter)}
-            </div>
-            <div role="status" class="found">
-                {match &outcome {
-                    Outcome::Empty => Html::default(),
-                    Outcome::Reading => html! { <p>{"Reading…"}</p> },
-                    Outcome::Failed(why) => html! { <p class="faults">{why}</p> },
-                    Outcome::Cut(cut) => found(cut, format, &chosen),
-                }}
-            </div>
+            if *history {
+                <History text={log.text.clone()} />
+            } else {
+                <div class="ask expression">
+                    {field("log-event", "How an event reads (RegExp)", &expression.event,
+                        |log, event| log.expression.event = event)}
+                    {field("log-delimiter", "Between executions, if several", &expression.delimiter,
+                        |log, delimiter| log.expression.delimiter = delimiter)}
+                </div>
+                <div role="status" class="found">
+                    {match &outcome {
+                        Outcome::Empty => Html::default(),
+                        Outcome::Reading => html! { <p>{"Reading…"}</p> },
+                        Outcome::Failed(why) => html! { <p class="faults">{why}</p> },
+                        Outcome::Cut(cut) => found(cut, format, &chosen),
+                    }}
+                </div>
+            }
             <div class="actions">
-                <SmallButton id="show-log" primary={true} disabled={ready.is_none()}
-                    onclick={on_show}>
-                    {"Show the diagram"}
-                </SmallButton>
+                if !*history {
+                    <SmallButton id="show-log" primary={true} disabled={ready.is_none()}
+                        onclick={on_show}>
+                        {"Show the diagram"}
+                    </SmallButton>
+                }
                 <OpenFile />
             </div>
         </>
@@ -130,7 +140,7 @@ fn use_outcome(log: &Rc<LogText>, source: &Rc<Source>, expression: &Expression) 
     use_effect_with((log.clone(), expression.clone()), move |(log, expression)| {
         let (log, expression) = (log.clone(), expression.clone());
         let read = Timeout::new(PAUSE_MS, move || {
-            if log.text.trim().is_empty() {
+            if log.text.trim().is_empty() || is_history(&log.text) {
                 return setter.set(Outcome::Empty);
             }
             if let Some(why) = fault(&log, &expression) {

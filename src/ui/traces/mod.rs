@@ -1,5 +1,6 @@
-//! Logs of other systems, which open as space-time diagrams.
+//! Logs of other systems, which open as space-time diagrams, and their client histories.
 
+mod history;
 pub mod import;
 mod matcher;
 mod reading;
