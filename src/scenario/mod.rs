@@ -8,6 +8,7 @@ pub mod anomalies;
 mod base64url;
 pub mod bench;
 pub mod captions;
+pub mod commentary;
 pub mod complete;
 pub mod cursor;
 pub mod diagnostic;

@@ -88,7 +88,7 @@ pub fn capitalized(mut text: String) -> String {
 }
 
 /// Returns the most important thing that the protocol reported.
-fn main_note<'a>(event: &'a Event, info: &Info) -> Option<&'a Note> {
+pub fn main_note<'a>(event: &'a Event, info: &Info) -> Option<&'a Note> {
     // The first of several equally important notes led to the others.
     event.notes.iter().rev().max_by_key(|note| note_importance(note, info))
 }

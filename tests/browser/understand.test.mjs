@@ -288,3 +288,20 @@ for (const colorScheme of ['light', 'dark']) {
       assert.deepEqual(await axe(), [], 'branches');
     });
 }
+
+test('after a cut, captions wait for the reader and explain the two leaders', async ({ open, app }) => {
+  const query = 'embed=1&motion=reduce&try=Cut: partition n1 n2 | n3 n4 n5';
+  await open({ query, hash: '#/g/raft-first-election&t=1s' });
+  await app().getByRole('button', { name: 'Cut', exact: true }).click();
+  const caption = app().locator('#narration p');
+  const told = [];
+  while (told.length < 6 && !/still acts/.test(told.at(-1))) {
+    await caption.filter({ hasNotText: told.at(-1) ?? 'no caption yet' }).waitFor();
+    await app().locator('#next .countdown').waitFor({ state: 'attached' });
+    told.push(await caption.innerText());
+    await app().locator('#next').click();
+  }
+  assert.match(told[0], /^The network splits/);
+  assert.match(told[1], /has not heard from a leader/);
+  assert.match(told.at(-1), /leads term \d+\. n1 has not heard of this and still acts as leader/);
+});

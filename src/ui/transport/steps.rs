@@ -42,6 +42,8 @@ pub fn Steps(props: &StepsProps) -> Html {
                 <IconButton icon="up" class="previous" label="Previous caption" keys="["
                     disabled={view.now == 0}
                     onclick={store.on(Command::Jump(Jump::Caption, false))} />
+            }
+            if has_captions || view.captions.hold.is_some() {
                 <Next captions={view.captions.clone()} />
             }
             <button type="button" id="play" aria-label={play} title={format!("{play} (K)")}

@@ -22,6 +22,7 @@ use crate::draw::{
     scene::{FLIGHTS_MAX, refresh},
 };
 use crate::order::SortedMap;
+use crate::scenario::commentary::Commentary;
 use crate::scenario::limits::MAX_TIME;
 use crate::scenario::link::Position;
 use crate::service::ServiceInfo;
@@ -821,8 +822,14 @@ impl Player {
         }
         let session = self.tree.session_mut();
         let (info, names) = (session.info(), session.names());
-        let event = explain::latest(session)?;
-        Some(Caption { text: tell::told(&event, info, names).into(), written: false })
+        let event = explain::latest(session);
+        let covers = |span: &&Commentary| event.as_ref().is_none_or(|event| event.at <= span.until);
+        let comments = self.commentary().filter(covers).map_or(&[][..], |span| &span.captions);
+        let text = match comments.iter().rfind(|(at, _)| *at <= now) {
+            Some((_, text)) => text.clone(),
+            None => tell::told(&*event?, info, names).into(),
+        };
+        Some(Caption { text, written: false })
     }
 
     fn branch_rows(&self) -> Vec<BranchRow> {

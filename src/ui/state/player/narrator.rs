@@ -5,10 +5,12 @@
 use std::rc::Rc;
 
 use super::{COUNT_WORK, Player};
+use crate::scenario::commentary::Commentary;
 use crate::scenario::limits::MAX_TIME;
-use crate::scenario::narration::{self, Narrator, Progress};
+use crate::scenario::narration::{self, Caption, Narrator, Progress};
 use crate::sim::session::Session;
 use crate::sim::trail;
+use crate::ui::state::describe;
 use crate::ui::state::scene::Captions;
 use crate::ui::state::seek::{AT_ONCE, Slice, Stage};
 use crate::view::Time;
@@ -27,9 +29,45 @@ pub struct Narration {
     /// The run for which the steps below are known.
     run: (u32, u32),
     steps: Rc<Vec<u64>>,
+    /// The captions after the user's last action, and the run that they belong to.
+    commentary: Option<(Version, Commentary)>,
 }
 
+/// A run with its branch, and the number of its actions.
+type Version = ((u32, u32), usize);
+
 impl Player {
+    /// Writes captions for the action that the user has just taken, and for its consequences.
+    pub fn comment(&mut self) {
+        let Some(event) = self.present_event() else { return };
+        let (run, slice) = (self.session(), Slice::begin(self.clock));
+        if run.setup().manual {
+            return;
+        }
+        let action = describe::told(&event, run.info(), run.names());
+        let commentary = Commentary::new(run, &action, &|| slice.is_longer_than(LOOK_AHEAD_MS));
+        self.narration.commentary = Some((self.version(), commentary));
+        if self.playing {
+            self.read_first();
+        }
+    }
+
+    fn version(&self) -> Version {
+        (self.run(), self.session().setup().script.len())
+    }
+
+    /// Returns the captions after the user's last action, unless the run has changed since.
+    pub(super) fn commentary(&self) -> Option<&Commentary> {
+        let (version, commentary) = self.narration.commentary.as_ref()?;
+        (*version == self.version()).then_some(commentary)
+    }
+
+    /// Returns the captions at which playback holds. A lesson sets its own pace.
+    fn story(&self) -> Vec<Caption> {
+        let commentary = self.commentary().filter(|_| !self.narration.guided);
+        [self.says(), commentary.map_or(&[], |commentary| &commentary.captions)].concat()
+    }
+
     /// Returns how many captions have appeared.
     pub fn told(&self) -> usize {
         let now = self.session().now();
@@ -76,8 +114,9 @@ impl Player {
     /// Holds the current caption until it is read. Otherwise playback continues at once, because a
     /// user who presses a button has already read it.
     pub fn read_first(&mut self) {
-        let caption = self.told().checked_sub(1).map(|last| self.says()[last].1.clone());
-        if let Some(caption) = caption.filter(|_| self.narrated()) {
+        let now = self.session().now();
+        let caption = self.story().into_iter().rfind(|(at, _)| *at <= now);
+        if let Some((_, caption)) = caption.filter(|_| self.narrated()) {
             self.narration.narrator.read(&caption);
         }
     }
@@ -99,8 +138,7 @@ impl Player {
             return self.replan();
         }
         let end = self.stop_at;
-        let says = self.source().says.clone();
-        let captions = &says[..self.says().len()];
+        let captions = &self.story();
         let caption = narration::next(captions, self.session().now());
         let Some(to) = caption.map(|(at, _)| *at).or(end) else { return };
         let playing = self.playing;
@@ -135,8 +173,7 @@ impl Player {
     /// Advances narrated playback by `dt_ms` milliseconds of the reader's time. Returns whether
     /// anything but the time has changed.
     pub(super) fn play_narrated(&mut self, dt_ms: f64, slice: &Slice) -> bool {
-        let says = self.source().says.clone();
-        let captions = &says[..self.says().len()];
+        let captions = &self.story();
         let end = self.stop_at.unwrap_or(MAX_TIME);
         let (done, held) = (self.done(), self.holds());
         let mut ms = dt_ms;

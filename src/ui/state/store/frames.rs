@@ -161,7 +161,7 @@ impl Store {
             return Some(self.position());
         }
         let now = browser::now_ms();
-        if scene.captions.hold.is_some() && scene.captions.told != was.captions.told {
+        if scene.captions.hold.is_some() && scene.caption != was.caption {
             self.0.spoken_at.set(now);
             return scene.caption.as_ref().map(|caption| caption.text.to_string());
         }

@@ -293,6 +293,7 @@ impl Store {
             }
         }
         if !said.is_empty() {
+            self.0.player.borrow_mut().comment();
             self.0.undo.borrow_mut().remember(&said.join(", "), kept, draft);
             self.name_undo();
             self.show_written(&was, &written);

@@ -44,6 +44,7 @@ impl Store {
     pub fn try_action(&self, text: &str) {
         if self.take_action(text).is_ok() && !self.ask(|player| player.playing()) {
             self.send(Command::Toggle);
+            self.ask(|player| player.read_first());
         }
     }
 
