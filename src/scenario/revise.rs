@@ -154,6 +154,28 @@ impl Document {
         Document::from_lines(lines.collect())
     }
 
+    /// Returns the document of a single run, with the same run beside it that has no flaws.
+    pub fn beside_flawless(&self) -> Document {
+        let lines = self.lines().iter().flat_map(|line| match &*first_word(line) {
+            "flaw" | "expect" => vec![format!("first {}", line.trim_start())],
+            word if protocols::find(word).is_some() => {
+                let tokens = lex(line).tokens;
+                let own =
+                    |word: &&str| !word.starts_with("nodes=") && !word.starts_with("clients=");
+                let words: Vec<&str> =
+                    tokens.iter().map(|token| &*token.text).filter(own).collect();
+                vec![
+                    line.clone(),
+                    format!("beside {}", words.join(" ")),
+                    "first title \"With the flaw\"".to_string(),
+                    "second title \"Without the flaw\"".to_string(),
+                ]
+            }
+            _ => vec![line.clone()],
+        });
+        Document::from_lines(lines.collect())
+    }
+
     /// Returns the document with each flaw of both runs split into a line for each run.
     pub fn with_flaws_apart(&self) -> Document {
         let apart = self.lines().iter().flat_map(|line| match first_word(line) == "flaw" {

@@ -418,7 +418,7 @@ test('below a path and under the policy that the documentation gives', strict, a
     page.waitForEvent('download'),
     app().getByRole('link', { name: 'Download the scenario' }).click(),
   ]);
-  assert.match(await read(await download.createReadStream()), /crash n/);
+  assert.match(await read(await download.createReadStream()), /crash leader/);
   assert.ok(server.requests.every((path) => path.startsWith('/a/b/')));
 });
 

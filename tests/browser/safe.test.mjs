@@ -59,7 +59,7 @@ test('what is done while the run plays is there after a reload', async ({ open, 
   await page.waitForFunction(() => location.hash.startsWith('#/s/'));
   await page.reload();
   await app().locator('#app[data-step]').waitFor();
-  assert.match(await runText(page), /crash n\d/);
+  assert.match(await runText(page), /crash leader/);
   await page.waitForFunction(() => document.documentElement.dataset.boot === 'ready');
 });
 
@@ -232,7 +232,7 @@ test('a tab that was closed opens again with what was done, however long the tex
       await page.keyboard.press('ArrowRight');
       await button(app, 'Crash the leader').click();
       const text = await runText(page);
-      assert.match(text, /crash n\d/);
+      assert.match(text, /crash leader/);
       const kind = extra.length ? '#/kept/' : '#/s/';
       await page.waitForFunction((begin) => location.hash.startsWith(begin), kind);
       await page.waitForTimeout(600);

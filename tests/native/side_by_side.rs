@@ -464,3 +464,24 @@ fn a_run_has_the_name_that_the_text_gives() {
     let twice = parse(&format!("{text}first title \"Fast\"\n"));
     assert_eq!(twice.diagnostics.len(), 1);
 }
+
+#[test]
+fn every_flawed_scenario_runs_beside_itself_without_the_flaw() {
+    let mut compared = 0;
+    for entry in interleave::scenario::library::all() {
+        let parsed = parse(entry.text);
+        let alone = parsed.scenario.expect("a scenario");
+        if alone.beside.is_some() || alone.setup.manual || !alone.setup.params.flaws.contains(&true)
+        {
+            continue;
+        }
+        let both = parse(&parsed.document.beside_flawless().to_string());
+        let both = both.scenario.unwrap_or_else(|| panic!("{}: {:?}", entry.id, both.diagnostics));
+        let mut flawless = alone.setup.clone();
+        flawless.params.flaws.fill(false);
+        assert_eq!(both.setup, alone.setup, "{}", entry.id);
+        assert_eq!(both.beside.expect("a second run").setup, flawless, "{}", entry.id);
+        compared += 1;
+    }
+    assert!(compared > 50, "{compared}");
+}

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::draw::network::message::Letters;
 use crate::draw::network::partition;
+use crate::scenario::Document;
 use crate::sim::session::NodeShot;
 use crate::ui::components::button::SmallButton;
 use crate::ui::figure::role_shape;
@@ -31,19 +32,33 @@ pub fn Overview(props: &OverviewProps) -> Html {
     let store = use_store();
     let info = view.info;
     let form = |subject| store.on(Command::Form(Wish::Open(subject)));
+    let compare = {
+        let store = store.clone();
+        move |_: MouseEvent| {
+            let document = Document::parse(&store.ask(|player| player.text()));
+            store.send(Command::Rerun(document.beside_flawless().to_string()));
+        }
+    };
     let pictures = store.ask(|player| player.session().picture());
     html! {
         <article class="inspect overview">
             <h2>{info.title}</h2>
             <p class="doc">{info.summary}</p>
             <p class="source">{info.reference}</p>
-            <div class="actions">
-                <SmallButton onclick={form(Subject::Run)}>{"Change the run…"}</SmallButton>
-                <SmallButton onclick={form(Subject::Network)}>{"Network conditions…"}</SmallButton>
-                <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Find)))}>
-                    {"Find a counterexample…"}
-                </SmallButton>
-            </div>
+            if !view.locked {
+                <div class="actions">
+                    if !view.flaws.is_empty() && view.beside.is_none() && !view.manual {
+                        <SmallButton primary={true} onclick={compare}>
+                            {"Compare with and without the flaw"}
+                        </SmallButton>
+                    }
+                    <SmallButton onclick={form(Subject::Run)}>{"Change the run…"}</SmallButton>
+                    <SmallButton onclick={form(Subject::Network)}>{"Network conditions…"}</SmallButton>
+                    <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Find)))}>
+                        {"Find a counterexample…"}
+                    </SmallButton>
+                </div>
+            }
             if !pictures.is_empty() {
                 <details class="whole" open=true data-step={view.step.to_string()}>
                     <summary>{"Cluster"}</summary>

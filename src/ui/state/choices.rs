@@ -340,7 +340,10 @@ pub fn proposals(scene: &Scene) -> Vec<Choice> {
             .map(|shot| (shot, format!("Crash {}", shot.name))),
     };
     if let Some((shot, label)) = victim {
-        list.act(&label, LOST, "", Action::Crash(Target::Node(shot.id)));
+        // The line of a role still fits after the author has changed the seed.
+        let role = authority.filter(|role| role.id != role.plural && scene.beside.is_none());
+        let target = role.map_or(Target::Node(shot.id), |role| Target::Role(role.id.into()));
+        list.act(&label, LOST, "", Action::Crash(target));
     }
     if !told {
         request(&mut list, scene);

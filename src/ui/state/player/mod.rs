@@ -35,7 +35,7 @@ use crate::sim::trace::Event;
 use crate::sim::trail::Search;
 use crate::sim::tree::{BranchId, Tree};
 use crate::ui::hooks::number::between;
-use crate::view::{Panel, Time};
+use crate::view::{MILLISECOND, Panel, Time};
 
 /// The maximum number of events that follow at once from an action in a run without a clock.
 const SETTLE_MOST: u64 = 4_000;
@@ -673,6 +673,8 @@ impl Player {
         self.seek = None;
         self.poster = false;
         let label = super::source::action_line(&action, self.session().names());
+        self.session().check_action(&action)?;
+        self.round_time();
         let branched = self.tree.act(action)?;
         self.sheet = None;
         self.replan();
@@ -688,6 +690,20 @@ impl Player {
             self.labels.insert(self.tree.current().0, label.into());
         }
         Ok(branched)
+    }
+
+    /// Lets time pass up to a round number if no event comes first, so that the line of an action is
+    /// easy to read: `at 1.24s` instead of `at 1.234567s`.
+    fn round_time(&mut self) {
+        let session = self.tree.session_mut();
+        let (now, next) = (session.now(), session.next_at().unwrap_or(MAX_TIME));
+        if now.is_multiple_of(MILLISECOND) || session.setup().manual {
+            return;
+        }
+        let rounded = [10 * MILLISECOND, MILLISECOND].map(|unit| now.next_multiple_of(unit));
+        if let Some(at) = rounded.into_iter().find(|at| *at < next) {
+            session.run_to(at, 1);
+        }
     }
 
     /// In a run without a clock, executes the events that follow at once from an action.
