@@ -58,7 +58,9 @@ const inline = (text) => text.replaceAll('</script', '<\\/script');
 const font = (name) => `data:font/woff2;base64,${readFileSync(join(directory, 'fonts', name)).toString('base64')}`;
 const style = (name) => read(name).replaceAll(/fonts\/([\w-]+\.woff2)/g, (_, file) => font(file));
 
-const before = `<script type="importmap">${JSON.stringify({ imports })}</script>
+// Links to other pages of the site would lead nowhere.
+const before = `<style>.needs-site { display: none !important }</style>
+<script type="importmap">${JSON.stringify({ imports })}</script>
 <script>(${inline(answerFromDocument.toString())})(${JSON.stringify(files)});</script>`;
 const html = read('index.html')
   .replace('<html lang="en"', '<html lang="en" data-place="lab"')

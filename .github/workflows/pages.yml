@@ -38,8 +38,10 @@ jobs:
           restore-keys: |
             pages-${{ runner.os }}-
             rust-${{ runner.os }}-
-      - run: cargo xtask build
-      - uses: actions/configure-pages@v5
+      - id: pages
+        uses: actions/configure-pages@v5
+      # Pictures for link previews need the address.
+      - run: cargo xtask build --url "${{ steps.pages.outputs.base_url }}"
       - uses: actions/upload-pages-artifact@v3
         with:
           path: dist

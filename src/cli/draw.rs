@@ -76,16 +76,21 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         let caption = scenario.said_at(session.now()).map_or("", |say| &say.text);
         stage::figure(session, title, &lanes, caption, size)
     };
+    let link_to = |at| {
+        let fragment = link::encode(scenario, &input.text, Some(Position { at, events: None }));
+        // Some scenarios are too long for a link.
+        fragment
+            .map(|fragment| options.url.clone().unwrap_or_default() + &fragment)
+            .unwrap_or_default()
+    };
     if let (Some(("gif", path)), Some(from)) = (ending(&options.output), &options.from) {
         let from = units::read_time(from).map_err(|why| format!("--from {from}: {why}"))?;
         let frames = film(&mut *session, scenario, (from, at), figure)?;
-        return save(path, raster::gif(&frames, theme)?);
+        return save(path, picture::into_gif(&raster::gif(&frames, theme)?, &link_to(from)));
     }
     advance(&mut *session, at).map_err(|why| format!("the run was ended early: {why}"))?;
     let drawing = figure(&mut *session);
-    let position = Position { at: session.now(), events: None };
-    // Some scenarios are too long for a link.
-    let link = link::encode(scenario, &input.text, Some(position)).unwrap_or_default();
+    let link = link_to(session.now());
     match (&options.output, ending(&options.output)) {
         (None, _) => {
             out.text(&picture::into_svg(&svg::write(&drawing, theme), &link));

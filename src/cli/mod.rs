@@ -55,7 +55,7 @@ const COMMANDS: &[Command] = &[
     Command {
         name: "draw",
         usage: "SCENARIO [--at T] [--width W] [--height H] [--theme light|dark|print] \
-                [--only PICTURE] [--from T] [--output FILE.svg|.png|.gif]",
+                [--only PICTURE] [--from T] [--url URL] [--output FILE.svg|.png|.gif]",
         doc: "Draws a moment of a scenario, or a span of time as an animation. PICTURE is `graph`, `rows`, `spacetime` \
               or the title of a picture.",
         run: draw::run,

@@ -8,6 +8,7 @@
 use super::walk::{Step, Walk, Window};
 use crate::order::sort_by_key;
 use crate::scenario::action::print_action;
+use crate::scenario::narration::Caption;
 use crate::sim::info::Info;
 use crate::sim::session::{Flight, Session};
 use crate::sim::trace::{Event, EventKind};
@@ -28,8 +29,13 @@ pub struct Diagram {
     pub cut_at: Option<Time>,
 }
 
-/// Draws runs side by side, each with its title, on one clock.
-pub fn draw(title: &str, runs: &[(&str, &dyn Session)], window: Window) -> Diagram {
+/// Draws runs side by side, each with its title, on one clock. Captions become notes.
+pub fn draw(
+    title: &str,
+    captions: &[Caption],
+    runs: &[(&str, &dyn Session)],
+    window: Window,
+) -> Diagram {
     let mut text = "sequenceDiagram\n".to_string();
     if !title.is_empty() {
         text.push_str(&format!("    title {}\n", escape(title)));
@@ -51,6 +57,11 @@ pub fn draw(title: &str, runs: &[(&str, &dyn Session)], window: Window) -> Diagr
         }
         drawn.extend(lane.draw(*run, window));
     }
+    if let Some((_, run)) = runs.first() {
+        let (lane, span) = (Lane { names: run.names(), place: 0 }, window.from..=window.until);
+        let told = captions.iter().filter(|(at, _)| span.contains(at) && *at <= run.now());
+        drawn.extend(told.map(|(at, caption)| (*at, lane.note(None, &wrap(caption)))));
+    }
     sort_by_key(&mut drawn, |(at, _)| [*at, 0, 0]);
     for (at, line) in drawn {
         if text.len() + line.len() > MAX_TEXT - LAST_WORDS {
@@ -62,6 +73,12 @@ pub fn draw(title: &str, runs: &[(&str, &dyn Session)], window: Window) -> Diagr
         text.push_str(&line);
     }
     Diagram { text, cut_at: None }
+}
+
+/// Breaks a caption into lines, because Mermaid does not.
+fn wrap(caption: &str) -> Vec<String> {
+    let words: Vec<&str> = caption.split_whitespace().collect();
+    words.chunks(9).map(|line| line.join(" ")).collect()
 }
 
 /// One of the runs.

@@ -4,13 +4,21 @@
 const TAGS: [&str; 2] = ["<metadata id=\"interleave\">", "</metadata>"];
 /// The keyword of the PNG text chunk with the link.
 const KEYWORD: &[u8] = b"interleave\0";
+/// The start of the GIF comment with the link: its label, and a first block with our name.
+const COMMENT: &[u8] = b"\x21\xfe\x0binterleave ";
 /// The header of every PNG file: eight bytes, and the chunk with its size.
 const PNG_HEAD: usize = 8 + 25;
 
-/// Adds a link to an SVG file, after its title.
+/// Adds a link to an SVG file, after its title. With a web address, the picture can be clicked.
 pub fn into_svg(file: &str, link: &str) -> String {
     let [open, close] = TAGS;
-    let link = link.replace('&', "&amp;").replace('<', "&lt;");
+    let link = link.replace('&', "&amp;").replace('<', "&lt;").replace('"', "%22");
+    let file = match link.starts_with("http") {
+        true => file
+            .replacen("</title>\n", &format!("</title>\n<a href=\"{link}\">\n"), 1)
+            .replace("</svg>", "</a>\n</svg>"),
+        false => file.to_string(),
+    };
     file.replacen("</title>\n", &format!("</title>\n{open}{link}{close}\n"), 1)
 }
 
@@ -23,11 +31,33 @@ pub fn into_png(file: &[u8], link: &str) -> Vec<u8> {
     [head, &length, &chunk, &sum, rest].concat()
 }
 
-/// Returns the link in a picture. It is empty if the run was too long for a link.
+/// Adds a link to a GIF file, as a comment before its last byte.
+pub fn into_gif(file: &[u8], link: &str) -> Vec<u8> {
+    let (frames, trailer) = file.split_at(file.len().saturating_sub(1));
+    let blocks =
+        link.as_bytes().chunks(255).flat_map(|block| [&[block.len() as u8], block].concat());
+    [frames, COMMENT, &blocks.collect::<Vec<u8>>(), &[0], trailer].concat()
+}
+
+/// Returns the fragment of the link in a picture. There is none if the run was too long for a link.
 pub fn link_in(file: &[u8]) -> Option<String> {
-    let png = file.starts_with(b"\x89PNG");
-    let link = if png { link_in_png(file) } else { link_in_svg(file) };
-    link.filter(|link| !link.is_empty())
+    let link = match file.first_chunk()? {
+        b"\x89PNG" => link_in_png(file),
+        b"GIF8" => link_in_gif(file),
+        _ => link_in_svg(file),
+    }?;
+    Some(link[link.find('#')?..].to_string())
+}
+
+fn link_in_gif(file: &[u8]) -> Option<String> {
+    let start = file.windows(COMMENT.len()).rposition(|bytes| bytes == COMMENT)?;
+    let (mut rest, mut link) = (&file[start + COMMENT.len()..], Vec::new());
+    while let [length @ 1..=255, blocks @ ..] = rest {
+        let (block, after) = blocks.split_at_checked(usize::from(*length))?;
+        link.extend(block);
+        rest = after;
+    }
+    String::from_utf8(link).ok()
 }
 
 fn link_in_svg(file: &[u8]) -> Option<String> {
@@ -64,6 +94,17 @@ mod tests {
         assert_eq!(link_in(&png).as_deref(), Some(link));
         assert!(png.starts_with(&head) && png.ends_with(&end));
         assert_eq!(link_in(into_svg(svg, "").as_bytes()), None);
+    }
+
+    #[test]
+    fn a_gif_holds_a_link_of_several_blocks_and_still_plays() {
+        let link = format!("#/s/1.{}", "a".repeat(600));
+        let mut encoder = gif::Encoder::new(Vec::new(), 1, 1, &[]).unwrap();
+        encoder.write_frame(&gif::Frame::from_rgb(1, 1, &[0, 0, 0])).unwrap();
+        let file = into_gif(&encoder.into_inner().unwrap(), &format!("https://a.example/{link}"));
+        assert_eq!(link_in(&file), Some(link));
+        let frames: Result<Vec<_>, _> = gif::Decoder::new(&*file).unwrap().into_iter().collect();
+        assert_eq!(frames.unwrap().len(), 1);
     }
 
     #[test]

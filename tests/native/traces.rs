@@ -517,7 +517,7 @@ fn two_runs_side_by_side_are_two_executions() {
     let logs = import(&text, None).expect("it reads");
     let found: Vec<_> = logs.iter().map(|log| log.title.to_string()).collect();
     assert_eq!(found, titles);
-    let diagram = mermaid::draw(&scenario.title, &runs, Window::ALL);
+    let diagram = mermaid::draw(&scenario.title, &[], &runs, Window::ALL);
     for title in titles {
         assert!(diagram.text.contains(&format!("    box {title}\n")), "{title}");
     }
@@ -565,7 +565,7 @@ fn diagrams_of_mermaid_are_well_formed() {
         let mut marks = [("->>", 0), ("-->>", 0), ("-x", 0), ("Note over", 0)];
         for seed in 0..SEEDS {
             let run = run(entry, seed);
-            let diagram = mermaid::draw("a; b #1 <c>", &[("", &*run)], Window::ALL);
+            let diagram = mermaid::draw("a; b #1 <c>", &[], &[("", &*run)], Window::ALL);
             assert!(diagram.text.len() <= mermaid::MAX_TEXT);
             assert_eq!(diagram.cut_at.is_some(), diagram.text.contains("The rest, from"));
             let mut lines = diagram.text.lines();

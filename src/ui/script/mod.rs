@@ -95,7 +95,7 @@ pub fn Script(props: &ScriptProps) -> Html {
                 <SmallButton id="say-here" onclick={input::say_here(&store)}>
                     {"Say something here"}
                 </SmallButton>
-                <a href="docs/scenario-format/" target="_blank">{"Every line and word"}</a>
+                <a class="needs-site" href="docs/scenario-format/" target="_blank">{"Every line and word"}</a>
             </div>
             <p class="empty">
                 if faults.is_empty() {

@@ -7,7 +7,7 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 pub use self::snippet::Format;
-use self::snippet::{CONTROLS, KINDS, Kind, READERS, SIZES, THEMES, snippet};
+use self::snippet::{CONTROLS, KINDS, Kind, PANELS, READERS, SIZES, SPANS, THEMES, snippet};
 use super::components::button::SmallButton;
 use super::components::choice::Choice;
 use super::components::files::{OpenFile, file_name};
@@ -15,6 +15,7 @@ use super::hooks::browser;
 use super::state::store::{Store, View, use_store};
 use super::state::tell;
 use crate::exchange::mermaid::Diagram;
+use crate::scenario::link;
 
 /// Properties of [`Share`].
 #[derive(Properties, PartialEq)]
@@ -68,6 +69,13 @@ pub fn Share(props: &ShareProps) -> Html {
                         <Copy link={format!("{}{release}{}", browser::base(), shared.fragment)}
                             text={shared.text.clone()}
                             view={view.clone()} format={format.clone()} />
+                        if let Some(id) = link::library_id(&shared.fragment) {
+                            <p class="doc needs-site">
+                                {"For a title and a picture in a chat, send "}
+                                <a href={format!("scenarios/{id}/")} target="_blank">{"the page of this scenario"}</a>
+                                {"."}
+                            </p>
+                        }
                         <details>
                             <summary>{"What the link carries"}</summary>
                             <p class="doc">
@@ -105,7 +113,7 @@ pub fn Share(props: &ShareProps) -> Html {
                     <SmallButton onclick={save(writing::save_events)}>
                         {"Events as JSON lines"}
                     </SmallButton>
-                    <a class="small" download="interleave.html" href="interleave.html">
+                    <a class="small needs-site" download="interleave.html" href="interleave.html">
                         {"Download this laboratory"}
                     </a>
                     if *edit {
@@ -139,12 +147,14 @@ fn Copy(props: &CopyProps) -> Html {
     let area = use_node_ref();
     // The text that was copied, and whether the browser allowed it.
     let copied = use_state(|| None::<(String, bool)>);
-    let diagram = (format.kind == Kind::Mermaid).then(|| writing::diagram(&store, &view.title));
+    let diagram = (format.kind == Kind::Mermaid)
+        .then(|| writing::diagram(&store, &view.title, SPANS[format.span].1));
+    let size = format.frame_size(view.beside.is_some());
     let framed = format.kind.framed();
     let frame = format.address(link, |text| js_sys::encode_uri_component(text).into());
     let text = match &diagram {
         Some(diagram) => format!("```mermaid\n{}```", diagram.text),
-        None => snippet(format, link, &frame, &view.title, text),
+        None => snippet(format, link, &frame, size.1, &view.title, text),
     };
     let copy = {
         let (area, text, copied) = (area.clone(), text.clone(), copied.setter());
@@ -170,9 +180,12 @@ fn Copy(props: &CopyProps) -> Html {
         (None, Some(Diagram { cut_at: Some(at), .. })) => {
             format!("The diagram ends at {}, because Mermaid limits its length.", tell::clock(*at))
         }
-        (None, Some(_)) => "Everything up to now, as GitHub and many wikis draw it.".to_string(),
+        (None, Some(_)) => "The run up to now, as GitHub and many wikis draw it.".to_string(),
         (None, None) if format.kind == Kind::Block => {
             "The page needs the script embed.js once, as the documentation describes.".to_string()
+        }
+        (None, None) if format.kind == Kind::Picture => {
+            "Save the picture as SVG, and put it beside your text.".to_string()
         }
         (None, None) => about_length(link.chars().count()),
     };
@@ -185,6 +198,11 @@ fn Copy(props: &CopyProps) -> Html {
                     chosen={chosen.unwrap_or_default()} onchoose={change(format, |format, to| {
                         format.kind = KINDS.get(to).map_or(Kind::Link, |(kind, _)| *kind);
                     })} />
+                if diagram.is_some() {
+                    <Choice id="share-span" label="Span" chosen={format.span}
+                        words={SPANS.iter().map(|(name, _)| *name).collect::<Vec<_>>()}
+                        onchoose={change(format, |format, to| format.span = to)} />
+                }
             </div>
             if framed {
                 <FrameOptions view={view.clone()} format={format.clone()} />
@@ -196,7 +214,7 @@ fn Copy(props: &CopyProps) -> Html {
                 <span class="doc" role="status" id="share-said">{status}</span>
             </div>
             if framed {
-                <Preview {frame} size={format.size} />
+                <Preview {frame} {size} />
             }
         </>
     }
@@ -240,6 +258,9 @@ fn FrameOptions(props: &FrameOptionsProps) -> Html {
                 onchoose={change(format, |format, to| format.theme = to)} />
             <Choice id="share-2" label="Controls" words={CONTROLS.to_vec()} chosen={format.controls}
                 onchoose={change(format, |format, to| format.controls = to)} />
+            <Choice id="share-panels" label="Panels" chosen={format.panels}
+                words={PANELS.iter().map(|(name, _)| *name).collect::<Vec<_>>()}
+                onchoose={change(format, |format, to| format.panels = to)} />
             <Choice id="share-3" label="Readers" words={READERS.to_vec()} chosen={format.readers}
                 onchoose={change(format, |format, to| format.readers = to)} />
             <Choice id="share-4" label="Picture before it plays"
@@ -270,7 +291,7 @@ fn FrameOptions(props: &FrameOptionsProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct PreviewProps {
     frame: String,
-    size: usize,
+    size: (u32, u32),
 }
 
 /// The preview of the frame. It is loaded when the author opens it.
@@ -282,7 +303,7 @@ fn Preview(props: &PreviewProps) -> Html {
         let open = open.clone();
         move |_: MouseEvent| open.set(!*open)
     };
-    let (_, width, height) = SIZES.get(*size).unwrap_or(&SIZES[0]);
+    let (width, height) = size;
     html! {
         <div class="preview">
             <SmallButton id="preview" onclick={toggle}>

@@ -1,6 +1,7 @@
 //! The markup for a run in another page: a link or a frame.
 
-use crate::view::{Span, Time};
+use crate::ui::components::files::file_name;
+use crate::view::{MILLISECOND, SECOND, Span, Time};
 
 /// What can be copied.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -14,6 +15,8 @@ pub enum Kind {
     Address,
     /// A link in Markdown.
     Markdown,
+    /// A picture with a link in Markdown, which `embed.js` replaces by a frame.
+    Picture,
     /// A frame in JSX, which Docusaurus reads in Markdown.
     Mdx,
     /// A frame that reveal.js loads with its slide.
@@ -32,6 +35,7 @@ pub const KINDS: &[(Kind, &str)] = &[
     (Kind::Html, "Frame, for a page or a course (HTML)"),
     (Kind::Address, "Address of a frame, for Notion and others"),
     (Kind::Markdown, "Link in Markdown"),
+    (Kind::Picture, "Picture in Markdown, live with embed.js"),
     (Kind::Mdx, "Frame in Docusaurus (MDX)"),
     (Kind::Reveal, "Slide of reveal.js"),
     (Kind::Notebook, "Notebook cell (HTML)"),
@@ -42,6 +46,26 @@ pub const KINDS: &[(Kind, &str)] = &[
 pub const THEMES: &[&str] = &["auto", "light", "dark"];
 /// The controls of a frame. The first one is the default and needs no parameter.
 pub const CONTROLS: &[&str] = &["min", "full", "none"];
+/// The panels that a frame can show beside its stage, with their names in an address.
+pub const PANELS: &[(&str, &str)] = &[
+    ("none", ""),
+    ("state of the nodes", "state"),
+    ("events", "log"),
+    ("space-time diagram", "diagram"),
+    ("properties", "properties"),
+    ("clients", "clients"),
+    ("script", "script"),
+    ("all", "state,log,properties,clients,compare,branches,script"),
+];
+/// The spans of a sequence diagram, each of which ends at the present moment.
+pub const SPANS: &[(&str, Option<Time>)] = &[
+    ("from the start", None),
+    ("the last second", Some(SECOND)),
+    ("the last 300 ms", Some(300 * MILLISECOND)),
+    ("the last 100 ms", Some(100 * MILLISECOND)),
+];
+/// The least height of a frame in which two runs can stand below each other.
+const PAIR_HEIGHT: u32 = 720;
 /// What readers may do in a frame.
 pub const READERS: &[&str] = &["may change the run", "only watch"];
 /// Sizes at which a frame can be tried, with their widths and heights.
@@ -57,6 +81,10 @@ pub struct Format {
     pub theme: usize,
     /// The controls of a frame.
     pub controls: usize,
+    /// The panels of a frame.
+    pub panels: usize,
+    /// The span of a sequence diagram.
+    pub span: usize,
     /// What readers may do.
     pub readers: usize,
     /// The size of the frame.
@@ -77,6 +105,12 @@ impl Kind {
 }
 
 impl Format {
+    /// Returns the width and the height of the frame, for one run or for a pair.
+    pub fn frame_size(&self, pair: bool) -> (u32, u32) {
+        let (name, width, height) = SIZES[self.size];
+        (width, if pair && name != "slide" { PAIR_HEIGHT } else { height })
+    }
+
     /// Returns the address of a frame for a link.
     pub fn address(&self, link: &str, escape: fn(&str) -> String) -> String {
         let (base, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
@@ -87,6 +121,9 @@ impl Format {
             if let Some(word) = words.get(place).filter(|_| place > 0) {
                 framed.push_str(&format!("&{name}={word}"));
             }
+        }
+        if self.panels > 0 {
+            framed.push_str(&format!("&panels=timeline,narration,{}", PANELS[self.panels].1));
         }
         if self.readers > 0 {
             framed.push_str("&edit=0");
@@ -104,8 +141,14 @@ impl Format {
 
 /// Returns the text for a link to a scenario with that title, or for its own text. `frame` is the
 /// address of the frame.
-pub fn snippet(format: &Format, link: &str, frame: &str, title: &str, scenario: &str) -> String {
-    let height = SIZES.get(format.size).map_or(480, |(_, _, height)| *height);
+pub fn snippet(
+    format: &Format,
+    link: &str,
+    frame: &str,
+    height: u32,
+    title: &str,
+    scenario: &str,
+) -> String {
     let html = |source: &str| {
         format!(
             "<iframe {source}=\"{}\" title=\"{} (interactive)\" width=\"100%\" \
@@ -118,10 +161,14 @@ pub fn snippet(format: &Format, link: &str, frame: &str, title: &str, scenario: 
     match format.kind {
         Kind::Html => {
             let frame = html("src");
-            format!("{frame}\n<p><a href=\"{}\">Open in a new tab</a></p>", escape(link))
+            let link = link.replacen('#', if format.readers > 0 { "?edit=0#" } else { "#" }, 1);
+            format!("{frame}\n<p><a href=\"{}\">Open in a new tab</a></p>", escape(&link))
         }
         Kind::Address => frame.to_string(),
         Kind::Markdown => format!("[{}]({link})", title.replace(['[', ']'], " ")),
+        Kind::Picture => {
+            format!("[![{}]({})]({link})", title.replace(['[', ']'], " "), file_name(title, "svg"))
+        }
         // JSX takes a style as an object and names attributes in camel case.
         Kind::Mdx => format!(
             "<iframe src=\"{}\" title=\"{} (interactive)\" width=\"100%\" height=\"{height}\" \

@@ -9,6 +9,7 @@ use crate::ui::components::canvas::Canvas;
 use crate::ui::components::files::file_name;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::Store;
+use crate::view::Time;
 
 /// Calls `write` with the run up to the current moment, or with both of two runs, and their titles.
 fn with_lanes<T>(store: &Store, write: impl FnOnce(&[(&str, &dyn Session)]) -> T) -> T {
@@ -19,9 +20,11 @@ fn with_lanes<T>(store: &Store, write: impl FnOnce(&[(&str, &dyn Session)]) -> T
     })
 }
 
-/// Returns the run as a sequence diagram.
-pub fn diagram(store: &Store, title: &str) -> Diagram {
-    with_lanes(store, |runs| mermaid::draw(title, runs, Window::ALL))
+/// Returns a sequence diagram of the run up to now: of the last `length`, or from the start.
+pub fn diagram(store: &Store, title: &str, length: Option<Time>) -> Diagram {
+    let (captions, now) = store.ask(|player| (player.says().to_vec(), player.session().now()));
+    let from = length.map_or(0, |length| now.saturating_sub(length));
+    with_lanes(store, |runs| mermaid::draw(title, &captions, runs, Window { from, until: now }))
 }
 
 /// Saves the run as a log of ShiViz.
@@ -65,7 +68,8 @@ fn figure(store: &Store) -> (Drawing, String) {
     let model = store.model();
     let caption = model.scene.caption.as_ref().map_or("", |caption| &*caption.text);
     store.ask(|player| {
-        let link = player.share(true).map(|shared| shared.fragment).unwrap_or_default();
+        let link = player.share(true).map(|shared| browser::base() + &shared.fragment);
+        let link = link.unwrap_or_default();
         let (title, lanes) = (&model.scene.title, &model.shell.stage.lanes);
         (stage::figure(player.session_mut(), title, lanes, caption, PICTURE), link)
     })
