@@ -17,13 +17,22 @@ const BLOCKS = ['.language-interleave', '.highlight-interleave', 'pre.interleave
 export function address(scenario, parameters = {}) {
   const given = scenario.trim();
   const linked = /^(\?|#\/|https?:)/.test(given) && !given.includes('\n');
-  const url = new URL(linked ? given : `#/text/${encodeURIComponent(`${given}\n`)}`, HOME);
+  const url = linked ? ownAddress(given) : new URL(`#/text/${encodeURIComponent(`${given}\n`)}`, HOME);
   const asked = { embed: 1, api: 1, autosize: 1, ...Object.fromEntries(DEFAULTS), ...parameters };
   delete asked.manual;
   for (const [name, value] of Object.entries(asked)) {
     if (!url.searchParams.has(name)) url.searchParams.set(name, value);
   }
   return url.href;
+}
+
+/**
+ * Returns a link as an address of this copy of Interleave. Strangers may write the code blocks of a
+ * page, so a link to another site keeps only its parameters and its scenario.
+ */
+function ownAddress(link) {
+  const isOwn = link.startsWith(HOME) && new URL(link).href.startsWith(HOME);
+  return new URL(isOwn ? link : link.replace(/^[^?#]*/, ''), HOME);
 }
 
 /** A frame that shows a run. Its events are the messages of the run: `state`, `condition` and so on. */
@@ -141,9 +150,14 @@ export function render(root = document) {
 
 /** Whether the page is dark where an element stands. */
 function isDark(element) {
+  // A canvas converts every notation of colours, such as `oklch(…)`.
+  const pixel = document.createElement('canvas').getContext('2d', { willReadFrequently: true });
   for (let part = element; part; part = part.parentElement) {
-    const [red, green, blue, alpha = 1] = getComputedStyle(part).backgroundColor.match(/[\d.]+/g).map(Number);
-    if (alpha > 0) return 0.3 * red + 0.59 * green + 0.11 * blue < 128;
+    pixel.clearRect(0, 0, 1, 1);
+    pixel.fillStyle = getComputedStyle(part).backgroundColor;
+    pixel.fillRect(0, 0, 1, 1);
+    const [red, green, blue, alpha] = pixel.getImageData(0, 0, 1, 1).data;
+    if (alpha > 127) return 0.3 * red + 0.59 * green + 0.11 * blue < 128;
   }
   return false;
 }

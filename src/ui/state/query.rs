@@ -4,6 +4,8 @@
 //! and a test compares it with the table in `docs/embedding.md`. This module does not depend on the
 //! browser.
 
+use crate::draw::text;
+use crate::scenario::lex::is_hidden;
 use crate::ui::hooks::number;
 
 /// The allowed values of a parameter.
@@ -51,6 +53,8 @@ pub const SPEED: Kind = Kind::Number(0.01, 100.0);
 
 /// The maximum number of buttons, because there is no room for more.
 const MOST_TRIES: usize = 2;
+/// The widest label of such a button, in pixels.
+const TRY_WIDTH: f64 = 260.0;
 
 /// Every parameter, in the order of the documentation.
 pub const PARAMS: &[Param] = &[
@@ -145,7 +149,7 @@ impl Query {
             let value = match (value, kind) {
                 ("", Kind::Flag) => "1".to_string(),
                 ("", _) => continue,
-                (value, _) => unescape(value),
+                (value, _) => unescape(value).replace(is_hidden, "\u{fffd}"),
             };
             if allowed(kind, &value) {
                 said[place] = Some(value);
@@ -215,7 +219,7 @@ fn tries(list: &str) -> Vec<(String, String)> {
     let actions = list.split(';').map(str::trim).filter(|action| !action.is_empty());
     let named = actions.map(|action| {
         let (name, action) = action.split_once(": ").unwrap_or((action, action));
-        (name.to_string(), action.trim().to_string())
+        (text::clip(name, 14.0, false, TRY_WIDTH).to_string(), action.trim().to_string())
     });
     named.take(MOST_TRIES).collect()
 }
