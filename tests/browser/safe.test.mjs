@@ -82,6 +82,17 @@ test('a draft that does not run survives a reload, and the browser’s Back retu
     assert.match(await area.inputValue(), /nodes=many/);
   });
 
+test('a draft survives its tab', async ({ open, app, page, context }) => {
+  await open({ hash: '#/g/raft-first-election&t=1s' });
+  await app().getByRole('tab', { name: /^Script/ }).click();
+  await app().locator('#script-text').fill('interleave 1\nraft nodes=many\n');
+  await page.waitForFunction(() => history.state?.[1]?.includes('nodes=many'));
+  const again = await context.newPage();
+  await again.goto(page.url());
+  await again.getByRole('tab', { name: /^Script/ }).click();
+  assert.match(await again.locator('#script-text').inputValue(), /nodes=many/);
+});
+
 test('after a failure of the program the last work is offered, not started again',
   async ({ open, app, page, expectProblem }) => {
     expectProblem(/a test asked for a panic|unreachable/);

@@ -3,8 +3,8 @@
 //! The address contains the run: its text with all actions, and the position. Data that do not fit
 //! into an address are in the state of the same entry of the browser's history: a text that is too
 //! long for a link, and a draft that does not run. So both are restored after a reload and by the
-//! browser's Back. A long text is also in the storage of the browser ([`kept`]), where another tab
-//! can find it.
+//! browser's Back. Both are also in the storage of the browser ([`kept`]), where another tab can
+//! find them.
 //!
 //! If the page stopped unexpectedly, the run may be the cause. Then the page does not start it
 //! again, but offers its text.
@@ -118,7 +118,8 @@ pub fn own_number() -> Option<u32> {
 
 /// The draft of the script editor at the current address.
 pub fn draft() -> Option<std::rc::Rc<Sheet>> {
-    Entry::read().draft.map(|text| std::rc::Rc::new(Sheet::read(text.into())))
+    let stored = || kept::draft(&browser::fragment()).filter(|_| !browser::framed());
+    Entry::read().draft.or_else(stored).map(|text| std::rc::Rc::new(Sheet::read(text.into())))
 }
 
 fn offer(text: &str) -> Broken {
@@ -213,6 +214,9 @@ impl Store {
                 (number.map_or(TOO_LONG.to_string(), kept::fragment), Some(text))
             }
         };
+        if !browser::framed() && (draft.is_some() || Entry::read().draft.is_some()) {
+            kept::keep_draft(&fragment, draft.as_deref());
+        }
         Entry { text, draft, offered: false }.write(&fragment);
     }
 }

@@ -1,4 +1,4 @@
-//! Texts that are too long for a link, kept in the storage of the browser.
+//! Texts that are too long for a link, and the last draft, kept in the storage of the browser.
 //!
 //! The address names such a text by a number, `#/kept/7`, so that a tab that was closed can be opened
 //! again. The storage has a few places, and the oldest text makes room for a new one.
@@ -13,6 +13,9 @@ const FRAGMENT: &str = "#/kept/";
 const PLACES: u32 = 8;
 /// The names in the storage: of the last number, and of the texts.
 const LAST: &str = "interleave-kept";
+
+/// The name of the draft in the storage.
+const DRAFT: &str = "interleave-draft";
 
 /// Returns the number of the text that an address names.
 pub fn number(fragment: &str) -> Option<u32> {
@@ -51,6 +54,22 @@ pub fn keep(number: Option<u32>, text: &str) -> Option<u32> {
         storage.set_item(LAST, &number.to_string()).ok()?;
     }
     Some(number)
+}
+
+/// Returns the last draft, if it was written at this address.
+pub fn draft(fragment: &str) -> Option<String> {
+    let kept = storage()?.get_item(DRAFT).ok()??;
+    Some(kept.strip_prefix(fragment)?.strip_prefix('\n')?.to_string())
+}
+
+/// Stores the draft at an address, or deletes the last one.
+pub fn keep_draft(fragment: &str, draft: Option<&str>) {
+    let Some(storage) = storage() else { return };
+    // If the storage is full, the tab's history still has the draft.
+    let _ = match draft {
+        Some(draft) => storage.set_item(DRAFT, &format!("{fragment}\n{draft}")),
+        None => storage.remove_item(DRAFT),
+    };
 }
 
 fn place(number: u32) -> String {
