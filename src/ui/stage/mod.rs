@@ -105,6 +105,7 @@ pub fn Stage(props: &StageProps) -> Html {
             aria-label={format!("{}: {} nodes", view.title, view.nodes.len())}
             aria-keyshortcuts="M L R + - 0" data-hand={hand}>
             <svg role="presentation" aria-hidden={(!faced).then_some("true")}
+                viewBox={format!("0 0 {} {}", fixed(layout.width), fixed(layout.height))}
                 width={fixed(layout.width).to_string()} height={fixed(layout.height).to_string()}>
                 <g transform={stage.camera.transform()}>
                     for (part, area) in layout.pictures.iter().copied() {
