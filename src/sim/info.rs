@@ -235,8 +235,7 @@ pub enum StagePart {
 pub struct LogWords {
     /// The place of an entry: `index`, `slot`.
     pub place: &'static str,
-    /// The word for an entry that will not change. After a colon follows the reason, if it is the
-    /// same for all entries: `committed: a majority has it`.
+    /// The words for an entry that will not change: `known to be committed`.
     pub settled: &'static str,
 }
 

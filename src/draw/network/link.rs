@@ -92,6 +92,10 @@ impl Link {
             if quiet(way) && (from == self.b || !self.ways.iter().all(quiet)) {
                 continue;
             }
+            // Two broken lines would read as two broken links.
+            if from == self.b && self.ways.iter().all(|way| way.cut) {
+                continue;
+            }
             let mut line = Element::path(self.layout.path(from, to));
             line = match way {
                 Way { cut: true, .. } => {

@@ -228,8 +228,7 @@ pub fn legend(layout: &Layout, settled: &str) -> Element {
     let next = item(line.stroke(Colour::Settled, 3.0), 9.0, settled.to_string());
     let sample = Element::rect(Point::new(next, y - 10.0), 16.0, 11.0).corner(2.0);
     let sample = sample.stroke(Colour::Ink3, 1.25).dashed(4.0, 3.0);
-    let word = settled.split(':').next().unwrap_or_default();
-    item(sample, 22.0, format!("not {word} yet"));
+    item(sample, 22.0, "not yet".to_string());
     legend
 }
 

@@ -13,6 +13,7 @@ pub mod message;
 pub mod node;
 pub mod partition;
 pub mod quorum;
+pub mod roles;
 
 use std::rc::Rc;
 
@@ -54,6 +55,7 @@ pub fn elements(scene: &Scene, layout: &Layout, words: LogWords) -> Vec<Element>
         out.push(group);
     }
     out.extend(counts);
+    out.extend(roles::key(scene, layout));
     out.push(message::key(scene, layout));
     out.extend(message::all(scene, layout, RECENT));
     out

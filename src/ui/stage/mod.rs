@@ -21,7 +21,9 @@ use wasm_bindgen::prelude::Closure;
 use web_sys::{Element as DomElement, HtmlCanvasElement, ResizeObserver};
 use yew::prelude::*;
 
-use crate::draw::network::{Layout, Link, Logs, Node, message, node, partition, quorum, rows};
+use crate::draw::network::{
+    Layout, Link, Logs, Node, message, node, partition, quorum, roles, rows,
+};
 use crate::draw::{Area, Element, fixed, stage};
 use crate::sim::info::StagePart;
 use crate::ui::figure::render;
@@ -156,6 +158,7 @@ fn network(props: &StageProps, tool: &Tool, faced: bool) -> Html {
     if let Some(logs) = &logs {
         counts.extend(rows(scene, layout, logs, stage::log_words(stage.parts(props.lane))));
     }
+    counts.extend(roles::key(scene, layout));
     // While the run plays, the kinds of messages change too fast to be read.
     if !view.playing || view.captions.hold.is_some() {
         counts.push(message::key(scene, layout));

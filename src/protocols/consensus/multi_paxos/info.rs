@@ -28,7 +28,7 @@ pub(super) static INFO: Info = Info {
         TimerInfo { id: "heartbeat", doc: "The leader's next heartbeat is due." },
     ],
     commands: &[],
-    stage: &[StagePart::Rows(LogWords { place: "slot", settled: "chosen: a majority has it" })],
+    stage: &[StagePart::Rows(LogWords { place: "slot", settled: "known to be chosen" })],
     clocks: &[],
     properties: PROPERTIES,
     authority: Some(("became_leader", "stepped_down")),

@@ -29,7 +29,7 @@ pub(super) static INFO: Info = Info {
         TimerInfo { id: "heartbeat", doc: "The leader's next heartbeat is due." },
     ],
     commands: &[],
-    stage: &[StagePart::Rows(LogWords { place: "index", settled: "committed: a majority has it" })],
+    stage: &[StagePart::Rows(LogWords { place: "index", settled: "known to be committed" })],
     clocks: &[],
     properties: PROPERTIES,
     authority: Some(("became_leader", "stepped_down")),
