@@ -14,7 +14,7 @@ use super::session::{Call, ClientRules};
 use crate::check::turns::Work;
 use crate::check::{Judgement, Limits};
 use crate::service::{Consistency, Service, workload};
-use crate::view::{Field, MessageView, NodeId, NodeNames, NodeView, Time, Value};
+use crate::view::{Field, MessageView, NodeId, NodeNames, NodeView, Value};
 
 /// The clients without the types of their service.
 pub trait Callers {
