@@ -107,7 +107,12 @@ fn read_beside(lines: &[Lexed<'_>], faults: &mut Vec<Diagnostic>) -> Option<Scen
     let scenario = reader.read(lines);
     for mut fault in reader.faults {
         let known = |other: &Diagnostic| (other.line, other.column) == (fault.line, fault.column);
-        if faults.iter().any(known) {
+        if let Some(other) = faults.iter_mut().find(|other| known(other)) {
+            // Both runs share the stage, so only their common pictures are worth offering.
+            let line = lines.get((fault.line as usize).saturating_sub(1));
+            if line.and_then(|line| line.tokens.first()).is_some_and(|word| word.text == "stage") {
+                other.known.retain(|word| fault.known.contains(word));
+            }
             continue;
         }
         let tokens = &lines[fault.line as usize - 1].tokens;
