@@ -13,6 +13,7 @@ use super::core::REPLY;
 pub use super::core::TimerTag;
 use super::info::{Faults, Info, Params};
 use super::rng::Rng;
+use super::session::Call;
 use super::verdict::Verdicts;
 use super::world::{Record, World};
 use crate::service::{Consistency, Service};
@@ -102,6 +103,16 @@ pub trait Protocol: Clone + 'static {
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
         let _ = servers;
         Vec::new()
+    }
+
+    /// A picture that also shows the calls of clients, which `calls` collects on demand.
+    fn client_picture(
+        &self,
+        servers: &Servers<'_, Self>,
+        calls: &dyn Fn() -> Vec<Call>,
+    ) -> Option<Panel> {
+        let _ = (servers, calls);
+        None
     }
 
     /// Checks the properties after an event at `node`. The other nodes have not changed.

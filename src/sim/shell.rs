@@ -336,7 +336,12 @@ impl<P: Protocol> Engine for Shell<P> {
     }
 
     fn picture(&self, up: &[bool], names: NodeNames) -> Vec<Panel> {
-        self.protocol.picture(&self.servers(up, names))
+        let servers = self.servers(up, names);
+        let mut panels = self.protocol.picture(&servers);
+        if let Some(panel) = self.protocol.client_picture(&servers, &|| self.clients.calls()) {
+            panels.push(panel);
+        }
+        panels
     }
 
     fn hash(&self, up: &[bool], digest: &mut Digest) {

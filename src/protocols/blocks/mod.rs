@@ -1,6 +1,7 @@
 //! Building blocks that several protocols share.
 
 pub mod accounts;
+pub mod answers;
 pub mod ballot;
 pub mod channel;
 pub mod clocks;

@@ -43,7 +43,7 @@ pub(super) static INFO: Info = Info {
     ],
     timers: &[TimerInfo { id: "again", doc: "Servers that have not answered are asked again." }],
     commands: &[],
-    stage: &[StagePart::Graph, StagePart::Picture("copies")],
+    stage: &[StagePart::Graph, StagePart::Picture("copies"), StagePart::Picture("answers")],
     clocks: &[],
     properties: &[
         PropertyInfo {

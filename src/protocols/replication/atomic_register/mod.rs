@@ -47,11 +47,13 @@ use std::rc::Rc;
 pub use properties::Monitor;
 
 use crate::order::SortedMap;
+use crate::protocols::blocks::answers::answers;
 use crate::protocols::blocks::quorum::{bit, majority};
 use crate::service::{MultiValue, MultiValueOp, MultiValueOut};
 use crate::sim::chunks::Chunks;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::session::Call;
 use crate::sim::verdict::Verdicts;
 use crate::view::{MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, Time};
 
@@ -235,6 +237,14 @@ impl Protocol for AtomicRegister {
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
         vec![view::copies(servers)]
+    }
+
+    fn client_picture(
+        &self,
+        servers: &Servers<'_, Self>,
+        calls: &dyn Fn() -> Vec<Call>,
+    ) -> Option<Panel> {
+        Some(answers(calls(), servers.names, &|key| view::values(servers, &key.into())))
     }
 
     /// Copies of a key may differ until it is read.

@@ -6,8 +6,8 @@ use super::{AtomicRegister, Copy, Msg, State, Version, show};
 use crate::protocols::blocks::quorum::{majority, nodes};
 use crate::sim::protocol::Servers;
 use crate::view::{
-    Field, Head, MatrixRow, MessageView, NodeNames, NodeView, Panel, Pointer, Quorum, Spot, Tone,
-    Value, dotted,
+    Field, Head, MatrixRow, MessageView, NodeId, NodeNames, NodeView, Panel, Pointer, Quorum, Spot,
+    Tone, Value, dotted,
 };
 
 /// The maximum number of keys in the picture of all copies.
@@ -68,6 +68,15 @@ pub(super) fn node(engine: &AtomicRegister, state: &State, names: NodeNames) -> 
         panels: vec![Panel::Table { title: "values", rows: rows.collect(), durable: true }],
         quorums: quorum.into_iter().collect(),
     }
+}
+
+/// The value of a key on each server.
+pub(super) fn values(
+    servers: &Servers<'_, AtomicRegister>,
+    key: &Rc<str>,
+) -> Vec<(NodeId, String)> {
+    let value = |state: &Rc<State>| (state.me, text(state.copy(key).value.as_ref()).to_string());
+    servers.states.iter().map(value).collect()
 }
 
 /// Every copy of every key, with its version.

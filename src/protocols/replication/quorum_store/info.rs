@@ -58,7 +58,12 @@ pub(super) static INFO: Info = Info {
         },
     ],
     commands: &[],
-    stage: &[StagePart::Graph, StagePart::Picture("copies"), StagePart::Picture("hash trees")],
+    stage: &[
+        StagePart::Graph,
+        StagePart::Picture("copies"),
+        StagePart::Picture("hash trees"),
+        StagePart::Picture("answers"),
+    ],
     clocks: &[],
     properties: PROPERTIES,
     authority: None,
@@ -68,17 +73,17 @@ pub(super) static INFO: Info = Info {
 const PARAMS: &[ParamInfo] = &[
     ParamInfo {
         name: "copies",
-        doc: "N: how many servers store each key.",
+        doc: "N: how many servers store each key. If there are fewer servers, all of them do.",
         kind: ParamKind::Count { default: 3, min: 1, max: SERVERS_MAX as u64 },
     },
     ParamInfo {
         name: "write",
-        doc: "W: how many copies must be stored before a write is answered.",
+        doc: "W: how many copies must be stored before a write is answered. A value above N counts as N.",
         kind: ParamKind::Count { default: 2, min: 1, max: SERVERS_MAX as u64 },
     },
     ParamInfo {
         name: "read",
-        doc: "R: how many copies must be read before a read is answered.",
+        doc: "R: how many copies must be read before a read is answered. A value above N counts as N.",
         kind: ParamKind::Count { default: 2, min: 1, max: SERVERS_MAX as u64 },
     },
     ParamInfo {

@@ -8,7 +8,7 @@
 //! Each key belongs to `copies` servers (*N*), which follow it on the hash ring. The server that a
 //! client asks forwards a write to all of them, and answers when `write` (*W*) of them have stored
 //! it. It answers a read from the first `read` (*R*) copies. If *R + W > N*, a read finds the
-//! latest completed write.
+//! latest completed write. *N* is capped at the number of servers, and *W* and *R* are capped at *N*.
 //!
 //! - Concurrent writes leave *siblings*. A client reads all of them, and its next write replaces
 //!   them. Or the write with the latest timestamp wins (`conflicts`).
@@ -36,6 +36,8 @@
 //! A client never repeats a request, because another server would take it for a second write.
 //! Servers do not join or leave; the consistent hashing engine shows how keys move then. There is
 //! no gossip about crashed servers: each operation finds out by itself which servers do not answer.
+//! A hash tree always has 4 levels below its root, so it splits the hashed keys into 16 ranges. Real
+//! stores use deeper trees, because all keys of a range that differs are exchanged.
 //!
 //! ## Reference
 //! DeCandia et al., *Dynamo: Amazon's Highly Available Key-value Store*, SOSP 2007, sections 4.3 to 4.7.
@@ -55,6 +57,7 @@ use std::rc::Rc;
 pub use properties::Monitor;
 
 use crate::order::SortedMap;
+use crate::protocols::blocks::answers::answers;
 use crate::protocols::blocks::placement::ring::Ring;
 use crate::protocols::blocks::placement::{Placement, Server, hash};
 use crate::protocols::blocks::siblings::{Dot, Seen, Siblings};
@@ -62,6 +65,7 @@ use crate::service::{Consistency, MultiValue, MultiValueOp};
 use crate::sim::chunks::Chunks;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::session::Call;
 use crate::sim::verdict::Verdicts;
 use crate::view::{MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time};
 use coordinator::Operation;
@@ -262,6 +266,14 @@ impl Protocol for QuorumStore {
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
         view::picture(self, servers)
+    }
+
+    fn client_picture(
+        &self,
+        servers: &Servers<'_, Self>,
+        calls: &dyn Fn() -> Vec<Call>,
+    ) -> Option<Panel> {
+        Some(answers(calls(), servers.names, &|key| view::values(self, servers, &key.into())))
     }
 
     fn recovery_time(params: &Params) -> Time {

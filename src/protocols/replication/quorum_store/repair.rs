@@ -80,7 +80,7 @@ impl QuorumStore {
         Tree::new(DEPTH, keys)
     }
 
-    fn shared<'a>(
+    pub(super) fn shared<'a>(
         &'a self,
         state: &'a State,
         peer: NodeId,

@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use super::repair::DEPTH;
 use super::{Copy, Msg, QuorumStore, State};
+use crate::protocols::blocks::merkle::leaf;
+use crate::protocols::blocks::placement::hash;
 use crate::protocols::blocks::siblings::Dot;
 use crate::sim::protocol::Servers;
 use crate::view::{
@@ -68,8 +70,26 @@ pub(super) fn picture(engine: &QuorumStore, servers: &Servers<'_, QuorumStore>) 
     let mut panels = vec![copies(engine, servers)];
     let compared = |state: &&Rc<State>| state.diary.compared.len();
     let last = servers.states.iter().max_by_key(compared).filter(|state| compared(state) > 0);
-    panels.extend(last.map(|state| tree(state, servers.names)));
+    panels.extend(last.map(|state| tree(engine, state, servers.names)));
     panels
+}
+
+/// The value of a key on each server that it belongs to.
+pub(super) fn values(
+    engine: &QuorumStore,
+    servers: &Servers<'_, QuorumStore>,
+    key: &Rc<str>,
+) -> Vec<(NodeId, String)> {
+    let homes = engine.homes(key);
+    let states = servers.states.iter().filter(|state| homes.contains(&state.me));
+    let value = |state: &Rc<State>| {
+        // Siblings are in the order in which a read returns them.
+        let text = text(&state.copy(key));
+        let mut values: Vec<&str> = text.split(" | ").collect();
+        values.sort_unstable();
+        (state.me, values.join(" | "))
+    };
+    states.map(value).collect()
 }
 
 fn copies(engine: &QuorumStore, servers: &Servers<'_, QuorumStore>) -> Panel {
@@ -136,11 +156,13 @@ fn copies(engine: &QuorumStore, servers: &Servers<'_, QuorumStore>) -> Panel {
 }
 
 /// The nodes of the hash tree that were compared, down to the ranges that differ.
-fn tree(state: &State, names: NodeNames) -> Panel {
-    let with = state.diary.with.map_or(String::new(), |with| names.name(with));
+fn tree(engine: &QuorumStore, state: &State, names: NodeNames) -> Panel {
+    let (peer, compared) = (state.diary.with.unwrap_or(state.me), &state.diary.compared);
+    let both = format!("{} and {}", names.name(state.me), names.name(peer));
+    let keys: Vec<&str> = engine.shared(state, peer).map(|(key, _)| &**key).collect();
     let mut nodes: Vec<TreeNode> = Vec::new();
     let mut above: Vec<(u32, u32)> = Vec::new();
-    for (level, differing) in (0..).zip(&state.diary.compared) {
+    for level in 0..compared.len() as u32 {
         let mut next = Vec::new();
         let places: Vec<(Option<u32>, u32)> = match level {
             0 => vec![(None, 0)],
@@ -153,21 +175,29 @@ fn tree(state: &State, names: NodeNames) -> Panel {
             if nodes.len() == NODES_MAX {
                 break;
             }
-            let differs = differing.contains(&place);
-            let label = match (level, differs) {
-                (0, _) => format!("{} and {with}", names.name(state.me)),
-                (_, true) => "differs".to_string(),
-                (_, false) => "equal".to_string(),
+            // The two servers take turns, so this one knows some levels only from those below them.
+            let mut below = compared[level as usize..].iter().enumerate();
+            let differs = below.any(|(down, places)| places.iter().any(|it| it >> down == place));
+            let within = |key: &&str| leaf(hash(key.as_bytes(), 0), level) == place;
+            let keys: Vec<&str> = keys.iter().copied().filter(within).collect();
+            let range = match 1 << (DEPTH - level) {
+                1 => (place + 1).to_string(),
+                leaves => format!("{}–{}", place * leaves + 1, (place + 1) * leaves),
             };
-            let range = format!("range {} of {}", place + 1, 1_u32 << level);
+            let label = match keys[..] {
+                [key] if differs && level == DEPTH => format!("key {key}"),
+                [_, _, ..] if differs && level == DEPTH => format!("{} keys", keys.len()),
+                _ => range.clone(),
+            };
+            let keys = if keys.is_empty() { "no keys".to_string() } else { keys.join(", ") };
+            let verdict = if differs { "differs" } else { "is equal" };
             let tone = match differs {
                 true if level == DEPTH => Tone::Violated,
                 true => Tone::Trying,
                 false => Tone::Settled,
             };
             let spot = Spot::new(u64::from(level) << 32 | u64::from(place), label);
-            let spot =
-                spot.detail(format!("{range}: {}", if differs { "differs" } else { "equal" }));
+            let spot = spot.detail(format!("range {range} ({keys}) {verdict} on {both}"));
             if differs {
                 next.push((nodes.len() as u32, place));
             }
