@@ -109,7 +109,7 @@ fn the_table_of_the_documentation_is_what_the_protocols_do() {
     let rows = [
         "messages between servers, for one order",
         "messages in a row, until the client has its answer",
-        "crashes after which clients wait until the coordinator is back",
+        "crashes after which readers wait until the coordinator is back",
         "the longest wait after any other crash",
         "crashes after which clients see half an order",
         "crashes after which the customer has to order again",
