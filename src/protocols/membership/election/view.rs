@@ -87,7 +87,7 @@ fn ring(servers: &Servers<'_, Election>) -> Panel {
     let spot = |(state, up): (&std::rc::Rc<State>, &bool)| {
         let name = servers.names.name(state.me);
         let (label, tone) = match up {
-            true if state.leads() => (format!("{name} leads"), Tone::Leading),
+            true if state.leads() => (format!("{name}: {}, leads", state.number), Tone::Leading),
             true => (format!("{name}: {}", state.number), Tone::Neutral),
             false => (format!("{name} crashed"), Tone::Down),
         };
