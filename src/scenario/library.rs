@@ -174,6 +174,7 @@ const LIBRARY: &[LibraryEntry] = &[
     entry!("replication", "crdt-text"),
     entry!("replication", "crdt-causal-order"),
     entry!("replication", "crdt-lossy"),
+    entry!("replication", "crdt-state-or-operations"),
     entry!("replication", "crdt-flaw-merged-twice"),
     entry!("replication", "crdt-flaw-removed-unseen"),
     entry!("replication", "multi-leader-four-ways"),

@@ -6,11 +6,19 @@ use crate::view::NodeId;
 
 const REPLICAS: u32 = 3;
 
-/// A random edit of a replica.
-fn edit(document: &Document, me: NodeId, rng: &mut Rng) -> Update {
+/// The kinds of [`edit`] for the counter, both registers, the set, the text, and all of them together.
+const TYPES: [&[u8]; 5] = [&[0], &[1], &[2, 3], &[4, 5, 5], &[0, 1, 2, 3, 4, 5, 5]];
+
+/// 100,000 seeds for each data type. Edits of a single type conflict much more often than mixed ones.
+fn runs() -> impl Iterator<Item = (u64, &'static [u8])> {
+    (0..100_000 * TYPES.len() as u64).zip(TYPES.into_iter().cycle())
+}
+
+/// A random edit of a replica, of one of the given kinds.
+fn edit(kinds: &[u8], document: &Document, me: NodeId, rng: &mut Rng) -> Update {
     let word = |rng: &mut Rng| ["a", "b", "c"][rng.below(3) as usize].into();
     let letters: Vec<_> = document.letters().map(|letter| letter.id).collect();
-    match rng.below(7) {
+    match kinds[rng.below(kinds.len() as u64) as usize] {
         0 => Update::Like(rng.below(3) > 0),
         1 => {
             let seen = document.titles.seen.clone();
@@ -35,7 +43,7 @@ fn edit(document: &Document, me: NodeId, rng: &mut Rng) -> Update {
 /// Copies are merged after loss, repetition and reordering: old copies arrive late and more than once.
 #[test]
 fn states_converge_whatever_the_network_does() {
-    for seed in 0..100_000 {
+    for (seed, kinds) in runs() {
         let mut rng = Rng::new(seed);
         let mut replicas = vec![Document::new(REPLICAS); REPLICAS as usize];
         let mut sent: Vec<Document> = Vec::new();
@@ -43,7 +51,7 @@ fn states_converge_whatever_the_network_does() {
             let at = rng.below(REPLICAS.into()) as usize;
             match rng.below(3) {
                 0 => {
-                    let update = edit(&replicas[at], NodeId(at as u32), &mut rng);
+                    let update = edit(kinds, &replicas[at], NodeId(at as u32), &mut rng);
                     replicas[at].apply(NodeId(at as u32), &update, false);
                 }
                 1 => sent.push(replicas[at].clone()),
@@ -69,7 +77,7 @@ fn states_converge_whatever_the_network_does() {
 /// same result.
 #[test]
 fn updates_in_causal_order_give_what_merged_states_give() {
-    for seed in 0..100_000 {
+    for (seed, kinds) in runs() {
         let mut rng = Rng::new(seed);
         let mut replicas = vec![Document::new(REPLICAS); REPLICAS as usize];
         let mut made: Vec<(NodeId, Vec<u64>, Update)> = Vec::new();
@@ -80,7 +88,7 @@ fn updates_in_causal_order_give_what_merged_states_give() {
             let at = rng.below(REPLICAS.into()) as usize;
             if steps < 16 && rng.below(2) == 0 {
                 let me = NodeId(at as u32);
-                let update = edit(&replicas[at], me, &mut rng);
+                let update = edit(kinds, &replicas[at], me, &mut rng);
                 made.push((me, replicas[at].updates.clone(), update.clone()));
                 replicas[at].apply(me, &update, false);
                 let others = missing.iter_mut().enumerate().filter(|(other, _)| *other != at);

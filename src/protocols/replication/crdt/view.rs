@@ -97,7 +97,7 @@ pub(super) fn picture(servers: &Servers<'_, Crdt>) -> Vec<Panel> {
             marks: Vec::new(),
         }
     };
-    let documents = Panel::Matrix {
+    let matrix = Panel::Matrix {
         title: "documents",
         columns: columns.iter().map(|place| Head::new(documents[0][*place].0)).collect(),
         rows: servers.states.iter().zip(&documents).map(row).collect(),
@@ -116,14 +116,15 @@ pub(super) fn picture(servers: &Servers<'_, Crdt>) -> Vec<Panel> {
             spot.tag(format!("{number}.{}", replica + 1))
                 .generation(dotted(number, u64::from(replica) + 1))
         });
+        let [.., (_, text)] = &documents[state.me.index()];
         ChainRow {
-            head: Head::node(servers.names.name(state.me), state.me),
+            head: Head::node(format!("{}: {text}", servers.names.name(state.me)), state.me),
             spots: spots.collect(),
             joint: "then",
         }
     };
     let rows: Vec<ChainRow> = servers.states.iter().map(letters).collect();
-    vec![documents, Panel::Chain { title: "letters", rows, durable: true }]
+    vec![matrix, Panel::Chain { title: "letters", rows, durable: true }]
 }
 
 /// A message.
