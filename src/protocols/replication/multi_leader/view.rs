@@ -12,6 +12,8 @@ use crate::view::{
 
 /// The strategies, as rows of the picture.
 const STRATEGIES: [&str; 4] = ["last writer wins", "siblings", "merge function", "transformation"];
+/// The index of the strategy that keeps several lists.
+const SIBLINGS: usize = 1;
 
 fn text(items: &Items) -> String {
     if items.is_empty() { "–".to_string() } else { items.join(" ") }
@@ -67,10 +69,10 @@ fn result(state: &State, strategy: usize, known: &BTreeMap<Rc<str>, i64>) -> (St
     let lists = &state.lists;
     let items = match strategy {
         0 => &lists.latest.1,
-        1 if lists.siblings.values.len() > 1 => {
-            return (format!("{} lists to choose from", lists.siblings.values.len()), Tone::Trying);
+        SIBLINGS if lists.siblings.values.len() > 1 => {
+            return (format!("{} lists kept", lists.siblings.values.len()), Tone::Trying);
         }
-        1 => &union(&lists.siblings),
+        SIBLINGS => &union(&lists.siblings),
         2 => &union(&lists.merged),
         _ => &state.shared.items,
     };
@@ -93,24 +95,37 @@ pub(super) fn lists(servers: &Servers<'_, MultiLeader>) -> Panel {
     for (added, item) in servers.states.iter().flat_map(|state| state.diary.edits.iter()) {
         *known.entry(item.clone()).or_default() += if *added { 1 } else { -1 };
     }
-    let row = |(strategy, name): (usize, &&str)| {
+    // Each sibling has a row of its own.
+    let siblings = servers.states.iter().map(|state| state.lists.siblings.values.len());
+    let siblings = siblings.fold(1, usize::max);
+    let count = |strategy| if strategy == SIBLINGS { siblings } else { 1 };
+    let rows = (0..STRATEGIES.len()).flat_map(|it| (0..count(it)).map(move |nth| (it, nth)));
+    let row = |(strategy, nth): (usize, usize)| {
+        let id = (nth as u64) << 16 | (strategy as u64) << 8;
         let agreed = lists.windows(2).all(|pair| pair[0][strategy] == pair[1][strategy]);
         let spot = |(site, lists): (usize, &[String; 4])| {
-            let list = &lists[strategy];
+            let list = match servers.states[site].lists.siblings.values.get(nth) {
+                Some((_, items)) if strategy == SIBLINGS => text(items),
+                _ if nth == 0 => lists[strategy].clone(),
+                _ => return None,
+            };
             let tone = if agreed { Tone::Neutral } else { Tone::Trying };
             let node = servers.states[site].me;
-            let spot = Spot::new((strategy as u64) << 8 | site as u64, list.clone()).tone(tone);
+            let spot = Spot::new(id | site as u64, list.clone()).tone(tone);
             Some(
                 spot.detail(format!("{}: {list}", servers.names.name(node)))
                     .of(Pointer::Node(node)),
             )
         };
-        let result = (agreed && !known.is_empty()).then(|| {
+        let result = (agreed && nth == 0 && !known.is_empty()).then(|| {
             let (result, tone) = result(&servers.states[0], strategy, &known);
-            Spot::new((strategy as u64) << 8 | 0xff, result).tone(tone)
+            Spot::new(id | 0xff, result).tone(tone)
         });
         MatrixRow {
-            head: Head::new(*name),
+            head: match count(strategy) {
+                1 => Head::new(STRATEGIES[strategy]),
+                _ => Head::new(format!("sibling {}", nth + 1)),
+            },
             spots: lists.iter().enumerate().map(spot).chain([result]).collect(),
             marks: Vec::new(),
         }
@@ -119,7 +134,7 @@ pub(super) fn lists(servers: &Servers<'_, MultiLeader>) -> Panel {
     Panel::Matrix {
         title: "the same edits",
         columns: servers.states.iter().map(head).chain([Head::new("result")]).collect(),
-        rows: STRATEGIES.iter().enumerate().map(row).collect(),
+        rows: rows.map(row).collect(),
         durable: true,
     }
 }
