@@ -78,13 +78,13 @@ fn every_crash_and_every_pair_of_crashes_is_recovered_from() {
                 single += 1;
                 recovers(&mut *one.fork(), &|| format!("{protocol}: {node:?} at {first}"));
                 // The second crash comes at the same time, while the others go on, or after a quick
-                // restart.
+                // restart. It also hits a server that takes over, which can take 820 ms.
                 for quick in [false, true] {
                     let mut one = one.fork();
                     if quick {
                         one.act(Action::Restart(Target::All)).expect("servers can restart");
                     }
-                    let until = one.now() + 100 * MILLISECOND;
+                    let until = one.now() + 1_200 * MILLISECOND;
                     steps(&mut *one, until, &mut |one| {
                         let second = one.step_count();
                         for other in one.names().servers().filter(|it| one.node(*it).up) {
