@@ -257,7 +257,7 @@ const NOTES: &[NoteInfo] = &[
         Turn,
         "A replica tries to become the primary of a new epoch.",
         "epoch {0}",
-        "{node} tries to become the primary, and asks the others to agree to epoch {0}.",
+        "{node} asks to become the primary of epoch {0}. It stays a candidate until a majority agrees: more than half of all servers.",
     ),
     NoteInfo::new(
         "agreed",

@@ -6,6 +6,7 @@ use super::log::Entry;
 use super::state::{Role, State};
 use super::{Msg, PrimaryReplica};
 use crate::protocols::blocks::logs::{LogRow, aligned};
+use crate::protocols::blocks::quorum::{majority, nodes};
 use crate::service::Service;
 use crate::sim::protocol::Servers;
 use crate::view::{
@@ -69,8 +70,17 @@ fn fields(state: &State) -> Vec<Field> {
     ]
 }
 
-/// The servers that have confirmed the last entry, until there are enough of them.
+/// The servers that have agreed to a candidate or confirmed the last entry, until there are enough.
 fn quorum(engine: &PrimaryReplica, state: &State) -> Option<Quorum> {
+    if state.role == Role::Candidate {
+        return Some(Quorum {
+            what: "no majority yet".to_string(),
+            entry: None,
+            members: nodes(state.agreed),
+            needed: majority(engine.servers),
+            of: engine.servers,
+        });
+    }
     let last = state.log.len();
     if !state.is_primary() || engine.copies == 0 || last <= state.applied {
         return None;
