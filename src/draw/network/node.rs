@@ -8,6 +8,7 @@ use super::layout::{Layout, Rows, Side};
 use super::logs::{self, Logs};
 use crate::draw::scene::{NodeSnapshot, Scene};
 use crate::draw::{Anchor, Colour, Element, Point, between, fixed, text};
+use crate::sim::info::StagePart;
 use crate::sim::session::{Call, NodeShot, Outcome, TimerShot};
 use crate::view::{NodeId, NodeView, Quorum, Tone, Value, show_generation};
 
@@ -20,6 +21,8 @@ pub struct Node {
     pub layout: Layout,
     /// What all logs have in common, if servers are rows.
     pub logs: Option<Rc<Logs>>,
+    /// True if it has a recovery log of its own, whose cells cannot be compared between nodes.
+    pub own_log: bool,
     /// The last operation of a client, and its result.
     pub call: Option<(String, String)>,
     /// The titles of the properties that it breaks.
@@ -51,6 +54,8 @@ impl Node {
             snapshot: scene.nodes[node.index()].clone(),
             layout: layout.clone(),
             logs: logs.cloned(),
+            own_log: scene.nodes[node.index()].view.panels.iter().any(|it| it.title() == "log")
+                && !scene.info.stage.iter().any(|part| matches!(part, StagePart::Rows(_))),
             call: scene.last_call(node).map(describe),
             breaks: scene.broken_by(node),
             breaks_first: scene.broken_first_by(node),
@@ -255,8 +260,23 @@ impl Node {
                 caption.push(over(line.class("second")));
             }
         }
-        if let Some(cells) = cells {
-            caption.push(logs::strip(node, cells, layout.cells, side));
+        match cells {
+            Some(cells) if !self.own_log => {
+                caption.push(logs::strip(node, cells, layout.cells, side));
+            }
+            // The last record of a node's own log says more than a strip of numbers.
+            Some(cells) => {
+                let last = cells.last().map_or("empty", |cell| &cell.label);
+                let place = match cells {
+                    [.., cell] if cell.tone == Tone::Neutral => "in memory:",
+                    [_, _, ..] => "log: …",
+                    _ => "log:",
+                };
+                let line =
+                    quiet(Point::new(0.0, 46.0), size, &format!("{place} {last}"), 12.0 * size);
+                caption.push(over(line.anchor(anchor)));
+            }
+            None => {}
         }
         out.push(caption);
         // Below columns is a line for what is broken.
