@@ -52,9 +52,13 @@ impl Account {
             change.sum::<i64>()
         };
         let (money, books) = (sum(true), sum(false));
-        let (change, what) = if money != 0 { (money, "money") } else { (books, "books") };
-        let how = if change < 0 { "is missing" } else { "came from nowhere" };
-        (change != 0).then(|| format!("{} of {what} {how}", change.abs()))
+        let (change, what, missing) = match (money, books.abs()) {
+            (0, 0) => return None,
+            (0, 1) => (books, "1 book".to_string(), "is missing"),
+            (0, count) => (books, format!("{count} books"), "are missing"),
+            _ => (money, format!("an amount of {}", money.abs()), "is missing"),
+        };
+        Some(format!("{what} {}", if change < 0 { missing } else { "came from nowhere" }))
     }
 }
 
