@@ -14,6 +14,7 @@ mod ui {
     }
 }
 
+use interleave::{draw, scenario};
 use query::{Controls, PARAMS, Query, language};
 
 /// What the address means, if nothing in it is wrong.
