@@ -138,7 +138,7 @@ pub fn go(path: &mut String, begins: bool, at: Point) {
 }
 
 /// The place along the edge of the stage where the name of a side has the most room.
-fn label_at(places: &Places, sides: &Sides, side: u32) -> Option<Point> {
+pub(super) fn label_at(places: &Places, sides: &Sides, side: u32) -> Option<Point> {
     let area = places.area.inset([36.0, 56.0, 36.0, 16.0]);
     let mut best = None;
     let mut most = places.radius + 30.0;
