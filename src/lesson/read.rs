@@ -297,9 +297,9 @@ fn suggestion(line: usize, value: &str) -> Result<Suggestion, String> {
     Ok(Suggestion { text, action })
 }
 
-/// Parts `text | condition`.
+/// Splits `text | condition` at the first bar. A partition or a list of siblings has more of them.
 fn parts(line: usize, value: &str) -> Result<(String, String), String> {
-    let (text, rest) = value.rsplit_once(" | ").ok_or_else(|| at(line, "expected `text | …`"))?;
+    let (text, rest) = value.split_once(" | ").ok_or_else(|| at(line, "expected `text | …`"))?;
     Ok((text.trim().to_string(), rest.trim().to_string()))
 }
 
