@@ -39,7 +39,6 @@ pub fn Overview(props: &OverviewProps) -> Html {
             store.send(Command::Rerun(document.beside_flawless().to_string()));
         }
     };
-    let pictures = store.ask(|player| player.session().picture());
     html! {
         <article class="inspect overview">
             <h2>{info.title}</h2>
@@ -59,10 +58,10 @@ pub fn Overview(props: &OverviewProps) -> Html {
                     </SmallButton>
                 </div>
             }
-            if !pictures.is_empty() {
+            if !view.pictures.is_empty() {
                 <details class="whole" open=true data-step={view.step.to_string()}>
                     <summary>{"Cluster"}</summary>
-                    for panel in pictures {
+                    for panel in view.pictures.iter().cloned() {
                         <PanelView {panel} />
                     }
                 </details>
