@@ -29,21 +29,7 @@ run('wasm-split-cli', compiled, folder, '--out-name=interleave');
 run('wasm-bindgen', main, `--out-dir=${folder}`, '--target=web', '--no-typescript', '--keep-lld-exports');
 rmSync(main);
 
-// The same as `wasm-opt -Oz`. There are more than a hundred files, and the command would take
-// seconds to start for each.
-if (release) {
-  const { default: binaryen } = await import('binaryen');
-  binaryen.setOptimizeLevel(2);
-  binaryen.setShrinkLevel(2);
-  for (const file of readdirSync(folder).filter((name) => name.endsWith('.wasm'))) {
-    const module = binaryen.readBinary(readFileSync(join(folder, file)));
-    module.optimize();
-    // Instances of a generic function compress better next to each other.
-    module.runPasses(['reorder-functions-by-name', 'strip-producers']);
-    writeFileSync(join(folder, file), module.emitBinary());
-    module.dispose();
-  }
-}
+if (release) run('node', 'xtask/optimize.mjs', folder);
 
 // The worker's list contains neither the document and the worker itself nor files that only other
 // pages load.
