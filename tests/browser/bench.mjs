@@ -160,13 +160,11 @@ async function embeds(browser) {
     await frame.contentFrame().locator('#app[data-status=paused]').waitFor();
   }
   row('Embeds', 'eight figures of six systems: downloaded', kb(server.sent()), '≤ 1 MB', server.sent() <= MB);
-  // The browser goes on compiling and collecting garbage for a while.
-  await page.waitForTimeout(15_000);
   const system = await browser.newBrowserCDPSession();
-  const [before, seconds] = [await worked(system), 15];
+  const [before, seconds] = [await worked(system), 60];
   await page.waitForTimeout(seconds * 1_000);
   const percent = (((await worked(system)) - before) / seconds) * 100;
-  row('Embeds', 'eight figures at rest: processor', `${percent.toFixed(1)} %`, '≤ 1 %', percent <= 1);
+  row('Embeds', 'eight figures at rest: processor in the first minute', `${percent.toFixed(1)} %`, '≤ 1 %', percent <= 1);
   await Promise.all([close(), server.close(), article.close()]);
   rmSync(directory, { recursive: true });
 }
