@@ -70,3 +70,13 @@ test('the page stays responsive meanwhile, and the search can be stopped', async
   await button(app, 'Stop').click();
   await answer(app).getByText(/^Stopped\. No run of up to \d+ steps/).waitFor();
 });
+
+test('without workers, the page searches by itself', async (fixture) => {
+  const { app, page } = fixture;
+  await page.addInitScript(() => delete globalThis.Worker);
+  await look(fixture, CORRECT);
+  await app().getByLabel('quorum_too_small').check();
+  await button(app, 'Find a counterexample').click();
+  await answer(app).getByText(/It takes 2 steps/).waitFor();
+  assert.deepEqual(page.workers(), []);
+});

@@ -13,6 +13,7 @@ use crate::explore::schedules::Bounds;
 use crate::scenario::{Document, Scenario, parse};
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::choice::Choice;
+use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store, use_store};
 
 /// The maximum number of states of a search before random faults, and of a search alone.
@@ -114,6 +115,18 @@ fn Panel(props: &PanelProps) -> Html {
     let choices = use_state(|| Choices::new(scenario));
     let search = use_search();
     let running = matches!(search.status(), Status::Running);
+    let result = use_node_ref();
+    // On a phone, the answer appears below the visible part of the dialog.
+    use_effect_with(
+        (matches!(search.status(), Status::Ended(_)), result.clone()),
+        |(ended, result)| {
+            if let Some(answer) =
+                result.cast::<web_sys::Element>().filter(|_| *ended && !browser::framed())
+            {
+                answer.scroll_into_view_with_bool(false);
+            }
+        },
+    );
     let start = {
         let (search, choices, scenario) = (search.clone(), choices.clone(), scenario.clone());
         move |_: MouseEvent| {
@@ -146,7 +159,7 @@ fn Panel(props: &PanelProps) -> Html {
                     <span class="doc">{progress(search.tried())}</span>
                 }
             </div>
-            <div role="status" id="find-answer">
+            <div role="status" id="find-answer" ref={result}>
                 {answer(&store, &search, choices.flaws.contains(&true))}
             </div>
         </>
