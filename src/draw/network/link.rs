@@ -87,9 +87,11 @@ impl Link {
         if self.apart || covers {
             return out;
         }
+        // Of a link that is cut one way, the other way is drawn whole.
+        let is_cut = self.ways.iter().any(|way| way.cut);
         for (way, (from, to)) in self.ways.iter().zip([(self.a, self.b), (self.b, self.a)]) {
             // One hairline is enough for a link on which nothing happens.
-            if quiet(way) && (from == self.b || !self.ways.iter().all(quiet)) {
+            if quiet(way) && !is_cut && (from == self.b || !self.ways.iter().all(quiet)) {
                 continue;
             }
             // Two broken lines would read as two broken links.
@@ -101,7 +103,7 @@ impl Link {
                 Way { cut: true, .. } => {
                     line.stroke(Colour::Violated, 1.25).dashed(3.0, 5.0).class("way cut")
                 }
-                way if quiet(way) => line.stroke(Colour::Line, 1.0).class("way idle"),
+                way if quiet(way) && !is_cut => line.stroke(Colour::Line, 1.0).class("way idle"),
                 _ => line.stroke(Colour::Link, 1.5).class("way"),
             };
             if way.lossy && !way.cut {

@@ -74,7 +74,7 @@ fn one_server(server: &Server, names: NodeNames) -> NodeView {
 fn third(protocol: &SplitBrain, config: &Config, names: NodeNames) -> NodeView {
     let active = names.name(config.active);
     let (role, letter, headline, fields) = match protocol.arbiter {
-        Arbiter::Stonith => ("switch", 'S', String::new(), Vec::new()),
+        Arbiter::Stonith => ("switch", 'P', String::new(), Vec::new()),
         Arbiter::Quorum => ("unused", '–', String::new(), Vec::new()),
         Arbiter::Witness => {
             let headline = match config.alone {
