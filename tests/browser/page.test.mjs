@@ -74,7 +74,7 @@ test('a leader crashes by click, restarts by key, pauses by menu', async ({ open
   assert.equal(await node(app, name).getAttribute('data-paused'), 'true');
   await app().getByRole('tab', { name: /^Script/ }).click();
   const text = await app().locator('#script-text').inputValue();
-  assert.match(text, new RegExp(`crash ${name}[\\s\\S]*restart ${name}[\\s\\S]*pause ${name}`));
+  assert.match(text, new RegExp(`crash leader[\\s\\S]*restart ${name}[\\s\\S]*pause ${name}`));
 });
 
 test('another leader follows a crash, and everything stays true', async ({ open, app }) => {

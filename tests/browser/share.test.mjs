@@ -150,7 +150,7 @@ test('a file holds the run, and is opened by choosing and by dropping it', async
   ]);
   assert.equal(download.suggestedFilename(), 'electing-the-first-leader.scenario');
   const text = await read(await download.createReadStream());
-  assert.match(text, /^interleave 1\n[\s\S]*crash n/);
+  assert.match(text, /^interleave 1\n[\s\S]*crash leader/);
 
   const friend = await fresh();
   await friend.open({ hash: '#/g/ping-first' });

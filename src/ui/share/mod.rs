@@ -70,11 +70,12 @@ pub fn Share(props: &ShareProps) -> Html {
                             text={shared.text.clone()}
                             view={view.clone()} format={format.clone()} />
                         if let Some(id) = link::library_id(&shared.fragment) {
-                            <p class="doc needs-site">
-                                {"For a title and a picture in a chat, send "}
-                                <a href={format!("scenarios/{id}/")} target="_blank">{"the page of this scenario"}</a>
-                                {"."}
-                            </p>
+                            <div class="actions needs-site">
+                                <a class="small" href={format!("scenarios/{id}/")} target="_blank">
+                                    {"Page of this scenario"}
+                                </a>
+                                <span class="doc">{"Chats show its link with a title and a picture."}</span>
+                            </div>
                         }
                         <details>
                             <summary>{"What the link carries"}</summary>
