@@ -155,13 +155,15 @@ impl Player {
     /// Returns whether the last caption has been read and the run is at its end.
     pub fn ended(&self) -> bool {
         let end = self.source().until.unwrap_or(MAX_TIME);
+        let comment = self.commentary().and_then(|commentary| commentary.captions.last());
+        let end = comment.map_or(end, |(at, _)| end.max(at + 1));
         !self.says().is_empty() && !self.has_caption_ahead() && self.session().now() >= end
     }
 
     /// Goes to the time of the next caption, or of the previous one. False if there is none.
     pub fn jump_to_caption(&mut self, forward: bool) -> bool {
         let now = self.session().now();
-        let mut times = self.says().iter().map(|(at, _)| *at);
+        let mut times = self.story().into_iter().map(|(at, _)| at);
         let found = match forward {
             true => times.find(|at| *at > now),
             false => times.take_while(|at| *at < now).last(),

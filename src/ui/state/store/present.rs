@@ -45,6 +45,7 @@ impl Store {
         if self.take_action(text).is_ok() && !self.ask(|player| player.playing()) {
             self.send(Command::Toggle);
             self.ask(|player| player.read_first());
+            self.publish(None);
         }
     }
 
