@@ -149,6 +149,8 @@ impl<M: Model> Search<M> {
         let mut walk = Walk { search: self, path: Vec::new(), missing: Vec::new() };
         let mut expansion =
             Expansion { range: range.clone(), generated: 0, successors: Vec::new() };
+        // Neighbours share many successors, and checking a state can be expensive.
+        let mut found = Seen::new();
         for state in range {
             let here = walk.go(state);
             for (place, action) in here.actions.iter().enumerate() {
@@ -158,7 +160,8 @@ impl<M: Model> Search<M> {
                     continue;
                 }
                 let print = self.model.fingerprint(&next);
-                if !self.limits.progress && self.seen.get(print).is_some() {
+                let is_known = self.seen.get(print).is_some() || found.insert(print, 0).is_err();
+                if is_known && !self.limits.progress {
                     continue;
                 }
                 let origin = Origin { parent: state, action: place as u32 };

@@ -36,7 +36,7 @@ where
     assert_eq!(checker.unique_state_count(), different as usize);
     assert_eq!(checker.state_count() as u64, states);
     let (ratio, own, other) = (own / other, own / 1e6, other / 1e6);
-    println!("| {name} | {states} | {different} | {own:.2} M/s | {other:.2} M/s | {ratio:.1} × |");
+    println!("| {name} | {states} | {different} | {own:.3} M/s | {other:.3} M/s | {ratio:.2} × |");
 }
 
 /// How long processors have worked for this program, in seconds: on a machine that others use as well, that
