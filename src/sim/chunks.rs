@@ -57,6 +57,19 @@ impl<T> Chunks<T> {
     pub fn range(&self, from: u64, to: u64) -> impl Iterator<Item = &T> + Clone {
         (from..to.min(self.len())).filter_map(|at| self.get(at))
     }
+
+    /// The number of leading elements for which `before` holds, as [`slice::partition_point`].
+    pub fn partition_point(&self, before: impl Fn(&T) -> bool) -> u64 {
+        let (mut low, mut high) = (0, self.len());
+        while low < high {
+            let middle = low.midpoint(high);
+            match self.get(middle).is_some_and(&before) {
+                true => low = middle + 1,
+                false => high = middle,
+            }
+        }
+        low
+    }
 }
 
 impl<T: Clone> Chunks<T> {
@@ -148,6 +161,15 @@ mod tests {
 
     fn numbers(to: u64) -> Chunks<u64> {
         (0..to).collect()
+    }
+
+    #[test]
+    fn the_partition_point_is_that_of_a_slice() {
+        let (chunks, plain) = (numbers(200), Vec::from_iter(0..200));
+        for bound in 0..=201 {
+            let expected = plain.partition_point(|number| *number < bound) as u64;
+            assert_eq!(chunks.partition_point(|number| *number < bound), expected);
+        }
     }
 
     #[test]

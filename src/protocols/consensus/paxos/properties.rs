@@ -7,6 +7,7 @@ use super::Paxos;
 use super::state::{Proposal, Text, ballot_of};
 use crate::protocols::blocks::ballot::Ballot;
 use crate::protocols::blocks::quorum::{bit, majority, nodes};
+use crate::sim::chunks::Chunks;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
 use crate::view::NodeId;
@@ -17,7 +18,7 @@ pub struct Monitor {
     seen: Vec<Seen>,
     wishes: Vec<Text>,
     /// Every proposal that was made or accepted.
-    proposals: Vec<Voted>,
+    proposals: Chunks<Voted>,
     /// The first value that was chosen, and its lowest ballot.
     pub(super) chosen: Option<Proposal>,
     learned: Option<(NodeId, Text)>,
@@ -39,6 +40,8 @@ struct Seen {
 struct Voted {
     proposal: Proposal,
     by: u64,
+    /// The highest ballot of this proposal and all earlier ones.
+    highest: Ballot,
 }
 
 impl Monitor {
@@ -102,10 +105,9 @@ impl Monitor {
         verdicts: &mut Verdicts,
     ) {
         let Proposal { ballot, value } = proposal;
-        let known = self.proposals.iter().position(|voted| voted.proposal == *proposal);
+        let known = self.since(*ballot).find(|(_, other)| *other == proposal).map(|(at, _)| at);
         let at = known.unwrap_or_else(|| {
-            let mut others = self.proposals.iter().map(|voted| &voted.proposal);
-            if let Some(other) = others.find(|other| other.ballot == *ballot) {
+            if let Some((_, other)) = self.since(*ballot).find(|(_, it)| it.ballot == *ballot) {
                 verdicts.found("one_value_a_ballot", &[node], || {
                     format!("{ballot} has the values {} and {value}", other.value)
                 });
@@ -113,10 +115,11 @@ impl Monitor {
             if !self.wishes.contains(value) {
                 verdicts.found("validity", &[node], || format!("nobody proposed {value}"));
             }
-            self.proposals.push(Voted { proposal: proposal.clone(), by: 0 });
+            let highest = self.proposals.last().map_or(*ballot, |last| last.highest.max(*ballot));
+            self.proposals.push(Voted { proposal: proposal.clone(), by: 0, highest });
             self.proposals.len() - 1
         });
-        let voted = &mut self.proposals[at];
+        let Some(voted) = self.proposals.get_mut(at) else { return };
         if known.is_some() && voted.by | by == voted.by {
             return;
         }
@@ -126,6 +129,13 @@ impl Monitor {
             self.choose(proposal, &nodes(by), verdicts);
         }
         self.chosen_for_ever(node, verdicts);
+    }
+
+    /// The proposals with their places, from the first one with at least this ballot. Duelling
+    /// proposers make thousands a minute, too many to compare after every event.
+    fn since(&self, ballot: Ballot) -> impl Iterator<Item = (u64, &Proposal)> {
+        let first = self.proposals.partition_point(|voted| voted.highest < ballot);
+        (first..).map_while(|at| Some((at, &self.proposals.get(at)?.proposal)))
     }
 
     /// Records that a majority of the acceptors has accepted a proposal, even if no learner knows yet.
