@@ -631,7 +631,12 @@ async function hours(browser, server) {
   await play();
   await cdp.send('Performance.enable');
   const begin = await watched(page, cdp, 5_000);
-  while ((await state()).time < HOURS * 3_600e6 - 600e6) await page.waitForTimeout(1_000);
+  const started = performance.now();
+  for (let seen = await state(); seen.time < HOURS * 3_600e6; seen = await state()) {
+    if (seen.status !== 'playing') throw new Error(`${id} has stopped at ${seen.time} µs`);
+    await page.waitForTimeout(1_000);
+  }
+  const reached = (HOURS * 3_600e3) / (performance.now() - started);
   const end = await watched(page, cdp, 5_000);
   await play();
   const { step, time } = await state();
@@ -643,6 +648,7 @@ async function hours(browser, server) {
   const what = `${(time / 3_600e6).toFixed(1)} hours of ${id} at 100×`;
   const group = 'Hours';
   row(group, `${what}: events`, step.toLocaleString('en'));
+  row(group, `${what}: speed that the page reaches`, times(reached));
   row(group, `${what}: time of event ${there.steps.toLocaleString('en')}`, `${same} µs`, `${there.time_us} µs`,
     same === there.time_us);
   row(group, `${what}: script a frame, first`, ms(begin.script));
