@@ -26,7 +26,7 @@ const { values: options, positionals } = parseArgs({
   options: { write: { type: 'boolean' }, only: { type: 'string' } },
 });
 const native = positionals.length ? JSON.parse(readFileSync(positionals[0], 'utf8')) : undefined;
-const program = process.env.INTERLEAVE ?? join(project, 'target/page/interleave');
+const program = process.env.INTERLEAVE ?? join(project, 'target/release/interleave');
 const rows = [];
 
 /** A row of the table: what, the result, the budget, and whether it is kept. */

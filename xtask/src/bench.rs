@@ -48,14 +48,14 @@ fn browser_and_page(no_build: bool) -> Result<PathBuf, Failure> {
     Ok(browser)
 }
 
-/// Builds the command line with the same settings as the page, so that the two can be compared.
+/// Builds the command line as users run it.
 fn command_line() -> Result<PathBuf, Failure> {
     let mut cargo = Command::new("cargo");
-    cargo.args(["build", "--locked", "--profile", "page", "--bin", "interleave"]);
+    cargo.args(["build", "--locked", "--release", "--bin", "interleave"]);
     run::run(cargo.current_dir(run::project_root()))?;
     let target = env::var_os("CARGO_TARGET_DIR").map(PathBuf::from);
     let target = run::project_root().join(target.unwrap_or_else(|| PathBuf::from("target")));
-    Ok(target.join("page").join(format!("interleave{}", env::consts::EXE_SUFFIX)))
+    Ok(target.join("release").join(format!("interleave{}", env::consts::EXE_SUFFIX)))
 }
 
 /// Runs the benchmarks of the command line, and returns the file with the results.
