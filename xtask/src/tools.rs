@@ -29,7 +29,7 @@ pub const TRUNK: CargoTool = CargoTool {
     package: "trunk",
     version: "0.21.14",
     features: &["--no-default-features", "--features", "rustls"],
-    minutes: 4,
+    minutes: 6,
 };
 
 /// Must equal the `wasm-bindgen` in Cargo.lock: the library and the command share a private format.
@@ -66,7 +66,7 @@ pub const NODE_MAJOR_MIN: u32 = 20;
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// How long the first build of the page takes on one core, with all its libraries, in minutes.
-const PAGE_MINUTES: usize = 4;
+const PAGE_MINUTES: usize = 10;
 
 /// Settings that halve the time of `cargo install`. The tools are fast enough without optimization.
 const QUICK_BUILD: [(&str, &str); 3] = [
