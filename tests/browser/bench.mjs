@@ -504,7 +504,9 @@ async function search(browser, server) {
   await page.locator('#find-method').selectOption('Every order of events');
   const begin = performance.now();
   await page.locator('#find-go').click();
-  const answer = await page.locator('#find-answer').getByText(/ states/).innerText({ timeout: 300_000 });
+  // A locator would look only twice a second.
+  const answered = () => document.getElementById('find-answer').textContent;
+  const answer = await (await page.waitForFunction(answered, undefined, { polling: 50, timeout: 300_000 })).jsonValue();
   const states = Number(/([\d,]+) states/.exec(answer)[1].replaceAll(',', ''));
   const here = states / ((performance.now() - begin) / 1_000);
   await close();
