@@ -99,6 +99,17 @@ test('a prediction is decided by the run that plays on', async ({ page, server }
   assert.equal(await page.locator('#lesson-next').innerText(), 'Next');
 });
 
+test('free play can start again', async ({ page, server }) => {
+  await page.goto(`${server.root}lessons/agree-on-one-value/`);
+  await ready(page);
+  await page.locator('.lesson-steps button').nth(-2).click();
+  await page.waitForFunction(() => globalThis.interleave.text().includes('Two clients, one value'));
+  await page.getByRole('button', { name: 'Crash n1' }).click();
+  await page.locator('#node-n1[data-up=false]').waitFor();
+  await page.getByRole('button', { name: 'Start again' }).click();
+  await page.locator('#node-n1[data-up=true]').waitFor();
+});
+
 test('a lesson goes on where it was left, and home marks it when it is done', async ({ page, server }) => {
   const address = `${server.root}lessons/one-at-a-time/`;
   await page.goto(address);

@@ -37,6 +37,12 @@ pub fn TaskView(props: &TaskViewProps) -> Html {
         Task::Explore(suggestions) => html! {
             <div class="task" role="group" aria-label="Try it">
                 {actions(&store, suggestions)}
+                <p>
+                    <button type="button" class="small"
+                        onclick={store.on(Command::Present(Presentation::of(progress.current())))}>
+                        {"Start again"}
+                    </button>
+                </p>
             </div>
         },
     }
