@@ -82,6 +82,9 @@ pub fn told(event: &Event, info: &Info, names: NodeNames) -> String {
 
 /// Describes an intervention in a full sentence. `None` if the line of the scenario says it best.
 fn done(action: &Action, names: NodeNames) -> Option<String> {
+    if let Action::Request { client, op } = action {
+        return Some(format!("{} makes the request “{}”.", names.name(*client), op.join(" ")));
+    }
     let other = || Some(explain::capitalized(format!("{}.", intervention(action, names)?)));
     explain::fault(action, names).or_else(other)
 }
