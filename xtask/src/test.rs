@@ -102,8 +102,8 @@ const LONG_RUNS: &[(&str, &[&str])] = &[
         &["run", "--locked", "--release", "--", "check", "src/scenario/library"],
     ),
     (
-        "3,000 faulty seeds of every protocol",
-        &["run", "--locked", "--release", "--", "fuzz", "all", "--seeds", "3000"],
+        "10,000 faulty seeds of every protocol",
+        &["run", "--locked", "--release", "--", "fuzz", "all", "--seeds", "10000"],
     ),
     (
         "20,000 histories at every level of isolation",
