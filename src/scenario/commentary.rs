@@ -26,7 +26,7 @@ pub struct Commentary {
     pub until: Time,
 }
 
-/// What a caption is about. Each topic is told once.
+/// The subject of a caption. Each subject gets at most one caption.
 #[derive(PartialEq)]
 enum Topic {
     /// A single event: a fault, a violation, a change of leadership.

@@ -401,7 +401,7 @@ async function rates(browser, server) {
     native?.rates.find((rate) => rate.load === load && rate.mode === mode);
   const factor = { kernel: 100, properties: 20 };
   const modes = { kernel: 'raw kernel', properties: 'every property checked', everything: 'trace as well' };
-  const loads = { quiet: 'nobody asks', clients: '2 clients ask' };
+  const loads = { quiet: 'no requests', clients: '2 clients ask' };
   for (const [load, loadText] of Object.entries(loads)) {
     for (const [mode, modeText] of Object.entries(modes)) {
       const here = await inPage(load, mode);
