@@ -5,6 +5,7 @@
 
 use crate::Stop;
 use crate::arguments::{self, Arguments};
+use crate::release;
 use crate::run::{self, Failure};
 use crate::tools::{self, MUTANTS};
 use std::fs;
@@ -130,23 +131,9 @@ fn assemble(workspace: &Path) -> io::Result<()> {
     fs::write(workspace.join("kernel/lib.rs"), KERNEL_ROOT)?;
     for engine in ENGINES {
         let folder = workspace.join(engine);
-        copy_folder(&root.join("src/protocols/consensus").join(engine), &folder)?;
+        release::copy(&root.join("src/protocols/consensus").join(engine), &folder)?;
         fs::write(folder.join("Cargo.toml"), ENGINE_MANIFEST.replace("ENGINE", engine))?;
         fs::write(folder.join("lib.rs"), ENGINE_ROOT.replace("ENGINE", engine))?;
-    }
-    Ok(())
-}
-
-fn copy_folder(from: &Path, to: &Path) -> io::Result<()> {
-    fs::create_dir_all(to)?;
-    for entry in fs::read_dir(from)? {
-        let entry = entry?;
-        let copy = to.join(entry.file_name());
-        if entry.file_type()?.is_dir() {
-            copy_folder(&entry.path(), &copy)?;
-        } else {
-            fs::copy(entry.path(), copy)?;
-        }
     }
     Ok(())
 }

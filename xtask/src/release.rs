@@ -57,7 +57,8 @@ fn publish(dist: &Path, folder: &Path, version: &str) -> Result<(), Failure> {
     fs::write(&document, marked).map_err(failed)
 }
 
-fn copy(from: &Path, to: &Path) -> std::io::Result<()> {
+/// Copies a folder with everything in it.
+pub fn copy(from: &Path, to: &Path) -> std::io::Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
         let entry = entry?;
