@@ -96,7 +96,11 @@ fn is_stale(read: &Call, value: &str, calls: &[Call]) -> bool {
     };
     calls().any(|call| match &call.outcome {
         Outcome::Done { out, step, .. } if (stored..read.called_step).contains(step) => {
-            if written(call).is_some() { call.called_step > stored } else { newer(out) }
+            if written(call).is_some() {
+                call.called_step > stored
+            } else {
+                out != value && newer(out)
+            }
         }
         _ => false,
     })
