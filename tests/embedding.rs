@@ -96,7 +96,7 @@ fn a_bad_value_is_told_with_what_is_allowed_and_the_default_holds() {
     assert_eq!(asked, fine(""));
     assert_eq!(said.len(), 4);
     assert!(said[0].contains("`theme=blue`") && said[0].contains("auto, light, dark"));
-    assert!(said[0].ends_with("The default holds: auto."), "{}", said[0]);
+    assert!(said[0].ends_with("Using the default: auto."), "{}", said[0]);
     for query in ["?speed=-1", "?speed=1e3", "?speed=0", "?speed=NaN", "?loop=2", "?motion=%zz"] {
         wrong(query);
     }

@@ -68,14 +68,18 @@ fn explain_conflict(
         }
     }];
     lines.push(match (conflict.answers.len(), conflict.minimal) {
-        (1, true) => "This answer is wrong, whatever else was answered:".to_string(),
-        (_, true) => "These answers contradict each other, whatever else was answered:".to_string(),
-        (_, false) => "These answers contradict each other, some perhaps needlessly:".to_string(),
+        (1, true) => "This answer is wrong, regardless of the other answers:".to_string(),
+        (_, true) => {
+            "These answers contradict each other, regardless of the other answers:".to_string()
+        }
+        (_, false) => {
+            "These answers contradict each other (a smaller set may do so too):".to_string()
+        }
     });
     let (earlier, shown) =
         conflict.answers.split_at(conflict.answers.len().saturating_sub(LINES_MAX));
     if !earlier.is_empty() {
-        lines.push(format!("  {} earlier ones, then", earlier.len()));
+        lines.push(format!("  {} earlier answers, then", earlier.len()));
     }
     let bare = history.bare();
     for &call in shown {
@@ -98,7 +102,7 @@ fn explain_wrong(history: &dyn Account, conflict: &Conflict) -> String {
     let asked = history.asked(conflict.wrong);
     if conflict.before.contains(&conflict.wrong) {
         // The earlier answers need this call, but with another answer than it got.
-        return format!("Without that of {asked} the answers up to then fit together.");
+        return format!("Without the answer to {asked}, the answers so far are consistent.");
     }
     let (rows, out) = history.replay(&conflict.before, conflict.wrong);
     let rows = rows.iter().take(ROWS_MAX);

@@ -199,7 +199,7 @@ fn a_violation_is_told_with_its_reasons() {
         lines,
         [
             "Not linearizable: no order of the 2 operations on `x` explains the answers.",
-            "These answers contradict each other, whatever else was answered:",
+            "These answers contradict each other, regardless of the other answers:",
             "  c1 put x 1 → ok, called at 0s, answered at 1s",
             "  c2 get x → absent, called at 4s, answered at 5s",
             "  `put x 1` of c1 was answered before `get x` of c2 was called.",

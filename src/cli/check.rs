@@ -52,7 +52,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
             let beside = report.beside.as_ref().map(|(_, report)| report);
             let count = report.outcomes.len() + beside.map_or(0, |report| report.outcomes.len());
             let steps = report.steps + beside.map_or(0, |report| report.steps);
-            out.line(format!("{name}: well; {count} expectations, {steps} steps"));
+            out.line(format!("{name}: passed; {count} expectations, {steps} steps"));
         }
     }
     if options.json {
@@ -76,7 +76,7 @@ fn collect(folder: &Path, names: &mut Vec<String>) -> Result<(), String> {
             collect(&path, names)?;
         } else if path.extension().is_some_and(|extension| extension == "scenario") {
             if names.len() >= MAX_FILES {
-                return Err(format!("more than {MAX_FILES} scenarios are too many at once"));
+                return Err(format!("too many scenarios; check at most {MAX_FILES} at once"));
             }
             names.push(path.to_string_lossy().into_owned());
         }

@@ -102,7 +102,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         (_, Some(("png", path))) => {
             save(path, picture::into_png(&raster::png(&drawing, theme, 2.0)?, &link))
         }
-        (_, Some(("gif", _))) => Err("a .gif needs `--from T`, where it begins".to_string()),
+        (_, Some(("gif", _))) => Err("a .gif needs `--from T`, its start time".to_string()),
         (Some(path), _) => {
             Err(format!("{path}: expected a name that ends with .svg, .png or .gif"))
         }

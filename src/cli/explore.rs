@@ -1,6 +1,6 @@
 //! `interleave explore`: searches every order of events within bounds for the shortest violation.
 
-#![expect(clippy::disallowed_types, reason = "states a second need the clock of the host")]
+#![expect(clippy::disallowed_types, reason = "measuring states per second needs the host's clock")]
 
 use std::time::Instant;
 

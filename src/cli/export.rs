@@ -42,7 +42,7 @@ pub fn run(options: &Options, format: Format, out: &mut Out) -> Result<Verdict, 
     let until = time("--until", &options.until, scenario.until)?;
     let window = Window { from: time("--from", &options.from, 0)?, until };
     if window.from > window.until {
-        return Err(format!("`--from` is {}, behind the end {}", Span(window.from), Span(until)));
+        return Err(format!("`--from` is {}, after the end {}", Span(window.from), Span(until)));
     }
     let runs = scenario.lanes().map(|lane| lane.start_alone(Watch::ALL));
     let mut runs = runs.collect::<Result<Vec<_>, String>>()?;

@@ -126,7 +126,9 @@ impl Campaign {
                 let (seed, found, again) = result?;
                 if found != again {
                     let id = info.id;
-                    return Err(format!("seed {seed} of {id} ran two ways: this is a defect"));
+                    return Err(format!(
+                        "seed {seed} of {id} gave two different runs: this is a bug"
+                    ));
                 }
                 campaign.count(&found);
                 breaches.extend(found.breach.map(|breach| (seed, breach)));
@@ -185,7 +187,7 @@ impl Campaign {
         ));
         if self.undecided > 0 {
             let undecided = self.undecided;
-            out.line(format!("{id}: {undecided} histories of clients were too much to be judged"));
+            out.line(format!("{id}: {undecided} client histories were too complex to check"));
         }
         if !missing.is_empty() {
             out.line(format!("{id}: not reached: {}", missing.join(", ")));

@@ -22,7 +22,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let service = read_service(options.service.as_deref())?;
     let promise = read_promise(options.promise.as_deref())?;
     let bytes = input::read(file, MAX_BYTES, "a recording")?;
-    let text = String::from_utf8(bytes).map_err(|_| format!("{file}: this is no text"))?;
+    let text = String::from_utf8(bytes).map_err(|_| format!("{file}: this is not UTF-8 text"))?;
     let wrong = |error: String| format!("{file}: {error}");
     let recordings = recording::read(&text).map_err(wrong)?;
     let alone = recordings.len() == 1;
@@ -67,7 +67,7 @@ fn read_promise(word: Option<&str>) -> Result<Option<Consistency>, String> {
         return Ok(Some(info.what));
     }
     let ids = words_of(Consistency::ALL, |info| info.id);
-    let message = format!("{} is no consistency model", quote(word));
+    let message = format!("{} is not a consistency model", quote(word));
     Err(with_nearest(message, word, &ids, &one_of(&ids)))
 }
 

@@ -26,8 +26,8 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let expression = given.or(source.expression.clone()).ok_or_else(|| {
         let known: Vec<&str> = FORMATS.iter().map(|format| format.title).collect();
         format!(
-            "{word}: this is none of the known forms ({}); say with `--expression` how an event \
-             reads, as in ShiViz: '{}'",
+            "{word}: the log is not in a known format ({}); describe an event with \
+             `--expression`, as in ShiViz: '{}'",
             known.join("; "),
             FORMATS[0].event
         )
@@ -39,7 +39,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         remark(&format!("line {line} belongs to no event, and is left out: {text}"));
     }
     if executions.is_empty() {
-        return Err(format!("{word}: the expression fits nowhere: {}", expression.event));
+        return Err(format!("{word}: the expression matches no event: {}", expression.event));
     }
     let mut verdict = Verdict::Good;
     let mut values = Vec::new();

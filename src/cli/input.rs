@@ -73,7 +73,7 @@ fn load_from_library(word: &str) -> Result<Input, String> {
         let known = words_of(library::all(), |entry| entry.id);
         return Err(match nearest(word, &known) {
             Some(id) => format!("{message}; did you mean `{id}`?"),
-            None => format!("{message}; expected a file, `-`, a link or a name of `list`"),
+            None => format!("{message}; expected a file, `-`, a link or a name from `list`"),
         });
     };
     let scenario = entry.scenario().map_err(|fault| format!("{word}: {fault}"))?;

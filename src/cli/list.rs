@@ -10,7 +10,7 @@ use crate::sim::info::PropertyKind;
 /// Lists the protocols and the library.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     if let Some(word) = options.words.first() {
-        return Err(format!("`{word}` is too much: `list` takes no words"));
+        return Err(format!("`{word}` is unexpected: `list` takes no arguments"));
     }
     if options.json {
         let protocols: Vec<Value> = CATALOG.iter().map(protocol).collect();

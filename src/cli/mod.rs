@@ -42,14 +42,14 @@ const COMMANDS: &[Command] = &[
     Command {
         name: "list",
         usage: "[--json]",
-        doc: "The protocols with their flaws and properties, and the library.",
+        doc: "Lists the protocols with their flaws and properties, and the library.",
         run: list::run,
     },
     Command {
         name: "run",
         usage: "SCENARIO [--trace] [--until T] [--json] | --shiviz|--jsonl|--mermaid [--from T]",
-        doc: "Runs a scenario. The last line: steps, virtual time, digest. Or writes the run down \
-              for other tools: a log of ShiViz, JSON lines, a sequence diagram of Mermaid.",
+        doc: "Runs a scenario and prints its steps, virtual time and digest. Can also export the \
+              run as a ShiViz log, JSON lines or a Mermaid sequence diagram.",
         run: run::run,
     },
     Command {
@@ -63,7 +63,7 @@ const COMMANDS: &[Command] = &[
     Command {
         name: "import",
         usage: "LOG [--expression E] [--delimiter D] [--trace] [--json]",
-        doc: "Reads a log with vector clocks, as ShiViz and GoVector have it, and checks it.",
+        doc: "Reads a log with vector clocks, in ShiViz or GoVector format, and checks it.",
         run: import::run,
     },
     Command {
@@ -75,7 +75,7 @@ const COMMANDS: &[Command] = &[
     Command {
         name: "fuzz",
         usage: "PROTOCOL|all [--seeds N] [--first S] [--flaw F] [--json]",
-        doc: "Random faults. A violation is printed as a scenario, made small.",
+        doc: "Injects random faults. Prints a violation as a minimal scenario.",
         run: fuzz::run,
     },
     Command {
@@ -89,7 +89,7 @@ const COMMANDS: &[Command] = &[
     Command {
         name: "anomalies",
         usage: "PROTOCOL [--seeds N] [--json]",
-        doc: "What each isolation level of a protocol lets through, found by running it.",
+        doc: "Runs a protocol to find the anomalies that each isolation level allows.",
         run: anomalies::run,
     },
     Command {
@@ -101,26 +101,26 @@ const COMMANDS: &[Command] = &[
     Command {
         name: "open",
         usage: "LINK [--json]",
-        doc: "The text of the scenario that a link carries.",
+        doc: "Prints the scenario that a link contains.",
         run: link::open,
     },
     Command {
         name: "history",
         usage: "FILE [--promise LEVEL] [--service SERVICE] [--json]",
-        doc: "Judges recorded histories, as Jepsen, Elle and Porcupine write them: transactions by a \
-              level of isolation, or the operations of a service.",
+        doc: "Checks histories recorded by Jepsen, Elle or Porcupine against an isolation level \
+              or a consistency model.",
         run: history::run,
     },
     Command {
         name: "bench",
         usage: "[PROTOCOL] [--events N] [--json]",
-        doc: "Events per second: the kernel alone, and with every property checked.",
+        doc: "Measures events per second, with and without property checks.",
         run: bench::run,
     },
     Command {
         name: "placement",
         usage: "[--keys N] [--servers N] [--json]",
-        doc: "Consistent hashing and its rivals: keys moved, balance and cost, with their bounds.",
+        doc: "Compares consistent hashing with its alternatives: keys moved, balance and cost.",
         run: placement::run,
     },
     Command {
@@ -167,7 +167,7 @@ const FLAGS: &[&str] = &[
 
 const NOTES: &str = "\
 SCENARIO is a file, `-` for standard input, the name of a scenario of the library, or a link.
-Exit: 0 well; 1 something does not hold, a reason a line; 2 wrong input, one line on standard error;
+Exit: 0 success; 1 a check failed (one reason per line); 2 invalid input (see standard error);
 3 undecided.
 ";
 
@@ -396,7 +396,7 @@ fn plain(word: OsString) -> Result<String, String> {
 }
 
 fn text(parser: &mut Parser, flag: &str) -> Result<String, String> {
-    plain(parser.value().map_err(|_| format!("a value is missing behind `--{flag}`"))?)
+    plain(parser.value().map_err(|_| format!("a value is missing after `--{flag}`"))?)
 }
 
 /// Parses a number that must not be zero: an empty search would report success without checking
@@ -410,7 +410,7 @@ fn some(parser: &mut Parser, flag: &str) -> Result<u64, String> {
 
 fn number(parser: &mut Parser, flag: &str) -> Result<u64, String> {
     let word = text(parser, flag)?;
-    let wrong = || format!("{} behind `--{flag}` is not a whole number", quote(&word));
+    let wrong = || format!("{} after `--{flag}` is not a whole number", quote(&word));
     word.parse().map_err(|_| wrong())
 }
 
@@ -427,7 +427,7 @@ impl Options {
         match self.words.as_slice() {
             [only] => Ok(only),
             [] => Err(format!("{what} is missing")),
-            [_, second, ..] => Err(format!("{} is too much; expected {what}", quote(second))),
+            [_, second, ..] => Err(format!("{} is unexpected; expected {what}", quote(second))),
         }
     }
 

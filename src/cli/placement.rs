@@ -40,7 +40,7 @@ struct Measured {
 /// Measures all schemes. The check fails if one of them exceeds its bounds.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     if let Some(word) = options.words.first() {
-        return Err(format!("`{word}` is too much: `placement` takes no words"));
+        return Err(format!("`{word}` is unexpected: `placement` takes no arguments"));
     }
     let within = |flag, wish: Option<u64>, default, most| match wish.unwrap_or(default) {
         number if (2..=most).contains(&number) => Ok(number),

@@ -53,8 +53,8 @@ colours! {
     Paper "paper" "#ffffff" "#131518": "The background of a drawing.";
     Ground "ground" "#f7f7f4" "#1a1d21": "The background of a part that is set apart.";
     Ink "ink" "#1a1c1f" "#eceeef": "Text and strong lines.";
-    Ink2 "ink-2" "#4a4f55" "#b9bfc5": "Text of the second rank.";
-    Ink3 "ink-3" "#646a70" "#979ea6": "Text of the third rank: units, hints, axis labels.";
+    Ink2 "ink-2" "#4a4f55" "#b9bfc5": "Secondary text.";
+    Ink3 "ink-3" "#646a70" "#979ea6": "Tertiary text: units, hints, axis labels.";
     Line "line" "#e1e1db" "#2d3238": "Hairlines.";
     Edge "edge" "#878c92" "#737b84": "The outline of a thing without a meaning of its own.";
     Link "link" "#989da3" "#626a72": "A link that carries a message.";
@@ -72,7 +72,7 @@ colours! {
     Suspect "suspect" "#7d3f94" "#cf9be6": "Paused, or believed to have failed.";
     SuspectFill "suspect-fill" "#f5eaf9" "#33203c": "The inside of a suspect.";
     Violated "violated" "#bb1f2e" "#ff7a7a": "A broken property, a lost message, a conflict.";
-    ViolatedFill "violated-fill" "#fdebec" "#3d1a1e": "The ground of what is broken.";
+    ViolatedFill "violated-fill" "#fdebec" "#3d1a1e": "The background of a violation.";
     Settled "settled" "#1a7339" "#66d08c": "Committed, chosen, acknowledged.";
     Gen0 "gen-0" "#bdb0a0" "#bdb0a0": "Generation 0, 8, 16 …";
     Gen1 "gen-1" "#f3ab63" "#f3ab63": "Generation 1, 9, 17 …";

@@ -9,7 +9,7 @@ pub fn read(text: &str) -> Result<Vec<(String, u32)>, String> {
         let printed = if quote == Some(0) { text.to_string() } else { format!("\"{text}\"") };
         return match quoted(&printed)? {
             (clock, "") if !clock.contains('\\') => read(&clock),
-            _ => Err("something stands behind the last quote".to_string()),
+            _ => Err("there is text after the last quote".to_string()),
         };
     }
     let mut rest = text.strip_prefix('{').ok_or("it does not begin with `{`")?.trim_start();
@@ -31,7 +31,7 @@ pub fn read(text: &str) -> Result<Vec<(String, u32)>, String> {
     }
     match rest[1..].trim() {
         "" => Ok(clock),
-        _ => Err("something stands behind the `}`".to_string()),
+        _ => Err("there is text after the `}`".to_string()),
     }
 }
 
@@ -106,9 +106,9 @@ mod tests {
             (r#"{"a":99999999999}"#, "too large"),
             (r#"{"a":1 "b":2}"#, "`,` or the `}`"),
             (r#"{"a":1,}"#, "name in quotes"),
-            (r#"{"a":1} x"#, "behind"),
+            (r#"{"a":1} x"#, "text after"),
             (r#"{"a"#, "not closed"),
-            (r#""{\"a\":1}"b"#, "behind the last quote"),
+            (r#""{\"a\":1}"b"#, "after the last quote"),
             (r#""{\"a\":1"#, "not closed"),
             (r#"\""#, "not closed"),
             (r#"{"a\"#, "not closed"),

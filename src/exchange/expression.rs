@@ -80,7 +80,7 @@ pub struct Format {
 pub const FORMATS: [Format; 6] = [
     Format { title: "GoVector", event: r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)" },
     Format { title: "ShiViz", event: r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})" },
-    Format { title: "one line an event", event: r"(?<host>\S*) (?<clock>{.*?}) (?<event>.*)" },
+    Format { title: "one line per event", event: r"(?<host>\S*) (?<clock>{.*?}) (?<event>.*)" },
     Format {
         title: "GoVector with times",
         event: r"(?<timestamp>\d+) (?<host>\S*) (?<clock>{.*})\n(?<event>.*)",
@@ -90,7 +90,7 @@ pub const FORMATS: [Format; 6] = [
         event: r"(?<timestamp>\d+) (?<event>.*)\n(?<host>\S*) (?<clock>{.*})",
     },
     Format {
-        title: "one line an event, with times",
+        title: "one line per event, with times",
         event: r"(?<timestamp>\d+) (?<host>\S*) (?<clock>{.*?}) (?<event>.*)",
     },
 ];
@@ -214,10 +214,10 @@ mod tests {
     fn common_forms_are_known_by_their_looks() {
         assert_eq!(form("a {\"a\":1}\nstarts\na {\"a\":2}\nends\n"), Some("GoVector"));
         assert_eq!(form("starts\na {\"a\":1}\nends\na {\"a\":2}"), Some("ShiViz"));
-        assert_eq!(form("a {\"a\":1} starts\na {\"a\":2} ends"), Some("one line an event"));
+        assert_eq!(form("a {\"a\":1} starts\na {\"a\":2} ends"), Some("one line per event"));
         assert_eq!(form("17 a {\"a\":1}\nstarts\n"), Some("GoVector with times"));
         assert_eq!(form("17 starts\na {\"a\":1}\n"), Some("ShiViz with times"));
-        assert_eq!(form("17 a {\"a\":1} x\n"), Some("one line an event, with times"));
+        assert_eq!(form("17 a {\"a\":1} x\n"), Some("one line per event, with times"));
         assert_eq!(form(" \n=== Execution #1  ===\na {\"a\":1}\r\nstarts\r\n"), Some("GoVector"));
         for none in ["", "interleave 1\nraft\n", "a {b} c", "{}", "a b c {\"a\":1}", "💥 {💥"] {
             assert_eq!(form(none), None, "{none}");

@@ -87,7 +87,7 @@ fn compile(expression: &str) -> Result<Regex, String> {
         error => {
             let text = error.to_string();
             let last = text.lines().last().unwrap_or_default().trim_start_matches("error: ");
-            format!("the expression does not read: {last}")
+            format!("the expression is invalid: {last}")
         }
     })
 }
@@ -115,8 +115,8 @@ fn translate(expression: &str) -> Result<String, String> {
                 };
                 rest = &after[escaped.len_utf8()..];
                 match escaped {
-                    '1'..='9' => return refuse("refers back to a group"),
-                    'k' if rest.starts_with('<') => return refuse("refers back to a group"),
+                    '1'..='9' => return refuse("uses a backreference"),
+                    'k' if rest.starts_with('<') => return refuse("uses a backreference"),
                     _ => out.push_str(&escape(escaped, class)),
                 }
             }
@@ -139,7 +139,7 @@ fn translate(expression: &str) -> Result<String, String> {
             ('[' | '&' | '~', true) => out.extend(['\\', letter]),
             ('-', true) if out.ends_with('-') => out.push_str(r"\-"),
             ('(', false) if ["?=", "?!", "?<=", "?<!"].iter().any(|s| after.starts_with(s)) => {
-                return refuse("looks around");
+                return refuse("uses lookaround");
             }
             ('{', false) if !counts(after) => out.push_str(r"\{"),
             ('{', false) => {
@@ -219,10 +219,10 @@ mod tests {
     #[test]
     fn what_cannot_be_matched_is_refused_in_words() {
         for (expression, why) in [
-            (r"(?=a)", "looks around"),
-            (r"(?<!a)", "looks around"),
-            (r"(a)\1", "refers back"),
-            (r"(?<a>b)\k<a>", "refers back"),
+            (r"(?=a)", "uses lookaround"),
+            (r"(?<!a)", "uses lookaround"),
+            (r"(a)\1", "backreference"),
+            (r"(?<a>b)\k<a>", "backreference"),
             (r"(a", "unclosed group"),
             (r"*", "repetition"),
             (r"a\", "backslash"),

@@ -98,13 +98,13 @@ fn gather<'a>(found: &'a [Found], faults: &mut Faults) -> Events<'a> {
             hosts.push(&event.host);
         }
         if hosts.len() > MAX_LOG_HOSTS {
-            let message = format!("this is one host too many; a log has at most {MAX_LOG_HOSTS}");
+            let message = format!("too many hosts; a log has at most {MAX_LOG_HOSTS}");
             faults.add(event.line, message);
             break;
         }
     }
     if let Some(event) = found.get(MAX_LOG_EVENTS) {
-        let message = format!("this is one event too many; a log has at most {MAX_LOG_EVENTS}");
+        let message = format!("too many events; a log has at most {MAX_LOG_EVENTS}");
         faults.add(event.line, message);
     }
     // `n1` to `n5` are in this order, whichever wrote first.
@@ -140,8 +140,7 @@ impl<'a> Events<'a> {
     fn clock(&self, event: &Found) -> Result<(usize, Box<[u32]>), String> {
         let name = &event.host;
         let written = clock::read(&event.clock);
-        let written =
-            written.map_err(|why| format!("the clock of `{name}` does not read: {why}"))?;
+        let written = written.map_err(|why| format!("the clock of `{name}` is invalid: {why}"))?;
         let mut clock = vec![0; self.hosts.len()];
         for (host, count) in &written {
             match self.hosts.iter().position(|known| known == host) {
@@ -181,13 +180,17 @@ impl<'a> Events<'a> {
                     faults.add(
                         self.line(event),
                         match before {
-                            None => format!("`{name}` begins to count its events at {own}; expected 1"),
+                            None => {
+                                format!("`{name}` begins to count its events at {own}; expected 1")
+                            }
                             Some(before) if own == last => format!(
-                                "`{name}` counts this event as its {own}, and the one on line {} as well",
+                                "`{name}` gives this event the number {own}, like the event on \
+                                 line {}",
                                 self.line(before)
                             ),
                             Some(before) => format!(
-                                "`{name}` counts this event as its {own}; {expected}, after line {}",
+                                "`{name}` gives this event the number {own}; {expected}, after \
+                                 line {}",
                                 self.line(before)
                             ),
                         },

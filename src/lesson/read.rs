@@ -158,7 +158,8 @@ fn read_steps(body: &str, first: usize, family: Family) -> Result<Vec<Step>, Str
                     continue;
                 }
                 let draft = draft.as_mut();
-                let draft = draft.ok_or_else(|| at(line, "a step has to begin first: `## …`"))?;
+                let draft =
+                    draft.ok_or_else(|| at(line, "expected a step heading first: `## …`"))?;
                 read_block(&mut draft.step, &kind, &block, line, family)?;
             }
             event if draft.is_some() => text.push(event),

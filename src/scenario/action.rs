@@ -137,13 +137,13 @@ fn unknown_verb(cursor: &Cursor<'_>, verb: Part<'_>, known: Known) -> Fault {
     if is_client {
         let fault = cursor.at_part(verb, format_args!("there is no client {}", quote(word)));
         return match known.names.clients {
-            0 => fault.expected("a run with clients: `clients=1` on the line of the protocol"),
+            0 => fault.expected("a run with clients: `clients=1` on the protocol line"),
             1 => fault.expected("`c1`"),
             count => fault.expected(format_args!("`c1` to `c{count}`")),
         };
     }
     if known.names.find(word).is_some() {
-        let message = format_args!("{} is a server: it takes no requests by itself", quote(word));
+        let message = format_args!("{} is a server, and only clients send requests", quote(word));
         return cursor.at_part(verb, message).expected("a client, or an action such as `crash n1`");
     }
     if looks_like_node(word) {
@@ -186,7 +186,9 @@ fn read_words(
     }
     for token in tokens {
         if token.text.is_empty() || token.text.contains([' ', '\t']) {
-            return Err(cursor.at(token, "a word of an operation is not empty and has no spaces"));
+            return Err(
+                cursor.at(token, "a word of an operation must not be empty or contain spaces")
+            );
         }
     }
     let words: Vec<&str> = tokens.iter().map(|token| &*token.text).collect();
@@ -252,7 +254,7 @@ fn read_partition(cursor: &mut Cursor<'_>, known: Known) -> Read<Action> {
             fault
         })?;
         if listed.contains(&target) {
-            let message = format_args!("{} stands here a second time", quote(&token.text));
+            let message = format_args!("{} is listed twice", quote(&token.text));
             return Err(cursor.at(token, message).expected("each node on one side"));
         }
         listed.push(target.clone());
@@ -271,7 +273,7 @@ fn read_ends(cursor: &mut Cursor<'_>, known: Known) -> Read<(Target, Target, Dir
     let to = cursor.target(known.names, known.info());
     let to = to.map_err(|fault| fault.fitting(|word| word != print_target(&from, known.names)))?;
     if let (Some(token), true) = (token, from == to) {
-        return Err(cursor.at(token, "a link leads from one node to another"));
+        return Err(cursor.at(token, "a link must connect two different nodes"));
     }
     Ok((from, to, way))
 }
@@ -339,7 +341,7 @@ pub fn unknown_setting(cursor: &Cursor<'_>, name: Part<'_>, known: &[&str]) -> F
 
 /// Returns the fault for a setting that the line gives twice.
 pub fn second_setting(cursor: &Cursor<'_>, name: Part<'_>) -> Fault {
-    cursor.at_part(name, format_args!("{} stands here a second time", quote(name.text)))
+    cursor.at_part(name, format_args!("{} is listed twice", quote(name.text)))
 }
 
 /// Parses the `network` line: the network conditions at the start.
@@ -355,14 +357,14 @@ pub fn read_weather(cursor: &mut Cursor<'_>) -> Read<Weather> {
 }
 
 fn read_message(cursor: &mut Cursor<'_>, known: Known) -> Read<MessageRef> {
-    let expected = "a message such as `n1#17`, or `n1 > n2` for the oldest on its way";
+    let expected = "a message such as `n1#17`, or `n1 > n2` for the oldest in flight";
     let Some(token) = cursor.peek() else { return Err(cursor.missing(expected)) };
     if !token.quoted && token.text.contains('#') {
         cursor.take();
         return match MessageName::parse(&token.text, known.names) {
             Some(name) if name.text(known.names) == token.text => Ok(MessageRef::Named(name)),
             _ => {
-                let message = format_args!("{} names no message", quote(&token.text));
+                let message = format_args!("{} is not a message name", quote(&token.text));
                 Err(cursor.at(token, message).expected("a name such as `n1#17` or `n1#17.2`"))
             }
         };
@@ -371,7 +373,7 @@ fn read_message(cursor: &mut Cursor<'_>, known: Known) -> Read<MessageRef> {
     let concrete = |token: &Token<'_>, target| match target {
         Target::Node(node) => Ok(node),
         _ => {
-            let message = format_args!("{} is not one node", quote(&token.text));
+            let message = format_args!("{} is not a single node", quote(&token.text));
             Err(Diagnostic::new(line, token.column, token.length, message)
                 .expected("a node: a message has one sender and one receiver"))
         }
@@ -380,7 +382,7 @@ fn read_message(cursor: &mut Cursor<'_>, known: Known) -> Read<MessageRef> {
     let (from, way) = read_from(cursor, known).map_err(|fault| fault.fitting(one))?;
     let from = concrete(token, from)?;
     let Some(second) = cursor.peek() else {
-        return Err(cursor.missing("the node that it goes to"));
+        return Err(cursor.missing("the receiving node"));
     };
     let to = cursor.target(known.names, known.info());
     let other = |word: &str| one(word) && word != known.names.name(from);
@@ -436,7 +438,7 @@ fn read_clock(cursor: &mut Cursor<'_>, known: Known) -> Read<Action> {
                     cursor.convert_part(value, form, |word| {
                         match units::read_ppm_signed(word)? {
                             ppm if ppm.abs() <= MAX_DRIFT_PPM => Ok(ppm),
-                            _ => Err("no clock drifts as fast as that".to_string()),
+                            _ => Err("this drift is too large".to_string()),
                         }
                     })?;
                 drift_ppm.replace(drift).is_some()
@@ -462,7 +464,7 @@ pub fn read_rule(cursor: &mut Cursor<'_>, known: Known, until: u64) -> Read<Acti
     let ends = read_ends(cursor, known);
     let (from, to, way) = ends.map_err(|fault| fault.fitting(|word| word != "<>"))?;
     if let (Some(token), Direction::BothWays) = (token, way) {
-        return Err(cursor.at(token, "a rule is for one direction").expected("`n1 > n2`"));
+        return Err(cursor.at(token, "a rule applies to one direction only").expected("`n1 > n2`"));
     }
     let kind = read_kind(cursor, known)?;
     let effect = match verb {

@@ -125,7 +125,7 @@ fn plain(number: &str) -> bool {
 fn units(fault: &Diagnostic, number: &str) -> Vec<Candidate> {
     const TIMES: &[(&str, &str)] =
         &[("s", "seconds"), ("ms", "milliseconds"), ("us", "microseconds")];
-    const SHARES: &[(&str, &str)] = &[("%", "of a hundred"), ("ppm", "of a million")];
+    const SHARES: &[(&str, &str)] = &[("%", "percent"), ("ppm", "parts per million")];
     let list = match &fault.expected {
         form if form.contains("ppm`") => SHARES,
         form if form.contains("ms`") => TIMES,
@@ -159,7 +159,7 @@ fn describe(word: &str, head: &str, entry: Option<&Entry>) -> &'static str {
         let ids = ids.chain(info.messages.iter().map(|it| (it.id, it.doc)));
         let ids = ids.chain(info.timers.iter().map(|it| (it.id, it.doc)));
         let ids = ids.chain(info.roles.iter().map(|it| (it.id, it.doc)));
-        let ids = ids.chain(info.roles.iter().map(|it| (it.plural, "all in that role")));
+        let ids = ids.chain(info.roles.iter().map(|it| (it.plural, "all nodes with that role")));
         let ids = ids.chain(info.notes.iter().map(|it| (it.id, it.doc)));
         let ids = ids.chain(info.commands.iter().map(|it| (it.id, it.doc)));
         let mut ids = ids.chain(entry.service.ops.iter().map(|it| (it.name, it.doc)));
@@ -245,7 +245,7 @@ const WORDS: &[(&str, &str)] = &[
     ("always", "after every event"),
     ("never", "at no moment"),
     ("violated", "a property is broken"),
-    ("history", "what clients were answered"),
+    ("history", "the answers that clients received"),
     ("recovered", "at the end all faults are over and repaired"),
     ("not", "the opposite"),
     ("shows", "an anomaly between transactions"),

@@ -92,7 +92,7 @@ impl<'a> Cursor<'a> {
     pub fn word(&mut self, expected: &str) -> Read<&'a Token<'a>> {
         match self.take() {
             Some(token) if token.quoted => {
-                Err(self.at(token, "a text in quotes cannot stand here").expected(expected))
+                Err(self.at(token, "quoted text is not allowed here").expected(expected))
             }
             Some(token) => Ok(token),
             None => Err(self.missing(expected)),
@@ -106,7 +106,7 @@ impl<'a> Cursor<'a> {
         if token.text == word {
             return Ok(());
         }
-        Err(self.unknown(token, "is not what stands here", &[word]))
+        Err(self.unknown(token, "is not allowed here", &[word]))
     }
 
     /// Takes the next word, which must be one of `words`.
@@ -124,9 +124,9 @@ impl<'a> Cursor<'a> {
             Some(token) if token.quoted => Ok(token),
             Some(token) => {
                 let why = if token.text.starts_with(['“', '”', '„', '\'']) {
-                    "a text stands in straight double quotes"
+                    "text must be in straight double quotes"
                 } else {
-                    "a text stands in quotes"
+                    "text must be in quotes"
                 };
                 Err(self.at(token, why).expected(expected))
             }
@@ -271,7 +271,7 @@ impl<'a> Cursor<'a> {
         match self.peek() {
             None => Ok(()),
             Some(token) => {
-                let message = format_args!("{} is too much", quote(&token.text));
+                let message = format_args!("{} is unexpected", quote(&token.text));
                 let known = self.untaken.iter().map(|word| word.to_string()).collect();
                 Err(self.at(token, message).expected("the end of the line").offering(known))
             }

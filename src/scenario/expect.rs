@@ -224,7 +224,7 @@ pub fn read_expectation(cursor: &mut Cursor<'_>, known: Known) -> Read<Expectati
             let token = cursor.peek();
             let to = cursor.time()?;
             if let (Some(token), true) = (token, to < from) {
-                return Err(cursor.at(token, "the end lies before the start"));
+                return Err(cursor.at(token, "the end is before the start"));
             }
             Expectation::Fact(When::During(from, to), read_fact(cursor, known)?)
         }
@@ -321,7 +321,7 @@ fn read_fact(cursor: &mut Cursor<'_>, known: Known) -> Read<Fact> {
         ("answer", Some(client)) => read_answer(cursor, client),
         ("answer", None) => Err(cursor.at(token, "only clients get answers").expected("a client")),
         ("role" | "log" | "key", Some(_)) => {
-            Err(cursor.at(token, "this is a client, which has no such thing").expected("a server"))
+            Err(cursor.at(token, "a client has no role, log or keys").expected("a server"))
         }
         ("role", None) => Ok(Fact::Role(target, read_role(cursor, known)?)),
         ("log", None) => read_log(cursor, target),
@@ -374,7 +374,7 @@ fn read_count(cursor: &mut Cursor<'_>, known: Known) -> Read<Fact> {
         (None, None) => {
             let mut words = role_words(known.info());
             words.extend(words_of(CONDITIONS, |(name, _)| name));
-            return Err(cursor.unknown(token, "is nothing that can be counted", &words));
+            return Err(cursor.unknown(token, "cannot be counted", &words));
         }
     };
     let op = read_named(cursor, OPS, "a comparison")?;
@@ -395,7 +395,7 @@ fn read_reached(cursor: &mut Cursor<'_>, known: Known) -> Read<Fact> {
     }
     let mut words = words_of(info.notes, |note| note.id);
     words.extend(places.map(|place| info.properties[place].id));
-    Err(cursor.unknown(token, "is nothing that this protocol reaches", &words))
+    Err(cursor.unknown(token, "is not a note or milestone of this protocol", &words))
 }
 
 fn read_answer(cursor: &mut Cursor<'_>, client: NodeId) -> Read<Fact> {
@@ -435,7 +435,7 @@ fn read_field(
         }
     };
     if name.is_empty() {
-        return Err(cursor.at_part(place, "a field is missing behind this"));
+        return Err(cursor.at_part(place, "a field name must follow"));
     }
     let op = read_named(cursor, OPS, "a comparison")?;
     let token = cursor.peek();

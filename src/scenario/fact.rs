@@ -68,7 +68,7 @@ impl<'a> Scene<'a> {
             }
             Fact::Note(note) => match self.session.notes_reached() >> note & 1 {
                 1 => Ok(()),
-                _ => Err("it was not told".to_string()),
+                _ => Err("it was not reported".to_string()),
             },
             Fact::Reached(property) => match self.session.verdicts()[*property].finding.is_some() {
                 true => Ok(()),
@@ -135,7 +135,7 @@ impl<'a> Scene<'a> {
                 entry.map_or(Value::None, |(_, number)| Value::Int(*number))
             }
             (value, None) => value.clone(),
-            (_, Some(_)) => return Err(format!("{} is not one for each node", fact.name)),
+            (_, Some(_)) => return Err(format!("{} does not have a value per node", fact.name)),
         };
         let shown = value.show(names);
         let holds = match (number_of(&value), as_number(&fact.value)) {
@@ -179,7 +179,7 @@ impl<'a> Scene<'a> {
                 Outcome::Done { out, .. } => Err(format!("the answer to {} was {out}", call.op)),
                 Outcome::Open => Err(format!("{} was not answered", call.op)),
                 Outcome::Refused { why, .. } => Err(format!("{} was refused: {why}", call.op)),
-                Outcome::Unknown { .. } => Err(format!("the client gave {} up", call.op)),
+                Outcome::Unknown { .. } => Err(format!("the client gave up on {}", call.op)),
             },
         }
     }

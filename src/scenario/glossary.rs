@@ -164,7 +164,7 @@ pub const TERMS: &[Term] = &[
     term(
         "chosen",
         &["choose", "chooses"],
-        "Decided for ever: a majority has accepted the value in the same ballot.",
+        "Decided permanently: a majority has accepted the value in the same ballot.",
     )
     .only(&[Family::Consensus]),
     term("phase 1", &[], "The first half of a Paxos ballot: the proposer asks for promises."),

@@ -128,7 +128,7 @@ pub fn read_client_rules(cursor: &mut Cursor<'_>, mut rules: ClientRules) -> Rea
         let time = || {
             let us = cursor.convert_part(value, units::TIME_FORM, units::read_time)?;
             match us {
-                0 => Err(cursor.at_part(value, "this must be longer than nothing")),
+                0 => Err(cursor.at_part(value, "this duration must be greater than zero")),
                 us => Ok(us),
             }
         };

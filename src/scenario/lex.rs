@@ -130,7 +130,7 @@ impl<'a> Lexer<'a> {
     fn take(&mut self) -> Option<char> {
         let (_, letter) = self.rest.next()?;
         if letter.is_control() && letter != '\t' {
-            self.blame(self.column, 1, "a control character does not belong into a scenario");
+            self.blame(self.column, 1, "a scenario must not contain control characters");
         } else if is_hidden(letter) && letter != '\t' {
             let message =
                 "an invisible character here changes the direction of the text; remove it";
@@ -184,7 +184,7 @@ impl<'a> Lexer<'a> {
                         text.push(escaped);
                     }
                     _ => {
-                        let message = "in a text `\\` stands before `\"` or `\\` only";
+                        let message = "in quotes, `\\` must be followed by `\"` or `\\`";
                         self.blame(self.column - 1, 1, message);
                     }
                 },

@@ -211,7 +211,7 @@ pub fn decode(link: &str) -> Result<Link, LinkError> {
         match part.split_once('=') {
             Some(("t", time)) if position.is_none() => position = Some(read_position(time)?),
             Some(("t", _)) => {
-                return Err(LinkError::BadPosition("it stands there twice".to_string()));
+                return Err(LinkError::BadPosition("it is given twice".to_string()));
             }
             _ => return Err(LinkError::UnknownPart(part.to_string())),
         }
@@ -270,7 +270,7 @@ fn read_target(path: &str) -> Result<Target, LinkError> {
         "g" | "lesson" => {
             let plain = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b"-_".contains(&b);
             if rest.is_empty() || rest.len() > 100 || !rest.bytes().all(plain) {
-                return Err(LinkError::Garbled("its name has characters that no name has"));
+                return Err(LinkError::Garbled("its name contains invalid characters"));
             }
             Ok(match kind {
                 "g" => Target::Library(rest.to_string()),
@@ -308,7 +308,7 @@ fn read_position(word: &str) -> Result<Position, LinkError> {
 
 fn read_payload(payload: &str) -> Result<Target, LinkError> {
     let bytes = base64url::decode(payload).map_err(|error| match error {
-        base64url::Error::Alphabet => LinkError::Garbled("it has a character that no link has"),
+        base64url::Error::Alphabet => LinkError::Garbled("it contains an invalid character"),
         base64url::Error::End => LinkError::CutOff,
     })?;
     if bytes.is_empty() {
@@ -322,10 +322,10 @@ fn read_payload(payload: &str) -> Result<Target, LinkError> {
         return Err(LinkError::CutOff);
     }
     if rest.len() > length {
-        return Err(LinkError::Garbled("it is longer than it says"));
+        return Err(LinkError::Garbled("it is longer than its declared length"));
     }
     let text = String::from_utf8(unpack(rest)?)
-        .map_err(|_| LinkError::Garbled("what it carries is not text"))?;
+        .map_err(|_| LinkError::Garbled("its content is not text"))?;
     if checksum(revision, &text) != u32::from_le_bytes(*sum) {
         return Err(LinkError::Garbled("its checksum is wrong"));
     }
@@ -340,10 +340,10 @@ fn unescape(text: &str) -> Result<String, LinkError> {
         let code = part.get(..2).ok_or(LinkError::CutOff)?;
         // The standard library reads `+1` as a number too.
         let byte = u8::from_str_radix(code, 16).ok().filter(|_| !code.starts_with('+'));
-        bytes.push(byte.ok_or(LinkError::Garbled("`%` begins no character in it"))?);
+        bytes.push(byte.ok_or(LinkError::Garbled("it contains an invalid `%` escape"))?);
         bytes.extend_from_slice(&part.as_bytes()[2..]);
     }
-    String::from_utf8(bytes).map_err(|_| LinkError::Garbled("what it carries is not text"))
+    String::from_utf8(bytes).map_err(|_| LinkError::Garbled("its content is not text"))
 }
 
 fn put_number(out: &mut Vec<u8>, mut number: u32) {
@@ -413,10 +413,10 @@ fn unpack(packed: &[u8]) -> Result<Vec<u8>, LinkError> {
             out.drain(..start);
             Ok(out)
         }
-        TINFLStatus::Done => Err(LinkError::Garbled("something follows its end")),
+        TINFLStatus::Done => Err(LinkError::Garbled("it has extra data at the end")),
         TINFLStatus::HasMoreOutput => Err(LinkError::TooLarge),
-        TINFLStatus::FailedCannotMakeProgress => Err(LinkError::Garbled("its end is unfinished")),
-        _ => Err(LinkError::Garbled("what it carries cannot be unpacked")),
+        TINFLStatus::FailedCannotMakeProgress => Err(LinkError::Garbled("its end is incomplete")),
+        _ => Err(LinkError::Garbled("its content cannot be decompressed")),
     }
 }
 

@@ -180,7 +180,7 @@ impl Scenario {
             format!("revision {old} of {title}; this is revision {revision}")
         });
         let named = named.collect::<Vec<_>>().join(". And with ");
-        format!("This link was made with {named}. The run may differ from what was seen then.")
+        format!("This link was made with {named}. The run may differ from the original.")
     }
 
     /// Returns the time and caption of the preview picture: the `poster` of the text or, by

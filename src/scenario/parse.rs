@@ -118,7 +118,7 @@ fn read_beside(lines: &[Lexed<'_>], faults: &mut Vec<Diagnostic>) -> Option<Scen
         let tokens = &lines[fault.line as usize - 1].tokens;
         let first = tokens.first().map(|token| &*token.text);
         if first.is_some_and(|word| word != "beside" && word != LANES[1]) {
-            fault.message = format!("beside the first protocol, {}", fault.message);
+            fault.message = format!("in the second run, {}", fault.message);
             fault.expected.push_str(", or `first` before the line");
             fault.expected = fault.expected.trim_start_matches(", or ").to_string();
         }
@@ -206,7 +206,12 @@ impl Reader {
         let token = &lexed.tokens[0];
         if token.text != "interleave" {
             let line = place as u32 + 1;
-            let fault = Diagnostic::new(line, token.column, token.length, "this comes too early");
+            let fault = Diagnostic::new(
+                line,
+                token.column,
+                token.length,
+                "the version line must come first",
+            );
             let fault = fault.expected(format_args!("{expected} as the first line"));
             let fault = fault.nearest(&token.text, &["interleave"]);
             self.faults.push(*fault.offering(vec![format!("interleave {VERSION}")]));
@@ -222,7 +227,7 @@ impl Reader {
             let Some(entry) = protocols::find(&token.text) else { continue };
             let mut cursor = Cursor::new(place as u32 + 1, lexed);
             if found.is_some() {
-                let fault = cursor.at(token, "there is a line of a protocol already");
+                let fault = cursor.at(token, "there is already a protocol line");
                 self.faults.push(*fault.expected("one protocol"));
                 continue;
             }
@@ -241,7 +246,7 @@ impl Reader {
         let empty = lines.iter().all(|lexed| lexed.tokens.is_empty());
         if found.is_none() && !empty && !lines.iter().any(suspicious) {
             let line = lines.len().max(1) as u32;
-            let fault = Diagnostic::new(line, 1, 0, "no line says which protocol runs");
+            let fault = Diagnostic::new(line, 1, 0, "the protocol line is missing");
             self.faults.push(*fault.expected(protocol_list()));
         }
         found
@@ -310,7 +315,7 @@ impl Reader {
     ) -> Read<()> {
         let token = cursor.take();
         if let (Some(token), false) = (token, self.paired) {
-            let message = format_args!("{} speaks of one of two runs", quote(&token.text));
+            let message = format_args!("{} refers to one of two runs", quote(&token.text));
             return Err(cursor
                 .at(token, message)
                 .expected("a line `beside …` that names the other"));
@@ -320,7 +325,7 @@ impl Reader {
         }
         let next = cursor.word(&one_of(OF_ONE))?;
         if !OF_ONE.contains(&&*next.text) {
-            return Err(cursor.unknown(next, "speaks of both runs, or of none", OF_ONE));
+            return Err(cursor.unknown(next, "cannot apply to only one run", OF_ONE));
         }
         if next.text == "title" {
             return self.name(cursor);
@@ -374,7 +379,7 @@ impl Reader {
             Some(line) => {
                 let length = word.len() as u32;
                 let column = cursor.peek().map_or(1, |token| token.column);
-                let message = format_args!("line {line} says `{word}` already");
+                let message = format_args!("line {line} already sets `{word}`");
                 Err(Diagnostic::new(cursor.line(), column, length, message)
                     .expected("one such line"))
             }
@@ -406,7 +411,7 @@ impl Reader {
     /// `first title "…"`: the name of one of two runs.
     fn name(&mut self, cursor: &mut Cursor<'_>) -> Read<()> {
         if let Some((line, _)) = &self.name {
-            let message = format_args!("line {line} names this run already");
+            let message = format_args!("line {line} already names this run");
             return Err(Diagnostic::new(cursor.line(), 1, 5, message).expected("one such line"));
         }
         let name = cursor.text("the name of the run in quotes")?.text.to_string();
@@ -438,7 +443,7 @@ impl Reader {
     fn say(&mut self, cursor: &mut Cursor<'_>) -> Read<()> {
         cursor.take();
         let at = cursor.time()?;
-        let text = cursor.text("what is said, in quotes")?.text.to_string();
+        let text = cursor.text("the caption in quotes")?.text.to_string();
         if self.says.len() >= MAX_REMARKS {
             return Err(too_many(cursor, "`say` lines", MAX_REMARKS));
         }
@@ -467,7 +472,7 @@ impl Reader {
                 .fitting(free));
         };
         if std::mem::replace(&mut self.flaws[place], true) {
-            return Err(cursor.at(token, "this flaw is on already"));
+            return Err(cursor.at(token, "this flaw is already enabled"));
         }
         cursor.finish()
     }
@@ -492,7 +497,7 @@ impl Reader {
                 return Err(fault.fitting(free));
             };
             if self.stage.contains(&parts[place]) {
-                return Err(cursor.at(token, "this picture is on the stage already"));
+                return Err(cursor.at(token, "this picture is already on the stage"));
             }
             self.stage.push(parts[place]);
             if cursor.peek().is_none() {
@@ -515,7 +520,7 @@ impl Reader {
             let fault = cursor.at(token, "this run has no clients");
             return Err(match known.info().clients.max {
                 0 => fault.expected("no such line: this protocol serves no clients"),
-                _ => fault.expected("`clients=1` or more on the line of the protocol"),
+                _ => fault.expected("`clients=1` or more on the protocol line"),
             });
         }
         self.clients = read_client_rules(cursor, self.clients)?;
@@ -528,7 +533,7 @@ impl Reader {
         let server = |word: &str| known.names.find(word).is_some_and(|n| !known.names.is_client(n));
         let node = cursor.node(known.names).map_err(|fault| fault.fitting(server))?;
         if let (Some(token), true) = (token, known.names.is_client(node)) {
-            return Err(cursor.at(token, "only servers are given a state").expected("a server"));
+            return Err(cursor.at(token, "only servers can be given a state").expected("a server"));
         }
         let words = cursor.take_rest().iter().map(|token| token.text.to_string()).collect();
         if self.given.len() >= MAX_ACTIONS {
@@ -563,8 +568,8 @@ impl Reader {
     fn bare_action(&mut self, cursor: &mut Cursor<'_>, known: Known) -> Read<()> {
         if !self.manual {
             let Some(token) = cursor.peek() else { return Ok(()) };
-            let message = format_args!("{} says no time", quote(&token.text));
-            let expected = "`at 1s …`; only with `clock off` may it stand without";
+            let message = format_args!("{} has no time", quote(&token.text));
+            let expected = "`at 1s …`; the time is optional only with `clock off`";
             return Err(cursor.at(token, message).expected(expected));
         }
         let moment = Moment { at: self.last_at + MANUAL_STEP, slot: 0 };
@@ -596,7 +601,7 @@ impl Reader {
             || matches!(what, Expectation::Fact(_, Fact::Answer { .. }));
         if history && known.names.clients == 0 {
             let fault = Diagnostic::new(cursor.line(), 1, 6, "this run has no clients");
-            return Err(fault.expected("`clients=1` or more on the line of the protocol"));
+            return Err(fault.expected("`clients=1` or more on the protocol line"));
         }
         self.expects.push(Expect { line: cursor.line(), text, what });
         Ok(())
@@ -720,7 +725,7 @@ fn read_beside_line(
     if !fits(entry) {
         let Count { min, max, .. } = entry.info.servers;
         let clients = entry.info.clients.max;
-        let fault = cursor.at(token, "it does not run with that many nodes");
+        let fault = cursor.at(token, "this protocol does not support that number of nodes");
         let what = format_args!("{min} to {max} nodes and at most {clients} clients on the first");
         return Err(fault.expected(what));
     }

@@ -149,7 +149,7 @@ impl Runner {
         self.session.step();
         self.look();
         if self.looks > MAX_LOOKS {
-            self.stopped = Some("its expectations take too much work");
+            self.stopped = Some("its expectations take too much work to check");
         }
         self.stopped.is_none()
     }
@@ -193,7 +193,7 @@ impl Runner {
                 When::During(from, to) if from < now && now <= to => state.keep(holds(), here),
                 When::Always => state.keep(holds(), here),
                 When::Never if holds().is_ok() => {
-                    *state = State::Failed(here, format!("at {} it was so", Span(now)));
+                    *state = State::Failed(here, format!("at {} it was true", Span(now)));
                 }
                 _ => {}
             }
@@ -246,7 +246,7 @@ impl Runner {
                 (State::Held(position), _) => (Some(*position), None),
                 (State::Open(_), When::Always | When::Never) => (Some(end), None),
                 (State::Open(Some(why)), _) => (None, Some(why.clone())),
-                (State::Open(None), _) => (None, Some("the run did not come that far".to_string())),
+                (State::Open(None), _) => (None, Some("the run did not get that far".to_string())),
             },
             Expectation::Holds(property) => {
                 (Some(found(*property)), violation(&verdicts[*property]))
@@ -262,7 +262,7 @@ impl Runner {
                     (Some(end), Some("everything has recovered".to_string()))
                 }
                 (Recovery::Pending, _) => {
-                    let why = "faults go on, or the time for a recovery is not over";
+                    let why = "faults are still active, or the recovery time has not passed";
                     (None, Some(why.to_string()))
                 }
             },

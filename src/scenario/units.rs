@@ -36,7 +36,7 @@ fn read_time_unbounded(word: &str) -> Result<Time, String> {
     };
     read_scaled(number, scale).ok_or_else(|| match number.split_once('.') {
         Some((_, digits)) if digits.len() > scale.ilog10() as usize => {
-            "times are whole microseconds".to_string()
+            "a time must be a whole number of microseconds".to_string()
         }
         _ => wrong(),
     })
@@ -100,7 +100,7 @@ pub fn read_share(word: &str) -> Result<u32, String> {
         return Err(wrong());
     };
     if ppm > 1_000_000 {
-        return Err("no share is more than 100%".to_string());
+        return Err("a share cannot exceed 100%".to_string());
     }
     Ok(ppm as u32)
 }
@@ -190,7 +190,7 @@ pub fn read_slot(word: &str) -> Result<u32, String> {
     let plain = !word.is_empty() && word.len() <= 9 && word.bytes().all(|b| b.is_ascii_digit());
     match word.parse() {
         Ok(slot) if plain => Ok(slot),
-        _ => Err("after the `/` stands the number of events that come first".to_string()),
+        _ => Err("the `/` must be followed by the number of earlier events".to_string()),
     }
 }
 
@@ -209,7 +209,7 @@ mod tests {
             assert!(read_time(wrong).is_err(), "{wrong}");
         }
         assert!(read_time(&format!("{}s", "9".repeat(150))).is_err());
-        assert!(read_time("1.2345678s").unwrap_err().contains("whole microseconds"));
+        assert!(read_time("1.2345678s").unwrap_err().contains("number of microseconds"));
     }
 
     #[test]

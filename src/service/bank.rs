@@ -174,7 +174,7 @@ impl Service for Bank {
                 let people = usize::from(PEOPLE);
                 let (from, to) = (one_of(1, people)?, one_of(2, people)?);
                 if from == to {
-                    let message = "expected another account than the first".to_string();
+                    let message = "expected two different accounts".to_string();
                     return Err(OpError { word: 2, message });
                 }
                 let amount = words[3].parse().ok();

@@ -244,7 +244,7 @@ impl Client {
             generation: None,
             headline,
             fields: vec![
-                field("asks", "operation asked for", text(op)),
+                field("asks", "requested operation", text(op)),
                 field("of", "server asked", Value::Node(self.server())),
                 field(
                     "attempts",
@@ -254,7 +254,7 @@ impl Client {
                 field("number", "serial number", Value::Int(self.next_number as i64 - 1)),
                 field(
                     "waiting",
-                    "operations that wait",
+                    "waiting operations",
                     Value::Int(self.calls.len() as i64 - self.begun as i64),
                 ),
                 field("done", "operations answered", Value::Int(self.answered as i64)),

@@ -197,7 +197,7 @@ pub fn request_view(client: NodeId, number: u64, op: String, token: Option<&Toke
     };
     if let Some(token) = token {
         let words: Vec<String> = token.iter().map(u64::to_string).collect();
-        view.fields.push(field("token", "what the last answer gave it", words.join(" ").into()));
+        view.fields.push(field("token", "token from the last answer", words.join(" ").into()));
     }
     view
 }

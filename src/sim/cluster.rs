@@ -33,7 +33,7 @@ impl Cluster {
         let names = NodeNames { servers: setup.params.servers, clients: setup.params.clients };
         for (place, (node, words)) in setup.given.iter().enumerate() {
             if names.is_client(*node) {
-                return Err((place, "only servers are given a state".to_string()));
+                return Err((place, "only servers can be given a state".to_string()));
             }
             let words: Vec<&str> = words.iter().map(String::as_str).collect();
             engine.given(*node, &words).map_err(|message| (place, message))?;

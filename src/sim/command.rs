@@ -36,7 +36,7 @@ impl Command {
     pub fn node(&self, place: usize) -> NodeId {
         match &self.args[place] {
             Argument::Node(node) => *node,
-            other => panic!("argument {place} of {} is {other:?}, no node", self.id),
+            other => panic!("argument {place} of {} is {other:?}, not a node", self.id),
         }
     }
 
@@ -44,7 +44,7 @@ impl Command {
     pub fn number(&self, place: usize) -> u64 {
         match &self.args[place] {
             Argument::Number(number) => *number,
-            other => panic!("argument {place} of {} is {other:?}, no number", self.id),
+            other => panic!("argument {place} of {} is {other:?}, not a number", self.id),
         }
     }
 
@@ -52,7 +52,7 @@ impl Command {
     pub fn word(&self, place: usize) -> &Rc<str> {
         match &self.args[place] {
             Argument::Word(word) => word,
-            other => panic!("argument {place} of {} is {other:?}, no word", self.id),
+            other => panic!("argument {place} of {} is {other:?}, not a word", self.id),
         }
     }
 }

@@ -595,7 +595,10 @@ impl Core {
                 slot
             }
             None => {
-                assert!(self.flights.len() < MAX_SLOTS, "so many messages are never in flight");
+                assert!(
+                    self.flights.len() < MAX_SLOTS,
+                    "the number of messages in flight is bounded"
+                );
                 self.flights.push(flight);
                 (self.flights.len() - 1) as u32
             }

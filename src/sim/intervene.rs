@@ -58,7 +58,7 @@ pub fn check(cluster: &Cluster, action: &Action) -> Result<(), String> {
         }
         Action::Clock { target, drift_ppm, .. } => {
             let sane = drift_ppm.is_none_or(|ppm| (-900_000..=9_000_000).contains(&ppm));
-            sane.then_some(()).ok_or("a clock drifts by -90 % to +900 %")?;
+            sane.then_some(()).ok_or("the drift must be between -90 % and +900 %")?;
             known(target)
         }
         Action::Rule(rule) => {
@@ -74,7 +74,7 @@ pub fn check(cluster: &Cluster, action: &Action) -> Result<(), String> {
 fn check_request(cluster: &Cluster, client: NodeId, op: &[String]) -> Void {
     let names = cluster.world.core.names;
     if !names.is_client(client) || client.0 >= names.servers + names.clients {
-        return Err("only clients ask".to_string());
+        return Err("only clients send requests".to_string());
     }
     let words: Vec<&str> = op.iter().map(String::as_str).collect();
     cluster.engine.callers().check_op(&words)
@@ -272,7 +272,7 @@ fn read_command(cluster: &Cluster, target: &Target, words: &[String]) -> Result<
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     let me = match target {
         Target::Node(node) if names.is_client(*node) => {
-            return Err("clients ask; only servers are told to do something".to_string());
+            return Err("only servers accept commands".to_string());
         }
         Target::Node(node) => Some(*node),
         _ => None,
@@ -311,7 +311,7 @@ fn crash(cluster: &mut Cluster, target: &Target, record: &mut Record) -> Void {
     let up: Vec<NodeId> =
         nodes.into_iter().filter(|node| cluster.world.core.up[node.index()]).collect();
     if up.is_empty() {
-        return Err("it is down already".to_string());
+        return Err("it is already down".to_string());
     }
     up.into_iter().for_each(|node| cluster.crash(node));
     Ok(())
@@ -323,7 +323,7 @@ fn restart(cluster: &mut Cluster, target: &Target, record: &mut Record) -> Void 
     let down: Vec<NodeId> =
         nodes.into_iter().filter(|node| !cluster.world.core.up[node.index()]).collect();
     if down.is_empty() {
-        return Err("it is up already".to_string());
+        return Err("it is already up".to_string());
     }
     down.into_iter().for_each(|node| cluster.restart(node, record));
     Ok(())
@@ -432,7 +432,7 @@ fn fire(cluster: &mut Cluster, target: &Target, timer: &str, record: &mut Record
             fired |= cluster.world.core.fire_timer(node, tag);
         }
     }
-    if fired { Ok(()) } else { Err(format!("the timer `{timer}` does not run")) }
+    if fired { Ok(()) } else { Err(format!("the timer `{timer}` is not running")) }
 }
 
 fn clock(

@@ -17,7 +17,7 @@ pub const BUDGET: usize = (48 << 20) * size_of::<usize>();
 pub const SHORT: usize = BUDGET / 4 * 3;
 
 /// Why a run ends that has used up the budget.
-pub const SPENT: &str = "it needs more memory than there is for a run";
+pub const SPENT: &str = "it needs more memory than a run may use";
 
 static COUNT: OnceLock<fn() -> usize> = OnceLock::new();
 

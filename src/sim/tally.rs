@@ -52,21 +52,17 @@ impl Spread {
 /// The names of the statistics, in the order of [`Tally::shown`], and their meaning.
 pub const ROWS: [(&str, &str); 8] = [
     ("messages", "Messages that servers sent each other."),
-    ("messages a call", "The messages for each answered call, on average."),
+    ("messages per call", "The messages for each answered call, on average."),
     ("client messages", "Requests and replies, including retries and redirections."),
     ("lost", "Messages that never arrived."),
     ("answered", "How many of all calls were answered."),
     (
         "round trips",
-        "From a call to its answer: messages, each sent because of the one before, in pairs. The \
-         middle of the answered calls, and the most.",
+        "Half the length of the chain of messages from a call to its answer: the median and the \
+         maximum of the answered calls.",
     ),
     ("latency", "How long a call took: the median and the longest of the answered calls."),
-    (
-        "unavailable",
-        "How long a call waited that took longer than the client's time-out, all such calls \
-         together.",
-    ),
+    ("unavailable", "The total time spent in calls that took longer than the client's timeout."),
 ];
 
 /// A cache of the message delays of calls, by the steps of call and answer. They do not change as

@@ -61,7 +61,7 @@ impl Tree {
         if Rc::get_mut(session).is_none() {
             *session = session.fork().into();
         }
-        Rc::get_mut(session).expect("a fork is shared with nobody")
+        Rc::get_mut(session).expect("a new fork is not shared")
     }
 
     /// Returns a snapshot of the tree: position, time and actions of every branch. Data that can be
@@ -103,7 +103,7 @@ impl Tree {
             if Rc::get_mut(&mut branch.session).is_none() {
                 branch.session = branch.session.fork().into();
             }
-            let session = Rc::get_mut(&mut branch.session).expect("a fork is shared with nobody");
+            let session = Rc::get_mut(&mut branch.session).expect("a new fork is not shared");
             session.turn();
             let pair = session.beside().is_some();
             if let Some((_, step)) = branch.parent.as_mut().filter(|_| pair) {

@@ -312,7 +312,7 @@ test('an exam is watched, not changed', async ({ open, app, page }) => {
   const { digest } = await state(app);
   await app().locator('#focus-n1').focus();
   for (const key of ['c', 'z', 'i', 'a', 'Control+z']) await page.keyboard.press(key);
-  assert.match(await app().locator('.notice').innerText(), /for watching/);
+  assert.match(await app().locator('.notice').innerText(), /read-only/);
   assert.equal(await app().getByRole('dialog').count(), 0);
   await app().locator('#focus-n1').click({ button: 'right' });
   // A change of the view is not a change of the run.
@@ -359,7 +359,7 @@ test('a bad value is told and does nothing, a tracker is passed over', async ({ 
   await open({ query: 'theme=blue&speed=fast&utm_source=x&=&bare&%', hash: '#/g/ping-first' });
   const notice = app().locator('.notice');
   const text = await notice.innerText();
-  assert.match(text, /`theme=blue`; allowed is auto, light, dark/);
+  assert.match(text, /`theme=blue`; allowed values: auto, light, dark/);
   assert.match(text, /`speed=fast`/);
   assert.doesNotMatch(text, /utm|bare/);
   assert.deepEqual(await axe(), []);

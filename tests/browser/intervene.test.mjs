@@ -182,7 +182,7 @@ test('what is out of bounds is said at the field, and nothing happens', async ({
   const lines = await added(page, async () => {
     await button(app, 'Clock…').click();
     await field(app, 'drift').fill('60%');
-    await app().getByText(/no clock drifts as fast as that/).waitFor();
+    await app().getByText(/this drift is too large/).waitFor();
     assert.equal(await field(app, 'drift').getAttribute('aria-invalid'), 'true');
     assert.equal(await field(app, 'offset').getAttribute('aria-invalid'), null);
     await button(app, 'Do it').click();
@@ -191,7 +191,7 @@ test('what is out of bounds is said at the field, and nothing happens', async ({
     await app().getByText('a value must not contain spaces').waitFor();
     await field(app, 'drift').fill('+0ppm');
     await button(app, 'Do it').click();
-    await app().getByRole('dialog').getByText('Nothing is changed yet.').waitFor();
+    await app().getByRole('dialog').getByText('Nothing has changed yet.').waitFor();
     await button(app, 'Cancel').click();
     await gone(app);
     await page.keyboard.press('l');
@@ -200,7 +200,7 @@ test('what is out of bounds is said at the field, and nothing happens', async ({
     await field(app, 'delay').fill('20ms..5ms');
     await app().getByText(/the range is the wrong way round/).waitFor();
     await field(app, 'delay').fill('5ms');
-    await app().getByText(/no share is more than 100%|150%/).waitFor();
+    await app().getByText(/a share cannot exceed 100%|150%/).waitFor();
     await page.keyboard.press('Escape');
     await gone(app);
     await button(app, 'More actions…').click();

@@ -260,7 +260,7 @@ test('undo leads back from a text that does not read, and redo to it', async ({ 
   const was = await text(app).inputValue();
   await caretBehind(app, 'interleave 1');
   await page.keyboard.type(' 2');
-  await says(app, /is too much/);
+  await says(app, /is unexpected/);
   await button(app, 'Undo').click();
   assert.equal(await text(app).inputValue(), was);
   await button(app, 'Redo').click();
@@ -326,7 +326,7 @@ test('the address follows when play ends by itself', async ({ open, app, page })
 
 test('a caption can be written for the present moment', async ({ open, app, page }) => {
   await script({ open, app });
-  await button(app, 'Say something here').click();
+  await button(app, 'Add a caption here').click();
   await page.keyboard.type('Here it becomes interesting.');
   await says(app, /The run follows the text/);
   assert.match(await text(app).inputValue(), /\nsay 560ms "Here it becomes interesting\."\n/);

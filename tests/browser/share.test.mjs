@@ -249,7 +249,7 @@ test('an author sees the frame before copying it', async (fixture) => {
   await button(app, 'Share').click();
   await app().getByLabel('What to copy').selectOption('Frame, for a page or a course (HTML)');
   await app().getByLabel('Picture before it plays').selectOption('this moment');
-  await app().getByLabel('A button that does').fill('Crash the leader: crash leader');
+  await app().getByLabel('Action button').fill('Crash the leader: crash leader');
   await app().getByLabel('Size').selectOption('phone');
   await button(app, 'Preview').click();
   const element = app().locator('.preview iframe');

@@ -357,7 +357,7 @@ async function stroke(app, page, release = true) {
 test('a rift is drawn with the pointer and becomes a line of the script', DESK,
   async ({ open, app, page }) => {
     await open({ hash: '#/g/raft-first-election&t=500ms', query: RING });
-    await button(app, 'Draw a rift').click();
+    await button(app, 'Draw a partition').click();
     await stroke(app, page, false);
     // While the user draws, the sides are tinted and named.
     await inHand(app, 'n1 n2 n5 c1 | n3 n4').waitFor();
@@ -422,7 +422,7 @@ test('the pen is put away by Escape, and by a stroke that parts nobody it stays'
 test('a rift around one node, by a finger', PHONE, async ({ open, app, page, context }) => {
   await open({ hash: '#/g/raft-first-election&t=500ms', query: RING });
   await app().locator('.opener').tap();
-  await button(app, 'Draw a rift').tap();
+  await button(app, 'Draw a partition').tap();
   const finger = await touch(context, page);
   const { x, y } = await at(app, 'n2');
   const spot = (turn) => ({ x: x + 45 * Math.cos(turn), y: y + 45 * Math.sin(turn) });

@@ -17,7 +17,7 @@ hears b
 c {"c":1}
 sleeps
 `;
-const EVENT = 'How an event reads (RegExp)';
+const EVENT = 'Event pattern (RegExp)';
 
 const button = (app, name) => app().getByRole('button', { name, exact: true });
 
@@ -68,7 +68,7 @@ test('what is wrong with a log is said with its lines', async (fixture) => {
   await dialog(fixture);
   await app().getByLabel('The log').fill(LOG.replace('"a":2, "b":2', '"a":3, "b":2'));
   const text = await said(app, 'clocks contradict each other');
-  assert.match(text, /line 7: `a` counts this event as its 3; expected 2, after line 1/);
+  assert.match(text, /line 7: `a` gives this event the number 3; expected 2, after line 1/);
   assert.ok(await button(app, 'Show the diagram').isDisabled());
 
   await app().getByLabel('The log').fill(`${LOG}\nsomething else\n`);

@@ -153,10 +153,10 @@ fn wrong_input_gets_one_line_with_the_nearest_word() {
         (&["chekc", "x"], "did you mean `check`?"),
         (&["run"], "a scenario is missing"),
         (&["run", "-", "--trce"], "did you mean `--trace`?"),
-        (&["run", "-", "--until"], "a value is missing behind `--until`"),
+        (&["run", "-", "--until"], "a value is missing after `--until`"),
         (&["run", "-", "--until", "soon"], "--until soon"),
         (&["run", "-", "--seeds", "3"], "`run` has no option `--seeds`"),
-        (&["run", "a", "b"], "`b` is too much"),
+        (&["run", "a", "b"], "`b` is unexpected"),
         (&["run", "raft-figur-8"], "did you mean `raft-figure-8`?"),
         (&["run", "/no/such/file"], "there is no file and no scenario"),
         (&["check"], "a scenario or a folder is missing"),
@@ -167,9 +167,9 @@ fn wrong_input_gets_one_line_with_the_nearest_word() {
         (&["fuzz", "raft", "--seeds", "0"], "needs at least 1"),
         (&["open", "#/s/1.AAAA"], "cut off"),
         (&["open", "hello"], "not a link"),
-        (&["list", "x"], "too much"),
+        (&["list", "x"], "is unexpected"),
         (&["bench", "x"], "there is no protocol"),
-        (&["placement", "x"], "too much"),
+        (&["placement", "x"], "is unexpected"),
         (&["placement", "--servers", "1"], "expected 2 to 500"),
         (&["placement", "--keys", "700", "--servers", "9"], "need at least 900"),
     ];
@@ -320,10 +320,10 @@ fn an_undecided_history_has_an_exit_code_of_its_own() {
 fn a_wrong_recording_is_refused_with_its_line() {
     let invoke = SKEWED.lines().next().expect("a line");
     for (text, expected) in [
-        ("", "there is no event"),
+        ("", "contains no events"),
         ("{", "line 1, column 2"),
         (&format!("{invoke}\n{invoke}"), "line 2: p0 calls before its call of line 1 has ended"),
-        ("{\"type\":\"ok\",\"process\":3}", "line 1: p3 has an answer, but called nothing"),
+        ("{\"type\":\"ok\",\"process\":3}", "line 1: p3 has an answer without a call"),
         ("{\"type\":\"okay\",\"process\":3}", "line 1: `okay` is not a type of event"),
         ("{\"type\":\"invoke\"}", "line 1: an event lacks its `process`"),
         ("0\t:invoke\t:read\tnil\n0\t:okay\t:read\t1\n", "line 2: this is not an event"),

@@ -408,12 +408,12 @@ fn what_is_wrong_with_a_log_is_said_with_its_lines() {
         (
             "{\"a\":3, \"b\":2}",
             "{\"a\":4, \"b\":2}",
-            "line 9: `a` counts this event as its 4; expected 3, after line 3",
+            "line 9: `a` gives this event the number 4; expected 3, after line 3",
         ),
         (
             "{\"a\":3, \"b\":2}",
             "{\"a\":2, \"b\":2}",
-            "line 9: `a` counts this event as its 2, and the one on line 3 as well",
+            "line 9: `a` gives this event the number 2, like the event on line 3",
         ),
         (
             "{\"b\":2, \"a\":2}",
@@ -441,11 +441,7 @@ fn what_is_wrong_with_a_log_is_said_with_its_lines() {
             "line 5: `b` knows of the event of `a` on line 9, which knows of this one: each would be before the other",
         ),
         ("{\"c\":1}", "{\"b\":1}", "line 11: the clock of `c` has no entry of its own"),
-        (
-            "{\"c\":1}",
-            "{\"c\":x}",
-            "line 11: the clock of `c` does not read: `c` has no whole number",
-        ),
+        ("{\"c\":1}", "{\"c\":x}", "line 11: the clock of `c` is invalid: `c` has no whole number"),
     ] {
         let text = LOG.replace(old, new);
         assert_ne!(text, LOG, "{old}");
@@ -475,9 +471,9 @@ fn no_log_makes_the_reader_panic() {
     }
     assert!(read > 100, "{read}: the changes are too wild to find anything");
     let many = "a {\"a\":1}\nx\n".repeat(30_000);
-    assert!(import(&many, None).expect_err("too many").contains("one event too many"));
+    assert!(import(&many, None).expect_err("too many").contains("too many events"));
     let hosts: String = (0..80).map(|host| format!("h{host} {{\"h{host}\":1}}\nx\n")).collect();
-    assert!(import(&hosts, None).expect_err("too many").contains("one host too many"));
+    assert!(import(&hosts, None).expect_err("too many").contains("too many hosts"));
 }
 
 #[test]
@@ -636,7 +632,7 @@ fn the_command_line_reads_logs_and_writes_runs() {
         (&["run", "ping-first", "--shiviz", "--mermaid"][..], "one format"),
         (&["run", "ping-first", "--shiviz", "--json"], "one format"),
         (&["run", "ping-first", "--from", "1s"], "--from"),
-        (&["run", "ping-first", "--jsonl", "--from", "9s"], "behind the end"),
+        (&["run", "ping-first", "--jsonl", "--from", "9s"], "after the end"),
     ] {
         let (code, _, remark) = program(arguments, "");
         assert!(code == Some(2) && remark.contains(why), "{arguments:?}: {remark}");

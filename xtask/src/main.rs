@@ -101,7 +101,7 @@ fn main() -> ExitCode {
     match dispatch(std::env::args().skip(1).collect()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(Stop::Usage(message)) => {
-            eprintln!("xtask: {message}; `cargo xtask help` lists what there is");
+            eprintln!("xtask: {message}; `cargo xtask help` lists the commands");
             ExitCode::from(2)
         }
         Err(Stop::Failed(failure)) => {

@@ -64,7 +64,7 @@ fn refuse_taken(port: u16) -> Result<(), Failure> {
     match TcpListener::bind(("127.0.0.1", port)) {
         Ok(_) => Ok(()),
         Err(error) => Err(Failure::new(format!(
-            "port {port} of 127.0.0.1 cannot be used: {error}.\n  Take another one: \
+            "port {port} of 127.0.0.1 cannot be used: {error}.\n  Choose another port: \
              cargo xtask serve --port {}",
             if port < u16::MAX { port + 1 } else { PORT }
         ))),

@@ -56,7 +56,7 @@ pub fn browser() -> Result<PathBuf, Failure> {
         let path = env::var_os("PATH").unwrap_or_default();
         return search(&path, &named.to_string_lossy()).ok_or_else(|| {
             Failure::new(format!(
-                "{BROWSER_VARIABLE} names {}, which is no file that can be started",
+                "{BROWSER_VARIABLE} names {}, which is not an executable file",
                 Path::new(&named).display()
             ))
         });
@@ -211,7 +211,7 @@ fn install_hint(debian: &str, brew: &str, winget: &str) -> String {
     } else if cfg!(windows) {
         format!("winget install {winget}")
     } else {
-        format!("sudo apt-get install {debian}  (or your distribution's like)")
+        format!("sudo apt-get install {debian}  (or your distribution's equivalent)")
     }
 }
 

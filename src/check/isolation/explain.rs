@@ -30,8 +30,8 @@ pub fn explain(history: &History, report: &Report, level: Consistency) -> Vec<St
         }
         (None, None) => {
             return vec![format!(
-                "Undecided: nothing speaks against {title} so far, but what {count} read does not \
-                 tell everything, and there are too many possibilities to try."
+                "Undecided: found no violation of {title} so far, but the reads of {count} are \
+                 ambiguous, and there are too many possibilities to try."
             )];
         }
         (None, Some(_)) => &report.anomalies,
@@ -52,7 +52,7 @@ pub fn explain(history: &History, report: &Report, level: Consistency) -> Vec<St
             lines.push(format!("{title}, which allows this: {}.", headline(history, anomaly)));
             particulars(history, anomaly, &mut lines);
         }
-        (None, None) => lines.push(format!("{title}: nothing speaks against it.")),
+        (None, None) => lines.push(format!("{title}: no violation was found.")),
     }
     let others = allowed.iter().skip(usize::from(report.order.is_none()));
     lines.extend(
@@ -94,7 +94,7 @@ fn headline(history: &History, anomaly: &Anomaly) -> String {
 fn conclusion(anomaly: &Anomaly) -> Option<&'static str> {
     match (anomaly.kind, anomaly.edges.len()) {
         (Kind::Otv | Kind::Pmp, _) => {
-            Some("So a part of what one transaction did was there, and a part was not.")
+            Some("So only some of the changes of one transaction were visible.")
         }
         (_, 0 | 1) => None,
         (_, 2) => Some("So each of the two would have to come before the other."),
@@ -170,7 +170,7 @@ pub(super) fn fault_told(versions: &Versions<'_>, fault: &Fault) -> String {
     let history = versions.history;
     let reader = history.name(fault.reader);
     let Some(version) = fault.version else {
-        return format!("{reader} read something under {key} that nobody wrote.");
+        return format!("{reader} read a value of {key} that was never written.");
     };
     let writer = versions.writer(version).map_or_else(String::new, |writer| history.name(writer));
     let (seen, made) =

@@ -32,19 +32,19 @@ const SEARCHES: [(Consistency, Rule, Kind, &str); 3] = [
         Consistency::StrictSerializable,
         Rule::StrictSerializable,
         Kind::RealTime,
-        "Whatever order explains what they read, it is not that of time.",
+        "No order that explains their reads agrees with real time.",
     ),
     (
         Consistency::Serializable,
         Rule::Serializable,
         Kind::Unserializable,
-        "What they read contradicts itself, whichever of them came first.",
+        "Their reads contradict each other in every possible order.",
     ),
     (
         Consistency::SnapshotIsolation,
         Rule::Snapshots,
         Kind::NoSnapshots,
-        "No snapshots explain what they read, whichever of them came first.",
+        "No snapshots explain their reads, in any order.",
     ),
 ];
 

@@ -62,7 +62,8 @@ pub async fn judge(
         if linearizable {
             return linearizability;
         }
-        let told = vec![format!("Undecided: {} speaks of reads and writes.", promise.info().title)];
+        let told =
+            vec![format!("Undecided: {} applies only to reads and writes.", promise.info().title)];
         return Judgement { kept: None, told, ..Judgement::of_nothing(promise) };
     }
     let report = Report::new(history, limits).await;

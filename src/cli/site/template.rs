@@ -27,7 +27,7 @@ impl Template {
     ) -> Result<Template, String> {
         for mark in [HEAD, BEFORE, AFTER] {
             if text.matches(mark).count() != 1 {
-                return Err(format!("index.html has no `{mark}`; build the page anew"));
+                return Err(format!("index.html has no `{mark}`; rebuild the page"));
             }
         }
         let is_style = |line: &&str| line.contains("rel=\"stylesheet\"");

@@ -41,7 +41,7 @@ pub fn judge(
     if promise.info().transactions != transactions {
         let (title, other) = (promise.info().title, if transactions { "" } else { " no" });
         return Err(format!(
-            "{title} is no promise for this history, which has{other} transactions; the usual one \
+            "{title} does not apply to this history, which has{other} transactions; the default \
              is {}",
             usual.info().title
         ));
@@ -90,7 +90,7 @@ pub fn strongest(report: &Report) -> String {
             let title = weakest.info().title;
             format!("No level is known to allow this; whether {title} does is undecided.")
         }
-        ([], None) => "No level of isolation allows this.".to_string(),
+        ([], None) => "No isolation level allows this.".to_string(),
         (titles, _) => format!("The strongest level that allows this: {}.", titles.join(", and ")),
     }
 }

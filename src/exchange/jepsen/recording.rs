@@ -85,7 +85,7 @@ pub fn read(text: &str) -> Result<Vec<Recording>, String> {
     if !events.calls.is_empty() {
         whole.push(Recording { name: None, calls: events.calls });
     }
-    if whole.is_empty() { Err("there is no event in it".to_string()) } else { Ok(whole) }
+    if whole.is_empty() { Err("the history contains no events".to_string()) } else { Ok(whole) }
 }
 
 /// Matches the ends of calls with their beginnings.
@@ -196,7 +196,7 @@ impl Events {
             return Ok(());
         };
         let Some(call) = self.open.remove(&process) else {
-            return Err(format!("line {line}: {process} has an answer, but called nothing"));
+            return Err(format!("line {line}: {process} has an answer without a call"));
         };
         let called = &self.calls[call];
         if differ(&called.asked.function, &asked.function) || differ(&called.asked.key, &asked.key)

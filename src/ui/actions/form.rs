@@ -130,7 +130,7 @@ fn input(store: &Store, place: usize, gap: &Gap, id: String, about: String) -> H
             };
             let text = |word: &'static str| match (word, &*gap.line) {
                 ("", "beside") => "none",
-                ("", _) => "as it is",
+                ("", _) => "unchanged",
                 (word, _) => word,
             };
             html! {

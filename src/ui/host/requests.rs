@@ -46,7 +46,7 @@ impl Host {
     /// Executes a request. Returns the value of the answer, or `None` if it has already been sent.
     fn apply(self: &Rc<Host>, data: &JsValue, id: &JsValue) -> Result<Option<JsValue>, Refusal> {
         if get(data, "v").as_f64() != Some(1.0) {
-            return Err(("version", "this page speaks version 1".to_string()));
+            return Err(("version", "this page supports version 1".to_string()));
         }
         let Some(kind) = short(&get(data, "type")) else {
             return Err(bad("type", "a word"));
@@ -75,7 +75,7 @@ impl Host {
             "get" => return self.answer(data).map(Some),
             other => {
                 let kind: String = other.chars().take(40).collect();
-                return Err(("unknown-type", format!("nothing is called `{kind}` here")));
+                return Err(("unknown-type", format!("there is no message type `{kind}`")));
             }
         }
         Ok(Some(JsValue::UNDEFINED))

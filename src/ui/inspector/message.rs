@@ -44,7 +44,7 @@ pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
         (Some(loss), _) => format!("{} at {}", loss.why.text(), describe::clock(loss.lost_at)),
         _ if flight.held => "held".to_string(),
         (_, Some(due)) => format!("arrives at {}", describe::clock(due)),
-        _ => "waits for its delivery by hand".to_string(),
+        _ => "waits for manual delivery".to_string(),
     };
     let mut rows = vec![("sent", sent(&store, flight)), ("state", html! { state })];
     if name.copy > 1 {

@@ -93,9 +93,9 @@ pub fn Script(props: &ScriptProps) -> Html {
             </ul>
             <div class="actions">
                 <SmallButton id="say-here" onclick={input::say_here(&store)}>
-                    {"Say something here"}
+                    {"Add a caption here"}
                 </SmallButton>
-                <a class="needs-site" href="docs/scenario-format/" target="_blank">{"Every line and word"}</a>
+                <a class="needs-site" href="docs/scenario-format/" target="_blank">{"Syntax reference"}</a>
             </div>
             <p class="empty">
                 if faults.is_empty() {

@@ -78,7 +78,7 @@ pub fn Share(props: &ShareProps) -> Html {
                             </div>
                         }
                         <details>
-                            <summary>{"What the link carries"}</summary>
+                            <summary>{"What the link contains"}</summary>
                             <p class="doc">
                                 {"The link contains the whole scenario, compressed, after the # sign, \
                                   so it is never sent to a server. The same text gives the same run \
@@ -280,7 +280,7 @@ fn FrameOptions(props: &FrameOptionsProps) -> Html {
             }
             if format.readers == 0 {
                 <label>
-                    {"A button that does"}
+                    {"Action button"}
                     <input id="share-6" type="text" placeholder="crash n1" autocomplete="off"
                         spellcheck="false" value={format.action.clone()} {oninput} />
                 </label>

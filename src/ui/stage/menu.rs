@@ -38,7 +38,7 @@ pub fn Menu(props: &MenuProps) -> Html {
     let left = fixed(context.x.min(layout.width - 208.0).max(4.0));
     let top = fixed(context.y.min(layout.height - height).max(4.0));
     let hint = match () {
-        () if view.locked => "This page is for watching.",
+        () if view.locked => "This page is read-only.",
         () if list.is_empty() => "This message has arrived, so you can no longer change it.",
         () => "",
     };

@@ -54,7 +54,7 @@ pub fn tools(store: &Store, _: &View, shell: &Shell) -> Html {
                 {tool(Wish::Zoom(ZOOM, None), "in", "Zoom in", "+", None)}
                 if query.edit {
                     <i />
-                    {tool(Wish::Rift, "rift", "Draw a rift", "R", Some(matches!(arranged.tool, Tool::Rift(_))))}
+                    {tool(Wish::Rift, "rift", "Draw a partition", "R", Some(matches!(arranged.tool, Tool::Rift(_))))}
                 }
             </div>
             <button type="button" class="tool opener" aria-controls="stage-tools"

@@ -138,7 +138,7 @@ impl Presentation {
 }
 
 /// The message for a user who tries to change a locked run.
-pub const WATCH_ONLY: &str = "This page is for watching: the run cannot be changed here.";
+pub const WATCH_ONLY: &str = "This page is read-only: the run cannot be changed here.";
 
 impl Command {
     /// Returns true if the command changes the run, or starts a change. Opening another run does

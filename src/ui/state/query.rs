@@ -156,8 +156,8 @@ impl Query {
             } else {
                 let value: String = value.chars().take(40).collect();
                 wrong.push(format!(
-                    "The address says `{name}={value}`; allowed is {values}. The default holds: \
-                     {default}."
+                    "The address says `{name}={value}`; allowed values: {values}. Using the \
+                     default: {default}."
                 ));
             }
         }

@@ -104,9 +104,9 @@ pub fn Import(props: &ImportProps) -> Html {
                 <History text={log.text.clone()} />
             } else {
                 <div class="ask expression">
-                    {field("log-event", "How an event reads (RegExp)", &expression.event,
+                    {field("log-event", "Event pattern (RegExp)", &expression.event,
                         |log, event| log.expression.event = event)}
-                    {field("log-delimiter", "Between executions, if several", &expression.delimiter,
+                    {field("log-delimiter", "Execution delimiter (optional)", &expression.delimiter,
                         |log, delimiter| log.expression.delimiter = delimiter)}
                 </div>
                 <div role="status" class="found">

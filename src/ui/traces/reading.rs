@@ -48,8 +48,8 @@ pub fn fault(log: &LogText, expression: &Expression) -> Option<String> {
         return Some("The log is too large: at most 4 MiB can be opened.".to_string());
     }
     if expression.event.trim().is_empty() {
-        let why = "The format of this log is not known. Describe below how an event reads: an \
-                   expression with the groups host, clock and event.";
+        let why = "The format of this log is not known. Enter a regular expression below that \
+                   matches an event, with the groups host, clock and event.";
         return Some(why.to_string());
     }
     expression.fault()

@@ -496,7 +496,7 @@ impl Panel {
                     node.parent.is_none_or(|parent| (parent as usize) < at)
                 };
                 if !nodes.iter().enumerate().all(early) {
-                    faults.push("a child stands before its parent".to_string());
+                    faults.push("a child comes before its parent".to_string());
                 }
             }
             Panel::Matrix { columns, rows, .. } => {

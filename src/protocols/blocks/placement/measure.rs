@@ -147,19 +147,19 @@ impl Rival {
             }
             Rival::Store(Scheme::Rendezvous) => Bound {
                 most: least + chance,
-                source: "Thaler & Ravishankar 1998, section 3: 1/(n+1), the least there is",
+                source: "Thaler & Ravishankar 1998, section 3: 1/(n+1), the minimum",
             },
             Rival::Store(Scheme::Jump) => Bound {
                 most: least + chance,
-                source: "Lamping & Veach 2014: 1/(n+1), the least there is; only the last may go",
+                source: "Lamping & Veach 2014: 1/(n+1), the minimum; only the last may go",
             },
             Rival::Store(Scheme::Maglev) => Bound {
                 most: least + ONE / 50 + chance,
-                source: "Eisenbud et al. 2016, section 3.4: a few more than the least; here 2 %",
+                source: "Eisenbud et al. 2016, section 3.4: slightly above the minimum; here 2 %",
             },
             Rival::Store(Scheme::Bounded) => Bound {
                 most: (16 * least).min(ONE) + chance,
-                source: "Mirrokni et al. 2018: O(1/ε²) times the least; here with the factor 1",
+                source: "Mirrokni et al. 2018: O(1/ε²) times the minimum; here with the factor 1",
             },
         }
     }
@@ -175,7 +175,7 @@ impl Rival {
             },
             Rival::Store(Scheme::Maglev) => Bound {
                 most: ONE + ONE / 100 + chance,
-                source: "section 3.4: at most 1 % in a table of more than 100 places a server",
+                source: "section 3.4: at most 1 % in a table of more than 100 slots per server",
             },
             Rival::Store(Scheme::Bounded) => Bound {
                 most: (capacity(keys, 1, servers) * servers * ONE).div_ceil(keys),

@@ -18,7 +18,7 @@ pub(super) fn given(servers: u32, state: &mut State, words: &[&str]) -> Result<(
             let promised = ballot(servers, word)?;
             let highest = highest(&state.accepted);
             if promised < highest {
-                return Err(format!("who accepted {highest} has promised nothing lower"));
+                return Err(format!("accepting {highest} needs a promise at least as high"));
             }
             promise(state, promised);
             Ok(())

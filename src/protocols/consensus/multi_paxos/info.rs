@@ -52,7 +52,7 @@ const PARAMS: &[ParamInfo] = &[
     },
     ParamInfo {
         name: "window",
-        doc: "On how many slots the leader may work at the same time \
+        doc: "How many slots the leader may work on at the same time \
               (§3: α).",
         kind: ParamKind::Count { default: 8, min: 1, max: 1024 },
     },

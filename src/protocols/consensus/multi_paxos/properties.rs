@@ -285,7 +285,7 @@ impl Monitor {
             }
             verdicts.found("only_chosen_learned", &[node], || {
                 let (name, text) = (names.name(node), proposal.command.text(names));
-                format!("{name} takes {text} for chosen in slot {slot}: no majority accepted it")
+                format!("{name} considers {text} chosen in slot {slot}: no majority accepted it")
             });
             self.choice(scene, slot, proposal, verdicts);
         }

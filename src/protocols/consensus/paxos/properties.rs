@@ -113,7 +113,7 @@ impl Monitor {
                 });
             }
             if !self.wishes.contains(value) {
-                verdicts.found("validity", &[node], || format!("nobody proposed {value}"));
+                verdicts.found("validity", &[node], || format!("no client proposed {value}"));
             }
             let highest = self.proposals.last().map_or(*ballot, |last| last.highest.max(*ballot));
             self.proposals.push(Voted { proposal: proposal.clone(), by: 0, highest });

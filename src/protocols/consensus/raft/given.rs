@@ -56,7 +56,7 @@ fn give_log(state: &mut State, terms: &[&str]) -> Result<(), String> {
         let term = number(word, TERM_MAX, "the term of an entry")?;
         if term < last {
             return Err(format!(
-                "terms start at 1 and never fall along a log: {term} after {last}"
+                "terms start at 1 and never decrease along a log: {term} after {last}"
             ));
         }
         last = term;

@@ -53,7 +53,7 @@ const PARAMS: &[ParamInfo] = &[
     },
     ParamInfo {
         name: "batch",
-        doc: "The most entries in one AppendEntries message.",
+        doc: "The maximum number of entries in one AppendEntries message.",
         kind: ParamKind::Count { default: 16, min: 1, max: 1024 },
     },
     ParamInfo {

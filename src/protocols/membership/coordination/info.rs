@@ -42,8 +42,12 @@ pub(super) static INFO: Info = Info {
             doc: "Whether a client watches the node before its own, or the first one.",
             kind: ParamKind::Choice { words: &["predecessor", "first"] },
         },
-        duration("session", 400, "After how long a silence the service ends a session."),
-        duration("again", 150, "After how long a request without an answer is repeated."),
+        duration(
+            "session",
+            400,
+            "How long a client may be silent before the service ends its session.",
+        ),
+        duration("again", 150, "How long to wait for an answer before repeating a request."),
     ],
     flaws: &[
         FlawInfo {

@@ -36,7 +36,7 @@ impl Leaders {
             leaders.iter().filter(|(client, _)| runs(client)).map(|(_, node)| *node).collect();
         if let [one, other, ..] = honest[..] {
             verdicts.found("one_leader", &[one, other], || {
-                format!("{} and {} lead, and both sessions run", name(one), name(other))
+                format!("{} and {} lead, and both sessions are open", name(one), name(other))
             });
         }
         if let [(_, one), (_, other), ..] = leaders[..] {

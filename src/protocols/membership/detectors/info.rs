@@ -36,7 +36,11 @@ pub(super) static INFO: Info = Info {
             kind: ParamKind::Choice { words: &["timeout", "phi"] },
         },
         duration("interval", 100, "The time between two heartbeats of a server."),
-        duration("timeout", 250, "After how long a silence the fixed timeout suspects a server."),
+        duration(
+            "timeout",
+            250,
+            "With a fixed timeout: how long a server may be silent before it is suspected.",
+        ),
         ParamInfo {
             name: "threshold",
             doc: "The φ at which a server is suspected. At 8, only one in 100 million gaps is that long.",
@@ -44,7 +48,7 @@ pub(super) static INFO: Info = Info {
         },
         ParamInfo {
             name: "window",
-            doc: "From how many gaps between heartbeats φ is computed.",
+            doc: "The number of gaps between heartbeats from which φ is computed.",
             kind: ParamKind::Count { default: 40, min: 2, max: 1_000 },
         },
         duration("deviation", 25, "The smallest standard deviation of the gaps that φ assumes."),

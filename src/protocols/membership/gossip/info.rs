@@ -34,7 +34,8 @@ pub(super) static INFO: Info = Info {
         },
         ParamInfo {
             name: "lose_interest",
-            doc: "After how many servers in a row that already knew a rumour a server stops spreading it.",
+            doc: "A server stops spreading a rumour after this many servers in a row already \
+                  knew it.",
             kind: ParamKind::Count { default: 2, min: 1, max: 100 },
         },
     ],

@@ -45,7 +45,7 @@ pub(super) static INFO: Info = Info {
     params: &[
         duration("lease", 300, "How long a worker may keep the lock."),
         range("work", (40, 80), "How long a worker needs between reading and writing."),
-        duration("again", 150, "After how long a request without an answer is repeated."),
+        duration("again", 150, "How long to wait for an answer before repeating a request."),
         ParamInfo {
             name: "spontaneous",
             doc: "Whether workers update the file by themselves, or only when they are told to.",

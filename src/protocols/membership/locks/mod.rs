@@ -241,7 +241,7 @@ impl Protocol for Locks {
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
         match self.rest {
             Some(_) => None,
-            None => servers.leftover("something to do with the lock", |state| match state {
+            None => servers.leftover("an unfinished lock operation", |state| match state {
                 State::Service(service) => service.lease.is_some() || !service.queue.is_empty(),
                 State::Worker(worker) => worker.task != worker::Task::Rests,
                 State::Storage(_) => false,

@@ -42,11 +42,11 @@ pub(super) static INFO: Info = Info {
             kind: ParamKind::Choice { words: &["witness", "stonith", "quorum"] },
         },
         duration("write", 100, "The time between two writes of the active server."),
-        duration("beat", 50, "After how long a message without an answer is repeated."),
+        duration("beat", 50, "How long to wait for an answer before resending a message."),
         duration(
             "silence",
             250,
-            "After how long a silence a server assumes that the other one has crashed.",
+            "How long a server may be silent before the other one assumes that it has crashed.",
         ),
     ],
     flaws: &[

@@ -29,7 +29,7 @@ impl History {
                 Some(known) if known != write => {
                     verdicts.found("one_history", &[known.by, write.by], || {
                         let (one, other) = (name(known.by), name(write.by));
-                        format!("write {} is one of {one} and one of {other}", place + 1)
+                        format!("write {} was made by both {one} and {other}", place + 1)
                     });
                     break;
                 }

@@ -49,7 +49,7 @@ pub(super) const INFO: Info = Info {
             "How many servers are not on the ring at first. They are the last ones.",
             (1, 0, 63),
         ),
-        count("chunk", "The most keys in one message.", (8, 1, 1_000)),
+        count("chunk", "The maximum number of keys in one message.", (8, 1, 1_000)),
         ParamInfo {
             name: "report",
             doc: "How often servers report to the manager and repeat messages without an answer.",
@@ -61,7 +61,7 @@ pub(super) const INFO: Info = Info {
         },
         count(
             "missed",
-            "After how many missed reports the manager removes a server.",
+            "The manager removes a server after this many missed reports.",
             (5, 1, 1_000),
         ),
     ],

@@ -57,7 +57,7 @@ pub(super) fn node(engine: &AtomicRegister, state: &State, names: NodeNames) -> 
         headline: headline.unwrap_or_default(),
         fields: vec![
             field("versions", "version of each key", versions, true),
-            field("running", "operations on their way", (state.running.len() as u64).into(), false),
+            field("running", "operations in progress", (state.running.len() as u64).into(), false),
             field(
                 "round",
                 "round of the first of them",

@@ -60,7 +60,7 @@ pub(super) fn node(state: &State) -> NodeView {
         fields: vec![
             field("updates", "updates that it has", updates.into()),
             field("likes", "PN-counter", Value::Int(document.likes())),
-            field("waiting", "updates that wait", (state.waiting.len() as u64).into()),
+            field("waiting", "waiting updates", (state.waiting.len() as u64).into()),
             field("unreceived", "updates sent and not received", state.channels.open().into()),
         ],
         panels: vec![Panel::Table { title: "document", rows: rows.collect(), durable: true }],

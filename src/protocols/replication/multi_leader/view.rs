@@ -50,11 +50,7 @@ pub(super) fn node(state: &State) -> NodeView {
         generation: None,
         headline: if open == 0 { String::new() } else { format!("{open} open") },
         fields: vec![
-            field(
-                "siblings",
-                "lists that were not put together",
-                (state.lists.siblings.values.len() as u64).into(),
-            ),
+            field("siblings", "unmerged lists", (state.lists.siblings.values.len() as u64).into()),
             field("ordered", "ordered edits that it knows", state.shared.known.into()),
             field("open", "own edits that are not ordered yet", open.into()),
         ],

@@ -110,7 +110,7 @@ impl Monitor {
             if known != write {
                 verdicts.found("same_log", &[state.me], || {
                     let name = servers.names.name(state.me);
-                    format!("entry {number} of {name} is another write than elsewhere")
+                    format!("entry {number} of {name} differs from that entry on another server")
                 });
             }
         }

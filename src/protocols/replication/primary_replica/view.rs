@@ -66,7 +66,7 @@ fn fields(state: &State) -> Vec<Field> {
             (state.requests.waiting.len() as u64).into(),
             false,
         ),
-        field("waiting_reads", "reads that wait", (state.reads.len() as u64).into(), false),
+        field("waiting_reads", "waiting reads", (state.reads.len() as u64).into(), false),
     ]
 }
 
@@ -201,7 +201,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
                 None => "agrees".to_string(),
             };
             let fields =
-                vec![field("log", "log that knows more", more.map_or(Value::None, Value::from))];
+                vec![field("log", "more recent log", more.map_or(Value::None, Value::from))];
             ("Agree", true, false, epoch, summary, fields)
         }
         Msg::Outdated { epoch } => {

@@ -58,7 +58,7 @@ pub(super) fn node(engine: &QuorumStore, state: &State) -> NodeView {
             field("keys", "keys", (state.copies.entries().len() as u64).into(), true),
             field("hints", "servers for which it keeps writes", Value::Nodes(hints), true),
             field("siblings", "most values of a key", (siblings.unwrap_or(0) as u64).into(), true),
-            field("running", "operations on their way", (state.running.len() as u64).into(), false),
+            field("running", "operations in progress", (state.running.len() as u64).into(), false),
         ],
         panels: vec![Panel::Table { title: "data", rows: rows.collect(), durable: true }],
         quorums: quorum.into_iter().collect(),
@@ -259,7 +259,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
             };
             let fields = vec![
                 field("copies", "copies", (copies.len() as u64).into()),
-                field("ranges", "ranges that are wanted", (wanted.len() as u64).into()),
+                field("ranges", "requested ranges", (wanted.len() as u64).into()),
             ];
             ("Exchange", false, summary, fields)
         }

@@ -105,7 +105,7 @@ const PARAMS: &[ParamInfo] = &[
     },
     ParamInfo {
         name: "again",
-        doc: "After how long a message that was not acknowledged is sent again.",
+        doc: "How long to wait for an acknowledgement before resending a message.",
         kind: ParamKind::Duration {
             default: 300 * MILLISECOND,
             min: 10 * MILLISECOND,

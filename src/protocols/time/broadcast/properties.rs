@@ -92,7 +92,7 @@ impl Record {
     fn delivered(&mut self, judge: &mut Judge<'_>) {
         let (node, name) = (judge.node.index(), judge.name);
         let Some(before) = self.processes[name.sender.index()].said.get(name.number - 1) else {
-            return judge.says("integrity", "which nobody broadcast");
+            return judge.says("integrity", "which was never broadcast");
         };
         let before = before.clone();
         let process = &mut self.processes[node];

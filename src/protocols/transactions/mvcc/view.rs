@@ -74,7 +74,7 @@ pub fn node(rules: &Rules, state: &State, _names: NodeNames) -> NodeView {
             ),
             field(
                 "waiting",
-                "sessions that wait",
+                "waiting sessions",
                 owners(&mut store.locks.waits.iter().map(|wait| wait.who)),
                 false,
             ),

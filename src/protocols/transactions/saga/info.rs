@@ -25,7 +25,7 @@ pub const INFO: &Info = &Info {
         },
         ParamInfo {
             name: "timeout",
-            doc: "After how long a message without an answer is repeated.",
+            doc: "How long to wait for an answer before resending a message.",
             kind: ParamKind::Duration {
                 default: 200 * MILLISECOND,
                 min: MILLISECOND,

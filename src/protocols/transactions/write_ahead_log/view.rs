@@ -38,7 +38,7 @@ pub fn node(state: &State, _names: NodeNames) -> NodeView {
         headline,
         fields: vec![
             field("open", "running transactions", int(open), false),
-            field("waiting", "requests that wait", int(state.queue.len() as u64), false),
+            field("waiting", "waiting requests", int(state.queue.len() as u64), false),
             field("log_end", "last log record", int(state.end()), false),
             field("on_disk", "flushedLSN", int(state.disk.end()), true),
             field("losers", "transactions to undo", int(state.losers.len() as u64), false),

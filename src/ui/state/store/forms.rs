@@ -22,7 +22,7 @@ use crate::ui::state::scene::{LinkPair, Scene};
 use crate::ui::state::source::{self, Broken, Opened};
 use crate::view::{NodeId, Span};
 
-const UNCHANGED: &str = "Nothing is changed yet.";
+const UNCHANGED: &str = "Nothing has changed yet.";
 const ON: &str = "on";
 const OFF: &str = "off";
 const DELAYS: &[&str] = &["10ms", "5ms..20ms", "150ms..250ms", "5ms+exp(30ms)"];

@@ -82,7 +82,7 @@ impl Store {
         };
         self.name_undo();
         self.save_hash();
-        let verb = if back { "Undone" } else { "Done again" };
+        let verb = if back { "Undone" } else { "Redone" };
         format!("{verb}: {what}. {}", self.position())
     }
 

@@ -113,7 +113,7 @@ fn a_majority_is_counted_within_a_ballot() {
     assert_eq!(
         stage.broken(),
         [
-            "only_chosen_learned: n1 takes put x 1 (c1) for chosen in slot 1: no majority accepted \
+            "only_chosen_learned: n1 considers put x 1 (c1) chosen in slot 1: no majority accepted \
              it",
             "chosen_stays_chosen: slot 1: put x 1 (c1) is chosen in 2.1, and n4 accepts put x 2 \
              (c1) in 3.4",
@@ -189,7 +189,7 @@ fn what_is_taken_for_chosen_must_be() {
     assert_eq!(stage.broken(), NOTHING, "in whatever ballot");
     stage.learn(N1, 2, no_op);
     let because =
-        "only_chosen_learned: n1 takes no-op for chosen in slot 2: no majority accepted it";
+        "only_chosen_learned: n1 considers no-op chosen in slot 2: no majority accepted it";
     assert_eq!(stage.broken(), [because]);
 }
 

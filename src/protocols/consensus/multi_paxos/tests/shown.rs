@@ -186,7 +186,7 @@ fn what_is_given_wrongly_is_said() {
     let cases = [
         ("log 1", "`1` is not a ballot of a server: expected, say, `2.1`"),
         ("log 1.6", "`1.6` is not a ballot of a server: expected, say, `2.1`"),
-        ("log 3.2, promised 2.1", "who accepted 3.2 has promised nothing lower"),
+        ("log 3.2, promised 2.1", "accepting 3.2 needs a promise at least as high"),
         ("log 1.1 - 1.1, chosen 2", "`2` is not a slot of the log before its first gap"),
         ("chosen x", "`x` is not a slot of the log before its first gap"),
     ];

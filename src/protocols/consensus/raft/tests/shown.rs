@@ -220,8 +220,8 @@ fn figure_7_can_be_given() {
 #[test]
 fn what_is_given_wrongly_is_said() {
     let cases = [
-        ("log 1 2 1", "terms start at 1 and never fall along a log: 1 after 2"),
-        ("log 0", "terms start at 1 and never fall along a log: 0 after 1"),
+        ("log 1 2 1", "terms start at 1 and never decrease along a log: 1 after 2"),
+        ("log 0", "terms start at 1 and never decrease along a log: 0 after 1"),
         ("log 1 x", "`x` is not the term of an entry (0 to 1000000)"),
         ("term -1", "`-1` is not a term (0 to 1000000)"),
         ("term +1", "`+1` is not a term (0 to 1000000)"),
