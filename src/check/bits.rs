@@ -15,7 +15,7 @@ impl Bits {
         self.0[at / 64] >> (at % 64) & 1 == 1
     }
 
-    /// Puts a number in or takes it out.
+    /// Inserts or removes a number.
     pub fn set(&mut self, at: usize, on: bool) {
         let bit = 1 << (at % 64);
         if on {

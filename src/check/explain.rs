@@ -101,7 +101,7 @@ fn explain_conflict(
 fn explain_wrong(history: &dyn Account, conflict: &Conflict) -> String {
     let asked = history.asked(conflict.wrong);
     if conflict.before.contains(&conflict.wrong) {
-        // The earlier answers need this call, but with another answer than it got.
+        // The earlier answers need this call, but with a different answer.
         return format!("Without the answer to {asked}, the answers so far are consistent.");
     }
     let (rows, out) = history.replay(&conflict.before, conflict.wrong);

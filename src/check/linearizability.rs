@@ -15,7 +15,7 @@ use super::search::{Found, Model, Operation, search};
 use super::turns::finish;
 use crate::order::sort_by_key;
 
-/// How much work may be done.
+/// Limits on the work of a check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     /// How many configurations the search may try. Explaining a violation may cost an eighth of

@@ -36,7 +36,7 @@ pub(super) struct Operation {
 
 /// A service and a history as the search sees them, without their types.
 pub trait Model {
-    /// A number that calls share if they ask the same.
+    /// Returns a number that is equal for calls with the same operation.
     fn question(&self, call: usize) -> u32;
 
     /// Returns the number of the state after a call in a state (0 is the initial state), or `None`

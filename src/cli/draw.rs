@@ -17,7 +17,7 @@ use crate::view::{Span, Time};
 
 /// The default size of a picture, which is that of the usual embed.
 const SIZE: (u64, u64) = (720, 480);
-/// The least and the largest side of a picture.
+/// The minimum and maximum side length of a picture.
 const SIDES: std::ops::RangeInclusive<u64> = 240..=4_000;
 
 /// The themes by their names.
@@ -122,7 +122,7 @@ fn save(path: &str, file: Vec<u8>) -> Result<Verdict, String> {
 
 /// The length of a frame that shows movement, in milliseconds.
 const FRAME_MS: u16 = 80;
-/// The most frames of an animation.
+/// The maximum number of frames of an animation.
 const FRAMES: usize = 600;
 
 /// Returns the frames of an animation, each with its length in hundredths of a second. It has the

@@ -11,11 +11,11 @@ use crate::view::{Span, Time};
 /// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// A log of ShiViz.
+    /// A ShiViz log.
     Shiviz,
     /// JSON lines.
     JsonLines,
-    /// A sequence diagram of Mermaid.
+    /// A Mermaid sequence diagram.
     Mermaid,
 }
 

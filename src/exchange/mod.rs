@@ -22,13 +22,13 @@ pub mod json_lines;
 pub mod mermaid;
 pub mod shiviz;
 
-/// The most bytes that a log may have.
+/// The maximum size of a log, in bytes.
 pub const MAX_LOG: usize = 4 * 1024 * 1024;
 
 /// The maximum number of events that are read from a log.
 pub const MAX_LOG_EVENTS: usize = 20_000;
 
-/// The most hosts that a log may have.
+/// The maximum number of hosts in a log.
 pub const MAX_LOG_HOSTS: usize = 64;
 
 /// The maximum number of errors that are reported for a log.

@@ -31,7 +31,7 @@ pub struct Plan {
     pub states: u32,
     /// The bounds of the search.
     pub bounds: Bounds,
-    /// The most servers in the search.
+    /// The maximum number of servers in the search.
     pub servers: u32,
     /// How many runs with random faults are tried; 0 for none.
     pub runs: u32,

@@ -23,7 +23,7 @@ use crate::sim::session::{Recovery, Setup, Watch, Weather};
 use crate::sim::untimed::{self, InFlight};
 use crate::view::{NodeId, Time};
 
-/// The most requests and commands of a scenario that can be searched: a state has a bit for each.
+/// The maximum number of requests and commands in a search: a state has a bit for each.
 const MAX_REQUESTS: usize = 64;
 
 /// How often each kind of event may happen in a run.

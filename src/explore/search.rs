@@ -15,7 +15,7 @@ const NO_PARENT: u32 = u32::MAX;
 /// The limits of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// The most actions from an initial state.
+    /// The maximum number of actions from an initial state.
     pub depth: u32,
     /// The search ends when it has found this many different states.
     pub states: u32,

@@ -116,7 +116,7 @@ pub struct Choice {
 /// Something that the reader is to bring about.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Exercise {
-    /// What, as HTML.
+    /// The text, as HTML.
     pub goal: String,
     /// It is done when this condition holds.
     pub done_when: String,
@@ -133,7 +133,7 @@ pub struct Exercise {
 /// Something to try, as a button.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Suggestion {
-    /// What the button says.
+    /// The button's label.
     pub text: String,
     /// The action, as in a scenario without its time.
     pub action: String,

@@ -11,7 +11,7 @@ use crate::view::{MILLISECOND, Time};
 /// Of events closer together than this, only the most important one gets a caption. Without a
 /// clock, every event can have one.
 const BURST: Time = 100 * MILLISECOND;
-/// The most captions between the first and the last one.
+/// The maximum number of captions between the first and the last one.
 const MOST: usize = 10;
 
 /// Adds captions to a counterexample: what is wrong with the protocol, the events that lead to the

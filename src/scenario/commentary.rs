@@ -12,9 +12,9 @@ use crate::view::{NodeId, SECOND, Time, Tone};
 
 /// Later events no longer count as consequences of the action.
 const HORIZON: Time = 3 * SECOND;
-/// The most events that are looked at.
+/// The maximum number of events to examine.
 const EVENTS: usize = 3_000;
-/// The most captions for one action.
+/// The maximum number of captions per action.
 const CAPTIONS: usize = 8;
 
 /// The captions for a span of a run.

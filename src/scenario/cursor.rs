@@ -28,7 +28,7 @@ pub struct Cursor<'a> {
 pub struct Part<'a> {
     /// The characters.
     pub text: &'a str,
-    /// The first of them, from 1.
+    /// The column of the first character, from 1.
     pub column: u32,
 }
 
@@ -134,13 +134,13 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// A time.
+    /// Parses a time.
     pub fn time(&mut self) -> Read<Time> {
         let token = self.word(units::TIME_FORM)?;
         self.convert(token, units::TIME_FORM, units::read_time)
     }
 
-    /// A whole number within bounds.
+    /// Parses a whole number within bounds.
     pub fn number(&mut self, what: &str, lo: u64, hi: u64) -> Read<u64> {
         let token = self.word(what)?;
         let part = Part { text: &token.text, column: token.column };
@@ -211,7 +211,7 @@ impl<'a> Cursor<'a> {
         Ok(Some((name, Part { text: value, column })))
     }
 
-    /// A node.
+    /// Parses a node name.
     pub fn node(&mut self, names: NodeNames) -> Read<NodeId> {
         let token = self.word("a node such as `n1`")?;
         self.node_of(token.into(), names)
@@ -225,7 +225,7 @@ impl<'a> Cursor<'a> {
         })
     }
 
-    /// A client.
+    /// Parses a client name.
     pub fn client(&mut self, names: NodeNames) -> Read<NodeId> {
         let token = self.word("a client such as `c1`")?;
         let node = self.node_of(token.into(), names)?;
@@ -237,7 +237,7 @@ impl<'a> Cursor<'a> {
             .expected("a client"))
     }
 
-    /// A node, `all`, or a role.
+    /// Parses a node name, `all`, or a role.
     pub fn target(&mut self, names: NodeNames, info: &Info) -> Read<Target> {
         let token = self.word(&target_list(names, info))?;
         self.target_of(token.into(), names, info)

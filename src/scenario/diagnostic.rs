@@ -15,7 +15,7 @@ pub struct Diagnostic {
     pub length: u32,
     /// What is wrong, in a clause.
     pub message: String,
-    /// What could stand there; empty if the message says it all.
+    /// The expected input; empty if the message is sufficient.
     pub expected: String,
     /// The nearest known word, if one is near.
     pub suggestion: Option<String>,
@@ -69,7 +69,7 @@ impl Diagnostic {
         self
     }
 
-    /// Everything but the position.
+    /// Returns the full message without the position.
     pub fn text(&self) -> String {
         let mut text = self.message.clone();
         if !self.expected.is_empty() {

@@ -16,7 +16,7 @@ pub struct Document {
 }
 
 impl Document {
-    /// Any text is a document. Whether it is a scenario is another question: [`super::parse`].
+    /// Splits any text into lines. [`super::parse`] checks whether it is a valid scenario.
     pub fn parse(text: &str) -> Document {
         let text = text.strip_prefix('\u{feff}').unwrap_or(text);
         let mut lines: Vec<String> =

@@ -15,16 +15,16 @@ use crate::view::{NodeId, Time, read_generation};
 pub struct Expect {
     /// Its line, from 1.
     pub line: u32,
-    /// What stands behind `expect`, in normal spacing.
+    /// The text after `expect`, with normalized spacing.
     pub text: String,
-    /// What it means.
+    /// The parsed expectation.
     pub what: Expectation,
 }
 
 /// What is expected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Expectation {
-    /// A fact, and when.
+    /// A fact, and when it must hold.
     Fact(When, Fact),
     /// An `always` property, by its place in `Info::properties`, is never broken.
     Holds(usize),
@@ -40,9 +40,9 @@ pub enum Expectation {
 /// What is expected of the clients' history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HistoryFact {
-    /// It is consistent in that way.
+    /// The history satisfies this model.
     Is(Consistency),
-    /// It is not: the expected result of a flawed run or a weaker promise.
+    /// The history violates this model, as expected with a flaw or a weaker promise.
     IsNot(Consistency),
     /// It shows an anomaly between transactions.
     Shows(Kind),
@@ -76,7 +76,7 @@ pub enum Fact {
     Log(Target, Vec<u64>),
     /// A row of the node's table.
     Row {
-        /// Whose.
+        /// The nodes to check.
         target: Target,
         /// Its key.
         key: String,
@@ -87,7 +87,7 @@ pub enum Fact {
     Count(Counted, Op, u64),
     /// The answer to a client's nth call.
     Answer {
-        /// Whose.
+        /// The client.
         client: NodeId,
         /// Which call, from 1.
         number: u64,
@@ -96,7 +96,7 @@ pub enum Fact {
     },
     /// The number of a client's calls in that state.
     Calls(NodeId, CallState, Op, u64),
-    /// A note was told, by its place in `Info::notes`.
+    /// A note was reported; the number is its index in `Info::notes`.
     Note(usize),
     /// A `sometimes` property was reached, by its place in `Info::properties`.
     Reached(usize),
@@ -105,15 +105,15 @@ pub enum Fact {
 /// `n3.commit_index >= 1`, or `leader.match_index.n2 >= 4`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldFact {
-    /// Whose.
+    /// The nodes to check.
     pub target: Target,
     /// One of the fields that the protocol shows.
     pub name: String,
     /// Which entry, of a field that has one for each node.
     pub of: Option<NodeId>,
-    /// How it is compared.
+    /// The comparison operator.
     pub op: Op,
-    /// With what.
+    /// The value to compare with.
     pub value: String,
 }
 
@@ -142,7 +142,7 @@ pub enum Condition {
 pub enum CallState {
     /// Any state.
     Any,
-    /// Nothing yet.
+    /// The call is still open.
     Open,
     /// An answer.
     Done,
@@ -188,7 +188,7 @@ const CALL_STATES: &[(&str, CallState)] = &[
 ];
 
 impl Op {
-    /// Whether two values compare so.
+    /// Returns true if the comparison holds for two values.
     pub fn compare<T: Ord>(self, left: T, right: T) -> bool {
         match self {
             Op::Equal => left == right,

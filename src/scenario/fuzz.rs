@@ -36,7 +36,7 @@ pub struct Found {
     pub steps: u64,
     /// The digest of everything that happened.
     pub digest: u64,
-    /// The notes that were told, by their place in `Info::notes`.
+    /// The reported notes, by their index in `Info::notes`.
     pub notes_reached: u128,
     /// The `sometimes` properties that were reached, by their place in `Info::properties`.
     pub reached: u128,
@@ -47,11 +47,11 @@ pub struct Found {
 /// A violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Breach {
-    /// What.
+    /// The kind of violation.
     pub kind: BreachKind,
-    /// When.
+    /// The virtual time.
     pub at: Time,
-    /// The particulars.
+    /// The details.
     pub because: String,
 }
 
@@ -67,7 +67,7 @@ pub enum BreachKind {
 }
 
 impl BreachKind {
-    /// As people know it.
+    /// Returns the name that users see.
     pub fn name(self, info: &Info) -> String {
         match self {
             BreachKind::Property(place) => info.properties[place].id.to_string(),
@@ -330,7 +330,7 @@ impl Fuzz {
                 ParamKind::Count { default, min, .. } if unusual => {
                     ParamValue::Count(self.rng.between(min, default))
                 }
-                // No choice is more usual than another.
+                // All choices are equally likely.
                 ParamKind::Choice { words } => {
                     ParamValue::Choice(words[self.rng.below(words.len() as u64) as usize])
                 }

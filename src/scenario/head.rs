@@ -9,7 +9,7 @@ use crate::sim::info::{Info, ParamInfo, ParamKind, ParamValue, Params};
 use crate::sim::session::ClientRules;
 use crate::view::{NodeNames, Span, Time};
 
-/// Reads the settings of a line that names a protocol. Beside another one it has that one's nodes
+/// Parses the settings of a protocol line. A second protocol uses the nodes of the first
 /// (`shared`).
 pub fn read_params(
     cursor: &mut Cursor<'_>,
@@ -53,7 +53,7 @@ pub fn read_params(
             counted = Some(value);
         }
     }
-    // Only the whole line says how many there are.
+    // The total is known only after the whole line is parsed.
     if let (Some(value), true) = (counted, params.servers + params.clients > MAX_NODES) {
         let message = format_args!("a run has at most {MAX_NODES} nodes, clients included");
         return Err(cursor.at_part(value, message));
@@ -112,7 +112,7 @@ fn read_flag(cursor: &Cursor<'_>, value: Part<'_>) -> Read<bool> {
     }
 }
 
-/// Reads the settings of the `clients` line; what it does not say is as in `rules`.
+/// Parses the `clients` line. Missing settings are taken from `rules`.
 pub fn read_client_rules(cursor: &mut Cursor<'_>, mut rules: ClientRules) -> Read<ClientRules> {
     let words = ["timeout", "backoff", "retry", "key"];
     let expected = one_of(&words);

@@ -20,7 +20,7 @@ pub struct Token<'a> {
     pub length: u32,
 }
 
-/// A line in its parts.
+/// A line split into words and a comment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lexed<'a> {
     /// The words in order.
@@ -36,11 +36,11 @@ pub struct Lexed<'a> {
 /// A lexical error.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LexFault {
-    /// Where, from 1.
+    /// The column, from 1.
     pub column: u32,
-    /// How many characters.
+    /// The length, in characters.
     pub length: u32,
-    /// What.
+    /// The error message.
     pub message: &'static str,
 }
 

@@ -25,7 +25,7 @@ macro_rules! entry {
 }
 
 impl LibraryEntry {
-    /// What it means. The error is for a library that is not tested.
+    /// Parses the scenario. Tests ensure that this succeeds for the whole library.
     pub fn scenario(&self) -> Result<Scenario, Diagnostic> {
         let parsed = parse(self.text);
         let fault = || *Diagnostic::new(1, 1, 0, "this is not a scenario");
@@ -341,7 +341,7 @@ mod on_demand {
         PART.get().unwrap_or(AT_FIRST)
     }
 
-    /// Returns true if every scenario is there.
+    /// Returns true if all scenarios are loaded.
     pub fn is_loaded() -> bool {
         PART.get().is_some()
     }
@@ -352,7 +352,7 @@ mod on_demand {
     }
 }
 
-/// The scenario of that id.
+/// Returns the scenario with the given id.
 pub fn find(id: &str) -> Option<&'static LibraryEntry> {
     all().iter().find(|entry| entry.id == id)
 }

@@ -3,25 +3,25 @@
 
 use crate::view::{MILLISECOND, SECOND, Time};
 
-/// The most bytes that a text may have.
+/// The maximum size of a text, in bytes.
 pub const MAX_TEXT: usize = 64 * 1024;
 
-/// The most nodes, servers and clients together.
+/// The maximum number of nodes, including clients.
 pub const MAX_NODES: u32 = 64;
 
-/// The most actions.
+/// The maximum number of actions.
 pub const MAX_ACTIONS: usize = 2_000;
 
-/// The most `say` lines, and the most `expect` lines.
+/// The maximum number of `say` lines, and of `expect` lines.
 pub const MAX_REMARKS: usize = 500;
 
-/// The most characters of a word or a text in quotes.
+/// The maximum length of a word or a quoted text, in characters.
 pub const MAX_STRING: u32 = 200;
 
 /// The longest time that a scenario may name: the latest `until`.
 pub const MAX_TIME: Time = 4 * 3_600 * SECOND;
 
-/// The most events of a run on the command line (`check`, `run`).
+/// The maximum number of events of a run on the command line (`check`, `run`).
 pub const MAX_EVENTS: u64 = 5_000_000;
 
 /// How many faults of a text are reported.

@@ -30,7 +30,7 @@ use super::limits::MAX_TEXT;
 use super::{Document, Scenario, library, parse, units};
 use crate::view::{Span, Time};
 
-/// The most characters that a link may have.
+/// The maximum length of a link, in characters.
 pub const MAX_LINK: usize = 16 * 1024;
 
 /// Phrases that scenarios are made of. Part of version 1 for ever: a changed byte breaks every
@@ -39,16 +39,16 @@ pub const DICTIONARY: &str = include_str!("dictionary.txt");
 
 const VERSION: &str = "1";
 
-/// What a link says.
+/// A parsed link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
-    /// What it leads to.
+    /// The link's target.
     pub target: Target,
-    /// Where to stand; `None`: at the start.
+    /// The position at which the run opens; `None` for the start.
     pub position: Option<Position>,
 }
 
-/// What a link leads to.
+/// The target of a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Target {
     /// A scenario of the library, by its id.
@@ -69,7 +69,7 @@ pub enum Target {
 pub struct Position {
     /// After everything up to that time.
     pub at: Time,
-    /// But of that microsecond only so many events.
+    /// If set, only this many events of that microsecond have happened.
     pub events: Option<u32>,
 }
 
@@ -79,7 +79,7 @@ pub struct Opened {
     pub document: Document,
     /// The scenario; it is there, because a text with faults is a [`LinkError::Invalid`].
     pub scenario: Scenario,
-    /// Where to stand.
+    /// The position at which the run opens.
     pub position: Option<Position>,
     /// The protocol's revision that the link was made with, if it is not the current one. The run
     /// may then differ from the one that was shared.
@@ -105,15 +105,15 @@ pub enum LinkError {
     Garbled(&'static str),
     /// It was made by a later version of the program.
     NewerVersion(String),
-    /// It, or the text in it, is larger than can be.
+    /// The link or its text exceeds the size limit.
     TooLarge,
-    /// The position is not a position.
+    /// The position is invalid.
     BadPosition(String),
     /// The text in it is not a scenario. The user keeps the text.
     Invalid {
-        /// What the link carried.
+        /// The text from the link.
         text: String,
-        /// What is wrong with it: at least one fault.
+        /// The errors in the text; never empty.
         diagnostics: Vec<Diagnostic>,
     },
 }

@@ -49,17 +49,17 @@ pub const VERSION: u64 = 1;
 /// A parsed scenario.
 #[derive(Clone)]
 pub struct Scenario {
-    /// What it is about; empty if the text does not say.
+    /// The title; empty if the text has none.
     pub title: String,
     /// The name of this run, if two run side by side; empty if the text gives none.
     pub name: String,
     /// The protocol.
     pub entry: &'static Entry,
-    /// Everything that the run is made from.
+    /// The inputs of the run.
     pub setup: Setup,
     /// The captions, in order of time.
     pub says: Vec<Say>,
-    /// What it is expected to show.
+    /// The expectations.
     pub expects: Vec<Expect>,
     /// The pictures on the stage; empty for the protocol's default.
     pub stage: Vec<StagePart>,
@@ -81,9 +81,9 @@ pub const LANES: [&str; 2] = ["first", "second"];
 /// A caption.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Say {
-    /// When.
+    /// The virtual time.
     pub at: Time,
-    /// What.
+    /// The caption's text.
     pub text: String,
 }
 

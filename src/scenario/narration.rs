@@ -27,7 +27,7 @@ const QUIET_MS: f64 = 1_000.0;
 const SPAN_MS: f64 = 8_000.0;
 /// The part of that time which kinds of messages may take that the reader has not seen yet.
 const NEW_MS: f64 = 6_000.0;
-/// Behind the last caption, the pace is chosen for this much virtual time at once, ...
+/// After the last caption, the pace is chosen for this much virtual time at once, ...
 const HORIZON: Time = 1_000_000;
 /// ... or up to the end, if that is not further away.
 const LAST: Time = 5_000_000;
@@ -206,16 +206,16 @@ pub struct Narrator {
 
 #[derive(Debug, Default)]
 enum Phase {
-    /// The pace is to be chosen.
+    /// The pace has not been chosen yet.
     #[default]
     Ready,
     /// A caption is being read.
     Hold { length: u32, left: f64 },
-    /// The run passes.
+    /// The run is playing.
     Pass { pace: Pace, ms: f64 },
 }
 
-/// What a frame of narrated play has come to.
+/// The result of one frame of narrated playback.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Progress {
     /// A caption is being read.

@@ -44,11 +44,11 @@ pub const OF_ONE: &[&str] = &["title", "flaw", "given", "at", "from", "expect"];
 
 /// The result of parsing.
 pub struct Parsed {
-    /// Every line, whatever it says.
+    /// All lines, including invalid ones.
     pub document: Document,
-    /// What it means, if nothing is wrong with it.
+    /// The scenario, if the text has no errors.
     pub scenario: Option<Scenario>,
-    /// What is wrong with it, in order of lines; at most [`MAX_DIAGNOSTICS`].
+    /// The errors, in line order; at most [`MAX_DIAGNOSTICS`].
     pub diagnostics: Vec<Diagnostic>,
 }
 
@@ -127,7 +127,7 @@ fn read_beside(lines: &[Lexed<'_>], faults: &mut Vec<Diagnostic>) -> Option<Scen
     scenario
 }
 
-/// What has been read so far.
+/// The parser's state.
 #[derive(Default)]
 struct Reader {
     faults: Vec<Diagnostic>,

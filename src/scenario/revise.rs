@@ -5,7 +5,7 @@ use super::lex::{Token, lex};
 use super::{Document, LANES};
 use crate::protocols;
 
-/// A position in the head of a text, given by what stands there.
+/// Identifies a setting in the head of a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HeadPlace<'a> {
     /// What its line begins with: a protocol, `beside` or `beside raft`, `seed`, `network`,
@@ -22,7 +22,7 @@ pub struct Span {
     pub line: u32,
     /// The first character.
     pub column: u32,
-    /// How many.
+    /// The length, in characters.
     pub length: u32,
 }
 
@@ -57,7 +57,7 @@ impl HeadPlace<'_> {
         Some(rest)
     }
 
-    /// The word that a value makes: `seed`'s is bare, a flaw's is its name.
+    /// Formats a value as a word: a seed as the bare number, a flaw as its name.
     fn word(&self, value: &str) -> String {
         match self.name {
             "" => value.to_string(),

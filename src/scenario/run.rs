@@ -132,7 +132,7 @@ impl Runner {
         &mut *self.session
     }
 
-    /// Does the next event. False if there is none, or the run is over.
+    /// Executes the next event. Returns false if there is none, or the run is over.
     pub fn step(&mut self) -> bool {
         if self.stopped.is_some() {
             return false;

@@ -4,11 +4,11 @@ use super::limits::MAX_TIME;
 use crate::sim::action::{Delay, LinkChange, Moment};
 use crate::view::{MICROSECOND, MILLISECOND, SECOND, Span, Time};
 
-/// What a time looks like, for messages.
+/// The syntax of a time, for error messages.
 pub const TIME_FORM: &str = "a time such as `150ms`, `0.5s` or `20us`";
-/// What a delay looks like, for messages.
+/// The syntax of a delay, for error messages.
 pub const DELAY_FORM: &str = "a delay such as `10ms`, `5ms..20ms` or `5ms+exp(10ms)`";
-/// What a share looks like, for messages.
+/// The syntax of a share, for error messages.
 pub const SHARE_FORM: &str = "a share such as `1%`, `0.5%` or `200ppm`";
 
 /// Reads a time; the error says what is wrong with it.

@@ -79,9 +79,9 @@ pub enum Told {
     Failed(&'static str),
 }
 
-/// Why a transaction fails that inserts a row whose key exists.
+/// The failure reason for inserting a key that already exists.
 pub const DUPLICATE_KEY: &str = "duplicate key";
-/// Why a transaction fails that adds a number to a text.
+/// The failure reason for adding a number to a text.
 pub const NO_NUMBER: &str = "the value is not a number";
 /// The answer to all statements of a failed transaction until the client ends it.
 pub const HAS_FAILED: &str = "the transaction has failed";

@@ -26,9 +26,9 @@ impl Moment {
 /// An action with its moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scheduled {
-    /// When.
+    /// The virtual time.
     pub moment: Moment,
-    /// What.
+    /// The action.
     pub action: Action,
     /// True if the user took the action during this run, false if the scenario contains it. An
     /// action in the past discards the recorded future, but not the actions of the scenario.
@@ -38,7 +38,7 @@ pub struct Scheduled {
 /// One node or several, selected by name or by their role at the time of the action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Target {
-    /// The node with that id.
+    /// A single node.
     Node(NodeId),
     /// Every server.
     All,
@@ -51,7 +51,7 @@ pub enum Target {
 pub enum Direction {
     /// From the first to the second.
     OneWay,
-    /// Both.
+    /// Both directions.
     BothWays,
 }
 
@@ -76,9 +76,9 @@ pub enum MessageRef {
 pub struct LinkChange {
     /// How long messages take.
     pub delay: Option<Delay>,
-    /// Lost messages in a million.
+    /// The loss rate, in parts per million.
     pub loss_ppm: Option<u32>,
-    /// Duplicated messages in a million.
+    /// The duplication rate, in parts per million.
     pub duplicate_ppm: Option<u32>,
     /// Whether messages arrive in the order in which they were sent.
     pub fifo: Option<bool>,
@@ -89,16 +89,16 @@ pub struct LinkChange {
 pub enum Delay {
     /// Anything from `lo` to `hi`, all equally likely.
     Uniform {
-        /// At least.
+        /// The minimum.
         lo: Time,
-        /// At most.
+        /// The maximum.
         hi: Time,
     },
     /// `base` plus an exponentially distributed part: a long tail. Written `5ms+exp(10ms)`.
     Tail {
-        /// At least.
+        /// The minimum.
         base: Time,
-        /// The mean of what comes on top; it is cut off at twenty times the mean.
+        /// The mean of the additional delay, which is capped at twenty times the mean.
         mean: Time,
     },
 }
@@ -108,14 +108,14 @@ pub enum Delay {
 pub enum Action {
     /// A client sends a request: the words of the operation as the service reads them, `put x 1`.
     Request {
-        /// Which client.
+        /// The client.
         client: NodeId,
         /// The words of the operation.
         op: Vec<String>,
     },
     /// A server executes a command: the words of one of `Info::commands`, `send n2`.
     Command {
-        /// Which.
+        /// The servers that execute it.
         target: Target,
         /// The words of the command.
         words: Vec<String>,
@@ -126,12 +126,12 @@ pub enum Action {
     Restart(Target),
     /// Nodes stop for a while (a long garbage collection): timers and messages wait.
     Pause {
-        /// Which.
+        /// The nodes to pause.
         target: Target,
         /// For how long; `None`: until they are resumed.
         length: Option<Time>,
     },
-    /// Paused nodes go on.
+    /// Paused nodes resume.
     Resume(Target),
     /// Messages reach only nodes on the same side. Nodes that are not listed reach all others.
     Partition(Vec<Vec<Target>>),
@@ -157,20 +157,20 @@ pub enum Action {
     Delay(MessageRef, Time),
     /// One message arrives now.
     Deliver(MessageRef),
-    /// A timer goes off now.
+    /// A timer fires now.
     Fire {
-        /// Whose timer.
+        /// The nodes whose timer fires.
         target: Target,
         /// One of `Info::timers`, or a client's `timeout`.
         timer: String,
     },
     /// Sets a node's clock or its drift.
     Clock {
-        /// Whose clock.
+        /// The nodes whose clock changes.
         target: Target,
         /// The clock's offset from the true time, in microseconds.
         offset_us: Option<i64>,
-        /// The drift: microseconds gained in a million.
+        /// The drift, in parts per million.
         drift_ppm: Option<i32>,
     },
     /// A rule for messages that match, from now until `until`.
@@ -196,13 +196,13 @@ impl Action {
 /// `from 1s to 2s drop n1 > n2 AppendEntries`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rule {
-    /// The rule ends then.
+    /// The time at which the rule ends.
     pub until: Time,
     /// What happens to matching messages when they are sent.
     pub effect: RuleEffect,
-    /// From whom.
+    /// The senders.
     pub from: Target,
-    /// To whom.
+    /// The receivers.
     pub to: Target,
     /// One of `Info::messages`, or `Request`, `Reply`; `None`: any.
     pub kind: Option<String>,

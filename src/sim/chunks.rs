@@ -8,7 +8,7 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// Elements in a chunk. It never shows: neither equality nor hash depends on it.
+/// The number of elements per chunk. Neither equality nor the hash depends on it.
 const CHUNK: usize = 64;
 
 /// A sequence with cheap copies. Positions are `u64` and start at 0.
@@ -23,12 +23,12 @@ impl<T> Chunks<T> {
         Chunks { full: Rc::new(Vec::new()), tail: Rc::new(Vec::new()) }
     }
 
-    /// How many elements there are.
+    /// Returns the number of elements.
     pub fn len(&self) -> u64 {
         (self.full.len() * CHUNK + self.tail.len()) as u64
     }
 
-    /// Whether there is none.
+    /// Returns true if the sequence has no elements.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
@@ -52,8 +52,7 @@ impl<T> Chunks<T> {
         self.full.iter().flat_map(|chunk| chunk.iter()).chain(self.tail.iter())
     }
 
-    /// The elements from position `from` up to but not including `to`; what lies outside is left
-    /// out.
+    /// Returns the elements in `from..to`. Positions out of range are ignored.
     pub fn range(&self, from: u64, to: u64) -> impl Iterator<Item = &T> + Clone {
         (from..to.min(self.len())).filter_map(|at| self.get(at))
     }
@@ -98,7 +97,7 @@ impl<T: Clone> Chunks<T> {
         Rc::make_mut(&mut self.full).truncate(len / CHUNK);
     }
 
-    /// The element at a position, to be changed in place.
+    /// Returns a mutable reference to the element at a position.
     pub fn get_mut(&mut self, at: u64) -> Option<&mut T> {
         let at = usize::try_from(at).ok()?;
         let before_tail = self.full.len() * CHUNK;

@@ -60,7 +60,7 @@ pub struct CallRecord {
 /// The result of a call, with its time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ending {
-    /// Nothing yet.
+    /// The call is still open.
     Open,
     /// The answer, as the service prints it.
     Done(Rc<str>, Time, u64),
@@ -106,7 +106,7 @@ pub enum Happening {
     Told(Rc<str>, Option<NodeId>),
     /// An answer from a server to the request with that serial number.
     Reply(NodeId, u64, Answer<Rc<str>>),
-    /// One of its timers goes off.
+    /// One of its timers fires.
     Timer(TimerTag),
 }
 
@@ -270,7 +270,7 @@ impl Client {
         self.calls.iter().map(|call| call.shown(self.me))
     }
 
-    /// The last of them.
+    /// The last call.
     pub fn last_call(&self) -> Option<Call> {
         self.calls.last().map(|call| call.shown(self.me))
     }

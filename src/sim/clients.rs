@@ -21,13 +21,13 @@ pub trait Callers {
     /// Checks that these words are an operation.
     fn check_op(&self, op: &[&str]) -> Result<(), String>;
 
-    /// What a client looks like.
+    /// Returns a client's state for display.
     fn view(&self, place: usize) -> NodeView;
 
     /// Returns true if a client waits for no answer.
     fn is_idle(&self, place: usize) -> bool;
 
-    /// Their calls.
+    /// Returns the calls of all clients.
     fn calls(&self) -> Vec<Call>;
 
     /// The number of calls, and the last one of each client.
@@ -48,7 +48,7 @@ pub trait Callers {
 pub struct Clients<S: Service>(Box<[Rc<Caller<S>>]>);
 
 impl<S: Service> Clients<S> {
-    /// Clients with nothing to ask.
+    /// Creates clients without any calls.
     pub fn new(names: NodeNames, rules: ClientRules) -> Clients<S> {
         let gap = u64::from(S::INFO.promise.info().transactions);
         let caller = |node| {
@@ -181,7 +181,7 @@ impl<S: Service> Callers for Clients<S> {
     }
 }
 
-/// What a client's request looks like; `op` as the service prints it.
+/// Returns a request for display. `op` is the printed operation.
 pub fn request_view(client: NodeId, number: u64, op: String, token: Option<&Token>) -> MessageView {
     let mut view = MessageView {
         kind: "Request",
@@ -202,7 +202,7 @@ pub fn request_view(client: NodeId, number: u64, op: String, token: Option<&Toke
     view
 }
 
-/// What an answer to a client looks like; if it is done, `out` as the service prints it.
+/// Returns an answer for display. `out` is the printed result, if there is one.
 pub fn reply_view<O>(
     number: u64,
     answer: &Answer<O>,

@@ -44,7 +44,7 @@ impl Clock {
         self.offset_us = offset_us;
     }
 
-    /// Changes the rate; what the clock says at this moment stays.
+    /// Changes the rate without changing the current reading.
     pub fn set_drift(&mut self, now: Time, drift_ppm: i32) {
         let local = self.exact(now);
         self.anchor_true = now;
@@ -52,12 +52,12 @@ impl Clock {
         self.drift_ppm = drift_ppm;
     }
 
-    /// How far it was set off, in microseconds.
+    /// The offset, in microseconds.
     pub fn offset_us(&self) -> i64 {
         self.offset_us
     }
 
-    /// How many microseconds it gains in a million.
+    /// The drift, in parts per million.
     pub fn drift_ppm(&self) -> i32 {
         self.drift_ppm
     }
@@ -66,7 +66,7 @@ impl Clock {
         self.anchor_local + self.offset_us + self.local_span(now - self.anchor_true) as i64
     }
 
-    /// What it gains in a million microseconds. A drift of less than -90 % is refused before.
+    /// Local microseconds per second of true time. Drifts below -90 % are rejected earlier.
     fn rate(&self) -> u64 {
         MILLION.wrapping_add_signed(i64::from(self.drift_ppm))
     }

@@ -13,9 +13,9 @@ use crate::view::{NodeId, NodeNames, NodeView, Tone};
 
 /// A cluster at one moment.
 pub struct Cluster {
-    /// What does not depend on the protocol.
+    /// The protocol-independent state.
     pub world: World,
-    /// What does.
+    /// The protocol-specific state.
     pub engine: Box<dyn Engine>,
 }
 
@@ -47,7 +47,7 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// Does the event that [`Core::next_at`] has just found.
+    /// Executes the event that [`Core::next_at`] has just found.
     pub fn step(&mut self, record: &mut Record) {
         let world = &mut self.world;
         let Some(ready) = world.core.take_next() else { return };
@@ -68,7 +68,7 @@ impl Cluster {
         }
     }
 
-    /// A message arrives.
+    /// Delivers a message.
     fn arrive(&mut self, slot: u32, record: &mut Record) {
         let world = &mut self.world;
         let flight = world.core.flight(slot);
@@ -98,7 +98,7 @@ impl Cluster {
         self.engine.receive(world, slot, (from, to), record);
     }
 
-    /// A timer goes off.
+    /// Fires a timer.
     fn fire(&mut self, node: NodeId, tag: TimerTag, set_step: u64, record: &mut Record) {
         let world = &mut self.world;
         world.digest.word(1 << 32 | u64::from(tag.0) << 16 | u64::from(node.0));
@@ -150,7 +150,7 @@ impl Cluster {
         }
     }
 
-    /// The digest of all that happened and of every state.
+    /// Returns the digest of all events and states.
     pub fn digest(&self) -> u64 {
         let core = &self.world.core;
         let mut digest: Digest = self.world.digest;
@@ -165,7 +165,7 @@ impl Cluster {
         digest.value()
     }
 
-    /// What a node looks like.
+    /// Returns a node's state for display.
     pub fn view(&self, node: NodeId) -> NodeView {
         let mut view = self.engine.node_view(node, self.world.names());
         if !self.world.core.up[node.index()] {

@@ -41,7 +41,7 @@ pub const MOST_IN_FLIGHT: usize = 1 << 16;
 /// The due time of something that only an action can bring about.
 pub const NEVER: Time = Time::MAX;
 
-/// The machine.
+/// The state of the simulated time, network and nodes.
 #[derive(Clone, Debug)]
 pub struct Core {
     /// Node names.
@@ -104,11 +104,11 @@ struct TimerSlot {
 /// A running timer.
 #[derive(Clone, Copy, Debug)]
 pub struct RunningTimer {
-    /// Which.
+    /// The timer's tag.
     pub tag: TimerTag,
     /// When it was set.
     pub set_at: Time,
-    /// When it goes off.
+    /// When it fires.
     pub due_at: Time,
 }
 
@@ -117,7 +117,7 @@ pub struct RunningTimer {
 pub struct FlightCore {
     /// Its name.
     pub name: MessageName,
-    /// To whom.
+    /// The receiver.
     pub to: NodeId,
     /// Its kind: the place in `Info::messages`, or [`REQUEST`], [`REPLY`].
     pub kind: u8,
@@ -146,7 +146,7 @@ pub struct Casualty {
     pub lost_at: Time,
     /// The event that lost it.
     pub lost_step: u64,
-    /// Why.
+    /// The cause of the loss.
     pub why: LossReason,
 }
 
@@ -454,7 +454,7 @@ impl Core {
         Launch { name, due_at, lost: None, slot, copy }
     }
 
-    /// How many messages are on their way.
+    /// Returns the number of messages in flight.
     pub fn in_flight(&self) -> usize {
         self.flights.len() - self.free.len() - self.losses.len()
     }

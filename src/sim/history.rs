@@ -7,7 +7,7 @@ use super::session::Mark;
 use super::trace::Event;
 use crate::view::Time;
 
-/// Events are kept and forgotten in segments of so many.
+/// The number of events per segment. Segments are kept or discarded as a whole.
 pub const SEGMENT: u64 = 256;
 /// At most this many segments are kept. The least recently used one is removed first.
 const SEGMENTS_KEPT: usize = 512;
@@ -15,12 +15,12 @@ const SEGMENTS_KEPT: usize = 512;
 const FIRST_STRIDE: u64 = 128;
 /// With more keyframes than this, every second one is removed.
 const KEYFRAMES_KEPT: usize = 192;
-/// All keyframes together take about so many bytes at most.
+/// The approximate memory limit for all keyframes together, in bytes.
 const KEYFRAME_BYTES: usize = 64 << 20;
-/// An event costs about as much time as copying so many bytes, so large keyframes stand farther
+/// An event takes about as long as copying this many bytes, so large keyframes are spaced farther
 /// apart.
 const BYTES_PER_EVENT: usize = 4 << 10;
-/// A thinned past has at most so many keyframes.
+/// The maximum number of keyframes after thinning.
 const THINNED: usize = 8;
 /// How many clusters from recent seeks are kept.
 const VISITED_KEPT: usize = 12;
@@ -42,7 +42,7 @@ pub struct History<C> {
     marks: Vec<Mark>,
 }
 
-/// Events that follow each other.
+/// Consecutive events.
 #[derive(Clone)]
 struct Segment {
     place: u64,

@@ -53,9 +53,9 @@ pub struct Info {
 pub struct Count {
     /// The default.
     pub default: u32,
-    /// At least.
+    /// The minimum.
     pub min: u32,
-    /// At most.
+    /// The maximum.
     pub max: u32,
 }
 
@@ -77,18 +77,18 @@ pub enum ParamKind {
     Count {
         /// The default.
         default: u64,
-        /// At least.
+        /// The minimum.
         min: u64,
-        /// At most.
+        /// The maximum.
         max: u64,
     },
     /// A length of time, in microseconds.
     Duration {
         /// The default.
         default: Time,
-        /// At least.
+        /// The minimum.
         min: Time,
-        /// At most.
+        /// The maximum.
         max: Time,
     },
     /// A span of time `lo..hi`, in microseconds; `lo` alone means `lo..lo`.
@@ -173,7 +173,7 @@ pub struct RoleInfo {
     pub id: &'static str,
     /// `followers`: as a target, all nodes in that role.
     pub plural: &'static str,
-    /// What it means.
+    /// The tone in which the role is drawn.
     pub tone: Tone,
     /// What a node in it does, in a sentence.
     pub doc: &'static str,
@@ -186,7 +186,7 @@ pub struct MessageInfo {
     pub id: &'static str,
     /// True if it is a reply to another message.
     pub reply: bool,
-    /// What it asks or tells, in a sentence.
+    /// The purpose of the message, in a sentence.
     pub doc: &'static str,
 }
 
@@ -265,7 +265,7 @@ impl StagePart {
 /// An argument of a command.
 #[derive(Debug)]
 pub struct ArgInfo {
-    /// What it is: `to`.
+    /// The argument's name: `to`.
     pub name: &'static str,
     /// Its form.
     pub kind: ArgKind,
@@ -280,9 +280,9 @@ pub enum ArgKind {
     Other,
     /// A whole number.
     Number {
-        /// At least.
+        /// The minimum.
         min: u64,
-        /// At most.
+        /// The maximum.
         max: u64,
     },
     /// A word without spaces.
@@ -484,7 +484,7 @@ pub struct Params {
 }
 
 impl Info {
-    /// The note of that id.
+    /// Returns the note with the given id.
     pub fn note(&self, id: &str) -> Option<&'static NoteInfo> {
         self.notes.iter().find(|note| note.id == id)
     }

@@ -23,9 +23,9 @@ pub struct Calm {
 /// A client with its operations and answers in the service's types.
 #[derive(Clone)]
 pub struct Caller<S: Service> {
-    /// What it does.
+    /// The client's state machine.
     pub client: Client,
-    /// What it asks in each of its calls.
+    /// The operation of each call.
     pub ops: Chunks<S::Op>,
     /// The answer to each call, if there is one.
     pub outs: Chunks<Option<S::Out>>,

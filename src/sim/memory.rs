@@ -16,7 +16,7 @@ pub const BUDGET: usize = (48 << 20) * size_of::<usize>();
 /// Above this, everything that can be computed again is forgotten.
 pub const SHORT: usize = BUDGET / 4 * 3;
 
-/// Why a run ends that has used up the budget.
+/// The reason reported when a run exceeds the budget.
 pub const SPENT: &str = "it needs more memory than a run may use";
 
 static COUNT: OnceLock<fn() -> usize> = OnceLock::new();

@@ -16,9 +16,9 @@ pub struct Network {
 /// A directed link.
 #[derive(Clone, Debug)]
 pub struct Link {
-    /// How it behaves.
+    /// The network conditions of the link.
     pub weather: Weather,
-    /// Whether it is cut: what is on it and what is sent is lost.
+    /// True if the link is cut: all messages on it are lost, including new ones.
     pub cut: bool,
     /// Whether it holds its messages.
     pub held: bool,
@@ -26,7 +26,7 @@ pub struct Link {
     pub sent: u64,
     /// Messages lost on it.
     pub lost: u64,
-    /// Messages on it.
+    /// The number of messages in flight on the link.
     pub in_flight: u32,
     rng: Rng,
     last_due: Time,
@@ -37,7 +37,7 @@ pub struct Link {
 pub struct ActiveRule {
     /// When it ends.
     pub until: Time,
-    /// What it does.
+    /// The effect on matching messages.
     pub effect: RuleEffect,
     /// Senders, a bit for each node.
     pub from: u64,

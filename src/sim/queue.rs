@@ -12,7 +12,7 @@ use crate::view::Time;
 const DUE_BITS: u32 = 26;
 const PAYLOAD_BITS: u32 = DUE_BITS - 2;
 
-/// How many messages an entry can tell apart.
+/// The number of message slots that an entry can address.
 pub const MAX_SLOTS: usize = 1 << PAYLOAD_BITS;
 
 /// The queue.
@@ -24,11 +24,11 @@ pub struct Queue {
 /// A scheduled event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// When.
+    /// The virtual time.
     pub at: Time,
     /// Its order among entries of the same time.
     pub order: u64,
-    /// What.
+    /// The payload.
     pub due: Due,
 }
 
@@ -37,14 +37,14 @@ pub struct Entry {
 pub enum Due {
     /// The message in that slot arrives.
     Message(u32),
-    /// The timer of that tag goes off at that node.
+    /// A node's timer fires.
     Timer(u8, u8),
     /// The pause of that number ends at that node. The number is counted modulo 65,536.
     Wake(u8, u16),
 }
 
 impl Queue {
-    /// Puts an entry in.
+    /// Inserts an entry.
     pub fn push(&mut self, entry: Entry) {
         self.heap.push(Reverse(entry.pack()));
     }

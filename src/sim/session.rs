@@ -197,7 +197,7 @@ pub trait Session {
 /// The state of a node at the current position.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeShot {
-    /// Which.
+    /// The node's id.
     pub id: NodeId,
     /// `n1`, `c1`.
     pub name: String,
@@ -241,7 +241,7 @@ pub struct TimerShot {
 pub struct Flight {
     /// Its name.
     pub name: MessageName,
-    /// To whom.
+    /// The receiver.
     pub to: NodeId,
     /// One of [`Info::messages`], or `Request`, `Reply`.
     pub kind: &'static str,
@@ -268,20 +268,20 @@ pub struct Loss {
     pub flight: Flight,
     /// When it was lost.
     pub lost_at: Time,
-    /// Why.
+    /// The cause of the loss.
     pub why: LossReason,
 }
 
 /// The state of a directed link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LinkShot {
-    /// How it behaves.
+    /// The network conditions of the link.
     pub weather: Weather,
     /// Whether it is cut.
     pub cut: bool,
     /// Whether it holds its messages.
     pub held: bool,
-    /// Messages on it.
+    /// The number of messages in flight on the link.
     pub in_flight: u32,
     /// Messages sent over it.
     pub sent: u64,
@@ -302,7 +302,7 @@ pub struct Call {
     pub called_step: u64,
     /// How often it was sent.
     pub attempts: u32,
-    /// What came of it.
+    /// The outcome.
     pub outcome: Outcome,
 }
 
@@ -315,16 +315,16 @@ pub enum Outcome {
     Done {
         /// As the service prints it.
         out: String,
-        /// When.
+        /// The time of the answer.
         at: Time,
         /// The step of the return.
         step: u64,
     },
     /// The server refused: the operation has no effect.
     Refused {
-        /// Why.
+        /// The reason.
         why: &'static str,
-        /// When.
+        /// The time of the refusal.
         at: Time,
     },
     /// The client gave up. The operation may have taken effect, or may still do so.

@@ -24,14 +24,14 @@ pub struct Setup {
     pub script: Vec<Scheduled>,
 }
 
-/// How a link behaves.
+/// The network conditions of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Weather {
     /// How long messages take.
     pub delay: Delay,
-    /// Lost messages in a million.
+    /// The loss rate, in parts per million.
     pub loss_ppm: u32,
-    /// Duplicated messages in a million.
+    /// The duplication rate, in parts per million.
     pub duplicate_ppm: u32,
     /// Whether messages arrive in the order in which they were sent.
     pub fifo: bool,
@@ -92,10 +92,10 @@ pub struct Watch {
 }
 
 impl Watch {
-    /// Everything.
+    /// Keeps the trace and checks the properties.
     pub const ALL: Watch = Watch { trace: true, properties: true };
     /// Properties, but no trace: fuzzing.
     pub const PROPERTIES: Watch = Watch { trace: false, properties: true };
-    /// Nothing.
+    /// Neither keeps a trace nor checks properties.
     pub const RAW: Watch = Watch { trace: false, properties: false };
 }

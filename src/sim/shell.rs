@@ -102,7 +102,7 @@ pub trait Engine: Any {
 /// A protocol without its type, from which an engine is made.
 #[derive(Clone, Copy)]
 pub struct Kind {
-    /// What it says of itself.
+    /// The static description of the protocol.
     pub info: &'static Info,
     /// Creates an engine with nodes that have not started yet.
     pub make: fn(&Setup) -> Box<dyn Engine>,

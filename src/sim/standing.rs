@@ -29,7 +29,7 @@ pub struct Condition {
 /// A message that was lost on its way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Gone {
-    /// Which.
+    /// The message's name.
     pub message: MessageName,
     /// The receiver.
     pub to: NodeId,

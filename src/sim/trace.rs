@@ -45,7 +45,7 @@ pub struct Event {
 pub enum EventKind {
     /// A message arrived.
     Receive {
-        /// Which.
+        /// The message's name.
         message: MessageName,
         /// Its kind.
         kind: &'static str,
@@ -54,7 +54,7 @@ pub enum EventKind {
     },
     /// A message arrived at a crashed node and is lost.
     Missed {
-        /// Which.
+        /// The message's name.
         message: MessageName,
         /// Its kind.
         kind: &'static str,
@@ -65,7 +65,7 @@ pub enum EventKind {
     Wake,
     /// A user or the scenario took an action.
     Action {
-        /// What was done.
+        /// The action.
         action: Action,
         /// Why it had no effect, if it had none: the message had already arrived, for example.
         void: Option<String>,
@@ -77,7 +77,7 @@ pub enum EventKind {
 pub struct Sent {
     /// Its name.
     pub message: MessageName,
-    /// To whom.
+    /// The receiver.
     pub to: NodeId,
     /// Its kind.
     pub kind: &'static str,

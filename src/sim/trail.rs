@@ -15,7 +15,7 @@ const CAUSES_WORK: u64 = 20_000;
 /// The kind of event to look for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kind {
-    /// Any.
+    /// Any event.
     #[default]
     Any,
     /// A message of that kind arrived, or would have arrived.

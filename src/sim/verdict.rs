@@ -29,7 +29,7 @@ pub struct Finding {
 /// A property and its state.
 #[derive(Clone, Debug)]
 pub struct Verdict {
-    /// Which.
+    /// The property.
     pub property: &'static PropertyInfo,
     /// `None`: not violated or not reached so far.
     pub finding: Option<Finding>,

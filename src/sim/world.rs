@@ -38,9 +38,9 @@ pub struct World {
 pub struct Record {
     /// True if a trace is kept.
     pub on: bool,
-    /// Where it happened.
+    /// The node at which the event happened.
     pub node: Option<NodeId>,
-    /// What it was.
+    /// The kind of event.
     pub kind: Option<EventKind>,
     /// The event that caused it.
     pub cause: Option<u64>,
@@ -168,7 +168,7 @@ impl World {
         }
     }
 
-    /// The kind of message of that name.
+    /// Returns the message kind with the given name.
     pub fn kind_of(&self, name: &str) -> Option<u8> {
         match name {
             "Request" => Some(REQUEST),
@@ -188,7 +188,7 @@ impl World {
         }
     }
 
-    /// The timer of that name.
+    /// Returns the timer with the given name.
     pub fn timer_of(&self, client: bool, name: &str) -> Option<TimerTag> {
         let count = if client { CLIENT_TIMERS.len() } else { self.info.timers.len() };
         (0..count as u8).map(TimerTag).find(|&tag| self.timer_name(client, tag) == name)

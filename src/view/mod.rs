@@ -74,7 +74,7 @@ impl NodeNames {
         }
     }
 
-    /// The node of that name, if there is one in this cluster.
+    /// Returns the node with the given name, if the cluster has one.
     pub fn find(self, name: &str) -> Option<NodeId> {
         let (letter, number) = name.split_at_checked(1)?;
         if number.starts_with(['0', '+']) {
@@ -268,7 +268,7 @@ pub struct NodeView {
     pub role: &'static str,
     /// The letter for the role in the picture: `L`.
     pub letter: char,
-    /// What the role means.
+    /// The tone in which the role is drawn.
     pub tone: Tone,
     /// The epoch of the node (a term, a ballot), which determines its colour.
     pub generation: Option<u64>,
@@ -325,7 +325,7 @@ impl Quorum {
 }
 
 impl NodeView {
-    /// The field of that name.
+    /// Returns the field with the given name.
     pub fn field(&self, name: &str) -> Option<&Field> {
         self.fields.iter().find(|field| field.name == name)
     }
@@ -364,7 +364,7 @@ pub fn read_generation(text: &str) -> Option<u64> {
 /// index (0: before the first).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PanelMark {
-    /// Behind which index.
+    /// The index that the mark follows.
     pub index: u64,
     /// Its name: `commit_index`.
     pub name: &'static str,

@@ -21,7 +21,7 @@ use interleave::view::MILLISECOND;
 
 use crate::language::{count_sentences, count_words, vague};
 
-/// The most words of a caption or a definition.
+/// The maximum number of words in a caption or a definition.
 const WORDS: usize = 25;
 
 /// How many captions a scenario has.
@@ -217,7 +217,7 @@ fn of_a_burst_of_events_the_most_important_one_is_explained() {
         let event = explain::latest(&mut *session)?;
         explain::sentence(&event, scenario.entry.info)
     };
-    // Nothing of note has happened yet, so an ordinary step is told.
+    // Nothing important has happened yet, so an ordinary step is described.
     assert_eq!(explained(190).as_deref(), Some("n2 votes for n1 in term 1."));
     let leads = "n1 has votes from a majority, so it leads term 1.";
     assert_eq!(explained(210).as_deref(), Some(leads));

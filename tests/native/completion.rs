@@ -1,4 +1,4 @@
-//! Completion offers what the parser takes, wherever the caret stands.
+//! Completion offers only words that the parser accepts, at every caret position.
 
 use std::collections::BTreeSet;
 
@@ -99,7 +99,7 @@ fn the_head_is_completed_before_there_is_a_protocol() {
     assert!(behind.iter().any(|word| word == "election="), "{behind:?}");
     assert!(!behind.iter().any(|word| word == "nodes="), "{behind:?}");
     assert_eq!(words_behind("interleave 1\nraft no_op="), ["on", "off"]);
-    // What is said further down is not offered again.
+    // A line that occurs further down is not offered again.
     let text = format!("{HEAD}\nseed 7\n");
     let completion = complete(&text, 3, 1);
     assert!(completion.candidates.iter().all(|candidate| candidate.word != "seed"));

@@ -141,7 +141,7 @@ fn crashes_pauses_and_partitions_are_spans_and_what_they_lose_is_lost() {
         near(apart, (1_000.0, 1_500.0));
     }
     assert!(spans(5, State::Side(0)).is_empty(), "a client is on no side");
-    // Looked at from the middle of it, the partition is there as well.
+    // The partition is also visible in a view that starts in the middle of it.
     let inside = (1..=count).find(|number| at_ms(&mut trace, *number) > 1_250).expect("later");
     assert!(trace.conditions(inside).iter().any(|condition| condition.side == Some(1)));
     assert!(!trace.conditions(inside)[2].paused, "it went on by itself");
@@ -248,7 +248,7 @@ fn a_look_costs_what_is_in_sight() {
     let mut camera = Camera { anchor: 500_000_500, x: 700.0, scale: 10.0, ..TO_SCALE };
     let (mut window, mut columns, _) = look(&mut trace, &mut camera, 1_400.0);
     assert!(columns.xs.len() > 140 && trace.asked < 1_000, "{} {}", columns.xs.len(), trace.asked);
-    // Moving along asks for what comes into columns, and never again for what is there.
+    // Scrolling requests only events that come into view, never those already placed.
     trace.asked = 0;
     for _ in 0..100 {
         camera.pan(-50.0, &columns);

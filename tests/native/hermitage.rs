@@ -76,7 +76,7 @@ fn shown(told: &Told, asked: &str) -> Vec<(String, String)> {
 struct Case {
     rules: Rules,
     store: Store,
-    /// The transaction of T1, T2, T3, and what it waits with.
+    /// The transaction of T1, T2 or T3, and its waiting statement.
     sessions: [(Option<TransactionId>, Option<String>); 4],
 }
 

@@ -30,7 +30,7 @@ type Module = Vec<String>;
 /// The modules of the program without their tests, with the text of each.
 struct Program {
     texts: BTreeMap<Module, String>,
-    /// What modules pass on with `pub use`: the module and the name, and what that is.
+    /// Re-exports (`pub use`): the module, the name, and the path that it refers to.
     passed_on: BTreeMap<(Module, String), Module>,
 }
 
@@ -102,7 +102,7 @@ impl Program {
         Some([&base[..], rest].concat())
     }
 
-    /// Returns the module in which something is defined, wherever it is passed on.
+    /// Returns the module that defines an item, following re-exports.
     fn home(&self, mut path: Module) -> Module {
         loop {
             let known = (0..=path.len()).rev().find(|len| self.texts.contains_key(&path[..*len]));
@@ -200,7 +200,7 @@ fn inline(text: &str) -> Vec<Module> {
         .collect()
 }
 
-/// The shortest way from a module back to itself.
+/// Returns the shortest import cycle through a module.
 fn circle(graph: &BTreeMap<&str, BTreeMap<&str, &Import>>, start: &str) -> Option<Vec<String>> {
     let mut ways: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     let mut queue = VecDeque::from([start]);

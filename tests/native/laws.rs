@@ -360,7 +360,7 @@ fn what_was_done_by_hand_replays_from_its_text() {
     }
 }
 
-/// The events that tell something, in words, and the digest of all of them.
+/// Returns the notable events as text, and the digest of all events.
 fn golden(scenario: &Scenario) -> String {
     let mut runner = Runner::new(scenario, Watch::ALL).expect("it starts");
     let mut out = String::new();

@@ -9,7 +9,7 @@ use interleave::sim::session::{Session, Watch};
 
 use crate::language::{count_words, vague};
 
-/// The words of a step at most, and of a sentence.
+/// The maximum number of words in a step, and in a sentence.
 const STEP_WORDS: usize = 60;
 const SENTENCE_WORDS: usize = 20;
 

@@ -123,7 +123,7 @@ fn every_way_to_fail_reads_differently() {
     }
 }
 
-/// So many cases, and no file beside this one.
+/// Sets the number of cases and disables the regression file.
 fn config(cases: u32) -> ProptestConfig {
     ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() }
 }

@@ -38,7 +38,7 @@ const COMPARED: &[(&[u64], &[u64], Option<Ordering>)] = &[
     (&[1, 2, 3], &[1, 2, 0, 3], None),
 ];
 
-/// Two vectors and what both together know, from the same tests.
+/// Two vectors and their merge, from the same tests.
 const MERGED: &[(&[u64], &[u64], &[u64])] = &[
     (&[2, 1, 1], &[1, 3, 1], &[2, 3, 1]),
     (&[1, 2, 3, 4], &[5, 6, 0], &[5, 6, 3, 4]),

@@ -102,7 +102,7 @@ fn golden_pictures_stay_what_they_are() {
     }
 }
 
-/// What an element covers.
+/// The bounding box of an element.
 struct Area {
     what: String,
     text: bool,
@@ -210,7 +210,7 @@ fn spot(id: u64, label: String) -> Spot {
     if id.is_multiple_of(3) { spot } else { spot.generation(id).tag(id.to_string()) }
 }
 
-/// One panel of each kind with so many items of such names.
+/// Returns one panel of each kind, with the given number of items and names.
 fn hostile(count: u32, label: &dyn Fn(u64) -> String) -> Vec<Panel> {
     let ids = || 0..u64::from(count);
     let spots = || ids().map(|id| spot(id, label(id)));

@@ -161,7 +161,7 @@ fn as_many_keys_move_as_arithmetic_says() {
             let (from, to) = ends.split_once("to").expect("from..to..");
             let [from, to] = [from, to].map(|count| count.parse::<u32>().expect("a number"));
             let (before, after) = (Modulo::new(&equal(from)), Modulo::new(&equal(to)));
-            // As many keys as give every pair of rests equally often.
+            // Enough keys for every pair of remainders to occur equally often.
             let keys = u64::from(from * to);
             let moved = (0..keys).filter(|key| before.owner(*key) != after.owner(*key)).count();
             let (over, under) = fraction(value.as_str().expect("a fraction"));

@@ -41,7 +41,7 @@ pub fn statement(step: &Value) -> TransactionsOp {
         "inc" => format!("add {} 1", word(1)),
         "commit" => "commit".to_string(),
         "abort" | "rollback_after_error" => "abort".to_string(),
-        // Whatever else there is stands in the words of the service.
+        // All other statements already use the service's syntax.
         _ => {
             let words = step.as_array().expect("a step").iter();
             let words = words.map(|word| word.as_str().map_or(word.to_string(), str::to_string));

@@ -261,7 +261,7 @@ fn json_array(events: &[Event]) -> String {
     serde_json::to_string_pretty(&objects(events).collect::<Value>()).expect("JSON")
 }
 
-/// 200 histories of a store in a format, every second of them wrong, are judged rightly.
+/// Checks the verdicts on 200 histories in one format, half of which are wrong.
 fn judged<S: Store + Default>(format: fn(&[Event]) -> String) {
     for seed in 0..HISTORIES {
         let mut rng = Rng::stream(seed, Stream::Workload);

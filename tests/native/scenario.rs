@@ -11,7 +11,7 @@ use interleave::sim::session::Watch;
 use interleave::view::{MessageName, NodeId, NodeNames};
 use proptest::prelude::*;
 
-/// A line behind a head that makes it a scenario of raft with three servers and two clients.
+/// Appends a line to the head of a Raft scenario with three servers and two clients.
 fn with_line(line: &str) -> String {
     format!("interleave 1\nraft nodes=3 clients=2\n{line}\nuntil 10s\n")
 }
@@ -368,7 +368,7 @@ fn the_library_is_kept_by_printing_and_means_the_same_when_tidied() {
     }
 }
 
-/// So many cases, and no file beside this one.
+/// Sets the number of cases and disables the regression file.
 fn config(cases: u32) -> ProptestConfig {
     ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() }
 }

@@ -1,4 +1,4 @@
-//! The command line as a person or a program meets it: what it prints and how it exits.
+//! The command line from the outside: its output and its exit codes.
 
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
@@ -17,7 +17,7 @@ fn interleave_with(args: &[&str], input: &[u8]) -> Output {
         .stderr(Stdio::piped())
         .spawn()
         .expect("the program starts");
-    // A program that has seen enough does not read on.
+    // The program may exit before it has read all input.
     let _ = child.stdin.take().expect("its input").write_all(input);
     child.wait_with_output().expect("the program ends")
 }
@@ -101,7 +101,7 @@ fn fuzzing_is_quiet_when_all_is_well_and_shows_what_is_not() {
     let found = interleave(&args);
     assert_eq!(found.status.code(), Some(1));
     assert_eq!(interleave(&args).stdout, found.stdout, "the same seeds find the same");
-    // What it prints is a scenario that shows what it says.
+    // The output is a scenario whose expectations hold.
     let replayed = interleave_with(&["check", "-"], &found.stdout);
     assert_eq!(replayed.status.code(), Some(0), "{}{}", out(&found), out(&replayed));
 }
@@ -231,7 +231,7 @@ fn two_runs_side_by_side_are_told_in_the_order_of_the_clock_and_compared() {
         line[name.len()..].split_whitespace().map(str::to_string).collect::<Vec<_>>()
     };
     assert_eq!(row("answered"), ["1", "of", "1", "1", "of", "1"]);
-    // The run is the same if it is not watched.
+    // The run is the same without a trace.
     let quiet = out(&interleave_with(&["run", "-"], text));
     assert_eq!(quiet.lines().last(), shown.lines().last());
     let json = interleave_with(&["run", "-", "--json"], text);

@@ -3,7 +3,7 @@
 
 use interleave::service::{Service, Told, Transactions, TransactionsOp};
 
-/// What a transaction that committed asked and was answered, in order.
+/// The statements of a committed transaction with their answers, in order.
 pub type Said = Vec<(TransactionsOp, Told)>;
 
 /// Whether the transactions, one after the other in some order, get the very same answers and

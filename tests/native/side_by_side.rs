@@ -9,7 +9,7 @@ use interleave::sim::tally::{ROWS, Tally};
 use interleave::sim::trace::EventKind;
 use interleave::view::{NodeId, Tone};
 
-/// A scenario with faults and requests, of which some speak of one run alone.
+/// A scenario with faults and requests, some of which apply to only one run.
 fn text(first: &str, second: &str, seed: u64) -> String {
     format!(
         "interleave 1\n\
@@ -323,7 +323,7 @@ fn the_numbers_agree_with_the_trace() {
         for seed in 0..10 {
             let scenario = good(&text(first, second, seed));
             let mut pair = started(&scenario);
-            // What is sent as nodes start belongs to no event.
+            // Messages that nodes send at start-up belong to no event.
             let mut at_start = [0; 2];
             for sent in &mut at_start {
                 *sent = Tally::of(&mut *pair).messages;

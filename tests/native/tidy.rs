@@ -1,4 +1,4 @@
-//! Tidiness is a test: the layers, the words, the headings, the dead files.
+//! Checks the structure of the source: layers, vocabulary, headings and unused files.
 
 use std::collections::BTreeSet;
 use std::fs;

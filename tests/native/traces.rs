@@ -478,7 +478,7 @@ fn no_log_makes_the_reader_panic() {
 
 #[test]
 fn the_order_of_events_is_one_that_could_have_been_seen() {
-    // Logs of several hosts are often put one behind the other.
+    // Logs of several hosts are often concatenated.
     let text = "b {\"b\":1, \"a\":2}\ngets\na {\"a\":1}\nstarts\na {\"a\":2}\nsends\n";
     let mut log = import(text, None).expect("it reads").remove(0);
     let told: Vec<String> = (1..=3).map(|number| log.describe(number)[0].clone()).collect();
@@ -580,7 +580,7 @@ fn diagrams_of_mermaid_are_well_formed() {
     }
 }
 
-/// Unused executions are none: a log of only one has one.
+/// Empty parts of a log do not count as executions.
 #[test]
 fn an_empty_part_is_no_execution() {
     let source = Source::new("=== one ===\n=== two ===\na {\"a\":1}\nx\n");

@@ -48,7 +48,7 @@ const SEARCHES: [(Consistency, Rule, Kind, &str); 3] = [
     ),
 ];
 
-/// The levels of isolation, from weak to strong.
+/// The isolation levels, from weak to strong.
 fn levels() -> impl Iterator<Item = Consistency> {
     Consistency::ALL.iter().filter(|info| info.transactions).map(|info| info.what)
 }

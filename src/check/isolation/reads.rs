@@ -12,7 +12,7 @@ use crate::service::{Access, Found, Predicate};
 #[derive(Clone, Copy)]
 pub(super) struct Read {
     pub transaction: usize,
-    /// Which of its accesses.
+    /// The index of the access within the transaction.
     pub access: usize,
     pub key: usize,
     pub version: usize,

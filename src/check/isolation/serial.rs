@@ -104,9 +104,9 @@ impl<'a> Serial<'a> {
         self.search(&|_| true, behind, budget).await
     }
 
-    /// Returns transactions whose reads no order explains, whatever the others have read. Those
-    /// without which no order appears either are irrelevant. Long stretches are tried first,
-    /// because nearly all transactions are.
+    /// Returns transactions whose reads no order explains, regardless of the other reads. A
+    /// transaction is irrelevant if no order exists without it either. Most are, so long stretches
+    /// are tried first.
     pub async fn contradicting(&mut self, mut budget: u64) -> Vec<usize> {
         let mut counts = self.versions.committed.clone();
         let mut stretches = vec![(0, counts.len())];

@@ -61,9 +61,9 @@ pub(super) struct Versions<'a> {
 /// Which version a read returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Seen {
-    /// This one.
+    /// A known version.
     Version(usize),
-    /// The history does not tell.
+    /// The history does not determine the version.
     Unknown,
     /// A version that no transaction wrote.
     Unwritten,

@@ -38,10 +38,10 @@ use super::linearizability::Limits;
 use crate::service::Consistency;
 use models::Finding;
 
-/// The most calls of a contradiction that are listed.
+/// The maximum number of calls listed for a contradiction.
 const LINES_MAX: usize = 12;
 
-/// What each model says of a history.
+/// The verdict of each model on a history.
 #[derive(Debug)]
 struct Report(Vec<(Consistency, Finding)>);
 

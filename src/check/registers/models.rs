@@ -8,14 +8,14 @@ use crate::service::Consistency;
 /// Longer histories are not judged: the orders of their calls grow with the square of the length.
 const CALLS_MAX: usize = 400;
 
-/// What is known of a model.
+/// The verdict for one model.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Finding {
     /// The history satisfies it.
     Satisfied,
-    /// It does not, because of these calls.
+    /// These calls violate it.
     Violated(Vec<usize>),
-    /// The work ran out.
+    /// The work limit was reached.
     Undecided,
     /// The history neither proves nor refutes it, for this reason.
     Open(&'static str),

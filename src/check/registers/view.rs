@@ -16,7 +16,7 @@ pub(super) struct Item {
     pub call: usize,
     /// The place of its key.
     pub key: usize,
-    /// What it has to find.
+    /// The value that it must read.
     pub read: Option<Value>,
     /// What it writes.
     pub write: Option<Write>,
@@ -201,7 +201,7 @@ impl View {
     }
 }
 
-/// The configurations that were met.
+/// The visited configurations.
 #[derive(Default)]
 struct Seen {
     places: Places,

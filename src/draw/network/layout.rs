@@ -39,7 +39,7 @@ impl Plan {
         ["rows", "ring", "around", "columns", "row", "tiers"][self as usize]
     }
 
-    /// The plan of that name.
+    /// Returns the plan with the given name.
     pub fn find(word: &str) -> Option<Plan> {
         Plan::ALL.into_iter().find(|plan| plan.word() == word)
     }
@@ -207,15 +207,15 @@ const BRIEF: f64 = 340.0;
 const SLIM: f64 = 330.0;
 /// Below this height a wide one has room for names only.
 const FLAT: f64 = 260.0;
-/// The most servers that have room for roles and logs in a graph.
+/// Up to this many servers have room for roles and logs in a graph.
 const ROOMY: u32 = 12;
-/// The most servers that stand on a circle. More stand in a grid.
+/// Up to this many servers are placed on a circle; more are placed in a grid.
 const CIRCLE: u32 = 12;
-/// The most clients that have room for their calls beside them, in a line.
+/// Up to this many clients in a line have room for their calls beside them.
 const BESIDE: u32 = 2;
-/// The most clients that have room for their calls below them, in a line.
+/// Up to this many clients in a line have room for their calls below them.
 const LINE: u32 = 4;
-/// The most servers of a narrow ring that have room for more than names.
+/// Up to this many servers of a narrow ring have room for more than names.
 const RING: u32 = 7;
 /// Servers in a line have room for their logs if they are this far apart.
 const APART: f64 = 104.0;

@@ -87,7 +87,7 @@ impl Link {
         if self.apart || covers {
             return out;
         }
-        // Of a link that is cut one way, the other way is drawn whole.
+        // If a link is cut in one direction, the other direction is drawn intact.
         let is_cut = self.ways.iter().any(|way| way.cut);
         for (way, (from, to)) in self.ways.iter().zip([(self.a, self.b), (self.b, self.a)]) {
             // One hairline is enough for a link on which nothing happens.

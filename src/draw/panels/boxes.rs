@@ -7,7 +7,7 @@ use super::Room;
 use crate::draw::{Colour, Element, Point, text};
 use crate::view::{Pointer, Spot, Tone};
 
-/// The most lines of a label.
+/// The maximum number of lines of a label.
 const LINES_MAX: usize = 3;
 
 fn padding(size: f64) -> f64 {

@@ -8,7 +8,7 @@ use super::{Room, boxes};
 use crate::draw::{Colour, Drawing, Element, Point, between, text};
 use crate::view::{GraphEdge, Spot, Tone};
 
-/// From so many arrows on their labels are short.
+/// With this many arrows or more, labels are short.
 const WORDS_MAX: usize = 24;
 
 /// Draws a graph.

@@ -8,9 +8,9 @@ use crate::draw::{Area, Colour, Drawing, Element, Point, between, text};
 use crate::order::sort_by_key;
 use crate::view::{Axis, Form, Level, Series, Tone};
 
-/// The most bars that have their numbers above them.
+/// Up to this many bars show their numbers above them.
 const NUMBERED_MAX: usize = 12;
-/// The most points of a line that have marks.
+/// Lines with up to this many points have marks.
 const MARKED_MAX: usize = 60;
 
 /// The area that is plotted on, with the range of both axes.

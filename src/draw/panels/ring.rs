@@ -13,13 +13,13 @@ use super::{Room, boxes, count, covered};
 use crate::draw::{Area, Colour, Drawing, Element, Point, between, fixed, text};
 use crate::view::{RingOwner, RingPlace, Spot, Tone, ring_owners};
 
-/// The most tokens that have circles of their own.
+/// Up to this many tokens get their own circles.
 const NAMED_MAX: usize = 24;
-/// The most keys that have names.
+/// Up to this many keys show their names.
 const KEYS_NAMED_MAX: usize = 12;
-/// The most keys that are dots.
+/// Up to this many keys are drawn as dots.
 const DOTS_MAX: usize = 500;
-/// The most owners that have their names at two arcs.
+/// Up to this many owners show their names at two arcs.
 const TWICE_MAX: usize = 8;
 /// A ring with more keys may leave out some that others cover, so that it does not count them.
 const COUNTED_MAX: usize = 1_800;

@@ -9,7 +9,7 @@ use crate::view::TreeNode;
 const LINES: f64 = 28.0;
 const GAP: f64 = 8.0;
 
-/// Where a node stands.
+/// The position of a node.
 #[derive(Clone, Copy)]
 struct Place {
     depth: usize,

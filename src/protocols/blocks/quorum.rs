@@ -4,7 +4,7 @@
 
 use crate::view::NodeId;
 
-/// The most servers that a cluster can have.
+/// The maximum number of servers in a cluster.
 pub const SERVERS_MAX: usize = 9;
 
 /// The bit of a server in a set of servers.

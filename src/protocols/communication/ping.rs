@@ -98,7 +98,7 @@ pub struct Asked {
     most: u64,
 }
 
-/// What nodes send.
+/// The messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Msg {
     /// Are you there?

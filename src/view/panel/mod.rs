@@ -20,7 +20,7 @@ pub enum Panel {
         title: &'static str,
         /// The cells, in order of their index.
         cells: Vec<Cell>,
-        /// Marks behind an index: the commit index.
+        /// Marks after an index, such as the commit index.
         marks: Vec<PanelMark>,
         /// True if it survives a crash.
         durable: bool,
@@ -85,7 +85,7 @@ pub enum Panel {
         /// while there is none.
         verdict: &'static str,
     },
-    /// Numbers over numbers: round trips, a suspicion level with its threshold, load by server.
+    /// An x-y plot: round trips, a suspicion level with its threshold, load by server.
     Plot {
         /// The title: `round trips`.
         title: &'static str,
@@ -127,7 +127,7 @@ pub struct Cell {
 pub struct Spot {
     /// Identifies the item within its panel, from one step to the next.
     pub id: u64,
-    /// Stands before the label, set apart from it: the term of an entry. Mostly empty.
+    /// A prefix of the label, such as the term of an entry. Usually empty.
     pub tag: String,
     /// The content, short: `x=1`. It has to make sense without any colour.
     pub label: String,
@@ -135,15 +135,15 @@ pub struct Spot {
     pub detail: String,
     /// The term, ballot, transaction or owner that it belongs to, which gives it its colour.
     pub generation: Option<u64>,
-    /// What it means.
+    /// The tone in which it is drawn.
     pub tone: Tone,
     /// True for an item that stands out among its kind: a write among reads, a key that has moved.
     pub strong: bool,
-    /// Where a press on it leads.
+    /// The target of a click.
     pub of: Option<Pointer>,
 }
 
-/// Where a press on a part of a panel leads.
+/// The target of a click on a part of a panel.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pointer {
     /// The node becomes selected.
@@ -157,7 +157,7 @@ pub enum Pointer {
 pub struct Head {
     /// The text.
     pub label: String,
-    /// Where a press on it leads.
+    /// The target of a click.
     pub of: Option<Pointer>,
 }
 
@@ -206,7 +206,7 @@ pub struct GraphEdge {
     pub label: String,
     /// The label in full words, for a drawing with enough room; empty if the short one says it all.
     pub detail: String,
-    /// What it means.
+    /// The tone in which it is drawn.
     pub tone: Tone,
 }
 
@@ -228,14 +228,14 @@ pub struct Axis {
     pub label: &'static str,
     /// How its numbers are written.
     pub unit: Unit,
-    /// The least range that it shows. Data beyond it makes the axis longer.
+    /// The minimum range. The axis grows to include all data.
     pub range: Option<(i64, i64)>,
 }
 
 /// How a number of a plot is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
-    /// As it is.
+    /// As a plain number.
     Number,
     /// As a length of time; the number is in microseconds.
     Time,
@@ -252,7 +252,7 @@ pub struct Series {
     pub form: Form,
     /// The node or the like that it belongs to, which gives it its colour.
     pub generation: Option<u64>,
-    /// What it means.
+    /// The tone in which it is drawn.
     pub tone: Tone,
     /// The points as `(x, y)`, from left to right.
     pub points: Vec<(i64, i64)>,
@@ -263,7 +263,7 @@ pub struct Series {
 pub enum Form {
     /// A line from point to point, with marks at the points.
     Line,
-    /// A line without marks, for what changes all the time.
+    /// A line without marks, for continuous values.
     Curve,
     /// A line that keeps its height until the next point.
     Steps,
@@ -280,7 +280,7 @@ pub struct Level {
     pub label: String,
     /// The height.
     pub at: i64,
-    /// What it means.
+    /// The tone in which it is drawn.
     pub tone: Tone,
 }
 
@@ -295,7 +295,7 @@ pub struct Count {
     pub detail: String,
     /// The number that a full bar stands for; 0 if there is none.
     pub total: u64,
-    /// What it means.
+    /// The tone in which it is drawn.
     pub tone: Tone,
 }
 
@@ -307,7 +307,7 @@ impl Spot {
         Spot { id, tag, label, detail, generation, tone, strong: false, of }
     }
 
-    /// Sets what stands before the label, apart from it.
+    /// Sets the prefix of the label.
     pub fn tag(self, tag: impl Into<String>) -> Spot {
         Spot { tag: tag.into(), ..self }
     }
@@ -332,12 +332,12 @@ impl Spot {
         Spot { strong, ..self }
     }
 
-    /// Sets where a press on it leads.
+    /// Sets the target of a click.
     pub fn of(self, of: Pointer) -> Spot {
         Spot { of: Some(of), ..self }
     }
 
-    /// Returns everything about it in words.
+    /// Returns a full description of the item.
     pub fn text(&self) -> String {
         let mut text = match (self.detail.is_empty(), self.tag.is_empty()) {
             (false, _) => self.detail.clone(),
@@ -353,7 +353,7 @@ impl Spot {
 }
 
 impl Head {
-    /// A head that leads nowhere.
+    /// A head without a click target.
     pub fn new(label: impl Into<String>) -> Head {
         Head { label: label.into(), of: None }
     }
@@ -551,7 +551,7 @@ pub struct RingOwner<'a> {
     pub generation: Option<u64>,
     /// The label of its tokens, or else of its keys.
     pub name: &'a str,
-    /// Where a press on them leads.
+    /// The target of a click.
     pub of: Option<Pointer>,
     /// How much of the circle of 2³² its tokens own.
     pub arcs: u64,

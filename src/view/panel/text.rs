@@ -6,7 +6,7 @@ use super::{
 };
 use crate::view::{PanelMark, Tone};
 
-/// The most places of a ring that are described one by one.
+/// The maximum number of ring positions that are described individually.
 const RING_LINES_MAX: usize = 40;
 
 impl Panel {

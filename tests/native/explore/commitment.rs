@@ -96,7 +96,7 @@ fn two_phase_commit_with_symmetry() {
         canonical
     };
     let (distinct, depth) = spec.count();
-    // Of each of the 8,832 states the smallest of its 120 symmetric ones.
+    // Maps each of the 8,832 states to the smallest of its 120 symmetric states.
     let mut search = Search::new(two_phase::<5>(), Limits::default());
     search.run();
     let orders = permutations::<5>();

@@ -24,7 +24,7 @@ fn look(text: &str, plan: Plan) -> (Option<Counterexample>, Tried) {
     (found, tried.get())
 }
 
-/// The page opens the text: it reads, violates what it says, and tells a story that fits.
+/// Checks that the text parses, violates the expected property, and has fitting captions.
 fn check(found: &Counterexample, broken: &str) -> Scenario {
     let text = &found.text;
     let opened = parse(text).scenario.unwrap_or_else(|| panic!("it does not read:\n{text}"));

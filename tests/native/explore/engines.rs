@@ -30,7 +30,7 @@ fn steps_to_break(protocol: &str, flaw: &str, requests: &[&str], bounds: Bounds)
     let flaw = info.flaws.iter().find(|known| known.id == flaw).expect("a flaw");
     let broken = info.properties[property].id;
     assert!(flaw.caught_by.contains(&broken), "{}: {broken}", flaw.id);
-    // The page opens the text, and the run that it describes breaks the same.
+    // The text parses, and its run violates the same property.
     let (actions, states) = search.path(state);
     let text = search.model().counterexample(&actions, &states).to_text();
     let replayed = parse(&text).scenario.unwrap_or_else(|| panic!("it does not read:\n{text}"));

@@ -232,7 +232,7 @@ fn snapshot_isolation() {
     });
     spec.canonical = |(store, transactions)| {
         let permuted = permutations::<3>().into_iter().map(|order| {
-            // Where a transaction has gone to.
+            // The progress of a transaction.
             let renamed =
                 |who: Option<usize>| who.and_then(|who| order.iter().position(|&w| w == who));
             let transactions = order.map(|this| Transaction {

@@ -143,7 +143,7 @@ fn a_timer_fired_by_hand_that_is_overtaken_says_so() {
     let crash = at(50, Action::Crash(node(N1)));
     assert_eq!(notes(vec![at(50, fire(N1)), crash.clone()], 2), overtaken);
     assert_eq!(notes(vec![at(50, fire(N1))], 2), [""; 0]);
-    // The asker pauses, its fired timer waits, and a crash is what it waited for.
+    // The node pauses, its fired timer waits, and then the node crashes.
     let pause = at(40, Action::Pause { target: node(N1), length: None });
     let late = at(90, Action::Crash(node(N1)));
     assert_eq!(notes(vec![pause, at(50, fire(N1)), late], 3), overtaken);

@@ -1,4 +1,4 @@
-//! The kernel by itself: what each action does, and that the past is what it was.
+//! Kernel tests: the effect of each action, and exact replay of the past.
 
 mod actions;
 mod clients;

@@ -1,4 +1,4 @@
-//! Ways through the events of a run.
+//! Navigation through the events of a run.
 
 use std::task::Poll;
 
@@ -7,7 +7,7 @@ use interleave::sim::trail::{self, Kind, Search};
 
 use super::*;
 
-/// Searches in bits of seven events.
+/// Searches in slices of seven events.
 fn next(
     session: &mut dyn Session,
     fits: &dyn Fn(&Event) -> bool,

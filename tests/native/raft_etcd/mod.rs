@@ -32,7 +32,7 @@ fn every_script_agrees_as_far_as_the_core_goes() {
     assert!(disagreements.is_empty(), "{}", disagreements.join("\n"));
 }
 
-/// The comparison sees what is wrong: a flawed engine of ours disagrees with etcd.
+/// The comparison detects errors: an engine with a flaw disagrees with etcd.
 #[test]
 fn flawed_engines_disagree() {
     let Some(scripts) = scripts() else { return };

@@ -29,7 +29,7 @@ use interleave::protocols::consensus::raft::state::Role;
 use super::script::{Directive, Fact, Message, entry, facts, number, parse};
 use super::world::{Proposal, World};
 
-/// What came of a script.
+/// The result of a script.
 #[derive(Debug, Default)]
 pub struct Report {
     /// Directives that were run.
@@ -238,7 +238,7 @@ impl Player {
     /// Compares what etcd printed for a directive with where our engine stands after it.
     fn compare(&mut self, facts: &[Fact], done: Done) {
         self.compare_messages(facts, done);
-        // Of what is printed several times in a directive, the last is how it ends.
+        // If a directive prints a value several times, the last one is final.
         let mut last: BTreeMap<(u8, u32, u64), &Fact> = BTreeMap::new();
         for fact in facts {
             let place = match *fact {
@@ -303,7 +303,7 @@ impl Player {
             }
             Fact::Votes { node, granted, refused } => {
                 let state = self.state(*node);
-                // A leader counts no more.
+                // A leader no longer counts votes.
                 if state.role == Role::Candidate {
                     let counts = [state.votes_granted, state.votes_refused].map(u64::count_ones);
                     self.check(&format!("votes of {node}"), [*granted, *refused], counts);

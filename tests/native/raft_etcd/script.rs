@@ -3,7 +3,7 @@
 /// One directive.
 #[derive(Clone, Debug)]
 pub struct Directive {
-    /// The line it stands on, from 1.
+    /// The line number, from 1.
     pub line: usize,
     /// Its name: `deliver-msgs`.
     pub name: String,
@@ -16,9 +16,9 @@ pub struct Directive {
 /// An argument: `3`, or `drop=(1,2)`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arg {
-    /// What stands before the `=`, or all of it.
+    /// The text before the `=`, or the whole argument.
     pub key: String,
-    /// What stands behind it.
+    /// The values after the `=`.
     pub values: Vec<String>,
 }
 
@@ -323,7 +323,7 @@ fn position(word: &str) -> Option<(u64, u64)> {
     Some((term.parse().ok()?, index.parse().ok()?))
 }
 
-/// The number behind a label.
+/// Returns the number after a label.
 pub fn number(text: &str, label: &str) -> Option<u64> {
     let rest = text.split(' ').find_map(|word| word.strip_prefix(label))?;
     rest.trim_end_matches(')').parse().ok()

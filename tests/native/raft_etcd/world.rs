@@ -27,7 +27,7 @@ pub struct Wire {
     pub from: u32,
     /// The receiver.
     pub to: u32,
-    /// What it says.
+    /// The message's contents.
     pub msg: Msg,
     /// Whether the heartbeat timer sent it, or it answers such a message: those are kinds of
     /// their own in etcd.
@@ -66,7 +66,7 @@ struct Node {
     shown: Shown,
 }
 
-/// What became of a proposal.
+/// The outcome of a proposal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Proposal {
     /// The leader has it in its log.

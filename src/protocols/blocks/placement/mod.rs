@@ -98,7 +98,7 @@ impl Scheme {
         Scheme::Bounded,
     ];
 
-    /// The scheme of that name.
+    /// Returns the scheme with the given name.
     pub fn find(word: &str) -> Option<Scheme> {
         Self::WORDS.iter().position(|known| *known == word).map(|place| Self::ALL[place])
     }

@@ -5,7 +5,7 @@ use super::state::State;
 use crate::protocols::blocks::ballot::Ballot;
 use crate::protocols::blocks::sessions::Command;
 
-/// The most slots that can be given.
+/// The maximum number of slots that can be given.
 const SLOTS_MAX: usize = 200;
 
 const EXPECTED: &str = "expected `promised B`, `log` with the ballots in which its slots were \

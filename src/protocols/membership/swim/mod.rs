@@ -467,7 +467,7 @@ impl State {
     }
 }
 
-/// Returns so many of the members, in random order.
+/// Returns the given number of members, in random order.
 fn some_of(mut members: Vec<NodeId>, count: usize, cx: &mut Cx<'_, Swim>) -> Vec<NodeId> {
     for place in 0..count {
         let other = place + cx.choose((members.len() - place) as u32) as usize;

@@ -4,7 +4,7 @@
 use crate::protocols::blocks::quorum::bit;
 use crate::view::{MILLISECOND, NodeId, Time};
 
-/// The longest suspicion is so many times as long as the shortest one.
+/// The ratio of the longest suspicion timeout to the shortest.
 const LONGEST: u64 = 6;
 
 /// A member that is suspected.

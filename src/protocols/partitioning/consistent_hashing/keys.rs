@@ -20,7 +20,7 @@ pub struct Key {
 }
 
 impl Key {
-    /// The key of that name.
+    /// Returns the key with the given name.
     pub fn new(name: &str) -> Key {
         Key { hash: hash(name.as_bytes(), 0), name: name.into() }
     }

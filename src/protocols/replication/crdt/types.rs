@@ -59,7 +59,7 @@ pub enum Update {
 }
 
 impl Document {
-    /// An empty document of so many replicas.
+    /// Returns an empty document for the given number of replicas.
     pub fn new(replicas: u32) -> Document {
         let count = replicas as usize;
         Document { likes: vec![(0, 0); count], updates: vec![0; count], ..Document::default() }

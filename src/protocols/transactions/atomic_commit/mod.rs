@@ -148,7 +148,7 @@ pub enum Knows {
     Recovered,
 }
 
-/// What servers send.
+/// The messages between servers.
 #[derive(Clone, Debug, Hash)]
 pub enum Msg {
     /// Lock the accounts and work out the changes.

@@ -60,7 +60,7 @@ pub struct Idempotence {
     shipped_again: bool,
 }
 
-/// What the servers send.
+/// The messages between servers.
 #[derive(Clone, Debug, Hash)]
 pub enum Msg {
     /// An order is paid: ship it.

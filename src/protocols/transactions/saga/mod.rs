@@ -67,7 +67,7 @@ pub struct Saga {
     log_in_memory: bool,
 }
 
-/// What servers send.
+/// The messages between servers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Msg {
     /// Perform a step, counted from 0.

@@ -29,7 +29,7 @@ pub struct Frame {
 /// How far a transaction has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Stage {
-    /// It has changed so many accounts.
+    /// It has changed this many accounts.
     Changing(u8),
     /// The account does not hold enough, so it rolls back.
     TakingBack,

@@ -45,7 +45,7 @@ impl Lab {
         Lab::of(5, flaws)
     }
 
-    /// A fresh server of so many.
+    /// Returns a new server in a cluster of the given size.
     pub fn of(servers: u32, flaws: &[&str]) -> Lab {
         let info = MultiPaxos::INFO;
         let mut params = Params { servers, clients: 2, ..Params::defaults(info) };
