@@ -81,7 +81,7 @@ fn an_author_chooses_what_to_try() {
 }
 
 #[test]
-fn what_moves_by_itself_keeps_a_way_to_stop_it() {
+fn autoplay_keeps_a_pause_control() {
     for query in ["?controls=none", "?embed=1&controls=none&autoplay=1"] {
         let (asked, said) = wrong(query);
         assert_eq!(asked.controls, Controls::Min);
@@ -91,7 +91,7 @@ fn what_moves_by_itself_keeps_a_way_to_stop_it() {
 }
 
 #[test]
-fn a_bad_value_is_told_with_what_is_allowed_and_the_default_holds() {
+fn a_bad_value_is_reported_and_the_default_applies() {
     let (asked, said) = wrong("?theme=blue&speed=9999&embed=yes&keys=on");
     assert_eq!(asked, fine(""));
     assert_eq!(said.len(), 4);
@@ -105,7 +105,7 @@ fn a_bad_value_is_told_with_what_is_allowed_and_the_default_holds() {
 }
 
 #[test]
-fn what_others_put_into_the_address_is_passed_over() {
+fn unknown_parameters_are_ignored() {
     let odd = "?&&=&=1&utm_source=x&bare&fbclid=%&theme=dark&a=b=c&%=%&theme&speed=&EMBED=7";
     let asked = fine(odd);
     assert_eq!((asked.theme, asked.speed, asked.embed), ("dark", None, false));
@@ -114,7 +114,7 @@ fn what_others_put_into_the_address_is_passed_over() {
 }
 
 #[test]
-fn an_unknown_language_is_english_and_nobody_complains() {
+fn an_unknown_language_silently_falls_back_to_english() {
     for (asked, spoken) in [
         ("en-GB", "en-GB"),
         ("EN", "EN"),

@@ -191,7 +191,7 @@ fn a_long_history_is_judged_step_by_step() {
 }
 
 #[test]
-fn a_violation_is_told_with_its_reasons() {
+fn a_violation_is_reported_with_its_reasons() {
     let history = history("c1 0-1 put x 1 = ok\n c2 4-5 get x = absent");
     let verdict = linearizability(&history, &Limits::default());
     let lines = explain(&history, &verdict, |at| format!("{at}s"));
@@ -210,7 +210,7 @@ fn a_violation_is_told_with_its_reasons() {
 }
 
 #[test]
-fn an_order_is_told_with_what_need_not_have_happened() {
+fn an_order_mentions_unanswered_calls() {
     let history = history("c1 0-9 put x 1 = ok\n c3 0-0 put x 3 = ?\n c2 4-5 get x = absent");
     let verdict = linearizability(&history, &Limits::default());
     let lines = explain(&history, &verdict, |at| format!("{at}s"));

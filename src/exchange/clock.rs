@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_clock_is_told_apart() {
+    fn invalid_clocks_have_distinct_errors() {
         for (text, why) in [
             ("", "does not begin"),
             ("{", "name in quotes"),

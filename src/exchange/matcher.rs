@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_matched_is_refused_in_words() {
+    fn unsupported_expressions_are_rejected_with_a_reason() {
         for (expression, why) in [
             (r"(?=a)", "uses lookaround"),
             (r"(?<!a)", "uses lookaround"),

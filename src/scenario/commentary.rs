@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn heartbeats_are_no_news() {
+    fn heartbeats_get_no_caption() {
         assert_eq!(after(&["crash n5"]).len(), 1);
     }
 }

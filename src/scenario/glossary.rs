@@ -845,12 +845,12 @@ mod tests {
     }
 
     #[test]
-    fn parts_of_words_are_no_terms() {
+    fn parts_of_words_are_not_terms() {
         assert_eq!(written("determine, catalog, “…” ringing 日本", Family::Partitioning), []);
     }
 
     #[test]
-    fn a_word_means_what_its_family_means_by_it() {
+    fn definitions_depend_on_the_protocol_family() {
         assert_eq!(written("They vote for tea.", Family::Time), []);
         let definition = |family| terms_in("committed", family)[0].1.definition;
         assert!(definition(Family::Consensus).contains("majority"));

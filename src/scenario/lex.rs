@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_quoted_reads_back() {
+    fn quoted_text_round_trips() {
         for text in ["", "a b", "\"", "\\", "#x", "\\\"", "plain"] {
             let line = quoted(text);
             assert_eq!(words(&line), [text]);

@@ -488,7 +488,7 @@ mod tests {
     }
 
     #[test]
-    fn what_would_swell_is_refused() {
+    fn a_decompression_bomb_is_rejected() {
         let packed = pack(&vec![b'a'; MAX_TEXT]);
         assert_eq!(unpack(&packed).map(|text| text.len()), Ok(MAX_TEXT));
         let packed = pack(&vec![b'a'; MAX_TEXT + 1]);

@@ -64,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_first_decides_and_everybody_gets_that_answer() {
+    fn all_clients_get_the_first_proposal() {
         let mut decision = Consensus::default();
         for text in ["propose x", "propose y", "propose x"] {
             let words: Vec<&str> = text.split(' ').collect();

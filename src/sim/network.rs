@@ -311,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rule_concerns_what_fits_until_it_ends() {
+    fn a_rule_applies_to_matching_messages_until_it_ends() {
         let mut net = network(Weather::default());
         net.add_rule(ActiveRule {
             until: 100,

@@ -114,7 +114,7 @@ mod tests {
     /// Computed independently in Python. A change of these streams changes every run that was ever
     /// shared.
     #[test]
-    fn the_streams_of_a_seed_stay_what_they_are() {
+    fn the_streams_of_a_seed_are_stable() {
         let first = |stream| Rng::stream(42, stream).next_u64();
         assert_eq!(first(Stream::Node(0)), NODE_0);
         assert_eq!(first(Stream::Link(0, 1)), LINK_0_1);

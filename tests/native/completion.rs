@@ -167,7 +167,7 @@ fn any_place_of_any_text_has_an_answer() {
 }
 
 #[test]
-fn what_a_word_is_is_said_for_nearly_all() {
+fn nearly_all_completions_have_a_description() {
     let text = format!("{HEAD}at 1s ");
     let completion = complete(&text, 3, 7);
     assert!(completion.candidates.iter().all(|candidate| !candidate.what.is_empty()));

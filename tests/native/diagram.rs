@@ -148,7 +148,7 @@ fn crashes_pauses_and_partitions_are_spans_and_what_they_lose_is_lost() {
 }
 
 #[test]
-fn a_cut_loses_what_is_on_its_way() {
+fn a_cut_loses_messages_in_flight() {
     let text = "interleave 1\nraft nodes=3 election=1s..2s\nseed 1\nnetwork delay=100ms\n\
                 at 0s fire n1 election\nat 0.55s isolate n1\nuntil 1s\n";
     let mut run = session(text, 700_000);
@@ -164,7 +164,7 @@ fn a_cut_loses_what_is_on_its_way() {
 }
 
 #[test]
-fn without_a_clock_a_delivery_is_no_fault() {
+fn without_a_clock_a_delivery_is_not_a_fault() {
     let text = "interleave 1\nclocks nodes=2 spontaneous=off\nclock off\n\
                 n1 send n2\ndeliver n1 > n2 Message\nn2 send n1\ndrop n2 > n1 Message\n";
     let mut run = session(text, 1_000_000);
@@ -243,7 +243,7 @@ impl Trace for Endless {
 }
 
 #[test]
-fn a_look_costs_what_is_in_sight() {
+fn a_frame_reads_only_visible_events() {
     let mut trace = Endless { asked: 0 };
     let mut camera = Camera { anchor: 500_000_500, x: 700.0, scale: 10.0, ..TO_SCALE };
     let (mut window, mut columns, _) = look(&mut trace, &mut camera, 1_400.0);
@@ -264,7 +264,7 @@ fn a_look_costs_what_is_in_sight() {
 }
 
 #[test]
-fn what_one_looks_at_stays_where_it_is() {
+fn the_focused_point_stays_in_place() {
     let mut trace = Endless { asked: 0 };
     for axis in [Axis::Time, Axis::Events] {
         let mut camera = Camera { anchor: 5_300, x: 700.0, scale: 8.0, axis, pace: 1_000 };

@@ -105,7 +105,7 @@ fn the_table_of_the_library_and_its_folder_agree() {
 }
 
 #[test]
-fn the_same_scenario_runs_the_same_whoever_watches() {
+fn observation_does_not_change_a_run() {
     for (entry, scenario) in library() {
         let first = digest(&scenario, Watch::PROPERTIES);
         for watch in [Watch::PROPERTIES, Watch::RAW, Watch::ALL] {
@@ -229,7 +229,7 @@ fn links_lead_to_the_run_that_was_shared() {
 }
 
 #[test]
-fn what_the_fuzzer_makes_is_a_text_like_any_other() {
+fn fuzzed_scenarios_are_ordinary_texts() {
     for entry in CATALOG {
         for seed in 0..seeds().min(200) {
             let scenario = fuzz::scenario(entry, seed, None);
@@ -385,7 +385,7 @@ fn golden(scenario: &Scenario) -> String {
 }
 
 #[test]
-fn golden_traces_stay_what_they_are() {
+fn golden_traces_are_unchanged() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden");
     let bless = std::env::var_os("INTERLEAVE_BLESS").is_some();
     for (entry, scenario) in library() {

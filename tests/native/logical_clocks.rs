@@ -79,7 +79,7 @@ const HYBRID: &[(u64, Option<Reading>, Reading)] = &[
 ];
 
 #[test]
-fn hybrid_clocks_say_what_they_say_elsewhere() {
+fn hybrid_clocks_match_published_values() {
     let mut clock = Hybrid::default();
     for &(physical, message, (l, c)) in HYBRID {
         clock.tick(physical);
@@ -172,7 +172,7 @@ fn number(session: &dyn Session, node: NodeId, field: &str) -> i64 {
 }
 
 #[test]
-fn when_trouble_is_over_everybody_has_delivered_everything() {
+fn all_messages_are_delivered_after_the_faults_end() {
     let mut said = 0;
     for seed in 0..200 {
         let session = after_trouble("broadcast", seed);

@@ -66,7 +66,7 @@ fn composed() -> Vec<(&'static str, Panel, (f64, f64))> {
 }
 
 #[test]
-fn golden_pictures_stay_what_they_are() {
+fn golden_pictures_are_unchanged() {
     let mut pictures = Vec::new();
     for (file, id, time, node, title, size) in GOLDEN {
         let session = run(id, *time);

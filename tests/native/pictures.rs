@@ -51,7 +51,7 @@ fn run(scenario: &str, at: Time) -> (Box<dyn Session>, Vec<stage::Lane>, Scenari
 }
 
 #[test]
-fn golden_pictures_stay_what_they_are() {
+fn golden_pictures_are_unchanged() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/draw");
     let mut changed = Vec::new();
     for entry in CATALOG {

@@ -233,7 +233,7 @@ fn every_scheme_finds_as_many_different_owners_as_there_are() {
 }
 
 #[test]
-fn the_ring_is_the_same_whoever_was_heard_of_first() {
+fn the_ring_does_not_depend_on_the_order_of_servers() {
     let (mut one, ring) = (equal(7), Ring::of(&equal(7), 16));
     one.reverse();
     assert_eq!(Ring::of(&one, 16), ring);

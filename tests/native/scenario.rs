@@ -114,7 +114,7 @@ const FAULTS: &[(&str, &[&str])] = &[
 ];
 
 #[test]
-fn every_fault_is_said_where_it_is() {
+fn every_error_is_reported_at_its_position() {
     for (line, expected) in FAULTS {
         let message = only_fault(&with_line(line));
         assert!(message.starts_with("line 3, "), "{line}\n{message}");
@@ -125,7 +125,7 @@ fn every_fault_is_said_where_it_is() {
 }
 
 #[test]
-fn faults_of_the_head_are_said_once() {
+fn errors_in_the_head_are_reported_once() {
     let cases = [
         ("", "line 1, column 1: this text is empty"),
         ("# only a comment\n", "this text is empty"),
@@ -213,7 +213,7 @@ until 5s\r\n";
 }
 
 #[test]
-fn expectations_that_fail_say_what_was_so_instead() {
+fn failed_expectations_report_the_actual_state() {
     let report = |expect: &str| -> Report {
         let line = format!("interleave 1\nraft nodes=3 clients=1\nseed 4\n{expect}\nuntil 1s\n");
         run(&good(&line)).expect("it starts")
@@ -289,7 +289,7 @@ fn an_outcome_names_the_position_since_which_it_is_certain() {
 }
 
 #[test]
-fn a_broken_property_that_nobody_expects_is_a_failure() {
+fn an_unexpected_violation_is_a_failure() {
     let text = library::find("raft-flaw-commit-old-term").expect("it").text;
     let text = text.replace("expect violated leader_completeness\n", "");
     let failures = run(&good(&text)).expect("it starts").failures();
@@ -495,7 +495,7 @@ proptest! {
     #![proptest_config(config(1_000))]
 
     #[test]
-    fn what_is_done_prints_as_one_line_that_reads_back(
+    fn an_action_prints_as_one_line_that_parses_back(
         action in action(),
         at in time().prop_filter("before the end", |at| *at < 3_600_000_000),
         slot in prop_oneof![Just(0u32), 0u32..1_000],

@@ -93,7 +93,7 @@ fn a_text_travels_as_a_link_and_comes_back() {
 }
 
 #[test]
-fn fuzzing_is_quiet_when_all_is_well_and_shows_what_is_not() {
+fn fuzzing_is_quiet_on_success_and_reports_violations() {
     let well = interleave(&["fuzz", "all", "--seeds", "20"]);
     assert_eq!(well.status.code(), Some(0), "{}", out(&well));
     assert!(out(&well).contains("20 seeds, each run twice with the same digest"));
@@ -107,7 +107,7 @@ fn fuzzing_is_quiet_when_all_is_well_and_shows_what_is_not() {
 }
 
 #[test]
-fn what_a_program_reads_is_json() {
+fn machine_readable_output_is_json() {
     let list: Value =
         serde_json::from_slice(&interleave(&["list", "--json"]).stdout).expect("JSON");
     let ids: Vec<&str> = list["protocols"]
@@ -193,7 +193,7 @@ fn wrong_texts_are_refused_with_their_line() {
 }
 
 #[test]
-fn help_is_there_for_whoever_asks() {
+fn help_is_printed_on_request() {
     for args in [&["help"][..], &["--help"], &["run", "--help"], &["--version"]] {
         let output = interleave(args);
         assert_eq!(output.status.code(), Some(0), "{args:?}");

@@ -134,7 +134,7 @@ fn every_step_is_one_event_and_can_be_taken_back() {
 }
 
 #[test]
-fn wherever_one_goes_both_stand_at_the_same_time() {
+fn both_runs_have_the_same_time_at_every_position() {
     for (first, second) in pairs() {
         let scenario = good(&text(first, second, 3));
         let mut straight = started(&scenario);
@@ -437,7 +437,7 @@ fn what_is_done_at_one_moment_keeps_its_order() {
 }
 
 #[test]
-fn whoever_acts_in_the_past_leaves_the_future_of_both() {
+fn an_action_in_the_past_leaves_the_future_of_both_runs() {
     for (first, second) in pairs() {
         let scenario = good(&format!(
             "interleave 1\n{first} nodes=3 clients=1\nbeside {second}\nseed 4\nuntil 2s\n"

@@ -51,7 +51,7 @@ fn two_edits() -> Log {
 }
 
 #[test]
-fn golden_pictures_stay_what_they_are() {
+fn golden_pictures_are_unchanged() {
     let size = SIZES[0];
     let moment = |id: &str, ms: Time, selected: Option<u64>, compared: Option<u64>| {
         let mut run = run(id, ms * MILLISECOND);

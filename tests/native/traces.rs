@@ -76,7 +76,7 @@ fn pairs(clocks: &[Box<[u32]>]) -> (u64, u64) {
 }
 
 #[test]
-fn logs_of_shiviz_are_what_their_index_says() {
+fn shiviz_logs_match_their_index() {
     let Some(folder) = published::path("shiviz") else { return };
     let index = json(folder.join("index.json"));
     let logs = index["logs"].as_array().expect("logs");
@@ -325,7 +325,7 @@ fn log_of(run: &dyn Session, window: Window) -> String {
 }
 
 #[test]
-fn a_run_that_goes_out_and_comes_in_keeps_what_knew_of_what() {
+fn export_and_import_preserve_the_causal_order() {
     for entry in CATALOG {
         for seed in 0..SEEDS {
             let run = run(entry, seed);
@@ -400,7 +400,7 @@ sleeps
 "#;
 
 #[test]
-fn what_is_wrong_with_a_log_is_said_with_its_lines() {
+fn log_errors_name_their_lines() {
     let mut log = import(LOG, None).expect("it reads").remove(0);
     assert_eq!((log.count(), read::pairs(&mut log)), (6, (10, 5)));
     for (old, new, expected) in [
@@ -550,7 +550,7 @@ fn json_lines_have_the_fields_that_are_documented() {
 /// The grammar of `sequenceDiagram`, as far as we write it; Mermaid's own parser has read such
 /// texts when this was written.
 #[test]
-fn diagrams_of_mermaid_are_well_formed() {
+fn mermaid_diagrams_are_well_formed() {
     let line = regex::Regex::new(concat!(
         r"^    (?:title (?:[^;#<>&$]|#\d+;)+|(?:participant|actor) \w+(?: as \w+)?",
         r"|Note over \w+(?:,\w+)?: (?:[^;#<>&$]|#\d+;|<br/>)+",
@@ -582,7 +582,7 @@ fn diagrams_of_mermaid_are_well_formed() {
 
 /// Empty parts of a log do not count as executions.
 #[test]
-fn an_empty_part_is_no_execution() {
+fn an_empty_part_is_not_an_execution() {
     let source = Source::new("=== one ===\n=== two ===\na {\"a\":1}\nx\n");
     let expression = source.expression.clone().expect("a known form");
     let found: Vec<Execution> = matcher::find(&source, &expression).expect("it reads");

@@ -289,7 +289,7 @@ impl Recorded {
 }
 
 #[test]
-fn serializable_and_snapshots_are_what_trying_every_order_says() {
+fn serializability_and_snapshot_isolation_agree_with_brute_force() {
     let mut counts = [0; 4];
     for seed in 0..CASES {
         let recorded = Recorded::random(&mut Chance(seed), seed % 2 == 0);

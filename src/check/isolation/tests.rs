@@ -113,13 +113,13 @@ fn dirty_writes_make_a_mix_of_two() {
 }
 
 #[test]
-fn what_was_rolled_back_is_not_read() {
+fn an_aborted_read_is_an_anomaly() {
     let text = "w1:x=101 r2:x=101 a1 c2";
     shows(Kind::G1a, text, &[ReadUncommitted], "w1:x=101 r2:x=10 a1 c2");
 }
 
 #[test]
-fn what_is_unfinished_is_not_read() {
+fn an_intermediate_read_is_an_anomaly() {
     let text = "w1:x=101 r2:x=101 w1:x=11 c1 c2";
     shows(Kind::G1b, text, &[ReadUncommitted], "w1:x=101 w1:x=11 c1 r2:x=11 c2");
 }
@@ -131,7 +131,7 @@ fn information_does_not_flow_in_a_circle() {
 }
 
 #[test]
-fn who_was_seen_does_not_vanish() {
+fn an_observed_transaction_must_not_vanish() {
     let text = "w1:x=11 w1:y=19 r3:x=11 r3:y=20 c1 c3";
     shows(Kind::Otv, text, &[ReadCommitted], "w1:x=11 w1:y=19 c1 r3:x=11 r3:y=19 c3");
 }
@@ -186,7 +186,7 @@ fn told(text: &str, level: Consistency) -> Vec<String> {
 }
 
 #[test]
-fn an_anomaly_is_told_with_its_reasons() {
+fn an_anomaly_is_reported_with_its_reasons() {
     let text = "r1:x=10 r2:x=10 w1:x=11 c1 w2:x=12 c2";
     assert_eq!(
         told(text, SnapshotIsolation),
@@ -213,7 +213,7 @@ fn an_anomaly_is_told_with_its_reasons() {
 }
 
 #[test]
-fn an_order_is_told_with_what_each_did() {
+fn an_order_lists_the_accesses_of_each_transaction() {
     assert_eq!(
         told("s1:=30[] w2:z=30 d2:x c2 r1:y=20 c1 r3:x a3", Serializable),
         [

@@ -54,7 +54,7 @@ const ALL: [Consistency; 7] =
     [Sequential, Causal, Pram, ReadYourWrites, MonotonicReads, MonotonicWrites, WritesFollowReads];
 
 #[test]
-fn published_histories_stand_where_the_literature_places_them() {
+fn published_histories_get_their_published_verdicts() {
     for (source, text, strongest) in [
         (
             "Tanenbaum & van Steen, Distributed Systems, sequentially consistent",
@@ -173,7 +173,7 @@ fn told(text: &str, promise: Consistency) -> Judgement {
 }
 
 #[test]
-fn a_violation_is_told_with_the_calls_that_show_it() {
+fn a_violation_lists_the_calls_that_show_it() {
     let text = "P1: W(y)7 W(x)1 W(y)8\n P2: R(y)7 R(x)1 R(x)0";
     let judgement = told(text, MonotonicReads);
     assert_eq!(judgement.kept, Some(false));
@@ -191,7 +191,7 @@ fn a_violation_is_told_with_the_calls_that_show_it() {
 }
 
 #[test]
-fn a_kept_promise_is_told_with_the_next_model_that_is_not() {
+fn a_kept_promise_names_the_next_violated_model() {
     let judgement = told("P1: W(x)1 W(x)2 R(x)2\n P2: R(y)0 R(x)1 R(x)1 R(x)2", Eventual);
     assert_eq!(judgement.kept, Some(true));
     assert_eq!(judgement.told[0], "As promised: eventual.");

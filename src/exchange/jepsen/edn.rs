@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_read_is_named_with_its_place() {
+    fn syntax_errors_have_a_position() {
         for (text, why) in [
             ("", "line 1, column 1: a value is missing"),
             ("[1\n 2", "line 2, column 3: a value is missing"),

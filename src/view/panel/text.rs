@@ -278,7 +278,7 @@ mod tests {
     }
 
     #[test]
-    fn a_crowded_ring_is_told_by_its_owners() {
+    fn a_crowded_ring_is_described_by_its_owners() {
         let place = |which: u32| {
             let owner = u64::from(which / 2 % 3);
             let spot = Spot::new(which.into(), format!("n{owner}")).generation(owner);
@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_fit_together_is_named() {
+    fn inconsistent_panels_are_reported() {
         let row = MatrixRow { head: Head::new("n1"), spots: vec![None; 2], marks: Vec::new() };
         let columns = vec![Head::new("1")];
         let matrix = Panel::Matrix { title: "m", columns, rows: vec![row], durable: false };

@@ -39,7 +39,7 @@ fn a_crash_loses_what_is_volatile_and_stops_the_timers() {
 }
 
 #[test]
-fn a_paused_node_does_later_what_waited() {
+fn a_paused_node_handles_waiting_events_later() {
     let length = Some(250 * MS);
     let script = vec![at(50, Action::Pause { target: node(N2), length })];
     let mut session = start(ping(script));
@@ -73,7 +73,7 @@ fn a_cut_in_one_direction_leaves_the_other() {
 }
 
 #[test]
-fn what_is_on_a_link_that_is_cut_is_lost() {
+fn messages_on_a_cut_link_are_lost() {
     let script =
         vec![at(102, Action::Cut(node(N1), node(N2), Direction::BothWays)), at(103, Action::Heal)];
     let mut session = start(ping(script));
@@ -83,7 +83,7 @@ fn what_is_on_a_link_that_is_cut_is_lost() {
 }
 
 #[test]
-fn a_partition_separates_its_sides_and_nobody_else() {
+fn a_partition_separates_only_its_sides() {
     let sides = vec![vec![node(N1)], vec![node(N2)]];
     let heal = at(550, Action::Heal);
     assert_eq!(answers_after_a_second(vec![at(50, Action::Partition(sides.clone()))]), 5);
@@ -150,7 +150,7 @@ fn a_timer_fired_by_hand_that_is_overtaken_says_so() {
 }
 
 #[test]
-fn a_rule_treats_what_fits_while_it_lasts() {
+fn a_rule_affects_matching_messages_while_it_lasts() {
     let rule = |effect| {
         let kind = Some("Pong".to_string());
         let rule = Rule { until: 500 * MS, effect, from: Target::All, to: node(N1), kind };
@@ -192,7 +192,7 @@ fn timers_run_on_the_nodes_own_clock_and_fire_by_hand() {
 }
 
 #[test]
-fn in_a_manual_run_only_what_is_done_happens() {
+fn in_a_manual_run_only_actions_cause_events() {
     let mut setup = ping(vec![]);
     setup.manual = true;
     let mut session = start(setup);
@@ -281,7 +281,7 @@ fn without_a_clock_no_timer_and_no_message_goes_off_by_itself() {
 }
 
 #[test]
-fn a_network_is_full_at_last_and_loses_what_is_sent_then() {
+fn a_full_network_loses_new_messages() {
     let text = "interleave 1\nraft nodes=9 clients=0 election=1ms..2ms heartbeat=1ms\n\
                 network delay=3600s duplicate=100%\nuntil 3600s\n";
     let session = run_of(text, 20_000 * MS);

@@ -12,7 +12,7 @@ fn ask(whom: &str) -> Action {
 }
 
 #[test]
-fn a_command_is_an_event_of_the_node_that_is_told() {
+fn a_command_is_an_event_of_its_target() {
     let mut session = start(ping(vec![at(5, ask("n3"))]));
     session.run_to(5 * MS, 1);
     let event = session.event(1).expect("the command is an event");
@@ -27,7 +27,7 @@ fn a_command_is_an_event_of_the_node_that_is_told() {
 }
 
 #[test]
-fn who_is_down_or_paused_does_nothing_and_the_trace_says_so() {
+fn crashed_and_paused_nodes_ignore_commands_and_the_trace_says_so() {
     let pause = Action::Pause { target: node(N2), length: None };
     for (trouble, why) in [(Action::Crash(node(N2)), "n2 is down"), (pause, "n2 is paused")] {
         let mut session = start(ping(vec![at(5, trouble), at(6, ask("n3"))]));
@@ -60,7 +60,7 @@ fn a_wrong_command_is_refused_where_it_is_wrong() {
 }
 
 #[test]
-fn all_that_can_do_it_are_told() {
+fn a_command_reaches_all_nodes_that_can_execute_it() {
     let text = "interleave 1\nping nodes=3\nclock off\nall ask n1\nanswerers ask n1\n";
     let parsed = parse(text);
     assert_eq!(parsed.diagnostics, []);

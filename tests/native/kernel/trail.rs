@@ -70,7 +70,7 @@ fn what_is_known_and_what_is_not_is_searched_alike() {
 }
 
 #[test]
-fn events_are_sorted_by_what_they_are() {
+fn events_are_classified_by_kind() {
     let mut session = start(ping(vec![at(250, Action::Crash(node(N2)))]));
     session.run_to(2_000 * MS, u64::MAX);
     let count = |session: &mut dyn Session, kind: Kind| {

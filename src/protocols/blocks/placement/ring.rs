@@ -115,7 +115,7 @@ mod tests {
         }
 
         #[test]
-        fn a_newcomer_takes_keys_and_nobody_else_does(
+        fn only_the_new_server_gains_keys(
             count in 1..12u32, new in 100..200u32, key: u64,
         ) {
             let server = |id| Server { id, weight: 1 };

@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn index_0_stands_before_the_first_entry() {
+    fn index_0_precedes_the_first_entry() {
         let log = log(&[1, 1, 4]);
         assert_eq!(log.term(0), Some(0));
         assert_eq!(log.term(3), Some(4));

@@ -67,7 +67,7 @@ fn a_crash_leaves_epoch_log_and_data_and_nothing_else() {
 }
 
 #[test]
-fn who_agrees_to_a_new_primary_refuses_the_old_one() {
+fn a_replica_that_accepts_a_new_primary_refuses_the_old_one() {
     let engine = PrimaryReplica::new(&Params::defaults(PrimaryReplica::INFO));
     let mut state = engine.init(N2);
     let take_over = Msg::TakeOver { epoch: 2, position: (0, 0) };

@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn who_waits_stands_in_line_and_who_holds_goes_ahead() {
+    fn waiters_queue_and_lock_holders_go_first() {
         let mut locks = Locks::default();
         assert!(locks.acquire(1, &row("x", Mode::Shared)));
         assert!(locks.acquire(2, &row("x", Mode::Shared)));

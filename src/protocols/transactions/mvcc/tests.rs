@@ -78,7 +78,7 @@ fn whoever_lets_another_go_on_is_told_of_first() {
 }
 
 #[test]
-fn an_insert_waits_for_whoever_writes_the_row_and_not_for_whoever_has_locked_it() {
+fn an_insert_waits_for_a_writer_but_not_for_a_lock_holder() {
     let mut lab = Lab::new();
     assert_eq!(lab.ask(1, 1, "lock x"), ["c1 1: 0"]);
     assert_eq!(lab.ask(2, 1, "insert x 1"), ["c2 1: failed: duplicate key"]);
@@ -89,7 +89,7 @@ fn an_insert_waits_for_whoever_writes_the_row_and_not_for_whoever_has_locked_it(
 }
 
 #[test]
-fn all_who_wait_for_a_row_go_on_when_it_is_deleted() {
+fn deleting_a_row_resumes_all_waiters() {
     let mut lab = Lab::new();
     assert_eq!(lab.ask(1, 1, "delete x"), ["c1 1: 1 row"]);
     assert_eq!(lab.ask(2, 1, "write x 1"), [""; 0]);
@@ -106,7 +106,7 @@ fn a_transaction_of_which_a_statement_is_missing_fails() {
 }
 
 #[test]
-fn whoever_gives_up_a_statement_that_waits_has_failed() {
+fn abandoning_a_waiting_statement_fails_the_transaction() {
     let mut lab = Lab::new();
     assert_eq!(lab.ask(1, 1, "write x 1"), ["c1 1: 1 row"]);
     assert_eq!(lab.ask(2, 1, "write x 2"), [""; 0]);

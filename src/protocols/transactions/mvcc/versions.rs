@@ -239,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn of_several_writes_the_last_one_stands() {
+    fn the_last_of_several_writes_wins() {
         let mut versions = Versions::default();
         let x: Rc<str> = "x".into();
         versions.write(1, &x, Some("1".into()));

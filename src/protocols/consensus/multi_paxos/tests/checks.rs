@@ -122,7 +122,7 @@ fn a_majority_is_counted_within_a_ballot() {
 }
 
 #[test]
-fn what_no_client_asked_breaks_validity() {
+fn an_unrequested_command_violates_validity() {
     let mut stage = Stage::asked(&["put x 1"]);
     stage.accept(&[N2], 1, request("1.1", 1, "put x 1")).accept(&[N2], 2, proposal("1.1", ""));
     assert_eq!(stage.broken(), NOTHING, "a request, and a no-op");
@@ -180,7 +180,7 @@ fn a_ballot_with_two_values_in_a_slot_is_no_ballot_of_one_proposer() {
 }
 
 #[test]
-fn what_is_taken_for_chosen_must_be() {
+fn a_learned_value_must_be_chosen() {
     let mut stage = Stage::new();
     let no_op = proposal("1.1", "");
     stage.accept(&[N1, N2], 1, no_op.clone());
@@ -194,7 +194,7 @@ fn what_is_taken_for_chosen_must_be() {
 }
 
 #[test]
-fn what_is_given_to_start_with_counts_from_the_start() {
+fn given_states_count_from_the_start() {
     let mut stage = Stage::new();
     for state in &mut stage.states {
         let state = Rc::make_mut(state);

@@ -6,7 +6,7 @@ use crate::service::KeyValueOut;
 use crate::sim::protocol::Answer;
 
 #[test]
-fn who_does_not_lead_sends_clients_to_whom_it_knows() {
+fn a_follower_redirects_clients_to_the_known_leader() {
     let mut lab = Lab::new(&[]);
     let seen = lab.request(C1, 1, "put x 1");
     assert_eq!(seen.answers, [(C1, 1, Answer::Redirect(None))]);

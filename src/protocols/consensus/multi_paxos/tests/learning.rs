@@ -20,7 +20,7 @@ fn what_was_accepted_in_the_leaders_ballot_is_what_is_chosen() {
 }
 
 #[test]
-fn of_what_was_accepted_in_another_ballot_it_cannot_be_told() {
+fn a_value_of_another_ballot_is_not_known_to_be_chosen() {
     let mut lab = Lab::new(&[]);
     lab.receive(N2, accept("1.2", 1, "put x 1", 0));
     let seen = lab.receive(N3, heartbeat("2.3", 1));
@@ -35,7 +35,7 @@ fn of_what_was_accepted_in_another_ballot_it_cannot_be_told() {
 }
 
 #[test]
-fn who_is_behind_gets_batches_until_it_is_not() {
+fn a_lagging_server_catches_up_in_batches() {
     let mut teacher = Lab::leader(&[]);
     for number in 1..=5 {
         teacher.request(C1, number, &format!("append x {number}"));

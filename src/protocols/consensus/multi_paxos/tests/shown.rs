@@ -119,7 +119,7 @@ fn open_slots_show_who_has_accepted_them() {
 }
 
 #[test]
-fn all_logs_stand_aligned_with_gaps() {
+fn all_logs_are_aligned_with_gaps() {
     let mut lab = Lab::new(&[]);
     lab.receive(N2, accept("1.2", 2, "put x 1", 0));
     let states: Vec<Rc<State>> =
@@ -136,7 +136,7 @@ fn all_logs_stand_aligned_with_gaps() {
 }
 
 #[test]
-fn messages_show_what_they_say() {
+fn messages_show_their_contents() {
     let paxos = Lab::new(&[]).paxos;
     let found = [(2, proposal("1.2", "put x 1")), (4, proposal("1.2", ""))];
     let cases = [
@@ -182,7 +182,7 @@ fn states_can_be_given() {
 }
 
 #[test]
-fn what_is_given_wrongly_is_said() {
+fn invalid_given_states_are_reported() {
     let cases = [
         ("log 1", "`1` is not a ballot of a server: expected, say, `2.1`"),
         ("log 1.6", "`1.6` is not a ballot of a server: expected, say, `2.1`"),

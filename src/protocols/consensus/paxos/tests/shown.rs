@@ -96,7 +96,7 @@ fn a_rung_is_chosen_before_any_node_knows() {
 }
 
 #[test]
-fn what_nobody_proposed_is_not_valid() {
+fn an_unproposed_value_violates_validity() {
     let mut watched = Watched::new();
     watched.at(N3, |_, state| state.accept(proposal(1, N1, "z")));
     assert_eq!(watched.found(), ["validity"]);

@@ -118,7 +118,7 @@ fn a_leader_ignores_another_of_its_term() {
 }
 
 #[test]
-fn a_majority_of_the_own_term_commits_and_everybody_is_told() {
+fn a_majority_in_the_current_term_commits_and_followers_learn_it() {
     let mut lab = Lab::leader(4, &[1, 2]);
     assert!(lab.receive(N2, success(4, 2, 3)).appends().is_empty());
     assert_eq!(lab.state.commit_index, 0);
@@ -169,7 +169,7 @@ fn entries_flow_without_waiting_once_the_logs_agree() {
 }
 
 #[test]
-fn what_is_lost_is_found_by_the_next_heartbeat() {
+fn the_next_heartbeat_detects_lost_entries() {
     let mut lab = Lab::leader(2, &[]);
     lab.receive(N2, success(2, 0, 1));
     lab.request(C1, 1, "put x 1"); // Lost on its way to n2.

@@ -79,7 +79,7 @@ fn votes_are_gathered_until_a_follower_answers_the_new_leader() {
 }
 
 #[test]
-fn the_newest_entry_is_gathered_for_until_everybody_has_it() {
+fn the_newest_entry_shows_a_quorum_until_all_servers_have_it() {
     let mut lab = Lab::leader(4, &[1, 2]);
     for from in [N2, N3, N4, N5] {
         lab.receive(from, success(4, 2, 3));
@@ -218,7 +218,7 @@ fn figure_7_can_be_given() {
 }
 
 #[test]
-fn what_is_given_wrongly_is_said() {
+fn invalid_given_states_are_reported() {
     let cases = [
         ("log 1 2 1", "terms start at 1 and never decrease along a log: 1 after 2"),
         ("log 0", "terms start at 1 and never decrease along a log: 0 after 1"),

@@ -191,7 +191,7 @@ fn a_crash_leaves_what_is_on_stable_storage() {
 }
 
 #[test]
-fn the_manager_settles_when_everybody_has_handed_over() {
+fn the_manager_settles_after_all_handovers() {
     let mut lab = Lab::new(N1);
     let wish = Wish { member: true, weight: 1 };
     let report = |number, done| Msg::Report(Report { number, done, wish });
