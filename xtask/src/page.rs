@@ -4,6 +4,7 @@ use crate::Stop;
 use crate::arguments::Arguments;
 use crate::run::{self, Failure};
 use crate::setup::PageTools;
+use crate::tools::WASM_TARGET;
 use std::net::TcpListener;
 use std::process::Command;
 
@@ -47,7 +48,7 @@ pub fn serve(mut arguments: Arguments) -> Result<(), Stop> {
     let release = arguments.flag("--release");
     arguments.finish()?;
     refuse_taken(port)?;
-    let tools = PageTools::provide()?;
+    let tools = PageTools::provide_while(|| precompile(release))?;
     // Not `dist/`, so that a page under development is never deployed by mistake.
     let mut trunk = tools.trunk("serve");
     trunk.args(["--dist", "target/serve", "--port", &port.to_string()]);
@@ -57,6 +58,16 @@ pub fn serve(mut arguments: Arguments) -> Result<(), Stop> {
     run::say(&format!("building; the page will be at http://127.0.0.1:{port}/ (Ctrl+C ends it)"));
     run::become_program(&mut trunk)?;
     Ok(())
+}
+
+/// Compiles the page, and the command line that writes its static pages. Installing the tools
+/// leaves processors idle during downloads and linking, and this work fills the gaps.
+fn precompile(release: bool) {
+    let [page, native] = if release { ["page", "release"] } else { ["page-dev", "dev"] };
+    let build = ["build", "--locked", "--package", "interleave", "--profile"];
+    // Errors in the source are ignored here. Trunk reports them, and waits for a change.
+    run::answers("cargo", &[&build[..], &[page, "--target", WASM_TARGET]].concat());
+    run::answers("cargo", &[&build[..], &[native]].concat());
 }
 
 /// Checks that the port is free before the set-up, which can take minutes.

@@ -8,6 +8,7 @@ use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::thread;
 
 /// A copy of the lock file from which `node_modules` was installed. It is inside the folder, so
 /// that both are deleted together.
@@ -25,11 +26,19 @@ pub struct PageTools {
 impl PageTools {
     /// Installs the missing tools for building the page.
     pub fn provide() -> Result<Self, Failure> {
+        PageTools::provide_while(|| {})
+    }
+
+    /// Installs the missing tools, and does `work` meanwhile. `work` may compile for WebAssembly.
+    pub fn provide_while(work: impl FnOnce() + Send) -> Result<Self, Failure> {
         node()?;
         wasm_target()?;
-        let mut directories = tools::provide(&[WASM_BINDGEN, WASM_SPLIT, TRUNK])?;
-        npm_packages()?;
         crates()?;
+        let mut directories = thread::scope(|scope| {
+            scope.spawn(work);
+            npm_packages()?;
+            tools::provide(&[WASM_BINDGEN, WASM_SPLIT, TRUNK])
+        })?;
         let rest = env::var_os("PATH").unwrap_or_default();
         directories.extend(env::split_paths(&rest));
         let path = env::join_paths(directories)

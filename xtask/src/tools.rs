@@ -18,7 +18,7 @@ pub struct CargoTool {
     /// The crate that contains it.
     pub package: &'static str,
     pub version: &'static str,
-    /// Options of `cargo install` that select the features we need.
+    /// Options of `cargo install` that select the features and programs we need.
     features: &'static [&'static str],
     /// How long compiling takes on one core, in minutes.
     minutes: usize,
@@ -28,8 +28,9 @@ pub const TRUNK: CargoTool = CargoTool {
     program: "trunk",
     package: "trunk",
     version: "0.21.14",
-    features: &["--no-default-features", "--features", "rustls"],
-    minutes: 6,
+    // Without TLS: Trunk downloads nothing, and serves only this machine.
+    features: &["--no-default-features"],
+    minutes: 5,
 };
 
 /// Must equal the `wasm-bindgen` in Cargo.lock: the library and the command share a private format.
@@ -38,8 +39,8 @@ pub const WASM_BINDGEN: CargoTool = CargoTool {
     package: "wasm-bindgen-cli",
     version: "0.2.129",
     // TLS is for its test runner alone.
-    features: &["--no-default-features"],
-    minutes: 3,
+    features: &["--no-default-features", "--bin", "wasm-bindgen"],
+    minutes: 2,
 };
 
 /// Moves protocol engines into files of their own.
@@ -66,7 +67,7 @@ pub const NODE_MAJOR_MIN: u32 = 20;
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// How long the first build of the page takes on one core, with all its libraries, in minutes.
-const PAGE_MINUTES: usize = 10;
+const PAGE_MINUTES: usize = 6;
 
 /// Settings that halve the time of `cargo install`. The tools are fast enough without optimization.
 const QUICK_BUILD: [(&str, &str); 3] = [
