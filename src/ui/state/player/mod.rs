@@ -5,51 +5,40 @@
 //! shows.
 
 mod narrator;
+mod playback;
+mod scene;
 
 use std::rc::Rc;
 use std::task::Poll;
 
 use narrator::Narration;
+use playback::Glide;
+use scene::Pictures;
 
-use super::describe as tell;
 use super::editor::Sheet;
 use super::query::Query;
-use super::scene::{BranchRow, Caption, Captions, Scene, Shot};
-use super::seek::{AT_ONCE, Progress, Seek, Slice, Stage, no_room};
+use super::scene::Shot;
+use super::seek::{AT_ONCE, Progress, Seek, Slice, Stage};
 use super::source::{Shared, Source};
-use crate::draw::{
-    self,
-    scene::{FLIGHTS_MAX, refresh},
-};
 use crate::order::SortedMap;
-use crate::scenario::commentary::Commentary;
 use crate::scenario::limits::MAX_TIME;
 use crate::scenario::link::Position;
-use crate::service::ServiceInfo;
 use crate::sim::action::Action;
-use crate::sim::explain;
 use crate::sim::memory;
-use crate::sim::session::{Flight, Mark, NodeShot, Session};
+use crate::sim::session::{Mark, NodeShot, Session};
 use crate::sim::tally::{Ledger, Tally};
 use crate::sim::trace::Event;
 use crate::sim::trail::Search;
 use crate::sim::tree::{BranchId, Tree};
-use crate::ui::hooks::number::between;
-use crate::view::{MILLISECOND, Panel, Time};
+use crate::view::{MILLISECOND, Time};
 
 /// The maximum number of events that follow at once from an action in a run without a clock.
 const SETTLE_MOST: u64 = 4_000;
-/// The digest covers the whole state. For a longer run it would take longer than a frame.
-const DIGEST_MOST: u64 = 100_000;
 /// While a run plays, long lists are updated only after this many times the duration of an update.
 pub const REST: f64 = 20.0;
 /// The maximum number of events that are computed again to count the costs of calls or to place
 /// captions.
 pub(super) const COUNT_WORK: u64 = 2_000;
-/// The duration of the animation after a step, in milliseconds.
-const GLIDE_MS: f64 = 240.0;
-/// Steps over more events than this are not animated, because the eye could not follow.
-const GLIDE_MOST: i64 = 20;
 /// The speeds that the user can choose, in virtual seconds per second.
 pub const SPEEDS: &[(&str, f64)] = &[
     ("0.01", 0.01),
@@ -115,32 +104,6 @@ pub struct Kept {
     source: Rc<Source>,
     labels: SortedMap<u32, Rc<str>>,
     stop_at: Option<Time>,
-}
-
-/// The protocol's pictures that compare all servers.
-#[derive(Default)]
-struct Pictures {
-    panels: Rc<Vec<Panel>>,
-    /// True if a node has changed since.
-    stale: bool,
-    /// The time until which they are recent enough while the run plays.
-    until: f64,
-}
-
-/// The animation of the picture from one position to the next.
-struct Glide {
-    from: f64,
-    to: f64,
-    part: f64,
-    arriving: Vec<Flight>,
-}
-
-/// The result of a frame.
-pub struct Advance {
-    /// Whether anything but the time has changed.
-    pub changed: bool,
-    /// Whether another frame is needed.
-    pub more: bool,
 }
 
 impl Player {
@@ -381,173 +344,6 @@ impl Player {
         self.locked = !query.edit;
     }
 
-    /// The displayed time, in microseconds. It also changes between two events.
-    pub fn shown(&self) -> f64 {
-        match &self.glide {
-            Some(glide) => {
-                let part = glide.part * (2.0 - glide.part);
-                glide.from + (glide.to - glide.from) * part
-            }
-            None => self.session().now() as f64 + self.carry,
-        }
-    }
-
-    /// The messages that the last step delivered, during its animation.
-    pub fn arriving(&self) -> &[Flight] {
-        self.glide.as_ref().map_or(&[], |glide| &glide.arriving)
-    }
-
-    /// Advances playback by `dt_ms` milliseconds of real time.
-    pub fn advance(&mut self, dt_ms: f64) -> Advance {
-        let slice = Slice::begin(self.clock);
-        if self.seeking() {
-            let changed = self.approach(&slice);
-            return Advance { changed, more: !changed || self.playing };
-        }
-        if let Some(glide) = &mut self.glide {
-            glide.part += dt_ms / GLIDE_MS;
-            if glide.part >= 1.0 {
-                self.glide = None;
-            }
-        }
-        let changed = self.playing
-            && match self.narrated() {
-                true => self.play_narrated(dt_ms, &slice),
-                false => self.play_on(dt_ms, &slice),
-            };
-        let recalled = self.recall(&slice);
-        // A caption that waits for the reader needs no frames.
-        let more = self.moving() && !self.waits_for_reader() || self.missing().is_some();
-        Advance { changed: changed || recalled, more }
-    }
-
-    /// Continues playback. Returns true if anything but the time has changed.
-    fn play_on(&mut self, dt_ms: f64, slice: &Slice) -> bool {
-        let told = self.told();
-        let ahead = dt_ms * 1_000.0 * self.speed + self.carry;
-        let whole = ahead.floor();
-        self.carry = ahead - whole;
-        let mut until = self.session().now() + whole as u64;
-        // No link or text can contain a later time than the maximum.
-        let end = self.stop_at.unwrap_or(MAX_TIME);
-        let stop = until >= end;
-        if stop {
-            until = end.max(self.session().now());
-        }
-        let before = self.done();
-        let session = self.tree.session_mut();
-        let mut there = false;
-        while !there && !slice.over() {
-            there = session.run_to(until, AT_ONCE) < AT_ONCE;
-            if !memory::has_room(session) {
-                self.failure = Some(no_room(session.now()));
-                self.pause();
-                return true;
-            }
-        }
-        let stepped = self.done() != before;
-        let quiet = !stepped && self.session_mut().next_at().is_none();
-        let idle = quiet && !self.has_caption_ahead();
-        let stop = stop && there;
-        if stop || idle {
-            self.stop_at = self.stop_at.filter(|_| !stop);
-            self.end();
-        }
-        stepped || stop || idle || told != self.told()
-    }
-
-    /// Stops at the end, or starts again if the run is looped.
-    pub(super) fn end(&mut self) {
-        self.pause();
-        if self.looped {
-            self.begin_again();
-            self.read_first();
-        }
-    }
-
-    /// Plays from the start, if the run has any events.
-    fn begin_again(&mut self) {
-        self.session_mut().seek(0);
-        self.stop_at = self.source.until;
-        self.playing = self.session_mut().next_at().is_some();
-    }
-
-    /// Starts playback. Returns false if the run has no further events.
-    pub fn play(&mut self) -> bool {
-        if self.poster {
-            self.stand();
-            self.begin_again();
-            self.read_first();
-            return self.playing;
-        }
-        if self.looped && self.stop_at.is_none_or(|stop| stop <= self.session().now()) {
-            self.begin_again();
-            return self.playing;
-        }
-        self.stand();
-        let more = self.session_mut().next_at().is_some_and(|at| at <= MAX_TIME)
-            || self.has_caption_ahead();
-        self.playing = more;
-        if self.stop_at.is_some_and(|stop| stop <= self.session().now()) {
-            self.stop_at = None;
-        }
-        more
-    }
-
-    /// The run continues as long as it is watched.
-    pub fn go_on(&mut self) {
-        self.stop_at = None;
-    }
-
-    /// Pauses playback.
-    pub fn pause(&mut self) {
-        self.playing = false;
-        self.carry = 0.0;
-        self.replan();
-    }
-
-    /// Goes that many events forward, or back if negative.
-    pub fn step(&mut self, count: i64) {
-        if count < 0 {
-            let count = count.unsigned_abs();
-            let (step, pair) = (self.session().step_count(), self.session().beside().is_some());
-            let back =
-                if pair { Stage::Back(count) } else { Stage::Step(step.saturating_sub(count)) };
-            return self.go(vec![back]);
-        }
-        if count > GLIDE_MOST {
-            return self.go(vec![Stage::Events(count.unsigned_abs(), Time::MAX)]);
-        }
-        let (from, slice) = (self.shown(), Slice::begin(self.clock));
-        self.stand();
-        let flying = self.session().oldest_flights(FLIGHTS_MAX);
-        for done in 0..count.unsigned_abs() {
-            if slice.over() {
-                let rest = count.unsigned_abs() - done;
-                return self.go(vec![Stage::Events(rest, Time::MAX)]);
-            }
-            if !self.session_mut().step() {
-                break;
-            }
-        }
-        self.begin_glide(from, &flying);
-    }
-
-    fn begin_glide(&mut self, from: f64, flying: &[Flight]) {
-        let to = self.session().now();
-        if !self.smooth || (to as f64) <= from {
-            self.glide = None;
-            return;
-        }
-        let still = self.session().oldest_flights(FLIGHTS_MAX);
-        let still: Vec<_> = still.iter().map(|flight| flight.name).collect();
-        let arrived = |flight: &&Flight| {
-            flight.due_at.is_some_and(|due| due <= to) && !still.contains(&flight.name)
-        };
-        let arriving = flying.iter().filter(arrived).cloned().collect();
-        self.glide = Some(Glide { from, to: to as f64, part: 0.0, arriving });
-    }
-
     /// Seeks a step, which may be after the last known one.
     pub fn seek(&mut self, step: u64) {
         self.go(Seek::to_step(step, self.session().head()));
@@ -619,52 +415,10 @@ impl Player {
         self.forget_looks();
     }
 
-    /// The costs of both runs up to now, in their order.
-    pub fn tallies(&mut self) -> [Tally; 2] {
-        let begin = (self.clock)();
-        if self.playing && begin < self.tallies.0 {
-            return self.tallies.1.clone();
-        }
-        let lane = self.lane();
-        let session = self.tree.session_mut();
-        let mine = Tally::with(session, &mut self.ledgers[lane], COUNT_WORK);
-        let other = session.beside_mut();
-        let other = other.map(|run| Tally::with(run, &mut self.ledgers[1 - lane], COUNT_WORK));
-        let other = other.unwrap_or_default();
-        let tallies = if lane == 0 { [mine, other] } else { [other, mine] };
-        let end = (self.clock)();
-        self.tallies = (end + REST * (end - begin), tallies.clone());
-        tallies
-    }
-
     /// The number of events so far, in both runs together.
     pub(super) fn done(&self) -> u64 {
         let beside = self.session().beside().map_or(0, |run| run.step_count());
         self.session().step_count() + beside
-    }
-
-    /// The speed of playback.
-    pub fn speed(&self) -> f64 {
-        self.speed
-    }
-
-    /// The name of the speed.
-    pub fn speed_name(&self) -> &'static str {
-        let near = SPEEDS.iter().rev().find(|(_, speed)| *speed <= self.speed + 1e-9);
-        near.map_or(SPEEDS[0].0, |(name, _)| name)
-    }
-
-    /// Sets the speed of playback.
-    pub fn set_speed(&mut self, speed: f64) {
-        self.speed = between(speed, SPEEDS[0].1, SPEEDS[SPEEDS.len() - 1].1);
-        self.set_narrated(false);
-    }
-
-    /// Changes to the next slower or faster of [`SPEEDS`].
-    pub fn shift_speed(&mut self, by: i32) {
-        let at = SPEEDS.iter().position(|(_, speed)| *speed >= self.speed - 1e-9);
-        let at = at.unwrap_or(SPEEDS.len() - 1) as i32 + by;
-        self.set_speed(SPEEDS[at.clamp(0, SPEEDS.len() as i32 - 1) as usize].1);
     }
 
     /// Takes an action on the run. Returns true if it started a branch.
@@ -730,202 +484,4 @@ impl Player {
         self.ledgers = Default::default();
         self.sheet = None;
     }
-
-    /// The state that the page shows.
-    pub fn scene(&mut self, service: &'static ServiceInfo) -> Scene {
-        self.refresh_shots();
-        let event = self.present_event();
-        let caption = self.caption();
-        let captions = self.caption_state();
-        let branches = self.branch_rows();
-        let marks = self.marks();
-        let (playing, poster) = (self.playing, self.poster);
-        let seeking = self.seeking();
-        let speed = self.speed;
-        let locked = self.locked;
-        let title = self.source.title.clone();
-        let session = self.tree.session_mut();
-        let more = session.next_at().is_some();
-        let short = session.step_count() <= DIGEST_MOST;
-        let digest = (!playing && short).then(|| session.digest());
-        let beside = session.beside().map(|run| {
-            look(run, &mut self.beside, &mut self.pictures[1], playing.then_some(self.clock));
-            let looked = (&self.beside[..], &self.pictures[1].panels);
-            Rc::new(Scene { playing, ..seen(run, service, title.clone(), looked) })
-        });
-        Scene {
-            playing,
-            poster,
-            seeking,
-            locked,
-            speed,
-            more,
-            before: self.before.as_ref().map(|(_, shot)| shot.clone()),
-            event,
-            marks,
-            caption,
-            captions,
-            branches,
-            digest,
-            lane: session.lane(),
-            beside,
-            ..seen(session, service, title, (&self.shots, &self.pictures[0].panels))
-        }
-    }
-
-    /// The marks of the present branch. They only grow: most frames add none.
-    fn marks(&mut self) -> Rc<Vec<Mark>> {
-        let branch = self.branch();
-        let known = self.tree.session().marks();
-        let same = self.marks.1.len() == known.len() && self.marks.1.last() == known.last();
-        if self.marks.0 != branch || !same {
-            self.marks = (branch, Rc::new(known.to_vec()));
-        }
-        self.marks.1.clone()
-    }
-
-    /// Reads the state of every node, and keeps the pointers of those that have not changed.
-    fn refresh_shots(&mut self) {
-        let step = self.session().step_count();
-        let clock = self.playing.then_some(self.clock);
-        let changed = look(self.tree.session(), &mut self.shots, &mut self.pictures[0], clock);
-        if self.playing {
-            if let Some(shot) = changed {
-                self.before = Some((step, shot.0));
-            }
-            return;
-        }
-        if self.before.as_ref().is_some_and(|(at, _)| *at == step) {
-            return;
-        }
-        self.before = self.look_back(step).map(|shot| (step, Rc::new(shot)));
-    }
-
-    /// The state of the last event's node before the event.
-    fn look_back(&mut self, step: u64) -> Option<NodeShot> {
-        let session = self.tree.session_mut();
-        let event = session.event(step)?;
-        let node = event.node?;
-        if !session.recall(step - 1, &mut 0) {
-            self.wanted = Some(step - 1);
-            return None;
-        }
-        let now = session.now();
-        session.seek(step - 1);
-        let shot = session.node(node);
-        session.seek(step);
-        if now > session.now() {
-            session.run_to(now, u64::MAX);
-        }
-        Some(shot)
-    }
-
-    fn present_event(&mut self) -> Option<Rc<Event>> {
-        let session = self.tree.session_mut();
-        let step = session.step_count();
-        if step == 0 { None } else { session.event(step) }
-    }
-
-    /// The author's caption at this time, or else a description of the last notable event.
-    fn caption(&mut self) -> Option<Caption> {
-        let now = self.session().now();
-        // After an intervention, the author's captions may no longer be true.
-        let script = &self.session().setup().script;
-        let own = script.iter().any(|done| done.recorded && done.moment.at <= now);
-        let written = self.source.says.iter().rev().find(|(at, _)| *at <= now);
-        if let Some((_, text)) = written.filter(|_| !own) {
-            return Some(Caption { text: text.clone(), written: true });
-        }
-        let session = self.tree.session_mut();
-        let (info, names) = (session.info(), session.names());
-        let event = explain::latest(session);
-        let covers = |span: &&Commentary| event.as_ref().is_none_or(|event| event.at <= span.until);
-        let comments = self.commentary().filter(covers).map_or(&[][..], |span| &span.captions);
-        let text = match comments.iter().rfind(|(at, _)| *at <= now) {
-            Some((_, text)) => text.clone(),
-            None => tell::told(&*event?, info, names).into(),
-        };
-        Some(Caption { text, written: false })
-    }
-
-    fn branch_rows(&self) -> Vec<BranchRow> {
-        let branches = self.tree.branches();
-        let mut rows = Vec::with_capacity(branches.len());
-        self.push_branches(None, 0, &mut rows);
-        rows
-    }
-
-    fn push_branches(&self, parent: Option<BranchId>, depth: u32, rows: &mut Vec<BranchRow>) {
-        for branch in self.tree.branches() {
-            if branch.parent.map(|(from, _)| from) != parent {
-                continue;
-            }
-            let label = self.labels.get(&branch.id.0).cloned();
-            rows.push(BranchRow {
-                id: branch.id,
-                depth,
-                parent,
-                from: branch.parent.map(|(_, step)| step),
-                label: label.unwrap_or_else(|| "original run".into()),
-                head: branch.session.head(),
-                current: branch.id == self.tree.current(),
-            });
-            self.push_branches(Some(branch.id), depth + 1, rows);
-        }
-    }
-}
-
-/// The visible state of a single run.
-#[inline(never)]
-fn seen(
-    session: &dyn Session,
-    service: &'static ServiceInfo,
-    title: Rc<str>,
-    (shots, pictures): (&[Shot], &Rc<Vec<Panel>>),
-) -> Scene {
-    let flags = &session.setup().params.flaws;
-    let flaws = session.info().flaws.iter().zip(flags).filter(|(_, on)| **on);
-    Scene {
-        seen: draw::Scene::new(session, title, shots.to_vec(), pictures.clone()),
-        service,
-        head: session.head(),
-        playing: false,
-        poster: false,
-        seeking: false,
-        manual: session.setup().manual,
-        locked: false,
-        speed: 0.0,
-        more: false,
-        before: None,
-        event: None,
-        marks: Rc::default(),
-        caption: None,
-        captions: Captions::default(),
-        branches: Vec::new(),
-        digest: None,
-        flaws: flaws.map(|(flaw, _)| flaw.id).collect(),
-        lane: 0,
-        beside: None,
-    }
-}
-
-/// Reads the state of every node, and the pictures of all servers if any node has changed. Returns
-/// the old state of a changed node. `clock` is given while the run plays: then large pictures are
-/// updated rarely.
-fn look(
-    session: &dyn Session,
-    shots: &mut Vec<Shot>,
-    pictures: &mut Pictures,
-    clock: Option<fn() -> f64>,
-) -> Option<Shot> {
-    let old = shots.clone();
-    let changed = refresh(shots, session);
-    pictures.stale |= *shots != old;
-    let begin = clock.map_or(f64::INFINITY, |clock| clock());
-    if pictures.stale && begin >= pictures.until {
-        pictures.panels = Rc::new(session.picture());
-        pictures.stale = false;
-        pictures.until = clock.map_or(0.0, |clock| clock() + REST * (clock() - begin));
-    }
-    changed
 }

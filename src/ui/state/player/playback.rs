@@ -1,0 +1,224 @@
+//! Playback: play, pause, single steps and the speed.
+
+use super::{Player, SPEEDS};
+use crate::draw::scene::FLIGHTS_MAX;
+use crate::scenario::limits::MAX_TIME;
+use crate::sim::memory;
+use crate::sim::session::Flight;
+use crate::ui::hooks::number::between;
+use crate::ui::state::seek::{AT_ONCE, Slice, Stage, no_room};
+use crate::view::Time;
+
+/// The duration of the animation after a step, in milliseconds.
+const GLIDE_MS: f64 = 240.0;
+/// Steps over more events than this are not animated, because the eye could not follow.
+const GLIDE_MOST: i64 = 20;
+
+/// The animation of the picture from one position to the next.
+pub(super) struct Glide {
+    from: f64,
+    to: f64,
+    part: f64,
+    arriving: Vec<Flight>,
+}
+
+/// The result of a frame.
+pub struct Advance {
+    /// Whether anything but the time has changed.
+    pub changed: bool,
+    /// Whether another frame is needed.
+    pub more: bool,
+}
+
+impl Player {
+    /// The displayed time, in microseconds. It also changes between two events.
+    pub fn shown(&self) -> f64 {
+        match &self.glide {
+            Some(glide) => {
+                let part = glide.part * (2.0 - glide.part);
+                glide.from + (glide.to - glide.from) * part
+            }
+            None => self.session().now() as f64 + self.carry,
+        }
+    }
+
+    /// The messages that the last step delivered, during its animation.
+    pub fn arriving(&self) -> &[Flight] {
+        self.glide.as_ref().map_or(&[], |glide| &glide.arriving)
+    }
+
+    /// Advances playback by `dt_ms` milliseconds of real time.
+    pub fn advance(&mut self, dt_ms: f64) -> Advance {
+        let slice = Slice::begin(self.clock);
+        if self.seeking() {
+            let changed = self.approach(&slice);
+            return Advance { changed, more: !changed || self.playing };
+        }
+        if let Some(glide) = &mut self.glide {
+            glide.part += dt_ms / GLIDE_MS;
+            if glide.part >= 1.0 {
+                self.glide = None;
+            }
+        }
+        let changed = self.playing
+            && match self.narrated() {
+                true => self.play_narrated(dt_ms, &slice),
+                false => self.play_on(dt_ms, &slice),
+            };
+        let recalled = self.recall(&slice);
+        // A caption that waits for the reader needs no frames.
+        let more = self.moving() && !self.waits_for_reader() || self.missing().is_some();
+        Advance { changed: changed || recalled, more }
+    }
+
+    /// Continues playback. Returns true if anything but the time has changed.
+    fn play_on(&mut self, dt_ms: f64, slice: &Slice) -> bool {
+        let told = self.told();
+        let ahead = dt_ms * 1_000.0 * self.speed + self.carry;
+        let whole = ahead.floor();
+        self.carry = ahead - whole;
+        let mut until = self.session().now() + whole as u64;
+        // No link or text can contain a later time than the maximum.
+        let end = self.stop_at.unwrap_or(MAX_TIME);
+        let stop = until >= end;
+        if stop {
+            until = end.max(self.session().now());
+        }
+        let before = self.done();
+        let session = self.tree.session_mut();
+        let mut there = false;
+        while !there && !slice.over() {
+            there = session.run_to(until, AT_ONCE) < AT_ONCE;
+            if !memory::has_room(session) {
+                self.failure = Some(no_room(session.now()));
+                self.pause();
+                return true;
+            }
+        }
+        let stepped = self.done() != before;
+        let quiet = !stepped && self.session_mut().next_at().is_none();
+        let idle = quiet && !self.has_caption_ahead();
+        let stop = stop && there;
+        if stop || idle {
+            self.stop_at = self.stop_at.filter(|_| !stop);
+            self.end();
+        }
+        stepped || stop || idle || told != self.told()
+    }
+
+    /// Stops at the end, or starts again if the run is looped.
+    pub(super) fn end(&mut self) {
+        self.pause();
+        if self.looped {
+            self.begin_again();
+            self.read_first();
+        }
+    }
+
+    /// Plays from the start, if the run has any events.
+    fn begin_again(&mut self) {
+        self.session_mut().seek(0);
+        self.stop_at = self.source.until;
+        self.playing = self.session_mut().next_at().is_some();
+    }
+
+    /// Starts playback. Returns false if the run has no further events.
+    pub fn play(&mut self) -> bool {
+        if self.poster {
+            self.stand();
+            self.begin_again();
+            self.read_first();
+            return self.playing;
+        }
+        if self.looped && self.stop_at.is_none_or(|stop| stop <= self.session().now()) {
+            self.begin_again();
+            return self.playing;
+        }
+        self.stand();
+        let more = self.session_mut().next_at().is_some_and(|at| at <= MAX_TIME)
+            || self.has_caption_ahead();
+        self.playing = more;
+        if self.stop_at.is_some_and(|stop| stop <= self.session().now()) {
+            self.stop_at = None;
+        }
+        more
+    }
+
+    /// The run continues as long as it is watched.
+    pub fn go_on(&mut self) {
+        self.stop_at = None;
+    }
+
+    /// Pauses playback.
+    pub fn pause(&mut self) {
+        self.playing = false;
+        self.carry = 0.0;
+        self.replan();
+    }
+
+    /// Goes that many events forward, or back if negative.
+    pub fn step(&mut self, count: i64) {
+        if count < 0 {
+            let count = count.unsigned_abs();
+            let (step, pair) = (self.session().step_count(), self.session().beside().is_some());
+            let back =
+                if pair { Stage::Back(count) } else { Stage::Step(step.saturating_sub(count)) };
+            return self.go(vec![back]);
+        }
+        if count > GLIDE_MOST {
+            return self.go(vec![Stage::Events(count.unsigned_abs(), Time::MAX)]);
+        }
+        let (from, slice) = (self.shown(), Slice::begin(self.clock));
+        self.stand();
+        let flying = self.session().oldest_flights(FLIGHTS_MAX);
+        for done in 0..count.unsigned_abs() {
+            if slice.over() {
+                let rest = count.unsigned_abs() - done;
+                return self.go(vec![Stage::Events(rest, Time::MAX)]);
+            }
+            if !self.session_mut().step() {
+                break;
+            }
+        }
+        self.begin_glide(from, &flying);
+    }
+
+    fn begin_glide(&mut self, from: f64, flying: &[Flight]) {
+        let to = self.session().now();
+        if !self.smooth || (to as f64) <= from {
+            self.glide = None;
+            return;
+        }
+        let still = self.session().oldest_flights(FLIGHTS_MAX);
+        let still: Vec<_> = still.iter().map(|flight| flight.name).collect();
+        let arrived = |flight: &&Flight| {
+            flight.due_at.is_some_and(|due| due <= to) && !still.contains(&flight.name)
+        };
+        let arriving = flying.iter().filter(arrived).cloned().collect();
+        self.glide = Some(Glide { from, to: to as f64, part: 0.0, arriving });
+    }
+
+    /// The speed of playback.
+    pub fn speed(&self) -> f64 {
+        self.speed
+    }
+
+    /// The name of the speed.
+    pub fn speed_name(&self) -> &'static str {
+        let near = SPEEDS.iter().rev().find(|(_, speed)| *speed <= self.speed + 1e-9);
+        near.map_or(SPEEDS[0].0, |(name, _)| name)
+    }
+
+    /// Sets the speed of playback.
+    pub fn set_speed(&mut self, speed: f64) {
+        self.speed = between(speed, SPEEDS[0].1, SPEEDS[SPEEDS.len() - 1].1);
+        self.set_narrated(false);
+    }
+
+    /// Changes to the next slower or faster of [`SPEEDS`].
+    pub fn shift_speed(&mut self, by: i32) {
+        let at = SPEEDS.iter().position(|(_, speed)| *speed >= self.speed - 1e-9);
+        let at = at.unwrap_or(SPEEDS.len() - 1) as i32 + by;
+        self.set_speed(SPEEDS[at.clamp(0, SPEEDS.len() as i32 - 1) as usize].1);
+    }
+}

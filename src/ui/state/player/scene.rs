@@ -1,0 +1,247 @@
+//! Builds the [`Scene`] of the current position, and reuses the parts that have not changed.
+
+use std::rc::Rc;
+
+use super::{COUNT_WORK, Player, REST};
+use crate::draw::{self, scene::refresh};
+use crate::scenario::commentary::Commentary;
+use crate::service::ServiceInfo;
+use crate::sim::explain;
+use crate::sim::session::{Mark, NodeShot, Session};
+use crate::sim::tally::Tally;
+use crate::sim::trace::Event;
+use crate::sim::tree::BranchId;
+use crate::ui::state::describe as tell;
+use crate::ui::state::scene::{BranchRow, Caption, Captions, Scene, Shot};
+use crate::view::Panel;
+
+/// The digest covers the whole state. For a longer run it would take longer than a frame.
+const DIGEST_MOST: u64 = 100_000;
+
+/// The protocol's pictures that compare all servers.
+#[derive(Default)]
+pub(super) struct Pictures {
+    panels: Rc<Vec<Panel>>,
+    /// True if a node has changed since.
+    stale: bool,
+    /// The time until which they are recent enough while the run plays.
+    until: f64,
+}
+
+impl Player {
+    /// The state that the page shows.
+    pub fn scene(&mut self, service: &'static ServiceInfo) -> Scene {
+        self.refresh_shots();
+        let event = self.present_event();
+        let caption = self.caption();
+        let captions = self.caption_state();
+        let branches = self.branch_rows();
+        let marks = self.marks();
+        let (playing, poster) = (self.playing, self.poster);
+        let seeking = self.seeking();
+        let speed = self.speed;
+        let locked = self.locked;
+        let title = self.source.title.clone();
+        let session = self.tree.session_mut();
+        let more = session.next_at().is_some();
+        let short = session.step_count() <= DIGEST_MOST;
+        let digest = (!playing && short).then(|| session.digest());
+        let beside = session.beside().map(|run| {
+            look(run, &mut self.beside, &mut self.pictures[1], playing.then_some(self.clock));
+            let looked = (&self.beside[..], &self.pictures[1].panels);
+            Rc::new(Scene { playing, ..seen(run, service, title.clone(), looked) })
+        });
+        Scene {
+            playing,
+            poster,
+            seeking,
+            locked,
+            speed,
+            more,
+            before: self.before.as_ref().map(|(_, shot)| shot.clone()),
+            event,
+            marks,
+            caption,
+            captions,
+            branches,
+            digest,
+            lane: session.lane(),
+            beside,
+            ..seen(session, service, title, (&self.shots, &self.pictures[0].panels))
+        }
+    }
+
+    /// The costs of both runs up to now, in their order.
+    pub fn tallies(&mut self) -> [Tally; 2] {
+        let begin = (self.clock)();
+        if self.playing && begin < self.tallies.0 {
+            return self.tallies.1.clone();
+        }
+        let lane = self.lane();
+        let session = self.tree.session_mut();
+        let mine = Tally::with(session, &mut self.ledgers[lane], COUNT_WORK);
+        let other = session.beside_mut();
+        let other = other.map(|run| Tally::with(run, &mut self.ledgers[1 - lane], COUNT_WORK));
+        let other = other.unwrap_or_default();
+        let tallies = if lane == 0 { [mine, other] } else { [other, mine] };
+        let end = (self.clock)();
+        self.tallies = (end + REST * (end - begin), tallies.clone());
+        tallies
+    }
+
+    /// The marks of the present branch. They only grow: most frames add none.
+    fn marks(&mut self) -> Rc<Vec<Mark>> {
+        let branch = self.branch();
+        let known = self.tree.session().marks();
+        let same = self.marks.1.len() == known.len() && self.marks.1.last() == known.last();
+        if self.marks.0 != branch || !same {
+            self.marks = (branch, Rc::new(known.to_vec()));
+        }
+        self.marks.1.clone()
+    }
+
+    /// Reads the state of every node, and keeps the pointers of those that have not changed.
+    fn refresh_shots(&mut self) {
+        let step = self.session().step_count();
+        let clock = self.playing.then_some(self.clock);
+        let changed = look(self.tree.session(), &mut self.shots, &mut self.pictures[0], clock);
+        if self.playing {
+            if let Some(shot) = changed {
+                self.before = Some((step, shot.0));
+            }
+            return;
+        }
+        if self.before.as_ref().is_some_and(|(at, _)| *at == step) {
+            return;
+        }
+        self.before = self.look_back(step).map(|shot| (step, Rc::new(shot)));
+    }
+
+    /// The state of the last event's node before the event.
+    fn look_back(&mut self, step: u64) -> Option<NodeShot> {
+        let session = self.tree.session_mut();
+        let event = session.event(step)?;
+        let node = event.node?;
+        if !session.recall(step - 1, &mut 0) {
+            self.wanted = Some(step - 1);
+            return None;
+        }
+        let now = session.now();
+        session.seek(step - 1);
+        let shot = session.node(node);
+        session.seek(step);
+        if now > session.now() {
+            session.run_to(now, u64::MAX);
+        }
+        Some(shot)
+    }
+
+    pub(super) fn present_event(&mut self) -> Option<Rc<Event>> {
+        let session = self.tree.session_mut();
+        let step = session.step_count();
+        if step == 0 { None } else { session.event(step) }
+    }
+
+    /// The author's caption at this time, or else a description of the last notable event.
+    fn caption(&mut self) -> Option<Caption> {
+        let now = self.session().now();
+        // After an intervention, the author's captions may no longer be true.
+        let script = &self.session().setup().script;
+        let own = script.iter().any(|done| done.recorded && done.moment.at <= now);
+        let written = self.source.says.iter().rev().find(|(at, _)| *at <= now);
+        if let Some((_, text)) = written.filter(|_| !own) {
+            return Some(Caption { text: text.clone(), written: true });
+        }
+        let session = self.tree.session_mut();
+        let (info, names) = (session.info(), session.names());
+        let event = explain::latest(session);
+        let covers = |span: &&Commentary| event.as_ref().is_none_or(|event| event.at <= span.until);
+        let comments = self.commentary().filter(covers).map_or(&[][..], |span| &span.captions);
+        let text = match comments.iter().rfind(|(at, _)| *at <= now) {
+            Some((_, text)) => text.clone(),
+            None => tell::told(&*event?, info, names).into(),
+        };
+        Some(Caption { text, written: false })
+    }
+
+    fn branch_rows(&self) -> Vec<BranchRow> {
+        let branches = self.tree.branches();
+        let mut rows = Vec::with_capacity(branches.len());
+        self.push_branches(None, 0, &mut rows);
+        rows
+    }
+
+    fn push_branches(&self, parent: Option<BranchId>, depth: u32, rows: &mut Vec<BranchRow>) {
+        for branch in self.tree.branches() {
+            if branch.parent.map(|(from, _)| from) != parent {
+                continue;
+            }
+            let label = self.labels.get(&branch.id.0).cloned();
+            rows.push(BranchRow {
+                id: branch.id,
+                depth,
+                parent,
+                from: branch.parent.map(|(_, step)| step),
+                label: label.unwrap_or_else(|| "original run".into()),
+                head: branch.session.head(),
+                current: branch.id == self.tree.current(),
+            });
+            self.push_branches(Some(branch.id), depth + 1, rows);
+        }
+    }
+}
+
+/// The visible state of a single run.
+#[inline(never)]
+fn seen(
+    session: &dyn Session,
+    service: &'static ServiceInfo,
+    title: Rc<str>,
+    (shots, pictures): (&[Shot], &Rc<Vec<Panel>>),
+) -> Scene {
+    let flags = &session.setup().params.flaws;
+    let flaws = session.info().flaws.iter().zip(flags).filter(|(_, on)| **on);
+    Scene {
+        seen: draw::Scene::new(session, title, shots.to_vec(), pictures.clone()),
+        service,
+        head: session.head(),
+        playing: false,
+        poster: false,
+        seeking: false,
+        manual: session.setup().manual,
+        locked: false,
+        speed: 0.0,
+        more: false,
+        before: None,
+        event: None,
+        marks: Rc::default(),
+        caption: None,
+        captions: Captions::default(),
+        branches: Vec::new(),
+        digest: None,
+        flaws: flaws.map(|(flaw, _)| flaw.id).collect(),
+        lane: 0,
+        beside: None,
+    }
+}
+
+/// Reads the state of every node, and the pictures of all servers if any node has changed. Returns
+/// the old state of a changed node. `clock` is given while the run plays: then large pictures are
+/// updated rarely.
+fn look(
+    session: &dyn Session,
+    shots: &mut Vec<Shot>,
+    pictures: &mut Pictures,
+    clock: Option<fn() -> f64>,
+) -> Option<Shot> {
+    let old = shots.clone();
+    let changed = refresh(shots, session);
+    pictures.stale |= *shots != old;
+    let begin = clock.map_or(f64::INFINITY, |clock| clock());
+    if pictures.stale && begin >= pictures.until {
+        pictures.panels = Rc::new(session.picture());
+        pictures.stale = false;
+        pictures.until = clock.map_or(0.0, |clock| clock() + REST * (clock() - begin));
+    }
+    changed
+}
