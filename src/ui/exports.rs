@@ -44,12 +44,14 @@ fn answer(store: &Store, name: &str, given: [JsValue; 3]) -> JsValue {
         }
         "bench" => return bench(&word(0), &word(1), number(2)).into(),
         "frames" => return store.frame_count().into(),
-        "text" => return store.ask(|player| player.text()).into(),
-        "flights" => return store.ask(|player| player.session().flights().len() as f64).into(),
-        "memory" => return store.ask(|player| player.session().memory() as f64).into(),
+        "text" => return store.with_player(|player| player.text()).into(),
+        "flights" => {
+            return store.with_player(|player| player.session().flights().len() as f64).into();
+        }
+        "memory" => return store.with_player(|player| player.session().memory() as f64).into(),
         "seek" => {
             let before = browser::now_ms();
-            store.ask(|player| player.seek(number(0) as u64));
+            store.with_player(|player| player.seek(number(0) as u64));
             let spent = browser::now_ms() - before;
             // A long seek continues in the next frames.
             store.request_frame();

@@ -1,28 +1,28 @@
 //! Keyboard shortcuts: one table for the handler and the help.
 
 use crate::sim::action::Action;
-use crate::ui::state::arrange::{Wish as Stage, ZOOM};
+use crate::ui::state::analysis::Jump;
+use crate::ui::state::arrange::{StageCommand, ZOOM};
 use crate::ui::state::choices::choices;
 use crate::ui::state::diagram;
-use crate::ui::state::form::{Subject, Wish};
+use crate::ui::state::form::{FormCommand, Subject};
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::store::Command;
-use crate::ui::state::study::Jump;
 
 /// What a key does.
 #[derive(Clone, Copy, Debug)]
-pub enum Act {
+pub enum KeyAction {
     /// Sends a command, whatever is selected.
-    Do(fn() -> Command),
+    Send(fn() -> Command),
     /// Takes the action with this key for the focused or selected element.
     Choose,
     /// Closes the open dialog or menu, or else clears the selection.
-    Leave,
+    Escape,
     /// Scrolls the selection into view.
-    Find,
+    Reveal,
     /// Leaves the key to the focused element.
-    There,
+    PassThrough,
     /// Shows what caused the current event.
     Why,
 }
@@ -41,7 +41,7 @@ pub struct Binding {
     /// What it does, for the help.
     pub what: &'static str,
     /// What it does.
-    pub act: Act,
+    pub act: KeyAction,
     /// True for single characters, which can be switched off.
     pub character: bool,
 }
@@ -50,7 +50,7 @@ const fn key(
     keys: &'static [&'static str],
     shown: &'static str,
     what: &'static str,
-    act: Act,
+    act: KeyAction,
 ) -> Binding {
     Binding { keys, shift: None, ctrl: false, shown, what, act, character: true }
 }
@@ -62,7 +62,7 @@ const fn plain(
     what: &'static str,
     command: fn() -> Command,
 ) -> Binding {
-    Binding { shift: Some(false), ..key(keys, shown, what, Act::Do(command)) }
+    Binding { shift: Some(false), ..key(keys, shown, what, KeyAction::Send(command)) }
 }
 
 /// A single character with Shift.
@@ -72,7 +72,7 @@ const fn shifted(
     what: &'static str,
     command: fn() -> Command,
 ) -> Binding {
-    Binding { shift: Some(true), ..key(keys, shown, what, Act::Do(command)) }
+    Binding { shift: Some(true), ..key(keys, shown, what, KeyAction::Send(command)) }
 }
 
 const fn named(
@@ -80,7 +80,7 @@ const fn named(
     shift: Option<bool>,
     shown: &'static str,
     what: &'static str,
-    act: Act,
+    act: KeyAction,
 ) -> Binding {
     Binding { keys, shift, ctrl: false, shown, what, act, character: false }
 }
@@ -90,33 +90,50 @@ const fn held(
     shift: Option<bool>,
     shown: &'static str,
     what: &'static str,
-    act: Act,
+    act: KeyAction,
 ) -> Binding {
     Binding { keys, shift, ctrl: true, shown, what, act, character: false }
 }
 
 /// The table.
 pub const BINDINGS: &[Binding] = &[
-    key(&[" "], "Space", "Go on from a caption; play or pause", Act::Do(|| Command::Continue)),
-    key(&["k", "K"], "K", "Play or pause", Act::Do(|| Command::Toggle)),
-    key(&["]"], "]", "Next caption", Act::Do(|| Command::Jump(Jump::Caption, true))),
-    key(&["["], "[", "Previous caption", Act::Do(|| Command::Jump(Jump::Caption, false))),
-    named(&["ArrowRight"], Some(false), "→", "Next event", Act::Do(|| Command::Step(1))),
-    named(&["ArrowLeft"], Some(false), "←", "Previous event", Act::Do(|| Command::Step(-1))),
-    key(&["."], ".", "Next event", Act::Do(|| Command::Step(1))),
-    key(&[","], ",", "Previous event", Act::Do(|| Command::Step(-1))),
+    key(
+        &[" "],
+        "Space",
+        "Go on from a caption; play or pause",
+        KeyAction::Send(|| Command::Continue),
+    ),
+    key(&["k", "K"], "K", "Play or pause", KeyAction::Send(|| Command::Toggle)),
+    key(&["]"], "]", "Next caption", KeyAction::Send(|| Command::Jump(Jump::Caption, true))),
+    key(&["["], "[", "Previous caption", KeyAction::Send(|| Command::Jump(Jump::Caption, false))),
+    named(&["ArrowRight"], Some(false), "→", "Next event", KeyAction::Send(|| Command::Step(1))),
+    named(
+        &["ArrowLeft"],
+        Some(false),
+        "←",
+        "Previous event",
+        KeyAction::Send(|| Command::Step(-1)),
+    ),
+    key(&["."], ".", "Next event", KeyAction::Send(|| Command::Step(1))),
+    key(&[","], ",", "Previous event", KeyAction::Send(|| Command::Step(-1))),
     named(
         &["ArrowRight"],
         Some(true),
         "Shift →",
         "Ten events forward",
-        Act::Do(|| Command::Step(10)),
+        KeyAction::Send(|| Command::Step(10)),
     ),
-    named(&["ArrowLeft"], Some(true), "Shift ←", "Ten events back", Act::Do(|| Command::Step(-10))),
-    named(&["Home"], None, "Home", "To the start", Act::Do(|| Command::Seek(0))),
-    named(&["End"], None, "End", "To the last known event", Act::Do(|| Command::End)),
-    key(&["<"], "<", "Slower", Act::Do(|| Command::Shift(-1))),
-    key(&[">"], ">", "Faster", Act::Do(|| Command::Shift(1))),
+    named(
+        &["ArrowLeft"],
+        Some(true),
+        "Shift ←",
+        "Ten events back",
+        KeyAction::Send(|| Command::Step(-10)),
+    ),
+    named(&["Home"], None, "Home", "To the start", KeyAction::Send(|| Command::Seek(0))),
+    named(&["End"], None, "End", "To the last known event", KeyAction::Send(|| Command::End)),
+    key(&["<"], "<", "Slower", KeyAction::Send(|| Command::ShiftSpeed(-1))),
+    key(&[">"], ">", "Faster", KeyAction::Send(|| Command::ShiftSpeed(1))),
     plain(&["n", "N"], "N", "Next event at this node", || Command::Jump(Jump::Node, true)),
     plain(&["p", "P"], "P", "Previous event at this node", || Command::Jump(Jump::Node, false)),
     shifted(&["n", "N"], "Shift N", "Next event of this kind", || Command::Jump(Jump::Kind, true)),
@@ -125,60 +142,88 @@ pub const BINDINGS: &[Binding] = &[
     }),
     plain(&["b", "B"], "B", "Next mark", || Command::Jump(Jump::Mark, true)),
     shifted(&["b", "B"], "Shift B", "Previous mark", || Command::Jump(Jump::Mark, false)),
-    key(&["!"], "!", "To the first violation", Act::Do(|| Command::Jump(Jump::Violation, true))),
-    key(&["q", "Q"], "Q", "Why did this happen?", Act::Why),
+    key(
+        &["!"],
+        "!",
+        "To the first violation",
+        KeyAction::Send(|| Command::Jump(Jump::Violation, true)),
+    ),
+    key(&["q", "Q"], "Q", "Why did this happen?", KeyAction::Why),
     key(
         &["g", "G"],
         "G",
         "Space-time diagram",
-        Act::Do(|| Command::Diagram(diagram::Command::Toggle)),
+        KeyAction::Send(|| Command::Diagram(diagram::Command::Toggle)),
     ),
-    named(&[], None, "W S, A D", "In the diagram: zoom, and scroll in time", Act::There),
+    named(
+        &[],
+        None,
+        "W S, A D",
+        "In the diagram: zoom, and scroll in time",
+        KeyAction::PassThrough,
+    ),
     named(
         &[],
         None,
         "Arrows, Enter",
         "In the diagram: follow lanes and messages (Shift ↑↓: change lanes); compare",
-        Act::There,
+        KeyAction::PassThrough,
     ),
-    key(&["m", "M"], "M", "Select the next message", Act::Do(|| Command::NextMessage)),
-    key(&["l", "L"], "L", "Select the next link", Act::Do(|| Command::NextLink)),
-    key(&["c", "C"], "C", "Node: crash, or restart", Act::Choose),
-    key(&["z", "Z"], "Z", "Node: pause, or resume", Act::Choose),
+    key(&["m", "M"], "M", "Select the next message", KeyAction::Send(|| Command::NextMessage)),
+    key(&["l", "L"], "L", "Select the next link", KeyAction::Send(|| Command::NextLink)),
+    key(&["c", "C"], "C", "Node: crash, or restart", KeyAction::Choose),
+    key(&["z", "Z"], "Z", "Node: pause, or resume", KeyAction::Choose),
     shifted(&["i", "I"], "Shift I", "Choose the sides of a partition…", || {
         Command::Dialog(Some(Dialog::Partition))
     }),
-    key(&["i", "I"], "I", "Node: isolate, or reconnect", Act::Choose),
+    key(&["i", "I"], "I", "Node: isolate, or reconnect", KeyAction::Choose),
     shifted(&["x", "X"], "Shift X", "Heal the network", || Command::Act(Action::Heal)),
-    key(&["x", "X"], "X", "Link: cut, or restore", Act::Choose),
-    key(&["h", "H"], "H", "Link: hold, or release", Act::Choose),
-    key(&["v", "V"], "V", "Message: deliver now", Act::Choose),
-    key(&["d", "D"], "D", "Message: drop", Act::Choose),
-    key(&["u", "U"], "U", "Message: duplicate", Act::Choose),
-    key(&["w", "W"], "W", "Message: delay", Act::Choose),
-    key(&["t", "T"], "T", "Node: fire its first timer", Act::Choose),
-    key(&["o", "O"], "O", "Client: send a request…; server: send a command…", Act::Choose),
-    key(&["e", "E"], "E", "Exact values of a clock, a link or a delay…", Act::Choose),
-    key(&["s", "S"], "S", "Change the run…", Act::Do(|| Command::Form(Wish::Open(Subject::Run)))),
-    plain(&["r", "R"], "R", "Partition: draw a line on the stage", || Command::Stage(Stage::Rift)),
-    key(&["j", "J"], "J", "Node: move to…", Act::Choose),
-    key(&["+", "="], "+", "Zoom in", Act::Do(|| Command::Stage(Stage::Zoom(ZOOM, None)))),
-    key(&["-", "−"], "−", "Zoom out", Act::Do(|| Command::Stage(Stage::Zoom(1.0 / ZOOM, None)))),
-    key(&["0"], "0", "Show the whole stage", Act::Do(|| Command::Stage(Stage::Fit))),
-    named(&[], None, "Alt + arrows", "Move the focused node", Act::There),
-    key(&["f", "F"], "F", "Scroll the selection into view", Act::Find),
+    key(&["x", "X"], "X", "Link: cut, or restore", KeyAction::Choose),
+    key(&["h", "H"], "H", "Link: hold, or release", KeyAction::Choose),
+    key(&["v", "V"], "V", "Message: deliver now", KeyAction::Choose),
+    key(&["d", "D"], "D", "Message: drop", KeyAction::Choose),
+    key(&["u", "U"], "U", "Message: duplicate", KeyAction::Choose),
+    key(&["w", "W"], "W", "Message: delay", KeyAction::Choose),
+    key(&["t", "T"], "T", "Node: fire its first timer", KeyAction::Choose),
+    key(&["o", "O"], "O", "Client: send a request…; server: send a command…", KeyAction::Choose),
+    key(&["e", "E"], "E", "Exact values of a clock, a link or a delay…", KeyAction::Choose),
+    key(
+        &["s", "S"],
+        "S",
+        "Change the run…",
+        KeyAction::Send(|| Command::Form(FormCommand::Open(Subject::Run))),
+    ),
+    plain(&["r", "R"], "R", "Partition: draw a line on the stage", || {
+        Command::Stage(StageCommand::TogglePen)
+    }),
+    key(&["j", "J"], "J", "Node: move to…", KeyAction::Choose),
+    key(
+        &["+", "="],
+        "+",
+        "Zoom in",
+        KeyAction::Send(|| Command::Stage(StageCommand::Zoom(ZOOM, None))),
+    ),
+    key(
+        &["-", "−"],
+        "−",
+        "Zoom out",
+        KeyAction::Send(|| Command::Stage(StageCommand::Zoom(1.0 / ZOOM, None))),
+    ),
+    key(&["0"], "0", "Show the whole stage", KeyAction::Send(|| Command::Stage(StageCommand::Fit))),
+    named(&[], None, "Alt + arrows", "Move the focused node", KeyAction::PassThrough),
+    key(&["f", "F"], "F", "Scroll the selection into view", KeyAction::Reveal),
     held(
         &["z", "Z"],
         Some(false),
         "Ctrl Z",
         "Undo (on a Mac ⌘ instead of Ctrl)",
-        Act::Do(|| Command::Undo),
+        KeyAction::Send(|| Command::Undo),
     ),
-    held(&["z", "Z"], Some(true), "Ctrl Shift Z", "Redo", Act::Do(|| Command::Redo)),
-    held(&["y", "Y"], Some(false), "Ctrl Y", "Redo", Act::Do(|| Command::Redo)),
-    key(&["a", "A"], "A", "More actions…", Act::Do(|| Command::Dialog(Some(Dialog::Act)))),
-    key(&["?"], "?", "This help", Act::Do(|| Command::Dialog(Some(Dialog::Help)))),
-    named(&["Escape"], None, "Esc", "Close, or clear the selection", Act::Leave),
+    held(&["z", "Z"], Some(true), "Ctrl Shift Z", "Redo", KeyAction::Send(|| Command::Redo)),
+    held(&["y", "Y"], Some(false), "Ctrl Y", "Redo", KeyAction::Send(|| Command::Redo)),
+    key(&["a", "A"], "A", "More actions…", KeyAction::Send(|| Command::Dialog(Some(Dialog::Act)))),
+    key(&["?"], "?", "This help", KeyAction::Send(|| Command::Dialog(Some(Dialog::Help)))),
+    named(&["Escape"], None, "Esc", "Close, or clear the selection", KeyAction::Escape),
 ];
 
 /// Returns the shortcut for a key with or without Shift and Ctrl.

@@ -7,7 +7,7 @@
 
 pub mod hooks;
 
-mod card;
+mod crash_screen;
 
 pub mod state;
 
@@ -65,8 +65,8 @@ pub fn main() {
     if let Ok(worker) = js_sys::global().dyn_into() {
         return spawn_local(find::serve(worker));
     }
-    yew::set_custom_panic_hook(Box::new(|info| card::show(&info.to_string())));
-    card::watch();
+    yew::set_custom_panic_hook(Box::new(|info| crash_screen::show(&info.to_string())));
+    crash_screen::watch();
     spawn_local(async {
         start(loading::load_for_link(&browser::fragment()).await);
     });
@@ -76,16 +76,16 @@ pub fn main() {
 fn start(is_loaded: bool) {
     let (mut query, wrong) = Query::parse(&browser::query());
     // The document itself applies the palette, which can also come from the system's settings.
-    browser::mark_root("data-theme", query.theme);
-    browser::mark_root("lang", &query.lang);
-    let still = browser::media("(prefers-reduced-motion: reduce)");
+    browser::set_root_attribute("data-theme", query.theme);
+    browser::set_root_attribute("lang", &query.lang);
+    let reduced_motion = browser::media("(prefers-reduced-motion: reduce)");
     let found = address::open(is_loaded);
     let linked = found.is_some() || !is_loaded;
-    if !browser::root_says("data-place", "lab") {
+    if !browser::root_attribute_is("data-place", "lab") {
         // On the home page and beside a lesson, the run is one part of the page.
         query = Query { embed: true, controls: Controls::Min, ..query };
     }
-    let mut shell = Shell::new(query, still);
+    let mut shell = Shell::new(query, reduced_motion);
     if !wrong.is_empty() {
         shell.notice = Some(Notice::new(wrong.join("\n"), true));
     }
@@ -102,17 +102,17 @@ fn start(is_loaded: bool) {
         Ok(opened) => opened,
         Err(error) => {
             let lines: Vec<&str> = error.problems.iter().map(|line| &**line).collect();
-            return card::show(&lines.join("\n"));
+            return crash_screen::show(&lines.join("\n"));
         }
     };
     if let Some(error) = broken {
-        shell.dialog = Some(Dialog::Mend);
+        shell.dialog = Some(Dialog::Repair);
         shell.broken = Some(std::rc::Rc::new(error));
     }
     // Links, frames and reduced motion all start paused.
     let autoplay = shell.query.autoplay.unwrap_or(!shell.query.embed && !linked);
-    let plays = autoplay && !shell.still && shell.broken.is_none();
-    if shell.query.embed && !plays && browser::root_says("data-place", "lab") {
+    let plays = autoplay && !shell.reduced_motion && shell.broken.is_none();
+    if shell.query.embed && !plays && browser::root_attribute_is("data-place", "lab") {
         opened.poster = Some(poster(&mut shell, &opened));
     }
     browser::set_title(&opened.source.title);
@@ -122,7 +122,7 @@ fn start(is_loaded: bool) {
     host::attach(&store);
     paste::watch();
     if !linked && !store.query().looped {
-        store.ask(|player| player.go_on());
+        store.with_player(|player| player.clear_stop_time());
     }
     // The address names it.
     let query = store.query();
@@ -131,7 +131,7 @@ fn start(is_loaded: bool) {
     }
     if plays {
         // The reader has not read the first caption yet.
-        store.ask(|player| player.read_first());
+        store.with_player(|player| player.hold_caption());
         store.send(Command::Toggle);
     }
     if !is_loaded {

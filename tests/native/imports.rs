@@ -1,7 +1,7 @@
 //! Which module imports which: no circles, and no feature of the page imports another one.
 //!
 //! The modules of a folder are compared with each other, each with everything in it: `state` is one
-//! module beside `components`, and `player` is one beside `study`. A module and the files in its own
+//! module beside `components`, and `player` is one beside `analysis`. A module and the files in its own
 //! folder belong together and may know each other.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -11,8 +11,8 @@ use std::path::Path;
 /// What several features of the page share. Everything else in `src/ui` is a feature, and `app`
 /// composes them.
 const SHARED: [&str; 11] = [
-    "card",
     "components",
+    "crash_screen",
     "expectations",
     "exports",
     "figure",

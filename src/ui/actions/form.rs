@@ -6,39 +6,39 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::ui::components::button::SmallButton;
-use crate::ui::state::form::{Blank, Gap, Kind, Wish};
+use crate::ui::state::form::{FormCommand, FormField, FormState, Kind};
 use crate::ui::state::store::{Command, Store, use_store};
 
 /// Properties of [`Form`].
 #[derive(Properties, PartialEq)]
 pub struct FormProps {
     /// The fields with their values.
-    pub blank: Rc<Blank>,
+    pub form: Rc<FormState>,
 }
 
 /// An open form.
 #[component]
 pub fn Form(props: &FormProps) -> Html {
-    let Blank { doc, gaps, faults, .. } = &*props.blank;
+    let FormState { doc, fields, errors, .. } = &*props.form;
     let store = use_store();
     let onsubmit = {
         let store = store.clone();
         move |event: SubmitEvent| {
             event.prevent_default();
-            store.send(Command::Form(Wish::Submit));
+            store.send(Command::Form(FormCommand::Submit));
         }
     };
-    let submit = if gaps.len() > 4 { "Run with these" } else { "Do it" };
+    let submit = if fields.len() > 4 { "Run with these" } else { "Do it" };
     let mut group = "";
-    let fields = gaps.iter().enumerate().map(|(place, gap)| {
-        let heading = (gap.group != group).then_some(gap.group);
-        group = gap.group;
+    let rows = fields.iter().enumerate().map(|(place, field)| {
+        let heading = (field.group != group).then_some(field.group);
+        group = field.group;
         html! {
             <>
                 if let Some(heading) = heading {
                     <h3>{heading}</h3>
                 }
-                <Field {place} gap={gap.clone()} />
+                <Field {place} field={field.clone()} />
             </>
         }
     });
@@ -46,10 +46,10 @@ pub fn Form(props: &FormProps) -> Html {
         <>
             <p class="doc">{*doc}</p>
             <form class="gaps" novalidate={true} {onsubmit}>
-                {for fields}
+                {for rows}
                 <ul class="faults" aria-live="polite">
-                    for fault in faults {
-                        <li>{with_code(fault)}</li>
+                    for error in errors {
+                        <li>{with_code(error)}</li>
                     }
                 </ul>
                 <div class="actions">
@@ -64,43 +64,43 @@ pub fn Form(props: &FormProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct FieldProps {
     place: usize,
-    gap: Gap,
+    field: FormField,
 }
 
 /// A field with its label, its presets and its explanation, or its fault instead.
 #[component]
 fn Field(props: &FieldProps) -> Html {
-    let FieldProps { place, gap } = props;
+    let FieldProps { place, field } = props;
     let (store, place) = (use_store(), *place);
     let (id, about) = (format!("gap-{place}"), format!("about-{place}"));
-    let is_check = gap.kind == Kind::Check;
+    let is_check = field.kind == Kind::Check;
     let class =
-        classes!("gap", gap.fault.is_some().then_some("wrong"), is_check.then_some("check"));
-    let presets = if let Kind::Text(presets) = gap.kind { presets } else { &[] };
+        classes!("gap", field.error.is_some().then_some("wrong"), is_check.then_some("check"));
+    let presets = if let Kind::Text(presets) = field.kind { presets } else { &[] };
     html! {
         <div {class}>
-            <label for={id.clone()}>{&gap.label}</label>
+            <label for={id.clone()}>{&field.label}</label>
             <span class="fill">
-                {input(&store, place, gap, id, about.clone())}
-                if gap.kind == Kind::Seed {
-                    <SmallButton onclick={store.on(Command::Form(Wish::Reseed(place)))}>
+                {input(&store, place, field, id, about.clone())}
+                if field.kind == Kind::Seed {
+                    <SmallButton onclick={store.on(Command::Form(FormCommand::Reseed(place)))}>
                         {"Another seed"}
                     </SmallButton>
                 }
                 for preset in presets {
                     <button type="button" class="small preset"
-                        aria-label={format!("{}: {preset}", gap.label)}
-                        aria-pressed={(*preset == &*gap.value).to_string()}
+                        aria-label={format!("{}: {preset}", field.label)}
+                        aria-pressed={(*preset == &*field.value).to_string()}
                         onclick={store.on(fill(place, preset))}>
                         {*preset}
                     </button>
                 }
             </span>
             <p class="about" id={about}>
-                if let Some(fault) = &gap.fault {
-                    <b>{with_code(fault)}</b>
+                if let Some(error) = &field.error {
+                    <b>{with_code(error)}</b>
                 } else {
-                    {with_code(&gap.doc)}
+                    {with_code(&field.doc)}
                 }
             </p>
         </div>
@@ -108,19 +108,19 @@ fn Field(props: &FieldProps) -> Html {
 }
 
 /// The control itself.
-fn input(store: &Store, place: usize, gap: &Gap, id: String, about: String) -> Html {
+fn input(store: &Store, place: usize, field: &FormField, id: String, about: String) -> Html {
     let store = store.clone();
-    let invalid = gap.fault.is_some().then_some("true");
-    match &gap.kind {
+    let invalid = field.error.is_some().then_some("true");
+    match &field.kind {
         Kind::Text(_) | Kind::Seed => {
             let oninput = move |event: InputEvent| {
-                let field: HtmlInputElement = event.target_unchecked_into();
-                store.send(fill(place, &field.value()));
+                let input: HtmlInputElement = event.target_unchecked_into();
+                store.send(fill(place, &input.value()));
             };
             html! {
                 <input type="text" {id} aria-describedby={about} aria-invalid={invalid}
                     maxlength="200" autocomplete="off" autocapitalize="off" spellcheck="false"
-                    value={gap.value.clone()} {oninput} />
+                    value={field.value.clone()} {oninput} />
             }
         }
         Kind::Choice(words) => {
@@ -128,7 +128,7 @@ fn input(store: &Store, place: usize, gap: &Gap, id: String, about: String) -> H
                 let list: HtmlSelectElement = event.target_unchecked_into();
                 store.send(fill(place, &list.value()));
             };
-            let text = |word: &'static str| match (word, &*gap.line) {
+            let text = |word: &'static str| match (word, &*field.line) {
                 ("", "beside") => "none",
                 ("", _) => "unchanged",
                 (word, _) => word,
@@ -136,13 +136,13 @@ fn input(store: &Store, place: usize, gap: &Gap, id: String, about: String) -> H
             html! {
                 <select {id} aria-describedby={about} aria-invalid={invalid} {onchange}>
                     for word in words {
-                        <option value={*word} selected={*word == &*gap.value}>{text(word)}</option>
+                        <option value={*word} selected={*word == &*field.value}>{text(word)}</option>
                     }
                 </select>
             }
         }
         Kind::Check => {
-            let on = &*gap.value == "on";
+            let on = &*field.value == "on";
             let onclick = store.on(fill(place, if on { "off" } else { "on" }));
             html! { <input type="checkbox" {id} aria-describedby={about} checked={on} {onclick} /> }
         }
@@ -150,7 +150,7 @@ fn input(store: &Store, place: usize, gap: &Gap, id: String, about: String) -> H
 }
 
 fn fill(place: usize, value: &str) -> Command {
-    Command::Form(Wish::Fill(place, value.into()))
+    Command::Form(FormCommand::Fill(place, value.into()))
 }
 
 /// Renders what stands between backticks as code.

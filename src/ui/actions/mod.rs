@@ -9,8 +9,8 @@ use yew::prelude::*;
 
 use self::request::Request;
 use super::components::button::SmallButton;
-use super::state::choices::{Choice, choices, proposals};
-use super::state::form::{Subject, Wish};
+use super::state::choices::{Choice, choices, suggestions};
+use super::state::form::{FormCommand, Subject};
 use super::state::panes::Dialog;
 use super::state::scene::Selection;
 use super::state::store::{Command, Store, View, use_store};
@@ -48,10 +48,11 @@ pub fn Actions(props: &ActionsProps) -> Html {
             </SmallButton>
         }
     };
-    let form = |subject| store.on(Command::Form(Wish::Open(subject)));
+    let form = |subject| store.on(Command::Form(FormCommand::Open(subject)));
     // What clients ask has a form of its own.
-    let is_request =
-        |choice: &Choice| matches!(choice.command, Command::Form(Wish::Open(Subject::Ask(..))));
+    let is_request = |choice: &Choice| {
+        matches!(choice.command, Command::Form(FormCommand::Open(Subject::Request(..))))
+    };
     let of_node = |node| {
         let choices = choices(view, Selection::Node(node)).into_iter();
         choices.filter(|choice| !is_request(choice))
@@ -62,7 +63,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
             <section>
                 <h3>{"Now"}</h3>
                 <div class="actions">
-                    for choice in proposals(view) {
+                    for choice in suggestions(view) {
                         {button(choice, "")}
                     }
                     <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Partition)))}>

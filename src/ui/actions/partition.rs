@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::close_and;
 use crate::sim::action::{Action, Direction, Target};
 use crate::ui::components::button::SmallButton;
-use crate::ui::state::form::{Subject, Wish};
+use crate::ui::state::form::{FormCommand, Subject};
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::store::{Command, use_store};
 use crate::view::{NodeId, NodeNames};
@@ -69,7 +69,7 @@ pub fn Partition(props: &PartitionProps) -> Html {
                     title="Messages between the sides wait until the network heals.">
                     {"Hold between the sides"}
                 </SmallButton>
-                <SmallButton onclick={store.on(Command::Form(Wish::Open(Subject::Sides)))}>
+                <SmallButton onclick={store.on(Command::Form(FormCommand::Open(Subject::Sides)))}>
                     {"Type the sides of a partition…"}
                 </SmallButton>
                 <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Act)))}>

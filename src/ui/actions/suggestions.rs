@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::choices::proposals;
+use crate::ui::state::choices::suggestions;
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::store::{Command, View, use_store};
 
 /// Further suggestions are in the dialog only.
-const MOST: usize = 2;
+const MAX_SUGGESTIONS: usize = 2;
 
 /// Properties of [`Suggestions`].
 #[derive(Properties, PartialEq)]
@@ -25,9 +25,9 @@ pub struct SuggestionsProps {
 pub fn Suggestions(props: &SuggestionsProps) -> Html {
     let SuggestionsProps { view, full, chosen } = props;
     let store = use_store();
-    let own = proposals(view).into_iter().take(match (chosen.is_empty(), full) {
+    let own = suggestions(view).into_iter().take(match (chosen.is_empty(), full) {
         (false, _) => 0,
-        (true, true) => MOST,
+        (true, true) => MAX_SUGGESTIONS,
         (true, false) => 1,
     });
     let chosen = chosen.iter().map(|(name, action)| {

@@ -55,14 +55,14 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         Dialog::Partition => {
             (title("Partition"), false, html! { <Partition names={view.names} /> })
         }
-        Dialog::Form => match &shell.blank {
-            Some(blank) => {
-                let wide = blank.gaps.len() > 4;
-                (blank.title.clone().into(), wide, html! { <Form blank={blank.clone()} /> })
+        Dialog::Form => match &shell.form {
+            Some(form) => {
+                let wide = form.fields.len() > 4;
+                (form.title.clone().into(), wide, html! { <Form form={form.clone()} /> })
             }
             None => return Html::default(),
         },
-        Dialog::Mend => match &shell.broken {
+        Dialog::Repair => match &shell.broken {
             Some(broken) => {
                 let body = html! { <Repair broken={broken.clone()} {edit} /> };
                 (title(broken.title), true, body)

@@ -8,12 +8,12 @@ use yew::prelude::*;
 use crate::ui::components::button::IconButton;
 use crate::ui::components::icons::icon;
 use crate::ui::hooks::browser;
+use crate::ui::state::describe;
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::query::Controls;
 use crate::ui::state::shell::Shell;
-use crate::ui::state::shell::{Named, Undoable};
+use crate::ui::state::shell::{UndoLabel, UndoLabels};
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::ui::state::tell;
 
 /// Properties of [`Header`].
 #[derive(Properties, PartialEq)]
@@ -21,7 +21,7 @@ pub struct HeaderProps {
     /// The title of the run.
     pub title: Rc<str>,
     /// What can be undone and redone.
-    pub undo: Undoable,
+    pub undo: UndoLabels,
     /// Whether the run may be changed.
     pub edit: bool,
 }
@@ -31,7 +31,7 @@ pub struct HeaderProps {
 pub fn Header(props: &HeaderProps) -> Html {
     let HeaderProps { title, undo, edit } = props;
     let store = use_store();
-    let step = |icon, label, keys, what: &Named, command| {
+    let step = |icon, label, keys, what: &UndoLabel, command| {
         let title = what.as_ref().map(|what| AttrValue::from(format!("{label}: {what} ({keys})")));
         html! {
             <IconButton {icon} id={icon} {label} {keys} {title} disabled={what.is_none()}
@@ -89,7 +89,7 @@ pub fn FrameHeader(props: &FrameHeaderProps) -> Html {
     html! {
         <header class="frame-head">
             <h1>{view.title.clone()}</h1>
-            <output class="clock" aria-hidden="true">{tell::clock(view.now)}</output>
+            <output class="clock" aria-hidden="true">{describe::clock(view.now)}</output>
             if query.controls == Controls::Min {
                 <IconButton icon="help" label="Help" title="Help (?)" opens_dialog={true}
                     onclick={store.on(Command::Dialog(Some(Dialog::Help)))} />
@@ -132,7 +132,7 @@ fn OpenFull(props: &OpenFullProps) -> Html {
 
 /// The address of the present moment in a page of its own.
 fn address(store: &Store) -> String {
-    let shared = store.ask(|player| player.share(true));
+    let shared = store.with_player(|player| player.share(true));
     let fragment = shared.map(|shared| shared.fragment).unwrap_or_default();
     format!("{}{fragment}", page(store))
 }

@@ -16,20 +16,20 @@ use yew::TargetCast;
 use crate::ui::components::files::open_file;
 use crate::ui::hooks::browser;
 use crate::ui::host;
-use crate::ui::keys::{self, Act};
+use crate::ui::keys::{self, KeyAction};
 use crate::ui::stage::{pointer, selected_by};
-use crate::ui::state::arrange::Wish;
+use crate::ui::state::analysis;
+use crate::ui::state::arrange::StageCommand;
 use crate::ui::state::scene::Selection;
 use crate::ui::state::store::{Command, Model, Store};
-use crate::ui::state::study;
 
 /// Listens to the window and the document until the listeners are dropped.
 pub fn listen(store: &Store) -> Vec<EventListener> {
     let Some(window) = browser::window() else { return Vec::new() };
     let Some(document) = browser::document() else { return Vec::new() };
     let mut list = vec![
-        on(&document, "mouseover", store, on_light),
-        on(&document, "focusin", store, on_light),
+        on(&document, "mouseover", store, on_hover),
+        on(&document, "focusin", store, on_hover),
         on(&document, "keydown", store, on_key),
         on(&document, "dragover", store, on_file),
         on(&document, "drop", store, on_file),
@@ -43,7 +43,7 @@ pub fn listen(store: &Store) -> Vec<EventListener> {
     let on_screen = Rc::new(Cell::new(true));
     let on_visibility = {
         let (store, document, on_screen) = (store.clone(), document.clone(), on_screen.clone());
-        move |_: &Event| store.seen(on_screen.get() && !document.hidden())
+        move |_: &Event| store.set_visible(on_screen.get() && !document.hidden())
     };
     list.push(EventListener::new(&document, "visibilitychange", on_visibility));
     watch_scrolling(store, &document, on_screen);
@@ -69,10 +69,10 @@ fn on(
 }
 
 /// Highlights the nodes and links on the stage that the element under the pointer refers to.
-fn on_light(_: &Store, event: &Event) {
+fn on_hover(_: &Store, event: &Event) {
     let element = event.target_dyn_into::<Element>();
     browser::allow_definition(element.as_ref());
-    browser::light(element.as_ref());
+    browser::highlight(element.as_ref());
 }
 
 /// Opens a file that is dropped onto the page.
@@ -90,12 +90,12 @@ fn on_file(store: &Store, event: &Event) {
 
 /// Stops the animation while the page is a frame that is scrolled out of sight.
 fn watch_scrolling(store: &Store, document: &Document, on_screen: Rc<Cell<bool>>) {
-    let Some(root) = document.document_element().filter(|_| browser::framed()) else { return };
+    let Some(root) = document.document_element().filter(|_| browser::is_framed()) else { return };
     let (store, document) = (store.clone(), document.clone());
     let callback = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
         let last = entries.pop().dyn_into::<IntersectionObserverEntry>();
         on_screen.set(last.is_ok_and(|entry| entry.is_intersecting()));
-        store.seen(on_screen.get() && !document.hidden());
+        store.set_visible(on_screen.get() && !document.hidden());
     });
     if let Ok(observer) = IntersectionObserver::new(callback.as_ref().unchecked_ref()) {
         observer.observe(&root);
@@ -117,7 +117,7 @@ fn on_key(store: &Store, event: &Event) {
     }
     // On the home page, the run is only one part of the page.
     let inside = target.as_ref().and_then(|element| element.closest("#root").ok().flatten());
-    if inside.is_none() && browser::root_says("data-place", "home") {
+    if inside.is_none() && browser::root_attribute_is("data-place", "home") {
         return;
     }
     let button = target.as_ref().is_some_and(|element| element.tag_name() == "BUTTON");
@@ -135,7 +135,7 @@ fn on_key(store: &Store, event: &Event) {
     if binding.is_some_and(|binding| perform(store, &model, binding.act, &key, focused)) {
         event.prevent_default();
     } else if !ctrl {
-        host::pass_on(event);
+        host::forward_key(event);
     }
 }
 
@@ -160,10 +160,16 @@ fn is_native(key: &str, target: Option<&Element>) -> bool {
 }
 
 /// Performs the action of a key. Returns false if it does nothing.
-fn perform(store: &Store, model: &Model, act: Act, key: &str, focused: Option<Selection>) -> bool {
+fn perform(
+    store: &Store,
+    model: &Model,
+    act: KeyAction,
+    key: &str,
+    focused: Option<Selection>,
+) -> bool {
     match act {
-        Act::Do(command) => store.send(command()),
-        Act::Choose => {
+        KeyAction::Send(command) => store.send(command()),
+        KeyAction::Choose => {
             let scene = &model.scene;
             let command = keys::choose(scene, focused, key)
                 .or_else(|| keys::choose(scene, model.shell.selection, key));
@@ -172,30 +178,30 @@ fn perform(store: &Store, model: &Model, act: Act, key: &str, focused: Option<Se
                 None => return false,
             }
         }
-        Act::Leave => {
+        KeyAction::Escape => {
             if browser::hide_definition() || browser::fold(".jumps[open]") {
                 return true;
             } else if model.shell.context.is_some() {
                 store.send(Command::Context(None));
             } else if model.shell.notice.is_some() {
                 store.send(Command::Dismiss);
-            } else if model.shell.study.why.is_some() {
-                store.send(Command::Study(study::Request::Why(None)));
+            } else if model.shell.analysis.why.is_some() {
+                store.send(Command::Analysis(analysis::Request::Why(None)));
             } else if model.shell.selection.is_some() {
                 store.send(Command::Select(None));
             } else {
                 return false;
             }
         }
-        Act::There => return false,
-        Act::Why => match model.scene.step {
+        KeyAction::PassThrough => return false,
+        KeyAction::Why => match model.scene.step {
             step if step == 0 || model.shell.query.embed => return false,
-            step => store.send(Command::Study(study::Request::Why(Some(step)))),
+            step => store.send(Command::Analysis(analysis::Request::Why(Some(step)))),
         },
-        Act::Find => {
+        KeyAction::Reveal => {
             let Some(Selection::Node(node)) = model.shell.selection else { return false };
             browser::focus(&format!("focus-{}", model.scene.name(node)));
-            store.send(Command::Stage(Wish::LookAt(node, true)));
+            store.send(Command::Stage(StageCommand::Reveal(node, true)));
         }
     }
     true

@@ -48,18 +48,21 @@ pub fn App(props: &AppProps) -> Html {
         let listeners = input::listen(store);
         move || drop(listeners)
     });
-    let Model { scene: view, calm, shell } = &model;
+    let Model { scene: view, throttled, shell } = &model;
     let status = match (view.playing, view.seeking) {
         (true, _) => "playing",
         (false, true) => "seeking",
         (false, false) => "paused",
     };
-    use_effect_with((status, shell.query.embed, shell.still), |&(status, embed, still)| {
-        let flag = |on| if on { "1" } else { "0" };
-        browser::mark_root("data-status", status);
-        browser::mark_root("data-embed", flag(embed));
-        browser::mark_root("data-still", flag(still));
-    });
+    use_effect_with(
+        (status, shell.query.embed, shell.reduced_motion),
+        |&(status, embed, reduced_motion)| {
+            let flag = |on| if on { "1" } else { "0" };
+            browser::set_root_attribute("data-status", status);
+            browser::set_root_attribute("data-embed", flag(embed));
+            browser::set_root_attribute("data-still", flag(reduced_motion));
+        },
+    );
     use_effect(browser::focus_new_menu);
     let query = &shell.query;
     let full = query.controls == Controls::Full;
@@ -87,23 +90,23 @@ pub fn App(props: &AppProps) -> Html {
                 }
                 <main class="lab">
                     if !full {
-                        <FrameHeader view={calm.clone()} shell={shell.clone()} />
+                        <FrameHeader view={throttled.clone()} shell={shell.clone()} />
                     }
                     <section class="scene" aria-label="Stage">
                         <Stages model={model.clone()} />
-                        <StageTools view={calm.clone()} shell={shell.clone()} />
+                        <StageTools view={throttled.clone()} shell={shell.clone()} />
                     </section>
                     if shell.diagram.open {
-                        <SpaceTime view={calm.clone()} shell={shell.clone()} />
+                        <SpaceTime view={throttled.clone()} shell={shell.clone()} />
                     }
-                    <ControlBar view={calm.clone()} shell={shell.clone()}
+                    <ControlBar view={throttled.clone()} shell={shell.clone()}
                         guided={lesson.is_some()} />
                 </main>
                 if panels {
-                    <Side view={calm.clone()} shell={shell.clone()} />
+                    <Side view={throttled.clone()} shell={shell.clone()} />
                 }
                 if let Some(notice) = &shell.notice {
-                    <section class={classes!("notice", notice.wrong.then_some("wrong"))}
+                    <section class={classes!("notice", notice.is_error.then_some("wrong"))}
                         aria-label="Notice">
                         <p>{notice.text.clone()}</p>
                         if let Some(retry) = &notice.retry {
@@ -117,9 +120,9 @@ pub fn App(props: &AppProps) -> Html {
                     </section>
                 }
                 <ProgressBar progress={shell.progress.clone()} />
-                <Dialogs view={calm.clone()} shell={shell.clone()} />
+                <Dialogs view={throttled.clone()} shell={shell.clone()} />
                 <p class="sr" role="status" aria-live="polite" id="spoken">
-                    {shell.spoken.clone()}
+                    {shell.announcement.clone()}
                 </p>
             </div>
         </ContextProvider<Store>>
@@ -176,7 +179,7 @@ impl PartialEq for StagesProps {
 /// The stage, or one for each of two runs side by side.
 #[component]
 fn Stages(props: &StagesProps) -> Html {
-    let Model { scene, calm, shell } = &props.model;
+    let Model { scene, throttled, shell } = &props.model;
     let stage = |view: View, lane: usize| {
         let (layout, stage) = (shell.layouts[lane].clone(), shell.stage.0.clone());
         html! { <Stage {view} shell={shell.clone()} {layout} {stage} {lane} /> }
@@ -185,7 +188,7 @@ fn Stages(props: &StagesProps) -> Html {
         return match shell.stage.parts(0).first() {
             Some(StagePart::SpaceTime) => html! {
                 <div class="stage" id="stage">
-                    <SpaceTime view={calm.clone()} shell={shell.clone()} fill={true} />
+                    <SpaceTime view={throttled.clone()} shell={shell.clone()} fill={true} />
                 </div>
             },
             _ => stage(scene.clone(), 0),
@@ -195,7 +198,7 @@ fn Stages(props: &StagesProps) -> Html {
         <div class="pair">
             for (lane, view) in lanes.into_iter().enumerate() {
                 <div class="lane" data-faced={(scene.lane == lane).to_string()}>
-                    <LaneHead view={calm.clone()} {lane} />
+                    <LaneHead view={throttled.clone()} {lane} />
                     {stage(View(view), lane)}
                 </div>
             }

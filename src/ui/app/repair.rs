@@ -7,14 +7,14 @@ use yew::prelude::*;
 
 use crate::scenario::parse;
 use crate::ui::components::button::SmallButton;
-use crate::ui::state::source::Broken;
+use crate::ui::state::source::OpenError;
 use crate::ui::state::store::{Command, use_store};
 
 /// Properties of [`Repair`].
 #[derive(Properties, PartialEq)]
 pub struct RepairProps {
     /// The text and its faults.
-    pub broken: Rc<Broken>,
+    pub broken: Rc<OpenError>,
     /// Whether the text may be changed.
     pub edit: bool,
 }
@@ -22,7 +22,7 @@ pub struct RepairProps {
 /// The dialog in which a broken text is corrected.
 #[component]
 pub fn Repair(props: &RepairProps) -> Html {
-    let Broken { text, problems, hint, .. } = &*props.broken;
+    let OpenError { text, problems, hint, .. } = &*props.broken;
     let store = use_store();
     let edited = use_state(|| None::<String>);
     {
@@ -32,10 +32,10 @@ pub fn Repair(props: &RepairProps) -> Html {
     }
     let now = edited.as_deref().unwrap_or(text).to_string();
     let is_link = now.contains("#/");
-    let faults: Vec<AttrValue> = match &*edited {
+    let errors: Vec<AttrValue> = match &*edited {
         Some(_) if is_link => Vec::new(),
         Some(text) => {
-            parse(text).diagnostics.iter().map(|fault| fault.to_string().into()).collect()
+            parse(text).diagnostics.iter().map(|error| error.to_string().into()).collect()
         }
         None => problems.iter().cloned().map(AttrValue::from).collect(),
     };
@@ -49,8 +49,8 @@ pub fn Repair(props: &RepairProps) -> Html {
     html! {
         <>
             <ul class="faults">
-                for fault in faults {
-                    <li>{fault}</li>
+                for error in errors {
+                    <li>{error}</li>
                 }
             </ul>
             if props.edit {

@@ -55,24 +55,25 @@ pub fn Side(props: &SideProps) -> Html {
 }
 
 fn panel(store: &Store, tab: Tab, view: &View, shell: &Rc<Shell>) -> Html {
-    let study = &shell.study;
+    let analysis = &shell.analysis;
     match tab {
         Tab::Compare => html! { <Compare view={view.clone()} /> },
         Tab::Inspect => html! {
-            <Inspector view={view.clone()} selection={shell.selection} why={study.why.clone()} />
+            <Inspector view={view.clone()} selection={shell.selection} why={analysis.why.clone()} />
         },
         Tab::Events => html! {
-            <Events view={view.clone()} filter={study.filter.clone()} found={study.found}
-                looked={study.looked} />
+            <Events view={view.clone()} filter={analysis.filter.clone()} found={analysis.found}
+                searched={analysis.searched} />
         },
         Tab::Properties => html! { <PropertyList view={view.clone()} /> },
         Tab::Clients => {
-            let history = store.desk(|desk, player| desk.known(player, study));
-            html! { <Clients view={view.clone()} {history} selected={study.call} /> }
+            let history =
+                store.with_analyzer(|analyzer, player| analyzer.history(player, analysis));
+            html! { <Clients view={view.clone()} {history} selected={analysis.call} /> }
         }
         Tab::Branches => html! { <Branches branches={view.branches.clone()} /> },
         Tab::Script => html! {
-            <Script view={view.clone()} sheet={store.sheet(shell)} editor={shell.script.clone()} />
+            <Script view={view.clone()} script={store.parsed_script(shell)} editor={shell.script.clone()} />
         },
     }
 }

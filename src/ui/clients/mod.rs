@@ -9,11 +9,11 @@ use yew::prelude::*;
 
 use crate::sim::session::{Call, Outcome};
 use crate::ui::components::button::SmallButton;
+use crate::ui::state::analysis::{CheckedHistory, Request};
 use crate::ui::state::describe;
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::ui::state::study::{Known, Request};
 use crate::view::Time;
 
 /// The most calls that are shown; the earlier ones are left out.
@@ -27,7 +27,7 @@ pub struct ClientsProps {
     /// The run.
     pub view: View,
     /// The calls of the whole run, with the verdict on them.
-    pub history: Rc<Known>,
+    pub history: Rc<CheckedHistory>,
     /// The selected call.
     pub selected: Option<usize>,
 }
@@ -102,7 +102,7 @@ enum Finding {
 
 impl Finding {
     /// Returns what the verdict says about each call. Checkers count only calls that were sent.
-    fn of_calls(history: &Known) -> Vec<Finding> {
+    fn of_calls(history: &CheckedHistory) -> Vec<Finding> {
         let mut findings = vec![Finding::None; history.calls.len()];
         let Some(judgement) = &history.verdict else { return findings };
         let sent = history.calls.iter().enumerate().filter(|(_, call)| call.attempts > 0);
@@ -133,7 +133,7 @@ fn request_button(store: &Store, view: &Scene) -> Html {
 }
 
 /// Whether some order of the calls explains the results, and why not.
-fn verdict(store: &Store, history: &Known) -> Html {
+fn verdict(store: &Store, history: &CheckedHistory) -> Html {
     let Some(judgement) = &history.verdict else {
         return html! {
             <p class="verdict open">{"Pause the run to check the history for consistency."}</p>
@@ -150,12 +150,12 @@ fn verdict(store: &Store, history: &Known) -> Html {
         None => ("", &[][..]),
     };
     let wrong = judgement.kept == Some(false);
-    let telling = wrong || !judgement.shown.is_empty();
+    let relevant = wrong || !judgement.shown.is_empty();
     html! {
             <section class={classes!("verdict", class)} data-verdict={judgement.title()}>
                 <p><i class="dot" aria-hidden="true" />{headline}{hint}</p>
                 if !reasons.is_empty() {
-                    <details open={telling && reasons.len() <= UNFOLDED}>
+                    <details open={relevant && reasons.len() <= UNFOLDED}>
                         <summary>{if wrong { "Explanation" } else { "Details" }}</summary>
                         <ol class="plain">
                             for reason in reasons {
@@ -165,7 +165,7 @@ fn verdict(store: &Store, history: &Known) -> Html {
                     </details>
                 }
                 if judgement.kept.is_none() && !judgement.needs_calls {
-                    <SmallButton onclick={store.on(Command::Study(Request::Judge))}>
+                    <SmallButton onclick={store.on(Command::Analysis(Request::CheckLonger))}>
     {"Search longer"}
     </SmallButton>
                 }
@@ -187,7 +187,7 @@ fn details(store: &Store, view: &Scene, call: &Call, finding: Finding) -> Html {
                         <SmallButton onclick={store.on(Command::Seek(step))}>
     {"Go to the answer"}
     </SmallButton>
-                        <SmallButton onclick={store.on(Command::Study(Request::Why(Some(step))))}>
+                        <SmallButton onclick={store.on(Command::Analysis(Request::Why(Some(step))))}>
     {"Why this answer?"}
     </SmallButton>
                     }

@@ -10,10 +10,10 @@ use crate::sim::info::MarkKind;
 use crate::sim::session::{Call, Outcome};
 use crate::ui::components::icons::icon;
 use crate::ui::hooks::number::Px;
+use crate::ui::state::analysis::{CheckedHistory, Request};
 use crate::ui::state::describe;
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store};
-use crate::ui::state::study::{Known, Request};
 use crate::view::{NodeId, Time};
 
 /// The least and the greatest distance between two moments, in pixels.
@@ -25,7 +25,7 @@ const INTERVENTIONS: usize = 60;
 pub fn timeline(
     store: &Store,
     view: &Scene,
-    history: &Known,
+    history: &CheckedHistory,
     findings: &[Finding],
     selected: Option<usize>,
     first: usize,
@@ -100,7 +100,7 @@ impl Axis {
         let marks = view.marks.iter();
         let marks = marks.filter(|mark| mark.kind == MarkKind::Fault && mark.at >= begin);
         for mark in marks.take(INTERVENTIONS) {
-            let event = store.ask(|player| player.session_mut().event(mark.step));
+            let event = store.with_player(|player| player.session_mut().event(mark.step));
             let text = event.map(|event| describe::short(&event, view.names));
             axis.add(mark.at, mark.step, text);
         }
@@ -150,7 +150,7 @@ impl Axis {
 }
 
 /// Where a call that may have taken effect from `step` on is numbered.
-fn effect(axis: &Axis, history: &Known, call: &Call, step: u64) -> f64 {
+fn effect(axis: &Axis, history: &CheckedHistory, call: &Call, step: u64) -> f64 {
     let since = history.calls.iter().find(|other| other.called_step == step);
     axis.place(since.map_or(call.called_at, |other| other.called_at.max(call.called_at)))
 }
@@ -200,7 +200,7 @@ fn bar(
         <button type="button" class={classes!("bar", kind, wrong.then_some("wrong"), future)}
             {style} aria-pressed={selected.to_string()} aria-label={label.clone()}
             title={label} data-lights={format!("node:{client}")}
-            onclick={store.on(Command::Study(Request::Call((!selected).then_some(at))))}>
+            onclick={store.on(Command::Analysis(Request::Call((!selected).then_some(at))))}>
             if wrong {
                 {icon("flag")}
             }

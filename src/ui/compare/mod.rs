@@ -31,7 +31,7 @@ pub fn Compare(props: &CompareProps) -> Html {
         return Html::default();
     }
     let titles = titles(&store);
-    let tallies = store.ask(|player| player.tallies());
+    let tallies = store.with_player(|player| player.tallies());
     html! {
             <>
                 <h2>{"Comparison"}</h2>
@@ -130,11 +130,11 @@ fn outages(title: &str, outages: &[(Time, Time)], now: Time) -> Html {
 
 /// The pictures of both clusters, each beside its counterpart.
 fn pictures(store: &Store, titles: &[String; 2]) -> Vec<(String, Panel)> {
-    let [first, second] = store.ask(|player| {
+    let [first, second] = store.with_player(|player| {
         let session = player.session();
-        let faced = session.picture();
+        let active = session.picture();
         let other = session.beside().map(|other| other.picture()).unwrap_or_default();
-        if session.lane() == 0 { [faced, other] } else { [other, faced] }
+        if session.lane() == 0 { [active, other] } else { [other, active] }
     });
     let longest = first.len().max(second.len());
     let (mut first, mut second) = (first.into_iter(), second.into_iter());
@@ -151,7 +151,7 @@ fn pictures(store: &Store, titles: &[String; 2]) -> Vec<(String, Panel)> {
 fn keep_only(store: &Store, lane: usize) -> Callback<MouseEvent> {
     let store = store.clone();
     Callback::from(move |_| {
-        let text = store.ask(|player| player.text());
+        let text = store.with_player(|player| player.text());
         store.send(Command::Rerun(Document::parse(&text).alone(lane).to_string()));
     })
 }

@@ -10,7 +10,7 @@ const BRIEF: [usize; 4] = [0, 5, 6, 7];
 
 /// Returns the names of two runs: what is different about them.
 pub fn titles(store: &Store) -> [String; 2] {
-    store.ask(|player| {
+    store.with_player(|player| {
         let lanes = &player.source().lanes;
         [0, 1].map(|lane| lanes.get(lane).map(|lane| lane.name.clone()).unwrap_or_default())
     })
@@ -31,14 +31,14 @@ pub fn LaneHead(props: &LaneHeadProps) -> Html {
     let LaneHeadProps { view, lane } = props;
     let (store, lane) = (use_store(), *lane);
     let Some(lanes) = view.0.pair() else { return Html::default() };
-    let costs = store.ask(|player| player.tallies())[lane].shown();
+    let costs = store.with_player(|player| player.tallies())[lane].shown();
     let scene = &lanes[lane];
     let broken = scene.verdicts.iter().filter(|verdict| verdict.broken()).count();
     html! {
         <header class="lane-head">
             <button type="button" class="lane-name" id={["lane-first", "lane-second"][lane]}
                 title="Show this run in the panels" aria-pressed={(view.lane == lane).to_string()}
-                onclick={store.on(Command::Face(lane))}>
+                onclick={store.on(Command::SelectLane(lane))}>
                 {&titles(&store)[lane]}
             </button>
             if broken > 0 {

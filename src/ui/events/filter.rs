@@ -5,9 +5,9 @@ use yew::prelude::*;
 use super::input;
 use crate::sim::trail::Kind;
 use crate::ui::components::button::IconButton;
+use crate::ui::state::analysis::{Filter, Request};
 use crate::ui::state::describe;
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::ui::state::study::{Filter, Request};
 
 /// Properties of [`FilterBar`].
 #[derive(Properties, PartialEq)]
@@ -19,7 +19,7 @@ pub struct FilterBarProps {
     /// The number of matches so far.
     pub found: usize,
     /// The number of events searched so far.
-    pub looked: u64,
+    pub searched: u64,
 }
 
 /// The filter. While it excludes events, it also shows the number of matches.
@@ -65,23 +65,23 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
 
 /// The number of matches, the progress of the search, and the ways to the next and previous match.
 fn matches(store: &Store, props: &FilterBarProps) -> Html {
-    let FilterBarProps { view, found, looked, .. } = props;
-    let looked = (*looked).min(view.head);
+    let FilterBarProps { view, found, searched, .. } = props;
+    let searched = (*searched).min(view.head);
     let (before, after) = input::neighbours(store, view.step);
     let go = |step: Option<u64>| store.on(Command::Seek(step.unwrap_or(view.step)));
     html! {
         <div class="matches">
-            <span id="matches">{format!("{found} of {looked}")}</span>
-            if looked < view.head && !view.playing {
+            <span id="matches">{format!("{found} of {searched}")}</span>
+            if searched < view.head && !view.playing {
                 <progress aria-label="Search progress" max={view.head.to_string()}
-                    value={looked.to_string()} />
+                    value={searched.to_string()} />
             }
             <IconButton icon="up" label="Previous match" disabled={before.is_none()}
                 onclick={go(before)} />
             <IconButton icon="down" label="Next match" disabled={after.is_none()}
                 onclick={go(after)} />
             <button type="button" class="link"
-                onclick={store.on(Command::Study(Request::Filter(Filter::default())))}>
+                onclick={store.on(Command::Analysis(Request::Filter(Filter::default())))}>
                 {"Show all"}
             </button>
         </div>

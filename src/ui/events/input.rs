@@ -4,15 +4,15 @@ use web_sys::{Event, HtmlInputElement, HtmlSelectElement, InputEvent, KeyboardEv
 use yew::TargetCast;
 
 use crate::sim::trail::Kind;
+use crate::ui::state::analysis::{Filter, Request};
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store};
-use crate::ui::state::study::{Filter, Request};
 use crate::view::NodeId;
 
 fn change(store: &Store, change: impl FnOnce(&mut Filter)) {
-    let mut filter = store.shell(|shell| shell.study.filter.clone());
+    let mut filter = store.shell(|shell| shell.analysis.filter.clone());
     change(&mut filter);
-    store.send(Command::Study(Request::Filter(filter)));
+    store.send(Command::Analysis(Request::Filter(filter)));
 }
 
 /// Searches for the text of the field.
@@ -52,10 +52,10 @@ pub fn on_key(store: &Store, event: &KeyboardEvent) {
 
 /// Returns the last match before a step and the first one after it.
 pub fn neighbours(store: &Store, step: u64) -> (Option<u64>, Option<u64>) {
-    store.desk(|desk, _| {
-        let before = desk.found.partition_point(|found| *found < step);
-        let after = desk.found.partition_point(|found| *found <= step);
-        (before.checked_sub(1).map(|at| desk.found[at]), desk.found.get(after).copied())
+    store.with_analyzer(|analyzer, _| {
+        let before = analyzer.found.partition_point(|found| *found < step);
+        let after = analyzer.found.partition_point(|found| *found <= step);
+        (before.checked_sub(1).map(|at| analyzer.found[at]), analyzer.found.get(after).copied())
     })
 }
 

@@ -16,20 +16,20 @@ use crate::sim::trace::{self, EventKind};
 use crate::sim::trail::Kind;
 use crate::ui::components::button::SmallButton;
 use crate::ui::hooks::number::Px;
+use crate::ui::state::analysis::{Filter, Request};
 use crate::ui::state::describe;
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::ui::state::study::{Filter, Request};
 use crate::view::NodeNames;
 use filter::FilterBar;
 
 /// The height of a row, as in the style sheet.
 const ROW: f64 = 40.0;
 /// The number of rows that are rendered beyond either edge.
-const SPARE: usize = 4;
+const OVERSCAN: usize = 4;
 /// The greatest height of the list. Browsers place elements wrongly far beyond it, so a longer list
 /// scrolls in larger steps.
-const HIGHEST: f64 = 12_000_000.0;
+const MAX_HEIGHT: f64 = 12_000_000.0;
 
 /// Properties of [`Events`].
 #[derive(Properties, PartialEq)]
@@ -41,35 +41,35 @@ pub struct EventsProps {
     /// The number of matches so far.
     pub found: usize,
     /// The number of events searched so far.
-    pub looked: u64,
+    pub searched: u64,
 }
 
 /// The filter and the list.
 #[component]
 pub fn Events(props: &EventsProps) -> Html {
-    let EventsProps { view, filter, looked, .. } = props;
+    let EventsProps { view, filter, searched, .. } = props;
     let store = use_store();
     let list = use_node_ref();
-    let in_sight = use_state_eq(|| Sight { top: 0.0, height: 600.0 });
+    let in_sight = use_state_eq(|| Viewport { top: 0.0, height: 600.0 });
     let onscroll = use_callback((list.clone(), in_sight.setter()), |_: Event, (list, in_sight)| {
-        in_sight.set(Sight::of(list));
+        in_sight.set(Viewport::of(list));
     });
     let rows = Rows::new(&store, view, filter);
     let (scrolled, setter) = (list.clone(), in_sight.setter());
     use_effect_with((view.step, filter.clone()), move |_| {
         rows.show_present(&scrolled);
-        setter.set(Sight::of(&scrolled));
+        setter.set(Viewport::of(&scrolled));
     });
     let (range, shift) = rows.rendered(*in_sight);
-    let height = Px((rows.count as f64 * ROW).min(HIGHEST));
+    let height = Px((rows.count as f64 * ROW).min(MAX_HEIGHT));
     html! {
         <>
             <FilterBar view={view.clone()} filter={filter.clone()} found={rows.count}
-                looked={*looked} />
+                searched={*searched} />
             <div class="events" tabindex="0" role="region" ref={list} {onscroll}
                 aria-label={format!("Events, {} in all", rows.count)}>
                 if rows.count == 0 {
-                    {empty(&store, view, filter, *looked)}
+                    {empty(&store, view, filter, *searched)}
                 }
                 <ol start={(range.start + 1).to_string()} style={format!("height:{height}px")}>
                     for (place, event) in events(&store, filter, range) {
@@ -85,9 +85,9 @@ pub fn Events(props: &EventsProps) -> Html {
 
 /// The events of some rows, each with the place of its row.
 fn events(store: &Store, filter: &Filter, rows: Range<usize>) -> Vec<(usize, Rc<trace::Event>)> {
-    store.desk(|desk, player| {
+    store.with_analyzer(|analyzer, player| {
         let step = |place: usize| match filter.on() {
-            true => desk.found.get(place).copied(),
+            true => analyzer.found.get(place).copied(),
             false => Some(place as u64 + 1),
         };
         let event = |place| Some((place, player.session_mut().event(step(place)?)?));
@@ -97,17 +97,17 @@ fn events(store: &Store, filter: &Filter, rows: Range<usize>) -> Vec<(usize, Rc<
 
 /// The part of the list that is in sight, in pixels of its scroll bar.
 #[derive(Clone, Copy, PartialEq)]
-struct Sight {
+struct Viewport {
     top: f64,
     height: f64,
 }
 
-impl Sight {
-    fn of(list: &NodeRef) -> Sight {
+impl Viewport {
+    fn of(list: &NodeRef) -> Viewport {
         let list = list.cast::<Element>();
         let sizes = list.map(|list| (list.scroll_top(), list.client_height()));
         let (top, height) = sizes.unwrap_or_default();
-        Sight { top: f64::from(top), height: f64::from(height) }
+        Viewport { top: f64::from(top), height: f64::from(height) }
     }
 }
 
@@ -124,26 +124,26 @@ struct Rows {
 impl Rows {
     fn new(store: &Store, view: &Scene, filter: &Filter) -> Rows {
         let (count, passed) = match filter.on() {
-            true => store.desk(|desk, _| {
-                (desk.found.len(), desk.found.partition_point(|step| *step <= view.step))
+            true => store.with_analyzer(|analyzer, _| {
+                (analyzer.found.len(), analyzer.found.partition_point(|step| *step <= view.step))
             }),
             false => (view.head as usize, view.step as usize),
         };
-        let scale = (count as f64 * ROW / HIGHEST).max(1.0);
+        let scale = (count as f64 * ROW / MAX_HEIGHT).max(1.0);
         Rows { count, present: passed.saturating_sub(1), scale }
     }
 
     /// Returns which rows to render for what is in sight, and how far to move them.
-    fn rendered(self, Sight { top, height }: Sight) -> (Range<usize>, f64) {
+    fn rendered(self, Viewport { top, height }: Viewport) -> (Range<usize>, f64) {
         let above = top * self.scale;
-        let first = ((above / ROW) as usize).saturating_sub(SPARE);
-        let last = ((above + height) / ROW) as usize + SPARE;
+        let first = ((above / ROW) as usize).saturating_sub(OVERSCAN);
+        let last = ((above + height) / ROW) as usize + OVERSCAN;
         (first.min(self.count)..last.min(self.count), top - above)
     }
 
     /// Scrolls to the present row, unless it is in sight.
     fn show_present(self, list: &NodeRef) {
-        let Sight { top, height } = Sight::of(list);
+        let Viewport { top, height } = Viewport::of(list);
         let (above, row) = (top * self.scale, self.present as f64 * ROW);
         if let Some(list) = list.cast::<Element>()
             && (row < above || row + ROW > above + height)
@@ -154,11 +154,11 @@ impl Rows {
 }
 
 /// What an empty list says: why it is empty, and what will fill it.
-fn empty(store: &Store, view: &Scene, filter: &Filter, looked: u64) -> Html {
+fn empty(store: &Store, view: &Scene, filter: &Filter, searched: u64) -> Html {
     if view.head == 0 {
         return html! { <p class="empty">{"No events yet. Press Play, or step with →."}</p> };
     }
-    if looked < view.head {
+    if searched < view.head {
         return html! { <p class="empty">{"Searching…"}</p> };
     }
     let mut text = "No event".to_string();
@@ -223,18 +223,18 @@ fn Row(props: &RowProps) -> Html {
     let broke = (!event.broke.is_empty()).then_some("broke");
     html! {
         <li class={classes!("event", kind, when, broke)} value={step.to_string()}
-            style={format!("top:{}px", Px(*top))} data-lights={describe::lights(event, *names)}>
+            style={format!("top:{}px", Px(*top))} data-lights={describe::highlight_targets(event, *names)}>
             <button type="button" aria-current={present.then_some("step")}
                 title={format!("Event {step}, {}", describe::exact(event.at))}
                 onclick={store.on(Command::Seek(step))}>
                 <span class="at">{describe::clock(event.at)}</span>
                 <span class="what">{describe::short(event, *names)}</span>
-                <span class="notes">{describe::particulars(event, info, *names)}</span>
+                <span class="notes">{describe::details_line(event, info, *names)}</span>
             </button>
             if present {
                 <button type="button" class="small why" aria-keyshortcuts="Q"
                     aria-label={format!("Why did event {step} happen?")}
-                    onclick={store.on(Command::Study(Request::Why(Some(step))))}>
+                    onclick={store.on(Command::Analysis(Request::Why(Some(step))))}>
                     {"Why?"}
                 </button>
             }

@@ -1,13 +1,13 @@
 //! The dialog that looks for a run in which the protocol violates a property.
 
 mod search;
-mod work;
+mod worker;
 
 use yew::prelude::*;
 
 pub use self::search::serve;
 use self::search::{Search, Status, use_search};
-use self::work::Question;
+use self::worker::Job;
 use crate::explore::counterexample::{Counterexample, Plan, Tried, can_search};
 use crate::explore::schedules::Bounds;
 use crate::scenario::{Document, Scenario, parse};
@@ -84,7 +84,7 @@ pub fn Find() -> Html {
 
 /// Returns the scenario of the present run; of two side by side, that of the selected one.
 fn scenario(store: &Store) -> Option<Scenario> {
-    let (text, lane, pair) = store.ask(|player| {
+    let (text, lane, pair) = store.with_player(|player| {
         let session = player.session();
         (player.text(), session.lane(), session.beside().is_some())
     });
@@ -121,7 +121,7 @@ fn Panel(props: &PanelProps) -> Html {
         (matches!(search.status(), Status::Ended(_)), result.clone()),
         |(ended, result)| {
             if let Some(answer) =
-                result.cast::<web_sys::Element>().filter(|_| *ended && !browser::framed())
+                result.cast::<web_sys::Element>().filter(|_| *ended && !browser::is_framed())
             {
                 answer.scroll_into_view_with_bool(false);
             }
@@ -135,7 +135,7 @@ fn Panel(props: &PanelProps) -> Html {
             }
             let mut scenario = scenario.clone();
             scenario.setup.params.flaws = choices.flaws.clone();
-            search.start(Question { text: scenario.to_text(), plan: choices.plan() });
+            search.start(Job { text: scenario.to_text(), plan: choices.plan() });
         }
     };
     html! {
@@ -147,7 +147,7 @@ fn Panel(props: &PanelProps) -> Html {
             </p>
             <fieldset class="gaps" disabled={running}>
                 <Flaws scenario={props.scenario.clone()} choices={choices.clone()} />
-                <Ways scenario={props.scenario.clone()} choices={choices.clone()} />
+                <SearchOptions scenario={props.scenario.clone()} choices={choices.clone()} />
             </fieldset>
             <div class="actions">
                 <SmallButton id="find-go" primary={true} onclick={start}>
@@ -211,7 +211,7 @@ fn Flaws(props: &PartProps) -> Html {
 
 /// How to search, and within which bounds.
 #[component]
-fn Ways(props: &PartProps) -> Html {
+fn SearchOptions(props: &PartProps) -> Html {
     let PartProps { scenario: Origin(scenario), choices } = props;
     let Choices { method, servers, bounds, runs, .. } = **choices;
     let least = scenario.entry.info.servers.min as usize;
@@ -343,9 +343,9 @@ fn length(found: &Counterexample) -> String {
 /// Opens the run and plays it. The browser's Back returns to the previous run.
 fn watch(store: &Store, found: &Counterexample) {
     store.send(Command::OpenText(found.text.clone()));
-    if !store.shell(|shell| shell.still) {
+    if !store.shell(|shell| shell.reduced_motion) {
         store.send(Command::Toggle);
-        store.ask(|player| player.read_first());
+        store.with_player(|player| player.hold_caption());
     }
 }
 

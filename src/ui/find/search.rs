@@ -7,14 +7,14 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::DedicatedWorkerGlobalScope;
 use yew::{Callback, UseStateHandle, hook, use_effect_with, use_mut_ref, use_state};
 
-use super::work::{self, Answer, News, Question, Running};
+use super::worker::{self, Answer, Job, Running, Update};
 use crate::explore::counterexample::Tried;
 use crate::on_demand::{Part, SplitLoaderError, wasm_split};
 
 /// Code that few visits need, which is therefore in a file of its own.
 #[derive(Clone, Copy)]
 struct Functions {
-    start: fn(Question, Callback<News>) -> Running,
+    start: fn(Job, Callback<Update>) -> Running,
     serve: fn(DedicatedWorkerGlobalScope),
 }
 
@@ -22,7 +22,7 @@ static FUNCTIONS: Part<Functions> = Part::new(|| Box::pin(load()));
 
 #[wasm_split(counterexample, fallible)]
 fn load() -> Result<Functions, SplitLoaderError> {
-    Ok(Functions { start: work::start, serve: work::serve })
+    Ok(Functions { start: worker::start, serve: worker::serve })
 }
 
 /// Runs the search in a worker.
@@ -89,7 +89,7 @@ impl Search {
     }
 
     /// Starts a search.
-    pub fn start(&self, question: Question) {
+    pub fn start(&self, job: Job) {
         self.state.set((Status::Running, Tried::default()));
         let (number, present, state) =
             (end(&self.present), self.present.clone(), self.state.setter());
@@ -103,13 +103,13 @@ impl Search {
                 return state.set((Status::Ended(Err(why.to_string())), Tried::default()));
             };
             let own = present.clone();
-            let tell = Callback::from(move |News { tried, answer }| {
+            let report = Callback::from(move |Update { tried, answer }| {
                 if answer.is_some() {
                     own.borrow_mut().1 = None;
                 }
                 state.set((answer.map_or(Status::Running, Status::Ended), tried));
             });
-            let running = (functions.start)(question, tell);
+            let running = (functions.start)(job, report);
             present.borrow_mut().1 = Some(running);
         });
     }

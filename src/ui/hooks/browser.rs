@@ -22,7 +22,7 @@ pub fn media(query: &str) -> bool {
 }
 
 /// Returns the value of a data attribute of the root element.
-pub fn root_mark(name: &str) -> String {
+pub fn root_attribute(name: &str) -> String {
     let root = document().and_then(|document| document.document_element());
     root.and_then(|root| root.get_attribute(name)).unwrap_or_default()
 }
@@ -129,7 +129,7 @@ pub fn push_address() {
 }
 
 /// Returns true if the page is in a frame of another page.
-pub fn framed() -> bool {
+pub fn is_framed() -> bool {
     let Some(window) = window() else { return false };
     let parent = window.parent().ok().flatten();
     parent.is_some_and(|parent| *parent != *window)
@@ -141,14 +141,14 @@ pub fn has_focus() -> bool {
 }
 
 /// Returns true if a data attribute of the root element has that value.
-pub fn root_says(name: &str, value: &str) -> bool {
+pub fn root_attribute_is(name: &str, value: &str) -> bool {
     let root = document().and_then(|document| document.document_element());
     root.and_then(|root| root.get_attribute(name)).is_some_and(|said| said == value)
 }
 
 /// Sets the document's title to that of the run. The home page and lessons keep their own titles.
 pub fn set_title(title: &str) {
-    if let Some(document) = document().filter(|_| root_says("data-place", "lab")) {
+    if let Some(document) = document().filter(|_| root_attribute_is("data-place", "lab")) {
         document.set_title(&format!("{title} · Interleave"));
     }
 }
@@ -226,7 +226,7 @@ pub fn allow_definition(element: Option<&Element>) {
 /// Highlights the nodes and links that an element's `data-lights` names, given as their
 /// `data-select` values. For an element without that attribute, the highlights of class `stay`
 /// apply.
-pub fn light(element: Option<&Element>) {
+pub fn highlight(element: Option<&Element>) {
     let Some(document) = document() else { return };
     let all = |what: &str| document.query_selector_all(what).ok();
     if let Some(lit) = all("[data-lit]") {
@@ -248,7 +248,7 @@ pub fn light(element: Option<&Element>) {
 }
 
 /// Marks the root element: themes, embedding, and what tests read.
-pub fn mark_root(name: &str, value: &str) {
+pub fn set_root_attribute(name: &str, value: &str) {
     let root = document().and_then(|document| document.document_element());
     if let Some(root) = root {
         let _ = root.set_attribute(name, value);
@@ -309,7 +309,7 @@ pub fn value(field: &wasm_bindgen::JsValue) -> String {
 }
 
 /// The value of an event's form field.
-pub fn filled(event: &web_sys::Event) -> String {
+pub fn event_value(event: &web_sys::Event) -> String {
     event.target().map(|field| value(&field)).unwrap_or_default()
 }
 
@@ -324,7 +324,7 @@ pub fn close_dialog() {
     // A dialog that was open from the start has no element to return the focus to. A user with the
     // focus elsewhere on an embedding page keeps it there.
     later(0.0, || {
-        if unfocused() && (has_focus() || !framed()) {
+        if unfocused() && (has_focus() || !is_framed()) {
             focus("play");
         }
     });

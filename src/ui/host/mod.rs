@@ -36,7 +36,7 @@ struct Host {
 
 /// Starts listening to the embedding page, if there is one.
 pub fn attach(store: &Store) {
-    if !browser::framed() {
+    if !browser::is_framed() {
         return;
     }
     let host = Rc::new(Host {
@@ -85,7 +85,7 @@ pub fn report(lesson: &str, step: usize, task: &str, right: bool) {
 
 /// Passes an unused key to the embedding page, which does not receive it while a frame has the
 /// focus. Escape, PageUp and PageDown mean that the user wants to leave the frame.
-pub fn pass_on(event: &KeyboardEvent) {
+pub fn forward_key(event: &KeyboardEvent) {
     let Some(host) = HOST.with(|host| host.borrow().clone()) else { return };
     let key = event.key();
     let way = match &*key {
@@ -114,7 +114,7 @@ impl Host {
         if let Some(word) = short(&data) {
             // The message that reveal.js sends to the frames of a slide.
             let query = self.store.query();
-            let moves = query.autoplay == Some(true) && !self.store.model().shell.still;
+            let moves = query.autoplay == Some(true) && !self.store.model().shell.reduced_motion;
             match word.as_str() {
                 "slide:start" if moves => self.play(true),
                 "slide:stop" => self.play(false),
@@ -137,10 +137,10 @@ impl Host {
         }
         let given = |name| limited(&get(&data, name), MAX_TEXT as u32).unwrap_or_default();
         let (link, text) = (given("link"), given("scenario"));
-        let (host, turn) = (self.clone(), self.store.next_turn());
+        let (host, turn) = (self.clone(), self.store.next_load_id());
         spawn_local(async move {
             let loaded = loading::load_for_link(&link).await && loading::load_for_text(&text).await;
-            if !host.store.has_turn(turn) {
+            if !host.store.is_latest_load(turn) {
                 let why = "something else was opened while the engine was loading";
                 host.refuse(id, ("replaced", why.to_string()));
             } else if !loaded {

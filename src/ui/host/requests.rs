@@ -22,11 +22,11 @@ use crate::view::{NodeId, NodeNames};
 /// The topics of a subscription, which is a set of bits in this order.
 const TOPICS: [&str; 3] = ["state", "event", "check"];
 /// The most events that `seek` computes beyond the known ones.
-const SEEK_MOST: u64 = 100_000;
+const MAX_SEEK_EVENTS: u64 = 100_000;
 /// The longest action, condition or note, in characters.
 const LONGEST_LINE: u32 = 200;
 /// The longest list in a message.
-const MOST: u32 = 16;
+const MAX_LIST_LEN: u32 = 16;
 
 impl Host {
     pub(super) fn respond(self: &Rc<Host>, data: &JsValue, id: JsValue) {
@@ -82,7 +82,7 @@ impl Host {
     }
 
     pub(super) fn play(&self, on: bool) {
-        let playing = self.store.ask(|player| player.playing());
+        let playing = self.store.with_player(|player| player.playing());
         match (on, playing) {
             (true, false) => self.store.send(Command::Toggle),
             (false, true) => self.store.send(Command::Pause),
@@ -120,7 +120,7 @@ impl Host {
         } else {
             let step = whole(&step, 0.0, 1e9);
             let step = step.ok_or_else(|| bad("step", "a whole number from 0"))? as u64;
-            let most = self.store.ask(|player| player.session().head()) + SEEK_MOST;
+            let most = self.store.with_player(|player| player.session().head()) + MAX_SEEK_EVENTS;
             Command::Seek(step.min(most))
         };
         self.store.send(command);
@@ -180,11 +180,11 @@ impl Host {
             self.store.send(Command::Speed(speed));
         }
         if let Some(theme) = theme {
-            browser::mark_root("data-theme", theme);
+            browser::set_root_attribute("data-theme", theme);
             self.store.repaint();
         }
         if let Some(lang) = short(&lang) {
-            browser::mark_root("lang", &query::language(&lang));
+            browser::set_root_attribute("lang", &query::language(&lang));
         }
         if let Some(selection) = selection {
             self.store.send(Command::Select(selection));
@@ -205,7 +205,7 @@ impl Host {
     /// Marks nodes and links, each with a note if it has one.
     fn highlight(&self, data: &JsValue) -> Result<(), Refusal> {
         let names = self.store.model().scene.names;
-        let things = list(data, "things", MOST)?.into_iter().map(|thing| {
+        let things = list(data, "things", MAX_LIST_LEN)?.into_iter().map(|thing| {
             let what = short(&get(&thing, "what")).and_then(|what| selection(&what, names));
             let what = what.ok_or_else(|| bad("what", "n1 or n1-n2"))?;
             let note = get(&thing, "note");
@@ -221,7 +221,7 @@ impl Host {
 
     /// Watches conditions in the format of `expect at …`. Returns whether each holds now.
     fn watch(&self, data: &JsValue) -> Result<JsValue, Refusal> {
-        let scenario = self.store.ask(|player| player.text());
+        let scenario = self.store.with_player(|player| player.text());
         let read = |given: JsValue| {
             let text = limited(&given, LONGEST_LINE).filter(|text| !text.contains('\n'));
             let text = text.ok_or_else(|| bad("conditions", "a list of conditions"))?;
@@ -230,7 +230,7 @@ impl Host {
                 Err(why) => Err(("bad-value", why)),
             }
         };
-        let conditions = list(data, "conditions", MOST)?.into_iter().map(read);
+        let conditions = list(data, "conditions", MAX_LIST_LEN)?.into_iter().map(read);
         let watched = Watched::new(&self.store, conditions.collect::<Result<_, _>>()?);
         let now: Array = watched.holds.iter().map(|holds| JsValue::from(*holds)).collect();
         *self.watched.borrow_mut() = watched;
@@ -240,7 +240,7 @@ impl Host {
     fn subscribe(&self, data: &JsValue) -> Result<(), Refusal> {
         let wrong = || bad("events", "a list of state, event, check");
         let mut wants = 0;
-        for topic in list(data, "events", MOST)? {
+        for topic in list(data, "events", MAX_LIST_LEN)? {
             let topic = short(&topic).ok_or_else(wrong)?;
             let place = TOPICS.iter().position(|known| *known == topic).ok_or_else(wrong)?;
             wants |= 1 << place;
@@ -256,7 +256,7 @@ impl Host {
     fn answer(&self, data: &JsValue) -> Result<JsValue, Refusal> {
         match short(&get(data, "what")).as_deref() {
             Some("state") => Ok(object(&state_of(&self.store.model().scene)).into()),
-            Some("link") => match self.store.ask(|player| player.share(true)) {
+            Some("link") => match self.store.with_player(|player| player.share(true)) {
                 Ok(shared) => Ok(format!("{}{}", browser::base(), shared.fragment).into()),
                 Err(why) => Err(("no-link", why)),
             },

@@ -11,7 +11,7 @@ use super::message::post_to;
 use crate::lesson::judge::Condition;
 use crate::ui::hooks::browser;
 use crate::ui::hooks::number::between;
-use crate::ui::state::describe as tell;
+use crate::ui::state::describe;
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::Store;
 use crate::view::NodeNames;
@@ -67,7 +67,7 @@ pub struct Watched {
 impl Watched {
     /// Watches conditions that were parsed for the current run.
     pub fn new(store: &Store, conditions: Vec<(String, Condition)>) -> Watched {
-        let of = store.ask(|player| (player.session().info().id, player.session().names()));
+        let of = store.with_player(|player| (player.session().info().id, player.session().names()));
         let holds = vec![false; conditions.len()];
         let mut watched = Watched { conditions, holds, of: Some(of) };
         watched.judge(store);
@@ -76,7 +76,7 @@ impl Watched {
 
     /// Evaluates every condition, unless the page now shows another run.
     fn judge(&mut self, store: &Store) {
-        store.ask(|player| {
+        store.with_player(|player| {
             let session = player.session();
             let same = self.of == Some((session.info().id, session.names()));
             for (place, (_, condition)) in self.conditions.iter().enumerate() {
@@ -148,7 +148,7 @@ impl Host {
         let from = self.sent.borrow().step;
         let from = from.max(scene.step.saturating_sub(EVENTS_AT_ONCE));
         for step in from + 1..=scene.step {
-            let event = self.store.ask(|player| player.session_mut().event(step));
+            let event = self.store.with_player(|player| player.session_mut().event(step));
             let Some(event) = event else { continue };
             let node = event.node.map(|node| scene.name(node));
             self.post(
@@ -158,7 +158,7 @@ impl Host {
                     ("simTimeUs", (event.at as f64).into()),
                     ("node", node.map_or(JsValue::NULL, JsValue::from)),
                     ("cause", event.cause.map_or(JsValue::NULL, |cause| (cause as f64).into())),
-                    ("text", tell::told(&event, scene.info, scene.names).into()),
+                    ("text", describe::sentence(&event, scene.info, scene.names).into()),
                 ],
             );
         }
@@ -236,7 +236,7 @@ pub fn state_of(scene: &Scene) -> [(&'static str, JsValue); 8] {
         ("simTime", (scene.now as f64 / 1e6).into()),
         ("simTimeUs", (scene.now as f64).into()),
         ("speed", scene.speed.into()),
-        ("caption", (scene.captions.told as f64).into()),
+        ("caption", (scene.captions.shown as f64).into()),
         ("captions", (scene.captions.count as f64).into()),
     ]
 }

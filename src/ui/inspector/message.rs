@@ -4,11 +4,11 @@ use yew::prelude::*;
 
 use super::{Header, actions, fields, node_button, table};
 use crate::sim::session::Flight;
+use crate::ui::state::analysis::Request;
 use crate::ui::state::choices::choices;
 use crate::ui::state::describe;
 use crate::ui::state::scene::Selection;
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::ui::state::study::Request;
 use crate::view::MessageName;
 
 /// Properties of [`MessageDetails`].
@@ -25,7 +25,7 @@ pub struct MessageDetailsProps {
 pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
     let MessageDetailsProps { view, name } = props;
     let store = use_store();
-    let content = store.ask(|player| player.session().message(*name));
+    let content = store.with_player(|player| player.session().message(*name));
     let flight = view.flights.iter().find(|flight| flight.name == *name);
     let loss = view.losses.iter().find(|loss| loss.flight.name == *name);
     let text = name.text(view.names);
@@ -79,7 +79,7 @@ fn sent(store: &Store, flight: &Flight) -> Html {
                 {format!("event {step}")}
             </button>{" "}
             <button type="button" class="link"
-                onclick={store.on(Command::Study(Request::Why(Some(step))))}>
+                onclick={store.on(Command::Analysis(Request::Why(Some(step))))}>
                 {"Why?"}
             </button>
         </>

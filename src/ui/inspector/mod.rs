@@ -13,10 +13,10 @@ use yew::prelude::*;
 
 use crate::ui::components::button::IconButton;
 use crate::ui::components::icons::DurableMark;
+use crate::ui::state::analysis::Why;
 use crate::ui::state::choices::Choice;
 use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::ui::state::study::Why;
 use crate::view::{Field, NodeId, NodeNames};
 use link::LinkDetails;
 use message::MessageDetails;

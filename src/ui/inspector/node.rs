@@ -7,11 +7,11 @@ use crate::sim::session::{NodeShot, TimerShot};
 use crate::sim::trace::Event;
 use crate::ui::figure::node_shape;
 use crate::ui::panels::PanelView;
+use crate::ui::state::analysis::Request;
 use crate::ui::state::choices::choices;
 use crate::ui::state::describe;
 use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::ui::state::study::Request;
 use crate::view::NodeId;
 
 /// Properties of [`NodeDetails`].
@@ -32,7 +32,7 @@ pub fn NodeDetails(props: &NodeDetailsProps) -> Html {
     let role = view.info.roles.iter().find(|role| role.id == shot.view.role);
     let before = view.before.as_deref().filter(|before| before.id == *node);
     let event = view.event.as_deref().filter(|event| event.node == Some(*node));
-    let lights = event.map(|event| describe::lights(event, view.names));
+    let lights = event.map(|event| describe::highlight_targets(event, view.names));
     let lights = lights.as_deref();
     let old_fields = before.map_or(&[][..], |before| &before.view.fields);
     html! {
@@ -71,9 +71,9 @@ fn last_event(store: &Store, view: &Scene, event: &Event) -> Html {
     html! {
         <p class="just">
             <b>{"Last event: "}</b>
-            {describe::told(event, view.info, view.names)}{" "}
+            {describe::sentence(event, view.info, view.names)}{" "}
             <button type="button" class="link" aria-keyshortcuts="Q"
-                onclick={store.on(Command::Study(Request::Why(Some(event.step))))}>
+                onclick={store.on(Command::Analysis(Request::Why(Some(event.step))))}>
                 {"Why?"}
             </button>
         </p>

@@ -10,7 +10,7 @@ use crate::ui::components::button::SmallButton;
 use crate::ui::figure::role_shape;
 use crate::ui::panels::PanelView;
 use crate::ui::state::describe;
-use crate::ui::state::form::{Subject, Wish};
+use crate::ui::state::form::{FormCommand, Subject};
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::scene::{LinkPair, Scene, Selection};
 use crate::ui::state::store::{Command, Store, View, use_store};
@@ -31,11 +31,11 @@ pub fn Overview(props: &OverviewProps) -> Html {
     let OverviewProps { view } = props;
     let store = use_store();
     let info = view.info;
-    let form = |subject| store.on(Command::Form(Wish::Open(subject)));
+    let form = |subject| store.on(Command::Form(FormCommand::Open(subject)));
     let compare = {
         let store = store.clone();
         move |_: MouseEvent| {
-            let document = Document::parse(&store.ask(|player| player.text()));
+            let document = Document::parse(&store.with_player(|player| player.text()));
             store.send(Command::Rerun(document.beside_flawless().to_string()));
         }
     };

@@ -7,10 +7,10 @@ use yew::prelude::*;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::trail::Kind;
 use crate::ui::components::button::{IconButton, SmallButton};
+use crate::ui::state::analysis::{Request, Why};
 use crate::ui::state::describe;
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::ui::state::study::{Request, Why};
 
 /// The most events of one kind at one node that are shown in a row; longer rows are folded.
 const UNFOLDED: usize = 3;
@@ -34,7 +34,7 @@ pub fn Explanation(props: &ExplanationProps) -> Html {
     let (Some(event), Some(root)) = (why.chain.first(), why.chain.last()) else {
         return Html::default();
     };
-    let lights = why.chain.iter().map(|event| describe::lights(event, view.names));
+    let lights = why.chain.iter().map(|event| describe::highlight_targets(event, view.names));
     let lights = lights.collect::<Vec<_>>().join(" ");
     let similar = |a: &Rc<Event>, b: &Rc<Event>| a.node == b.node && Kind::of(a) == Kind::of(b);
     html! {
@@ -43,7 +43,7 @@ pub fn Explanation(props: &ExplanationProps) -> Html {
                     <h2>{format!("Causes of event {}", event.step)}</h2>
                     <span class="kind">{describe::clock(event.at)}</span>
                     <IconButton icon="close" label="Close the explanation"
-                        onclick={store.on(Command::Study(Request::Why(None)))} />
+                        onclick={store.on(Command::Analysis(Request::Why(None)))} />
                 </header>
                 <ol class="causes stay" aria-label="Causes, the latest first" data-lights={lights}>
                     for events in why.chain.chunk_by(similar) {
@@ -52,7 +52,7 @@ pub fn Explanation(props: &ExplanationProps) -> Html {
                     <li class="root">{beginning(root)}</li>
                 </ol>
                 if root.cause.is_some() {
-                    <SmallButton onclick={store.on(Command::Study(Request::Why(root.cause)))}>
+                    <SmallButton onclick={store.on(Command::Analysis(Request::Why(root.cause)))}>
     {"Show earlier causes"}
     </SmallButton>
                 }
@@ -86,8 +86,9 @@ fn causes(store: &Store, view: &Scene, events: &[Rc<Event>]) -> Html {
 
 /// An event of the chain, and how its cause, which follows, led to it.
 fn cause(store: &Store, view: &Scene, event: &Event) -> Html {
-    let cause = event.cause.and_then(|step| store.ask(|player| player.session_mut().event(step)));
-    let details = describe::particulars(event, view.info, view.names);
+    let cause =
+        event.cause.and_then(|step| store.with_player(|player| player.session_mut().event(step)));
+    let details = describe::details_line(event, view.info, view.names);
     html! {
         <li>
             {entry(store, view, event)}
@@ -106,7 +107,7 @@ fn entry(store: &Store, view: &Scene, event: &Event) -> Html {
     html! {
         <button type="button" class="entry" title={format!("Go to event {}", event.step)}
             aria-current={(event.step == view.step).then_some("step")}
-            data-lights={describe::lights(event, view.names)}
+            data-lights={describe::highlight_targets(event, view.names)}
             onclick={store.on(Command::Seek(event.step))}>
             <span class="at">{describe::clock(event.at)}</span>
             <span>{describe::short(event, view.names)}</span>

@@ -17,14 +17,14 @@ fn storage() -> Option<Storage> {
 
 /// Returns the step at which the reader left a lesson, or the first one if it was finished.
 pub fn step(lesson: &str) -> usize {
-    let kept = storage().and_then(|storage| storage.get_item(&key(lesson)).ok().flatten());
-    kept.and_then(|step| step.parse().ok()).unwrap_or(0)
+    let stored = storage().and_then(|storage| storage.get_item(&key(lesson)).ok().flatten());
+    stored.and_then(|step| step.parse().ok()).unwrap_or(0)
 }
 
 /// Stores the reader's current step. A finished lesson stays finished.
-pub fn keep(lesson: &str, step: usize, last: bool) {
+pub fn save(lesson: &str, step: usize, last: bool) {
     let Some(storage) = storage() else { return };
-    let done = matches!(storage.get_item(&key(lesson)), Ok(Some(kept)) if kept == DONE);
+    let done = matches!(storage.get_item(&key(lesson)), Ok(Some(stored)) if stored == DONE);
     if !done {
         let step = if last { DONE.to_string() } else { step.to_string() };
         let _ = storage.set_item(&key(lesson), &step);

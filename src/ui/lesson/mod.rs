@@ -10,7 +10,7 @@ use yew::prelude::*;
 use yew::virtual_dom::AttrValue;
 
 pub use self::progress::Outcome;
-use self::progress::{Move, Progress};
+use self::progress::{Progress, ProgressAction};
 use self::task::TaskView;
 use super::hooks::browser;
 use super::state::command::Presentation;
@@ -60,7 +60,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
             if let Some(head) = browser::first(".lesson-head").filter(|_| !first) {
                 head.scroll_into_view();
             }
-            bookmark::keep(&id, *place, last);
+            bookmark::save(&id, *place, last);
         });
     }
     {
@@ -68,7 +68,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
         let position = (view.clone(), *selection, progress.answer);
         use_effect_with(position, move |(view, selection, _)| {
             if let Some(found) = judge(&store, &progress, view, *selection) {
-                if found == Move::Done {
+                if found == ProgressAction::Done {
                     // The exercise is solved at this position.
                     store.send(Command::Pause);
                 }
@@ -86,7 +86,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
     }
     let go = |step: usize| {
         let progress = progress.clone();
-        Callback::from(move |_: MouseEvent| progress.dispatch(Move::Go(step)))
+        Callback::from(move |_: MouseEvent| progress.dispatch(ProgressAction::Go(step)))
     };
     let count = lesson.steps.len();
     html! {
@@ -146,7 +146,7 @@ fn judge(
     progress: &Progress,
     view: &View,
     selection: Option<Selection>,
-) -> Option<Move> {
+) -> Option<ProgressAction> {
     let step = progress.current();
     if protocols_in(&step.scenario).iter().all(|entry| entry.info.id != view.info.id) {
         // The engine of this step is still loading, and the present run belongs to the previous step.
@@ -158,7 +158,7 @@ fn judge(
                 (Answers::Server(_), Some(Selection::Node(node)))
                     if !view.names.is_client(node) && progress.answer.is_none() =>
                 {
-                    Some(Move::Answer(node.index()))
+                    Some(ProgressAction::Answer(node.index()))
                 }
                 _ => None,
             };
@@ -167,14 +167,16 @@ fn judge(
             let decided = progress.answer.is_some() && over;
             chosen.or_else(|| {
                 let right = decided.then(|| {
-                    store.ask(|player| prediction.right(&step.scenario, player.session()))
+                    store.with_player(|player| prediction.right(&step.scenario, player.session()))
                 });
-                right?.ok().map(Move::Decide)
+                right?.ok().map(ProgressAction::Decide)
             })
         }
         Task::Exercise(exercise) if !progress.done => {
             let condition = Condition::read(&step.scenario, &exercise.done_when).ok()?;
-            store.ask(|player| condition.holds(player.session())).then_some(Move::Done)
+            store
+                .with_player(|player| condition.holds(player.session()))
+                .then_some(ProgressAction::Done)
         }
         _ => None,
     }

@@ -25,7 +25,7 @@ pub struct Progress {
 
 /// A change of [`Progress`].
 #[derive(Clone, Debug, PartialEq)]
-pub enum Move {
+pub enum ProgressAction {
     /// Go to a step.
     Go(usize),
     /// Answer the prediction.
@@ -94,17 +94,17 @@ impl Progress {
 }
 
 impl Reducible for Progress {
-    type Action = Move;
+    type Action = ProgressAction;
 
-    fn reduce(self: Rc<Self>, action: Move) -> Rc<Self> {
+    fn reduce(self: Rc<Self>, action: ProgressAction) -> Rc<Self> {
         let mut next = (*self).clone();
         match action {
-            Move::Go(step) => next = Progress::new(next.lesson, step),
-            Move::Answer(answer) if next.right.is_none() => next.answer = Some(answer),
-            Move::Answer(_) => return self,
-            Move::Decide(right) => next.right = Some(right),
-            Move::Done => next.done = true,
-            Move::Hint => next.hints += 1,
+            ProgressAction::Go(step) => next = Progress::new(next.lesson, step),
+            ProgressAction::Answer(answer) if next.right.is_none() => next.answer = Some(answer),
+            ProgressAction::Answer(_) => return self,
+            ProgressAction::Decide(right) => next.right = Some(right),
+            ProgressAction::Done => next.done = true,
+            ProgressAction::Hint => next.hints += 1,
         }
         next.into()
     }

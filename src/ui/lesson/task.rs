@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::progress::{Move, Progress};
+use super::progress::{Progress, ProgressAction};
 use super::raw;
 use crate::lesson::{Answers, Exercise, Prediction, Suggestion, Task};
 use crate::ui::hooks::browser;
@@ -16,7 +16,7 @@ pub struct TaskViewProps {
     /// The reader's progress.
     pub progress: Progress,
     /// Changes it.
-    pub dispatch: Callback<Move>,
+    pub dispatch: Callback<ProgressAction>,
 }
 
 /// The task of the present step.
@@ -64,7 +64,7 @@ fn actions(store: &Store, suggestions: &[Suggestion]) -> Html {
 struct PredictProps {
     prediction: Prediction,
     progress: Progress,
-    dispatch: Callback<Move>,
+    dispatch: Callback<ProgressAction>,
 }
 
 /// A question, the answers to choose from, and the result once the run has decided.
@@ -98,7 +98,7 @@ fn Predict(props: &PredictProps) -> Html {
             store.send(Command::Present(on));
         }
     };
-    let names = store.ask(|player| player.session().names());
+    let names = store.with_player(|player| player.session().names());
     let server = |place: usize| names.servers().nth(place).map(|node| names.name(node));
     let (kind, answers): (_, Vec<String>) = match &prediction.answers {
         Answers::Choices(choices) => {
@@ -123,7 +123,7 @@ fn Predict(props: &PredictProps) -> Html {
                     <button type="button" class={classes!("choice", mark(progress, place))}
                         aria-pressed={(progress.answer == Some(place)).to_string()}
                         disabled={answered}
-                        onclick={dispatch.reform(move |_| Move::Answer(place))}>
+                        onclick={dispatch.reform(move |_| ProgressAction::Answer(place))}>
                         {text}
                     </button>
                 }
@@ -165,7 +165,7 @@ fn mark(progress: &Progress, place: usize) -> Option<&'static str> {
 struct TryProps {
     exercise: Exercise,
     progress: Progress,
-    dispatch: Callback<Move>,
+    dispatch: Callback<ProgressAction>,
 }
 
 /// A goal, with hints on request. The engine notices when it is reached.
@@ -206,7 +206,7 @@ fn Try(props: &TryProps) -> Html {
                 <p class="more">
                     if shown < exercise.hints.len() {
                         <button type="button" class="small" id="lesson-hint"
-                            onclick={dispatch.reform(|_| Move::Hint)}>
+                            onclick={dispatch.reform(|_| ProgressAction::Hint)}>
                             {"Give me a hint"}
                         </button>
                     } else {

@@ -87,7 +87,7 @@ pub fn Library(props: &LibraryProps) -> Html {
                 <label>
                     {"Search"}
                     <input type="search" id="library-search" autocomplete="off"
-                        value={(*search).clone()} oninput={on_search} onkeydown={walk} />
+                        value={(*search).clone()} oninput={on_search} onkeydown={on_arrow_key} />
                 </label>
                 <label>
                     {"Protocol"}
@@ -102,7 +102,7 @@ pub fn Library(props: &LibraryProps) -> Html {
                 </label>
                 <span class="doc" role="status">{count}</span>
             </div>
-            <div class="shelves" onkeydown={walk}>
+            <div class="shelves" onkeydown={on_arrow_key}>
                 for (entry, rows) in groups {
                     <Group key={entry.info.id} id={entry.info.id} {rows} />
                 }
@@ -140,7 +140,7 @@ fn Group(props: &GroupProps) -> Html {
     let store = use_store();
     let Some(entry) = crate::protocols::find(id) else { return Html::default() };
     let info = entry.info;
-    let current = store.ask(|player| player.source().id);
+    let current = store.with_player(|player| player.source().id);
     let open_empty = {
         let store = store.clone();
         move |_| store.send(Command::OpenText(empty_text(entry)))
@@ -236,7 +236,7 @@ fn empty_text(entry: &Entry) -> String {
 }
 
 /// Moves the focus through the scenarios with the arrow keys. The search field is above the first one.
-fn walk(event: KeyboardEvent) {
+fn on_arrow_key(event: KeyboardEvent) {
     let Some(document) = browser::document() else { return };
     let Ok(list) = document.query_selector_all(".library button") else { return };
     let count = list.length();

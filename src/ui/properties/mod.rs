@@ -7,10 +7,10 @@ use crate::sim::info::PropertyKind;
 use crate::sim::verdict::{Finding, Verdict};
 use crate::ui::components::button::SmallButton;
 use crate::ui::expectations::{Expectation, Status, use_expectations};
+use crate::ui::state::analysis::{Jump, Request};
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::ui::state::study::{Jump, Request};
 use crate::ui::state::{describe, editor};
 
 /// Properties of [`PropertyList`].
@@ -132,7 +132,7 @@ fn reason(store: &Store, view: &Scene, finding: &Finding) -> Html {
                     <SmallButton onclick={store.on(Command::Seek(step))}>
     {format!("Event {step}, {}", describe::clock(at))}
     </SmallButton>
-                    <SmallButton onclick={store.on(Command::Study(Request::Why(Some(step))))}>
+                    <SmallButton onclick={store.on(Command::Analysis(Request::Why(Some(step))))}>
     {"Why?"}
     </SmallButton>
                     for &node in &finding.nodes {
@@ -155,7 +155,7 @@ struct ExpectationsProps {
 fn Expectations(props: &ExpectationsProps) -> Html {
     let view = &props.view;
     let store = use_store();
-    let text = store.ask(|player| player.sheet().text.clone());
+    let text = store.with_player(|player| player.parsed_script().text.clone());
     let expectations = use_expectations(text);
     if expectations.is_empty() {
         return Html::default();

@@ -17,7 +17,7 @@ pub struct LineProps {
     /// Whether words have colours.
     pub coloured: bool,
     /// The error in it.
-    pub fault: Option<Diagnostic>,
+    pub error: Option<Diagnostic>,
     /// What is added behind the text.
     pub remark: Option<String>,
 }
@@ -25,7 +25,7 @@ pub struct LineProps {
 /// A line. It is rendered again only when it has changed.
 #[component]
 pub fn Line(props: &LineProps) -> Html {
-    let LineProps { text, class, coloured, fault, remark } = props;
+    let LineProps { text, class, coloured, error, remark } = props;
     let letters: Vec<char> = text.chars().collect();
     let mut styles = vec![Style::default(); letters.len()];
     if *coloured {
@@ -33,10 +33,10 @@ pub fn Line(props: &LineProps) -> Html {
     }
     // An error behind the last letter is something that is missing.
     let mut missing = false;
-    if let Some(fault) = fault {
-        let place = span(fault.column, fault.column.saturating_add(fault.length), letters.len());
+    if let Some(error) = error {
+        let place = span(error.column, error.column.saturating_add(error.length), letters.len());
         styles[place].iter_mut().for_each(|style| style.wrong = true);
-        missing = fault.length == 0 && fault.column as usize > letters.len();
+        missing = error.length == 0 && error.column as usize > letters.len();
     }
     let mut at = 0;
     let pieces = styles.chunk_by(|one, next| one == next).map(|piece| {

@@ -6,7 +6,7 @@ use yew::{Callback, MouseEvent, TargetCast};
 
 use crate::scenario::Diagnostic;
 use crate::ui::hooks::browser;
-use crate::ui::state::editor::{Input, TEXT, bring};
+use crate::ui::state::editor::{Input, TEXT, scroll_into_view};
 use crate::ui::state::store::{Command, Store};
 use crate::view::Span;
 
@@ -44,11 +44,11 @@ pub fn on_key(store: &Store, event: &KeyboardEvent) {
         }
         ("Enter", _) if ctrl => {
             let (line, _) = caret(&area, &area.value());
-            let sheet = store.sheet(&model.shell);
-            sheet.times.get(line as usize - 1).copied().flatten().map(Input::Seek)
+            let script = store.parsed_script(&model.shell);
+            script.times.get(line as usize - 1).copied().flatten().map(Input::Seek)
         }
-        ("ArrowDown", Some(_)) => Some(Input::Walk(1)),
-        ("ArrowUp", Some(_)) => Some(Input::Walk(-1)),
+        ("ArrowDown", Some(_)) => Some(Input::MoveSelection(1)),
+        ("ArrowUp", Some(_)) => Some(Input::MoveSelection(-1)),
         ("Escape", Some(_)) => Some(Input::Close),
         ("Enter" | "Tab", Some(popup)) if !event.shift_key() => {
             event.prevent_default();
@@ -70,7 +70,7 @@ pub fn on_key(store: &Store, event: &KeyboardEvent) {
 pub fn show_caret(event: &KeyboardEvent) {
     let area: HtmlTextAreaElement = event.target_unchecked_into();
     let (line, column) = caret(&area, &area.value());
-    bring(line as usize - 1, column, 0);
+    scroll_into_view(line as usize - 1, column, 0);
 }
 
 /// Chooses a suggestion by pointer. The text keeps the focus.
@@ -100,10 +100,10 @@ pub fn say_here(store: &Store) -> Callback<MouseEvent> {
         let Some(area) = area() else { return };
         let model = store.model();
         let (now, text) = (model.scene.now, area.value());
-        let sheet = store.sheet(&model.shell);
+        let script = store.parsed_script(&model.shell);
         let is_end = |line: &str| line.starts_with("until");
         let end = || text.split('\n').position(is_end);
-        let place = match sheet.present(now, true).0 {
+        let place = match script.present(now, true).0 {
             Some(last) => last + 1,
             None => end().unwrap_or_else(|| text.trim_end().split('\n').count()),
         };
@@ -115,7 +115,7 @@ pub fn say_here(store: &Store) -> Callback<MouseEvent> {
         insert(&store, &area, (at, at), &line);
         let caret = at + line.len() as u32 - 2;
         let _ = area.set_selection_range(caret, caret);
-        bring(place, 1, 1);
+        scroll_into_view(place, 1, 1);
     })
 }
 
@@ -134,15 +134,15 @@ fn insert(store: &Store, area: &HtmlTextAreaElement, (from, to): (u32, u32), wor
 }
 
 /// Selects the text of an error.
-pub fn go_to(fault: &Diagnostic) -> Callback<MouseEvent> {
-    let (line, column, length) = (fault.line, fault.column, fault.length);
+pub fn go_to(error: &Diagnostic) -> Callback<MouseEvent> {
+    let (line, column, length) = (error.line, error.column, error.length);
     Callback::from(move |_| {
         let Some(area) = area() else { return };
         let text = area.value();
         let (from, to) = (offset(&text, line, column), offset(&text, line, column + length));
         let _ = area.focus();
         let _ = area.set_selection_range(from, to);
-        bring(line as usize - 1, column, 1);
+        scroll_into_view(line as usize - 1, column, 1);
     })
 }
 

@@ -15,7 +15,7 @@ use crate::scenario::Diagnostic;
 use crate::ui::components::button::SmallButton;
 use crate::ui::expectations::{Status, use_expectations};
 use crate::ui::state::describe;
-use crate::ui::state::editor::{Editor, Input, Popup, Sheet, TEXT, seen};
+use crate::ui::state::editor::{Editor, Input, ParsedScript, Popup, TEXT, visible_right_edge};
 use crate::ui::state::store::{Command, Store, View, use_store};
 use crate::view::Time;
 use colours::Line;
@@ -29,7 +29,7 @@ pub struct ScriptProps {
     /// The run.
     pub view: View,
     /// The text that is shown.
-    pub sheet: Rc<Sheet>,
+    pub script: Rc<ParsedScript>,
     /// The state of the editor.
     pub editor: Editor,
 }
@@ -37,24 +37,24 @@ pub struct ScriptProps {
 /// The editor, with the errors of the text below it.
 #[component]
 pub fn Script(props: &ScriptProps) -> Html {
-    let ScriptProps { view, sheet, editor } = props;
+    let ScriptProps { view, script, editor } = props;
     let store = use_store();
-    let running = store.ask(|player| player.sheet());
+    let running = store.with_player(|player| player.parsed_script());
     let expectations = use_expectations(running.text.clone());
     // The line that is being typed may be incomplete.
-    let faults = sheet.faults.iter().filter(|fault| editor.typing != Some(fault.line));
-    let faults: Vec<&Diagnostic> = faults.collect();
-    let (last, next) = sheet.present(view.now, view.step > 0);
-    let lines: Vec<LineState> = (0..sheet.times.len())
+    let errors = script.errors.iter().filter(|error| editor.typing != Some(error.line));
+    let errors: Vec<&Diagnostic> = errors.collect();
+    let (last, next) = script.present(view.now, view.step > 0);
+    let lines: Vec<LineState> = (0..script.times.len())
         .map(|place| LineState {
             present: last == Some(place),
             next: next == Some(place),
             fresh: editor.fresh.contains(&place),
-            fault: faults.iter().find(|fault| fault.line as usize == place + 1).copied(),
+            error: errors.iter().find(|error| error.line as usize == place + 1).copied(),
             // There are no results for a text that does not run.
             expectation: expectations
                 .iter()
-                .find(|one| one.line as usize == place + 1 && running.text == sheet.text)
+                .find(|one| one.line as usize == place + 1 && running.text == script.text)
                 .map(|one| (one.status(view), one.failure(view))),
         })
         .collect();
@@ -64,17 +64,17 @@ pub fn Script(props: &ScriptProps) -> Html {
             <label class="sr" for={TEXT}>{"Scenario text"}</label>
             <div class="editor" id="script-editor">
                 <ol class="gutter">
-                    for (place, (line, at)) in lines.iter().zip(&sheet.times).enumerate() {
+                    for (place, (line, at)) in lines.iter().zip(&script.times).enumerate() {
                         {gutter(&store, place, line, *at)}
                     }
                 </ol>
                 <div class="sheet">
-                    <TextArea text={sheet.text.clone()} invalid={!faults.is_empty()}
+                    <TextArea text={script.text.clone()} invalid={!errors.is_empty()}
                         popup={editor.popup.clone()} />
                     <pre aria-hidden="true">
-                        for (line, text) in lines.iter().zip(sheet.text.split('\n')) {
+                        for (line, text) in lines.iter().zip(script.text.split('\n')) {
                             <Line text={text.to_string()} class={line.class()} {coloured}
-                                fault={line.fault.cloned()} remark={line.remark()} />
+                                error={line.error.cloned()} remark={line.remark()} />
                         }
                     </pre>
                     if let Some(popup) = &editor.popup {
@@ -83,10 +83,10 @@ pub fn Script(props: &ScriptProps) -> Html {
                 </div>
             </div>
             <ul class="faults" id="script-faults">
-                for fault in &faults {
+                for error in &errors {
                     <li>
-                        <button type="button" class="link" onclick={input::go_to(fault)}>
-                            {fault.to_string()}
+                        <button type="button" class="link" onclick={input::go_to(error)}>
+                            {error.to_string()}
                         </button>
                     </li>
                 }
@@ -98,7 +98,7 @@ pub fn Script(props: &ScriptProps) -> Html {
                 <a class="needs-site" href="docs/scenario-format/" target="_blank">{"Syntax reference"}</a>
             </div>
             <p class="empty">
-                if faults.is_empty() {
+                if errors.is_empty() {
                     {"Edits apply after a short pause, and every intervention adds a line. \
                       Ctrl+Space completes a word. Ctrl+Enter goes to the time of the line."}
                 } else {
@@ -116,7 +116,7 @@ struct LineState<'a> {
     next: bool,
     /// Whether an intervention has just written it.
     fresh: bool,
-    fault: Option<&'a Diagnostic>,
+    error: Option<&'a Diagnostic>,
     /// The state of the expectation in it, and why that has failed.
     expectation: Option<(Status, Option<String>)>,
 }
@@ -128,7 +128,7 @@ impl LineState<'_> {
             self.present.then_some("t-present"),
             self.next.then_some("t-next"),
             self.fresh.then_some("t-fresh"),
-            self.fault.map(|_| "t-fault"),
+            self.error.map(|_| "t-fault"),
             self.expectation.as_ref().map(|(status, _)| format!("t-{}", status.word())),
         )
     }
@@ -136,7 +136,7 @@ impl LineState<'_> {
     /// The remark behind the text: the error, or why the expectation failed.
     fn remark(&self) -> Option<String> {
         let failure = self.expectation.as_ref().and_then(|(_, failure)| failure.clone());
-        self.fault.map(Diagnostic::text).or(failure)
+        self.error.map(Diagnostic::text).or(failure)
     }
 }
 
@@ -190,7 +190,7 @@ fn TextArea(props: &TextAreaProps) -> Html {
             aria-activedescendant={popup.as_ref().map(|popup| suggestion_id(popup.active))}
             value={text.clone()} {oninput} {onkeydown} {onkeyup}
             onclick={store.on(Command::Script(Input::Close))}
-            onblur={store.on(Command::Script(Input::Leave))} />
+            onblur={store.on(Command::Script(Input::Blur))} />
     }
 }
 
@@ -201,7 +201,7 @@ fn suggestion_id(place: usize) -> String {
 /// The words that fit at the caret.
 fn suggestions(store: &Store, popup: &Popup) -> Html {
     let (line, column) = (popup.line, popup.from - 1);
-    let style = format!("--line:{line};--column:{column};--seen:{}", seen().max(320));
+    let style = format!("--line:{line};--column:{column};--seen:{}", visible_right_edge().max(320));
     html! {
         <ul class="words" role="listbox" id="script-words" aria-label="Suggestions" {style}>
             for (place, candidate) in popup.words.iter().enumerate() {

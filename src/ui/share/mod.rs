@@ -1,7 +1,7 @@
 //! Sharing a run: as a link, in a frame of another page, or as a file.
 
+mod export;
 mod snippet;
-mod writing;
 
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
@@ -12,8 +12,8 @@ use super::components::button::SmallButton;
 use super::components::choice::Choice;
 use super::components::files::{OpenFile, file_name};
 use super::hooks::browser;
+use super::state::describe;
 use super::state::store::{Store, View, use_store};
-use super::state::tell;
 use crate::exchange::mermaid::Diagram;
 use crate::scenario::link;
 
@@ -35,13 +35,13 @@ pub fn Share(props: &ShareProps) -> Html {
     let store = use_store();
     // By default, a link leads to the current moment and a frame starts at the beginning.
     let chosen = use_state(|| None::<bool>);
-    let from_start = chosen.unwrap_or(format.kind.framed());
-    let shared = store.ask(|player| player.share(!from_start));
+    let from_start = chosen.unwrap_or(format.kind.is_framed());
+    let shared = store.with_player(|player| player.share(!from_start));
     let text = match &shared {
         Ok(shared) => shared.text.clone(),
-        Err(_) => store.ask(|player| player.text()),
+        Err(_) => store.with_player(|player| player.text()),
     };
-    let release = if format.pinned && format.kind.framed() { release() } else { String::new() };
+    let release = if format.pinned && format.kind.is_framed() { release() } else { String::new() };
     let choice = |label: String, start: bool| {
         let chosen = chosen.clone();
         html! {
@@ -60,7 +60,7 @@ pub fn Share(props: &ShareProps) -> Html {
         <>
             <fieldset class="sides">
                 <legend>{"The link opens this run"}</legend>
-                {choice(format!("from this moment, {}", tell::clock(view.now)), false)}
+                {choice(format!("from this moment, {}", describe::clock(view.now)), false)}
                 {choice("from the start".to_string(), true)}
             </fieldset>
             {match shared {
@@ -95,8 +95,8 @@ pub fn Share(props: &ShareProps) -> Html {
             <section>
                 <h3>{"As a picture"}</h3>
                 <div class="actions">
-                    <SmallButton id="save-svg" onclick={save(writing::save_svg)}>{"Save as SVG"}</SmallButton>
-                    <SmallButton id="save-png" onclick={save(writing::save_png)}>{"Save as PNG"}</SmallButton>
+                    <SmallButton id="save-svg" onclick={save(export::save_svg)}>{"Save as SVG"}</SmallButton>
+                    <SmallButton id="save-png" onclick={save(export::save_png)}>{"Save as PNG"}</SmallButton>
                 </div>
                 <p class="doc">
                     {"This moment, with title and caption. The run is stored in the picture: drop the \
@@ -110,8 +110,8 @@ pub fn Share(props: &ShareProps) -> Html {
                         href={data_url(&text)}>
                         {"Download the scenario"}
                     </a>
-                    <SmallButton onclick={save(writing::save_log)}>{"Log for ShiViz"}</SmallButton>
-                    <SmallButton onclick={save(writing::save_events)}>
+                    <SmallButton onclick={save(export::save_log)}>{"Log for ShiViz"}</SmallButton>
+                    <SmallButton onclick={save(export::save_events)}>
                         {"Events as JSON lines"}
                     </SmallButton>
                     <a class="small needs-site" download="interleave.html" href="interleave.html">
@@ -149,9 +149,9 @@ fn Copy(props: &CopyProps) -> Html {
     // The text that was copied, and whether the browser allowed it.
     let copied = use_state(|| None::<(String, bool)>);
     let diagram = (format.kind == Kind::Mermaid)
-        .then(|| writing::diagram(&store, &view.title, SPANS[format.span].1));
+        .then(|| export::diagram(&store, &view.title, SPANS[format.span].1));
     let size = format.frame_size(view.beside.is_some());
-    let framed = format.kind.framed();
+    let framed = format.kind.is_framed();
     let frame = format.address(link, |text| js_sys::encode_uri_component(text).into());
     let text = match &diagram {
         Some(diagram) => format!("```mermaid\n{}```", diagram.text),
@@ -179,7 +179,10 @@ fn Copy(props: &CopyProps) -> Html {
                 .to_string()
         }
         (None, Some(Diagram { cut_at: Some(at), .. })) => {
-            format!("The diagram ends at {}, because Mermaid limits its length.", tell::clock(*at))
+            format!(
+                "The diagram ends at {}, because Mermaid limits its length.",
+                describe::clock(*at)
+            )
         }
         (None, Some(_)) => "The run up to now, as GitHub and many wikis draw it.".to_string(),
         (None, None) if format.kind == Kind::Block => {
@@ -325,7 +328,7 @@ fn Preview(props: &PreviewProps) -> Html {
 /// Returns the address that keeps this version of the page, relative to that of the newest one.
 /// Empty if the host keeps no versions: `cargo xtask release` publishes them.
 fn release() -> String {
-    browser::root_mark("data-release")
+    browser::root_attribute("data-release")
 }
 
 /// Describes where a link of that length can be sent.

@@ -99,7 +99,7 @@ pub struct Format {
 
 impl Kind {
     /// True if the text contains a frame.
-    pub fn framed(self) -> bool {
+    pub fn is_framed(self) -> bool {
         matches!(self, Kind::Html | Kind::Address | Kind::Mdx | Kind::Reveal | Kind::Notebook)
     }
 }

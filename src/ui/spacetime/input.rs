@@ -9,7 +9,7 @@ use js_sys::Math;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent, WheelEvent};
 
-use super::live::Live;
+use super::live::LiveDiagram;
 use super::text::{self, Direction};
 use crate::draw::{Point, between};
 use crate::ui::state::diagram::Command;
@@ -35,7 +35,7 @@ const STRIDE: f64 = 120.0;
 /// A gesture on a diagram.
 struct Input {
     store: Store,
-    live: Rc<Live>,
+    live: Rc<LiveDiagram>,
     /// The element with the focus: the canvas and the names of the lanes.
     field: Element,
     canvas: Element,
@@ -49,7 +49,7 @@ struct Input {
 /// Listens until dropped. The framework's own listeners could not prevent scrolling by the wheel.
 pub fn listen(
     store: &Store,
-    live: &Rc<Live>,
+    live: &Rc<LiveDiagram>,
     field: Element,
     canvas: Element,
 ) -> Vec<EventListener> {

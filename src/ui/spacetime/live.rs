@@ -19,10 +19,10 @@ const FIRST_ROOM: u64 = 24;
 /// The present stays this far from the end of the view, in pixels.
 const END: f64 = 8.0;
 /// The duration of the way from one camera to the next, in milliseconds.
-const GLIDE_MS: f64 = 400.0;
+const TRANSITION_MS: f64 = 400.0;
 
 /// A diagram on the page.
-pub struct Live {
+pub struct LiveDiagram {
     store: Store,
     canvas: RefCell<Option<Canvas>>,
     diagram: RefCell<Diagram>,
@@ -36,7 +36,7 @@ pub struct Live {
     /// False once the reader has moved or zoomed.
     fits: Cell<bool>,
     /// The camera that is left, the one that is to come, and the time at which that began.
-    glide: Cell<Option<(Camera, Camera, f64)>>,
+    transition: Cell<Option<(Camera, Camera, f64)>>,
     /// The event under the pointer.
     hovered: Cell<Option<u64>>,
 }
@@ -50,16 +50,16 @@ struct Fitted {
     length: f64,
 }
 
-impl PartialEq for Live {
-    fn eq(&self, other: &Live) -> bool {
+impl PartialEq for LiveDiagram {
+    fn eq(&self, other: &LiveDiagram) -> bool {
         std::ptr::eq(self, other)
     }
 }
 
-impl Live {
+impl LiveDiagram {
     /// A diagram without a canvas.
-    pub fn new(store: Store) -> Live {
-        Live {
+    pub fn new(store: Store) -> LiveDiagram {
+        LiveDiagram {
             store,
             canvas: RefCell::default(),
             diagram: RefCell::default(),
@@ -68,7 +68,7 @@ impl Live {
             position: Cell::new(0),
             follows: Cell::new(true),
             fits: Cell::new(true),
-            glide: Cell::new(None),
+            transition: Cell::new(None),
             hovered: Cell::new(None),
         }
     }
@@ -76,13 +76,13 @@ impl Live {
     /// Sets the canvas, or removes it.
     pub fn attach(&self, canvas: Option<HtmlCanvasElement>) {
         *self.canvas.borrow_mut() = canvas.and_then(Canvas::new);
-        self.store.look_around();
+        self.store.schedule_frame();
     }
 
     /// Sets the places of the lanes.
     pub fn lay_out(&self, lanes: Lanes) {
         *self.lanes.borrow_mut() = lanes;
-        self.store.look_around();
+        self.store.schedule_frame();
     }
 
     /// Draws a frame.
@@ -93,12 +93,12 @@ impl Live {
             return;
         }
         let state = self.store.shell(|shell| shell.diagram.clone());
-        let elements = self.store.ask(|player| {
+        let elements = self.store.with_player(|player| {
             let mut diagram = self.diagram.borrow_mut();
             self.fit(&mut diagram, &lanes, &state, player);
             let view = self.view(&state, player);
             self.follow(&mut diagram, &lanes, &view, player);
-            self.glide(&mut diagram);
+            self.transition(&mut diagram);
             state.read(player, |trace| {
                 let mut elements = diagram.draw(trace, &lanes, &view);
                 if let Some(number) = self.hovered.get() {
@@ -141,7 +141,7 @@ impl Live {
         }
         self.follows.set(true);
         self.fits.set(true);
-        self.glide.set(None);
+        self.transition.set(None);
         diagram.camera.axis = state.axis;
         if log.is_some() {
             state.read(player, |trace| diagram.fit(trace, 0, lanes));
@@ -171,15 +171,22 @@ impl Live {
             self.follows.set(true);
         }
         let (x, length) = (diagram.moment(view.position, now), lanes.length());
-        if !self.follows.get() || self.glide.get().is_some() || (0.0..=length - END).contains(&x) {
+        if !self.follows.get()
+            || self.transition.get().is_some()
+            || (0.0..=length - END).contains(&x)
+        {
             return;
         }
         let head = player.session().head();
         if self.fits.get() && head < Camera::capacity(length) {
             let before = diagram.camera;
             self.fit_run(diagram, lanes, player, head + head / 2);
-            let start = if self.store.shell(|shell| shell.still) { 0.0 } else { browser::now_ms() };
-            self.glide.set(Some((before, diagram.camera, start)));
+            let start = if self.store.shell(|shell| shell.reduced_motion) {
+                0.0
+            } else {
+                browser::now_ms()
+            };
+            self.transition.set(Some((before, diagram.camera, start)));
         } else if player.playing() {
             diagram.camera.x -= x - length + END;
         } else {
@@ -188,15 +195,15 @@ impl Live {
     }
 
     /// Moves the camera on its way to the next one.
-    fn glide(&self, diagram: &mut Diagram) {
-        let Some((from, to, start)) = self.glide.get() else { return };
-        let part = between((browser::now_ms() - start) / GLIDE_MS, 0.0, 1.0);
+    fn transition(&self, diagram: &mut Diagram) {
+        let Some((from, to, start)) = self.transition.get() else { return };
+        let part = between((browser::now_ms() - start) / TRANSITION_MS, 0.0, 1.0);
         // It starts and ends slowly.
         diagram.camera = from.towards(&to, part * part * (3.0 - 2.0 * part));
         if part < 1.0 {
-            self.store.look_around();
+            self.store.schedule_frame();
         } else {
-            self.glide.set(None);
+            self.transition.set(None);
         }
     }
 
@@ -210,7 +217,7 @@ impl Live {
         let present = present.filter(|x| (0.0..columns.length).contains(x));
         camera.zoom(by, at.or(present).unwrap_or(columns.length / 2.0), columns);
         self.fits.set(false);
-        self.store.look_around();
+        self.store.schedule_frame();
     }
 
     /// Moves along the time axis by a distance in pixels.
@@ -220,7 +227,7 @@ impl Live {
         camera.pan(by, columns);
         self.follows.set(false);
         self.fits.set(false);
-        self.store.look_around();
+        self.store.schedule_frame();
     }
 
     /// The place of a point along the time axis.
@@ -236,7 +243,7 @@ impl Live {
     /// Sets the event under the pointer.
     pub fn hover(&self, event: Option<u64>) {
         if self.hovered.replace(event) != event {
-            self.store.look_around();
+            self.store.schedule_frame();
         }
     }
 }

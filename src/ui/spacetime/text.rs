@@ -38,7 +38,7 @@ pub fn select(store: &Store, number: u64) {
 /// The event from which related ones are searched: the selected one, or the present one.
 fn current(store: &Store) -> u64 {
     let selected = store.shell(|shell| shell.diagram.selected);
-    selected.unwrap_or_else(|| store.ask(|player| player.session().step_count())).max(1)
+    selected.unwrap_or_else(|| store.with_player(|player| player.session().step_count())).max(1)
 }
 
 /// The direction from an event to a related one.

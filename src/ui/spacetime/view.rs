@@ -8,7 +8,7 @@ use web_sys::{Element, HtmlCanvasElement, ResizeObserver};
 use yew::prelude::*;
 
 use super::input::{self, ZOOM};
-use super::live::Live;
+use super::live::LiveDiagram;
 use super::read;
 use super::text::{EventDetails, EventTable, Search, describe_event};
 use crate::diagram::camera::Axis;
@@ -26,7 +26,7 @@ use crate::ui::state::store::{self, Paint, Store, View, use_store};
 /// The largest distance of two lanes in the diagram under the stage.
 const PITCH: f64 = 64.0;
 /// The height of the window that the rest of the page needs.
-const REST: f64 = 212.0;
+const RESERVED_HEIGHT: f64 = 212.0;
 
 /// Properties of [`SpaceTime`].
 #[derive(Properties, PartialEq)]
@@ -47,10 +47,10 @@ pub struct SpaceTimeProps {
 pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
     let SpaceTimeProps { view, shell, fill } = props;
     let store = use_store();
-    let live = use_memo(store.clone(), |store| Live::new(store.clone()));
+    let live = use_memo(store.clone(), |store| LiveDiagram::new(store.clone()));
     let state = &shell.diagram;
-    let still = !view.playing || state.log.is_some();
-    let selected = state.selected.filter(|_| still);
+    let is_static = !view.playing || state.log.is_some();
+    let selected = state.selected.filter(|_| is_static);
     let field = html! {
         <Field live={live.clone()} view={view.clone()} shell={shell.clone()} fill={*fill} />
     };
@@ -79,7 +79,7 @@ pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
     }
 }
 
-fn toolbar(store: &Store, state: &DiagramState, live: &Rc<Live>) -> Html {
+fn toolbar(store: &Store, state: &DiagramState, live: &Rc<LiveDiagram>) -> Html {
     let send = |command| store.on(store::Command::Diagram(command));
     let zoom = |by: f64| {
         let live = live.clone();
@@ -119,7 +119,7 @@ fn toolbar(store: &Store, state: &DiagramState, live: &Rc<Live>) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct FieldProps {
-    live: Rc<Live>,
+    live: Rc<LiveDiagram>,
     view: View,
     shell: Rc<Shell>,
     fill: bool,
@@ -144,7 +144,7 @@ fn Field(props: &FieldProps) -> Html {
     let style = (!fill).then(|| {
         let rows = hosts.len() - state.folded.len() + usize::from(!state.folded.is_empty());
         let room = browser::window().and_then(|window| window.inner_height().ok()?.as_f64());
-        let room = (room.unwrap_or_default() / 2.0 - REST - MARGIN) / rows as f64;
+        let room = (room.unwrap_or_default() / 2.0 - RESERVED_HEIGHT - MARGIN) / rows as f64;
         let height = MARGIN + rows as f64 * between(room, LEAST_PITCH, PITCH);
         format!("height:{}px", fixed(height))
     });
@@ -199,7 +199,12 @@ fn Field(props: &FieldProps) -> Html {
 /// Connects a diagram with its elements for as long as they are on the page. Returns the size of the
 /// canvas.
 #[hook]
-fn use_size(store: &Store, live: &Rc<Live>, field: &NodeRef, canvas: &NodeRef) -> (f64, f64) {
+fn use_size(
+    store: &Store,
+    live: &Rc<LiveDiagram>,
+    field: &NodeRef,
+    canvas: &NodeRef,
+) -> (f64, f64) {
     let size = use_state_eq(|| (0.0, 0.0));
     let elements = (field.clone(), canvas.clone());
     let setter = size.setter();

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::draw::fixed;
 use crate::draw::network::Layout;
 use crate::ui::hooks::browser;
-use crate::ui::state::arrange::Wish;
+use crate::ui::state::arrange::StageCommand;
 use crate::ui::state::choices::{Choice, choices};
 use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::shell::Shell;
@@ -44,7 +44,7 @@ pub fn Menu(props: &MenuProps) -> Html {
     };
     let onkeydown = {
         let store = store.clone();
-        Callback::from(move |event: KeyboardEvent| walk(&store, &event))
+        Callback::from(move |event: KeyboardEvent| on_arrow_key(&store, &event))
     };
     html! {
         <div class="context" role="menu" aria-label={title.clone()} {onkeydown}
@@ -75,14 +75,14 @@ fn list(view: &Scene, shell: &Shell, what: Selection) -> Vec<Choice> {
             label: "Put it back".to_string(),
             doc: "Moves the node back to its place in the layout.",
             key: None,
-            command: Command::Stage(Wish::PutBack(node)),
+            command: Command::Stage(StageCommand::ResetPosition(node)),
         });
     }
     list
 }
 
 /// The arrow keys go round, and what closes the menu gives the focus back.
-fn walk(store: &Store, event: &KeyboardEvent) {
+fn on_arrow_key(store: &Store, event: &KeyboardEvent) {
     let model = store.model();
     let Some(context) = &model.shell.context else { return };
     let here = event.target().and_then(|target| target.dyn_into::<Element>().ok());

@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 use menu::Menu;
 use painter::Painter;
-use tools::InHand;
+use tools::ToolHint;
 use unknown::unknown_events;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
@@ -27,7 +27,7 @@ use crate::draw::network::{
 use crate::draw::{Area, Element, fixed, stage};
 use crate::sim::info::StagePart;
 use crate::ui::figure::render;
-use crate::ui::state::arrange::{Arrange, Tool};
+use crate::ui::state::arrange::{StageState, Tool};
 use crate::ui::state::command::Highlight;
 use crate::ui::state::describe;
 use crate::ui::state::scene::Selection;
@@ -45,7 +45,7 @@ pub struct StageProps {
     /// Where everything stands.
     pub layout: Layout,
     /// The user's arrangement of the stage.
-    pub stage: Rc<Arrange>,
+    pub stage: Rc<StageState>,
     /// The index of the run that it shows, if there are two.
     pub lane: usize,
 }
@@ -92,21 +92,21 @@ pub fn Stage(props: &StageProps) -> Html {
     });
     let StageProps { view, shell, layout, stage, lane } = props;
     // Only the stage of the selected run is interactive. The other one shows the same details.
-    let faced = store.lane() == *lane;
-    let tool = if faced { &stage.tool } else { &Tool::None };
+    let active = store.lane() == *lane;
+    let tool = if active { &stage.tool } else { &Tool::None };
     let hand = match tool {
         Tool::None if stage.camera.k > 1.0 => "near",
         Tool::None => "none",
-        Tool::Place(..) => "place",
-        Tool::Rift(_) => "rift",
-        Tool::Tell(_) => "tell",
+        Tool::Move(..) => "place",
+        Tool::Pen(_) => "rift",
+        Tool::PickNode(_) => "tell",
     };
     html! {
         <div class="stage" role="group" tabindex="-1" ref={frame}
-            id={if faced { "stage" } else { "stage-beside" }}
+            id={if active { "stage" } else { "stage-beside" }}
             aria-label={format!("{}: {} nodes", view.title, view.nodes.len())}
             aria-keyshortcuts="M L R + - 0" data-hand={hand}>
-            <svg role="presentation" aria-hidden={(!faced).then_some("true")}
+            <svg role="presentation" aria-hidden={(!active).then_some("true")}
                 viewBox={format!("0 0 {} {}", fixed(layout.width), fixed(layout.height))}
                 width={fixed(layout.width).to_string()} height={fixed(layout.height).to_string()}>
                 <g transform={stage.camera.transform()}>
@@ -115,24 +115,24 @@ pub fn Stage(props: &StageProps) -> Html {
                             names={view.names} layout={layout.clone()} {area} />
                     }
                     if layout.names.servers > 0 {
-                        {network(props, tool, faced)}
+                        {network(props, tool, active)}
                     }
-                    if faced && layout.names.servers > 0 {
+                    if active && layout.names.servers > 0 {
                         {unknown_events(view, &shell.diagram, |node| {
                             (layout.at(node), layout.radius_of(node))
                         })}
                     }
-                    if faced && !view.playing && layout.names.servers > 0 {
+                    if active && !view.playing && layout.names.servers > 0 {
                         <Targets view={view.clone()} layout={layout.clone()}
                             selection={shell.selection} />
                     }
-                    <Layer elements={in_hand(layout, tool)} />
+                    <Layer elements={tool_preview(layout, tool)} />
                 </g>
             </svg>
             <canvas aria-hidden="true" ref={canvas} />
-            if faced {
+            if active {
                 <Notes highlights={shell.highlights.clone()} names={view.names} />
-                <InHand view={view.clone()} layout={layout.clone()} stage={stage.clone()} />
+                <ToolHint view={view.clone()} layout={layout.clone()} stage={stage.clone()} />
                 <Menu view={view.clone()} shell={shell.clone()} layout={layout.clone()} />
             }
         </div>
@@ -140,12 +140,12 @@ pub fn Stage(props: &StageProps) -> Html {
 }
 
 /// The cluster, from back to front.
-fn network(props: &StageProps, tool: &Tool, faced: bool) -> Html {
+fn network(props: &StageProps, tool: &Tool, active: bool) -> Html {
     let StageProps { view, shell, layout, stage, .. } = props;
     let scene: &crate::draw::Scene = &view.0;
-    let selection = shell.selection.filter(|_| faced);
+    let selection = shell.selection.filter(|_| active);
     let drawn = match tool {
-        Tool::Rift(line) => partition::split(layout, line),
+        Tool::Pen(line) => partition::split(layout, line),
         _ => None,
     };
     let sides = drawn.or_else(|| partition::sides(scene));
@@ -175,13 +175,13 @@ fn network(props: &StageProps, tool: &Tool, faced: bool) -> Html {
             <g>{ for Link::all(scene, layout).into_iter().map(link) }</g>
             <g>
                 for id in view.names.all() {
-                    <NodeFigure key={id.0} node={Node::new(scene, id, layout, logs.as_ref())} {faced}
+                    <NodeFigure key={id.0} node={Node::new(scene, id, layout, logs.as_ref())} {active}
                         selected={selection == Some(Selection::Node(id))} tab={shell.stop == id}
                         changed_at={event.filter(|event| event.node == Some(id)).map(|it| it.step)} />
                 }
             </g>
             <Layer elements={counts} />
-            if faced {
+            if active {
                 <Layer elements={highlights(layout, &shell.highlights)} />
             }
         </>
@@ -230,7 +230,7 @@ struct NodeFigureProps {
     node: Node,
     /// True on the stage of the selected run. Only there does the node have an id, which must be
     /// unique on a page.
-    faced: bool,
+    active: bool,
     selected: bool,
     /// Whether the Tab key stops at it: only one of the nodes has a tab stop.
     tab: bool,
@@ -241,17 +241,17 @@ struct NodeFigureProps {
 /// A node, with the ring around it that is pressed and focused.
 #[component]
 fn NodeFigure(props: &NodeFigureProps) -> Html {
-    let NodeFigureProps { node, faced, selected, tab, changed_at } = props;
+    let NodeFigureProps { node, active, selected, tab, changed_at } = props;
     let (shot, layout) = (&node.snapshot, &node.layout);
     let radius = layout.radius_of(shot.id);
-    let id = |kind: &str| faced.then(|| format!("{kind}-{}", shot.name));
+    let id = |kind: &str| active.then(|| format!("{kind}-{}", shot.name));
     html! {
         <g id={id("node")} class={classes!(node.class(), selected.then_some("selected"))}
             transform={format!("translate({})", layout.at(shot.id))}
             data-select={format!("node:{}", shot.name)} data-role={shot.view.role}
             data-up={shot.up.to_string()} data-paused={shot.paused.to_string()}>
             <circle class="halo" role="button" id={id("focus")} r={fixed(radius + 12.0).to_string()}
-                tabindex={faced.then_some(if *tab { "0" } else { "-1" })} aria-label={node.label()}
+                tabindex={active.then_some(if *tab { "0" } else { "-1" })} aria-label={node.label()}
                 aria-pressed={selected.to_string()} aria-keyshortcuts={KEYS} />
             <g aria-hidden="true">
                 if let Some(step) = changed_at {
@@ -361,14 +361,14 @@ fn Notes(props: &NotesProps) -> Html {
 }
 
 /// The partition line that is being drawn, or the preview of a moved node.
-fn in_hand(layout: &Layout, tool: &Tool) -> Vec<Element> {
+fn tool_preview(layout: &Layout, tool: &Tool) -> Vec<Element> {
     let aim = |path: String| vec![Element::path(path).class("aim")];
     match tool {
         Tool::None => Vec::new(),
-        Tool::Place(moved, at) => aim(node::circle(*at, layout.radius_of(*moved))),
-        Tool::Tell(telling) => {
-            let (from, to) = (layout.at(telling.node), layout.at(telling.whom));
-            let room = layout.radius_of(telling.whom) + 8.0;
+        Tool::Move(moved, at) => aim(node::circle(*at, layout.radius_of(*moved))),
+        Tool::PickNode(pending) => {
+            let (from, to) = (layout.at(pending.node), layout.at(pending.peer));
+            let room = layout.radius_of(pending.peer) + 8.0;
             let mut path = node::circle(to, room);
             let far = from.distance(to).max(1.0);
             if far > 2.0 * room {
@@ -377,7 +377,7 @@ fn in_hand(layout: &Layout, tool: &Tool) -> Vec<Element> {
             }
             aim(path)
         }
-        Tool::Rift(line) => {
+        Tool::Pen(line) => {
             let mut path = String::new();
             for (place, point) in line.iter().enumerate() {
                 partition::go(&mut path, place == 0, *point);
@@ -391,7 +391,7 @@ fn in_hand(layout: &Layout, tool: &Tool) -> Vec<Element> {
 pub fn selected_by(store: &Store, element: &DomElement) -> Option<Selection> {
     let element = element.closest("[data-select]").ok().flatten()?;
     let word = element.get_attribute("data-select")?;
-    let names = store.ask(|player| player.session().names());
+    let names = store.with_player(|player| player.session().names());
     let (kind, rest) = word.split_once(':')?;
     match kind {
         "node" => names.find(rest).map(Selection::Node),

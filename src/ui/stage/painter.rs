@@ -67,8 +67,8 @@ impl Painter {
     /// Paints the present frame of the run in that lane.
     pub fn follow(&mut self, store: &Store, lane: usize) {
         let scene = store.scene();
-        let faced = scene.lane == lane;
-        let Some(shown) = (if faced { Some(&scene.0) } else { scene.beside.as_ref() }) else {
+        let active = scene.lane == lane;
+        let Some(shown) = (if active { Some(&scene.0) } else { scene.beside.as_ref() }) else {
             return;
         };
         let (layout, camera, selection) =
@@ -77,15 +77,15 @@ impl Painter {
         if self.canvas.as_mut().is_some_and(|canvas| canvas.follow_colours(store.colours())) {
             self.sprites.clear();
         }
-        store.ask(|player| {
-            let (at, arriving) = (player.shown(), if faced { player.arriving() } else { &[] });
-            self.paint(shown, at, arriving, selection.filter(|_| faced));
+        store.with_player(|player| {
+            let (at, arriving) = (player.shown(), if active { player.arriving() } else { &[] });
+            self.paint(shown, at, arriving, selection.filter(|_| active));
         });
     }
 
     /// Returns the message at a place of the stage, if one is drawn there now.
     pub fn message_at(&self, store: &Store, at: Point) -> Option<MessageName> {
-        store.ask(|player| self.hit(&store.scene(), player.shown(), at))
+        store.with_player(|player| self.hit(&store.scene(), player.shown(), at))
     }
 
     /// Changes the layout and the camera.
@@ -138,7 +138,7 @@ impl Painter {
             // A stage without nodes has nothing that moves.
             return;
         }
-        self.look(&context);
+        self.apply_camera(&context);
         self.paint_timers(&context, &layout, scene, shown);
         for loss in scene.losses.iter() {
             self.paint_loss(&context, &layout, loss, scene, shown);
@@ -163,7 +163,7 @@ impl Painter {
     }
 
     /// Applies the camera, so that the context takes positions of the layout.
-    fn look(&self, context: &CanvasRenderingContext2d) {
+    fn apply_camera(&self, context: &CanvasRenderingContext2d) {
         let (scale, Camera { k, x, y }) = (self.scale, self.camera());
         let _ = context.set_transform(scale * k, 0.0, 0.0, scale * k, scale * x, scale * y);
     }
@@ -208,7 +208,7 @@ impl Painter {
             let picture = &self.sprites[sprite].1;
             let _ = context.draw_image_with_html_canvas_element(picture, x, y);
         }
-        self.look(context);
+        self.apply_camera(context);
         for count in message::counts(&heaps, layout.message()) {
             self.draw(&count);
         }

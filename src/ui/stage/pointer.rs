@@ -19,7 +19,7 @@ use crate::draw::{Point, between};
 use crate::sim::action::{Action, Target};
 use crate::ui::hooks::browser;
 use crate::ui::panels::press;
-use crate::ui::state::arrange::{NUDGE, Telling, Tool, Wish};
+use crate::ui::state::arrange::{NUDGE, PendingCommand, StageCommand, Tool};
 use crate::ui::state::panes::Context;
 use crate::ui::state::scene::Selection;
 use crate::ui::state::store::{Command, Store};
@@ -43,7 +43,7 @@ const EVENTS: &[&str] = &[
 /// A pointer that moves at most this many pixels (mouse, finger) has clicked.
 const SLOP: (f64, f64) = (4.0, 9.0);
 /// After this many milliseconds without movement, a finger opens the menu and can then drag.
-const REST_MS: f64 = 500.0;
+const LONG_PRESS_MS: f64 = 500.0;
 /// Elements on the stage that handle their own clicks.
 const OWN: &str = ".context, .try, .stage-tools, .in-hand";
 
@@ -114,8 +114,8 @@ impl Gestures {
         let key = event.dyn_ref::<KeyboardEvent>();
         if key.is_some() || event.type_() == "focusin" {
             return match (self.focused(&target), key) {
-                (Some(node), Some(key)) => walk(&self.store, key, node),
-                (Some(node), None) => self.store.send(Command::Stop(node)),
+                (Some(node), Some(key)) => on_arrow_key(&self.store, key, node),
+                (Some(node), None) => self.store.send(Command::TabStop(node)),
                 (None, Some(key)) if matches!(&*key.key(), "Enter" | " ") => {
                     if press(&self.store, event) {
                         event.prevent_default();
@@ -128,7 +128,7 @@ impl Gestures {
         if self.lane != self.store.lane() {
             match &*event.type_() {
                 "pointermove" | "touchmove" => return,
-                _ => self.store.send(Command::Face(self.lane)),
+                _ => self.store.send(Command::SelectLane(self.lane)),
             }
         }
         if let Some(event) = event.dyn_ref::<WheelEvent>() {
@@ -181,8 +181,8 @@ impl Gestures {
         Point { x: x - bounds.left(), y: y - bounds.top() }
     }
 
-    fn wish(&self, wish: Wish) {
-        self.store.send(Command::Stage(wish));
+    fn send(&self, change: StageCommand) {
+        self.store.send(Command::Stage(change));
     }
 
     fn tool(&self) -> Tool {
@@ -211,8 +211,8 @@ impl Gestures {
             // A second finger turns any gesture into a zoom.
             if self.grab.get() == Grab::Pen {
                 drop(fingers);
-                self.wish(Wish::Leave);
-                self.wish(Wish::Rift);
+                self.send(StageCommand::CancelTool);
+                self.send(StageCommand::TogglePen);
             }
             self.grab.set(Grab::Nothing);
             self.used.set(true);
@@ -227,8 +227,8 @@ impl Gestures {
         let (layout, camera) = (&shell.layouts[self.lane], shell.stage.camera);
         let finger = event.pointer_type() == "touch";
         let grab = match (self.tool(), node) {
-            (Tool::Rift(_), _) => Grab::Pen,
-            (Tool::Place(..) | Tool::Tell(_), _) => Grab::Nothing,
+            (Tool::Pen(_), _) => Grab::Pen,
+            (Tool::Move(..) | Tool::PickNode(_), _) => Grab::Nothing,
             (Tool::None, Some(node)) => {
                 let (stands, under) = (layout.at(node), self.under(at));
                 Grab::Node(node, Point { x: stands.x - under.x, y: stands.y - under.y })
@@ -238,18 +238,20 @@ impl Gestures {
         };
         if grab == Grab::Pen {
             let _ = self.stage.set_pointer_capture(event.pointer_id());
-            self.wish(Wish::Draw(self.under(at)));
+            self.send(StageCommand::Draw(self.under(at)));
         } else if finger {
             // Before the delay has passed, a finger scrolls the page.
             self.grab.set(Grab::Nothing);
             let (gestures, press, target) = (self.clone(), self.press.get(), target.clone());
-            return browser::later(REST_MS, move || gestures.rest(press, &target, at, grab));
+            return browser::later(LONG_PRESS_MS, move || {
+                gestures.long_press(press, &target, at, grab)
+            });
         }
         self.grab.set(grab);
     }
 
     /// Opens the menu after a finger has rested. From now on it drags the item under it.
-    fn rest(&self, press: u32, target: &Element, at: Point, grab: Grab) {
+    fn long_press(&self, press: u32, target: &Element, at: Point, grab: Grab) {
         let resting = self.press.get() == press && self.fingers.borrow().len() == 1;
         if !resting || self.tool() != Tool::None || self.moved.get() {
             return;
@@ -266,11 +268,11 @@ impl Gestures {
         let Some(own) = fingers.iter().position(|(finger, _)| *finger == id) else {
             drop(fingers);
             match self.tool() {
-                Tool::Place(..) => self.wish(Wish::Aim(self.under(at))),
-                Tool::Tell(telling) => {
-                    let pointed = self.pointed(telling, event.target());
-                    if let Some(pointed) = pointed.filter(|pointed| *pointed != telling) {
-                        self.wish(Wish::Tell(pointed));
+                Tool::Move(..) => self.send(StageCommand::PreviewAt(self.under(at))),
+                Tool::PickNode(pending) => {
+                    let pointed = self.pointed(pending, event.target());
+                    if let Some(pointed) = pointed.filter(|pointed| *pointed != pending) {
+                        self.send(StageCommand::PickNode(pointed));
                     }
                 }
                 _ => {}
@@ -300,18 +302,18 @@ impl Gestures {
         let was = if begins { self.from.get() } else { was };
         match self.grab.get() {
             Grab::Node(node, off) => {
-                self.wish(Wish::Put(node, self.under(at).moved(off.x, off.y)));
+                self.send(StageCommand::Move(node, self.under(at).moved(off.x, off.y)));
             }
-            Grab::Ground => self.wish(Wish::Pan(at.x - was.x, at.y - was.y)),
-            Grab::Pen => self.wish(Wish::Draw(self.under(at))),
+            Grab::Ground => self.send(StageCommand::Pan(at.x - was.x, at.y - was.y)),
+            Grab::Pen => self.send(StageCommand::Draw(self.under(at))),
             Grab::Nothing => {}
         }
     }
 
     fn pinch(&self, was: Point, at: Point, other: Point) {
         let (before, after) = (was.distance(other).max(8.0), at.distance(other).max(8.0));
-        self.wish(Wish::Zoom(after / before, Some(was.towards(other, 0.5))));
-        self.wish(Wish::Pan((at.x - was.x) / 2.0, (at.y - was.y) / 2.0));
+        self.send(StageCommand::Zoom(after / before, Some(was.towards(other, 0.5))));
+        self.send(StageCommand::Pan((at.x - was.x) / 2.0, (at.y - was.y) / 2.0));
     }
 
     fn up(&self, event: &PointerEvent, done: bool) {
@@ -322,12 +324,12 @@ impl Gestures {
         }
         self.used.set(true);
         let model = self.store.model();
-        let Tool::Rift(line) = &model.shell.stage.tool else { return };
+        let Tool::Pen(line) = &model.shell.stage.tool else { return };
         let sides = partition::split(&model.shell.layouts[self.lane], line).filter(|_| done);
-        self.wish(Wish::Leave);
+        self.send(StageCommand::CancelTool);
         let Some(sides) = sides else {
             // The line separates no nodes: it was too short, or did not pass between any.
-            return self.wish(Wish::Rift);
+            return self.send(StageCommand::TogglePen);
         };
         let targets = |nodes: Vec<NodeId>| nodes.into_iter().map(Target::Node).collect();
         let sides = partition::members(&sides).into_iter().map(targets).collect();
@@ -339,16 +341,16 @@ impl Gestures {
             return;
         }
         match self.tool() {
-            Tool::Place(..) => {
-                self.wish(Wish::Aim(self.under(at)));
-                self.wish(Wish::PutDown);
+            Tool::Move(..) => {
+                self.send(StageCommand::PreviewAt(self.under(at)));
+                self.send(StageCommand::FinishMove);
             }
-            Tool::Tell(telling) => {
-                if let Some(pointed) = self.pointed(telling, Some(target.clone().into())) {
-                    tell(&self.store, pointed);
+            Tool::PickNode(pending) => {
+                if let Some(pointed) = self.pointed(pending, Some(target.clone().into())) {
+                    submit_command(&self.store, pointed);
                 }
             }
-            Tool::Rift(_) => {}
+            Tool::Pen(_) => {}
             Tool::None if target.closest("[data-select^='step:']").ok().flatten().is_some() => {
                 press(&self.store, event);
             }
@@ -357,10 +359,14 @@ impl Gestures {
     }
 
     /// The command with the node under the pointer, if it accepts that node.
-    fn pointed(&self, telling: Telling, target: Option<EventTarget>) -> Option<Telling> {
+    fn pointed(
+        &self,
+        pending: PendingCommand,
+        target: Option<EventTarget>,
+    ) -> Option<PendingCommand> {
         let element = target?.dyn_into::<Element>().ok()?;
         match selected_by(&self.store, &element)? {
-            Selection::Node(node) => telling.about(node, self.store.model().scene.names),
+            Selection::Node(node) => pending.with_peer(node, self.store.model().scene.names),
             _ => None,
         }
     }
@@ -392,27 +398,27 @@ impl Gestures {
     /// With Ctrl the wheel zooms; a pinch on a touchpad sends the same event. Without Ctrl it zooms
     /// only if the page cannot scroll.
     fn wheel(&self, event: &WheelEvent) {
-        if !event.ctrl_key() && (browser::framed() || browser::scrolls()) {
+        if !event.ctrl_key() && (browser::is_framed() || browser::scrolls()) {
             return;
         }
         event.prevent_default();
         let lines = if event.delta_mode() == WheelEvent::DOM_DELTA_PIXEL { 1.0 } else { 24.0 };
         let way = between(event.delta_y() * lines, -120.0, 120.0);
         let by = Math::pow(if event.ctrl_key() { 0.99 } else { 0.998 }, way);
-        self.wish(Wish::Zoom(by, Some(self.place(event))));
+        self.send(StageCommand::Zoom(by, Some(self.place(event))));
     }
 }
 
 /// Sends a command to a server, with the other node as its argument.
-fn tell(store: &Store, telling: Telling) {
-    let action = telling.action(store.model().scene.names);
-    store.send(Command::Stage(Wish::Leave));
+fn submit_command(store: &Store, pending: PendingCommand) {
+    let action = pending.action(store.model().scene.names);
+    store.send(Command::Stage(StageCommand::CancelTool));
     store.send(Command::Act(action));
 }
 
 /// The arrow keys move the focus from node to node; with Alt they move the node itself. While a
 /// tool is in use, they control the tool.
-fn walk(store: &Store, event: &KeyboardEvent, node: NodeId) {
+fn on_arrow_key(store: &Store, event: &KeyboardEvent, node: NodeId) {
     let shell = store.model().shell;
     let other = event.ctrl_key() || event.meta_key() || event.shift_key();
     if other || shell.stage.tool != Tool::None {
@@ -423,7 +429,7 @@ fn walk(store: &Store, event: &KeyboardEvent, node: NodeId) {
     let key = event.key();
     match arrow(&key) {
         Some((x, y)) if event.alt_key() => {
-            store.send(Command::Stage(Wish::Nudge(node, x * NUDGE, y * NUDGE)));
+            store.send(Command::Stage(StageCommand::Nudge(node, x * NUDGE, y * NUDGE)));
         }
         Some((x, y)) => {
             if let Some(next) = layout.neighbour(node, x, y) {
@@ -455,33 +461,33 @@ pub fn arrow(key: &str) -> Option<(f64, f64)> {
 pub fn key(store: &Store, event: &KeyboardEvent, on_button: bool) -> bool {
     let tool = store.model().shell.stage.tool.clone();
     let taken = match &tool {
-        Tool::Place(node, _) | Tool::Tell(Telling { node, .. }) => Some(*node),
+        Tool::Move(node, _) | Tool::PickNode(PendingCommand { node, .. }) => Some(*node),
         _ => None,
     };
-    let mut told = None;
-    let wish = match (tool, &*event.key()) {
+    let mut submitted = None;
+    let change = match (tool, &*event.key()) {
         (Tool::None, _) => return false,
-        (_, "Escape") => Wish::Leave,
-        (Tool::Place(..), "Enter") if !on_button => Wish::PutDown,
-        (Tool::Tell(telling), "Enter") if !on_button => {
-            told = Some(telling);
-            Wish::Leave
+        (_, "Escape") => StageCommand::CancelTool,
+        (Tool::Move(..), "Enter") if !on_button => StageCommand::FinishMove,
+        (Tool::PickNode(pending), "Enter") if !on_button => {
+            submitted = Some(pending);
+            StageCommand::CancelTool
         }
-        (Tool::Tell(telling), key) => {
+        (Tool::PickNode(pending), key) => {
             let Some((x, y)) = arrow(key) else { return false };
-            Wish::Tell(telling.turned(x + y > 0.0, store.model().scene.names))
+            StageCommand::PickNode(pending.cycled(x + y > 0.0, store.model().scene.names))
         }
-        (Tool::Place(..), key) => {
+        (Tool::Move(..), key) => {
             let Some((x, y)) = arrow(key) else { return false };
             let by = if event.shift_key() { NUDGE * 4.0 } else { NUDGE };
-            Wish::AimBy(x * by, y * by)
+            StageCommand::PreviewBy(x * by, y * by)
         }
         _ => return false,
     };
-    let done = matches!(wish, Wish::Leave | Wish::PutDown);
-    match told {
-        Some(telling) => tell(store, telling),
-        None => store.send(Command::Stage(wish)),
+    let done = matches!(change, StageCommand::CancelTool | StageCommand::FinishMove);
+    match submitted {
+        Some(pending) => submit_command(store, pending),
+        None => store.send(Command::Stage(change)),
     }
     if let Some(node) = taken.filter(|_| done) {
         let names = store.model().scene.names;

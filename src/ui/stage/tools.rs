@@ -9,7 +9,7 @@ use crate::draw::network::Layout;
 use crate::draw::network::partition;
 use crate::sim::info::StagePart;
 use crate::ui::components::icons::icon;
-use crate::ui::state::arrange::{Arrange, Plan, Tool, WHOLE, Wish, ZOOM, hint};
+use crate::ui::state::arrange::{Plan, StageCommand, StageState, Tool, WHOLE, ZOOM, hint};
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::query::Controls;
 use crate::ui::state::shell::Shell;
@@ -31,11 +31,11 @@ pub fn tools(store: &Store, _: &View, shell: &Shell) -> Html {
     // If the scenario uses a ring anyway, one button is enough for both.
     let own = arranged.lanes.iter().any(|lane| lane.parts[..] != [StagePart::Graph]);
     let ring = arranged.plan.map_or(!own, |plan| plan == Plan::Ring);
-    let tool = |wish: Wish, icon, label, keys, pressed| {
-        html! { <ToolButton {icon} {label} {keys} {pressed} onclick={store.on(Command::Stage(wish))} /> }
+    let tool = |change: StageCommand, icon, label, keys, pressed| {
+        html! { <ToolButton {icon} {label} {keys} {pressed} onclick={store.on(Command::Stage(change))} /> }
     };
     let plan = |plan: Option<Plan>, icon, label, pressed| {
-        tool(Wish::Plan(plan), icon, label, "", Some(pressed))
+        tool(StageCommand::Plan(plan), icon, label, "", Some(pressed))
     };
     let chosen = |plan| arranged.plan == Some(plan);
     html! {
@@ -49,17 +49,17 @@ pub fn tools(store: &Store, _: &View, shell: &Shell) -> Html {
                 {plan(Some(Plan::Row), "row", "Lay out as a row", chosen(Plan::Row))}
                 {plan(Some(Plan::Tiers), "tiers", "Lay out as tiers", chosen(Plan::Tiers))}
                 <i />
-                {tool(Wish::Zoom(1.0 / ZOOM, None), "out", "Zoom out", "-", None)}
-                {tool(Wish::Fit, "fit", "Whole stage", "0", None)}
-                {tool(Wish::Zoom(ZOOM, None), "in", "Zoom in", "+", None)}
+                {tool(StageCommand::Zoom(1.0 / ZOOM, None), "out", "Zoom out", "-", None)}
+                {tool(StageCommand::Fit, "fit", "Whole stage", "0", None)}
+                {tool(StageCommand::Zoom(ZOOM, None), "in", "Zoom in", "+", None)}
                 if query.edit {
                     <i />
-                    {tool(Wish::Rift, "rift", "Draw a partition", "R", Some(matches!(arranged.tool, Tool::Rift(_))))}
+                    {tool(StageCommand::TogglePen, "rift", "Draw a partition", "R", Some(matches!(arranged.tool, Tool::Pen(_))))}
                 }
             </div>
             <button type="button" class="tool opener" aria-controls="stage-tools"
                 aria-expanded={arranged.open.to_string()} aria-label="Stage tools"
-                onclick={store.on::<MouseEvent>(Command::Stage(Wish::Open))}>
+                onclick={store.on::<MouseEvent>(Command::Stage(StageCommand::ToggleTools))}>
                 {icon("tools")}
             </button>
         </div>
@@ -90,32 +90,32 @@ fn ToolButton(props: &ToolButtonProps) -> Html {
     }
 }
 
-/// Properties of [`InHand`].
+/// Properties of [`ToolHint`].
 #[derive(Properties, PartialEq)]
-pub struct InHandProps {
+pub struct ToolHintProps {
     /// The run.
     pub view: View,
     /// Where everything stands.
     pub layout: Layout,
     /// The arranged stage, which has the tool.
-    pub stage: Rc<Arrange>,
+    pub stage: Rc<StageState>,
 }
 
 /// A hint for the tool in use, and alternatives to it.
 #[component]
-pub fn InHand(props: &InHandProps) -> Html {
+pub fn ToolHint(props: &ToolHintProps) -> Html {
     let store = use_store();
-    let InHandProps { view, layout, stage } = props;
-    let mut said = hint(&stage.tool, view.names);
+    let ToolHintProps { view, layout, stage } = props;
+    let mut text = hint(&stage.tool, view.names);
     let other = match &stage.tool {
         Tool::None => return Html::default(),
-        Tool::Place(node, _) if stage.moved(*node) => {
-            Some(("Put it back", Command::Stage(Wish::PutBack(*node))))
+        Tool::Move(node, _) if stage.moved(*node) => {
+            Some(("Put it back", Command::Stage(StageCommand::ResetPosition(*node))))
         }
-        Tool::Place(..) | Tool::Tell(_) => None,
-        Tool::Rift(line) => {
+        Tool::Move(..) | Tool::PickNode(_) => None,
+        Tool::Pen(line) => {
             if let Some(sides) = partition::split(layout, line) {
-                said = partition::names(view.names, &sides).join(" | ");
+                text = partition::names(view.names, &sides).join(" | ");
             }
             Some(("Choose the sides…", Command::Dialog(Some(Dialog::Partition))))
         }
@@ -125,9 +125,9 @@ pub fn InHand(props: &InHandProps) -> Html {
     });
     html! {
         <div class="in-hand" role="group" aria-label="In hand">
-            <p>{said}</p>
+            <p>{text}</p>
             {other}
-            <button type="button" class="small" onclick={store.on(Command::Stage(Wish::Leave))}>
+            <button type="button" class="small" onclick={store.on(Command::Stage(StageCommand::CancelTool))}>
                 {"Cancel"}
             </button>
         </div>

@@ -27,7 +27,7 @@ pub struct Camera {
 /// The whole stage.
 pub const WHOLE: Camera = Camera { k: 1.0, x: 0.0, y: 0.0 };
 /// The smallest and the largest scale.
-const NEAR: (f64, f64) = (0.5, 5.0);
+const ZOOM_RANGE: (f64, f64) = (0.5, 5.0);
 /// The factor of one zoom step.
 pub const ZOOM: f64 = 1.25;
 /// The distance by which an arrow key moves a node, in pixels.
@@ -40,7 +40,7 @@ impl Camera {
     }
 
     /// The point of the stage at which a point of the layout appears.
-    pub fn seen(self, at: Point) -> Point {
+    pub fn to_screen(self, at: Point) -> Point {
         Point { x: at.x * self.k + self.x, y: at.y * self.k + self.y }
     }
 
@@ -53,7 +53,7 @@ impl Camera {
 
     /// Returns the camera with another scale. The point at `at` stays there.
     pub(super) fn zoomed(self, by: f64, at: Point) -> Camera {
-        let k = between(self.k * by, NEAR.0, NEAR.1);
+        let k = between(self.k * by, ZOOM_RANGE.0, ZOOM_RANGE.1);
         // Zooming in and out again ends exactly at the original scale.
         let k = if (k - 1.0).abs() < 0.01 { 1.0 } else { k };
         let under = self.under(at);
@@ -61,7 +61,7 @@ impl Camera {
     }
 
     /// Limits the shift, so that the picture stays visible.
-    pub(super) fn kept(self, (width, height): (f64, f64)) -> Camera {
+    pub(super) fn clamped(self, (width, height): (f64, f64)) -> Camera {
         let keep = |off: f64, size: f64| {
             let rest = size * (1.0 - self.k);
             between(off, rest.min(0.0) - size / 4.0, rest.max(0.0) + size / 4.0)
@@ -77,67 +77,67 @@ pub enum Tool {
     #[default]
     None,
     /// A node that is being moved, and its new position.
-    Place(NodeId, Point),
+    Move(NodeId, Point),
     /// The pen that draws a partition, and the line so far.
-    Rift(Vec<Point>),
+    Pen(Vec<Point>),
     /// A command to a server that still needs another node.
-    Tell(Telling),
+    PickNode(PendingCommand),
 }
 
 /// `n1 send …`: a command to a server about another node, which the user clicks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Telling {
+pub struct PendingCommand {
     /// The server that executes the command.
     pub node: NodeId,
     /// The command.
     pub what: &'static str,
     /// The other node, as far as it is chosen.
-    pub whom: NodeId,
+    pub peer: NodeId,
     /// Whether it may be the server itself.
-    itself: bool,
+    allows_self: bool,
 }
 
-impl Telling {
+impl PendingCommand {
     /// Returns the state for a command whose only argument is a node.
-    pub fn new(node: NodeId, command: &CommandInfo, names: NodeNames) -> Option<Telling> {
-        let itself = match command.args {
+    pub fn new(node: NodeId, command: &CommandInfo, names: NodeNames) -> Option<PendingCommand> {
+        let allows_self = match command.args {
             [arg] if arg.kind == ArgKind::Node => true,
             [arg] if arg.kind == ArgKind::Other && names.servers > 1 => false,
             _ => return None,
         };
-        let whom = NodeId((node.0 + 1) % names.servers);
-        Some(Telling { node, what: command.id, whom, itself })
+        let peer = NodeId((node.0 + 1) % names.servers);
+        Some(PendingCommand { node, what: command.id, peer, allows_self })
     }
 
     /// The same with another node, if the command accepts it.
-    pub fn about(self, whom: NodeId, names: NodeNames) -> Option<Telling> {
-        let can = !names.is_client(whom) && (self.itself || whom != self.node);
-        can.then_some(Telling { whom, ..self })
+    pub fn with_peer(self, peer: NodeId, names: NodeNames) -> Option<PendingCommand> {
+        let can = !names.is_client(peer) && (self.allows_self || peer != self.node);
+        can.then_some(PendingCommand { peer, ..self })
     }
 
     /// The same with the next or previous server.
-    pub fn turned(self, on: bool, names: NodeNames) -> Telling {
+    pub fn cycled(self, on: bool, names: NodeNames) -> PendingCommand {
         let step = if on { 1 } else { names.servers - 1 };
         let next = |node: NodeId| NodeId((node.0 + step) % names.servers);
-        let next_but_one = || self.about(next(next(self.whom)), names);
-        self.about(next(self.whom), names).or_else(next_but_one).unwrap_or(self)
+        let next_but_one = || self.with_peer(next(next(self.peer)), names);
+        self.with_peer(next(self.peer), names).or_else(next_but_one).unwrap_or(self)
     }
 
     /// The resulting action.
     pub fn action(self, names: NodeNames) -> Action {
-        let words = vec![self.what.to_string(), names.name(self.whom)];
+        let words = vec![self.what.to_string(), names.name(self.peer)];
         Action::Command { target: Target::Node(self.node), words }
     }
 
     /// `n1 send n2`, as in a scenario.
     pub(super) fn text(self, names: NodeNames) -> String {
-        format!("{} {} {}", names.name(self.node), self.what, names.name(self.whom))
+        format!("{} {} {}", names.name(self.node), self.what, names.name(self.peer))
     }
 }
 
 /// The arrangement of a stage.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Arrange {
+pub struct StageState {
     /// The layout that the user has chosen; `None` for the pictures of the scenario.
     pub plan: Option<Plan>,
     /// The runs, with the pictures of the scenario.
@@ -154,31 +154,31 @@ pub struct Arrange {
 
 /// A change of the arrangement.
 #[derive(Clone, Debug)]
-pub enum Wish {
+pub enum StageCommand {
     /// Choose a layout, or apply the current one again; `None` for the pictures of the scenario.
     Plan(Option<Plan>),
     /// Move a node to a point.
-    Put(NodeId, Point),
+    Move(NodeId, Point),
     /// Move a node by a distance.
     Nudge(NodeId, f64, f64),
     /// Move a node back to its place in the layout.
-    PutBack(NodeId),
+    ResetPosition(NodeId),
     /// Start moving a node.
-    Take(NodeId),
+    StartMove(NodeId),
     /// Set the new position of the node that is being moved.
-    Aim(Point),
+    PreviewAt(Point),
     /// Change that position by a distance.
-    AimBy(f64, f64),
+    PreviewBy(f64, f64),
     /// Finish moving the node.
-    PutDown,
+    FinishMove,
     /// Start a command to a server whose other node the user points at.
-    Tell(Telling),
+    PickNode(PendingCommand),
     /// Take the pen for partitions, or put it away.
-    Rift,
+    TogglePen,
     /// Start the line at a point, or continue it to there.
     Draw(Point),
     /// Put the tool away.
-    Leave,
+    CancelTool,
     /// Change the scale by a factor, around a point of the stage.
     Zoom(f64, Option<Point>),
     /// Show the whole stage.
@@ -186,28 +186,28 @@ pub enum Wish {
     /// Move the picture by a distance in pixels.
     Pan(f64, f64),
     /// Centre a node that is out of view; with `true`, also a visible one.
-    LookAt(NodeId, bool),
+    Reveal(NodeId, bool),
     /// Open or close the tools.
-    Open,
+    ToggleTools,
 }
 
-impl Arrange {
+impl StageState {
     /// The arrangement for a run at its start, with the pictures of its scenario.
-    pub fn new(plan: Option<Plan>, session: &dyn Session, lanes: &[Lane]) -> Arrange {
+    pub fn new(plan: Option<Plan>, session: &dyn Session, lanes: &[Lane]) -> StageState {
         let nodes = Arrangement::new(Plan::Ring, session);
-        Arrange { lanes: lanes.into(), nodes, ..Arrange::empty(plan) }
+        StageState { lanes: lanes.into(), nodes, ..StageState::empty(plan) }
     }
 
     /// The arrangement before any run.
-    pub fn empty(plan: Option<Plan>) -> Arrange {
+    pub fn empty(plan: Option<Plan>) -> StageState {
         let (lanes, nodes) = (Rc::default(), Arrangement::default());
-        Arrange { plan, lanes, nodes, camera: WHOLE, tool: Tool::None, open: false }
+        StageState { plan, lanes, nodes, camera: WHOLE, tool: Tool::None, open: false }
     }
 
     /// The state that the tools show: the layout, whether the pen is in use, whether the tools are
     /// open.
     pub fn shown(&self) -> (Option<Plan>, bool, bool) {
-        (self.plan, matches!(self.tool, Tool::Rift(_)), self.open)
+        (self.plan, matches!(self.tool, Tool::Pen(_)), self.open)
     }
 
     /// Returns true if the user has moved a node.
@@ -244,13 +244,13 @@ impl Arrange {
 pub fn hint(tool: &Tool, names: NodeNames) -> String {
     match tool {
         Tool::None => String::new(),
-        Tool::Place(node, _) => {
+        Tool::Move(node, _) => {
             let name = names.name(*node);
             format!("Click the new place of {name}, or use the arrow keys and Enter.")
         }
-        Tool::Rift(_) => "Draw a line across the network, or around some nodes.".to_string(),
-        Tool::Tell(telling) => {
-            let text = telling.text(names);
+        Tool::Pen(_) => "Draw a line across the network, or around some nodes.".to_string(),
+        Tool::PickNode(pending) => {
+            let text = pending.text(names);
             format!("{text}: click on another node, or use the arrow keys and Enter.")
         }
     }

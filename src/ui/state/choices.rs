@@ -1,9 +1,9 @@
 //! The actions on a node, a link or a message. The inspector's buttons, the menu on the stage and
 //! the keys all use this list, so that they offer the same actions.
 
-use super::arrange::{self, Telling};
+use super::arrange::{self, PendingCommand};
 use super::command::Command;
-use super::form::{Subject, Wish};
+use super::form::{FormCommand, Subject};
 use super::scene::{LinkPair, Scene, Selection, Shot};
 use crate::sim::action::{Action, Delay, Direction, LinkChange, MessageRef, Target};
 use crate::sim::command::example;
@@ -47,7 +47,7 @@ impl List {
     /// Adds a choice that opens a form. Its label ends with three dots.
     #[inline(never)]
     fn form(&mut self, label: &str, doc: &'static str, key: &'static str, subject: Subject) {
-        self.add(label, doc, key, Command::Form(Wish::Open(subject)));
+        self.add(label, doc, key, Command::Form(FormCommand::Open(subject)));
     }
 }
 
@@ -86,7 +86,7 @@ pub fn choices(scene: &Scene, what: Selection) -> Vec<Choice> {
 
 fn move_to(list: &mut List, node: NodeId) {
     let doc = "Moves the node to another place on the stage. The run does not change.";
-    list.add("Move to…", doc, "J", Command::Stage(arrange::Wish::Take(node)));
+    list.add("Move to…", doc, "J", Command::Stage(arrange::StageCommand::StartMove(node)));
 }
 
 const LOST: &str =
@@ -106,7 +106,7 @@ fn for_node(list: &mut List, scene: &Scene, shot: &Shot) {
         list.act(label, doc, "C", action);
     }
     if !shot.client && shot.up && !shot.paused {
-        told(list, scene, node);
+        server_commands(list, scene, node);
     }
     if shot.up {
         let (label, doc, action) = match shot.paused {
@@ -149,7 +149,7 @@ fn for_node(list: &mut List, scene: &Scene, shot: &Shot) {
         for (place, op) in scene.service.ops.iter().enumerate() {
             // The first operation that writes gets the key.
             let key = if op.args.len() == 2 { std::mem::take(&mut free) } else { "" };
-            list.form(&format!("Ask: {}…", op.name), op.doc, key, Subject::Ask(node, place));
+            list.form(&format!("Ask: {}…", op.name), op.doc, key, Subject::Request(node, place));
         }
     }
     move_to(list, node);
@@ -157,7 +157,7 @@ fn for_node(list: &mut List, scene: &Scene, shot: &Shot) {
 
 /// Adds the protocol's commands for a server: those without arguments, those with a node that the
 /// user points at, and those with a form.
-fn told(list: &mut List, scene: &Scene, node: NodeId) {
+fn server_commands(list: &mut List, scene: &Scene, node: NodeId) {
     let mut free = "O";
     for (place, command) in scene.info.commands.iter().enumerate() {
         if command.args.is_empty() {
@@ -168,12 +168,12 @@ fn told(list: &mut List, scene: &Scene, node: NodeId) {
         let label = format!("{}…", command.id);
         // The first command with an argument gets the key.
         let key = std::mem::take(&mut free);
-        match Telling::new(node, command, scene.names) {
-            Some(telling) => {
-                let wish = Command::Stage(arrange::Wish::Tell(telling));
-                list.add(&label, command.doc, key, wish);
+        match PendingCommand::new(node, command, scene.names) {
+            Some(pending) => {
+                let change = Command::Stage(arrange::StageCommand::PickNode(pending));
+                list.add(&label, command.doc, key, change);
             }
-            None => list.form(&label, command.doc, key, Subject::Tell(node, place)),
+            None => list.form(&label, command.doc, key, Subject::Command(node, place)),
         }
     }
 }
@@ -202,12 +202,12 @@ fn reconnect(scene: &Scene, node: NodeId) -> Vec<Action> {
 fn for_link(list: &mut List, link: &LinkPair) {
     let way = Direction::BothWays;
     let (a, b) = (|| Target::Node(link.a), || Target::Node(link.b));
-    let (label, doc, action): (_, _, Passage) = match link.there.cut && link.back.cut {
+    let (label, doc, action): (_, _, LinkAction) = match link.there.cut && link.back.cut {
         true => ("Restore", "Messages arrive again, both ways.", Action::Release),
         false => ("Cut", "Messages on the link are lost, both ways.", Action::Cut),
     };
     list.act(label, doc, "X", action(a(), b(), way));
-    let (label, doc, action): (_, _, Passage) = match link.there.held && link.back.held {
+    let (label, doc, action): (_, _, LinkAction) = match link.there.held && link.back.held {
         true => ("Release", "Messages that waited are sent on, both ways.", Action::Release),
         false => ("Hold", "Messages wait until the link is released, both ways.", Action::Hold),
     };
@@ -223,12 +223,12 @@ pub fn this_way(from: NodeId, to: NodeId, link: &LinkShot) -> Vec<Choice> {
     let way = Direction::OneWay;
     let (a, b) = (|| Target::Node(from), || Target::Node(to));
     let mut list = List::default();
-    let (label, doc, action): (_, _, Passage) = match link.cut {
+    let (label, doc, action): (_, _, LinkAction) = match link.cut {
         true => ("Restore this way", "Messages arrive again, this way.", Action::Release),
         false => ("Cut this way", "Messages this way are lost.", Action::Cut),
     };
     list.act(label, doc, "", action(a(), b(), way));
-    let (label, doc, action): (_, _, Passage) = match link.held {
+    let (label, doc, action): (_, _, LinkAction) = match link.held {
         true => ("Release this way", "Messages that waited are sent on.", Action::Release),
         false => {
             ("Hold this way", "Messages this way wait until the link is released.", Action::Hold)
@@ -242,17 +242,21 @@ pub fn this_way(from: NodeId, to: NodeId, link: &LinkShot) -> Vec<Choice> {
 }
 
 /// Creates an action that closes a link or opens it again.
-type Passage = fn(Target, Target, Direction) -> Action;
+type LinkAction = fn(Target, Target, Direction) -> Action;
 
 /// Adds choices of network conditions for a link, in one direction or in both.
 #[inline(never)]
 fn weather(list: &mut List, a: NodeId, b: NodeId, way: Direction) {
-    let calm = LinkChange::default();
+    let unchanged = LinkChange::default();
     let slow = Delay::Uniform { lo: 150_000, hi: 250_000 };
     let good = Delay::Uniform { lo: 5_000, hi: 20_000 };
     let kinds = [
-        ("Slow", "Messages take 150 to 250 ms.", LinkChange { delay: Some(slow), ..calm }),
-        ("Lossy", "Half of the messages are lost.", LinkChange { loss_ppm: Some(500_000), ..calm }),
+        ("Slow", "Messages take 150 to 250 ms.", LinkChange { delay: Some(slow), ..unchanged }),
+        (
+            "Lossy",
+            "Half of the messages are lost.",
+            LinkChange { loss_ppm: Some(500_000), ..unchanged },
+        ),
         (
             "Good",
             "Messages take 5 to 20 ms, and none is lost.",
@@ -295,19 +299,19 @@ fn is_cut(scene: &Scene) -> bool {
 
 /// Suggests actions for the current moment, the most instructive first.
 #[inline(never)]
-pub fn proposals(scene: &Scene) -> Vec<Choice> {
+pub fn suggestions(scene: &Scene) -> Vec<Choice> {
     let mut list = List::default();
     if scene.locked {
         return list.0;
     }
     let authority = scene.info.roles.iter().find(|role| role.tone == crate::view::Tone::Leading);
     if let Some(beside) = &scene.beside {
-        return proposals_of_two(scene, beside, authority);
+        return suggestions_for_pair(scene, beside, authority);
     }
     // In protocols without leaders and clients, commands to servers are the most instructive.
-    let told = authority.is_none() && scene.names.clients == 0;
-    if told {
-        orders(&mut list, scene);
+    let commands_first = authority.is_none() && scene.names.clients == 0;
+    if commands_first {
+        suggest_commands(&mut list, scene);
     }
     let cut = is_cut(scene);
     if cut {
@@ -345,7 +349,7 @@ pub fn proposals(scene: &Scene) -> Vec<Choice> {
         let target = role.map_or(Target::Node(shot.id), |role| Target::Role(role.id.into()));
         list.act(&label, LOST, "", Action::Crash(target));
     }
-    if !told {
+    if !commands_first {
         request(&mut list, scene);
     }
     if !cut && scene.names.servers > 2 {
@@ -357,7 +361,7 @@ pub fn proposals(scene: &Scene) -> Vec<Choice> {
 
 /// The same for two runs side by side: actions that both can execute. The runs may have different
 /// leaders, so the leader is named by its role.
-fn proposals_of_two(
+fn suggestions_for_pair(
     scene: &Scene,
     beside: &Scene,
     authority: Option<&'static RoleInfo>,
@@ -390,7 +394,7 @@ fn request(list: &mut List, scene: &Scene) {
     let ops = scene.service.ops;
     let op = ops.iter().find(|op| op.args.len() == 2).or(ops.first());
     let (Some(client), Some(op)) = (scene.names.clients().next(), op) else {
-        return orders(list, scene);
+        return suggest_commands(list, scene);
     };
     let mut words = vec![op.name.to_string()];
     if op.args.len() == 2 {
@@ -402,7 +406,7 @@ fn request(list: &mut List, scene: &Scene) {
 }
 
 /// Adds a command to a server, for protocols without clients.
-fn orders(list: &mut List, scene: &Scene) {
+fn suggest_commands(list: &mut List, scene: &Scene) {
     let up = scene.nodes.iter().find(|shot| shot.up && !shot.paused);
     let Some(node) = up.map(|shot| shot.id) else { return };
     for command in scene.info.commands.iter().take(2) {

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use super::arrange::Wish;
+use super::analysis::{self, Jump};
+use super::arrange::StageCommand;
 use super::diagram::{self, LogText};
 use super::panes::{Context, Dialog, Tab};
 use super::scene::Selection;
-use super::study::{self, Jump};
 use super::{editor, form};
 use crate::lesson::Step;
 use crate::sim::action::Action;
@@ -24,7 +24,7 @@ pub enum Command {
     /// Pause.
     Pause,
     /// Stop a long seek.
-    Halt,
+    CancelSeek,
     /// Go that many events forward, or back if negative.
     Step(i64),
     /// Jump to the next event of a kind, or to the previous one.
@@ -42,7 +42,7 @@ pub enum Command {
     /// Whether each caption waits until the reader goes on.
     WaitAtCaptions(bool),
     /// Play faster, or slower if negative.
-    Shift(i32),
+    ShiftSpeed(i32),
     /// Take an action on the run.
     Act(Action),
     /// Take several actions at the same time.
@@ -50,7 +50,7 @@ pub enum Command {
     /// Switch to another branch.
     Switch(u32),
     /// Select one of two runs side by side.
-    Face(usize),
+    SelectLane(usize),
     /// Select a node, a link or a message, or clear the selection.
     Select(Option<Selection>),
     /// Select the next message in flight.
@@ -80,7 +80,7 @@ pub enum Command {
     /// Whether the live region announces events.
     Announce(bool),
     /// Open or change a form for exact values.
-    Form(form::Wish),
+    Form(form::FormCommand),
     /// Open the dialog for logs of other systems with a file: its name and its text.
     OpenLog(Rc<str>, Rc<str>),
     /// Change the log in that dialog.
@@ -90,11 +90,11 @@ pub enum Command {
     /// Set the size of the stage.
     Resize(f64, f64),
     /// Change the arrangement of the stage.
-    Stage(Wish),
+    Stage(StageCommand),
     /// Move the tab stop to a node.
-    Stop(NodeId),
+    TabStop(NodeId),
     /// Analyse the run.
-    Study(study::Request),
+    Analysis(analysis::Request),
     /// Change the space-time diagram.
     Diagram(diagram::Command),
     /// Open a scenario's text.

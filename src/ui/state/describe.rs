@@ -72,16 +72,16 @@ pub fn summary(event: &Event) -> Option<&str> {
 
 /// Describes an event to learners: by the most important thing that the protocol reported, or else by
 /// what the event was.
-pub fn told(event: &Event, info: &Info, names: NodeNames) -> String {
-    let done = || match &event.kind {
-        EventKind::Action { action, void: None } => done(action, names),
+pub fn sentence(event: &Event, info: &Info, names: NodeNames) -> String {
+    let action = || match &event.kind {
+        EventKind::Action { action, void: None } => action_sentence(action, names),
         _ => None,
     };
-    explain::sentence(event, info).or_else(done).unwrap_or_else(|| self::event(event, names))
+    explain::sentence(event, info).or_else(action).unwrap_or_else(|| self::event(event, names))
 }
 
 /// Describes an intervention in a full sentence. `None` if the line of the scenario says it best.
-fn done(action: &Action, names: NodeNames) -> Option<String> {
+fn action_sentence(action: &Action, names: NodeNames) -> Option<String> {
     if let Action::Request { client, op } = action {
         return Some(format!("{} makes the request “{}”.", names.name(*client), op.join(" ")));
     }
@@ -91,7 +91,7 @@ fn done(action: &Action, names: NodeNames) -> Option<String> {
 
 /// Returns the details of an event: violated properties, notes of the protocol, the content of the
 /// message and the messages that were lost.
-pub fn particulars(event: &Event, info: &Info, names: NodeNames) -> String {
+pub fn details_line(event: &Event, info: &Info, names: NodeNames) -> String {
     let broke = event.broke.iter().filter_map(|at| info.properties.get(*at as usize));
     let mut parts: Vec<String> =
         broke.map(|property| format!("{} broken", property.title)).collect();
@@ -146,12 +146,12 @@ pub fn losses(event: &Event, names: NodeNames) -> Option<String> {
         .sent
         .iter()
         .filter_map(|sent| sent.lost.map(|why| (sent, why)))
-        .map(|(sent, why)| format!("{} to {} {}", sent.kind, names.name(sent.to), fate(why)))
+        .map(|(sent, why)| format!("{} to {} {}", sent.kind, names.name(sent.to), loss_reason(why)))
         .collect();
     (!lost.is_empty()).then(|| lost.join(", "))
 }
 
-fn fate(why: LossReason) -> &'static str {
+fn loss_reason(why: LossReason) -> &'static str {
     match why {
         LossReason::Chance => "is lost by the network",
         LossReason::Cut => "is lost on a cut link",
@@ -163,7 +163,7 @@ fn fate(why: LossReason) -> &'static str {
 
 /// Returns what to highlight on the stage for an event, as the attribute `data-lights` has it: its
 /// node, and the link over which its message came.
-pub fn lights(event: &Event, names: NodeNames) -> String {
+pub fn highlight_targets(event: &Event, names: NodeNames) -> String {
     let Some(node) = event.node else { return String::new() };
     let here = format!("node:{}", names.name(node));
     match &event.kind {

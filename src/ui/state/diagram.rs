@@ -144,7 +144,7 @@ pub fn details(event: &Event, info: &Info, names: NodeNames) -> [String; 2] {
         _ => None,
     };
     let what = plain.unwrap_or_else(|| describe::short(event, names));
-    [what, describe::particulars(event, info, names)]
+    [what, describe::details_line(event, info, names)]
 }
 
 /// Says how two events are related by vector time.

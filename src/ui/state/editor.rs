@@ -17,9 +17,9 @@ use crate::view::Time;
 /// The height of a line, as in the style sheet.
 const LINE: i32 = 24;
 /// The height of a suggestion.
-pub(super) const WORD: i32 = 28;
+pub(super) const SUGGESTION_HEIGHT: i32 = 28;
 /// The height of the list of suggestions, in lines.
-pub(super) const WORDS: i32 = 7;
+pub(super) const POPUP_LINES: i32 = 7;
 /// The approximate widths of a letter and of the gutter.
 const LETTER: i32 = 7;
 const GUTTER: i32 = 64;
@@ -28,18 +28,18 @@ pub const TEXT: &str = "script-text";
 
 /// A scenario text with the meaning of its lines.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Sheet {
+pub struct ParsedScript {
     /// The text.
     pub text: Rc<str>,
     /// Its errors.
-    pub faults: Vec<Diagnostic>,
+    pub errors: Vec<Diagnostic>,
     /// The time of each line that has one: interventions and captions.
     pub times: Vec<Option<Time>>,
 }
 
-impl Sheet {
+impl ParsedScript {
     /// Reads a text.
-    pub fn read(text: Rc<str>) -> Sheet {
+    pub fn read(text: Rc<str>) -> ParsedScript {
         let parsed = parse(&text);
         // If a text is too long, its lines have no times.
         let timed = text.len() <= MAX_TEXT;
@@ -51,7 +51,7 @@ impl Sheet {
                 times[*line as usize - 1] = Some(action.moment.at);
             }
         }
-        Sheet { faults: parsed.diagnostics, times, text }
+        ParsedScript { errors: parsed.diagnostics, times, text }
     }
 
     /// The lines before and after the current moment, from 0: the last one whose time has passed,
@@ -87,7 +87,7 @@ fn time_of(line: &str) -> Option<Time> {
 /// A text that was typed.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Draft {
-    pub(super) sheet: Rc<Sheet>,
+    pub(super) script: Rc<ParsedScript>,
     /// Whether it runs.
     pub(super) ran: bool,
 }
@@ -123,14 +123,14 @@ pub struct Editor {
 
 impl Editor {
     /// Returns the draft, unless it runs.
-    pub fn unrun(&self) -> Option<Rc<Sheet>> {
-        self.draft.as_ref().filter(|draft| !draft.ran).map(|draft| draft.sheet.clone())
+    pub fn pending_draft(&self) -> Option<Rc<ParsedScript>> {
+        self.draft.as_ref().filter(|draft| !draft.ran).map(|draft| draft.script.clone())
     }
 
     /// Shows a draft, or the run's own text.
-    pub fn set_draft(&mut self, sheet: Option<Rc<Sheet>>) {
+    pub fn set_draft(&mut self, script: Option<Rc<ParsedScript>>) {
         let version = self.version + 1;
-        let draft = sheet.map(|sheet| Draft { sheet, ran: false });
+        let draft = script.map(|script| Draft { script, ran: false });
         *self = Editor { draft, version, ..Editor::default() };
     }
 }
@@ -141,30 +141,30 @@ pub enum Input {
     /// The text has changed, with the caret at a line and a column. True while a word is typed.
     Write(Rc<str>, (u32, u32), bool),
     /// Typing has paused since the change of that number.
-    Settle(u32),
+    Debounced(u32),
     /// Show suggestions for the word at the caret.
     Complete(Rc<str>, (u32, u32)),
     /// Move down the suggestions, or up if negative.
-    Walk(i32),
+    MoveSelection(i32),
     /// A suggestion was chosen. The text changes next.
     Choose,
     /// Close the suggestions.
     Close,
     /// The text area has lost the focus.
-    Leave,
+    Blur,
     /// Go to a time.
     Seek(Time),
 }
 
 impl Input {
     /// Returns true for input that does not change the run.
-    pub fn around(&self) -> bool {
-        !matches!(self, Input::Settle(_) | Input::Seek(_))
+    pub fn is_ui_only(&self) -> bool {
+        !matches!(self, Input::Debounced(_) | Input::Seek(_))
     }
 }
 
 impl Popup {
-    pub(super) fn said(&self) -> String {
+    pub(super) fn announcement(&self) -> String {
         let first = &self.words[self.active];
         match self.words.len() {
             1 => format!("One suggestion: {}", first.word),
@@ -175,7 +175,7 @@ impl Popup {
 
 /// Returns the suggestions for the word at the caret. Unless they were asked for, there are none
 /// before the first letter and after a complete word.
-pub(super) fn words_at(text: &str, (line, column): (u32, u32), asked: bool) -> Option<Popup> {
+pub(super) fn suggestions_at(text: &str, (line, column): (u32, u32), asked: bool) -> Option<Popup> {
     let completion = complete(text, line, column);
     let (from, words) = (completion.from, completion.candidates);
     let typed = text.split('\n').nth(line as usize - 1)?.chars();
@@ -203,7 +203,7 @@ pub(super) fn new_lines(old: &str, new: &str) -> Vec<usize> {
 
 /// Scrolls the text, but not the page, until a place of it is in sight with so many lines below
 /// it.
-pub fn bring(line: usize, column: u32, below: i32) {
+pub fn scroll_into_view(line: usize, column: u32, below: i32) {
     browser::later(0.0, move || {
         let Some(editor) = browser::element("script-editor") else { return };
         let (top, height) = (editor.scroll_top(), editor.client_height());
@@ -220,7 +220,7 @@ pub fn bring(line: usize, column: u32, below: i32) {
 }
 
 /// Returns the distance from the start of the lines to the right edge of what is in sight.
-pub fn seen() -> i32 {
+pub fn visible_right_edge() -> i32 {
     let editor = browser::element("script-editor");
     editor.map_or(0, |editor| editor.scroll_left() + editor.client_width() - GUTTER)
 }

@@ -8,7 +8,7 @@ use crate::view::{MessageName, NodeId};
 
 /// A change of a form.
 #[derive(Clone, Debug)]
-pub enum Wish {
+pub enum FormCommand {
     /// Open a form.
     Open(Subject),
     /// Set the value of a field.
@@ -27,9 +27,9 @@ pub enum Subject {
     /// Set a node's clock or its drift.
     Clock(NodeId),
     /// A client's operation, by its index in the service's list.
-    Ask(NodeId, usize),
+    Request(NodeId, usize),
     /// A command to a server, by its index in the protocol's list.
-    Tell(NodeId, usize),
+    Command(NodeId, usize),
     /// The conditions on a link, one way or both.
     Link(NodeId, NodeId, Direction),
     /// The conditions on every link.
@@ -44,15 +44,15 @@ pub enum Subject {
 
 /// An open form.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Blank {
+pub struct FormState {
     /// Its heading.
     pub title: String,
     /// Its purpose, in a sentence.
     pub doc: &'static str,
     /// The fields.
-    pub gaps: Vec<Gap>,
+    pub fields: Vec<FormField>,
     /// Errors that belong to no single field.
-    pub faults: Vec<String>,
+    pub errors: Vec<String>,
     /// The words before the fields; empty for the head of the text.
     pub(super) words: String,
     pub(super) subject: Subject,
@@ -60,7 +60,7 @@ pub struct Blank {
 
 /// A field.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Gap {
+pub struct FormField {
     /// The heading under which it stands.
     pub group: &'static str,
     /// Its name.
@@ -72,7 +72,7 @@ pub struct Gap {
     /// The current value.
     pub value: Rc<str>,
     /// The error in that value.
-    pub fault: Option<String>,
+    pub error: Option<String>,
     pub(super) was: Rc<str>,
     /// The beginning of its line in the text; empty if the form is a single line.
     pub line: Rc<str>,
@@ -92,7 +92,7 @@ pub enum Kind {
     Check,
 }
 
-impl Gap {
+impl FormField {
     pub(super) fn changed(&self) -> bool {
         self.value != self.was
     }

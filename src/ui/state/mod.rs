@@ -15,8 +15,8 @@ pub mod source;
 
 pub mod player;
 
+pub mod analysis;
 pub mod diagram;
-pub mod study;
 
 pub mod command;
 
@@ -24,5 +24,3 @@ pub mod choices;
 pub mod shell;
 
 pub mod store;
-
-pub use describe as tell;

@@ -89,7 +89,7 @@ pub enum Dialog {
     /// Fill in exact values.
     Form,
     /// Correct a text that could not be opened.
-    Mend,
+    Repair,
     /// Open a log of another system.
     Import,
     /// Find a counterexample.

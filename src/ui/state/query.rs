@@ -127,7 +127,7 @@ pub struct Query {
     /// The layout of the nodes.
     pub layout: &'static str,
     /// Whether to avoid motion, regardless of the system's setting.
-    pub still: bool,
+    pub reduced_motion: bool,
     /// `default` or `contrast`.
     pub palette: &'static str,
     /// Whether the embedding page may send commands.
@@ -140,8 +140,8 @@ impl Query {
     /// Parses `?embed=1&theme=dark`, and returns errors in it. Unknown parameters, such as a
     /// tracker's, are ignored, and invalid values are replaced by the defaults.
     pub fn parse(query: &str) -> (Query, Vec<String>) {
-        let mut said: [Option<String>; PARAMS.len()] = Default::default();
-        let mut wrong = Vec::new();
+        let mut given: [Option<String>; PARAMS.len()] = Default::default();
+        let mut errors = Vec::new();
         for pair in query.trim_start_matches('?').split('&') {
             let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
             let Some(place) = PARAMS.iter().position(|param| param.name == name) else { continue };
@@ -152,57 +152,57 @@ impl Query {
                 (value, _) => unescape(value).replace(is_hidden, "\u{fffd}"),
             };
             if allowed(kind, &value) {
-                said[place] = Some(value);
+                given[place] = Some(value);
             } else {
                 let value: String = value.chars().take(40).collect();
-                wrong.push(format!(
+                errors.push(format!(
                     "The address says `{name}={value}`; allowed values: {values}. Using the \
                      default: {default}."
                 ));
             }
         }
-        let say = |name: &str| {
+        let value_of = |name: &str| {
             let place = PARAMS.iter().position(|param| param.name == name);
-            place.and_then(|place| said[place].as_deref())
+            place.and_then(|place| given[place].as_deref())
         };
-        let on = |name: &str| say(name).map(|value| value == "1");
+        let on = |name: &str| value_of(name).map(|value| value == "1");
         let embed = on("embed") == Some(true);
-        let mut asked = Query {
+        let mut parsed = Query {
             embed,
-            theme: word(THEMES, say("theme")),
-            controls: match say("controls") {
+            theme: word(THEMES, value_of("theme")),
+            controls: match value_of("controls") {
                 Some("none") => Controls::None,
                 Some("min") => Controls::Min,
                 None if embed => Controls::Min,
                 _ => Controls::Full,
             },
-            panels: say("panels").map(str::to_string),
-            poster: say("poster").map(str::to_string),
-            tries: say("try").map(tries).unwrap_or_default(),
+            panels: value_of("panels").map(str::to_string),
+            poster: value_of("poster").map(str::to_string),
+            tries: value_of("try").map(tries).unwrap_or_default(),
             autoplay: on("autoplay"),
-            speed: say("speed").and_then(number::read),
+            speed: value_of("speed").and_then(number::read),
             looped: on("loop") == Some(true),
             edit: on("edit") != Some(false),
             links: on("links") != Some(false),
-            keys: say("keys") != Some("off"),
-            lang: language(say("lang").unwrap_or_default()),
-            layout: word(LAYOUTS, say("layout")),
-            still: say("motion") == Some("reduce"),
-            palette: word(&["default", "contrast"], say("palette")),
+            keys: value_of("keys") != Some("off"),
+            lang: language(value_of("lang").unwrap_or_default()),
+            layout: word(LAYOUTS, value_of("layout")),
+            reduced_motion: value_of("motion") == Some("reduce"),
+            palette: word(&["default", "contrast"], value_of("palette")),
             api: on("api") == Some(true),
             autosize: on("autosize") == Some(true),
         };
         // A run that plays automatically must have a control to stop it.
-        let moves = asked.autoplay.unwrap_or(!embed);
-        if asked.controls == Controls::None && moves {
-            asked.controls = Controls::Min;
-            wrong.push(
+        let moves = parsed.autoplay.unwrap_or(!embed);
+        if parsed.controls == Controls::None && moves {
+            parsed.controls = Controls::Min;
+            errors.push(
                 "The address says `controls=none`, but the run plays by itself and must have a \
                  way to stop it. Add `autoplay=0`."
                     .to_string(),
             );
         }
-        (asked, wrong)
+        (parsed, errors)
     }
 
     /// Returns true if the panel of that name is visible. `usual` is the default.
@@ -237,8 +237,8 @@ pub fn language(tag: &str) -> String {
     if plain && whole && first.eq_ignore_ascii_case("en") { tag } else { "en" }.to_string()
 }
 
-fn word(words: &'static [&'static str], said: Option<&str>) -> &'static str {
-    let found = said.and_then(|said| words.iter().find(|word| **word == said));
+fn word(words: &'static [&'static str], given: Option<&str>) -> &'static str {
+    let found = given.and_then(|given| words.iter().find(|word| **word == given));
     found.unwrap_or(&words[0])
 }
 

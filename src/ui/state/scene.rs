@@ -18,7 +18,7 @@ use crate::view::{MessageName, NodeId};
 #[derive(Clone)]
 pub struct Scene {
     /// The state for drawings.
-    pub seen: scene::Scene,
+    pub drawing: scene::Scene,
     /// The service that its clients use.
     pub service: &'static ServiceInfo,
     /// The number of known events.
@@ -63,7 +63,7 @@ impl Deref for Scene {
     type Target = scene::Scene;
 
     fn deref(&self) -> &scene::Scene {
-        &self.seen
+        &self.drawing
     }
 }
 
@@ -84,7 +84,7 @@ pub struct Captions {
     /// The number of captions up to the user's first intervention.
     pub count: usize,
     /// The number of captions that have appeared.
-    pub told: usize,
+    pub shown: usize,
     /// The last step before each caption, as far as the run has been computed.
     pub steps: Rc<Vec<u64>>,
     /// Whether playback follows the reader.

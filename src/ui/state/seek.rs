@@ -4,7 +4,7 @@
 use std::rc::Rc;
 use std::task::Poll;
 
-use super::describe as tell;
+use super::describe;
 use crate::scenario::link::Position;
 use crate::sim::memory;
 use crate::sim::session::Session;
@@ -14,9 +14,9 @@ use crate::view::Time;
 /// How long a slice takes, in milliseconds. A frame has 16.
 const SLICE_MS: f64 = 8.0;
 /// A seek that takes longer than this shows its progress.
-const PATIENCE_MS: f64 = 300.0;
+const PROGRESS_DELAY_MS: f64 = 300.0;
 /// The number of events between two readings of the clock: the slowest events take some milliseconds.
-pub const AT_ONCE: u64 = 1;
+pub const BATCH_SIZE: u64 = 1;
 
 /// A slice of time, measured by the host's clock.
 #[derive(Clone, Copy)]
@@ -39,7 +39,7 @@ impl Slice {
     /// Returns true if a seek that started at `begun_at` takes so long that the page should show
     /// its progress.
     pub fn is_long_after(&self, begun_at: f64) -> bool {
-        self.begin - begun_at >= PATIENCE_MS
+        self.begin - begun_at >= PROGRESS_DELAY_MS
     }
 
     /// Returns true if the slice is over.
@@ -110,11 +110,11 @@ impl Seek {
     /// at another position.
     pub fn go_on(&mut self, run: &mut dyn Session, slice: &Slice) -> Poll<Result<(), String>> {
         while let Some(stage) = self.stages.last_mut() {
-            let mut limit = AT_ONCE;
+            let mut limit = BATCH_SIZE;
             match stage {
-                Stage::Find(search, in_vain) => match search.go_on(run, &mut limit) {
+                Stage::Find(search, not_found) => match search.go_on(run, &mut limit) {
                     Poll::Ready(Some(step)) => self.stages = Seek::to_step(step, run.head()),
-                    Poll::Ready(None) => return Poll::Ready(Err(std::mem::take(in_vain))),
+                    Poll::Ready(None) => return Poll::Ready(Err(std::mem::take(not_found))),
                     Poll::Pending => {}
                 },
                 stage => {
@@ -127,7 +127,7 @@ impl Seek {
             // for themselves.
             let again = run.step_count() < run.head();
             if again && memory::used() > memory::BUDGET || !again && !memory::has_room(run) {
-                return Poll::Ready(Err(no_room(run.now())));
+                return Poll::Ready(Err(out_of_memory(run.now())));
             }
             if slice.over() && !self.stages.is_empty() {
                 return Poll::Pending;
@@ -145,7 +145,8 @@ impl Seek {
         let (text, percent) = match self.stages.last()? {
             Stage::Time(at) if now < *at => {
                 let percent = (now - self.from) * 100 / (*at - self.from).max(1);
-                let text = format!("Running to {}: at {}", tell::clock(*at), tell::clock(now));
+                let text =
+                    format!("Running to {}: at {}", describe::clock(*at), describe::clock(now));
                 (text, Some(percent))
             }
             Stage::Events(left, _) => (format!("At event {steps}, {left} more to go"), None),
@@ -194,7 +195,7 @@ impl Stage {
                     let Some(step) = trail::step_at(run, *at, limit) else { return false };
                     run.seek(step);
                 }
-                run.run_to(*at, AT_ONCE) < AT_ONCE
+                run.run_to(*at, BATCH_SIZE) < BATCH_SIZE
             }
             Stage::Events(left, until) => {
                 while *left > 0 && *limit > 0 {
@@ -212,7 +213,10 @@ impl Stage {
 }
 
 /// The message for a run that has used up the memory.
-pub fn no_room(now: Time) -> String {
+pub fn out_of_memory(now: Time) -> String {
     let budget = memory::BUDGET >> 20;
-    format!("The run ends here, at {}: it needs more than {budget} MB of memory.", tell::clock(now))
+    format!(
+        "The run ends here, at {}: it needs more than {budget} MB of memory.",
+        describe::clock(now)
+    )
 }

@@ -2,17 +2,17 @@
 
 use std::rc::Rc;
 
-use super::arrange::{Arrange, Plan, Tool};
+use super::analysis::Analysis;
+use super::arrange::{Plan, StageState, Tool};
 use super::command::{Command, Highlight};
 use super::diagram::{DiagramState, LogText};
 use super::editor::Editor;
-use super::form::Blank;
+use super::form::FormState;
 use super::panes::{Context, Dialog, Tab};
 use super::query::Query;
 use super::scene::Selection;
 use super::seek::Progress;
-use super::source::Broken;
-use super::study::Study;
+use super::source::OpenError;
 use crate::draw::network::Layout;
 use crate::view::{NodeId, NodeNames};
 
@@ -22,15 +22,15 @@ pub struct Notice {
     /// The message.
     pub text: Rc<str>,
     /// True if something went wrong.
-    pub wrong: bool,
+    pub is_error: bool,
     /// A command that failed and may work later.
     pub retry: Option<Retry>,
 }
 
 impl Notice {
     /// A message without a command.
-    pub fn new(text: impl Into<Rc<str>>, wrong: bool) -> Notice {
-        Notice { text: text.into(), wrong, retry: None }
+    pub fn new(text: impl Into<Rc<str>>, is_error: bool) -> Notice {
+        Notice { text: text.into(), is_error, retry: None }
     }
 }
 
@@ -45,23 +45,23 @@ impl PartialEq for Retry {
 }
 
 /// The description of a change that can be undone or redone.
-pub type Named = Option<Rc<str>>;
+pub type UndoLabel = Option<Rc<str>>;
 
 /// The changes that the buttons undo and redo.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Undoable {
+pub struct UndoLabels {
     /// What was done last.
-    pub back: Named,
+    pub back: UndoLabel,
     /// What was undone last.
-    pub forth: Named,
+    pub forth: UndoLabel,
 }
 
 /// A value that only the stage uses. It changes with every movement of a dragging pointer, so its
 /// changes do not render the rest of the page again.
 #[derive(Clone)]
-pub struct Aside<T>(pub T);
+pub struct StageOnly<T>(pub T);
 
-impl<T> std::ops::Deref for Aside<T> {
+impl<T> std::ops::Deref for StageOnly<T> {
     type Target = T;
 
     fn deref(&self) -> &T {
@@ -94,33 +94,33 @@ pub struct Shell {
     /// The progress of a long seek.
     pub progress: Option<Progress>,
     /// The text of the live region.
-    pub spoken: Rc<str>,
+    pub announcement: Rc<str>,
     /// Whether single-character keys work.
     pub keys: bool,
     /// Whether the live region announces events.
     pub announce: bool,
     /// Whether the system or the address requests reduced motion.
-    pub still: bool,
+    pub reduced_motion: bool,
     /// A text that could not be opened.
-    pub broken: Option<Rc<Broken>>,
+    pub broken: Option<Rc<OpenError>>,
     /// The log in the dialog for logs of other systems.
     pub log: Rc<LogText>,
     /// The open form for exact values.
-    pub blank: Option<Rc<Blank>>,
+    pub form: Option<Rc<FormState>>,
     /// The state of the script editor.
     pub script: Editor,
     /// What can be undone and redone.
-    pub undo: Undoable,
+    pub undo: UndoLabels,
     /// The layout of each run's stage, once its size is known. A single run is the first.
-    pub layouts: Aside<[Layout; 2]>,
+    pub layouts: StageOnly<[Layout; 2]>,
     /// The user's arrangement of the stage.
-    pub stage: Aside<Rc<Arrange>>,
+    pub stage: StageOnly<Rc<StageState>>,
     /// The state that the tools of the stage show.
     pub tools: (Option<Plan>, bool, bool),
     /// The node with the tab stop.
     pub stop: NodeId,
     /// The state of the analysis.
-    pub study: Study,
+    pub analysis: Analysis,
     /// The space-time diagram.
     pub diagram: DiagramState,
 }
@@ -133,9 +133,9 @@ impl PartialEq for Shell {
 
 impl Shell {
     /// The parts of the state that can change while the user drags on the stage, or during a search.
-    pub fn hectic(&self) -> ((Option<Plan>, bool, bool), bool, NodeId, usize, u64) {
-        let study = &self.study;
-        (self.tools, self.context.is_some(), self.stop, study.found, study.looked)
+    pub fn fast_changing(&self) -> ((Option<Plan>, bool, bool), bool, NodeId, usize, u64) {
+        let analysis = &self.analysis;
+        (self.tools, self.context.is_some(), self.stop, analysis.found, analysis.searched)
     }
 
     /// The panels that the address allows and that have contents.
@@ -157,10 +157,10 @@ impl Shell {
     }
 
     /// The initial state of the page.
-    pub fn new(query: Query, still: bool) -> Shell {
+    pub fn new(query: Query, reduced_motion: bool) -> Shell {
         let keys = query.keys;
-        let still = still || query.still;
-        let stage = Aside(Rc::new(Arrange::empty(Plan::find(query.layout))));
+        let reduced_motion = reduced_motion || query.reduced_motion;
+        let stage = StageOnly(Rc::new(StageState::empty(Plan::find(query.layout))));
         Shell {
             stamp: 0,
             query,
@@ -172,33 +172,34 @@ impl Shell {
             context: None,
             notice: None,
             progress: None,
-            spoken: "".into(),
+            announcement: "".into(),
             keys,
             announce: true,
-            still,
+            reduced_motion,
             broken: None,
             log: Rc::default(),
-            blank: None,
-            layouts: Aside([Layout::default(), Layout::default()]),
+            form: None,
+            layouts: StageOnly([Layout::default(), Layout::default()]),
             tools: stage.shown(),
             stage,
             script: Editor::default(),
-            undo: Undoable::default(),
+            undo: UndoLabels::default(),
             stop: NodeId(0),
-            study: Study::default(),
+            analysis: Analysis::default(),
             diagram: DiagramState::default(),
         }
     }
 
     /// Puts the tool in use away.
-    pub fn put_away(&mut self) {
+    pub fn cancel_tool(&mut self) {
         Rc::make_mut(&mut self.stage.0).tool = Tool::None;
         self.tools = self.stage.shown();
     }
 
     /// Lays out the stage for a size.
     pub fn lay_out(&mut self, names: NodeNames, width: f64, height: f64) {
-        self.layouts = Aside([0, 1].map(|lane| self.stage.lay_out(lane, names, (width, height))));
+        self.layouts =
+            StageOnly([0, 1].map(|lane| self.stage.lay_out(lane, names, (width, height))));
         self.tools = self.stage.shown();
     }
 }

@@ -46,7 +46,7 @@ pub struct Opened {
 
 /// A text that could not be opened, with its errors. It stays until the user corrects or closes it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Broken {
+pub struct OpenError {
     /// The title of the dialog.
     pub title: &'static str,
     /// The user's text, or the link if it contains no readable text.
@@ -177,19 +177,19 @@ pub fn recorded_line(session: &dyn Session, action: &Action) -> Option<String> {
 }
 
 /// The run that the page opens with: the first of the library.
-pub fn open_default() -> Result<Opened, Broken> {
+pub fn open_default() -> Result<Opened, OpenError> {
     open_library(library::all().first().map_or("", |first| first.id))
 }
 
 /// Opens the text of a scenario.
-pub fn open_text(text: &str) -> Result<Opened, Broken> {
+pub fn open_text(text: &str) -> Result<Opened, OpenError> {
     let parsed = parse(text);
     let Some(scenario) = parsed.scenario else { return Err(broken(text, &parsed.diagnostics)) };
     start(scenario, parsed.document, None, text)
 }
 
 /// Opens a scenario of the library.
-pub fn open_library(id: &str) -> Result<Opened, Broken> {
+pub fn open_library(id: &str) -> Result<Opened, OpenError> {
     let Some(entry) = library::find(id) else {
         let error = LinkError::UnknownScenario(id.to_string());
         return Err(broken_link(&format!("#/g/{id}"), &error));
@@ -202,7 +202,7 @@ pub fn open_library(id: &str) -> Result<Opened, Broken> {
 }
 
 /// Opens a fragment, which begins with its hash mark.
-pub fn open_fragment(fragment: &str) -> Result<Opened, Broken> {
+pub fn open_fragment(fragment: &str) -> Result<Opened, OpenError> {
     let opened = link::open(fragment).map_err(|error| broken_link(fragment, &error))?;
     let text = opened.document.to_string();
     let remark = opened.made_with.map(|old| opened.scenario.made_with(old).into());
@@ -215,12 +215,12 @@ fn start(
     document: Document,
     id: Option<&'static str>,
     text: &str,
-) -> Result<Opened, Broken> {
-    let session = scenario.start(Watch::ALL).map_err(|why| Broken {
+) -> Result<Opened, OpenError> {
+    let session = scenario.start(Watch::ALL).map_err(|why| OpenError {
         title: TITLE,
         text: text.into(),
         problems: vec![why.into()],
-        hint: MEND.into(),
+        hint: REPAIR_HINT.into(),
     })?;
     let lanes = stage::lanes(&scenario, &*session);
     let source = Source::new(scenario, document, id, lanes);
@@ -228,17 +228,17 @@ fn start(
 }
 
 const TITLE: &str = "Cannot open this scenario";
-const MEND: &str = "Your text is kept below. Correct it and open it again.";
+const REPAIR_HINT: &str = "Your text is kept below. Correct it and open it again.";
 
-fn broken(text: &str, diagnostics: &[Diagnostic]) -> Broken {
+fn broken(text: &str, diagnostics: &[Diagnostic]) -> OpenError {
     let problems = diagnostics.iter().map(|fault| fault.to_string().into()).collect();
-    Broken { title: TITLE, text: text.into(), problems, hint: MEND.into() }
+    OpenError { title: TITLE, text: text.into(), problems, hint: REPAIR_HINT.into() }
 }
 
-fn broken_link(fragment: &str, error: &LinkError) -> Broken {
+fn broken_link(fragment: &str, error: &LinkError) -> OpenError {
     match error {
         LinkError::Invalid { text, diagnostics } => broken(text, diagnostics),
-        other => Broken {
+        other => OpenError {
             title: TITLE,
             text: fragment.into(),
             problems: vec![other.to_string().into()],

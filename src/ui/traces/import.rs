@@ -7,7 +7,7 @@ use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use super::history::History;
-use super::reading::{Cut, Drawable, cut, expression, fault};
+use super::parse::{Drawable, ParsedLog, expression, fault, parse_log};
 use super::{LogText, matcher, show};
 use crate::exchange::expression::{Expression, Source};
 use crate::exchange::jepsen::is_history;
@@ -24,7 +24,7 @@ enum Outcome {
     Empty,
     Reading,
     Failed(String),
-    Cut(Rc<Cut>),
+    Parsed(Rc<ParsedLog>),
 }
 
 /// Properties of [`Import`].
@@ -78,7 +78,9 @@ pub fn Import(props: &ImportProps) -> Html {
         }
     };
     let ready = match &outcome {
-        Outcome::Cut(cut) => cut.executions.get(*chosen).and_then(|(_, log)| log.as_ref().ok()),
+        Outcome::Parsed(parsed) => {
+            parsed.executions.get(*chosen).and_then(|(_, log)| log.as_ref().ok())
+        }
         _ => None,
     };
     let on_show = {
@@ -114,7 +116,7 @@ pub fn Import(props: &ImportProps) -> Html {
                         Outcome::Empty => Html::default(),
                         Outcome::Reading => html! { <p>{"Reading…"}</p> },
                         Outcome::Failed(why) => html! { <p class="faults">{why}</p> },
-                        Outcome::Cut(cut) => found(cut, format, &chosen),
+                        Outcome::Parsed(parsed) => found(parsed, format, &chosen),
                     }}
                 </div>
             }
@@ -150,8 +152,8 @@ fn use_outcome(log: &Rc<LogText>, source: &Rc<Source>, expression: &Expression) 
             let done = {
                 let expression = expression.clone();
                 Callback::from(move |answer| {
-                    setter.set(match cut(&log, &expression, answer) {
-                        Ok(cut) => Outcome::Cut(Rc::new(cut)),
+                    setter.set(match parse_log(&log, &expression, answer) {
+                        Ok(parsed) => Outcome::Parsed(Rc::new(parsed)),
                         Err(why) => Outcome::Failed(why),
                     });
                 })
@@ -167,8 +169,8 @@ fn use_outcome(log: &Rc<LogText>, source: &Rc<Source>, expression: &Expression) 
 }
 
 /// What was found in a log, and in the chosen execution.
-fn found(cut: &Cut, format: Option<&str>, chosen: &UseStateHandle<usize>) -> Html {
-    let events = match cut.events {
+fn found(parsed: &ParsedLog, format: Option<&str>, chosen: &UseStateHandle<usize>) -> Html {
+    let events = match parsed.events {
         1 => "One event matches.".to_string(),
         count => format!("{count} events match."),
     };
@@ -183,16 +185,16 @@ fn found(cut: &Cut, format: Option<&str>, chosen: &UseStateHandle<usize>) -> Htm
     html! {
         <>
             <p>{events}{format}</p>
-            if let Some((line, text)) = &cut.unread {
+            if let Some((line, text)) = &parsed.unread {
                 <p class="doc">
                     {format!("Line {line} belongs to no event: ")}<code>{text}</code>
                 </p>
             }
-            if cut.executions.len() > 1 {
+            if parsed.executions.len() > 1 {
                 <label>
                     {"Execution "}
                     <select id="log-execution" onchange={choose}>
-                        for (place, (label, _)) in cut.executions.iter().enumerate() {
+                        for (place, (label, _)) in parsed.executions.iter().enumerate() {
                             <option value={place.to_string()} selected={place == **chosen}>
                                 if label.is_empty() { {place + 1} } else { {label} }
                             </option>
@@ -200,7 +202,7 @@ fn found(cut: &Cut, format: Option<&str>, chosen: &UseStateHandle<usize>) -> Htm
                     </select>
                 </label>
             }
-            {match cut.executions.get(**chosen) {
+            {match parsed.executions.get(**chosen) {
                 Some((_, Ok(drawable))) => html! { <p>{summary(drawable)}</p> },
                 Some((_, Err(faults))) => html! {
                     <>

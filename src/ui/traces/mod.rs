@@ -3,7 +3,7 @@
 mod history;
 pub mod import;
 mod matcher;
-mod reading;
+mod parse;
 
 use std::rc::Rc;
 
@@ -22,7 +22,7 @@ pub fn show_recorded(store: &Store, recorded: &'static Recorded) {
     let store = store.clone();
     let done = Callback::from(move |answer: matcher::Answer| {
         let executions = answer.unwrap_or_default();
-        let read = executions.first().map(|first| reading::read(recorded.title, first));
+        let read = executions.first().map(|first| parse::read(recorded.title, first));
         if let Some((_, Ok(drawable))) = read {
             show(&store, drawable.log);
         }

@@ -5,10 +5,10 @@ use yew::prelude::*;
 use super::marks::legend;
 use crate::sim::trail::Kind;
 use crate::ui::components::icons::icon;
+use crate::ui::state::analysis::{Jump, node_of};
+use crate::ui::state::describe;
 use crate::ui::state::scene::Selection;
 use crate::ui::state::store::{Command, View, use_store};
-use crate::ui::state::study::{Jump, node_of};
-use crate::ui::state::tell;
 
 /// Properties of [`Jumps`].
 #[derive(Properties, PartialEq)]
@@ -25,7 +25,7 @@ pub fn Jumps(props: &JumpsProps) -> Html {
     let JumpsProps { view, selection } = props;
     let store = use_store();
     let node = node_of(view, *selection).map_or("this node".into(), |node| view.name(node));
-    let kind = view.event.as_ref().map(|event| tell::kind(Kind::of(event), view.info));
+    let kind = view.event.as_ref().map(|event| describe::kind(Kind::of(event), view.info));
     let kind = kind.unwrap_or_else(|| "this kind".to_string());
     let by = |jump| [Command::Jump(jump, false), Command::Jump(jump, true)];
     let ten = [Command::Step(-10), Command::Step(10)];

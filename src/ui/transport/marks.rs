@@ -8,14 +8,14 @@ use yew::prelude::*;
 
 use crate::sim::info::MarkKind;
 use crate::ui::hooks::number::{Px, between};
+use crate::ui::state::analysis::{Jump, marks};
+use crate::ui::state::describe;
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::ui::state::study::{Jump, marks};
-use crate::ui::state::tell;
 use crate::view::Time;
 
 /// More marks than this are thinned out, because they could not be told apart.
-const MOST: usize = 160;
+const MAX_MARKS: usize = 160;
 /// The pointer reads a mark that is at most this far away, in pixels.
 const REACH: f64 = 12.0;
 
@@ -61,7 +61,7 @@ struct Mark {
 
 /// Returns every mark: captions, those of the run, and the places where branches left it.
 fn all(view: &Scene) -> Vec<Mark> {
-    let every = marks(view).count() / MOST + 1;
+    let every = marks(view).count() / MAX_MARKS + 1;
     let of_run = marks(view).enumerate().filter_map(|(at, (step, kind))| {
         let kept = (at + 1) % every == 0 || matches!(kind, MarkKind::Fault | MarkKind::Violation);
         kept.then(|| Mark { step, at: None, shape: shape_of(kind), text: None })
@@ -189,10 +189,11 @@ fn draw(shape: Shape) -> Html {
 /// Returns what happened at a mark, in words.
 fn describe(store: &Store, view: &Scene, mark: &Mark) -> String {
     let Mark { step, at, shape, text } = mark;
-    let event = store.ask(|player| player.session_mut().event(*step));
+    let event = store.with_player(|player| player.session_mut().event(*step));
     let at = at.or_else(|| Some(event.as_ref()?.at));
-    let at = at.map_or(String::new(), |at| format!(", {}", tell::clock(at)));
-    let text = text.clone().or_else(|| Some(tell::told(event.as_ref()?, view.info, view.names)));
+    let at = at.map_or(String::new(), |at| format!(", {}", describe::clock(at)));
+    let text =
+        text.clone().or_else(|| Some(describe::sentence(event.as_ref()?, view.info, view.names)));
     format!("{}, event {step}{at}: {}", shape.name, text.unwrap_or_default())
 }
 

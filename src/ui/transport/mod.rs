@@ -12,12 +12,12 @@ use self::marks::Marks;
 use super::components::button::IconButton;
 use super::components::icons::icon;
 use super::hooks::number;
+use super::state::describe;
 use super::state::diagram;
 use super::state::player::SPEEDS;
 use super::state::scene::Captions;
 use super::state::scene::Selection;
 use super::state::store::{Command, View, use_store};
-use super::state::tell;
 
 /// The option of the speed menu that follows the reader.
 const NARRATED: &str = "narrated";
@@ -58,7 +58,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                 </span>
                 {button("end", "To the last known event", "End", view.step == view.head, Command::End)}
             </div>
-            <output id="clock" class="clock" aria-hidden="true">{tell::clock(view.now)}</output>
+            <output id="clock" class="clock" aria-hidden="true">{describe::clock(view.now)}</output>
             if *timeline {
                 <Scrubber view={view.clone()} />
                 <span class="count" aria-hidden="true">

@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use crate::ui::components::button::IconButton;
 use crate::ui::components::icons::icon;
+use crate::ui::state::analysis::Jump;
 use crate::ui::state::scene::Captions;
 use crate::ui::state::store::{Command, View, use_store};
-use crate::ui::state::study::Jump;
 
 /// With more captions than this, numbers take the place of the dots.
 const DOTS: usize = 12;
@@ -23,7 +23,7 @@ pub struct StepsProps {
 pub fn Steps(props: &StepsProps) -> Html {
     let StepsProps { view } = props;
     let store = use_store();
-    let Captions { count, told, .. } = view.captions;
+    let Captions { count, shown, .. } = view.captions;
     let (face, play) = if view.playing { ("pause", "Pause") } else { ("play", "Play") };
     let has_captions = count > 0;
     if view.poster {
@@ -52,13 +52,13 @@ pub fn Steps(props: &StepsProps) -> Html {
                 {icon(face)}
             </button>
             if has_captions {
-                <span class="progress" role="img" aria-label={format!("Caption {told} of {count}")}>
+                <span class="progress" role="img" aria-label={format!("Caption {shown} of {count}")}>
                     if count <= DOTS {
                         for place in 0..count {
-                            <i class={(place < told).then_some("told")} />
+                            <i class={(place < shown).then_some("told")} />
                         }
                     } else {
-                        {format!("{told} / {count}")}
+                        {format!("{shown} / {count}")}
                     }
                 </span>
             }
@@ -74,13 +74,13 @@ struct NextProps {
 /// The button that goes on. While a caption is held, a ring around it shows the time that is left.
 #[component]
 fn Next(props: &NextProps) -> Html {
-    let Captions { told, waits, hold, ended, .. } = props.captions;
+    let Captions { shown, waits, hold, ended, .. } = props.captions;
     let store = use_store();
     let countdown = hold.map(|ms| {
         let class = classes!("countdown", waits.then_some("full"));
         // Another caption starts another countdown.
         html! {
-            <svg key={told} {class} style={format!("--hold:{ms}ms")} aria-hidden="true">
+            <svg key={shown} {class} style={format!("--hold:{ms}ms")} aria-hidden="true">
                 <rect width="100%" height="100%" rx="20" pathLength="1" />
             </svg>
         }

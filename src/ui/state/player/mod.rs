@@ -12,13 +12,13 @@ use std::rc::Rc;
 use std::task::Poll;
 
 use narrator::Narration;
-use playback::Glide;
+use playback::Transition;
 use scene::Pictures;
 
-use super::editor::Sheet;
+use super::editor::ParsedScript;
 use super::query::Query;
 use super::scene::Shot;
-use super::seek::{AT_ONCE, Progress, Seek, Slice, Stage};
+use super::seek::{BATCH_SIZE, Progress, Seek, Slice, Stage};
 use super::source::{Shared, Source};
 use crate::order::SortedMap;
 use crate::scenario::limits::MAX_TIME;
@@ -33,12 +33,12 @@ use crate::sim::tree::{BranchId, Tree};
 use crate::view::{MILLISECOND, Time};
 
 /// The maximum number of events that follow at once from an action in a run without a clock.
-const SETTLE_MOST: u64 = 4_000;
+const MAX_SETTLE_EVENTS: u64 = 4_000;
 /// While a run plays, long lists are updated only after this many times the duration of an update.
-pub const REST: f64 = 20.0;
+pub const UPDATE_BACKOFF: f64 = 20.0;
 /// The maximum number of events that are computed again to count the costs of calls or to place
 /// captions.
-pub(super) const COUNT_WORK: u64 = 2_000;
+pub(super) const MAX_RECOMPUTED: u64 = 2_000;
 /// The speeds that the user can choose, in virtual seconds per second.
 pub const SPEEDS: &[(&str, f64)] = &[
     ("0.01", 0.01),
@@ -69,7 +69,7 @@ pub struct Player {
     pub(super) carry: f64,
     pub(super) stop_at: Option<Time>,
     pub(super) narration: Narration,
-    glide: Option<Glide>,
+    transition: Option<Transition>,
     smooth: bool,
     looped: bool,
     locked: bool,
@@ -84,7 +84,7 @@ pub struct Player {
     ledgers: [Ledger; 2],
     /// The costs of both runs, and the time until which they are recent enough.
     tallies: (f64, [Tally; 2]),
-    sheet: Option<Rc<Sheet>>,
+    script: Option<Rc<ParsedScript>>,
     /// The number of runs so far.
     runs: u32,
     clock: fn() -> f64,
@@ -99,7 +99,7 @@ pub struct Player {
 }
 
 /// A snapshot of a run for undo.
-pub struct Kept {
+pub struct Checkpoint {
     tree: Tree,
     source: Rc<Source>,
     labels: SortedMap<u32, Rc<str>>,
@@ -121,7 +121,7 @@ impl Player {
             carry: 0.0,
             stop_at,
             narration: Narration::default(),
-            glide: None,
+            transition: None,
             smooth: true,
             looped: false,
             locked: false,
@@ -133,7 +133,7 @@ impl Player {
             marks: (0, Rc::default()),
             ledgers: Default::default(),
             tallies: Default::default(),
-            sheet: None,
+            script: None,
             runs: 0,
             clock,
             seek: None,
@@ -144,28 +144,33 @@ impl Player {
     }
 
     /// Returns a snapshot of the run.
-    pub fn keep(&self) -> Kept {
+    pub fn checkpoint(&self) -> Checkpoint {
         let (tree, labels) = (self.tree.keep(), self.labels.clone());
-        Kept { tree, source: self.source.clone(), labels, stop_at: self.stop_at }
+        Checkpoint { tree, source: self.source.clone(), labels, stop_at: self.stop_at }
     }
 
     /// Restores a snapshot, and returns one of the current run.
-    pub fn restore(&mut self, mut kept: Kept) -> Kept {
-        self.stand();
-        if kept.tree.session().lane() != self.lane() {
-            kept.tree.turn();
+    pub fn restore(&mut self, mut checkpoint: Checkpoint) -> Checkpoint {
+        self.stop();
+        if checkpoint.tree.session().lane() != self.lane() {
+            checkpoint.tree.turn();
         }
-        self.forget_looks();
-        let stop_at = std::mem::replace(&mut self.stop_at, kept.stop_at);
-        if Rc::ptr_eq(&self.source, &kept.source) {
+        self.clear_caches();
+        let stop_at = std::mem::replace(&mut self.stop_at, checkpoint.stop_at);
+        if Rc::ptr_eq(&self.source, &checkpoint.source) {
             // Later branches stay, and so do their labels.
-            let (labels, source) = (self.labels.clone(), kept.source);
-            return Kept { tree: self.tree.restore(kept.tree), source, labels, stop_at };
+            let (labels, source) = (self.labels.clone(), checkpoint.source);
+            return Checkpoint {
+                tree: self.tree.restore(checkpoint.tree),
+                source,
+                labels,
+                stop_at,
+            };
         }
-        Kept {
-            tree: std::mem::replace(&mut self.tree, kept.tree),
-            source: std::mem::replace(&mut self.source, kept.source),
-            labels: std::mem::replace(&mut self.labels, kept.labels),
+        Checkpoint {
+            tree: std::mem::replace(&mut self.tree, checkpoint.tree),
+            source: std::mem::replace(&mut self.source, checkpoint.source),
+            labels: std::mem::replace(&mut self.labels, checkpoint.labels),
             stop_at,
         }
     }
@@ -173,20 +178,20 @@ impl Player {
     /// Replaces the run, with the same playback settings. With `same`, it is the same run for the
     /// user, who may already have played beyond the scenario's end. Returns a snapshot of the old
     /// run.
-    pub fn replace(&mut self, opened: Tree, source: Source, same: bool) -> Kept {
+    pub fn replace(&mut self, opened: Tree, source: Source, same: bool) -> Checkpoint {
         let stop_at = source.until.filter(|_| !same || self.stop_at.is_some());
         let source = Rc::new(source);
-        self.restore(Kept { tree: opened, source, labels: SortedMap::default(), stop_at })
+        self.restore(Checkpoint { tree: opened, source, labels: SortedMap::default(), stop_at })
     }
 
     /// Clears caches that belong to the previous run.
-    fn forget_looks(&mut self) {
+    fn clear_caches(&mut self) {
         self.shots.clear();
         self.beside.clear();
         self.before = None;
         self.ledgers = Default::default();
         self.marks = (u32::MAX, Rc::default());
-        self.sheet = None;
+        self.script = None;
         self.runs += 1;
     }
 
@@ -205,13 +210,13 @@ impl Player {
     }
 
     /// The scenario's text with the meaning of its lines.
-    pub fn sheet(&mut self) -> Rc<Sheet> {
-        let sheet = match self.sheet.take() {
-            Some(sheet) => sheet,
-            None => Rc::new(Sheet::read(self.text().into())),
+    pub fn parsed_script(&mut self) -> Rc<ParsedScript> {
+        let script = match self.script.take() {
+            Some(script) => script,
+            None => Rc::new(ParsedScript::read(self.text().into())),
         };
-        self.sheet = Some(sheet.clone());
-        sheet
+        self.script = Some(script.clone());
+        script
     }
 
     /// The current position, as in a link; `None` at the start.
@@ -221,7 +226,7 @@ impl Player {
 
     /// Seeks a time, after all events up to it.
     pub fn seek_time(&mut self, at: Time) {
-        self.go(vec![Stage::Time(at)]);
+        self.start_seek(vec![Stage::Time(at)]);
     }
 
     /// Shows a preview picture of a run that has not started. Playback starts at the beginning.
@@ -231,15 +236,15 @@ impl Player {
     }
 
     /// Starts a seek. A short one is completed at once, a long one by [`Player::advance`].
-    pub(super) fn go(&mut self, stages: Vec<Stage>) {
-        self.stand();
+    pub(super) fn start_seek(&mut self, stages: Vec<Stage>) {
+        self.stop();
         let slice = Slice::begin(self.clock);
         self.seek = Some(Seek::new(stages, self.session(), &slice));
-        self.approach(&slice);
+        self.advance_seek(&slice);
     }
 
     /// Continues the current seek. Returns true when it is complete.
-    fn approach(&mut self, slice: &Slice) -> bool {
+    fn advance_seek(&mut self, slice: &Slice) -> bool {
         let Some(seek) = &mut self.seek else { return false };
         match seek.go_on(self.tree.session_mut(), slice) {
             Poll::Pending => return false,
@@ -274,9 +279,9 @@ impl Player {
     }
 
     /// Stops playback and seeking.
-    pub fn stand(&mut self) {
+    pub fn stop(&mut self) {
         self.pause();
-        self.glide = None;
+        self.transition = None;
         self.seek = None;
         self.then_play_to = None;
         self.poster = false;
@@ -291,7 +296,7 @@ impl Player {
             0 => session,
             _ => session.beside_mut().expect("it has asked for something"),
         };
-        while !run.recall(step, &mut { AT_ONCE }) {
+        while !run.recall(step, &mut { BATCH_SIZE }) {
             if slice.over() {
                 return false;
             }
@@ -332,27 +337,27 @@ impl Player {
 
     /// Returns true if the picture is animated.
     pub fn moving(&self) -> bool {
-        self.playing || self.glide.is_some()
+        self.playing || self.transition.is_some()
     }
 
     /// Applies settings of the page: whether steps are animated, whether playback starts again at
     /// the end, and whether the run may be changed.
-    pub fn follow(&mut self, query: &Query, still: bool) {
-        self.smooth = !still;
-        self.wait_at_captions(still);
+    pub fn follow(&mut self, query: &Query, reduced_motion: bool) {
+        self.smooth = !reduced_motion;
+        self.wait_at_captions(reduced_motion);
         self.looped = query.looped;
         self.locked = !query.edit;
     }
 
     /// Seeks a step, which may be after the last known one.
     pub fn seek(&mut self, step: u64) {
-        self.go(Seek::to_step(step, self.session().head()));
+        self.start_seek(Seek::to_step(step, self.session().head()));
     }
 
     /// Seeks the position of a link, and computes the events up to it.
     pub fn seek_position(&mut self, position: Position) {
         self.stop_at = self.stop_at.filter(|stop| *stop > position.at);
-        self.go(Seek::to_position(position));
+        self.start_seek(Seek::to_position(position));
     }
 
     /// Creates a link to the run, to its start or to its current position.
@@ -368,16 +373,16 @@ impl Player {
     }
 
     /// Seeks the next or previous event that matches. If there is none nearby, the run stays where
-    /// it is, and `in_vain` is the error.
+    /// it is, and `not_found` is the error.
     pub fn jump(
         &mut self,
         fits: impl Fn(&Event) -> bool + 'static,
         forward: bool,
         within: u64,
-        in_vain: String,
+        not_found: String,
     ) {
         let search = Search::new(self.session(), fits, forward, within);
-        self.go(vec![Stage::Find(search, in_vain)]);
+        self.start_seek(vec![Stage::Find(search, not_found)]);
     }
 
     /// Queries the run at its last known position. `None` if that must be computed again first; the
@@ -408,29 +413,29 @@ impl Player {
     }
 
     /// Selects the other of two runs.
-    pub fn turn(&mut self) {
-        self.glide = None;
+    pub fn switch_lane(&mut self) {
+        self.transition = None;
         self.seek = None;
         self.tree.turn();
-        self.forget_looks();
+        self.clear_caches();
     }
 
     /// The number of events so far, in both runs together.
-    pub(super) fn done(&self) -> u64 {
+    pub(super) fn event_count(&self) -> u64 {
         let beside = self.session().beside().map_or(0, |run| run.step_count());
         self.session().step_count() + beside
     }
 
     /// Takes an action on the run. Returns true if it started a branch.
     pub fn act(&mut self, action: Action) -> Result<bool, String> {
-        self.glide = None;
+        self.transition = None;
         self.seek = None;
         self.poster = false;
         let label = super::source::action_line(&action, self.session().names());
         self.session().check_action(&action)?;
         self.round_time();
         let branched = self.tree.act(action)?;
-        self.sheet = None;
+        self.script = None;
         self.replan();
         // From here on it is the user's run, so the scenario's end no longer applies.
         if !self.looped {
@@ -464,13 +469,13 @@ impl Player {
     fn settle(&mut self) {
         let slice = Slice::begin(self.clock);
         let session = self.tree.session_mut();
-        for done in 0..SETTLE_MOST {
+        for done in 0..MAX_SETTLE_EVENTS {
             let now = session.now();
             if session.next_at().is_none_or(|at| at > now) {
                 break;
             }
             if slice.over() {
-                return self.go(vec![Stage::Events(SETTLE_MOST - done, now)]);
+                return self.start_seek(vec![Stage::Events(MAX_SETTLE_EVENTS - done, now)]);
             }
             session.step();
         }
@@ -478,10 +483,10 @@ impl Player {
 
     /// Switches to another branch.
     pub fn switch(&mut self, id: u32) {
-        self.stand();
+        self.stop();
         self.tree.switch(BranchId(id));
         self.before = None;
         self.ledgers = Default::default();
-        self.sheet = None;
+        self.script = None;
     }
 }

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use super::{COUNT_WORK, Player};
+use super::{MAX_RECOMPUTED, Player};
 use crate::scenario::commentary::Commentary;
 use crate::scenario::limits::MAX_TIME;
 use crate::scenario::narration::{self, Caption, Narrator, Progress};
@@ -12,7 +12,7 @@ use crate::sim::session::Session;
 use crate::sim::trail;
 use crate::ui::state::describe;
 use crate::ui::state::scene::Captions;
-use crate::ui::state::seek::{AT_ONCE, Slice, Stage};
+use crate::ui::state::seek::{BATCH_SIZE, Slice, Stage};
 use crate::view::Time;
 
 /// The maximum time for looking ahead to choose a pace, in milliseconds.
@@ -44,11 +44,11 @@ impl Player {
         if run.setup().manual {
             return;
         }
-        let action = describe::told(&event, run.info(), run.names());
+        let action = describe::sentence(&event, run.info(), run.names());
         let commentary = Commentary::new(run, &action, &|| slice.is_longer_than(LOOK_AHEAD_MS));
         self.narration.commentary = Some((self.version(), commentary));
         if self.playing {
-            self.read_first();
+            self.hold_caption();
         }
     }
 
@@ -63,13 +63,13 @@ impl Player {
     }
 
     /// Returns the captions at which playback holds. A lesson sets its own pace.
-    fn story(&self) -> Vec<Caption> {
+    fn held_captions(&self) -> Vec<Caption> {
         let commentary = self.commentary().filter(|_| !self.narration.guided);
         [self.says(), commentary.map_or(&[], |commentary| &commentary.captions)].concat()
     }
 
     /// Returns how many captions have appeared.
-    pub fn told(&self) -> usize {
+    pub fn captions_shown(&self) -> usize {
         let now = self.session().now();
         self.says().partition_point(|(at, _)| *at <= now)
     }
@@ -81,7 +81,7 @@ impl Player {
 
     /// Returns whether a caption is still to come.
     pub(super) fn has_caption_ahead(&self) -> bool {
-        self.told() < self.says().len()
+        self.captions_shown() < self.says().len()
     }
 
     /// Chooses between narrated play and the fixed speed.
@@ -113,9 +113,9 @@ impl Player {
 
     /// Holds the current caption until it is read. Otherwise playback continues at once, because a
     /// user who presses a button has already read it.
-    pub fn read_first(&mut self) {
+    pub fn hold_caption(&mut self) {
         let now = self.session().now();
-        let caption = self.story().into_iter().rfind(|(at, _)| *at <= now);
+        let caption = self.held_captions().into_iter().rfind(|(at, _)| *at <= now);
         if let Some((_, caption)) = caption.filter(|_| self.narrated()) {
             self.narration.narrator.read(&caption);
         }
@@ -138,11 +138,11 @@ impl Player {
             return self.replan();
         }
         let end = self.stop_at;
-        let captions = &self.story();
+        let captions = &self.held_captions();
         let caption = narration::next(captions, self.session().now());
         let Some(to) = caption.map(|(at, _)| *at).or(end) else { return };
         let playing = self.playing;
-        self.go(vec![Stage::Time(to)]);
+        self.start_seek(vec![Stage::Time(to)]);
         if self.seeking() {
             return;
         }
@@ -163,7 +163,7 @@ impl Player {
     /// Goes to the time of the next caption, or of the previous one. False if there is none.
     pub fn jump_to_caption(&mut self, forward: bool) -> bool {
         let now = self.session().now();
-        let mut times = self.story().into_iter().map(|(at, _)| at);
+        let mut times = self.held_captions().into_iter().map(|(at, _)| at);
         let found = match forward {
             true => times.find(|at| *at > now),
             false => times.take_while(|at| *at < now).last(),
@@ -175,18 +175,18 @@ impl Player {
     /// Advances narrated playback by `dt_ms` milliseconds of the reader's time. Returns whether
     /// anything but the time has changed.
     pub(super) fn play_narrated(&mut self, dt_ms: f64, slice: &Slice) -> bool {
-        let captions = &self.story();
+        let captions = &self.held_captions();
         let end = self.stop_at.unwrap_or(MAX_TIME);
-        let (done, held) = (self.done(), self.holds());
+        let (done, held) = (self.event_count(), self.holds());
         let mut ms = dt_ms;
         let progress = loop {
-            let before = self.done();
+            let before = self.event_count();
             let session = self.tree.session_mut();
             let narrator = &mut self.narration.narrator;
             let enough = || slice.is_longer_than(LOOK_AHEAD_MS);
-            let progress = narrator.advance(session, captions, end, (ms, AT_ONCE), &enough);
+            let progress = narrator.advance(session, captions, end, (ms, BATCH_SIZE), &enough);
             ms = 0.0;
-            let there = self.done() - before < AT_ONCE;
+            let there = self.event_count() - before < BATCH_SIZE;
             if there || slice.over() || !matches!(progress, Progress::Passes(_)) {
                 break progress;
             }
@@ -196,7 +196,7 @@ impl Player {
         if ended {
             self.end();
         }
-        done != self.done() || held != self.holds() || ended
+        done != self.event_count() || held != self.holds() || ended
     }
 
     /// Returns whether a caption is being read that waits until the reader goes on.
@@ -221,7 +221,7 @@ impl Player {
         Captions {
             all,
             count,
-            told: self.told(),
+            shown: self.captions_shown(),
             steps: self.narration.steps.clone(),
             narrated: self.narrated(),
             waits: self.narration.narrator.waits,
@@ -238,5 +238,5 @@ fn step_at(session: &mut dyn Session, at: Time) -> Option<u64> {
     if at > known {
         return None;
     }
-    trail::step_at(session, at, &mut { COUNT_WORK })
+    trail::step_at(session, at, &mut { MAX_RECOMPUTED })
 }

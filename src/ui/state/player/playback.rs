@@ -6,16 +6,16 @@ use crate::scenario::limits::MAX_TIME;
 use crate::sim::memory;
 use crate::sim::session::Flight;
 use crate::ui::hooks::number::between;
-use crate::ui::state::seek::{AT_ONCE, Slice, Stage, no_room};
+use crate::ui::state::seek::{BATCH_SIZE, Slice, Stage, out_of_memory};
 use crate::view::Time;
 
 /// The duration of the animation after a step, in milliseconds.
-const GLIDE_MS: f64 = 240.0;
+const TRANSITION_MS: f64 = 240.0;
 /// Steps over more events than this are not animated, because the eye could not follow.
-const GLIDE_MOST: i64 = 20;
+const MAX_ANIMATED_EVENTS: i64 = 20;
 
 /// The animation of the picture from one position to the next.
-pub(super) struct Glide {
+pub(super) struct Transition {
     from: f64,
     to: f64,
     part: f64,
@@ -33,10 +33,10 @@ pub struct Advance {
 impl Player {
     /// The displayed time, in microseconds. It also changes between two events.
     pub fn shown(&self) -> f64 {
-        match &self.glide {
-            Some(glide) => {
-                let part = glide.part * (2.0 - glide.part);
-                glide.from + (glide.to - glide.from) * part
+        match &self.transition {
+            Some(transition) => {
+                let part = transition.part * (2.0 - transition.part);
+                transition.from + (transition.to - transition.from) * part
             }
             None => self.session().now() as f64 + self.carry,
         }
@@ -44,26 +44,26 @@ impl Player {
 
     /// The messages that the last step delivered, during its animation.
     pub fn arriving(&self) -> &[Flight] {
-        self.glide.as_ref().map_or(&[], |glide| &glide.arriving)
+        self.transition.as_ref().map_or(&[], |transition| &transition.arriving)
     }
 
     /// Advances playback by `dt_ms` milliseconds of real time.
     pub fn advance(&mut self, dt_ms: f64) -> Advance {
         let slice = Slice::begin(self.clock);
         if self.seeking() {
-            let changed = self.approach(&slice);
+            let changed = self.advance_seek(&slice);
             return Advance { changed, more: !changed || self.playing };
         }
-        if let Some(glide) = &mut self.glide {
-            glide.part += dt_ms / GLIDE_MS;
-            if glide.part >= 1.0 {
-                self.glide = None;
+        if let Some(transition) = &mut self.transition {
+            transition.part += dt_ms / TRANSITION_MS;
+            if transition.part >= 1.0 {
+                self.transition = None;
             }
         }
         let changed = self.playing
             && match self.narrated() {
                 true => self.play_narrated(dt_ms, &slice),
-                false => self.play_on(dt_ms, &slice),
+                false => self.play_at_speed(dt_ms, &slice),
             };
         let recalled = self.recall(&slice);
         // A caption that waits for the reader needs no frames.
@@ -72,8 +72,8 @@ impl Player {
     }
 
     /// Continues playback. Returns true if anything but the time has changed.
-    fn play_on(&mut self, dt_ms: f64, slice: &Slice) -> bool {
-        let told = self.told();
+    fn play_at_speed(&mut self, dt_ms: f64, slice: &Slice) -> bool {
+        let shown = self.captions_shown();
         let ahead = dt_ms * 1_000.0 * self.speed + self.carry;
         let whole = ahead.floor();
         self.carry = ahead - whole;
@@ -84,18 +84,18 @@ impl Player {
         if stop {
             until = end.max(self.session().now());
         }
-        let before = self.done();
+        let before = self.event_count();
         let session = self.tree.session_mut();
         let mut there = false;
         while !there && !slice.over() {
-            there = session.run_to(until, AT_ONCE) < AT_ONCE;
+            there = session.run_to(until, BATCH_SIZE) < BATCH_SIZE;
             if !memory::has_room(session) {
-                self.failure = Some(no_room(session.now()));
+                self.failure = Some(out_of_memory(session.now()));
                 self.pause();
                 return true;
             }
         }
-        let stepped = self.done() != before;
+        let stepped = self.event_count() != before;
         let quiet = !stepped && self.session_mut().next_at().is_none();
         let idle = quiet && !self.has_caption_ahead();
         let stop = stop && there;
@@ -103,20 +103,20 @@ impl Player {
             self.stop_at = self.stop_at.filter(|_| !stop);
             self.end();
         }
-        stepped || stop || idle || told != self.told()
+        stepped || stop || idle || shown != self.captions_shown()
     }
 
     /// Stops at the end, or starts again if the run is looped.
     pub(super) fn end(&mut self) {
         self.pause();
         if self.looped {
-            self.begin_again();
-            self.read_first();
+            self.restart();
+            self.hold_caption();
         }
     }
 
     /// Plays from the start, if the run has any events.
-    fn begin_again(&mut self) {
+    fn restart(&mut self) {
         self.session_mut().seek(0);
         self.stop_at = self.source.until;
         self.playing = self.session_mut().next_at().is_some();
@@ -125,16 +125,16 @@ impl Player {
     /// Starts playback. Returns false if the run has no further events.
     pub fn play(&mut self) -> bool {
         if self.poster {
-            self.stand();
-            self.begin_again();
-            self.read_first();
+            self.stop();
+            self.restart();
+            self.hold_caption();
             return self.playing;
         }
         if self.looped && self.stop_at.is_none_or(|stop| stop <= self.session().now()) {
-            self.begin_again();
+            self.restart();
             return self.playing;
         }
-        self.stand();
+        self.stop();
         let more = self.session_mut().next_at().is_some_and(|at| at <= MAX_TIME)
             || self.has_caption_ahead();
         self.playing = more;
@@ -145,7 +145,7 @@ impl Player {
     }
 
     /// The run continues as long as it is watched.
-    pub fn go_on(&mut self) {
+    pub fn clear_stop_time(&mut self) {
         self.stop_at = None;
     }
 
@@ -163,39 +163,39 @@ impl Player {
             let (step, pair) = (self.session().step_count(), self.session().beside().is_some());
             let back =
                 if pair { Stage::Back(count) } else { Stage::Step(step.saturating_sub(count)) };
-            return self.go(vec![back]);
+            return self.start_seek(vec![back]);
         }
-        if count > GLIDE_MOST {
-            return self.go(vec![Stage::Events(count.unsigned_abs(), Time::MAX)]);
+        if count > MAX_ANIMATED_EVENTS {
+            return self.start_seek(vec![Stage::Events(count.unsigned_abs(), Time::MAX)]);
         }
         let (from, slice) = (self.shown(), Slice::begin(self.clock));
-        self.stand();
+        self.stop();
         let flying = self.session().oldest_flights(FLIGHTS_MAX);
         for done in 0..count.unsigned_abs() {
             if slice.over() {
                 let rest = count.unsigned_abs() - done;
-                return self.go(vec![Stage::Events(rest, Time::MAX)]);
+                return self.start_seek(vec![Stage::Events(rest, Time::MAX)]);
             }
             if !self.session_mut().step() {
                 break;
             }
         }
-        self.begin_glide(from, &flying);
+        self.begin_transition(from, &flying);
     }
 
-    fn begin_glide(&mut self, from: f64, flying: &[Flight]) {
+    fn begin_transition(&mut self, from: f64, flying: &[Flight]) {
         let to = self.session().now();
         if !self.smooth || (to as f64) <= from {
-            self.glide = None;
+            self.transition = None;
             return;
         }
-        let still = self.session().oldest_flights(FLIGHTS_MAX);
-        let still: Vec<_> = still.iter().map(|flight| flight.name).collect();
+        let in_flight = self.session().oldest_flights(FLIGHTS_MAX);
+        let in_flight: Vec<_> = in_flight.iter().map(|flight| flight.name).collect();
         let arrived = |flight: &&Flight| {
-            flight.due_at.is_some_and(|due| due <= to) && !still.contains(&flight.name)
+            flight.due_at.is_some_and(|due| due <= to) && !in_flight.contains(&flight.name)
         };
         let arriving = flying.iter().filter(arrived).cloned().collect();
-        self.glide = Some(Glide { from, to: to as f64, part: 0.0, arriving });
+        self.transition = Some(Transition { from, to: to as f64, part: 0.0, arriving });
     }
 
     /// The speed of playback.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{COUNT_WORK, Player, REST};
+use super::{MAX_RECOMPUTED, Player, UPDATE_BACKOFF};
 use crate::draw::{self, scene::refresh};
 use crate::scenario::commentary::Commentary;
 use crate::service::ServiceInfo;
@@ -11,12 +11,12 @@ use crate::sim::session::{Mark, NodeShot, Session};
 use crate::sim::tally::Tally;
 use crate::sim::trace::Event;
 use crate::sim::tree::BranchId;
-use crate::ui::state::describe as tell;
+use crate::ui::state::describe;
 use crate::ui::state::scene::{BranchRow, Caption, Captions, Scene, Shot};
 use crate::view::Panel;
 
 /// The digest covers the whole state. For a longer run it would take longer than a frame.
-const DIGEST_MOST: u64 = 100_000;
+const MAX_DIGEST_EVENTS: u64 = 100_000;
 
 /// The protocol's pictures that compare all servers.
 #[derive(Default)]
@@ -44,12 +44,17 @@ impl Player {
         let title = self.source.title.clone();
         let session = self.tree.session_mut();
         let more = session.next_at().is_some();
-        let short = session.step_count() <= DIGEST_MOST;
+        let short = session.step_count() <= MAX_DIGEST_EVENTS;
         let digest = (!playing && short).then(|| session.digest());
         let beside = session.beside().map(|run| {
-            look(run, &mut self.beside, &mut self.pictures[1], playing.then_some(self.clock));
-            let looked = (&self.beside[..], &self.pictures[1].panels);
-            Rc::new(Scene { playing, ..seen(run, service, title.clone(), looked) })
+            refresh_lane(
+                run,
+                &mut self.beside,
+                &mut self.pictures[1],
+                playing.then_some(self.clock),
+            );
+            let cached = (&self.beside[..], &self.pictures[1].panels);
+            Rc::new(Scene { playing, ..lane_scene(run, service, title.clone(), cached) })
         });
         Scene {
             playing,
@@ -67,7 +72,7 @@ impl Player {
             digest,
             lane: session.lane(),
             beside,
-            ..seen(session, service, title, (&self.shots, &self.pictures[0].panels))
+            ..lane_scene(session, service, title, (&self.shots, &self.pictures[0].panels))
         }
     }
 
@@ -79,13 +84,13 @@ impl Player {
         }
         let lane = self.lane();
         let session = self.tree.session_mut();
-        let mine = Tally::with(session, &mut self.ledgers[lane], COUNT_WORK);
+        let mine = Tally::with(session, &mut self.ledgers[lane], MAX_RECOMPUTED);
         let other = session.beside_mut();
-        let other = other.map(|run| Tally::with(run, &mut self.ledgers[1 - lane], COUNT_WORK));
+        let other = other.map(|run| Tally::with(run, &mut self.ledgers[1 - lane], MAX_RECOMPUTED));
         let other = other.unwrap_or_default();
         let tallies = if lane == 0 { [mine, other] } else { [other, mine] };
         let end = (self.clock)();
-        self.tallies = (end + REST * (end - begin), tallies.clone());
+        self.tallies = (end + UPDATE_BACKOFF * (end - begin), tallies.clone());
         tallies
     }
 
@@ -104,7 +109,8 @@ impl Player {
     fn refresh_shots(&mut self) {
         let step = self.session().step_count();
         let clock = self.playing.then_some(self.clock);
-        let changed = look(self.tree.session(), &mut self.shots, &mut self.pictures[0], clock);
+        let changed =
+            refresh_lane(self.tree.session(), &mut self.shots, &mut self.pictures[0], clock);
         if self.playing {
             if let Some(shot) = changed {
                 self.before = Some((step, shot.0));
@@ -114,11 +120,11 @@ impl Player {
         if self.before.as_ref().is_some_and(|(at, _)| *at == step) {
             return;
         }
-        self.before = self.look_back(step).map(|shot| (step, Rc::new(shot)));
+        self.before = self.node_before(step).map(|shot| (step, Rc::new(shot)));
     }
 
     /// The state of the last event's node before the event.
-    fn look_back(&mut self, step: u64) -> Option<NodeShot> {
+    fn node_before(&mut self, step: u64) -> Option<NodeShot> {
         let session = self.tree.session_mut();
         let event = session.event(step)?;
         let node = event.node?;
@@ -159,7 +165,7 @@ impl Player {
         let comments = self.commentary().filter(covers).map_or(&[][..], |span| &span.captions);
         let text = match comments.iter().rfind(|(at, _)| *at <= now) {
             Some((_, text)) => text.clone(),
-            None => tell::told(&*event?, info, names).into(),
+            None => describe::sentence(&*event?, info, names).into(),
         };
         Some(Caption { text, written: false })
     }
@@ -193,7 +199,7 @@ impl Player {
 
 /// The visible state of a single run.
 #[inline(never)]
-fn seen(
+fn lane_scene(
     session: &dyn Session,
     service: &'static ServiceInfo,
     title: Rc<str>,
@@ -202,7 +208,7 @@ fn seen(
     let flags = &session.setup().params.flaws;
     let flaws = session.info().flaws.iter().zip(flags).filter(|(_, on)| **on);
     Scene {
-        seen: draw::Scene::new(session, title, shots.to_vec(), pictures.clone()),
+        drawing: draw::Scene::new(session, title, shots.to_vec(), pictures.clone()),
         service,
         head: session.head(),
         playing: false,
@@ -228,7 +234,7 @@ fn seen(
 /// Reads the state of every node, and the pictures of all servers if any node has changed. Returns
 /// the old state of a changed node. `clock` is given while the run plays: then large pictures are
 /// updated rarely.
-fn look(
+fn refresh_lane(
     session: &dyn Session,
     shots: &mut Vec<Shot>,
     pictures: &mut Pictures,
@@ -241,7 +247,7 @@ fn look(
     if pictures.stale && begin >= pictures.until {
         pictures.panels = Rc::new(session.picture());
         pictures.stale = false;
-        pictures.until = clock.map_or(0.0, |clock| clock() + REST * (clock() - begin));
+        pictures.until = clock.map_or(0.0, |clock| clock() + UPDATE_BACKOFF * (clock() - begin));
     }
     changed
 }

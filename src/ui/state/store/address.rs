@@ -3,7 +3,7 @@
 //! The address contains the run: its text with all actions, and the position. Data that do not fit
 //! into an address are in the state of the same entry of the browser's history: a text that is too
 //! long for a link, and a draft that does not run. So both are restored after a reload and by the
-//! browser's Back. Both are also in the storage of the browser ([`kept`]), where another tab can
+//! browser's Back. Both are also in the storage of the browser ([`storage`]), where another tab can
 //! find them.
 //!
 //! If the page stopped unexpectedly, the run may be the cause. Then the page does not start it
@@ -13,12 +13,12 @@ use gloo_events::EventListener;
 use js_sys::Array;
 use wasm_bindgen::JsValue;
 
-use super::{Store, kept};
+use super::{Store, storage};
 use crate::scenario::link;
 use crate::ui::hooks::browser;
-use crate::ui::state::editor::Sheet;
+use crate::ui::state::editor::ParsedScript;
 use crate::ui::state::shell::Shell;
-use crate::ui::state::source::{self, Broken, Opened};
+use crate::ui::state::source::{self, OpenError, Opened};
 
 /// The minimum time between two changes of the address, because browsers limit their rate.
 const EVERY_MS: f64 = 500.0;
@@ -65,8 +65,8 @@ impl Entry {
 
 /// The text of a fragment.
 pub fn text_of(fragment: &str) -> Option<String> {
-    match kept::number(fragment) {
-        Some(number) => Entry::read().text.or_else(|| kept::find(number)),
+    match storage::number(fragment) {
+        Some(number) => Entry::read().text.or_else(|| storage::find(number)),
         None if fragment == TOO_LONG => Entry::read().text,
         None => link::text_of(fragment),
     }
@@ -74,7 +74,7 @@ pub fn text_of(fragment: &str) -> Option<String> {
 
 /// Opens the run of the address, if it names one and its engine is loaded. The error is for a run
 /// that does not open, or that is only offered because the page stopped while it ran.
-pub fn open(is_loaded: bool) -> Option<Result<Opened, Broken>> {
+pub fn open(is_loaded: bool) -> Option<Result<Opened, OpenError>> {
     let (fragment, entry) = (browser::fragment(), Entry::read());
     let text = text_of(&fragment);
     if (ended_badly() || entry.offered)
@@ -89,17 +89,17 @@ pub fn open(is_loaded: bool) -> Option<Result<Opened, Broken>> {
 }
 
 /// Opens a link, or the text that belongs to the present address.
-pub fn open_fragment(fragment: &str) -> Result<Opened, Broken> {
-    let is_kept = kept::number(fragment).is_some();
-    match text_of(fragment).filter(|_| is_kept || fragment == TOO_LONG) {
+pub fn open_fragment(fragment: &str) -> Result<Opened, OpenError> {
+    let is_stored = storage::number(fragment).is_some();
+    match text_of(fragment).filter(|_| is_stored || fragment == TOO_LONG) {
         Some(text) => source::open_text(&text),
-        None if is_kept => Err(gone(fragment)),
+        None if is_stored => Err(gone(fragment)),
         None => source::open_fragment(fragment),
     }
 }
 
-fn gone(fragment: &str) -> Broken {
-    Broken {
+fn gone(fragment: &str) -> OpenError {
+    OpenError {
         title: "This scenario is not here",
         text: fragment.into(),
         problems: vec![
@@ -113,17 +113,20 @@ fn gone(fragment: &str) -> Broken {
 /// tab has opened is not overwritten.
 pub fn own_number() -> Option<u32> {
     let own = Entry::read().text.is_some();
-    kept::number(&browser::fragment()).filter(|_| own)
+    storage::number(&browser::fragment()).filter(|_| own)
 }
 
 /// The draft of the script editor at the current address.
-pub fn draft() -> Option<std::rc::Rc<Sheet>> {
-    let stored = || kept::draft(&browser::fragment()).filter(|_| !browser::framed());
-    Entry::read().draft.or_else(stored).map(|text| std::rc::Rc::new(Sheet::read(text.into())))
+pub fn draft() -> Option<std::rc::Rc<ParsedScript>> {
+    let stored = || storage::draft(&browser::fragment()).filter(|_| !browser::is_framed());
+    Entry::read()
+        .draft
+        .or_else(stored)
+        .map(|text| std::rc::Rc::new(ParsedScript::read(text.into())))
 }
 
-fn offer(text: &str) -> Broken {
-    Broken {
+fn offer(text: &str) -> OpenError {
+    OpenError {
         title: "Open your last work again?",
         text: text.into(),
         problems: vec!["The page stopped while it ran this scenario.".into()],
@@ -134,7 +137,7 @@ fn offer(text: &str) -> Broken {
 /// Returns true if the page was reloaded after it had stopped unexpectedly: by an error, or because
 /// the browser ended it. From now on the tab's storage records whether this page is left normally.
 fn ended_badly() -> bool {
-    let whole = is_lab() && !browser::framed();
+    let whole = is_lab() && !browser::is_framed();
     let Some(window) = browser::window().filter(|_| whole) else { return false };
     let Ok(Some(storage)) = window.session_storage() else { return false };
     let open = matches!(storage.get_item(OPEN), Ok(Some(_)));
@@ -142,7 +145,7 @@ fn ended_badly() -> bool {
     let note = move |event: &web_sys::Event| {
         let hidden = browser::document().is_some_and(|document| document.hidden());
         let leaves = event.type_() == "pagehide" || hidden;
-        let _ = match leaves && !browser::root_says("data-boot", "failed") {
+        let _ = match leaves && !browser::root_attribute_is("data-boot", "failed") {
             true => storage.remove_item(OPEN),
             false => storage.set_item(OPEN, "1"),
         };
@@ -156,7 +159,7 @@ fn ended_badly() -> bool {
 
 /// Returns true if the address names the run. On the home page and beside a lesson, it names the page.
 fn is_lab() -> bool {
-    browser::root_says("data-place", "lab")
+    browser::root_attribute_is("data-place", "lab")
 }
 
 impl Store {
@@ -200,22 +203,22 @@ impl Store {
     pub(super) fn write_address(&self, shell: &Shell) {
         self.0.hash_at.set(browser::now_ms());
         self.0.unsaved.set(false);
-        let draft = shell.script.unrun().map(|sheet| sheet.text.to_string());
+        let draft = shell.script.pending_draft().map(|script| script.text.to_string());
         let mut player = self.0.player.borrow_mut();
         let (fragment, text) = match player.share(true) {
             Ok(shared) => (shared.fragment, None),
             Err(_) => {
                 let text = player.text();
-                let number = kept::holder(&text).or_else(|| {
-                    let number = kept::keep(self.0.kept.get(), &text);
-                    self.0.kept.set(number);
+                let number = storage::number_of(&text).or_else(|| {
+                    let number = storage::save(self.0.storage_id.get(), &text);
+                    self.0.storage_id.set(number);
                     number
                 });
-                (number.map_or(TOO_LONG.to_string(), kept::fragment), Some(text))
+                (number.map_or(TOO_LONG.to_string(), storage::fragment), Some(text))
             }
         };
-        if !browser::framed() && (draft.is_some() || Entry::read().draft.is_some()) {
-            kept::keep_draft(&fragment, draft.as_deref());
+        if !browser::is_framed() && (draft.is_some() || Entry::read().draft.is_some()) {
+            storage::save_draft(&fragment, draft.as_deref());
         }
         Entry { text, draft, offered: false }.write(&fragment);
     }

@@ -16,10 +16,10 @@ use crate::sim::command::example;
 use crate::sim::info::ParamKind;
 use crate::sim::session::{Setup, Weather};
 use crate::ui::hooks::browser;
-use crate::ui::state::form::{Blank, Gap, Kind, Subject, Wish};
+use crate::ui::state::form::{FormCommand, FormField, FormState, Kind, Subject};
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::scene::{LinkPair, Scene};
-use crate::ui::state::source::{self, Broken, Opened};
+use crate::ui::state::source::{self, OpenError, Opened};
 use crate::view::{NodeId, Span};
 
 const UNCHANGED: &str = "Nothing has changed yet.";
@@ -34,21 +34,21 @@ const DRIFTS: &[&str] = &["-10%", "+0ppm", "+200ppm", "+10%"];
 
 /// A list of fields.
 #[derive(Default)]
-struct Gaps(Vec<Gap>);
+struct FormFields(Vec<FormField>);
 
-impl Gaps {
+impl FormFields {
     /// Adds a field: its word in the text, its name, its value and its meaning.
     #[inline(never)]
     fn add(&mut self, name: &'static str, label: &str, value: String, doc: &str, kind: Kind) {
         let value: Rc<str> = value.into();
-        self.0.push(Gap {
+        self.0.push(FormField {
             group: "",
             label: label.to_string(),
             doc: doc.to_string(),
             kind,
             was: value.clone(),
             value,
-            fault: None,
+            error: None,
             line: Rc::default(),
             name,
         });
@@ -58,52 +58,52 @@ impl Gaps {
     #[inline(never)]
     fn group(&mut self, group: &'static str, line: &str) {
         let line: Rc<str> = line.into();
-        for gap in &mut self.0 {
-            if gap.group.is_empty() {
-                (gap.group, gap.line) = (group, line.clone());
+        for field in &mut self.0 {
+            if field.group.is_empty() {
+                (field.group, field.line) = (group, line.clone());
             }
         }
     }
 }
 
 /// Changes or executes a form. Returns a message for the live region.
-pub fn perform(store: &Store, wish: Wish) -> Option<String> {
-    match wish {
-        Wish::Open(subject) => {
-            let blank = open(store, subject);
-            store.shell(|shell| shell.blank = blank.map(Rc::new));
+pub fn perform(store: &Store, change: FormCommand) -> Option<String> {
+    match change {
+        FormCommand::Open(subject) => {
+            let form = open(store, subject);
+            store.shell(|shell| shell.form = form.map(Rc::new));
             store.send(Command::Dialog(Some(Dialog::Form)));
             browser::later(0.0, || browser::focus("gap-0"));
             return None;
         }
-        Wish::Fill(at, value) => fill(store, at, value),
-        Wish::Reseed(at) => {
+        FormCommand::Fill(at, value) => fill(store, at, value),
+        FormCommand::Reseed(at) => {
             let seed = (js_sys::Math::random() * 1e9) as u64;
             fill(store, at, seed.to_string().into());
         }
-        Wish::Submit => return submit(store),
+        FormCommand::Submit => return submit(store),
     }
     None
 }
 
 fn fill(store: &Store, at: usize, value: Rc<str>) {
-    let Some(mut blank) = store.shell(|shell| shell.blank.as_deref().cloned()) else { return };
-    let Some(gap) = blank.gaps.get_mut(at) else { return };
-    gap.value = value;
-    let _ = read(store, &mut blank);
+    let Some(mut form) = store.shell(|shell| shell.form.as_deref().cloned()) else { return };
+    let Some(field) = form.fields.get_mut(at) else { return };
+    field.value = value;
+    let _ = read(store, &mut form);
     // The user is still editing the form.
-    blank.faults.retain(|fault| fault != UNCHANGED);
-    store.shell(|shell| shell.blank = Some(Rc::new(blank)));
+    form.errors.retain(|error| error != UNCHANGED);
+    store.shell(|shell| shell.form = Some(Rc::new(form)));
 }
 
 #[inline(never)]
 fn submit(store: &Store) -> Option<String> {
-    let mut blank = store.shell(|shell| shell.blank.as_deref().cloned())?;
-    let Some(done) = read(store, &mut blank) else {
-        let said = blank.gaps.iter().find_map(|gap| gap.fault.clone());
-        let said = said.or_else(|| blank.faults.first().cloned());
-        store.shell(|shell| shell.blank = Some(Rc::new(blank)));
-        return said;
+    let mut form = store.shell(|shell| shell.form.as_deref().cloned())?;
+    let Some(done) = read(store, &mut form) else {
+        let message = form.fields.iter().find_map(|field| field.error.clone());
+        let message = message.or_else(|| form.errors.first().cloned());
+        store.shell(|shell| shell.form = Some(Rc::new(form)));
+        return message;
     };
     store.send(Command::Dialog(None));
     store.send(done);
@@ -111,105 +111,105 @@ fn submit(store: &Store) -> Option<String> {
 }
 
 /// Converts the form to a command, or records the errors at their fields.
-fn read(store: &Store, blank: &mut Blank) -> Option<Command> {
-    blank.faults.clear();
+fn read(store: &Store, form: &mut FormState) -> Option<Command> {
+    form.errors.clear();
     let mut spaced = false;
-    for gap in &mut blank.gaps {
-        gap.fault = None;
-        let alone = matches!(blank.subject, Subject::Sides);
-        if !alone && gap.value.trim().contains(char::is_whitespace) {
-            gap.fault = Some("a value must not contain spaces".to_string());
+    for field in &mut form.fields {
+        field.error = None;
+        let alone = matches!(form.subject, Subject::Sides);
+        if !alone && field.value.trim().contains(char::is_whitespace) {
+            field.error = Some("a value must not contain spaces".to_string());
             spaced = true;
         }
     }
-    match blank.subject {
+    match form.subject {
         _ if spaced => None,
-        Subject::Run => read_head(store, blank),
-        _ => read_line(store, blank),
+        Subject::Run => read_head(store, form),
+        _ => read_line(store, form),
     }
 }
 
 #[inline(never)]
-fn read_line(store: &Store, blank: &mut Blank) -> Option<Command> {
+fn read_line(store: &Store, form: &mut FormState) -> Option<Command> {
     let known = known(store);
-    let mut text = blank.words.clone();
+    let mut text = form.words.clone();
     let mut spans = Vec::new();
-    for gap in &blank.gaps {
+    for field in &form.fields {
         let from = text.chars().count() as u32 + 2;
-        if gap.name.is_empty() {
-            text.push_str(&format!(" {}", gap.value.trim()));
-        } else if gap.changed() && !gap.value.trim().is_empty() {
-            text.push_str(&format!(" {}={}", gap.name, gap.value.trim()));
+        if field.name.is_empty() {
+            text.push_str(&format!(" {}", field.value.trim()));
+        } else if field.changed() && !field.value.trim().is_empty() {
+            text.push_str(&format!(" {}={}", field.name, field.value.trim()));
         }
         spans.push((from, text.chars().count() as u32 + 1));
     }
     let refused = match parse_action(&text, known) {
-        Ok(action) => match store.ask(|player| player.session().check_action(&action)) {
+        Ok(action) => match store.with_player(|player| player.session().check_action(&action)) {
             Ok(()) => return Some(Command::Act(action)),
             Err(why) => (0, why),
         },
-        Err(fault) => (fault.column, fault.text()),
+        Err(error) => (error.column, error.text()),
     };
     let (column, why) = refused;
     let at = spans.iter().position(|(from, to)| from < to && (*from..=*to).contains(&column));
     // With a single field, the error must be there.
-    let at = at.or((blank.gaps.len() == 1).then_some(0));
+    let at = at.or((form.fields.len() == 1).then_some(0));
     match at {
-        Some(at) => blank.gaps[at].fault = Some(why),
-        None if !blank.gaps.iter().any(Gap::changed) => {
-            blank.faults.push(UNCHANGED.to_string());
+        Some(at) => form.fields[at].error = Some(why),
+        None if !form.fields.iter().any(FormField::changed) => {
+            form.errors.push(UNCHANGED.to_string());
         }
-        None => blank.faults.push(why),
+        None => form.errors.push(why),
     }
     None
 }
 
 #[inline(never)]
-fn read_head(store: &Store, blank: &mut Blank) -> Option<Command> {
-    let text = store.ask(|player| player.text());
+fn read_head(store: &Store, form: &mut FormState) -> Option<Command> {
+    let text = store.with_player(|player| player.text());
     let mut document = Document::parse(&text);
-    if blank.gaps.iter().any(|gap| gap.changed() && gap.line.ends_with(" flaw")) {
+    if form.fields.iter().any(|field| field.changed() && field.line.ends_with(" flaw")) {
         document = document.with_flaws_apart();
     }
     // If the second protocol changes or is removed, the changes to the old one's settings are dropped.
-    let other = blank.gaps.iter().find(|gap| gap.changed() && &*gap.line == "beside");
-    let left = |gap: &&Gap| {
-        let settings = gap.line.starts_with("beside ") || gap.line.starts_with(LANES[1]);
-        gap.changed() && !(other.is_some() && settings)
+    let other = form.fields.iter().find(|field| field.changed() && &*field.line == "beside");
+    let left = |field: &&FormField| {
+        let settings = field.line.starts_with("beside ") || field.line.starts_with(LANES[1]);
+        field.changed() && !(other.is_some() && settings)
     };
-    let mut changed: Vec<&Gap> = blank.gaps.iter().filter(left).collect();
+    let mut changed: Vec<&FormField> = form.fields.iter().filter(left).collect();
     if let Some(other) = other {
         document = document.with_flaws_apart().without_second();
         // Lines about only the first run are valid as long as there are two, so this change comes last.
-        changed.retain(|gap| !std::ptr::eq(*gap, other));
+        changed.retain(|field| !std::ptr::eq(*field, other));
         changed.push(other);
     }
-    for gap in changed {
-        let off = matches!(&*gap.value, "" | OFF) && gap.kind == Kind::Check;
-        let value = Some(gap.value.trim()).filter(|value| !value.is_empty() && !off);
-        document = document.with_head(gap.place(), value);
+    for field in changed {
+        let off = matches!(&*field.value, "" | OFF) && field.kind == Kind::Check;
+        let value = Some(field.value.trim()).filter(|value| !value.is_empty() && !off);
+        document = document.with_head(field.place(), value);
     }
     let new = document.to_string();
     let parsed = parse(&new);
     if parsed.scenario.is_some() && new == text {
-        blank.faults.push(UNCHANGED.to_string());
+        form.errors.push(UNCHANGED.to_string());
         return None;
     }
     if parsed.scenario.is_some() {
         return Some(Command::Rerun(new));
     }
-    for fault in &parsed.diagnostics {
-        let own = blank.gaps.iter_mut().find(|gap| {
-            let span = document.find_head(gap.place());
-            span.is_some_and(|span| span.covers(fault.line, fault.column))
+    for error in &parsed.diagnostics {
+        let own = form.fields.iter_mut().find(|field| {
+            let span = document.find_head(field.place());
+            span.is_some_and(|span| span.covers(error.line, error.column))
         });
         match own {
-            Some(gap) if gap.fault.is_none() => gap.fault = Some(fault.text()),
+            Some(field) if field.error.is_none() => field.error = Some(error.text()),
             Some(_) => {}
             None => {
-                let line = document.lines().get(fault.line as usize - 1);
+                let line = document.lines().get(error.line as usize - 1);
                 let line = line.map_or("", |line| line.trim());
-                blank.faults.push(format!("line {}, {line}: {}", fault.line, fault.text()));
+                form.errors.push(format!("line {}, {line}: {}", error.line, error.text()));
             }
         }
     }
@@ -217,48 +217,49 @@ fn read_head(store: &Store, blank: &mut Blank) -> Option<Command> {
 }
 
 fn known(store: &Store) -> Known {
-    let (id, names) = store.ask(|player| (player.session().info().id, player.session().names()));
+    let (id, names) =
+        store.with_player(|player| (player.session().info().id, player.session().names()));
     let entry = protocols::find(id).unwrap_or(&protocols::CATALOG[0]);
     Known { entry, names }
 }
 
 /// Creates the form for a subject, with the current values.
 #[inline(never)]
-fn open(store: &Store, subject: Subject) -> Option<Blank> {
+fn open(store: &Store, subject: Subject) -> Option<FormState> {
     let scene = store.model().scene;
     let name = |node| scene.name(node);
-    let mut gaps = Gaps::default();
+    let mut fields = FormFields::default();
     let (title, doc, words) = match subject {
         Subject::Pause(node) => {
-            gaps.add("", "for", "300ms".to_string(), TIME_FORM, Kind::Text(SPANS));
+            fields.add("", "for", "300ms".to_string(), TIME_FORM, Kind::Text(SPANS));
             let doc = "The node stops for this time, as in a garbage collection. Timers and messages wait.";
             (format!("Pause {} for", name(node)), doc, format!("pause {} for", name(node)))
         }
         Subject::Clock(node) => {
             let shot = scene.node(node)?;
             let doc = "The difference from true time, such as `-20ms` or `+1s`.";
-            gaps.add("offset", "offset", show_signed(shot.offset_us), doc, Kind::Text(OFFSETS));
+            fields.add("offset", "offset", show_signed(shot.offset_us), doc, Kind::Text(OFFSETS));
             let doc = "How much too fast the clock and its timers run, such as `+200ppm` or `-0.1%`: \
                        at most 50%.";
             let drift = format!("{:+}ppm", shot.drift_ppm);
-            gaps.add("drift", "drift", drift, doc, Kind::Text(DRIFTS));
+            fields.add("drift", "drift", drift, doc, Kind::Text(DRIFTS));
             let doc = "The time that the node reads from its clock, and the speed of its timers.";
             (format!("Clock of {}", name(node)), doc, format!("clock {}", name(node)))
         }
-        Subject::Ask(client, op) => {
+        Subject::Request(client, op) => {
             let op = scene.service.ops.get(op)?;
             for arg in op.args {
-                let value = if gaps.0.is_empty() { "x" } else { "1" };
-                gaps.add("", arg, value.to_string(), "", Kind::Text(&[]));
+                let value = if fields.0.is_empty() { "x" } else { "1" };
+                fields.add("", arg, value.to_string(), "", Kind::Text(&[]));
             }
             let words = format!("{} {}", name(client), op.name);
             (format!("{} asks: {}", name(client), op.name), op.doc, words)
         }
-        Subject::Tell(node, command) => {
+        Subject::Command(node, command) => {
             let command = scene.info.commands.get(command)?;
             for arg in command.args {
                 let value = example(arg.kind, scene.names, node);
-                gaps.add("", arg.name, value, "", Kind::Text(&[]));
+                fields.add("", arg.name, value, "", Kind::Text(&[]));
             }
             let words = format!("{} {}", name(node), command.id);
             (format!("{}: {}", name(node), command.id), command.doc, words)
@@ -266,19 +267,19 @@ fn open(store: &Store, subject: Subject) -> Option<Blank> {
         Subject::Link(a, b, way) => {
             let both = way == Direction::BothWays;
             let (arrow, shown) = if both { ("<>", "↔") } else { (">", "→") };
-            link_weather(&mut gaps, scene.link(a, b)?, a, way);
+            link_weather(&mut fields, scene.link(a, b)?, a, way);
             let doc = "How the link treats messages from now on.";
             let title = format!("Link {} {shown} {}", name(a), name(b));
             (title, doc, format!("link {} {arrow} {}", name(a), name(b)))
         }
         Subject::Network => {
-            weather(&mut gaps, &[]);
+            weather(&mut fields, &[]);
             let doc = "How all links treat messages from now on.";
             ("Every link".to_string(), doc, "network".to_string())
         }
         Subject::Delay(message) => {
             let text = message.text(scene.names);
-            gaps.add("", "by", "50ms".to_string(), TIME_FORM, Kind::Text(SPANS));
+            fields.add("", "by", "50ms".to_string(), TIME_FORM, Kind::Text(SPANS));
             (
                 format!("Delay {text}"),
                 "The message takes longer, by this time.",
@@ -287,13 +288,13 @@ fn open(store: &Store, subject: Subject) -> Option<Blank> {
         }
         Subject::Sides => {
             let doc = "The nodes of each side, with a bar between sides: `n1 n2 | n3 n4 n5`.";
-            gaps.add("", "sides", halves(&scene), doc, Kind::Text(&[]));
+            fields.add("", "sides", halves(&scene), doc, Kind::Text(&[]));
             let doc = "Messages reach only nodes on the same side until the network heals. Nodes on no side \
                        reach all others.";
             ("Partition".to_string(), doc, "partition".to_string())
         }
         Subject::Run => {
-            let mut lanes = store.ask(|player| {
+            let mut lanes = store.with_player(|player| {
                 let session = player.session();
                 let mine = (session.info().id, session.setup().clone());
                 let other = session.beside().map(|run| (run.info().id, run.setup().clone()));
@@ -304,14 +305,14 @@ fn open(store: &Store, subject: Subject) -> Option<Blank> {
             }
             let lanes = lanes.into_iter().flatten();
             let lanes = lanes.filter_map(|(id, setup)| Some((protocols::find(id)?, setup)));
-            head(&mut gaps, &lanes.collect::<Vec<_>>());
+            head(&mut fields, &lanes.collect::<Vec<_>>());
             let doc = "The settings of the run. After a change, the run starts again from the beginning. \
                        Your actions are repeated, and you return to this \
                        moment.";
             ("The run".to_string(), doc, String::new())
         }
     };
-    Some(Blank { title, doc, gaps: gaps.0, faults: Vec::new(), words, subject })
+    Some(FormState { title, doc, fields: fields.0, errors: Vec::new(), words, subject })
 }
 
 /// Divides the servers into two halves.
@@ -325,31 +326,31 @@ fn halves(scene: &Scene) -> String {
     text.trim().to_string()
 }
 
-fn link_weather(gaps: &mut Gaps, link: &LinkPair, from: NodeId, way: Direction) {
+fn link_weather(fields: &mut FormFields, link: &LinkPair, from: NodeId, way: Direction) {
     let (there, back) = match from == link.a {
         true => (link.there.weather, link.back.weather),
         false => (link.back.weather, link.there.weather),
     };
     match way {
-        Direction::OneWay => weather(gaps, &[there]),
-        Direction::BothWays => weather(gaps, &[there, back]),
+        Direction::OneWay => weather(fields, &[there]),
+        Direction::BothWays => weather(fields, &[there, back]),
     }
 }
 
 /// Adds the four settings of links. If several links differ, a setting has no initial value.
-fn weather(gaps: &mut Gaps, now: &[Weather]) {
+fn weather(fields: &mut FormFields, now: &[Weather]) {
     let shared = |show: fn(&Weather) -> String| {
         let first = now.first().map(show).unwrap_or_default();
         if now.iter().all(|other| show(other) == first) { first } else { String::new() }
     };
     let loss = shared(|w| show_share(w.loss_ppm));
     let doubled = shared(|w| show_share(w.duplicate_ppm));
-    gaps.add("delay", "delay", shared(|w| show_delay(w.delay)), DELAY_FORM, Kind::Text(DELAYS));
-    gaps.add("loss", "loss", loss, SHARE_FORM, Kind::Text(SHARES));
-    gaps.add("duplicate", "duplicates", doubled, SHARE_FORM, Kind::Text(SHARES));
+    fields.add("delay", "delay", shared(|w| show_delay(w.delay)), DELAY_FORM, Kind::Text(DELAYS));
+    fields.add("loss", "loss", loss, SHARE_FORM, Kind::Text(SHARES));
+    fields.add("duplicate", "duplicates", doubled, SHARE_FORM, Kind::Text(SHARES));
     let order = shared(|w| ORDERS[usize::from(w.fifo)].to_string());
     let doc = "`fifo`: messages arrive in the order in which they were sent.";
-    gaps.add("order", "order", order, doc, Kind::Choice(order_words(now.is_empty())));
+    fields.add("order", "order", order, doc, Kind::Choice(order_words(now.is_empty())));
 }
 
 fn order_words(open: bool) -> Vec<&'static str> {
@@ -366,7 +367,7 @@ fn word(on: bool) -> String {
 
 /// Adds all settings in the head of the text.
 #[inline(never)]
-fn head(gaps: &mut Gaps, lanes: &[(&'static Entry, Setup)]) {
+fn head(fields: &mut FormFields, lanes: &[(&'static Entry, Setup)]) {
     let Some(((entry, setup), beside)) = lanes.split_first() else { return };
     let (info, params) = (entry.info, &setup.params);
     let counts =
@@ -374,35 +375,35 @@ fn head(gaps: &mut Gaps, lanes: &[(&'static Entry, Setup)]) {
     for (name, count, now) in counts {
         if count.max > 0 {
             let doc = format!("From {} to {}.", count.min, count.max);
-            gaps.add(name, name, now.to_string(), &doc, Kind::Text(&[]));
+            fields.add(name, name, now.to_string(), &doc, Kind::Text(&[]));
         }
     }
-    settings(gaps, entry, setup);
-    gaps.group("Cluster", info.id);
+    settings(fields, entry, setup);
+    fields.group("Cluster", info.id);
     let others = protocols::CATALOG.iter().filter(|other| other.service.id == entry.service.id);
     let mut others: Vec<&str> = others.map(|other| other.info.id).collect();
     others.insert(0, "");
     let now = beside.first().map_or("", |(entry, _)| entry.info.id).to_string();
     let doc = "Runs another protocol of the same service beside this one, with the same nodes, clients \
                and faults.";
-    gaps.add("", "protocol", now, doc, Kind::Choice(others));
-    gaps.group("Beside", "beside");
+    fields.add("", "protocol", now, doc, Kind::Choice(others));
+    fields.group("Beside", "beside");
     for (entry, setup) in beside {
-        settings(gaps, entry, setup);
-        gaps.group(entry.info.title, &format!("beside {}", entry.info.id));
+        settings(fields, entry, setup);
+        fields.group(entry.info.title, &format!("beside {}", entry.info.id));
     }
-    gaps.add(
+    fields.add(
         "",
         "seed",
         setup.seed.to_string(),
         "Another seed gives other random delays and timeouts.",
         Kind::Seed,
     );
-    gaps.group("Chance", "seed");
-    weather(gaps, &[setup.network]);
-    gaps.group("Network", "network");
+    fields.group("Chance", "seed");
+    weather(fields, &[setup.network]);
+    fields.group("Network", "network");
     if params.clients > 0 {
-        client_rules(gaps, setup);
+        client_rules(fields, setup);
     }
     let groups = match beside {
         [] => [("Flaws", "flaw"); 2],
@@ -411,14 +412,14 @@ fn head(gaps: &mut Gaps, lanes: &[(&'static Entry, Setup)]) {
     for ((entry, setup), (group, line)) in lanes.iter().zip(groups) {
         for (flaw, on) in entry.info.flaws.iter().zip(&setup.params.flaws) {
             let doc = format!("{} ({})", flaw.doc, flaw.source);
-            gaps.add(flaw.id, flaw.id, word(*on), &doc, Kind::Check);
+            fields.add(flaw.id, flaw.id, word(*on), &doc, Kind::Check);
         }
-        gaps.group(group, line);
+        fields.group(group, line);
     }
 }
 
 /// Adds the parameters of a protocol.
-fn settings(gaps: &mut Gaps, entry: &'static Entry, setup: &Setup) {
+fn settings(fields: &mut FormFields, entry: &'static Entry, setup: &Setup) {
     for (param, value) in entry.info.params.iter().zip(&setup.params.values) {
         let bounds = match param.kind {
             ParamKind::Count { min, max, .. } => format!("From {min} to {max}."),
@@ -433,11 +434,11 @@ fn settings(gaps: &mut Gaps, entry: &'static Entry, setup: &Setup) {
             _ => Kind::Text(&[]),
         };
         let doc = format!("{} {bounds}", param.doc);
-        gaps.add(param.name, param.name, value.to_string(), &doc, kind);
+        fields.add(param.name, param.name, value.to_string(), &doc, kind);
     }
 }
 
-fn client_rules(gaps: &mut Gaps, setup: &Setup) {
+fn client_rules(fields: &mut FormFields, setup: &Setup) {
     let rules = &setup.clients;
     let lengths = [
         (
@@ -452,7 +453,7 @@ fn client_rules(gaps: &mut Gaps, setup: &Setup) {
         ),
     ];
     for (name, length, doc) in lengths {
-        gaps.add(name, name, Span(length).to_string(), doc, Kind::Text(&[]));
+        fields.add(name, name, Span(length).to_string(), doc, Kind::Text(&[]));
     }
     let switches = [
         ("retry", rules.retry, "Whether a client sends a request again if it gets no answer."),
@@ -463,13 +464,13 @@ fn client_rules(gaps: &mut Gaps, setup: &Setup) {
         ),
     ];
     for (name, on, doc) in switches {
-        gaps.add(name, name, word(on), doc, switch());
+        fields.add(name, name, word(on), doc, switch());
     }
-    gaps.group("Clients", "clients");
+    fields.group("Clients", "clients");
 }
 
 /// Opens a changed text at the current moment.
-pub fn rerun(store: &Store, text: &str) -> Result<Opened, Broken> {
-    let at = store.ask(|player| player.position());
+pub fn rerun(store: &Store, text: &str) -> Result<Opened, OpenError> {
+    let at = store.with_player(|player| player.position());
     source::open_text(text).map(|opened| Opened { at, ..opened })
 }

@@ -2,11 +2,11 @@
 
 use std::rc::{Rc, Weak};
 
-use super::{CALM_EVERY_MS, PROGRESS_EVERY_MS, Paint, SPEAK_EVERY_MS, Store};
+use super::{ANNOUNCE_EVERY_MS, PROGRESS_EVERY_MS, Paint, Store, THROTTLE_MS};
 use crate::sim::info::MarkKind;
 use crate::sim::memory;
 use crate::ui::hooks::browser;
-use crate::ui::state::describe as tell;
+use crate::ui::state::describe;
 use crate::ui::state::scene::Scene;
 use crate::ui::state::seek::Slice;
 
@@ -29,12 +29,12 @@ impl Store {
     /// Requests a frame, unless the page is hidden.
     pub fn request_frame(&self) {
         self.0.stale.set(true);
-        self.look_around();
+        self.schedule_frame();
     }
 
     /// Requests a frame that does not repaint the stage.
-    pub fn look_around(&self) {
-        if self.0.unseen.get() {
+    pub fn schedule_frame(&self) {
+        if self.0.hidden.get() {
             return;
         }
         if let Some(frames) = &*self.0.frames.borrow() {
@@ -62,14 +62,15 @@ impl Store {
             if stopped {
                 self.end_progress();
             }
-            let spoken = if stopped || !rests { self.speak_while_playing(&was) } else { None };
-            self.tell_listener(self.tell_failure().or(spoken));
+            let announcement =
+                if stopped || !rests { self.playback_announcement(&was) } else { None };
+            self.notify_listener(self.report_failure().or(announcement));
         }
-        let judges = self.judge_on();
-        let (playing, holds) = self.ask(|player| (player.playing(), player.holds()));
+        let is_checking = self.advance_check();
+        let (playing, holds) = self.with_player(|player| (player.playing(), player.holds()));
         // With reduced motion, the stage shows one state after the other without movement between them.
-        let more = advance.more || advance.changed || judges;
-        if playing && !advance.changed && self.0.shell.borrow().still {
+        let more = advance.more || advance.changed || is_checking;
+        if playing && !advance.changed && self.0.shell.borrow().reduced_motion {
             return more;
         }
         // While the reader reads a caption, the picture does not move.
@@ -79,14 +80,14 @@ impl Store {
     }
 
     /// Continues the check of the clients' history. Returns true if it needs another frame.
-    pub(super) fn judge_on(&self) -> bool {
-        if !self.0.desk.borrow().judges() {
+    pub(super) fn advance_check(&self) -> bool {
+        if !self.0.analyzer.borrow().is_checking() {
             return false;
         }
-        if self.0.desk.borrow_mut().judge(&Slice::begin(browser::now_ms)) {
+        if self.0.analyzer.borrow_mut().advance_check(&Slice::begin(browser::now_ms)) {
             self.end_progress();
             self.0.shell.borrow_mut().stamp += 1;
-            self.tell_listener(None);
+            self.notify_listener(None);
         } else {
             self.show_progress();
         }
@@ -112,7 +113,7 @@ impl Store {
         }
         drop((player, undo));
         if forgot {
-            self.name_undo();
+            self.update_undo_labels();
         }
     }
 
@@ -123,11 +124,11 @@ impl Store {
         }
         self.0.progress_at.set(now);
         let progress = self.0.player.borrow().progress();
-        let progress = progress.or_else(|| self.0.desk.borrow().progress());
+        let progress = progress.or_else(|| self.0.analyzer.borrow().progress());
         if progress.is_some() {
             // Nothing else has changed, so the shell keeps its stamp.
             self.0.shell.borrow_mut().progress = progress;
-            self.tell_listener(None);
+            self.notify_listener(None);
         }
     }
 
@@ -141,40 +142,40 @@ impl Store {
         let scene = Rc::new(player.scene(service));
         let now = browser::now_ms();
         // The countdown of a caption starts at its first frame.
-        let caption = scene.captions != self.0.calm.borrow().captions;
-        if !scene.playing || caption || now - self.0.calm_at.get() >= CALM_EVERY_MS {
-            self.0.calm_at.set(now);
-            *self.0.calm.borrow_mut() = scene.clone();
+        let caption = scene.captions != self.0.throttled.borrow().captions;
+        if !scene.playing || caption || now - self.0.throttled_at.get() >= THROTTLE_MS {
+            self.0.throttled_at.set(now);
+            *self.0.throttled.borrow_mut() = scene.clone();
         }
         *self.0.scene.borrow_mut() = scene;
         let branch = player.branch();
         drop(player);
         self.0.shell.borrow_mut().diagram.follow(&self.0.scene.borrow());
-        self.0.desk.borrow_mut().keep_up(branch, &mut self.0.shell.borrow_mut().study);
-        self.look_on();
+        self.0.analyzer.borrow_mut().sync_branch(branch, &mut self.0.shell.borrow_mut().analysis);
+        self.schedule_search();
     }
 
     /// While the run plays, the live region only announces the scrubber's marks, and rarely.
-    pub(super) fn speak_while_playing(&self, was: &Scene) -> Option<String> {
+    pub(super) fn playback_announcement(&self, was: &Scene) -> Option<String> {
         let scene = self.0.scene.borrow().clone();
         if !scene.playing {
             return Some(self.position());
         }
         let now = browser::now_ms();
         if scene.captions.hold.is_some() && scene.caption != was.caption {
-            self.0.spoken_at.set(now);
+            self.0.announced_at.set(now);
             return scene.caption.as_ref().map(|caption| caption.text.to_string());
         }
         let worth = |kind| matches!(kind, MarkKind::Leadership | MarkKind::Violation);
         let mark =
             scene.marks.iter().rev().find(|mark| worth(mark.kind) && mark.step <= scene.step);
         let mark = mark.filter(|mark| mark.step > was.step)?;
-        if now - self.0.spoken_at.get() < SPEAK_EVERY_MS {
+        if now - self.0.announced_at.get() < ANNOUNCE_EVERY_MS {
             return None;
         }
-        self.0.spoken_at.set(now);
+        self.0.announced_at.set(now);
         let mut player = self.0.player.borrow_mut();
         let event = player.session_mut().event(mark.step)?;
-        Some(tell::told(&event, scene.info, scene.names))
+        Some(describe::sentence(&event, scene.info, scene.names))
     }
 }

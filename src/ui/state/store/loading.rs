@@ -54,19 +54,19 @@ impl Store {
         };
         if needs_library {
             if !matches!(command, Command::Dialog(_)) {
-                self.next_turn();
+                self.next_load_id();
             }
             return self.send_after("the library".to_string(), library::load(), command);
         }
-        let Some(text) = self.text_to_run(&command) else { return self.obey(command) };
-        self.next_turn();
+        let Some(text) = self.text_to_run(&command) else { return self.execute(command) };
+        self.next_load_id();
         let engines = missing_engines(&text);
         match engines.first() {
             Some(first) => {
                 let what = format!("the engine of {}", first.info.title);
                 self.send_after(what, load_engines(engines), command);
             }
-            None => self.obey(command),
+            None => self.execute(command),
         }
     }
 
@@ -78,16 +78,16 @@ impl Store {
         loading: impl Future<Output = bool> + 'static,
         command: Command,
     ) {
-        let said = format!("Loading {what}…");
-        self.obey(Command::Notify(said.clone(), false));
-        let (store, turn) = (self.clone(), self.0.turn.get());
+        let message = format!("Loading {what}…");
+        self.execute(Command::Notify(message.clone(), false));
+        let (store, load_id) = (self.clone(), self.0.load_id.get());
         spawn_local(async move {
             let loaded = loading.await;
-            let is_said = |notice: &Notice| *notice.text == *said;
-            if store.shell(|shell| shell.notice.as_ref().is_some_and(is_said)) {
-                store.obey(Command::Dismiss);
+            let is_own = |notice: &Notice| *notice.text == *message;
+            if store.shell(|shell| shell.notice.as_ref().is_some_and(is_own)) {
+                store.execute(Command::Dismiss);
             }
-            if !store.has_turn(turn) {
+            if !store.is_latest_load(load_id) {
                 return;
             }
             if loaded {
@@ -97,20 +97,20 @@ impl Store {
                 "Could not load {what}. If a new version of this page was published, load the page \
                  again. Your work is kept."
             );
-            store.obey(Command::OfferRetry(why, Rc::new(command)));
+            store.execute(Command::OfferRetry(why, Rc::new(command)));
         });
     }
 
     /// Starts to open another run. A run that is still loading is cancelled.
-    pub fn next_turn(&self) -> u32 {
-        let turn = self.0.turn.get().wrapping_add(1);
-        self.0.turn.set(turn);
-        turn
+    pub fn next_load_id(&self) -> u32 {
+        let load_id = self.0.load_id.get().wrapping_add(1);
+        self.0.load_id.set(load_id);
+        load_id
     }
 
-    /// Returns whether nothing else was opened since [`Store::next_turn`] returned `turn`.
-    pub fn has_turn(&self, turn: u32) -> bool {
-        self.0.turn.get() == turn
+    /// Returns whether nothing else was opened since [`Store::next_load_id`] returned `load_id`.
+    pub fn is_latest_load(&self, load_id: u32) -> bool {
+        self.0.load_id.get() == load_id
     }
 
     /// Returns the text that becomes the run by a command.
@@ -121,8 +121,8 @@ impl Store {
             Command::Present(shown) => Some(shown.scenario.to_string()),
             Command::OpenLibrary(id) => library::find(id).map(|entry| entry.text.to_string()),
             // A typed text becomes the run when typing pauses, or before an action.
-            Command::Script(editor::Input::Settle(_)) | Command::Act(_) | Command::ActAll(_) => {
-                self.0.shell.borrow().script.unrun().map(|sheet| sheet.text.to_string())
+            Command::Script(editor::Input::Debounced(_)) | Command::Act(_) | Command::ActAll(_) => {
+                self.0.shell.borrow().script.pending_draft().map(|script| script.text.to_string())
             }
             _ => None,
         }

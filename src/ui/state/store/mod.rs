@@ -3,12 +3,12 @@
 pub mod address;
 mod forms;
 mod frames;
-mod kept;
 pub mod loading;
 mod perform;
 mod present;
 mod script;
 mod stage;
+mod storage;
 mod undo;
 
 use std::cell::{Cell, RefCell};
@@ -17,17 +17,17 @@ use std::rc::{Rc, Weak};
 use yew::{Callback, hook, use_context};
 
 use self::undo::Undo;
-use super::arrange::Arrange;
+use super::analysis::{self, Analyzer};
+use super::arrange::StageState;
 pub use super::command::{Command, WATCH_ONLY};
-use super::describe as tell;
+use super::describe;
 use super::panes::Dialog;
 use super::player::Player;
 use super::query::Query;
 use super::scene::Scene;
-use super::shell::{Aside, Notice, Shell};
+use super::shell::{Notice, Shell, StageOnly};
 use super::source::Opened;
-use super::study::{self, Desk};
-use crate::ui::card;
+use crate::ui::crash_screen;
 use crate::ui::hooks::browser;
 use crate::ui::hooks::frames::Frames;
 
@@ -38,7 +38,7 @@ pub struct Model {
     pub scene: View,
     /// The run as the panels show it. While it plays, they are updated only a few times a second,
     /// which is fast enough for reading and leaves time for the frames.
-    pub calm: View,
+    pub throttled: View,
     /// The page around it.
     pub shell: Rc<Shell>,
 }
@@ -81,13 +81,13 @@ pub fn use_store() -> Store {
 pub type Paint = dyn Fn(bool);
 
 struct Inner {
-    desk: RefCell<Desk>,
-    looking: Cell<bool>,
+    analyzer: RefCell<Analyzer>,
+    search_scheduled: Cell<bool>,
     player: RefCell<Player>,
     shell: RefCell<Shell>,
     scene: RefCell<Rc<Scene>>,
-    calm: RefCell<Rc<Scene>>,
-    calm_at: Cell<f64>,
+    throttled: RefCell<Rc<Scene>>,
+    throttled_at: Cell<f64>,
     /// The functions that paint each frame.
     painters: RefCell<Vec<Weak<Paint>>>,
     /// The number of changes of the colours.
@@ -103,31 +103,31 @@ struct Inner {
     knows_branches: Cell<bool>,
     /// Whether to continue playing when the open dialog closes.
     resume: Cell<bool>,
-    spoken_at: Cell<f64>,
+    announced_at: Cell<f64>,
     progress_at: Cell<f64>,
     hash_at: Cell<f64>,
     hash_waits: Cell<bool>,
     /// Whether there are actions that the address does not contain yet.
     unsaved: Cell<bool>,
     /// True while the page is hidden.
-    unseen: Cell<bool>,
+    hidden: Cell<bool>,
     /// The number of the run's text in the storage of the browser, if it is too long for a link.
-    kept: Cell<Option<u32>>,
+    storage_id: Cell<Option<u32>>,
     /// The number of runs that were opened, so that an engine that loads too late replaces nothing.
-    turn: Cell<u32>,
+    load_id: Cell<u32>,
 }
 
 /// The minimum time between two announcements of the live region while the run plays, in milliseconds.
-const SPEAK_EVERY_MS: f64 = 2_000.0;
+const ANNOUNCE_EVERY_MS: f64 = 2_000.0;
 /// The minimum time between two updates of the progress of a seek, in milliseconds.
 const PROGRESS_EVERY_MS: f64 = 100.0;
 /// The minimum time between two updates of the panels while the run plays, in milliseconds.
-const CALM_EVERY_MS: f64 = 150.0;
+const THROTTLE_MS: f64 = 150.0;
 
 impl Store {
     /// Creates the store with a run and the state of the page.
     pub fn new(opened: Opened, mut shell: Shell) -> Store {
-        shell.stage = Aside(Rc::new(Arrange::new(
+        shell.stage = StageOnly(Rc::new(StageState::new(
             shell.stage.plan,
             opened.tree.session(),
             &opened.source.lanes,
@@ -135,7 +135,7 @@ impl Store {
         shell.pair = opened.tree.session().beside().is_some();
         shell.script.set_draft(address::draft());
         let mut player = Player::new(opened.tree, opened.source, browser::now_ms);
-        player.follow(&shell.query, shell.still);
+        player.follow(&shell.query, shell.reduced_motion);
         match (opened.at, opened.poster) {
             (Some(at), _) => player.seek_position(at),
             (None, Some(at)) => player.show_poster(at),
@@ -148,17 +148,17 @@ impl Store {
             player.set_speed(speed);
         }
         let service = player.source().service;
-        card::keep(player.text());
+        crash_screen::set_scenario(player.text());
         let scene = Rc::new(player.scene(service));
         shell.diagram.follow(&scene);
         let store = Store(Rc::new(Inner {
             player: RefCell::new(player),
             shell: RefCell::new(shell),
-            desk: RefCell::default(),
-            looking: Cell::new(false),
+            analyzer: RefCell::default(),
+            search_scheduled: Cell::new(false),
             scene: RefCell::new(scene.clone()),
-            calm: RefCell::new(scene),
-            calm_at: Cell::new(0.0),
+            throttled: RefCell::new(scene),
+            throttled_at: Cell::new(0.0),
             painters: RefCell::default(),
             colours: Cell::new(0),
             stale: Cell::new(true),
@@ -168,14 +168,14 @@ impl Store {
             listener: RefCell::new(None),
             knows_branches: Cell::new(false),
             resume: Cell::new(false),
-            spoken_at: Cell::new(0.0),
+            announced_at: Cell::new(0.0),
             progress_at: Cell::new(0.0),
             hash_at: Cell::new(-1e9),
             hash_waits: Cell::new(false),
             unsaved: Cell::new(false),
-            unseen: Cell::new(false),
-            kept: Cell::new(address::own_number()),
-            turn: Cell::new(0),
+            hidden: Cell::new(false),
+            storage_id: Cell::new(address::own_number()),
+            load_id: Cell::new(0),
         }));
         let weak = Rc::downgrade(&store.0);
         let frames =
@@ -192,8 +192,8 @@ impl Store {
     /// The present state.
     pub fn model(&self) -> Model {
         let shell = Rc::new(self.0.shell.borrow().clone());
-        let calm = View(self.0.calm.borrow().clone());
-        Model { scene: View(self.0.scene.borrow().clone()), calm, shell }
+        let throttled = View(self.0.throttled.borrow().clone());
+        Model { scene: View(self.0.scene.borrow().clone()), throttled, shell }
     }
 
     /// The index of the selected run, if there are two.
@@ -215,7 +215,7 @@ impl Store {
     /// Queries the run for data that no scene contains. A component that calls this while it
     /// renders needs the `view` among its properties, so that it renders again after each change of
     /// the run.
-    pub fn ask<T>(&self, question: impl FnOnce(&mut Player) -> T) -> T {
+    pub fn with_player<T>(&self, question: impl FnOnce(&mut Player) -> T) -> T {
         question(&mut self.0.player.borrow_mut())
     }
 
@@ -225,8 +225,8 @@ impl Store {
     }
 
     /// Queries the run and the results of the analysis.
-    pub fn desk<T>(&self, question: impl FnOnce(&mut Desk, &mut Player) -> T) -> T {
-        question(&mut self.0.desk.borrow_mut(), &mut self.0.player.borrow_mut())
+    pub fn with_analyzer<T>(&self, question: impl FnOnce(&mut Analyzer, &mut Player) -> T) -> T {
+        question(&mut self.0.analyzer.borrow_mut(), &mut self.0.player.borrow_mut())
     }
 
     /// The current scene.
@@ -258,9 +258,9 @@ impl Store {
     }
 
     /// Stops the frames while the page is hidden, and continues afterwards.
-    pub fn seen(&self, seen: bool) {
-        self.0.unseen.set(!seen);
-        if seen {
+    pub fn set_visible(&self, visible: bool) {
+        self.0.hidden.set(!visible);
+        if visible {
             self.request_frame();
         } else if let Some(frames) = &*self.0.frames.borrow() {
             frames.cancel();
@@ -268,12 +268,12 @@ impl Store {
     }
 
     /// Executes a command.
-    fn obey(&self, command: Command) {
+    fn execute(&self, command: Command) {
         let command = match self.0.shell.borrow().query.edit || !command.changes() {
             true => command,
             false => Command::Notify(WATCH_ONLY.to_string(), false),
         };
-        let around = matches!(
+        let ui_only = matches!(
             &command,
             Command::Select(_)
                 | Command::NextMessage
@@ -292,39 +292,40 @@ impl Store {
                 | Command::EditLog(_)
                 | Command::Resize(..)
                 | Command::Stage(_)
-                | Command::Stop(_)
-                | Command::Study(_)
+                | Command::TabStop(_)
+                | Command::Analysis(_)
                 | Command::Diagram(_)
-        ) || matches!(&command, Command::Script(input) if input.around());
+        ) || matches!(&command, Command::Script(input) if input.is_ui_only());
         // Pointer movements send these commands often, but they rarely affect the page around the
         // stage.
-        let often = matches!(command, Command::Stage(_) | Command::Study(study::Request::Look));
-        let was = self.0.shell.borrow().hectic();
+        let often =
+            matches!(command, Command::Stage(_) | Command::Analysis(analysis::Request::Search));
+        let was = self.0.shell.borrow().fast_changing();
         self.make_room();
         let asked = match &command {
-            Command::Dialog(dialog) => self.hold_still(*dialog),
+            Command::Dialog(dialog) => self.pause_for_dialog(*dialog),
             _ => false,
         };
-        let speak = self.perform(command);
-        let speak = self.tell_failure().or(speak);
+        let announcement = self.perform(command);
+        let announcement = self.report_failure().or(announcement);
         let mut shell = self.0.shell.borrow_mut();
         if !self.0.player.borrow().seeking() {
             shell.progress = None;
         }
-        shell.stamp += u32::from(!often || shell.hectic() != was);
+        shell.stamp += u32::from(!often || shell.fast_changing() != was);
         drop(shell);
-        if around && !asked {
-            self.tell_listener(speak);
+        if ui_only && !asked {
+            self.notify_listener(announcement);
             self.request_frame();
         } else {
-            self.publish(speak);
+            self.publish(announcement);
         }
     }
 
     /// Pauses the run while a dialog is open, and continues when it closes. A shared link is to the
     /// current moment, so after sharing the run stays paused. Returns true if that has changed
     /// anything.
-    fn hold_still(&self, dialog: Option<Dialog>) -> bool {
+    fn pause_for_dialog(&self, dialog: Option<Dialog>) -> bool {
         let mut player = self.0.player.borrow_mut();
         match dialog {
             Some(dialog) if player.playing() => {
@@ -338,25 +339,25 @@ impl Store {
     }
 
     /// Returns the reason if a seek ended at another position.
-    fn tell_failure(&self) -> Option<String> {
+    fn report_failure(&self) -> Option<String> {
         let why = self.0.player.borrow_mut().take_failure()?;
         self.0.shell.borrow_mut().stamp += 1;
         self.perform_on_shell(Command::Notify(why, false))
     }
 
-    fn publish(&self, speak: Option<String>) {
+    fn publish(&self, announcement: Option<String>) {
         // After a command, the panels are updated at once.
-        self.0.calm_at.set(f64::NEG_INFINITY);
+        self.0.throttled_at.set(f64::NEG_INFINITY);
         self.refresh_scene();
-        self.tell_listener(speak);
+        self.notify_listener(announcement);
         self.request_frame();
     }
 
-    fn tell_listener(&self, speak: Option<String>) {
-        if let Some(text) = speak {
+    fn notify_listener(&self, announcement: Option<String>) {
+        if let Some(text) = announcement {
             let mut shell = self.0.shell.borrow_mut();
             if shell.announce {
-                shell.spoken = text.into();
+                shell.announcement = text.into();
             }
         }
         self.follow_script();
@@ -376,7 +377,7 @@ impl Store {
         let (step, now) = (session.step_count(), session.now());
         let (info, names) = (session.info(), session.names());
         let what = if step == 0 { None } else { session.event(step) };
-        let what = what.map(|event| tell::told(&event, info, names)).unwrap_or_default();
-        format!("Event {step}, {}. {what}", tell::clock(now))
+        let what = what.map(|event| describe::sentence(&event, info, names)).unwrap_or_default();
+        format!("Event {step}, {}. {what}", describe::clock(now))
     }
 }

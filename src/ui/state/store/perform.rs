@@ -4,15 +4,15 @@ use std::rc::Rc;
 
 use super::{Command, Store, address, forms, stage};
 use crate::sim::action::Action;
-use crate::ui::card;
+use crate::ui::crash_screen;
 use crate::ui::hooks::browser;
-use crate::ui::state::arrange::{Arrange, Wish};
+use crate::ui::state::analysis;
+use crate::ui::state::arrange::{StageCommand, StageState};
 use crate::ui::state::diagram::LogText;
 use crate::ui::state::panes::{Dialog, Tab};
 use crate::ui::state::scene::{Scene, Selection};
-use crate::ui::state::shell::{Aside, Notice, Retry};
-use crate::ui::state::source::{self, Broken, Opened};
-use crate::ui::state::study;
+use crate::ui::state::shell::{Notice, Retry, StageOnly};
+use crate::ui::state::source::{self, OpenError, Opened};
 use crate::view::NodeId;
 
 impl Store {
@@ -26,18 +26,18 @@ impl Store {
             Command::Continue => return self.toggle(),
             Command::NextCaption => return self.next_caption(),
             Command::Pause => self.0.player.borrow_mut().pause(),
-            Command::Halt => return Some(self.halt()),
+            Command::CancelSeek => return Some(self.cancel_seek()),
             Command::Step(count) => self.0.player.borrow_mut().step(count),
             Command::Jump(jump, forward) => {
                 let selection = self.0.shell.borrow().selection;
                 let scene = self.0.scene.borrow().clone();
                 let mut player = self.0.player.borrow_mut();
-                if let Err(why) = study::jump(&mut player, &scene, selection, jump, forward) {
+                if let Err(why) = analysis::jump(&mut player, &scene, selection, jump, forward) {
                     drop(player);
                     return self.perform(Command::Notify(why, false));
                 }
             }
-            Command::Study(request) => return self.study(request),
+            Command::Analysis(request) => return self.analysis(request),
             Command::Diagram(command) => {
                 let mut player = self.0.player.borrow_mut();
                 return self.0.shell.borrow_mut().diagram.apply(command, &mut player);
@@ -49,7 +49,7 @@ impl Store {
                 self.0.player.borrow_mut().seek(head);
             }
             Command::Switch(id) => self.0.player.borrow_mut().switch(id),
-            Command::Face(lane) => return self.face(lane),
+            Command::SelectLane(lane) => return self.select_lane(lane),
             Command::Act(action) => return self.act(vec![action]),
             Command::ActAll(actions) => return self.act(actions),
             Command::Speed(speed) => {
@@ -64,7 +64,7 @@ impl Store {
                 self.0.player.borrow_mut().wait_at_captions(waits);
                 return None;
             }
-            Command::Shift(by) => {
+            Command::ShiftSpeed(by) => {
                 self.0.player.borrow_mut().shift_speed(by);
                 return Some(format!("Speed {}×", self.0.player.borrow().speed_name()));
             }
@@ -72,14 +72,14 @@ impl Store {
             Command::Redo => return Some(self.undo(false)),
             Command::Script(input) => return self.edit_script(input),
             Command::OpenText(text) => {
-                let keep = self.0.shell.borrow().broken.is_none();
-                return self.open(source::open_text(&text), false, keep);
+                let push_history = self.0.shell.borrow().broken.is_none();
+                return self.open(source::open_text(&text), false, push_history);
             }
             Command::OpenFragment(text) => {
                 return self.open(address::open_fragment(&text), true, false);
             }
             Command::Rerun(text) => return self.open(forms::rerun(self, &text), false, true),
-            Command::Form(wish) => return forms::perform(self, wish),
+            Command::Form(change) => return forms::perform(self, change),
             Command::OpenLog(title, text) => {
                 let log = LogText { title, text, ..LogText::default() };
                 self.0.shell.borrow_mut().log = Rc::new(log);
@@ -96,12 +96,12 @@ impl Store {
     }
 
     /// Selects a run. Panels, keys and actions on a single message apply to it from now on.
-    fn face(&self, lane: usize) -> Option<String> {
+    fn select_lane(&self, lane: usize) -> Option<String> {
         let mut player = self.0.player.borrow_mut();
         if player.session().beside().is_none() || player.lane() == lane {
             return None;
         }
-        player.turn();
+        player.switch_lane();
         let title = player.session().info().title;
         drop(player);
         let mut shell = self.0.shell.borrow_mut();
@@ -109,46 +109,47 @@ impl Store {
             shell.selection = None;
         }
         shell.context = None;
-        shell.study.why = None;
+        shell.analysis.why = None;
         Some(format!("{title}. {}", self.position()))
     }
 
-    fn study(&self, request: study::Request) -> Option<String> {
-        let explains = matches!(request, study::Request::Why(Some(_)));
+    fn analysis(&self, request: analysis::Request) -> Option<String> {
+        let explains = matches!(request, analysis::Request::Why(Some(_)));
         let mut shell = self.0.shell.borrow_mut();
-        let said = study::perform(
-            &mut self.0.desk.borrow_mut(),
+        let message = analysis::perform(
+            &mut self.0.analyzer.borrow_mut(),
             &mut self.0.player.borrow_mut(),
-            &mut shell.study,
+            &mut shell.analysis,
             request,
         );
-        if explains && said.is_some() {
+        if explains && message.is_some() {
             shell.tab = Tab::Inspect;
             shell.context = None;
-            browser::later(0.0, || browser::light(None));
+            browser::later(0.0, || browser::highlight(None));
         }
         drop(shell);
-        self.look_on();
-        said
+        self.schedule_search();
+        message
     }
 
     /// Searches the next slice of the run after the page has handled its events.
-    pub(super) fn look_on(&self) {
+    pub(super) fn schedule_search(&self) {
         let head = self.0.player.borrow().session().head();
-        let wants = self.0.desk.borrow().wants(&self.0.shell.borrow().study, head);
-        if wants && !self.0.looking.replace(true) {
+        let needs_search =
+            self.0.analyzer.borrow().needs_search(&self.0.shell.borrow().analysis, head);
+        if needs_search && !self.0.search_scheduled.replace(true) {
             let store = self.clone();
             browser::later(0.0, move || {
-                store.0.looking.set(false);
-                store.send(Command::Study(study::Request::Look));
+                store.0.search_scheduled.set(false);
+                store.send(Command::Analysis(analysis::Request::Search));
             });
         }
     }
 
     /// Stops a seek at the position that it has reached.
-    fn halt(&self) -> String {
-        self.0.player.borrow_mut().stand();
-        self.0.desk.borrow_mut().stop_judging();
+    fn cancel_seek(&self) -> String {
+        self.0.player.borrow_mut().stop();
+        self.0.analyzer.borrow_mut().cancel_check();
         self.save_hash();
         let text = format!("Stopped. {}", self.position());
         self.0.shell.borrow_mut().notice = Some(Notice::new(&*text, false));
@@ -157,7 +158,7 @@ impl Store {
 
     fn toggle(&self) -> Option<String> {
         if self.0.player.borrow().seeking() {
-            return Some(self.halt());
+            return Some(self.cancel_seek());
         }
         let playing = self.0.player.borrow().playing();
         if playing {
@@ -181,7 +182,7 @@ impl Store {
         let mut player = self.0.player.borrow_mut();
         if player.ended() {
             player.seek(0);
-            player.read_first();
+            player.hold_caption();
         }
         if player.playing() {
             player.next_caption();
@@ -198,7 +199,7 @@ impl Store {
             Command::Select(what) => {
                 shell.selection = what;
                 shell.context = None;
-                shell.study.why = None;
+                shell.analysis.why = None;
                 if what.is_some() {
                     shell.tab = Tab::Inspect;
                 }
@@ -219,14 +220,14 @@ impl Store {
             Command::Dialog(dialog) => {
                 shell.dialog = dialog;
                 shell.context = None;
-                shell.put_away();
+                shell.cancel_tool();
                 if dialog.is_none() {
                     // The address of a text that did not open is replaced by that of the new run.
-                    let mended = shell.broken.take().is_some();
+                    let repaired = shell.broken.take().is_some();
                     // The focus returns to an earlier element, which may send commands.
                     drop(shell);
                     browser::close_dialog();
-                    if mended {
+                    if repaired {
                         self.save_hash();
                     }
                 }
@@ -234,8 +235,8 @@ impl Store {
             Command::Context(context) => shell.context = context,
             Command::Highlight(things) => shell.highlights = Rc::new(things),
             Command::Dismiss => shell.notice = None,
-            Command::Notify(text, wrong) => {
-                shell.notice = Some(Notice::new(text.as_str(), wrong));
+            Command::Notify(text, is_error) => {
+                shell.notice = Some(Notice::new(text.as_str(), is_error));
                 return Some(text);
             }
             Command::OfferRetry(text, command) => {
@@ -246,19 +247,19 @@ impl Store {
             Command::Keys(on) => shell.keys = on,
             Command::Announce(on) => {
                 shell.announce = on;
-                shell.spoken = "".into();
+                shell.announcement = "".into();
             }
             Command::EditLog(log) => shell.log = Rc::new(log),
-            Command::Stop(node) => {
+            Command::TabStop(node) => {
                 shell.stop = node;
                 drop(shell);
-                return self.perform_on_shell(Command::Stage(Wish::LookAt(node, false)));
+                return self.perform_on_shell(Command::Stage(StageCommand::Reveal(node, false)));
             }
             Command::Resize(width, height) => {
                 shell.lay_out(scene.names, width, height);
             }
-            Command::Stage(wish) => {
-                return stage::arrange(&mut shell, scene.lane, scene.names, wish);
+            Command::Stage(change) => {
+                return stage::arrange(&mut shell, scene.lane, scene.names, change);
             }
             _ => {}
         }
@@ -268,11 +269,11 @@ impl Store {
     fn act(&self, actions: Vec<Action>) -> Option<String> {
         // A valid draft becomes the run before the action.
         self.run_draft();
-        let (mut branched, mut said, mut failed) = (false, Vec::new(), None);
-        let kept = self.0.player.borrow().keep();
+        let (mut branched, mut message, mut failed) = (false, Vec::new(), None);
+        let checkpoint = self.0.player.borrow().checkpoint();
         let (was, draft) = {
             let shell = self.0.shell.borrow();
-            (self.sheet(&shell), shell.script.unrun())
+            (self.parsed_script(&shell), shell.script.pending_draft())
         };
         let mut written = Vec::new();
         let names = self.0.player.borrow().session().names();
@@ -282,7 +283,7 @@ impl Store {
             match result {
                 Ok(new) => {
                     branched |= new;
-                    said.push(line);
+                    message.push(line);
                     written
                         .extend(source::recorded_line(self.0.player.borrow().session(), &action));
                 }
@@ -292,12 +293,12 @@ impl Store {
                 }
             }
         }
-        if !said.is_empty() {
+        if !message.is_empty() {
             self.0.player.borrow_mut().comment();
-            self.0.undo.borrow_mut().remember(&said.join(", "), kept, draft);
-            self.name_undo();
+            self.0.undo.borrow_mut().remember(&message.join(", "), checkpoint, draft);
+            self.update_undo_labels();
             self.show_written(&was, &written);
-            card::keep(self.ask(|player| player.text()));
+            crash_screen::set_scenario(self.with_player(|player| player.text()));
         }
         let mut shell = self.0.shell.borrow_mut();
         if let Some(text) = failed {
@@ -313,10 +314,15 @@ impl Store {
         self.0.unsaved.set(true);
         self.save_hash();
         let tail = if branched { ". A new branch begins." } else { "." };
-        Some(format!("{}{tail}", said.join(", ")))
+        Some(format!("{}{tail}", message.join(", ")))
     }
 
-    fn open(&self, opened: Result<Opened, Broken>, link: bool, keep: bool) -> Option<String> {
+    fn open(
+        &self,
+        opened: Result<Opened, OpenError>,
+        link: bool,
+        push_history: bool,
+    ) -> Option<String> {
         if opened.is_ok() {
             // This must come before any borrow: the element that gets the focus back may send commands.
             browser::close_dialog();
@@ -324,21 +330,21 @@ impl Store {
         let mut shell = self.0.shell.borrow_mut();
         match opened {
             Err(broken) => {
-                let said = broken.problems.first().map(|line| line.to_string());
+                let message = broken.problems.first().map(|line| line.to_string());
                 shell.broken = Some(Rc::new(broken));
-                shell.dialog = Some(Dialog::Mend);
-                said
+                shell.dialog = Some(Dialog::Repair);
+                message
             }
             Ok(opened) => {
                 // A frame shares its history with the embedding page, so it adds no entries.
-                if keep && !browser::framed() {
+                if push_history && !browser::is_framed() {
                     // The browser's Back returns to the previous run.
                     self.write_address(&shell);
                     browser::push_address();
                 }
                 let number = if link { address::own_number() } else { None };
-                self.0.kept.set(number);
-                let draft = shell.script.unrun();
+                self.0.storage_id.set(number);
+                let draft = shell.script.pending_draft();
                 let mut player = self.0.player.borrow_mut();
                 let title = opened.source.title.clone();
                 let left = player.replace(opened.tree, opened.source, false);
@@ -346,19 +352,22 @@ impl Store {
                     player.seek_position(at);
                 }
                 let plan = shell.stage.plan;
-                shell.stage =
-                    Aside(Rc::new(Arrange::new(plan, player.session(), &player.source().lanes)));
+                shell.stage = StageOnly(Rc::new(StageState::new(
+                    plan,
+                    player.session(),
+                    &player.source().lanes,
+                )));
                 drop(player);
                 self.0.undo.borrow_mut().remember(&format!("open {title}"), left, draft);
                 shell.script.set_draft(if link { address::draft() } else { None });
                 shell.dialog = None;
                 shell.broken = None;
                 self.0.resume.set(false);
-                self.settle_in(&mut shell);
+                self.adapt_to_run(&mut shell);
                 let remark = opened.remark.filter(|_| link);
                 shell.notice = remark.map(|text| Notice::new(text, false));
                 drop(shell);
-                self.name_undo();
+                self.update_undo_labels();
                 self.0.hash_at.set(f64::NEG_INFINITY);
                 self.save_hash();
                 Some(format!("Opened: {title}"))

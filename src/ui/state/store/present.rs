@@ -24,7 +24,7 @@ impl Store {
         drop(player);
         shell.selection = None;
         shell.notice = None;
-        self.settle_in(&mut shell);
+        self.adapt_to_run(&mut shell);
         None
     }
 
@@ -34,7 +34,7 @@ impl Store {
             Ok(action) => Command::Act(action),
             Err(why) => Command::Notify(why, true),
         });
-        match self.shell(|shell| shell.notice.clone()).filter(|notice| notice.wrong) {
+        match self.shell(|shell| shell.notice.clone()).filter(|notice| notice.is_error) {
             Some(notice) => Err(notice.text.to_string()),
             None => Ok(()),
         }
@@ -42,9 +42,9 @@ impl Store {
 
     /// The same, and then plays the run, so that the user sees the effect.
     pub fn try_action(&self, text: &str) {
-        if self.take_action(text).is_ok() && !self.ask(|player| player.playing()) {
+        if self.take_action(text).is_ok() && !self.with_player(|player| player.playing()) {
             self.send(Command::Toggle);
-            self.ask(|player| player.read_first());
+            self.with_player(|player| player.hold_caption());
             self.publish(None);
         }
     }

@@ -6,7 +6,8 @@ use std::rc::Rc;
 use super::{Command, Store};
 use crate::ui::hooks::browser;
 use crate::ui::state::editor::{
-    Draft, Input, Popup, Sheet, TEXT, WORD, WORDS, bring, new_lines, words_at,
+    Draft, Input, POPUP_LINES, ParsedScript, Popup, SUGGESTION_HEIGHT, TEXT, new_lines,
+    scroll_into_view, suggestions_at,
 };
 use crate::ui::state::panes::Tab;
 use crate::ui::state::shell::{Notice, Shell};
@@ -17,10 +18,10 @@ const PAUSE_MS: f64 = 300.0;
 
 impl Store {
     /// Returns the text that the editor shows.
-    pub fn sheet(&self, shell: &Shell) -> Rc<Sheet> {
+    pub fn parsed_script(&self, shell: &Shell) -> Rc<ParsedScript> {
         match &shell.script.draft {
-            Some(draft) => draft.sheet.clone(),
-            None => self.ask(|player| player.sheet()),
+            Some(draft) => draft.script.clone(),
+            None => self.with_player(|player| player.parsed_script()),
         }
     }
 
@@ -32,35 +33,38 @@ impl Store {
             Input::Write(text, caret, typed) => {
                 let choosing = std::mem::take(&mut editor.choosing);
                 editor.popup =
-                    if typed && !choosing { words_at(&text, caret, false) } else { None };
-                editor.draft = Some(Draft { sheet: Rc::new(Sheet::read(text)), ran: false });
+                    if typed && !choosing { suggestions_at(&text, caret, false) } else { None };
+                editor.draft =
+                    Some(Draft { script: Rc::new(ParsedScript::read(text)), ran: false });
                 editor.typing = Some(caret.0);
                 editor.fresh.clear();
                 editor.version += 1;
                 let (store, version) = (self.clone(), editor.version);
-                let said = editor.popup.as_ref().map(Popup::said);
-                let room = if said.is_some() { WORDS } else { 0 };
-                bring(caret.0 as usize - 1, caret.1, room);
+                let message = editor.popup.as_ref().map(Popup::announcement);
+                let room = if message.is_some() { POPUP_LINES } else { 0 };
+                scroll_into_view(caret.0 as usize - 1, caret.1, room);
                 browser::later(PAUSE_MS, move || {
-                    store.send(Command::Script(Input::Settle(version)));
+                    store.send(Command::Script(Input::Debounced(version)));
                 });
                 drop(shell);
-                self.name_undo();
-                return said;
+                self.update_undo_labels();
+                return message;
             }
-            Input::Settle(version) if editor.version == version => {
+            Input::Debounced(version) if editor.version == version => {
                 editor.typing = None;
                 drop(shell);
-                let said = self.run_draft();
+                let message = self.run_draft();
                 self.save_hash();
-                return said;
+                return message;
             }
             Input::Complete(text, caret) => {
-                editor.popup = words_at(&text, caret, true);
-                bring(caret.0 as usize - 1, caret.1, WORDS);
-                return Some(editor.popup.as_ref().map_or("No suggestions.".into(), Popup::said));
+                editor.popup = suggestions_at(&text, caret, true);
+                scroll_into_view(caret.0 as usize - 1, caret.1, POPUP_LINES);
+                return Some(
+                    editor.popup.as_ref().map_or("No suggestions.".into(), Popup::announcement),
+                );
             }
-            Input::Walk(by) => {
+            Input::MoveSelection(by) => {
                 let popup = editor.popup.as_mut()?;
                 let count = popup.words.len() as i32;
                 popup.active = (popup.active as i32 + by).rem_euclid(count) as usize;
@@ -68,7 +72,7 @@ impl Store {
                 browser::later(0.0, move || {
                     if let Some(list) = browser::element("script-words") {
                         // The active suggestion stays in the middle of the list.
-                        list.set_scroll_top(active * WORD - list.client_height() / 2);
+                        list.set_scroll_top(active * SUGGESTION_HEIGHT - list.client_height() / 2);
                     }
                 });
             }
@@ -77,7 +81,7 @@ impl Store {
                 editor.choosing = true;
             }
             Input::Close => editor.popup = None,
-            Input::Leave => {
+            Input::Blur => {
                 editor.popup = None;
                 self.0.undo.borrow_mut().close_edit();
             }
@@ -87,7 +91,7 @@ impl Store {
                 self.save_hash();
                 return Some(self.position());
             }
-            Input::Settle(_) => {}
+            Input::Debounced(_) => {}
         }
         None
     }
@@ -96,20 +100,20 @@ impl Store {
     /// live region says.
     pub(super) fn run_draft(&self) -> Option<String> {
         let mut shell = self.0.shell.borrow_mut();
-        let sheet = shell.script.unrun()?;
-        if let Some(fault) = sheet.faults.first() {
-            let count = sheet.faults.len();
+        let script = shell.script.pending_draft()?;
+        if let Some(error) = script.errors.first() {
+            let count = script.errors.len();
             let more = if count > 1 { format!("{count} faults. ") } else { String::new() };
-            return Some(format!("{more}The run stays as it was: {fault}"));
+            return Some(format!("{more}The run stays as it was: {error}"));
         }
-        let ran = Some(Draft { sheet: sheet.clone(), ran: true });
-        if *sheet.text == *self.ask(|player| player.text()) {
+        let ran = Some(Draft { script: script.clone(), ran: true });
+        if *script.text == *self.with_player(|player| player.text()) {
             shell.script.draft = ran;
             drop(shell);
-            self.name_undo();
+            self.update_undo_labels();
             return None;
         }
-        let opened = match source::open_text(&sheet.text) {
+        let opened = match source::open_text(&script.text) {
             Ok(opened) => opened,
             Err(broken) => {
                 let text = broken.problems.first().cloned().unwrap_or_default();
@@ -126,29 +130,29 @@ impl Store {
         drop(player);
         shell.script.draft = ran;
         self.0.undo.borrow_mut().remember_edit(left);
-        self.settle_in(&mut shell);
+        self.adapt_to_run(&mut shell);
         drop(shell);
-        self.name_undo();
+        self.update_undo_labels();
         self.save_hash();
         Some(format!("The run follows the text. {}", self.position()))
     }
 
     /// Marks the lines that an intervention has written and scrolls to them. In an invalid draft
     /// their place is unknown, so they are added at its end.
-    pub(super) fn show_written(&self, was: &Sheet, lines: &[String]) {
+    pub(super) fn show_written(&self, was: &ParsedScript, lines: &[String]) {
         let mut shell = self.0.shell.borrow_mut();
-        let draft = shell.script.unrun().map(|draft| {
+        let draft = shell.script.pending_draft().map(|draft| {
             let gap = if draft.text.ends_with('\n') { "" } else { "\n" };
             let text = format!("{}{gap}{}\n", draft.text, lines.join("\n"));
-            Rc::new(Sheet::read(text.into()))
+            Rc::new(ParsedScript::read(text.into()))
         });
         shell.script.set_draft(draft);
-        let sheet = self.sheet(&shell);
-        let fresh = new_lines(&was.text, &sheet.text);
+        let script = self.parsed_script(&shell);
+        let fresh = new_lines(&was.text, &script.text);
         let (first, open) = (fresh.first().copied(), shell.tab == Tab::Script);
         shell.script.fresh = fresh;
         if let Some(line) = first.filter(|_| open) {
-            bring(line, 1, 0);
+            scroll_into_view(line, 1, 0);
         }
     }
 
@@ -159,11 +163,11 @@ impl Store {
             return;
         }
         let scene = self.0.scene.borrow();
-        let (last, _) = self.sheet(&shell).present(scene.now, scene.step > 0);
+        let (last, _) = self.parsed_script(&shell).present(scene.now, scene.step > 0);
         let line = last.unwrap_or(0);
         let was = self.0.script_line.replace(line);
         if was != line && shell.script.fresh.is_empty() && !browser::focused(TEXT) {
-            bring(line, 1, 0);
+            scroll_into_view(line, 1, 0);
         }
     }
 }

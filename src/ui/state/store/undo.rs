@@ -7,14 +7,14 @@
 use std::rc::Rc;
 
 use super::Store;
-use crate::ui::card;
+use crate::ui::crash_screen;
 use crate::ui::hooks::browser;
-use crate::ui::state::arrange::Arrange;
-use crate::ui::state::editor::Sheet;
+use crate::ui::state::analysis::{Analysis, Analyzer};
+use crate::ui::state::arrange::StageState;
+use crate::ui::state::editor::ParsedScript;
 use crate::ui::state::panes::Tab;
-use crate::ui::state::player::Kept;
-use crate::ui::state::shell::{Aside, Named, Shell, Undoable};
-use crate::ui::state::study::{Desk, Study};
+use crate::ui::state::player::Checkpoint;
+use crate::ui::state::shell::{Shell, StageOnly, UndoLabel, UndoLabels};
 
 /// The maximum number of changes that can be undone.
 const DEPTH: usize = 64;
@@ -23,9 +23,9 @@ const DEPTH: usize = 64;
 struct Entry {
     what: Rc<str>,
     /// The run on the other side of the change; `None` for a draft that never ran.
-    run: Option<Kept>,
+    run: Option<Checkpoint>,
     /// The draft there that did not run.
-    draft: Option<Rc<Sheet>>,
+    draft: Option<Rc<ParsedScript>>,
 }
 
 /// Everything that can be undone and redone.
@@ -40,7 +40,7 @@ pub struct Undo {
 
 impl Undo {
     /// Records the run before a change.
-    pub fn remember(&mut self, what: &str, run: Kept, draft: Option<Rc<Sheet>>) {
+    pub fn remember(&mut self, what: &str, run: Checkpoint, draft: Option<Rc<ParsedScript>>) {
         self.undone.clear();
         self.editing = false;
         if self.done.len() == DEPTH {
@@ -50,7 +50,7 @@ impl Undo {
     }
 
     /// The same for an edit of the text, which may continue.
-    pub fn remember_edit(&mut self, run: Kept) {
+    pub fn remember_edit(&mut self, run: Checkpoint) {
         self.undone.clear();
         if !std::mem::replace(&mut self.editing, true) {
             self.remember(EDIT, run, None);
@@ -77,21 +77,21 @@ const EDIT: &str = "edit of the text";
 impl Store {
     /// Undoes the last change or redoes it. Returns a message for the live region.
     pub(super) fn undo(&self, back: bool) -> String {
-        let Some(what) = self.go(back) else {
+        let Some(what) = self.travel(back) else {
             return format!("There is nothing to {}.", if back { "undo" } else { "redo" });
         };
-        self.name_undo();
+        self.update_undo_labels();
         self.save_hash();
         let verb = if back { "Undone" } else { "Redone" };
         format!("{verb}: {what}. {}", self.position())
     }
 
     /// Goes back or forward by one entry.
-    fn go(&self, back: bool) -> Named {
+    fn travel(&self, back: bool) -> UndoLabel {
         let mut shell = self.0.shell.borrow_mut();
         let mut undo = self.0.undo.borrow_mut();
         undo.editing = false;
-        let draft = shell.script.unrun();
+        let draft = shell.script.pending_draft();
         if back && draft.is_some() {
             // The last change is a text that does not run: return to the running text.
             undo.undone.push(Entry { what: EDIT.into(), run: None, draft });
@@ -108,30 +108,30 @@ impl Store {
             } else {
                 undo.done.push(left)
             }
-            self.settle_in(&mut shell);
+            self.adapt_to_run(&mut shell);
         }
         Some(entry.what)
     }
 
     /// Adapts the state of the page to the restored run.
-    pub(super) fn settle_in(&self, shell: &mut Shell) {
+    pub(super) fn adapt_to_run(&self, shell: &mut Shell) {
         let player = self.0.player.borrow();
         let names = player.session().names();
         browser::set_title(&player.source().title);
-        card::keep(player.text());
+        crash_screen::set_scenario(player.text());
         let was = self.0.scene.borrow().names;
         // The results belong to another run, but the filter stays.
-        let filter = std::mem::take(&mut shell.study.filter);
-        shell.study = Study::default();
+        let filter = std::mem::take(&mut shell.analysis.filter);
+        shell.analysis = Analysis::default();
         if names == was {
-            shell.study.filter = filter;
+            shell.analysis.filter = filter;
         }
-        *self.0.desk.borrow_mut() = Desk::default();
+        *self.0.analyzer.borrow_mut() = Analyzer::default();
         shell.fit(names, was);
         let lanes = &player.source().lanes;
         if names != was || player.session().info().id != self.0.scene.borrow().info.id {
             let plan = shell.stage.plan;
-            shell.stage = Aside(Rc::new(Arrange::new(plan, player.session(), lanes)));
+            shell.stage = StageOnly(Rc::new(StageState::new(plan, player.session(), lanes)));
         } else {
             // The same nodes may have other pictures now, or another run beside them.
             Rc::make_mut(&mut shell.stage.0).lanes = lanes.as_slice().into();
@@ -145,11 +145,11 @@ impl Store {
     }
 
     /// Updates the descriptions of the undo and redo buttons.
-    pub(super) fn name_undo(&self) {
+    pub(super) fn update_undo_labels(&self) {
         let undo = self.0.undo.borrow();
         let mut shell = self.0.shell.borrow_mut();
         let last = |list: &[Entry]| list.last().map(|entry| entry.what.clone());
-        let draft = shell.script.unrun().map(|_| EDIT.into());
-        shell.undo = Undoable { back: draft.or(last(&undo.done)), forth: last(&undo.undone) };
+        let draft = shell.script.pending_draft().map(|_| EDIT.into());
+        shell.undo = UndoLabels { back: draft.or(last(&undo.done)), forth: last(&undo.undone) };
     }
 }
