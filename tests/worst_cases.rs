@@ -35,13 +35,13 @@ const ENOUGH: usize = 64 << 20;
 const SLICE: u64 = 8;
 
 /// Such a slice never sends more messages than this,
-const MOST_SENT: usize = 80_000;
+const MAX_SENT: usize = 80_000;
 /// never takes more memory,
-const MOST_TAKEN: usize = 64 << 20;
+const MAX_TAKEN: usize = 64 << 20;
 /// and never allocates more, what it frees at once counted.
 const MOST_ALLOCATED: usize = 512 << 20;
 /// No node and no picture of all of them shows more places than this.
-const MOST_SHOWN: usize = 40_000;
+const MAX_SHOWN: usize = 40_000;
 
 /// What a choice decides, in the order of a case: the settings of the protocol stand behind these.
 const NETWORK: [&[&str]; 4] = [
@@ -131,14 +131,14 @@ fn weigh(scenario: &Scenario, text: &str) -> Weight {
         assert_eq!(done, run.step_count() - from);
         assert!(done <= SLICE, "a slice ends: {done} events\n{text}");
         let taken = MEMORY.allocated().saturating_sub(bytes);
-        assert!(taken < MOST_TAKEN, "{taken} bytes for a slice\n{text}");
+        assert!(taken < MAX_TAKEN, "{taken} bytes for a slice\n{text}");
         let allocated = MEMORY.total_allocated() - allocated;
         assert!(allocated < MOST_ALLOCATED, "{allocated} bytes are allocated in a slice\n{text}");
         weight.allocated += allocated;
         let steps = from + 1..=run.step_count();
         let sent = steps.filter_map(|step| run.event(step)).map(|event| event.sent.len());
         let sent: usize = sent.sum();
-        assert!(sent < MOST_SENT, "{sent} messages in a slice\n{text}");
+        assert!(sent < MAX_SENT, "{sent} messages in a slice\n{text}");
         weight.sent += sent;
         if done < SLICE {
             break;
@@ -152,10 +152,10 @@ fn weigh(scenario: &Scenario, text: &str) -> Weight {
     }
     for node in run.names().all() {
         let shown = places(&run.node(node).view.panels);
-        assert!(shown < MOST_SHOWN, "a node shows {shown} places\n{text}");
+        assert!(shown < MAX_SHOWN, "a node shows {shown} places\n{text}");
     }
     let shown = places(&run.picture());
-    assert!(shown < MOST_SHOWN, "the picture has {shown} places\n{text}");
+    assert!(shown < MAX_SHOWN, "the picture has {shown} places\n{text}");
     assert!(run.oldest_flights(100).len() <= 100);
     weight.kept = MEMORY.allocated().saturating_sub(before);
     look_back(&mut *run, text);

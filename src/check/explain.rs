@@ -1,6 +1,6 @@
 //! Explains a verdict in words, for a page or a terminal.
 
-use super::history::{Account, Bare, ranks};
+use super::history::{UntypedCall, UntypedHistory, ranks};
 use super::linearizability::{Conflict, Effect, Undecided, Verdict};
 
 /// How many operations of an order are written out.
@@ -13,7 +13,7 @@ const ROWS_MAX: usize = 4;
 /// Says what was found and why: a headline, then details, one per line. `when` formats a position
 /// of the history so that it fits after "at": `step 12`, `0.8s`.
 pub fn explain(
-    history: &dyn Account,
+    history: &dyn UntypedHistory,
     verdict: &Verdict,
     when: impl Fn(u64) -> String,
 ) -> Vec<String> {
@@ -25,7 +25,7 @@ pub fn explain(
 }
 
 fn explain_order(
-    history: &dyn Account,
+    history: &dyn UntypedHistory,
     effects: &[Effect],
     when: &dyn Fn(u64) -> String,
 ) -> Vec<String> {
@@ -55,7 +55,7 @@ fn explain_order(
 }
 
 fn explain_conflict(
-    history: &dyn Account,
+    history: &dyn UntypedHistory,
     conflict: &Conflict,
     when: &dyn Fn(u64) -> String,
 ) -> Vec<String> {
@@ -98,7 +98,7 @@ fn explain_conflict(
 }
 
 /// Says what the wrong call would return after the order that explains all earlier answers.
-fn explain_wrong(history: &dyn Account, conflict: &Conflict) -> String {
+fn explain_wrong(history: &dyn UntypedHistory, conflict: &Conflict) -> String {
     let asked = history.asked(conflict.wrong);
     if conflict.before.contains(&conflict.wrong) {
         // The earlier answers need this call, but with a different answer.
@@ -128,7 +128,7 @@ fn explain_undecided(undecided: &Undecided) -> Vec<String> {
 }
 
 /// Returns which answers came before which calls, without the pairs that follow from others.
-fn precedences(bare: &[Bare], calls: &[usize]) -> Vec<(usize, usize)> {
+fn precedences(bare: &[UntypedCall], calls: &[usize]) -> Vec<(usize, usize)> {
     let ranks = ranks(bare);
     let before = |a: usize, b: usize| ranks[a].1.is_some_and(|end| end < ranks[b].0);
     let mut pairs = Vec::new();

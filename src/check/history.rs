@@ -47,7 +47,7 @@ pub enum Outcome<O> {
 
 /// A call without the types of its service.
 #[derive(Clone, Copy, Debug)]
-pub struct Bare {
+pub struct UntypedCall {
     /// The position of the call.
     pub called_at: u64,
     /// The position of the answer, if one came.
@@ -58,9 +58,9 @@ pub struct Bare {
 
 /// A history without the types of its service, so that the checker is compiled once and not once
 /// for each service. A call is identified by its place.
-pub trait Account {
+pub trait UntypedHistory {
     /// Every call.
-    fn bare(&self) -> Vec<Bare>;
+    fn bare(&self) -> Vec<UntypedCall>;
 
     /// The part of the service that a call concerns, if it has parts.
     fn part(&self, call: usize) -> Option<&str>;
@@ -116,9 +116,9 @@ impl<S: Service> History<S> {
     }
 }
 
-impl<S: Service> Account for History<S> {
-    fn bare(&self) -> Vec<Bare> {
-        let bare = |interval: &Interval<S>| Bare {
+impl<S: Service> UntypedHistory for History<S> {
+    fn bare(&self) -> Vec<UntypedCall> {
+        let bare = |interval: &Interval<S>| UntypedCall {
             called_at: interval.called_at,
             answered_at: match interval.outcome {
                 Outcome::Done { at, .. } => Some(at),
@@ -215,7 +215,7 @@ impl<S: Service> Model for States<'_, S> {
 
 /// Ranks calls and answers without ties. Returns the rank of each call and, if it was answered, of
 /// its answer.
-pub(super) fn ranks(calls: &[Bare]) -> Vec<(usize, Option<usize>)> {
+pub(super) fn ranks(calls: &[UntypedCall]) -> Vec<(usize, Option<usize>)> {
     // At one position: first answers to earlier calls, then calls that are answered at the same
     // position, one after the other, then all other calls.
     let mut events = Vec::with_capacity(2 * calls.len());

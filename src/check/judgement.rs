@@ -21,7 +21,7 @@ pub struct Judgement {
     /// The kinds of all anomalies between transactions, forbidden or not.
     pub shown: Vec<Kind>,
     /// The reasons: a headline, then details.
-    pub told: Vec<String>,
+    pub explanation: Vec<String>,
 }
 
 impl Judgement {
@@ -35,14 +35,14 @@ impl Judgement {
             order,
             against,
             shown: Vec::new(),
-            told: Vec::new(),
+            explanation: Vec::new(),
         }
     }
 
     /// The judgement that follows from a verdict on single operations, with its explanation.
-    pub fn of_operations(verdict: Verdict, told: Vec<String>) -> Judgement {
+    pub fn of_operations(verdict: Verdict, explanation: Vec<String>) -> Judgement {
         let mut judgement = Judgement::of_nothing(Consistency::Linearizable);
-        judgement.told = told;
+        judgement.explanation = explanation;
         match verdict {
             Verdict::Linearizable(order) => judgement.order = order,
             Verdict::NotLinearizable(conflict) => {
@@ -68,14 +68,14 @@ impl Judgement {
             order: order.map(effect).collect(),
             against: report.against(promise).map_or(Vec::new(), |found| history.calls_of(found)),
             shown: report.anomalies.iter().map(|anomaly| anomaly.kind).collect(),
-            told: explain(history, report, promise),
+            explanation: explain(history, report, promise),
         }
     }
 
     /// The reasons as one text.
     pub fn because(&self) -> String {
         let mut text = String::new();
-        for line in &self.told {
+        for line in &self.explanation {
             text.push_str(line.trim_start());
             text.push_str(if line.ends_with(['.', ':']) { " " } else { ". " });
         }

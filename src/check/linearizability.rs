@@ -10,7 +10,7 @@
 
 use std::rc::Rc;
 
-use super::history::{Account, Bare, ranks};
+use super::history::{UntypedCall, UntypedHistory, ranks};
 use super::search::{Found, Model, Operation, search};
 use super::turns::finish;
 use crate::order::sort_by_key;
@@ -84,12 +84,12 @@ pub struct Undecided {
 }
 
 /// Judges a history.
-pub fn linearizability(history: &dyn Account, limits: &Limits) -> Verdict {
+pub fn linearizability(history: &dyn UntypedHistory, limits: &Limits) -> Verdict {
     finish(linearizability_in_turns(history, limits))
 }
 
 /// The same, done in turns.
-pub async fn linearizability_in_turns(history: &dyn Account, limits: &Limits) -> Verdict {
+pub async fn linearizability_in_turns(history: &dyn UntypedHistory, limits: &Limits) -> Verdict {
     let bare = history.bare();
     let ranks = ranks(&bare);
     let mut model = history.model();
@@ -118,7 +118,7 @@ pub async fn linearizability_in_turns(history: &dyn Account, limits: &Limits) ->
 }
 
 /// Returns the calls of each part that happened or may have, the smallest part first.
-fn parts(history: &dyn Account, bare: &[Bare]) -> Vec<Vec<usize>> {
+fn parts(history: &dyn UntypedHistory, bare: &[UntypedCall]) -> Vec<Vec<usize>> {
     let happened = || (0..bare.len()).filter(|&call| !bare[call].refused);
     let mut names: Vec<&str> = Vec::new();
     let mut parts: Vec<Vec<usize>> = Vec::new();
@@ -138,7 +138,11 @@ fn parts(history: &dyn Account, bare: &[Bare]) -> Vec<Vec<usize>> {
 }
 
 /// Merges the orders of all parts into one that keeps the order of calls and answers.
-fn merge(bare: &[Bare], ranks: &[(usize, Option<usize>)], orders: &[Vec<usize>]) -> Vec<Effect> {
+fn merge(
+    bare: &[UntypedCall],
+    ranks: &[(usize, Option<usize>)],
+    orders: &[Vec<usize>],
+) -> Vec<Effect> {
     let mut effects = Vec::new();
     for (part, order) in orders.iter().enumerate() {
         // As early as possible: when this call and all before it in the order have been made.
@@ -154,7 +158,7 @@ fn merge(bare: &[Bare], ranks: &[(usize, Option<usize>)], orders: &[Vec<usize>])
 
 /// The calls of one part.
 struct Part<'a> {
-    history: &'a dyn Account,
+    history: &'a dyn UntypedHistory,
     ranks: &'a [(usize, Option<usize>)],
     calls: Vec<usize>,
 }

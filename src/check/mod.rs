@@ -7,19 +7,19 @@
 //! models of reads and writes; isolation of transactions; the judgement that they share.
 
 mod bits;
-#[cfg(test)]
-mod chance;
 mod explain;
 mod history;
 pub mod isolation;
 mod judgement;
 mod linearizability;
 pub mod registers;
+#[cfg(test)]
+mod rng;
 mod search;
 pub mod turns;
 
 pub use explain::explain;
-pub use history::{Account, Bare, History, Interval, Outcome};
+pub use history::{History, Interval, Outcome, UntypedCall, UntypedHistory};
 pub use judgement::Judgement;
 pub use linearizability::{
     Conflict, Effect, Limits, Undecided, Verdict, linearizability, linearizability_in_turns,

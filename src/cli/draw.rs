@@ -73,7 +73,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         title => title,
     };
     let figure = |session: &mut dyn Session| {
-        let caption = scenario.said_at(session.now()).map_or("", |say| &say.text);
+        let caption = scenario.caption_at(session.now()).map_or("", |say| &say.text);
         stage::figure(session, title, &lanes, caption, size)
     };
     let link_to = |at| {
@@ -138,15 +138,15 @@ fn film(
     let frame = (f64::from(FRAME_MS), MAX_EVENTS);
     advance(session, from).map_err(|why| format!("the run was ended early: {why}"))?;
     let read = |text: &str| u16::try_from(reading_time(text) / 10).unwrap_or(u16::MAX);
-    let first = scenario.said_at(from).map_or(100, |say| read(&say.text));
+    let first = scenario.caption_at(from).map_or(100, |say| read(&say.text));
     let mut frames = vec![(figure(session), first)];
     while session.now() < to {
         match narrator.advance(session, &captions, to, frame, &|| false) {
             Progress::Passes(_) => frames.push((figure(session), FRAME_MS / 10)),
             Progress::Holds => {
-                let text = scenario.said_at(session.now()).map_or("", |say| &say.text);
+                let text = scenario.caption_at(session.now()).map_or("", |say| &say.text);
                 frames.push((figure(session), read(text)));
-                narrator.go_on();
+                narrator.resume();
             }
             Progress::Ended => break,
         }

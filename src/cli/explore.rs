@@ -47,7 +47,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let outcome = Outcome::of(&search, bounds, limits, start.elapsed().as_secs_f64());
     match options.json {
         true => out.json(&outcome.to_json()),
-        false => outcome.tell(out),
+        false => outcome.print(out),
     }
     Ok(if outcome.found.is_some() { Verdict::Bad } else { Verdict::Good })
 }
@@ -96,10 +96,10 @@ impl Outcome {
         let found = match end {
             End::Violated(state, _) => {
                 let (actions, states) = search.path(state);
-                let breach = states.last().and_then(|last| model.breach(last));
-                breach.map(|breach| Found {
-                    property: breach.kind.name(model.entry().info),
-                    because: breach.because,
+                let violation = states.last().and_then(|last| model.violation(last));
+                violation.map(|violation| Found {
+                    property: violation.kind.name(model.entry().info),
+                    because: violation.because,
                     scenario: model.counterexample(&actions, &states),
                 })
             }
@@ -126,7 +126,7 @@ impl Outcome {
         (self.generated as f64 / self.seconds.max(1e-6)) as u64
     }
 
-    fn tell(&self, out: &mut Out) {
+    fn print(&self, out: &mut Out) {
         let comment = if self.found.is_some() { "# " } else { "" };
         let (id, distinct, generated) = (self.id, self.distinct(), self.generated);
         let (depth, rate) = (self.levels.len().saturating_sub(1), self.states_per_second());

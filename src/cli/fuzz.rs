@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::{Options, Out, Verdict, parallel, with_nearest};
 use crate::protocols::{self, CATALOG, Entry};
 use crate::scenario::diagnostic::{one_of, quote, words_of};
-use crate::scenario::fuzz::{Breach, Found};
+use crate::scenario::fuzz::{Found, Violation};
 use crate::scenario::{Scenario, fuzz, shrink};
 use crate::sim::info::{Info, PropertyKind};
 use crate::view::Span;
@@ -40,7 +40,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         bad |= campaign.counterexample.is_some();
         match options.json {
             true => reports.push(campaign.to_json()),
-            false => campaign.tell(out),
+            false => campaign.print(out),
         }
     }
     if options.json {
@@ -81,15 +81,15 @@ struct Counterexample {
 
 impl Counterexample {
     /// Shrinks a scenario that violates a property.
-    fn of(scenario: &Scenario, breach: &Breach) -> Counterexample {
-        let (small, breach) = shrink::shrink(scenario, breach);
+    fn of(scenario: &Scenario, violation: &Violation) -> Counterexample {
+        let (small, violation) = shrink::shrink(scenario, violation);
         Counterexample {
             seed: scenario.setup.seed,
             lines: small.setup.script.len(),
-            name: breach.kind.name(scenario.entry.info),
-            at: breach.at,
-            text: fuzz::as_counterexample(&small, &breach).to_text(),
-            because: breach.because,
+            name: violation.kind.name(scenario.entry.info),
+            at: violation.at,
+            text: fuzz::as_counterexample(&small, &violation).to_text(),
+            because: violation.because,
         }
     }
 }
@@ -121,7 +121,7 @@ impl Campaign {
             let seeds: Vec<u64> = (done..end).map(|place| first.wrapping_add(place)).collect();
             let mut results = Vec::with_capacity(seeds.len());
             parallel::for_each(&seeds, work, |result| results.push(result));
-            let mut breaches = Vec::new();
+            let mut violations = Vec::new();
             for result in results {
                 let (seed, found, again) = result?;
                 if found != again {
@@ -131,13 +131,13 @@ impl Campaign {
                     ));
                 }
                 campaign.count(&found);
-                breaches.extend(found.breach.map(|breach| (seed, breach)));
+                violations.extend(found.violation.map(|violation| (seed, violation)));
             }
-            breaches.truncate(MAX_SHRUNK);
-            let shrink = |(seed, breach): &(u64, Breach)| {
-                Counterexample::of(&fuzz::scenario(entry, *seed, flaw), breach)
+            violations.truncate(MAX_SHRUNK);
+            let shrink = |(seed, violation): &(u64, Violation)| {
+                Counterexample::of(&fuzz::scenario(entry, *seed, flaw), violation)
             };
-            parallel::for_each(&breaches, shrink, |found| {
+            parallel::for_each(&violations, shrink, |found| {
                 if campaign.counterexample.as_ref().is_none_or(|best| found.lines < best.lines) {
                     campaign.counterexample = Some(found);
                 }
@@ -169,7 +169,7 @@ impl Campaign {
         missing.map(|(_, property)| property.id).collect()
     }
 
-    fn tell(&self, out: &mut Out) {
+    fn print(&self, out: &mut Out) {
         let id = self.info.id;
         if let Some(found) = &self.counterexample {
             let (seed, name, at) = (found.seed, &found.name, Span(found.at));

@@ -39,11 +39,12 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         }
         let name = recording.name.as_deref().unwrap_or(file);
         if !alone {
-            let why = judgement.told.first().filter(|_| judgement.kept != Some(true)).cloned();
+            let why =
+                judgement.explanation.first().filter(|_| judgement.kept != Some(true)).cloned();
             out.line(format!("{name}: {}", why.unwrap_or_else(|| judgement.title())));
             continue;
         }
-        judgement.told.iter().for_each(|line| out.line(line));
+        judgement.explanation.iter().for_each(|line| out.line(line));
         if let Some(report) = report {
             out.line(strongest(&report));
         }
@@ -84,7 +85,7 @@ fn to_json(recording: &Recording, judgement: &Judgement, report: Option<&Report>
         "name": recording.name,
         "promise": judgement.promise.info().id,
         "kept": judgement.kept,
-        "told": judgement.told,
+        "told": judgement.explanation,
     });
     if let Some(report) = report {
         value["levels"] = words_of(&report.levels(), |level| level.info().id).into();
@@ -108,6 +109,6 @@ fn anomaly_to_json(anomaly: &Anomaly) -> Value {
         "title": anomaly.kind.title(),
         "transactions": transactions.collect::<Vec<_>>(),
         "edges": edges.collect::<Vec<_>>(),
-        "told": anomaly.told,
+        "told": anomaly.explanation,
     })
 }

@@ -46,7 +46,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     for execution in &executions {
         match read::read(&execution.label, execution) {
             Ok(log) if options.json => values.push(as_json(execution, log, options.trace)),
-            Ok(log) => tell(execution, log, options.trace, out),
+            Ok(log) => print(execution, log, options.trace, out),
             Err(faults) => {
                 verdict = Verdict::Bad;
                 for fault in faults {
@@ -61,7 +61,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     Ok(verdict)
 }
 
-fn tell(execution: &Execution, mut log: Log, trace: bool, out: &mut Out) {
+fn print(execution: &Execution, mut log: Log, trace: bool, out: &mut Out) {
     if !execution.label.is_empty() {
         out.line(format!("=== {} ===", execution.label));
     }

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::{Options, Out, Verdict, export, input, remark};
 use crate::exchange::json_lines;
-use crate::scenario::run::may_go_on;
+use crate::scenario::run::check_limits;
 use crate::scenario::{Scenario, trace, units};
 use crate::sim::pair::Pair;
 use crate::sim::session::{Session, Watch};
@@ -33,36 +33,37 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let runs = scenario.lanes().map(|lane| lane.start_alone(watch));
     let mut runs = runs.collect::<Result<Vec<_>, String>>()?;
     let lanes = scenario.lane_titles();
-    let mut telling = Telling { scenario, lanes, said: 0, json: options.json, events: Vec::new() };
+    let mut printer =
+        CaptionPrinter { scenario, lanes, said: 0, json: options.json, events: Vec::new() };
     let mut stopped = None;
     while let Some((at, lane)) = next(&mut runs).filter(|(at, _)| *at <= until) {
         let run = &mut *runs[lane];
-        stopped = may_go_on(run).err();
+        stopped = check_limits(run).err();
         if stopped.is_some() {
             break;
         }
-        telling.say_before(at, out);
+        printer.print_before(at, out);
         run.step();
         if options.trace {
-            telling.event(lane, run, out);
+            printer.event(lane, run, out);
         }
     }
     if stopped.is_none() {
         for run in &mut runs {
             run.run_to(until, 1);
         }
-        telling.say_before(until + 1, out);
+        printer.print_before(until + 1, out);
     }
     if let Some(revision) = input.made_with {
         remark(&scenario.made_with(revision));
     }
     let verdict = if stopped.is_none() { Verdict::Good } else { Verdict::Bad };
     if options.json {
-        let events = std::mem::take(&mut telling.events);
-        out.json(&end_as_json(runs, &telling.lanes, events, stopped));
+        let events = std::mem::take(&mut printer.events);
+        out.json(&end_as_json(runs, &printer.lanes, events, stopped));
         return Ok(verdict);
     }
-    tell_end(runs, &telling.lanes, stopped, out);
+    print_end(runs, &printer.lanes, stopped, out);
     Ok(verdict)
 }
 
@@ -145,7 +146,7 @@ fn end_as_json(
     end
 }
 
-fn tell_end(
+fn print_end(
     mut runs: Vec<Box<dyn Session>>,
     lanes: &[String],
     stopped: Option<&str>,
@@ -176,7 +177,7 @@ fn tell_end(
 }
 
 /// The captions of a scenario during a run.
-struct Telling<'a> {
+struct CaptionPrinter<'a> {
     scenario: &'a Scenario,
     lanes: Vec<String>,
     said: usize,
@@ -184,9 +185,9 @@ struct Telling<'a> {
     events: Vec<Value>,
 }
 
-impl Telling<'_> {
+impl CaptionPrinter<'_> {
     /// Prints the captions before time `at`.
-    fn say_before(&mut self, at: Time, out: &mut Out) {
+    fn print_before(&mut self, at: Time, out: &mut Out) {
         while let Some(say) = self.scenario.says.get(self.said).filter(|say| say.at < at) {
             if !self.json {
                 out.line(format!("{}: {}", Span(say.at), say.text));

@@ -1,7 +1,7 @@
 //! The causal past and future of an event, its cones, by vector time (Mattern 1989); and the
 //! comparison of timestamps of any clock.
 
-use super::trace::{Entry, Fate, Reading, Trace};
+use super::trace::{Delivery, Entry, Reading, Trace};
 use super::window::{EventInfo, NO_HOST, Window};
 use crate::view::Time;
 
@@ -118,9 +118,9 @@ impl Focus {
             let previous = earlier.find(|number| {
                 window.event(*number).is_some_and(|other| other.host == event.host && other.own > 0)
             });
-            let arrived = window
-                .messages(here, here)
-                .filter(|(_, message)| matches!(message.fate, Fate::Arrived | Fate::Copied));
+            let arrived = window.messages(here, here).filter(|(_, message)| {
+                matches!(message.delivery, Delivery::Arrived | Delivery::Copied)
+            });
             let mut sent = arrived.map(|(_, message)| message.sent);
             let next = previous.filter(follows).or_else(|| sent.find(follows));
             let Some(next) = next else { return Vec::new() };

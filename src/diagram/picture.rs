@@ -3,7 +3,7 @@
 
 use super::camera::Columns;
 use super::cone::{Focus, Relation};
-use super::trace::{Fate, Kind};
+use super::trace::{Delivery, Kind};
 use super::window::{EventInfo, Window};
 use crate::sim::info::{Importance, MarkKind};
 
@@ -51,7 +51,7 @@ pub struct Arrow {
     /// Where it ended, or would have.
     pub to: (f64, u32),
     /// Whether it arrived.
-    pub fate: Fate,
+    pub delivery: Delivery,
     /// Its kind.
     pub kind: &'static str,
     /// True if its arrival is a detail.
@@ -154,7 +154,7 @@ impl Picture {
             if to < 0.0 || from > columns.length {
                 continue;
             }
-            let lost = usize::from(matches!(message.fate, Fate::Lost | Fate::Missed));
+            let lost = usize::from(matches!(message.delivery, Delivery::Lost | Delivery::Missed));
             let way = (message.from as usize * lanes + message.to as usize) * 2 + lost;
             let near = focus.is_some_and(|focus| *end == focus.number);
             if to - last[way] < apart && !near {
@@ -166,7 +166,7 @@ impl Picture {
                 end: *end,
                 from: (from, message.from),
                 to: (to, message.to),
-                fate: message.fate,
+                delivery: message.delivery,
                 kind: message.kind,
                 minor: window
                     .event(*end)

@@ -1,12 +1,12 @@
 //! Runs as traces.
 
-use super::trace::{Entry, Fate, Host, InFlight, Kind, Message, Reading, Trace};
+use super::trace::{Delivery, Entry, Host, InFlight, Kind, Message, Reading, Trace};
 use crate::sim::action::Action;
 use crate::sim::info::{ClockForm, Importance, Info, MarkKind};
+use crate::sim::navigate;
 use crate::sim::session::Session;
-use crate::sim::standing::Condition;
+use crate::sim::status::Condition;
 use crate::sim::trace::{Event, EventKind, Note};
-use crate::sim::trail;
 use crate::view::{NodeId, NodeNames, Tone};
 
 /// Describes an event: a line, and details.
@@ -45,34 +45,34 @@ impl Recorded<'_> {
     }
 
     /// A message that ends, or was lost, at an event.
-    fn message(&mut self, sent: u64, (from, to): (NodeId, NodeId), fate: Fate) -> Message {
+    fn message(&mut self, sent: u64, (from, to): (NodeId, NodeId), delivery: Delivery) -> Message {
         // Messages sent before the first event were sent at the start.
         let sent_at = if sent == 0 { None } else { self.run.event(sent).map(|event| event.at) };
-        Message { sent, sent_at: sent_at.unwrap_or(0), from: from.0, to: to.0, fate, kind: "" }
+        Message { sent, sent_at: sent_at.unwrap_or(0), from: from.0, to: to.0, delivery, kind: "" }
     }
 
     fn messages(&mut self, event: &Event) -> Vec<Message> {
         let mut messages = Vec::new();
         let arrived = match &event.kind {
             EventKind::Receive { message, kind, .. } if message.copy > 1 => {
-                Some((message, kind, Fate::Copied))
+                Some((message, kind, Delivery::Copied))
             }
-            EventKind::Receive { message, kind, .. } => Some((message, kind, Fate::Arrived)),
-            EventKind::Missed { message, kind } => Some((message, kind, Fate::Missed)),
+            EventKind::Receive { message, kind, .. } => Some((message, kind, Delivery::Arrived)),
+            EventKind::Missed { message, kind } => Some((message, kind, Delivery::Missed)),
             _ => None,
         };
-        if let (Some((message, kind, fate)), Some(to)) = (arrived, event.node) {
+        if let (Some((message, kind, delivery)), Some(to)) = (arrived, event.node) {
             let sent = event.cause.unwrap_or(0);
-            messages.push(Message { kind, ..self.message(sent, (message.from, to), fate) });
+            messages.push(Message { kind, ..self.message(sent, (message.from, to), delivery) });
         }
         for sent in event.sent.iter().filter(|sent| sent.lost.is_some()) {
             let ends = (sent.message.from, sent.to);
-            let lost = self.message(event.step, ends, Fate::Lost);
+            let lost = self.message(event.step, ends, Delivery::Lost);
             messages.push(Message { kind: sent.kind, ..lost });
         }
-        for gone in event.standing.iter().flat_map(|standing| &standing.lost) {
+        for gone in event.status.iter().flat_map(|status| &status.lost) {
             let ends = (gone.message.from, gone.to);
-            messages.push(self.message(gone.sent_step, ends, Fate::Lost));
+            messages.push(self.message(gone.sent_step, ends, Delivery::Lost));
         }
         messages
     }
@@ -132,7 +132,7 @@ impl Recorded<'_> {
 /// network or of a clock do not, nor do messages that reach a node while it is down.
 fn is_own(event: &Event) -> bool {
     match &event.kind {
-        EventKind::Missed { .. } | EventKind::Action { void: Some(_), .. } => false,
+        EventKind::Missed { .. } | EventKind::Action { no_effect: Some(_), .. } => false,
         EventKind::Action { action, .. } => {
             !matches!(action, Action::Isolate(_) | Action::Clock { .. } | Action::Fire { .. })
         }
@@ -165,10 +165,10 @@ impl Trace for Recorded<'_> {
         let kind = match &event.kind {
             EventKind::Receive { .. } | EventKind::Missed { .. } => Kind::Receive,
             EventKind::Timer(_) => Kind::Timer,
-            _ if trail::Kind::of(&event) == trail::Kind::Fault => Kind::Fault,
+            _ if navigate::Kind::of(&event) == navigate::Kind::Fault => Kind::Fault,
             _ => Kind::Local,
         };
-        let mut conditions = event.standing.as_ref().map(|standing| standing.nodes.clone());
+        let mut conditions = event.status.as_ref().map(|status| status.nodes.clone());
         if let (EventKind::Wake, Some(node)) = (&event.kind, event.node) {
             let mut nodes = self.conditions(number);
             if let Some(condition) = nodes.get_mut(node.index()) {
@@ -265,7 +265,7 @@ impl Trace for Recorded<'_> {
         let Some(event) = fault.map(|mark| mark.step).and_then(|step| self.run.event(step)) else {
             return Box::default();
         };
-        let mut nodes = event.standing.as_ref().map_or(Box::default(), |all| all.nodes.clone());
+        let mut nodes = event.status.as_ref().map_or(Box::default(), |all| all.nodes.clone());
         if nodes.iter().any(|node| node.paused) {
             // A pause may end by itself: a node with later events is running.
             for step in event.step.max(number.saturating_sub(WITHIN)) + 1..number {
@@ -284,7 +284,7 @@ impl Trace for Recorded<'_> {
             for step in (number.saturating_sub(WITHIN).max(1)..number).rev() {
                 let Some(event) = self.run.event(step) else { break };
                 let change = event.node.zip(self.authority(&event));
-                let nodes = event.standing.iter().flat_map(|standing| (0..).zip(&standing.nodes));
+                let nodes = event.status.iter().flat_map(|status| (0..).zip(&status.nodes));
                 let down = nodes.filter(|(_, node)| node.down).map(|(host, _)| (host, false));
                 for change in change.map(|(node, gained)| (node.0, gained)).into_iter().chain(down)
                 {

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use crate::sim::info::{ClockForm, Importance, MarkKind};
-use crate::sim::standing::Condition;
+use crate::sim::status::Condition;
 use crate::view::Time;
 
 /// A process with a lane of its own: a node, a client.
@@ -88,14 +88,14 @@ pub struct Message {
     /// The receiver.
     pub to: u32,
     /// Whether it arrived.
-    pub fate: Fate,
+    pub delivery: Delivery,
     /// Its kind, empty if the trace does not say.
     pub kind: &'static str,
 }
 
 /// What became of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum Delivery {
     /// It arrived.
     Arrived,
     /// It is a duplicate, made by the network, and arrived.
@@ -264,7 +264,7 @@ impl Log {
             sent_at: self.entries[sent as usize - 1].0.at,
             from: from as u32,
             to: line.host,
-            fate: Fate::Arrived,
+            delivery: Delivery::Arrived,
             kind: "",
         };
         direct.map(message).collect()

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 
 use super::trace::{Kind, Message, Trace};
 use crate::sim::info::{Importance, MarkKind};
-use crate::sim::standing::Condition;
+use crate::sim::status::Condition;
 use crate::view::Time;
 
 /// The host of events that concern the whole system.

@@ -8,8 +8,8 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use crate::sim::info::{Info, StagePart};
-use crate::sim::session::{Call, Flight, LinkShot, Loss, NodeShot, Session};
-use crate::sim::standing;
+use crate::sim::session::{Call, Flight, LinkSnapshot, Loss, NodeSnapshot, Session};
+use crate::sim::status;
 use crate::sim::verdict::Verdict;
 use crate::view::{Cell, NodeId, NodeNames, Panel, Time};
 
@@ -30,7 +30,7 @@ pub struct Scene {
     /// Virtual time.
     pub now: Time,
     /// Every node, by its number.
-    pub nodes: Vec<NodeSnapshot>,
+    pub nodes: Vec<SharedNode>,
     /// The oldest messages on their way.
     pub flights: Rc<Vec<Flight>>,
     /// The number of messages on their way.
@@ -53,23 +53,23 @@ pub struct Scene {
 
 /// A node at one moment. Two snapshots are equal if they are the same one.
 #[derive(Clone)]
-pub struct NodeSnapshot(pub Rc<NodeShot>);
+pub struct SharedNode(pub Rc<NodeSnapshot>);
 
-impl PartialEq for NodeSnapshot {
-    fn eq(&self, other: &NodeSnapshot) -> bool {
+impl PartialEq for SharedNode {
+    fn eq(&self, other: &SharedNode) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl Deref for NodeSnapshot {
-    type Target = NodeShot;
+impl Deref for SharedNode {
+    type Target = NodeSnapshot;
 
-    fn deref(&self) -> &NodeShot {
+    fn deref(&self) -> &NodeSnapshot {
         &self.0
     }
 }
 
-impl NodeSnapshot {
+impl SharedNode {
     /// The cells of the node's log: of its first panel of that kind.
     pub fn log(&self) -> Option<&[Cell]> {
         self.view.panels.iter().find_map(|panel| match panel {
@@ -87,9 +87,9 @@ pub struct LinkPair {
     /// The other node.
     pub b: NodeId,
     /// The link from `a` to `b`.
-    pub there: LinkShot,
+    pub there: LinkSnapshot,
     /// The link from `b` to `a`.
-    pub back: LinkShot,
+    pub back: LinkSnapshot,
 }
 
 impl Scene {
@@ -114,7 +114,7 @@ impl Scene {
     pub fn new(
         session: &dyn Session,
         title: Rc<str>,
-        nodes: Vec<NodeSnapshot>,
+        nodes: Vec<SharedNode>,
         pictures: Rc<Vec<Panel>>,
     ) -> Scene {
         let names = session.names();
@@ -126,7 +126,7 @@ impl Scene {
         let whole = !links.iter().any(|link| link.there.cut && link.back.cut);
         let sides = match whole {
             true => vec![0; names.servers as usize],
-            false => standing::sides(names.servers, &cut),
+            false => status::sides(names.servers, &cut),
         };
         let (calls, last_calls) = session.last_calls();
         Scene {
@@ -149,7 +149,7 @@ impl Scene {
     }
 
     /// The node of that number.
-    pub fn node(&self, id: NodeId) -> Option<&NodeSnapshot> {
+    pub fn node(&self, id: NodeId) -> Option<&SharedNode> {
         self.nodes.get(id.index())
     }
 
@@ -203,7 +203,7 @@ impl Scene {
 
 /// Reads every node again. Unchanged nodes keep their snapshots. Returns the old snapshot of a node
 /// that has changed.
-pub fn refresh(nodes: &mut Vec<NodeSnapshot>, session: &dyn Session) -> Option<NodeSnapshot> {
+pub fn refresh(nodes: &mut Vec<SharedNode>, session: &dyn Session) -> Option<SharedNode> {
     let old = std::mem::take(nodes);
     let mut changed = None;
     for node in session.names().all() {
@@ -212,7 +212,7 @@ pub fn refresh(nodes: &mut Vec<NodeSnapshot>, session: &dyn Session) -> Option<N
             Some(before) if same_but_for_time(before, &now) => nodes.push(before.clone()),
             before => {
                 changed = before.cloned();
-                nodes.push(NodeSnapshot(Rc::new(now)));
+                nodes.push(SharedNode(Rc::new(now)));
             }
         }
     }
@@ -220,7 +220,7 @@ pub fn refresh(nodes: &mut Vec<NodeSnapshot>, session: &dyn Session) -> Option<N
 }
 
 /// Returns true if two states of a node differ only in its clock.
-fn same_but_for_time(a: &NodeShot, b: &NodeShot) -> bool {
+fn same_but_for_time(a: &NodeSnapshot, b: &NodeSnapshot) -> bool {
     a.lamport == b.lamport
         && a.up == b.up
         && a.paused == b.paused

@@ -211,14 +211,14 @@ pub fn stage(session: &mut dyn Session, title: &str, lanes: &[Lane], size: (f64,
         false => (width, (height - GAP) / 2.0 - NAME),
     };
     let mut drawing = Drawing::new(width, height, format!("{title}: two runs side by side"));
-    let faced = session.lane();
+    let active = session.lane();
     for (number, lane) in lanes.iter().enumerate() {
         let at = match beside {
             true => Point::new((size.0 + GAP) * number as f64, 0.0),
             false => Point::new(0.0, (size.1 + NAME + GAP) * number as f64),
         };
         let stage = match session.beside_mut() {
-            Some(other) if number != faced => alone(other, title, &lane.parts, size),
+            Some(other) if number != active => alone(other, title, &lane.parts, size),
             _ => alone(session, title, &lane.parts, size),
         };
         drawing.push(stage.placed(at.moved(0.0, NAME)).label(&*lane.name));

@@ -60,7 +60,7 @@ impl Expression {
 }
 
 /// Appends a group to `more`.
-pub fn add_particular(more: &mut String, name: &str, value: &str) {
+pub fn add_detail(more: &mut String, name: &str, value: &str) {
     if !value.is_empty() {
         more.push_str(if more.is_empty() { "" } else { ", " });
         more.push_str(&format!("{name}: {value}"));

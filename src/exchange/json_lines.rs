@@ -83,10 +83,10 @@ fn what(object: &mut Object, event: &Event, names: NodeNames) {
             object.text("timer", timer);
         }
         EventKind::Wake => object.text("kind", "wake"),
-        EventKind::Action { action, void } => {
+        EventKind::Action { action, no_effect } => {
             object.text("kind", "action");
             object.text("action", &print_action(action, names));
-            object.maybe("no_effect", void.as_deref());
+            object.maybe("no_effect", no_effect.as_deref());
         }
     }
 }

@@ -9,7 +9,7 @@ use std::ops::Range;
 use regex::{Captures, Regex, RegexBuilder};
 
 use super::MAX_LOG_EVENTS;
-use super::expression::{Execution, Expression, Found, Source, add_particular};
+use super::expression::{Execution, Expression, Found, Source, add_detail};
 
 /// Returns the executions of a log. The error says what is wrong with the expression.
 pub fn find(source: &Source, expression: &Expression) -> Result<Vec<Execution>, String> {
@@ -56,7 +56,7 @@ fn found(hit: &Captures<'_>, names: &[&str], start: usize, lines: &mut Lines<'_>
             "clock" => found.clock = value.to_string(),
             "event" => found.event = value.to_string(),
             "timestamp" => found.timestamp = value.to_string(),
-            _ => add_particular(&mut found.more, name, value),
+            _ => add_detail(&mut found.more, name, value),
         }
     }
     found

@@ -59,8 +59,8 @@ pub fn draw(
     }
     if let Some((_, run)) = runs.first() {
         let (lane, span) = (Lane { names: run.names(), place: 0 }, window.from..=window.until);
-        let told = captions.iter().filter(|(at, _)| span.contains(at) && *at <= run.now());
-        drawn.extend(told.map(|(at, caption)| (*at, lane.note(None, &wrap(caption)))));
+        let remarks = captions.iter().filter(|(at, _)| span.contains(at) && *at <= run.now());
+        drawn.extend(remarks.map(|(at, caption)| (*at, lane.note(None, &wrap(caption)))));
     }
     sort_by_key(&mut drawn, |(at, _)| [*at, 0, 0]);
     for (at, line) in drawn {
@@ -115,17 +115,17 @@ impl Lane {
         // Every line has at least ten characters, so more events than that are never drawn.
         let steps: Vec<Step> = walk.by_ref().take(MAX_TEXT / 10).collect();
         let Some(last) = steps.last().map(|step| step.event.step) else { return Vec::new() };
-        let fates = Fates::new(&steps, walk.run(), last);
+        let deliveries = Deliveries::new(&steps, walk.run(), last);
         let mut busy = vec![0; self.names.all().count()];
         let mut lines = Vec::new();
         for Step { event, .. } in &steps {
-            let text = self.event(event, run, &fates, &mut busy);
+            let text = self.event(event, run, &deliveries, &mut busy);
             if !text.is_empty() {
                 lines.push((event.at, text));
             }
         }
         let end = steps.last().map_or(0, |step| step.event.at);
-        for flight in fates.flying {
+        for flight in deliveries.flying {
             let words = format!("{} (on its way)", flight.kind);
             lines.push((end, self.arrow("--)", (flight.name.from, flight.to), &words)));
         }
@@ -133,7 +133,13 @@ impl Lane {
     }
 
     /// Returns the lines of an event. `busy` is the last event of each node that the diagram shows.
-    fn event(&self, event: &Event, run: &dyn Session, fates: &Fates, busy: &mut [u64]) -> String {
+    fn event(
+        &self,
+        event: &Event,
+        run: &dyn Session,
+        deliveries: &Deliveries,
+        busy: &mut [u64],
+    ) -> String {
         let info = run.info();
         let reply = |kind: &str| {
             kind == "Reply" || info.messages.iter().any(|known| known.id == kind && known.reply)
@@ -146,7 +152,7 @@ impl Lane {
                     words.push_str(&format!(" ({summary})"));
                 }
                 if let Some(sent) = event.cause.filter(|&sent| busy[message.from.index()] > sent) {
-                    words.push_str(&fates.sent_at(sent));
+                    words.push_str(&deliveries.sent_at(sent));
                 }
                 let arrow = if reply(kind) { "-->>" } else { "->>" };
                 text.push_str(&self.arrow(arrow, (message.from, to), &words));
@@ -158,9 +164,9 @@ impl Lane {
             }
             _ => {}
         }
-        let told = self.told(event, info);
-        if !told.is_empty() {
-            text.push_str(&self.note(event.node, &told));
+        let remarks = self.remarks(event, info);
+        if !remarks.is_empty() {
+            text.push_str(&self.note(event.node, &remarks));
             if let Some(node) = event.node {
                 busy[node.index()] = event.step;
             }
@@ -168,7 +174,7 @@ impl Lane {
         for sent in &event.sent {
             let why = match sent.lost {
                 Some(why) => why.text(),
-                None if fates.lost(sent.message) => "lost on its way",
+                None if deliveries.lost(sent.message) => "lost on its way",
                 None => continue,
             };
             let words = format!("{} ({why})", sent.kind);
@@ -179,36 +185,38 @@ impl Lane {
 
     /// Returns the lines of a note at the event: actions, notes of the protocol, and properties
     /// that were reached or violated. A timer is mentioned if it has effects other than messages.
-    fn told(&self, event: &Event, info: &Info) -> Vec<String> {
-        let mut told: Vec<String> = Vec::new();
+    fn remarks(&self, event: &Event, info: &Info) -> Vec<String> {
+        let mut remarks: Vec<String> = Vec::new();
         match &event.kind {
-            EventKind::Action { action, void: None } => told.push(print_action(action, self.names)),
+            EventKind::Action { action, no_effect: None } => {
+                remarks.push(print_action(action, self.names))
+            }
             EventKind::Timer(timer) if !event.notes.is_empty() => {
-                told.push(format!("{timer} timer"));
+                remarks.push(format!("{timer} timer"));
             }
             _ => {}
         }
         for note in &event.notes {
             let text = Some(&note.text).filter(|text| !text.is_empty());
             let text = text.map_or(String::new(), |text| format!(": {text}"));
-            told.push(format!("{}{text}", note.id.replace('_', " ")));
+            remarks.push(format!("{}{text}", note.id.replace('_', " ")));
         }
         let title = |place: &u32| info.properties[*place as usize].title;
-        told.extend(event.reached.iter().map(|place| format!("reached: {}", title(place))));
-        told.extend(event.broke.iter().map(|place| format!("BROKEN: {}", title(place))));
-        told
+        remarks.extend(event.reached.iter().map(|place| format!("reached: {}", title(place))));
+        remarks.extend(event.broke.iter().map(|place| format!("BROKEN: {}", title(place))));
+        remarks
     }
 }
 
-/// The fates of the messages that were sent in a window.
-struct Fates {
+/// The outcomes of the messages that were sent in a window.
+struct Deliveries {
     arrived: Vec<MessageName>,
     flying: Vec<Flight>,
     times: Vec<(u64, Time)>,
 }
 
-impl Fates {
-    fn new(steps: &[Step], run: &mut dyn Session, last: u64) -> Fates {
+impl Deliveries {
+    fn new(steps: &[Step], run: &mut dyn Session, last: u64) -> Deliveries {
         let arrived = steps.iter().filter_map(|step| match &step.event.kind {
             EventKind::Receive { message, .. } | EventKind::Missed { message, .. } => {
                 Some(*message)
@@ -223,7 +231,7 @@ impl Fates {
         let first = steps.first().map_or(0, |step| step.event.step);
         let flying = run.flights().into_iter().filter(|flight| flight.sent_step >= first);
         let times = steps.iter().map(|step| (step.event.step, step.event.at)).collect();
-        Fates { arrived, flying: flying.collect(), times }
+        Deliveries { arrived, flying: flying.collect(), times }
     }
 
     /// Returns true if a message was lost: it neither arrived nor is in flight at the end.

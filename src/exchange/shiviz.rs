@@ -23,7 +23,7 @@ pub fn write(runs: &[(&str, &dyn Session)], window: Window, line: &mut dyn FnMut
         let hosts: Vec<String> = names.all().map(|node| names.name(node)).collect();
         for step in Walk::new(*run, window) {
             let event = &*step.event;
-            let told = trace::tale(event, names, info).replace(['\n', '\r'], " ");
+            let told = trace::describe_with_effects(event, names, info).replace(['\n', '\r'], " ");
             for (node, vector) in &step.nodes {
                 let host = &hosts[node.index()];
                 // The second line already names the host.

@@ -105,7 +105,7 @@ impl Iterator for Walk {
             if event.vector[node.index()] > self.own[node.index()] {
                 nodes.push((node, self.shown(&event.vector)));
             }
-        } else if matches!(&event.kind, EventKind::Action { void: None, .. }) {
+        } else if matches!(&event.kind, EventKind::Action { no_effect: None, .. }) {
             // The event does not record which nodes `all` selected, but their clocks have advanced.
             self.run.seek(event.step);
             for node in self.run.names().all() {

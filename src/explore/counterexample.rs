@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use super::schedules::{Bounds, Schedules};
 use super::search::{End, Limits, Search};
 use crate::check::turns::end_turn;
-use crate::scenario::fuzz::{Breach, as_counterexample, judge, scenario_with};
+use crate::scenario::fuzz::{Violation, as_counterexample, judge, scenario_with};
 use crate::scenario::shrink::{shrink_in_turns, without_server};
 use crate::scenario::{Scenario, captions};
 use crate::sim::info::Faults;
@@ -85,11 +85,11 @@ pub async fn find(
     if found.is_none() {
         found = try_random_faults(scenario, plan.runs, tried).await?;
     }
-    let Some((scenario, breach)) = found else { return Ok(None) };
-    let told = captions::with_captions(&as_counterexample(&scenario, &breach), &breach)?;
+    let Some((scenario, violation)) = found else { return Ok(None) };
+    let told = captions::with_captions(&as_counterexample(&scenario, &violation), &violation)?;
     Ok(Some(Counterexample {
         text: told.to_text(),
-        statement: captions::statement(&breach, scenario.entry.info),
+        statement: captions::statement(&violation, scenario.entry.info),
         actions: scenario.setup.script.len(),
         shortest: scenario.setup.manual,
     }))
@@ -100,7 +100,7 @@ async fn search(
     scenario: &Scenario,
     plan: Plan,
     tried: &Cell<Tried>,
-) -> Result<Option<(Scenario, Breach)>, String> {
+) -> Result<Option<(Scenario, Violation)>, String> {
     let mut smaller = scenario.clone();
     let least = scenario.entry.info.servers.min;
     while smaller.setup.params.servers > plan.servers.max(least) {
@@ -124,8 +124,8 @@ async fn search(
     tried.set(Tried { states, depth, exhausted, ..tried.get() });
     let Some(End::Violated(state, _)) = search.end() else { return Ok(None) };
     let (actions, states) = search.path(state);
-    let breach = states.last().and_then(|last| search.model().breach(last));
-    Ok(breach.map(|breach| (search.model().counterexample(&actions, &states), breach)))
+    let violation = states.last().and_then(|last| search.model().violation(last));
+    Ok(violation.map(|violation| (search.model().counterexample(&actions, &states), violation)))
 }
 
 /// Tries random requests and faults on the cluster of the scenario.
@@ -133,7 +133,7 @@ async fn try_random_faults(
     scenario: &Scenario,
     runs: u32,
     tried: &Cell<Tried>,
-) -> Result<Option<(Scenario, Breach)>, String> {
+) -> Result<Option<(Scenario, Violation)>, String> {
     let mut params = scenario.setup.params.clone();
     if params.clients == 0 {
         params.clients = CLIENTS.min(scenario.entry.info.clients.max);
@@ -143,10 +143,10 @@ async fn try_random_faults(
         random.setup.given = scenario.setup.given.clone();
         random.stage = scenario.stage.clone();
         let found = judge(&random)?;
-        tried.set(Tried { runs: seed + 1, shrinking: found.breach.is_some(), ..tried.get() });
+        tried.set(Tried { runs: seed + 1, shrinking: found.violation.is_some(), ..tried.get() });
         end_turn().await;
-        if let Some(breach) = found.breach {
-            return Ok(Some(shrink_in_turns(&random, &breach).await));
+        if let Some(violation) = found.violation {
+            return Ok(Some(shrink_in_turns(&random, &violation).await));
         }
     }
     Ok(None)

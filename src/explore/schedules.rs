@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::model::Model;
 use crate::protocols::Entry;
 use crate::scenario::Scenario;
-use crate::scenario::fuzz::{Breach, BreachKind, as_counterexample};
+use crate::scenario::fuzz::{Violation, ViolationKind, as_counterexample};
 use crate::scenario::limits::MANUAL_STEP;
 use crate::sim::action::{Action, MessageRef, Moment, Scheduled, Target};
 use crate::sim::cluster::Cluster;
@@ -19,7 +19,7 @@ use crate::sim::digest::Digest;
 use crate::sim::info::StagePart;
 use crate::sim::recovery;
 use crate::sim::run::Kind;
-use crate::sim::session::{Recovery, Setup, Watch, Weather};
+use crate::sim::session::{LinkConditions, Recovery, Setup, Watch};
 use crate::sim::untimed::{self, InFlight};
 use crate::view::{NodeId, Time};
 
@@ -63,7 +63,7 @@ pub struct Schedules {
 }
 
 /// A state: a cluster, and the events that the bounds still allow.
-pub struct Situation {
+pub struct SearchState {
     cluster: Cluster,
     /// How many actions led to it.
     depth: u64,
@@ -93,7 +93,7 @@ impl Schedules {
             return Err(format!("a search takes at most {MAX_REQUESTS} requests and commands"));
         }
         setup.manual = true;
-        setup.network = Weather { loss_ppm: 0, duplicate_ppm: 0, ..setup.network };
+        setup.network = LinkConditions { loss_ppm: 0, duplicate_ppm: 0, ..setup.network };
         Cluster::new(kind, &setup, Watch::PROPERTIES).map_err(|(_, why)| why)?;
         let (entry, stage) = (scenario.entry, scenario.stage.clone());
         Ok(Schedules { entry, kind, setup, stage, requests, bounds, progress: false })
@@ -111,19 +111,23 @@ impl Schedules {
     }
 
     /// Returns the violation in a state, with its details.
-    pub fn breach(&self, state: &Situation) -> Option<Breach> {
+    pub fn violation(&self, state: &SearchState) -> Option<Violation> {
         let place = self.violated(state)?;
         if place == self.entry.info.properties.len() {
             let because = self.unrecovered(state)?;
             let at = state.cluster.world.core.now;
-            return Some(Breach { kind: BreachKind::Recovery, at, because });
+            return Some(Violation { kind: ViolationKind::Recovery, at, because });
         }
         let finding = state.cluster.world.verdicts.all().swap_remove(place).finding?;
-        Some(Breach { kind: BreachKind::Property(place), at: finding.at, because: finding.because })
+        Some(Violation {
+            kind: ViolationKind::Property(place),
+            at: finding.at,
+            because: finding.because,
+        })
     }
 
     /// Returns a scenario without a clock that follows a path and expects the violation at its end.
-    pub fn counterexample(&self, actions: &[Action], states: &[Situation]) -> Scenario {
+    pub fn counterexample(&self, actions: &[Action], states: &[SearchState]) -> Scenario {
         let readable = actions.iter().zip(states);
         let readable = readable.map(|(action, state)| untimed::readable(&state.cluster, action));
         let script = (1..).zip(readable).map(|(place, action)| Scheduled {
@@ -145,28 +149,28 @@ impl Schedules {
             until_line: None,
             beside: None,
         };
-        match states.last().and_then(|state| self.breach(state)) {
-            Some(breach) => as_counterexample(&scenario, &breach),
+        match states.last().and_then(|state| self.violation(state)) {
+            Some(violation) => as_counterexample(&scenario, &violation),
             None => scenario,
         }
     }
 
     /// Returns what stays unfinished if no further fault follows a state.
-    fn unrecovered(&self, state: &Situation) -> Option<String> {
+    fn unrecovered(&self, state: &SearchState) -> Option<String> {
         match recovery::judge_without_clock(&state.cluster, &self.setup) {
             Recovery::Failed(what) => Some(what),
             Recovery::Complete | Recovery::Pending => None,
         }
     }
 
-    fn situation(&self, cluster: Cluster, depth: u64, left: Bounds, requested: u64) -> Situation {
+    fn situation(&self, cluster: Cluster, depth: u64, left: Bounds, requested: u64) -> SearchState {
         let nodes = untimed::nodes_digest(&cluster);
         let messages = untimed::messages(&cluster);
-        Situation { cluster, depth, left, requested, nodes, messages }
+        SearchState { cluster, depth, left, requested, nodes, messages }
     }
 
     /// Adds the next request of each idle client, and the next command for each target.
-    fn requests(&self, state: &Situation, actions: &mut Vec<Action>) {
+    fn requests(&self, state: &SearchState, actions: &mut Vec<Action>) {
         let mut blocked: Vec<&Target> = Vec::new();
         let mut asking: Vec<NodeId> = Vec::new();
         for (place, action) in self.requests.iter().enumerate() {
@@ -193,7 +197,7 @@ impl Schedules {
     }
 
     /// Adds the deliveries, losses and duplications that are possible. Equal messages are one choice.
-    fn messages(&self, state: &Situation, actions: &mut Vec<Action>) {
+    fn messages(&self, state: &SearchState, actions: &mut Vec<Action>) {
         let core = &state.cluster.world.core;
         let mut before = None;
         for message in &state.messages {
@@ -213,7 +217,7 @@ impl Schedules {
         }
     }
 
-    fn nodes(&self, state: &Situation, actions: &mut Vec<Action>) {
+    fn nodes(&self, state: &SearchState, actions: &mut Vec<Action>) {
         let core = &state.cluster.world.core;
         for node in core.names.all() {
             let target = Target::Node(node);
@@ -234,7 +238,7 @@ impl Schedules {
     }
 
     /// Returns what the bounds still allow after an action, and which requests were made.
-    fn after(&self, state: &Situation, action: &Action) -> (Bounds, u64) {
+    fn after(&self, state: &SearchState, action: &Action) -> (Bounds, u64) {
         let (mut left, mut requested) = (state.left, state.requested);
         let names = state.cluster.world.core.names;
         let spent = match action {
@@ -259,7 +263,7 @@ impl Schedules {
     }
 }
 
-impl Situation {
+impl SearchState {
     fn is_idle(&self, client: NodeId) -> bool {
         let servers = self.cluster.world.core.names.servers;
         self.cluster.engine.callers().is_idle((client.0 - servers) as usize)
@@ -275,21 +279,21 @@ impl Situation {
 }
 
 impl Model for Schedules {
-    type State = Situation;
+    type State = SearchState;
     type Action = Action;
 
-    fn initial(&self) -> Vec<Situation> {
+    fn initial(&self) -> Vec<SearchState> {
         let cluster = Cluster::new(self.kind, &self.setup, Watch::PROPERTIES);
         cluster.map(|cluster| self.situation(cluster, 0, self.bounds, 0)).into_iter().collect()
     }
 
-    fn actions(&self, state: &Situation, actions: &mut Vec<Action>) {
+    fn actions(&self, state: &SearchState, actions: &mut Vec<Action>) {
         self.requests(state, actions);
         self.messages(state, actions);
         self.nodes(state, actions);
     }
 
-    fn next(&self, state: &Situation, action: &Action) -> Option<Situation> {
+    fn next(&self, state: &SearchState, action: &Action) -> Option<SearchState> {
         let mut cluster = state.cluster.clone();
         let depth = state.depth + 1;
         untimed::act(&mut cluster, action, depth * MANUAL_STEP).ok()?;
@@ -306,7 +310,7 @@ impl Model for Schedules {
         (!same).then_some(next)
     }
 
-    fn fingerprint(&self, state: &Situation) -> u64 {
+    fn fingerprint(&self, state: &SearchState) -> u64 {
         let mut digest = Digest::default();
         digest.word(state.nodes);
         state.messages.iter().for_each(|message| digest.word(message.digest));
@@ -318,7 +322,7 @@ impl Model for Schedules {
         digest.value()
     }
 
-    fn violated(&self, state: &Situation) -> Option<usize> {
+    fn violated(&self, state: &SearchState) -> Option<usize> {
         let verdicts = &state.cluster.world.verdicts;
         if verdicts.any_broken() {
             return verdicts.all().iter().position(|verdict| verdict.broken());

@@ -14,7 +14,7 @@ use crate::sim::action::{
 };
 use crate::sim::command;
 use crate::sim::info::{ArgInfo, ArgKind, Info};
-use crate::sim::session::Weather;
+use crate::sim::session::LinkConditions;
 use crate::view::{MessageName, NodeId, NodeNames, Span};
 
 /// The first words of actions, apart from a client's name.
@@ -49,14 +49,14 @@ const LINK_SETTINGS: &str = "`delay=`, `loss=`, `duplicate=` or `order=`";
 
 /// What an action is parsed against.
 #[derive(Clone, Copy)]
-pub struct Known {
+pub struct ActionContext {
     /// The protocol.
     pub entry: &'static Entry,
     /// The nodes.
     pub names: NodeNames,
 }
 
-impl Known {
+impl ActionContext {
     /// The static description of the protocol.
     pub fn info(&self) -> &'static Info {
         self.entry.info
@@ -72,7 +72,7 @@ impl Known {
 }
 
 /// Parses a single action outside a scenario, such as `link n1 > n2 loss=5%` in a form.
-pub fn parse_action(text: &str, known: Known) -> Read<Action> {
+pub fn parse_action(text: &str, known: ActionContext) -> Read<Action> {
     let lexed = lex(text);
     if let Some(fault) = &lexed.fault {
         return Err(Diagnostic::new(1, fault.column, fault.length, fault.message));
@@ -81,13 +81,13 @@ pub fn parse_action(text: &str, known: Known) -> Read<Action> {
 }
 
 /// Reads an action; the whole rest of the line must be one.
-pub fn read_action(cursor: &mut Cursor<'_>, known: Known) -> Read<Action> {
+pub fn read_action(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Action> {
     let action = read_open_action(cursor, known)?;
     cursor.finish()?;
     Ok(action)
 }
 
-fn read_open_action(cursor: &mut Cursor<'_>, known: Known) -> Read<Action> {
+fn read_open_action(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Action> {
     let verb = cursor.word("an action such as `crash n1` or `c1 put x 1`")?;
     let names = known.names;
     let target = |cursor: &mut Cursor<'_>| cursor.target(names, known.info());
@@ -129,7 +129,7 @@ fn read_open_action(cursor: &mut Cursor<'_>, known: Known) -> Read<Action> {
     })
 }
 
-fn unknown_verb(cursor: &Cursor<'_>, verb: Part<'_>, known: Known) -> Fault {
+fn unknown_verb(cursor: &Cursor<'_>, verb: Part<'_>, known: ActionContext) -> Fault {
     let word = verb.text;
     let is_client = word.len() > 1
         && word.starts_with('c')
@@ -158,14 +158,14 @@ fn unknown_verb(cursor: &Cursor<'_>, verb: Part<'_>, known: Known) -> Fault {
 }
 
 /// The words with which an action begins.
-pub fn action_words(known: Known) -> Vec<String> {
+pub fn action_words(known: ActionContext) -> Vec<String> {
     let mut words: Vec<String> = VERBS.iter().map(|verb| verb.to_string()).collect();
     let servers = if known.info().commands.is_empty() { known.names.servers } else { 0 };
     words.extend(node_words(known.names).into_iter().skip(servers as usize));
     words
 }
 
-fn read_request(cursor: &mut Cursor<'_>, known: Known, client: NodeId) -> Read<Action> {
+fn read_request(cursor: &mut Cursor<'_>, known: ActionContext, client: NodeId) -> Read<Action> {
     let mut names = words_of(known.entry.service.ops, |op| op.name);
     names.push(RANDOM);
     let op = read_words(cursor, &names, |words| known.entry.parse_op(words).map(|_| ()))?;
@@ -206,7 +206,7 @@ fn read_words(
     Ok(words.iter().map(|word| word.to_string()).collect())
 }
 
-fn read_command(cursor: &mut Cursor<'_>, known: Known, target: Target) -> Read<Action> {
+fn read_command(cursor: &mut Cursor<'_>, known: ActionContext, target: Target) -> Read<Action> {
     let names = words_of(known.info().commands, |command| command.id);
     let me = match &target {
         Target::Node(node) => Some(*node),
@@ -232,7 +232,7 @@ fn read_command(cursor: &mut Cursor<'_>, known: Known, target: Target) -> Read<A
     Ok(Action::Command { target, words })
 }
 
-fn read_partition(cursor: &mut Cursor<'_>, known: Known) -> Read<Action> {
+fn read_partition(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Action> {
     let mut sides: Vec<Vec<Target>> = vec![Vec::new()];
     let mut listed: Vec<Target> = Vec::new();
     let expected = "sides such as `n1 n2 | n3 n4 n5`";
@@ -267,7 +267,7 @@ fn read_partition(cursor: &mut Cursor<'_>, known: Known) -> Read<Action> {
 }
 
 /// Reads `n1 > n2` or `n1 <> n2`.
-fn read_ends(cursor: &mut Cursor<'_>, known: Known) -> Read<(Target, Target, Direction)> {
+fn read_ends(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<(Target, Target, Direction)> {
     let (from, way) = read_from(cursor, known)?;
     let token = cursor.peek();
     let to = cursor.target(known.names, known.info());
@@ -278,7 +278,7 @@ fn read_ends(cursor: &mut Cursor<'_>, known: Known) -> Read<(Target, Target, Dir
     Ok((from, to, way))
 }
 
-fn read_from(cursor: &mut Cursor<'_>, known: Known) -> Read<(Target, Direction)> {
+fn read_from(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<(Target, Direction)> {
     let expected = "a link such as `n1 > n2` or `n1 <> n2`, with spaces";
     let token = cursor.word(expected)?;
     if let Some((node, _)) = token.text.split_once(['<', '>'])
@@ -345,10 +345,10 @@ pub fn second_setting(cursor: &Cursor<'_>, name: Part<'_>) -> Fault {
 }
 
 /// Parses the `network` line: the network conditions at the start.
-pub fn read_weather(cursor: &mut Cursor<'_>) -> Read<Weather> {
+pub fn read_conditions(cursor: &mut Cursor<'_>) -> Read<LinkConditions> {
     let change = read_change(cursor)?;
-    let base = Weather::default();
-    Ok(Weather {
+    let base = LinkConditions::default();
+    Ok(LinkConditions {
         delay: change.delay.unwrap_or(base.delay),
         loss_ppm: change.loss_ppm.unwrap_or(base.loss_ppm),
         duplicate_ppm: change.duplicate_ppm.unwrap_or(base.duplicate_ppm),
@@ -356,7 +356,7 @@ pub fn read_weather(cursor: &mut Cursor<'_>) -> Read<Weather> {
     })
 }
 
-fn read_message(cursor: &mut Cursor<'_>, known: Known) -> Read<MessageRef> {
+fn read_message(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<MessageRef> {
     let expected = "a message such as `n1#17`, or `n1 > n2` for the oldest in flight";
     let Some(token) = cursor.peek() else { return Err(cursor.missing(expected)) };
     if !token.quoted && token.text.contains('#') {
@@ -396,7 +396,7 @@ fn read_message(cursor: &mut Cursor<'_>, known: Known) -> Read<MessageRef> {
 }
 
 /// Parses a kind of message if the next word is one. It may also be a time.
-fn read_kind(cursor: &mut Cursor<'_>, known: Known) -> Read<Option<String>> {
+fn read_kind(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Option<String>> {
     let Some(token) = cursor.peek() else { return Ok(None) };
     if token.text.starts_with(|first: char| first.is_ascii_digit()) {
         return Ok(None);
@@ -409,7 +409,7 @@ fn read_kind(cursor: &mut Cursor<'_>, known: Known) -> Read<Option<String>> {
     Err(cursor.unknown(token, "is not a kind of message of this protocol", &kinds))
 }
 
-fn read_fire(cursor: &mut Cursor<'_>, known: Known) -> Read<Action> {
+fn read_fire(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Action> {
     let target = cursor.target(known.names, known.info())?;
     let client = matches!(target, Target::Node(node) if known.names.is_client(node));
     let timers: Vec<&str> = match client {
@@ -423,7 +423,7 @@ fn read_fire(cursor: &mut Cursor<'_>, known: Known) -> Read<Action> {
     Ok(Action::Fire { target, timer: token.text.to_string() })
 }
 
-fn read_clock(cursor: &mut Cursor<'_>, known: Known) -> Read<Action> {
+fn read_clock(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Action> {
     let settings = "`drift=+200ppm` or `offset=-20ms`";
     let target = cursor.target(known.names, known.info())?;
     let (mut offset_us, mut drift_ppm) = (None, None);
@@ -458,7 +458,7 @@ fn read_clock(cursor: &mut Cursor<'_>, known: Known) -> Read<Action> {
 }
 
 /// Parses the rule after `from 1s to 2s`.
-pub fn read_rule(cursor: &mut Cursor<'_>, known: Known, until: u64) -> Read<Action> {
+pub fn read_rule(cursor: &mut Cursor<'_>, known: ActionContext, until: u64) -> Read<Action> {
     let verb = cursor.choice(&["drop", "duplicate", "delay"])?;
     let token = cursor.peek();
     let ends = read_ends(cursor, known);

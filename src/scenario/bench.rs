@@ -10,7 +10,7 @@ use crate::protocols::{self, Entry};
 use crate::sim::action::{Action, Moment, Scheduled};
 use crate::sim::info::Params;
 use crate::sim::rng::{Rng, Stream};
-use crate::sim::session::{Session, Setup, Watch, Weather};
+use crate::sim::session::{LinkConditions, Session, Setup, Watch};
 use crate::view::{MILLISECOND, NodeNames, SECOND, Time};
 
 /// The default protocol.
@@ -109,7 +109,7 @@ fn setup(entry: &'static Entry, clients: u32) -> Setup {
     Setup {
         params,
         seed: 1,
-        network: Weather::default(),
+        network: LinkConditions::default(),
         clients: entry.client_rules(),
         manual: false,
         given: Vec::new(),

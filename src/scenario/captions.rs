@@ -1,6 +1,6 @@
 //! Generates captions for a counterexample from the notes that the protocol reports.
 
-use super::fuzz::{Breach, BreachKind};
+use super::fuzz::{Violation, ViolationKind};
 use super::limits::{MAX_STRING, MAX_TIME};
 use super::{Say, Scenario};
 use crate::sim::explain;
@@ -16,10 +16,10 @@ const MOST: usize = 10;
 
 /// Adds captions to a counterexample: what is wrong with the protocol, the events that lead to the
 /// breach, and the breach.
-pub fn with_captions(scenario: &Scenario, breach: &Breach) -> Result<Scenario, String> {
+pub fn with_captions(scenario: &Scenario, violation: &Violation) -> Result<Scenario, String> {
     let mut says = vec![Say { at: 0, text: introduction(scenario) }];
-    says.extend(story(scenario, breach.at)?);
-    says.push(Say { at: breach.at, text: statement(breach, scenario.entry.info) });
+    says.extend(story(scenario, violation.at)?);
+    says.push(Say { at: violation.at, text: statement(violation, scenario.entry.info) });
     Ok(Scenario { says, ..scenario.clone() })
 }
 
@@ -35,19 +35,19 @@ fn introduction(scenario: &Scenario) -> String {
 }
 
 /// Says what was broken, in a sentence.
-pub fn statement(breach: &Breach, info: &Info) -> String {
-    match breach.kind {
-        BreachKind::Property(place) => {
+pub fn statement(violation: &Violation, info: &Info) -> String {
+    match violation.kind {
+        ViolationKind::Property(place) => {
             let title = info.properties[place].title;
-            let reason = breach.because.trim_end_matches('.');
+            let reason = violation.because.trim_end_matches('.');
             let text = fitting(format!("{title} is violated: {reason}."));
             text.unwrap_or_else(|| format!("{title} is violated."))
         }
-        BreachKind::History(promise) => {
+        ViolationKind::History(promise) => {
             format!("The clients' history is not {}.", promise.info().title)
         }
-        BreachKind::Recovery => {
-            let text = fitting(format!("All faults are over, but {}.", breach.because));
+        ViolationKind::Recovery => {
+            let text = fitting(format!("All faults are over, but {}.", violation.because));
             text.unwrap_or_else(|| "All faults are over, but the cluster does not recover.".into())
         }
     }

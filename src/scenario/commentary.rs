@@ -6,7 +6,7 @@
 use super::narration::Caption;
 use crate::sim::explain;
 use crate::sim::info::Importance;
-use crate::sim::session::{NodeShot, Session};
+use crate::sim::session::{NodeSnapshot, Session};
 use crate::sim::trace::{Event, EventKind};
 use crate::view::{NodeId, SECOND, Time, Tone};
 
@@ -96,7 +96,7 @@ fn comment(run: &dyn Session, event: &Event) -> Option<(Topic, String)> {
 fn rival(run: &dyn Session, node: NodeId) -> Option<String> {
     let new = run.node(node).view;
     let mut others = run.names().servers().filter(|it| *it != node).map(|it| run.node(it));
-    let leads = |old: &NodeShot| old.view.tone == Tone::Leading && old.view.role == new.role;
+    let leads = |old: &NodeSnapshot| old.view.tone == Tone::Leading && old.view.role == new.role;
     let old = others.find(|old| old.up && leads(old))?;
     Some(format!(" {} has not heard of this and still acts as {}.", old.name, new.role))
 }

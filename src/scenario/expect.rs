@@ -1,6 +1,6 @@
 //! Expectations about a run: the `expect` lines.
 
-use super::action::Known;
+use super::action::ActionContext;
 use super::cursor::{Cursor, Part, Read, role_words};
 use super::diagnostic::{one_of, quote, words_of};
 use super::units;
@@ -207,7 +207,7 @@ impl Op {
 }
 
 /// Parses the rest of a line after `expect`.
-pub fn read_expectation(cursor: &mut Cursor<'_>, known: Known) -> Read<Expectation> {
+pub fn read_expectation(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Expectation> {
     let words = ["by", "at", "from", "always", "never", "violated", "history", "recovered", "not"];
     let expectation = match cursor.choice(&words)? {
         "by" => {
@@ -246,7 +246,7 @@ pub fn read_expectation(cursor: &mut Cursor<'_>, known: Known) -> Read<Expectati
 }
 
 /// Parses an expectation about the history. The allowed words depend on the protocol's promise.
-fn read_history(cursor: &mut Cursor<'_>, known: Known) -> Read<HistoryFact> {
+fn read_history(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<HistoryFact> {
     let transactions = known.entry.service.promise.info().transactions;
     let models = Consistency::ALL.iter().filter(|info| info.transactions == transactions);
     let models: Vec<(&str, Consistency)> = models.map(|info| (info.id, info.what)).collect();
@@ -267,7 +267,7 @@ fn read_history(cursor: &mut Cursor<'_>, known: Known) -> Read<HistoryFact> {
     })
 }
 
-fn read_property(cursor: &mut Cursor<'_>, known: Known) -> Read<usize> {
+fn read_property(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<usize> {
     let properties = known.info().properties;
     let always: Vec<&str> = properties
         .iter()
@@ -287,7 +287,7 @@ fn read_property(cursor: &mut Cursor<'_>, known: Known) -> Read<usize> {
     }
 }
 
-fn read_fact(cursor: &mut Cursor<'_>, known: Known) -> Read<Fact> {
+fn read_fact(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Fact> {
     let form = "a fact such as `n3 role leader`, `n3.term >= 1`, `count leader = 1`, \
                 `c1 answer 1 = ok` or `reached …`";
     let token = cursor.word(form)?;
@@ -338,7 +338,7 @@ fn read_fact(cursor: &mut Cursor<'_>, known: Known) -> Read<Fact> {
     }
 }
 
-fn read_role(cursor: &mut Cursor<'_>, known: Known) -> Read<usize> {
+fn read_role(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<usize> {
     let roles = known.info().roles;
     let token = cursor.word("a role")?;
     let place = roles.iter().position(|role| role.id == token.text || role.plural == token.text);
@@ -362,7 +362,7 @@ fn read_log(cursor: &mut Cursor<'_>, target: Target) -> Read<Fact> {
     Ok(Fact::Log(target, generations))
 }
 
-fn read_count(cursor: &mut Cursor<'_>, known: Known) -> Read<Fact> {
+fn read_count(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Fact> {
     let token = cursor.word("a role, `up`, `down` or `paused`")?;
     let word = &*token.text;
     let roles = known.info().roles;
@@ -381,7 +381,7 @@ fn read_count(cursor: &mut Cursor<'_>, known: Known) -> Read<Fact> {
     Ok(Fact::Count(counted, op, cursor.number("a number", 0, u64::MAX)?))
 }
 
-fn read_reached(cursor: &mut Cursor<'_>, known: Known) -> Read<Fact> {
+fn read_reached(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Fact> {
     let info = known.info();
     let token = cursor.word("a note or a `sometimes` property")?;
     let word = &*token.text;
@@ -406,7 +406,7 @@ fn read_answer(cursor: &mut Cursor<'_>, client: NodeId) -> Read<Fact> {
 
 fn read_field(
     cursor: &mut Cursor<'_>,
-    known: Known,
+    known: ActionContext,
     target: Part<'_>,
     field: Part<'_>,
 ) -> Read<Fact> {

@@ -6,13 +6,13 @@ use std::rc::Rc;
 use super::action::print_target;
 use super::expect::{CallState, Condition, Counted, Fact, FieldFact, Op, as_number};
 use crate::sim::action::Target;
-use crate::sim::session::{Call, NodeShot, Outcome, Session};
+use crate::sim::session::{Call, NodeSnapshot, Outcome, Session};
 use crate::view::{NodeId, Panel, Value, show_generation};
 
 /// A position of a run at which facts are evaluated. Each node's state is read at most once.
 pub struct Scene<'a> {
     session: &'a dyn Session,
-    shots: RefCell<Vec<Option<Rc<NodeShot>>>>,
+    snapshots: RefCell<Vec<Option<Rc<NodeSnapshot>>>>,
     calls: RefCell<Option<Rc<Vec<Call>>>>,
     looks: Cell<u64>,
 }
@@ -27,7 +27,7 @@ impl<'a> Scene<'a> {
         let count = (names.servers + names.clients) as usize;
         Scene {
             session,
-            shots: RefCell::new(vec![None; count]),
+            snapshots: RefCell::new(vec![None; count]),
             calls: RefCell::new(None),
             looks: Cell::new(0),
         }
@@ -42,24 +42,26 @@ impl<'a> Scene<'a> {
     pub fn judge(&self, fact: &Fact) -> Judged {
         self.looks.set(self.looks.get() + 1);
         match fact {
-            Fact::Role(target, role) => self.each(target, |shot| {
+            Fact::Role(target, role) => self.each(target, |snapshot| {
                 let wanted = self.session.info().roles[*role].id;
-                match shot.up && shot.view.role == wanted {
+                match snapshot.up && snapshot.view.role == wanted {
                     true => Ok(()),
-                    false if !shot.up => Err(format!("{} was down", shot.name)),
-                    false => Err(format!("{} was {}", shot.name, shot.view.role)),
+                    false if !snapshot.up => Err(format!("{} was down", snapshot.name)),
+                    false => Err(format!("{} was {}", snapshot.name, snapshot.view.role)),
                 }
             }),
             Fact::Condition(target, condition) => {
-                self.each(target, |shot| match is_so(shot, *condition) {
+                self.each(target, |snapshot| match is_so(snapshot, *condition) {
                     true => Ok(()),
-                    false => Err(format!("{} was {}", shot.name, condition_of(shot))),
+                    false => Err(format!("{} was {}", snapshot.name, condition_of(snapshot))),
                 })
             }
-            Fact::Field(field) => self.each(&field.target, |shot| self.judge_field(shot, field)),
-            Fact::Log(target, wanted) => self.each(target, |shot| judge_log(shot, wanted)),
+            Fact::Field(field) => {
+                self.each(&field.target, |snapshot| self.judge_field(snapshot, field))
+            }
+            Fact::Log(target, wanted) => self.each(target, |snapshot| judge_log(snapshot, wanted)),
             Fact::Row { target, key, value } => {
-                self.each(target, |shot| judge_row(shot, key, value))
+                self.each(target, |snapshot| judge_row(snapshot, key, value))
             }
             Fact::Count(counted, op, number) => self.judge_count(*counted, *op, *number),
             Fact::Answer { client, number, value } => self.judge_answer(*client, *number, value),
@@ -77,15 +79,15 @@ impl<'a> Scene<'a> {
         }
     }
 
-    fn shot(&self, node: NodeId) -> Rc<NodeShot> {
-        let slot = &mut self.shots.borrow_mut()[node.index()];
-        if let Some(shot) = slot {
-            return shot.clone();
+    fn snapshot(&self, node: NodeId) -> Rc<NodeSnapshot> {
+        let slot = &mut self.snapshots.borrow_mut()[node.index()];
+        if let Some(snapshot) = slot {
+            return snapshot.clone();
         }
         self.looks.set(self.looks.get() + 1);
-        let shot = Rc::new(self.session.node(node));
-        *slot = Some(shot.clone());
-        shot
+        let snapshot = Rc::new(self.session.node(node));
+        *slot = Some(snapshot.clone());
+        snapshot
     }
 
     fn calls(&self) -> Rc<Vec<Call>> {
@@ -96,38 +98,41 @@ impl<'a> Scene<'a> {
     }
 
     /// The selected nodes, resolved as for an action.
-    fn resolve(&self, target: &Target) -> Vec<Rc<NodeShot>> {
+    fn resolve(&self, target: &Target) -> Vec<Rc<NodeSnapshot>> {
         let servers = self.session.names().servers();
         let word = match target {
-            Target::Node(node) => return vec![self.shot(*node)],
-            Target::All => return servers.map(|node| self.shot(node)).collect(),
+            Target::Node(node) => return vec![self.snapshot(*node)],
+            Target::All => return servers.map(|node| self.snapshot(node)).collect(),
             Target::Role(word) => word,
         };
         let roles = self.session.info().roles;
         let Some(role) = roles.iter().find(|role| role.id == word || role.plural == word) else {
             return Vec::new();
         };
-        let shots = servers.map(|node| self.shot(node));
-        let shots = shots.filter(|shot| shot.up && shot.view.role == role.id);
+        let snapshots = servers.map(|node| self.snapshot(node));
+        let snapshots = snapshots.filter(|snapshot| snapshot.up && snapshot.view.role == role.id);
         if word == role.plural {
-            return shots.collect();
+            return snapshots.collect();
         }
-        shots.max_by_key(|shot| (shot.view.generation, !shot.id.0)).into_iter().collect()
+        snapshots
+            .max_by_key(|snapshot| (snapshot.view.generation, !snapshot.id.0))
+            .into_iter()
+            .collect()
     }
 
-    fn each(&self, target: &Target, judge: impl Fn(&NodeShot) -> Judged) -> Judged {
-        let shots = self.resolve(target);
-        if shots.is_empty() {
+    fn each(&self, target: &Target, judge: impl Fn(&NodeSnapshot) -> Judged) -> Judged {
+        let snapshots = self.resolve(target);
+        if snapshots.is_empty() {
             let word = print_target(target, self.session.names());
             return Err(format!("no node was {word}"));
         }
-        shots.iter().try_for_each(|shot| judge(shot))
+        snapshots.iter().try_for_each(|snapshot| judge(snapshot))
     }
 
-    fn judge_field(&self, shot: &NodeShot, fact: &FieldFact) -> Judged {
+    fn judge_field(&self, snapshot: &NodeSnapshot, fact: &FieldFact) -> Judged {
         let names = self.session.names();
-        let Some(field) = shot.view.field(&fact.name) else {
-            return Err(format!("{} had no field {} then", shot.name, fact.name));
+        let Some(field) = snapshot.view.field(&fact.name) else {
+            return Err(format!("{} had no field {} then", snapshot.name, fact.name));
         };
         let value = match (&field.value, fact.of) {
             (Value::PerNode(pairs), Some(of)) => {
@@ -143,21 +148,22 @@ impl<'a> Scene<'a> {
             _ if fact.op.is_order() => false,
             _ => fact.op.compare(shown.as_str(), fact.value.as_str()),
         };
-        if holds { Ok(()) } else { Err(format!("{}.{} was {shown}", shot.name, fact.name)) }
+        if holds { Ok(()) } else { Err(format!("{}.{} was {shown}", snapshot.name, fact.name)) }
     }
 
     fn judge_count(&self, counted: Counted, op: Op, number: u64) -> Judged {
         let servers = self.session.names().servers();
-        let shots = servers.map(|node| self.shot(node));
+        let snapshots = servers.map(|node| self.snapshot(node));
         let counted: Vec<String> = match counted {
             Counted::Role(role) => {
                 let id = self.session.info().roles[role].id;
-                let shots = shots.filter(|shot| shot.up && shot.view.role == id);
-                shots.map(|shot| shot.name.clone()).collect()
+                let snapshots =
+                    snapshots.filter(|snapshot| snapshot.up && snapshot.view.role == id);
+                snapshots.map(|snapshot| snapshot.name.clone()).collect()
             }
             Counted::Condition(condition) => {
-                let shots = shots.filter(|shot| is_so(shot, condition));
-                shots.map(|shot| shot.name.clone()).collect()
+                let snapshots = snapshots.filter(|snapshot| is_so(snapshot, condition));
+                snapshots.map(|snapshot| snapshot.name.clone()).collect()
             }
         };
         if op.compare(counted.len() as u64, number) {
@@ -209,43 +215,43 @@ fn number_of(value: &Value) -> Option<i64> {
     }
 }
 
-fn is_so(shot: &NodeShot, condition: Condition) -> bool {
+fn is_so(snapshot: &NodeSnapshot, condition: Condition) -> bool {
     match condition {
-        Condition::Up => shot.up,
-        Condition::Down => !shot.up,
-        Condition::Paused => shot.up && shot.paused,
+        Condition::Up => snapshot.up,
+        Condition::Down => !snapshot.up,
+        Condition::Paused => snapshot.up && snapshot.paused,
     }
 }
 
-fn condition_of(shot: &NodeShot) -> &'static str {
-    match (shot.up, shot.paused) {
+fn condition_of(snapshot: &NodeSnapshot) -> &'static str {
+    match (snapshot.up, snapshot.paused) {
         (false, _) => "down",
         (true, true) => "paused",
         (true, false) => "up",
     }
 }
 
-fn judge_log(shot: &NodeShot, wanted: &[u64]) -> Judged {
-    let log = shot.view.panels.iter().find_map(|panel| match panel {
+fn judge_log(snapshot: &NodeSnapshot, wanted: &[u64]) -> Judged {
+    let log = snapshot.view.panels.iter().find_map(|panel| match panel {
         Panel::Log { cells, .. } => Some(cells),
         _ => None,
     });
-    let Some(cells) = log else { return Err(format!("{} shows no log", shot.name)) };
+    let Some(cells) = log else { return Err(format!("{} shows no log", snapshot.name)) };
     if cells.iter().map(|cell| cell.generation).eq(wanted.iter().copied()) {
         return Ok(());
     }
     let shown: Vec<String> = cells.iter().map(|cell| show_generation(cell.generation)).collect();
     let shown = if shown.is_empty() { "empty".to_string() } else { shown.join(" ") };
-    Err(format!("the log of {} was {shown}", shot.name))
+    Err(format!("the log of {} was {shown}", snapshot.name))
 }
 
-fn judge_row(shot: &NodeShot, key: &str, wanted: &str) -> Judged {
-    let rows = shot.view.panels.iter().find_map(|panel| match panel {
+fn judge_row(snapshot: &NodeSnapshot, key: &str, wanted: &str) -> Judged {
+    let rows = snapshot.view.panels.iter().find_map(|panel| match panel {
         Panel::Table { rows, .. } => Some(rows),
         _ => None,
     });
-    let Some(rows) = rows else { return Err(format!("{} shows no table", shot.name)) };
+    let Some(rows) = rows else { return Err(format!("{} shows no table", snapshot.name)) };
     let found = rows.iter().find(|(name, _)| name == key);
     let found = found.map_or("absent", |(_, value)| value.as_str());
-    if found == wanted { Ok(()) } else { Err(format!("{key} was {found} at {}", shot.name)) }
+    if found == wanted { Ok(()) } else { Err(format!("{key} was {found} at {}", snapshot.name)) }
 }

@@ -15,7 +15,7 @@ use crate::sim::action::{
 use crate::sim::command;
 use crate::sim::info::{Count, Faults, Info, ParamKind, ParamValue, Params};
 use crate::sim::rng::{Rng, Stream};
-use crate::sim::session::{ClientRules, Recovery, Setup, Watch, Weather};
+use crate::sim::session::{ClientRules, LinkConditions, Recovery, Setup, Watch};
 use crate::view::{MILLISECOND, NodeId, NodeNames, SECOND, Time, Tone};
 
 use super::expect::{Expectation, HistoryFact};
@@ -41,14 +41,14 @@ pub struct Found {
     /// The `sometimes` properties that were reached, by their place in `Info::properties`.
     pub reached: u128,
     /// The first violation, if there was one.
-    pub breach: Option<Breach>,
+    pub violation: Option<Violation>,
 }
 
 /// A violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Breach {
+pub struct Violation {
     /// The kind of violation.
-    pub kind: BreachKind,
+    pub kind: ViolationKind,
     /// The virtual time.
     pub at: Time,
     /// The details.
@@ -57,7 +57,7 @@ pub struct Breach {
 
 /// The kind of a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BreachKind {
+pub enum ViolationKind {
     /// A property, by its place in `Info::properties`.
     Property(usize),
     /// The clients' history violates the consistency that they were promised.
@@ -66,13 +66,13 @@ pub enum BreachKind {
     Recovery,
 }
 
-impl BreachKind {
+impl ViolationKind {
     /// Returns the name that users see.
     pub fn name(self, info: &Info) -> String {
         match self {
-            BreachKind::Property(place) => info.properties[place].id.to_string(),
-            BreachKind::History(promise) => format!("history {}", promise.info().id),
-            BreachKind::Recovery => "recovery".to_string(),
+            ViolationKind::Property(place) => info.properties[place].id.to_string(),
+            ViolationKind::History(promise) => format!("history {}", promise.info().id),
+            ViolationKind::Recovery => "recovery".to_string(),
         }
     }
 }
@@ -89,29 +89,29 @@ pub fn judge(scenario: &Scenario) -> Result<Found, String> {
     });
     let first = first.min_by_key(|(step, place, _)| (*step, *place));
     let reached = verdicts.iter().enumerate().filter(|(_, verdict)| verdict.finding.is_some());
-    let mut breach = first.map(|(_, place, finding)| Breach {
-        kind: BreachKind::Property(place),
+    let mut violation = first.map(|(_, place, finding)| Violation {
+        kind: ViolationKind::Property(place),
         at: finding.at,
         because: finding.because,
     });
     let mut undecided = false;
-    if breach.is_none() && scenario.setup.clients.key && scenario.names().clients > 0 {
+    if violation.is_none() && scenario.setup.clients.key && scenario.names().clients > 0 {
         let limits = check::Limits { states: HISTORY_STATES };
         let judgement = session.judge(session.promise(), &limits);
         undecided = judgement.kept.is_none() && !judgement.needs_calls;
         if judgement.kept == Some(false) {
-            let kind = BreachKind::History(judgement.promise);
+            let kind = ViolationKind::History(judgement.promise);
             let because = judgement.because();
-            breach = Some(Breach { kind, at: scenario.until, because });
+            violation = Some(Violation { kind, at: scenario.until, because });
         }
     }
     // In a flawed protocol, prefer the property that the missing rule protects.
     let flawed = scenario.setup.params.flaws.contains(&true);
-    if breach.is_none()
+    if violation.is_none()
         && !flawed
         && let Recovery::Failed(because) = session.recovery()
     {
-        breach = Some(Breach { kind: BreachKind::Recovery, at: scenario.until, because });
+        violation = Some(Violation { kind: ViolationKind::Recovery, at: scenario.until, because });
     }
     Ok(Found {
         undecided,
@@ -119,43 +119,43 @@ pub fn judge(scenario: &Scenario) -> Result<Found, String> {
         digest: session.digest(),
         notes_reached: session.notes_reached(),
         reached: reached.fold(0, |bits, (place, _)| bits | 1 << place),
-        breach,
+        violation,
     })
 }
 
 /// Returns the scenario with `expect` lines for everything that it violates, the first violation first.
-pub fn as_counterexample(scenario: &Scenario, breach: &Breach) -> Scenario {
+pub fn as_counterexample(scenario: &Scenario, violation: &Violation) -> Scenario {
     let info = scenario.entry.info;
     let mut scenario = scenario.clone();
-    let (text, what) = match breach.kind {
-        BreachKind::Property(place) => {
+    let (text, what) = match violation.kind {
+        ViolationKind::Property(place) => {
             (format!("violated {}", info.properties[place].id), Expectation::Violated(place))
         }
-        BreachKind::History(promise) => {
+        ViolationKind::History(promise) => {
             let what = Expectation::History(HistoryFact::IsNot(promise));
             (format!("history not {}", promise.info().id), what)
         }
-        BreachKind::Recovery => ("not recovered".to_string(), Expectation::Recovered(false)),
+        ViolationKind::Recovery => ("not recovered".to_string(), Expectation::Recovered(false)),
     };
-    scenario.title = match breach.kind {
-        BreachKind::Property(place) => {
+    scenario.title = match violation.kind {
+        ViolationKind::Property(place) => {
             format!(
                 "{}: {} is violated",
                 info.title,
                 info.properties[place].title.to_ascii_lowercase()
             )
         }
-        BreachKind::History(promise) => {
+        ViolationKind::History(promise) => {
             format!("{}: a history that is not {}", info.title, promise.info().title)
         }
-        BreachKind::Recovery => format!("{}: no recovery after the faults", info.title),
+        ViolationKind::Recovery => format!("{}: no recovery after the faults", info.title),
     };
     let mut expects = vec![Expect { line: 0, text, what }];
     // A run can violate more properties after the first one.
     if let Ok(mut session) = scenario.start(Watch::PROPERTIES) {
         let _ = run::advance(&mut *session, scenario.until);
         for (place, verdict) in session.verdicts().iter().enumerate() {
-            if verdict.broken() && breach.kind != BreachKind::Property(place) {
+            if verdict.broken() && violation.kind != ViolationKind::Property(place) {
                 let text = format!("violated {}", verdict.property.id);
                 expects.push(Expect { line: 0, text, what: Expectation::Violated(place) });
             }
@@ -180,7 +180,7 @@ fn make(entry: &'static Entry, seed: u64, params: impl FnOnce(&mut Fuzz) -> Para
     let params = params(&mut fuzz);
     let names = NodeNames { servers: params.servers, clients: params.clients };
     let hostile = fuzz.rng.chance(500_000);
-    let network = fuzz.weather(hostile);
+    let network = fuzz.conditions(hostile);
     let clients = match names.clients {
         0 => entry.client_rules(),
         _ => fuzz.client_rules(),
@@ -210,7 +210,7 @@ fn make(entry: &'static Entry, seed: u64, params: impl FnOnce(&mut Fuzz) -> Para
 /// Ends every fault and lets the run continue until the cluster should have recovered.
 fn end_quietly(scenario: &mut Scenario) {
     let Scenario { entry, setup, until, .. } = scenario;
-    let Weather { delay, loss_ppm, duplicate_ppm, .. } = Weather::default();
+    let LinkConditions { delay, loss_ppm, duplicate_ppm, .. } = LinkConditions::default();
     let calm = LinkChange {
         delay: Some(delay),
         loss_ppm: Some(loss_ppm),
@@ -232,7 +232,7 @@ pub fn sessions(entry: &'static Entry, seed: u64) -> Scenario {
     let params = fuzz.params(None);
     let names = NodeNames { servers: params.servers, clients: params.clients };
     let until = fuzz.sessions(names);
-    fuzz.finish(params, seed, (Weather::default(), entry.client_rules()), until)
+    fuzz.finish(params, seed, (LinkConditions::default(), entry.client_rules()), until)
 }
 
 /// The words of a random operation. Only for services that have any.
@@ -259,7 +259,7 @@ impl Fuzz {
         self,
         params: Params,
         seed: u64,
-        (network, clients): (Weather, ClientRules),
+        (network, clients): (LinkConditions, ClientRules),
         until: Time,
     ) -> Scenario {
         let mut script = self.script;
@@ -268,7 +268,7 @@ impl Fuzz {
             Faults::Any => network,
             Faults::Crashes => {
                 script.retain(|scheduled| is_crash_or_request(&scheduled.action));
-                Weather::default()
+                LinkConditions::default()
             }
         };
         for scheduled in &mut script {
@@ -343,7 +343,7 @@ impl Fuzz {
         params
     }
 
-    fn weather(&mut self, hostile: bool) -> Weather {
+    fn conditions(&mut self, hostile: bool) -> LinkConditions {
         let lo = self.ms(1, 10);
         let delay = match self.below(4) {
             0 => Delay::Tail { base: lo, mean: self.ms(1, 30) },
@@ -356,7 +356,7 @@ impl Fuzz {
         };
         let loss_ppm = share(500_000, if hostile { 50 } else { 250 });
         let duplicate_ppm = share(400_000, 200);
-        Weather { delay, loss_ppm, duplicate_ppm, fifo: self.rng.chance(200_000) }
+        LinkConditions { delay, loss_ppm, duplicate_ppm, fifo: self.rng.chance(200_000) }
     }
 
     fn client_rules(&mut self) -> ClientRules {

@@ -187,14 +187,14 @@ impl Scenario {
     /// default, the last caption but one, shortly before the conclusion.
     pub fn highlight(&self) -> (Time, &str) {
         if let Some(at) = self.poster {
-            return (at, self.said_at(at).map_or("", |say| &say.text));
+            return (at, self.caption_at(at).map_or("", |say| &say.text));
         }
         let found = self.says.iter().rev().nth(1).or(self.says.last());
         found.map_or((self.until / 2, ""), |say| (say.at, say.text.as_str()))
     }
 
     /// Returns the caption at that time: the last one at or before it.
-    pub fn said_at(&self, time: Time) -> Option<&Say> {
+    pub fn caption_at(&self, time: Time) -> Option<&Say> {
         let after = self.says.partition_point(|say| say.at <= time);
         after.checked_sub(1).map(|place| &self.says[place])
     }

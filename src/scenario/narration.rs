@@ -32,11 +32,11 @@ const HORIZON: Time = 1_000_000;
 /// ... or up to the end, if that is not further away.
 const LAST: Time = 5_000_000;
 /// At most this many events are looked at to choose a pace.
-const MOST_AHEAD: u64 = 5_000;
+const MAX_AHEAD: u64 = 5_000;
 /// The number of events between two calls of `enough`.
 const AHEAD_AT_ONCE: u64 = 10;
 /// At most this many messages on their way are looked at.
-const MOST_FLIGHTS: usize = 1_000;
+const MAX_FLIGHTS: usize = 1_000;
 
 /// Returns how long a reader needs for `text`, in milliseconds.
 pub fn reading_time(text: &str) -> u32 {
@@ -75,14 +75,14 @@ struct Travel {
 /// until `enough` is true.
 fn travels(run: &dyn Session, until: Time, enough: &dyn Fn() -> bool) -> Vec<Travel> {
     let mut list: Vec<Travel> = run
-        .oldest_flights(MOST_FLIGHTS)
+        .oldest_flights(MAX_FLIGHTS)
         .iter()
         .filter_map(|flight| Some((flight.sent_at, flight.due_at.filter(|_| !flight.held)?)))
         .map(|(sent, due)| Travel { sent, due, new: true })
         .collect();
     let mut ahead = run.fork();
     let first = ahead.step_count() + 1;
-    let mut left = MOST_AHEAD;
+    let mut left = MAX_AHEAD;
     while left > 0 && !enough() && ahead.run_to(until, AHEAD_AT_ONCE) >= AHEAD_AT_ONCE {
         left -= AHEAD_AT_ONCE;
     }
@@ -242,7 +242,7 @@ impl Narrator {
     }
 
     /// Goes on from the present moment: the caption is read, or the run has changed.
-    pub fn go_on(&mut self) {
+    pub fn resume(&mut self) {
         self.phase = Phase::Ready;
     }
 

@@ -3,7 +3,7 @@
 //! Any text gives a document, and either a scenario or at least one error. Time and memory are
 //! proportional to the length of the text.
 
-use super::action::{Known, VERBS, action_words, read_action, read_rule, read_weather};
+use super::action::{ActionContext, VERBS, action_words, read_action, read_conditions, read_rule};
 use super::cursor::{Cursor, Read, looks_like_node, node_list, role_words};
 use super::diagnostic::{Diagnostic, Fault, one_of, quote, words_of};
 use super::document::Document;
@@ -16,7 +16,7 @@ use crate::order::{SortedMap, sort_by_key};
 use crate::protocols::{self, CATALOG, Entry};
 use crate::sim::action::{Action, Moment, Scheduled, Target};
 use crate::sim::info::{Count, Info, Params, StagePart};
-use crate::sim::session::{ClientRules, Session, Setup, Watch, Weather};
+use crate::sim::session::{ClientRules, LinkConditions, Session, Setup, Watch};
 use crate::view::{NodeId, NodeNames, Span, Time, Value};
 
 /// The first words of lines, apart from protocols and actions.
@@ -141,7 +141,7 @@ struct Reader {
     /// The name of the current run, with its line.
     name: Option<(u32, String)>,
     seed: u64,
-    network: Weather,
+    network: LinkConditions,
     clients: ClientRules,
     manual: bool,
     flaws: Vec<bool>,
@@ -170,7 +170,7 @@ impl Reader {
         };
         let known = entry.zip(params.as_ref()).map(|(entry, params)| {
             let names = NodeNames { servers: params.servers, clients: params.clients };
-            Known { entry, names }
+            ActionContext { entry, names }
         });
         if let Some(entry) = entry {
             self.flaws = vec![false; entry.info.flaws.len()];
@@ -274,7 +274,7 @@ impl Reader {
         &mut self,
         cursor: &mut Cursor<'_>,
         entry: Option<&'static Entry>,
-        known: Option<Known>,
+        known: Option<ActionContext>,
     ) -> Read<()> {
         let Some(first) = cursor.peek() else { return Ok(()) };
         let word: &str = if first.quoted { "" } else { &first.text };
@@ -311,7 +311,7 @@ impl Reader {
         cursor: &mut Cursor<'_>,
         lane: usize,
         entry: Option<&'static Entry>,
-        known: Option<Known>,
+        known: Option<ActionContext>,
     ) -> Read<()> {
         let token = cursor.take();
         if let (Some(token), false) = (token, self.paired) {
@@ -335,7 +335,12 @@ impl Reader {
     }
 
     /// Parses a line that names nodes. Without the protocol's line, the nodes are unknown.
-    fn line_of_run(&mut self, cursor: &mut Cursor<'_>, word: &str, known: Known) -> Read<()> {
+    fn line_of_run(
+        &mut self,
+        cursor: &mut Cursor<'_>,
+        word: &str,
+        known: ActionContext,
+    ) -> Read<()> {
         match word {
             "clients" => self.clients(cursor, known),
             "given" => self.given(cursor, known),
@@ -348,7 +353,7 @@ impl Reader {
     }
 
     /// The words that may begin a line here, given the lines before it.
-    fn starts(&self, known: Option<Known>) -> Vec<String> {
+    fn starts(&self, known: Option<ActionContext>) -> Vec<String> {
         let free = |word: &str| {
             self.seen.get(word).is_none()
                 && !(word == "beside" && self.manual)
@@ -509,11 +514,11 @@ impl Reader {
     fn network(&mut self, cursor: &mut Cursor<'_>) -> Read<()> {
         self.once(cursor, "network")?;
         cursor.take();
-        self.network = read_weather(cursor)?;
+        self.network = read_conditions(cursor)?;
         cursor.finish()
     }
 
-    fn clients(&mut self, cursor: &mut Cursor<'_>, known: Known) -> Read<()> {
+    fn clients(&mut self, cursor: &mut Cursor<'_>, known: ActionContext) -> Read<()> {
         self.once(cursor, "clients")?;
         let token = cursor.take();
         if let (Some(token), 0) = (token, known.names.clients) {
@@ -527,7 +532,7 @@ impl Reader {
         cursor.finish()
     }
 
-    fn given(&mut self, cursor: &mut Cursor<'_>, known: Known) -> Read<()> {
+    fn given(&mut self, cursor: &mut Cursor<'_>, known: ActionContext) -> Read<()> {
         cursor.take();
         let token = cursor.peek();
         let server = |word: &str| known.names.find(word).is_some_and(|n| !known.names.is_client(n));
@@ -543,7 +548,7 @@ impl Reader {
         Ok(())
     }
 
-    fn at(&mut self, cursor: &mut Cursor<'_>, known: Known) -> Read<()> {
+    fn at(&mut self, cursor: &mut Cursor<'_>, known: ActionContext) -> Read<()> {
         cursor.take();
         let token = cursor.word(units::TIME_FORM)?;
         let moment = cursor.convert(token, units::TIME_FORM, units::read_moment)?;
@@ -551,7 +556,7 @@ impl Reader {
         self.schedule(cursor, moment, action)
     }
 
-    fn rule(&mut self, cursor: &mut Cursor<'_>, known: Known) -> Read<()> {
+    fn rule(&mut self, cursor: &mut Cursor<'_>, known: ActionContext) -> Read<()> {
         cursor.take();
         let token = cursor.word(units::TIME_FORM)?;
         let moment = cursor.convert(token, units::TIME_FORM, units::read_moment)?;
@@ -565,7 +570,7 @@ impl Reader {
         self.schedule(cursor, moment, action)
     }
 
-    fn bare_action(&mut self, cursor: &mut Cursor<'_>, known: Known) -> Read<()> {
+    fn bare_action(&mut self, cursor: &mut Cursor<'_>, known: ActionContext) -> Read<()> {
         if !self.manual {
             let Some(token) = cursor.peek() else { return Ok(()) };
             let message = format_args!("{} has no time", quote(&token.text));
@@ -586,7 +591,7 @@ impl Reader {
         Ok(())
     }
 
-    fn expect(&mut self, cursor: &mut Cursor<'_>, known: Known) -> Read<()> {
+    fn expect(&mut self, cursor: &mut Cursor<'_>, known: ActionContext) -> Read<()> {
         cursor.take();
         if self.expects.len() >= MAX_REMARKS {
             return Err(too_many(cursor, "`expect` lines", MAX_REMARKS));
@@ -807,7 +812,7 @@ fn clock_off(cursor: &Cursor<'_>) -> bool {
     matches!(cursor.rest(), [_, off, ..] if off.text == "off")
 }
 
-fn is_action(word: &str, known: Known) -> bool {
+fn is_action(word: &str, known: ActionContext) -> bool {
     let (info, names) = (known.info(), known.names);
     let told = !info.commands.is_empty();
     VERBS.contains(&word)

@@ -8,7 +8,7 @@ use super::units::show_change;
 use super::{LANES, Scenario, VERSION};
 use crate::sim::action::LinkChange;
 use crate::sim::info::Params;
-use crate::sim::session::{ClientRules, Weather};
+use crate::sim::session::{ClientRules, LinkConditions};
 use crate::view::Span;
 
 impl Scenario {
@@ -25,7 +25,7 @@ impl Scenario {
             beside.print_protocol(&mut out, "beside ");
         }
         let _ = writeln!(out, "seed {}", setup.seed);
-        let _ = writeln!(out, "network{}", print_weather(&setup.network));
+        let _ = writeln!(out, "network{}", print_conditions(&setup.network));
         if names.clients > 0 && setup.clients != self.entry.client_rules() {
             let _ = writeln!(out, "clients{}", print_client_rules(&setup.clients));
         }
@@ -104,13 +104,13 @@ impl Scenario {
     }
 }
 
-fn print_weather(weather: &Weather) -> String {
+fn print_conditions(conditions: &LinkConditions) -> String {
     let lossy = |ppm: u32| (ppm > 0).then_some(ppm);
     let change = LinkChange {
-        delay: Some(weather.delay),
-        loss_ppm: lossy(weather.loss_ppm),
-        duplicate_ppm: lossy(weather.duplicate_ppm),
-        fifo: weather.fifo.then_some(true),
+        delay: Some(conditions.delay),
+        loss_ppm: lossy(conditions.loss_ppm),
+        duplicate_ppm: lossy(conditions.duplicate_ppm),
+        fifo: conditions.fifo.then_some(true),
     };
     show_change(&change)
 }

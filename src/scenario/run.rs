@@ -142,7 +142,7 @@ impl Runner {
         if next.is_none() {
             return false;
         }
-        if let Err(why) = may_go_on(&mut *self.session) {
+        if let Err(why) = check_limits(&mut *self.session) {
             self.stopped = Some(why);
             return false;
         }
@@ -335,7 +335,7 @@ fn violation(verdict: &Verdict) -> Option<String> {
 }
 
 /// Returns an error that names the limit if a run has reached one.
-pub fn may_go_on(session: &mut dyn Session) -> Result<(), &'static str> {
+pub fn check_limits(session: &mut dyn Session) -> Result<(), &'static str> {
     if session.step_count() >= MAX_EVENTS {
         return Err("it has too many events");
     }
@@ -349,7 +349,7 @@ const AT_ONCE: u64 = 64;
 pub fn advance(session: &mut dyn Session, until: Time) -> Result<(), &'static str> {
     // Two runs side by side may go a few events further.
     while session.run_to(until, AT_ONCE) >= AT_ONCE {
-        may_go_on(session)?;
+        check_limits(session)?;
     }
     Ok(())
 }

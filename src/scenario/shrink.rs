@@ -2,13 +2,13 @@
 //! as the run violates the same property.
 
 use super::Scenario;
-use super::fuzz::{Breach, judge};
+use super::fuzz::{Violation, judge};
 use super::limits::AFTER_LAST;
 use crate::check::turns::{end_turn, finish};
 use crate::order::sort_by_key;
 use crate::sim::action::{Action, MessageRef, Rule, Scheduled, Target};
 use crate::sim::info::Params;
-use crate::sim::session::Weather;
+use crate::sim::session::LinkConditions;
 use crate::view::{MILLISECOND, NodeId};
 
 /// How many runs the shrinking of one counterexample may take.
@@ -19,14 +19,14 @@ const SHORT_RUN: usize = 6;
 const MAX_PAIRED: usize = 20;
 
 /// Shrinks a scenario that violates a property. The result violates the same one.
-pub fn shrink(scenario: &Scenario, breach: &Breach) -> (Scenario, Breach) {
-    finish(shrink_in_turns(scenario, breach))
+pub fn shrink(scenario: &Scenario, violation: &Violation) -> (Scenario, Violation) {
+    finish(shrink_in_turns(scenario, violation))
 }
 
 /// The same as an async function that yields between runs.
-pub async fn shrink_in_turns(scenario: &Scenario, breach: &Breach) -> (Scenario, Breach) {
-    let mut shrinker = Shrinker { best: scenario.clone(), breach: breach.clone(), runs: 0 };
-    shrinker.end_at_breach().await;
+pub async fn shrink_in_turns(scenario: &Scenario, violation: &Violation) -> (Scenario, Violation) {
+    let mut shrinker = Shrinker { best: scenario.clone(), violation: violation.clone(), runs: 0 };
+    shrinker.end_at_violation().await;
     loop {
         let before = shrinker.size();
         shrinker.remove_runs(None).await;
@@ -43,12 +43,12 @@ pub async fn shrink_in_turns(scenario: &Scenario, breach: &Breach) -> (Scenario,
     shrinker.rounder_times().await;
     shrinker.remove_runs(None).await;
     shrinker.round_end();
-    (shrinker.best, shrinker.breach)
+    (shrinker.best, shrinker.violation)
 }
 
 struct Shrinker {
     best: Scenario,
-    breach: Breach,
+    violation: Violation,
     runs: u32,
 }
 
@@ -65,11 +65,11 @@ impl Shrinker {
         self.runs += 1;
         let Ok(found) = judge(&candidate) else { return false };
         end_turn().await;
-        match found.breach {
-            Some(breach) if breach.kind == self.breach.kind => {
-                candidate.until = candidate.until.min(breach.at);
+        match found.violation {
+            Some(violation) if violation.kind == self.violation.kind => {
+                candidate.until = candidate.until.min(violation.at);
                 candidate.setup.script.retain(|line| line.moment.at <= candidate.until);
-                self.breach = breach;
+                self.violation = violation;
                 self.best = candidate;
                 true
             }
@@ -83,8 +83,8 @@ impl Shrinker {
         self.attempt(candidate).await
     }
 
-    async fn end_at_breach(&mut self) {
-        let end = self.breach.at;
+    async fn end_at_violation(&mut self) {
+        let end = self.violation.at;
         self.attempt_with(|candidate| candidate.until = end).await;
     }
 
@@ -177,17 +177,17 @@ impl Shrinker {
             }
         }
         let network = self.best.setup.network;
-        let plain = Weather::default();
+        let plain = LinkConditions::default();
         let simpler = [
-            Weather { loss_ppm: 0, duplicate_ppm: 0, ..network },
-            Weather { loss_ppm: 0, ..network },
-            Weather { duplicate_ppm: 0, ..network },
-            Weather { fifo: false, ..self.best.setup.network },
+            LinkConditions { loss_ppm: 0, duplicate_ppm: 0, ..network },
+            LinkConditions { loss_ppm: 0, ..network },
+            LinkConditions { duplicate_ppm: 0, ..network },
+            LinkConditions { fifo: false, ..self.best.setup.network },
             plain,
         ];
-        for weather in simpler {
-            if self.best.setup.network != weather && self.best.setup.network != plain {
-                self.attempt_with(|candidate| candidate.setup.network = weather).await;
+        for conditions in simpler {
+            if self.best.setup.network != conditions && self.best.setup.network != plain {
+                self.attempt_with(|candidate| candidate.setup.network = conditions).await;
             }
         }
         let plain = self.best.entry.client_rules();
@@ -216,7 +216,7 @@ impl Shrinker {
     /// The run ends a little after the breach, at a round time.
     fn round_end(&mut self) {
         let step = 100 * MILLISECOND;
-        let end = (self.breach.at.div_ceil(step) * step).max(step);
+        let end = (self.violation.at.div_ceil(step) * step).max(step);
         let late = |line: &Scheduled| super::parse::last_time(line);
         let last = self.best.setup.script.iter().map(late).max().unwrap_or(0);
         self.best.until = if last > end { last + AFTER_LAST } else { end };

@@ -10,11 +10,15 @@ use crate::view::{NodeNames, SECOND};
 /// Returns an event in one line: its number, its time, what happened, what it sent and reported.
 pub fn line(event: &Event, names: NodeNames, info: &Info) -> String {
     let (seconds, us) = (event.at / SECOND, event.at % SECOND);
-    format!("{:>5} {seconds:>3}.{us:06}s  {}", event.step, tale(event, names, info))
+    format!(
+        "{:>5} {seconds:>3}.{us:06}s  {}",
+        event.step,
+        describe_with_effects(event, names, info)
+    )
 }
 
 /// Returns what happened, and what the event sent and reported.
-pub fn tale(event: &Event, names: NodeNames, info: &Info) -> String {
+pub fn describe_with_effects(event: &Event, names: NodeNames, info: &Info) -> String {
     let mut out = what(event, names);
     for note in &event.notes {
         let _ = match note.text.is_empty() {
@@ -55,10 +59,10 @@ pub fn what(event: &Event, names: NodeNames) -> String {
         }
         EventKind::Timer(timer) => format!("{node} timer {timer}"),
         EventKind::Wake => format!("{node} goes on"),
-        EventKind::Action { action, void: None } => {
+        EventKind::Action { action, no_effect: None } => {
             format!("! {}", print_action(action, names))
         }
-        EventKind::Action { action, void: Some(why) } => {
+        EventKind::Action { action, no_effect: Some(why) } => {
             format!("! {} (no effect: {why})", print_action(action, names))
         }
     }

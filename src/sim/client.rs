@@ -101,9 +101,9 @@ struct Attempt {
 }
 
 /// An event at a client.
-pub enum Happening {
+pub enum ClientEvent {
     /// A new operation, and the server that it is sent to first, if the protocol names one.
-    Told(Rc<str>, Option<NodeId>),
+    Submit(Rc<str>, Option<NodeId>),
     /// An answer from a server to the request with that serial number.
     Reply(NodeId, u64, Answer<Rc<str>>),
     /// One of its timers fires.
@@ -115,7 +115,7 @@ pub type When = (Time, u64);
 
 /// An effect that a client requests from the kernel.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Wish {
+pub enum ClientEffect {
     /// Send a request to a server: its serial number, and the index of the call.
     Send(NodeId, u64, u64),
     /// Set one of its timers.
@@ -154,18 +154,24 @@ impl Client {
     }
 
     /// Handles an event.
-    pub fn act(&mut self, what: Happening, when: When, wishes: &mut Vec<Wish>) {
+    pub fn act(&mut self, what: ClientEvent, when: When, effects: &mut Vec<ClientEffect>) {
         match what {
-            Happening::Told(op, first) => self.ask(op, first, when, wishes),
-            Happening::Reply(from, number, answer) => {
-                self.on_reply(from, number, answer, when, wishes);
+            ClientEvent::Submit(op, first) => self.submit(op, first, when, effects),
+            ClientEvent::Reply(from, number, answer) => {
+                self.on_reply(from, number, answer, when, effects);
             }
-            Happening::Timer(timer) => self.on_timer(timer, when, wishes),
+            ClientEvent::Timer(timer) => self.on_timer(timer, when, effects),
         }
     }
 
     /// Adds an operation. The client starts it when all earlier calls have ended.
-    fn ask(&mut self, op: Rc<str>, first: Option<NodeId>, when: When, wishes: &mut Vec<Wish>) {
+    fn submit(
+        &mut self,
+        op: Rc<str>,
+        first: Option<NodeId>,
+        when: When,
+        effects: &mut Vec<ClientEffect>,
+    ) {
         self.calls.push(CallRecord {
             op,
             first,
@@ -174,7 +180,7 @@ impl Client {
             attempts: 0,
             ending: Ending::Open,
         });
-        self.go_on(when, wishes);
+        self.start_next_call(when, effects);
     }
 
     /// Handles an answer.
@@ -184,7 +190,7 @@ impl Client {
         number: u64,
         answer: Answer<Rc<str>>,
         when: When,
-        wishes: &mut Vec<Wish>,
+        effects: &mut Vec<ClientEffect>,
     ) {
         let asked = self.server();
         let Some(current) = &mut self.current else { return };
@@ -193,36 +199,36 @@ impl Client {
         }
         match answer {
             Answer::Done(out) => {
-                self.turn_to(from);
-                self.end(Ending::Done(out, when.0, when.1), when, wishes);
+                self.switch_server(from);
+                self.end(Ending::Done(out, when.0, when.1), when, effects);
             }
-            Answer::Refused(why) => self.end(Ending::Refused(why, when.0), when, wishes),
+            Answer::Refused(why) => self.end(Ending::Refused(why, when.0), when, effects),
             Answer::Redirect(_) if number != current.number || from != asked => {}
             Answer::Redirect(Some(to)) if to != from && current.redirections < self.servers => {
                 current.redirections += 1;
-                self.turn_to(to);
-                self.send(when, wishes);
+                self.switch_server(to);
+                self.send(when, effects);
             }
             Answer::Redirect(_) => {
-                self.turn_to(self.after(from));
-                wishes.push(Wish::CancelTimer(TIMEOUT));
-                wishes.push(Wish::SetTimer(BACKOFF, self.rules.backoff));
+                self.switch_server(self.after(from));
+                effects.push(ClientEffect::CancelTimer(TIMEOUT));
+                effects.push(ClientEffect::SetTimer(BACKOFF, self.rules.backoff));
             }
         }
     }
 
     /// Handles a timer.
-    fn on_timer(&mut self, timer: TimerTag, when: When, wishes: &mut Vec<Wish>) {
+    fn on_timer(&mut self, timer: TimerTag, when: When, effects: &mut Vec<ClientEffect>) {
         let Some(current) = &mut self.current else { return };
         if timer == TIMEOUT && !self.rules.retry {
             self.next_number += self.gap;
-            return self.end(Ending::Unknown(when.0), when, wishes);
+            return self.end(Ending::Unknown(when.0), when, effects);
         }
         current.redirections = 0;
         if timer == TIMEOUT {
-            self.turn_to(self.after(self.server()));
+            self.switch_server(self.after(self.server()));
         }
-        self.send(when, wishes);
+        self.send(when, effects);
     }
 
     /// The client's state for display.
@@ -276,7 +282,7 @@ impl Client {
     }
 
     /// The call that it waits for, if any.
-    pub fn asking(&self) -> Option<u64> {
+    pub fn pending_call(&self) -> Option<u64> {
         self.current.as_ref().map(|current| current.call)
     }
 
@@ -297,7 +303,7 @@ impl Client {
         self.current.hash(digest);
     }
 
-    fn go_on(&mut self, when: When, wishes: &mut Vec<Wish>) {
+    fn start_next_call(&mut self, when: When, effects: &mut Vec<ClientEffect>) {
         if self.current.is_some() {
             return;
         }
@@ -308,11 +314,11 @@ impl Client {
             let aside = self.calls.get(call).and_then(|call| call.first);
             self.current =
                 Some(Attempt { call, aside, number, first_number: number, redirections: 0 });
-            self.send(when, wishes);
+            self.send(when, effects);
         }
     }
 
-    fn send(&mut self, when: When, wishes: &mut Vec<Wish>) {
+    fn send(&mut self, when: When, effects: &mut Vec<ClientEffect>) {
         let Some(current) = &mut self.current else { return };
         let Some(call) = self.calls.get_mut(current.call) else { return };
         if call.attempts == 0 || !self.rules.key {
@@ -323,13 +329,13 @@ impl Client {
             (call.called_at, call.called_step) = when;
         }
         call.attempts += 1;
-        wishes.push(Wish::CancelTimer(BACKOFF));
-        wishes.push(Wish::SetTimer(TIMEOUT, self.rules.timeout));
+        effects.push(ClientEffect::CancelTimer(BACKOFF));
+        effects.push(ClientEffect::SetTimer(TIMEOUT, self.rules.timeout));
         let (number, call) = (current.number, current.call);
-        wishes.push(Wish::Send(self.server(), number, call));
+        effects.push(ClientEffect::Send(self.server(), number, call));
     }
 
-    fn end(&mut self, ending: Ending, when: When, wishes: &mut Vec<Wish>) {
+    fn end(&mut self, ending: Ending, when: When, effects: &mut Vec<ClientEffect>) {
         if let Ending::Done(out, ..) = &ending {
             self.answered += 1;
             self.answer = Some(out.clone());
@@ -339,9 +345,9 @@ impl Client {
             call.ending = ending;
             self.ended += 1;
         }
-        wishes.push(Wish::CancelTimer(TIMEOUT));
-        wishes.push(Wish::CancelTimer(BACKOFF));
-        self.go_on(when, wishes);
+        effects.push(ClientEffect::CancelTimer(TIMEOUT));
+        effects.push(ClientEffect::CancelTimer(BACKOFF));
+        self.start_next_call(when, effects);
     }
 
     /// The server that it currently asks.
@@ -351,7 +357,7 @@ impl Client {
 
     /// Sends further attempts to another server. If the protocol named a server for the call, other
     /// calls are not affected.
-    fn turn_to(&mut self, server: NodeId) {
+    fn switch_server(&mut self, server: NodeId) {
         match &mut self.current {
             Some(Attempt { aside: Some(asked), .. }) => *asked = server,
             _ => self.target = server,

@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use super::chunks::Chunks;
-use super::client::{Client, Happening, When, Wish};
+use super::client::{Client, ClientEffect, ClientEvent, When};
 use super::digest::Digest;
 use super::judge::{self, Caller};
 use super::protocol::{Answer, Request, TimerTag, Token};
@@ -17,7 +17,7 @@ use crate::service::{Consistency, Service, workload};
 use crate::view::{Field, MessageView, NodeId, NodeNames, NodeView, Value};
 
 /// The clients without the types of their service.
-pub trait Callers {
+pub trait AnyClients {
     /// Checks that these words are an operation.
     fn check_op(&self, op: &[&str]) -> Result<(), String>;
 
@@ -38,7 +38,7 @@ pub trait Callers {
         &self,
         promise: Consistency,
         names: NodeNames,
-        calm: Option<judge::Calm>,
+        fault_free: Option<judge::FaultFree>,
         limits: Limits,
     ) -> Work<Judgement>;
 }
@@ -65,18 +65,18 @@ impl<S: Service> Clients<S> {
 
     /// Adds an operation to a client, and the server that it is sent to first, if the protocol
     /// names one.
-    pub fn ask(
+    pub fn submit(
         &mut self,
         place: usize,
         (op, first): (S::Op, Option<NodeId>),
         when: When,
-        wishes: &mut Vec<Wish>,
+        effects: &mut Vec<ClientEffect>,
     ) {
         let caller = Rc::make_mut(&mut self.0[place]);
         let told = S::print_op(&op).into();
         caller.ops.push(op);
         caller.outs.push(None);
-        caller.client.act(Happening::Told(told, first), when, wishes);
+        caller.client.act(ClientEvent::Submit(told, first), when, effects);
     }
 
     /// Handles an answer. Returns true if it ended a call.
@@ -86,7 +86,7 @@ impl<S: Service> Clients<S> {
         (from, number): (NodeId, u64),
         answer: Answer<S::Out>,
         when: When,
-        wishes: &mut Vec<Wish>,
+        effects: &mut Vec<ClientEffect>,
     ) -> bool {
         let caller = Rc::make_mut(&mut self.0[place]);
         let (told, out) = match answer {
@@ -94,9 +94,9 @@ impl<S: Service> Clients<S> {
             Answer::Redirect(to) => (Answer::Redirect(to), None),
             Answer::Refused(why) => (Answer::Refused(why), None),
         };
-        let asked = caller.client.asking();
+        let asked = caller.client.pending_call();
         let ended = caller.client.ended();
-        caller.client.act(Happening::Reply(from, number, told), when, wishes);
+        caller.client.act(ClientEvent::Reply(from, number, told), when, effects);
         let ends = caller.client.ended() != ended;
         if let (true, Some(call)) = (ends, asked)
             && let Some(place) = caller.outs.get_mut(call)
@@ -117,8 +117,14 @@ impl<S: Service> Clients<S> {
     }
 
     /// Handles a client's timer.
-    pub fn fire(&mut self, place: usize, timer: TimerTag, when: When, wishes: &mut Vec<Wish>) {
-        Rc::make_mut(&mut self.0[place]).client.act(Happening::Timer(timer), when, wishes);
+    pub fn fire(
+        &mut self,
+        place: usize,
+        timer: TimerTag,
+        when: When,
+        effects: &mut Vec<ClientEffect>,
+    ) {
+        Rc::make_mut(&mut self.0[place]).client.act(ClientEvent::Timer(timer), when, effects);
     }
 
     /// Returns a request that a client sends.
@@ -145,7 +151,7 @@ impl<S: Service> Clients<S> {
     }
 }
 
-impl<S: Service> Callers for Clients<S> {
+impl<S: Service> AnyClients for Clients<S> {
     fn check_op(&self, op: &[&str]) -> Result<(), String> {
         match workload(op) {
             Ok(None) => S::parse(op).map(drop).map_err(|error| error.message),
@@ -158,7 +164,7 @@ impl<S: Service> Callers for Clients<S> {
     }
 
     fn is_idle(&self, place: usize) -> bool {
-        self.0[place].client.asking().is_none()
+        self.0[place].client.pending_call().is_none()
     }
 
     fn calls(&self) -> Vec<Call> {
@@ -174,10 +180,10 @@ impl<S: Service> Callers for Clients<S> {
         &self,
         promise: Consistency,
         names: NodeNames,
-        calm: Option<judge::Calm>,
+        fault_free: Option<judge::FaultFree>,
         limits: Limits,
     ) -> Work<Judgement> {
-        judge::judge(self.0.clone(), promise, names, calm, limits)
+        judge::judge(self.0.clone(), promise, names, fault_free, limits)
     }
 }
 

@@ -93,7 +93,7 @@ impl Cluster {
         if !up {
             return world.core.lose(slot, LossReason::Down);
         }
-        world.core.land(slot);
+        world.core.remove_flight(slot);
         world.tick(to, Some(slot));
         self.engine.receive(world, slot, (from, to), record);
     }

@@ -9,7 +9,7 @@ use super::clock::Clock;
 use super::network::{LossReason, Network};
 use super::queue::{Due, Entry, MAX_SLOTS, Queue};
 use super::rng::{Rng, Stream};
-use super::setup::Weather;
+use super::setup::LinkConditions;
 use crate::view::{MessageName, NodeId, NodeNames, Time};
 
 /// The kind of a client's request, after all kinds of the protocol.
@@ -36,7 +36,7 @@ const LOSSES_KEPT: usize = 256;
 
 /// How many messages can be in flight at once. Further ones are lost, as in a real network with
 /// full buffers, so that slow links and fast timers cannot fill the memory.
-pub const MOST_IN_FLIGHT: usize = 1 << 16;
+pub const MAX_IN_FLIGHT: usize = 1 << 16;
 
 /// The due time of something that only an action can bring about.
 pub const NEVER: Time = Time::MAX;
@@ -59,7 +59,7 @@ pub struct Core {
     /// The links.
     pub network: Network,
     /// The latest lost messages, oldest first.
-    pub losses: VecDeque<Casualty>,
+    pub losses: VecDeque<LostFlight>,
     /// Timers that an intervention has fired but that have not been handled yet, with their times.
     pub by_hand: Vec<(NodeId, TimerTag, Time)>,
     manual: bool,
@@ -139,7 +139,7 @@ pub struct FlightCore {
 
 /// A lost message. Its slot still holds the contents.
 #[derive(Clone, Copy, Debug)]
-pub struct Casualty {
+pub struct LostFlight {
     /// Its slot, which is not reused as long as the loss is remembered.
     pub slot: u32,
     /// When it was lost.
@@ -163,7 +163,7 @@ pub enum Ready {
 
 /// The result of sending a message.
 #[derive(Clone, Copy, Debug)]
-pub struct Launch {
+pub struct SendResult {
     /// Its name.
     pub name: MessageName,
     /// When it arrives, or would have.
@@ -178,7 +178,13 @@ pub struct Launch {
 
 impl Core {
     /// Returns the state at time zero. `timers` is the maximum per node.
-    pub fn new(names: NodeNames, seed: u64, weather: Weather, manual: bool, timers: usize) -> Core {
+    pub fn new(
+        names: NodeNames,
+        seed: u64,
+        conditions: LinkConditions,
+        manual: bool,
+        timers: usize,
+    ) -> Core {
         let node = |id: NodeId| NodeCore {
             paused: false,
             clock: Clock::default(),
@@ -196,7 +202,7 @@ impl Core {
             steps: 0,
             up: vec![true; (names.servers + names.clients) as usize].into(),
             nodes: names.all().map(node).collect(),
-            network: Network::new(names, seed, weather),
+            network: Network::new(names, seed, conditions),
             losses: VecDeque::new(),
             by_hand: Vec::new(),
             manual,
@@ -410,20 +416,20 @@ impl Core {
     // --- messages -------------------------------------------------------------------------
 
     /// Sends a message. The caller stores its contents in the returned slots.
-    pub fn launch(&mut self, from: NodeId, to: NodeId, kind: u8) -> Launch {
-        let mut fate = self.network.decide(from, to, kind, self.now);
-        let room = MOST_IN_FLIGHT.saturating_sub(self.in_flight());
-        if fate.lost.is_none() && room == 0 {
-            fate.lost = Some(LossReason::Full);
+    pub fn send(&mut self, from: NodeId, to: NodeId, kind: u8) -> SendResult {
+        let mut delivery = self.network.decide(from, to, kind, self.now);
+        let room = MAX_IN_FLIGHT.saturating_sub(self.in_flight());
+        if delivery.lost.is_none() && room == 0 {
+            delivery.lost = Some(LossReason::Full);
             self.network.link_mut(from, to).lost += 1;
         }
-        fate.copy_due_at = fate.copy_due_at.filter(|_| room > 1);
+        delivery.copy_due_at = delivery.copy_due_at.filter(|_| room > 1);
         let sender = &mut self.nodes[from.index()];
         sender.sent += 1;
         let name = MessageName { from, number: sender.sent, copy: 1 };
         let (due_at, copy_due_at) = match self.manual {
-            true => (NEVER, fate.copy_due_at.map(|_| NEVER)),
-            false => (fate.due_at, fate.copy_due_at),
+            true => (NEVER, delivery.copy_due_at.map(|_| NEVER)),
+            false => (delivery.due_at, delivery.copy_due_at),
         };
         let mut flight = FlightCore {
             name,
@@ -436,14 +442,20 @@ impl Core {
             let_through: false,
             copies: 1 + u32::from(copy_due_at.is_some()),
             order: 0,
-            live: fate.lost.is_none(),
+            live: delivery.lost.is_none(),
         };
-        if let Some(why) = fate.lost {
-            flight.due_at = fate.due_at;
+        if let Some(why) = delivery.lost {
+            flight.due_at = delivery.due_at;
             let slot = self.put(flight);
-            let lost_at = self.now + (fate.due_at - self.now) / 2;
-            self.bury(Casualty { slot, lost_at, lost_step: self.steps, why });
-            return Launch { name, due_at: fate.due_at, lost: fate.lost, slot, copy: None };
+            let lost_at = self.now + (delivery.due_at - self.now) / 2;
+            self.bury(LostFlight { slot, lost_at, lost_step: self.steps, why });
+            return SendResult {
+                name,
+                due_at: delivery.due_at,
+                lost: delivery.lost,
+                slot,
+                copy: None,
+            };
         }
         let twin = copy_due_at.map(|due_at| {
             let name = MessageName { copy: 2, ..name };
@@ -451,7 +463,7 @@ impl Core {
         });
         let slot = self.put(flight);
         let copy = twin.map(|twin| self.put(twin));
-        Launch { name, due_at, lost: None, slot, copy }
+        SendResult { name, due_at, lost: None, slot, copy }
     }
 
     /// Returns the number of messages in flight.
@@ -481,7 +493,7 @@ impl Core {
 
     /// Removes a message that has arrived.
     #[inline(always)]
-    pub fn land(&mut self, slot: u32) {
+    pub fn remove_flight(&mut self, slot: u32) {
         let flight = &mut self.flights[slot as usize];
         flight.live = false;
         self.network.link_mut(flight.name.from, flight.to).in_flight -= 1;
@@ -495,7 +507,7 @@ impl Core {
         let link = self.network.link_mut(flight.name.from, flight.to);
         link.in_flight -= 1;
         link.lost += 1;
-        self.bury(Casualty { slot, lost_at: self.now, lost_step: self.steps, why });
+        self.bury(LostFlight { slot, lost_at: self.now, lost_step: self.steps, why });
     }
 
     /// Duplicates a message in flight and returns the slot of the copy.
@@ -609,13 +621,13 @@ impl Core {
         slot
     }
 
-    fn bury(&mut self, casualty: Casualty) {
+    fn bury(&mut self, lost_flight: LostFlight) {
         if self.losses.len() == LOSSES_KEPT
             && let Some(oldest) = self.losses.pop_front()
         {
             self.free.push(oldest.slot);
         }
-        self.losses.push_back(casualty);
+        self.losses.push_back(lost_flight);
     }
 
     // --- nodes ----------------------------------------------------------------------------

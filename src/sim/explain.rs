@@ -48,7 +48,9 @@ pub fn step(event: &Event, info: &Info, names: NodeNames) -> Option<(Importance,
         return Some((note_importance(note, info)?, note.plain.clone()));
     }
     match &event.kind {
-        EventKind::Action { action, void: None } => Some((Importance::Turn, fault(action, names)?)),
+        EventKind::Action { action, no_effect: None } => {
+            Some((Importance::Turn, fault(action, names)?))
+        }
         _ => None,
     }
 }

@@ -1,7 +1,7 @@
 //! Applies actions to a cluster.
 //!
 //! An action that makes no sense at its time (the message has arrived, the node is already down) is
-//! *void*: it has no effect, and the trace says why. It is never an error, because a change of an
+//! skipped: it has no effect, and the trace says why. It is never an error, because a change of an
 //! earlier line of a scenario must not break all later ones.
 
 use super::action::{Action, Direction, MessageRef, Rule, Target};
@@ -13,7 +13,7 @@ use super::session::LossReason;
 use super::world::Record;
 use crate::view::{NodeId, Time};
 
-type Void = Result<(), String>;
+type ActionResult = Result<(), String>;
 
 /// Checks an action as far as that is possible in advance.
 pub fn check(cluster: &Cluster, action: &Action) -> Result<(), String> {
@@ -71,7 +71,7 @@ pub fn check(cluster: &Cluster, action: &Action) -> Result<(), String> {
     }
 }
 
-fn check_request(cluster: &Cluster, client: NodeId, op: &[String]) -> Void {
+fn check_request(cluster: &Cluster, client: NodeId, op: &[String]) -> ActionResult {
     let names = cluster.world.core.names;
     if !names.is_client(client) || client.0 >= names.servers + names.clients {
         return Err("only clients send requests".to_string());
@@ -80,7 +80,7 @@ fn check_request(cluster: &Cluster, client: NodeId, op: &[String]) -> Void {
     cluster.engine.callers().check_op(&words)
 }
 
-fn known_target(cluster: &Cluster, target: &Target) -> Void {
+fn known_target(cluster: &Cluster, target: &Target) -> ActionResult {
     let names = cluster.world.core.names;
     match target {
         Target::Node(node) if node.0 < names.servers + names.clients => Ok(()),
@@ -91,7 +91,7 @@ fn known_target(cluster: &Cluster, target: &Target) -> Void {
     }
 }
 
-fn known_kind(cluster: &Cluster, kind: Option<&str>) -> Void {
+fn known_kind(cluster: &Cluster, kind: Option<&str>) -> ActionResult {
     match kind {
         Some(kind) if cluster.world.kind_of(kind).is_none() => {
             Err(format!("there is no message `{kind}`"))
@@ -100,7 +100,7 @@ fn known_kind(cluster: &Cluster, kind: Option<&str>) -> Void {
     }
 }
 
-fn known_message(cluster: &Cluster, message: &MessageRef) -> Void {
+fn known_message(cluster: &Cluster, message: &MessageRef) -> ActionResult {
     let (from, to, kind) = match message {
         MessageRef::Named(name) => (name.from, name.from, None),
         MessageRef::Oldest { from, to, kind } => (*from, *to, kind.as_deref()),
@@ -114,8 +114,8 @@ fn role(cluster: &Cluster, word: &str) -> Option<&'static RoleInfo> {
     cluster.world.info.roles.iter().find(|role| role.id == word || role.plural == word)
 }
 
-/// Applies an action. The error says why it is void.
-pub fn perform(cluster: &mut Cluster, action: &Action, record: &mut Record) -> Void {
+/// Applies an action. The error says why it has no effect.
+pub fn perform(cluster: &mut Cluster, action: &Action, record: &mut Record) -> ActionResult {
     check(cluster, action)?;
     if record.on {
         record.marks.extend(match action {
@@ -127,7 +127,7 @@ pub fn perform(cluster: &mut Cluster, action: &Action, record: &mut Record) -> V
     }
     match action {
         Action::Request { client, op } => request(cluster, *client, op, record),
-        Action::Command { target, words } => tell(cluster, target, words, record),
+        Action::Command { target, words } => send_command(cluster, target, words, record),
         Action::Crash(target) => crash(cluster, target, record),
         Action::Restart(target) => restart(cluster, target, record),
         Action::Pause { target, length } => pause(cluster, target, *length, record),
@@ -260,11 +260,16 @@ fn single(nodes: &[NodeId]) -> Option<NodeId> {
     }
 }
 
-fn request(cluster: &mut Cluster, client: NodeId, op: &[String], record: &mut Record) -> Void {
+fn request(
+    cluster: &mut Cluster,
+    client: NodeId,
+    op: &[String],
+    record: &mut Record,
+) -> ActionResult {
     let words: Vec<&str> = op.iter().map(String::as_str).collect();
     record.node = Some(client);
     cluster.world.tick(client, None);
-    cluster.engine.ask(&mut cluster.world, client, &words, record)
+    cluster.engine.submit(&mut cluster.world, client, &words, record)
 }
 
 fn read_command(cluster: &Cluster, target: &Target, words: &[String]) -> Result<Command, String> {
@@ -281,7 +286,12 @@ fn read_command(cluster: &Cluster, target: &Target, words: &[String]) -> Result<
 }
 
 /// Sends a command to all nodes of a target. Crashed and paused nodes ignore it.
-fn tell(cluster: &mut Cluster, target: &Target, words: &[String], record: &mut Record) -> Void {
+fn send_command(
+    cluster: &mut Cluster,
+    target: &Target,
+    words: &[String],
+    record: &mut Record,
+) -> ActionResult {
     let nodes = resolve(cluster, target)?;
     record.node = single(&nodes);
     let mut why = None;
@@ -305,7 +315,7 @@ fn tell(cluster: &mut Cluster, target: &Target, words: &[String], record: &mut R
     why.filter(|_| !told).map_or(Ok(()), Err)
 }
 
-fn crash(cluster: &mut Cluster, target: &Target, record: &mut Record) -> Void {
+fn crash(cluster: &mut Cluster, target: &Target, record: &mut Record) -> ActionResult {
     let nodes = resolve(cluster, target)?;
     record.node = single(&nodes);
     let up: Vec<NodeId> =
@@ -317,7 +327,7 @@ fn crash(cluster: &mut Cluster, target: &Target, record: &mut Record) -> Void {
     Ok(())
 }
 
-fn restart(cluster: &mut Cluster, target: &Target, record: &mut Record) -> Void {
+fn restart(cluster: &mut Cluster, target: &Target, record: &mut Record) -> ActionResult {
     let nodes = resolve(cluster, target)?;
     record.node = single(&nodes);
     let down: Vec<NodeId> =
@@ -334,7 +344,7 @@ fn pause(
     target: &Target,
     length: Option<Time>,
     record: &mut Record,
-) -> Void {
+) -> ActionResult {
     let nodes = resolve(cluster, target)?;
     record.node = single(&nodes);
     let up: Vec<NodeId> =
@@ -349,7 +359,7 @@ fn pause(
     Ok(())
 }
 
-fn resume(cluster: &mut Cluster, target: &Target, record: &mut Record) -> Void {
+fn resume(cluster: &mut Cluster, target: &Target, record: &mut Record) -> ActionResult {
     let nodes = resolve(cluster, target)?;
     record.node = single(&nodes);
     let paused: Vec<NodeId> =
@@ -364,7 +374,7 @@ fn resume(cluster: &mut Cluster, target: &Target, record: &mut Record) -> Void {
     Ok(())
 }
 
-fn partition(cluster: &mut Cluster, sides: &[Vec<Target>]) -> Void {
+fn partition(cluster: &mut Cluster, sides: &[Vec<Target>]) -> ActionResult {
     let mut sided: Vec<(NodeId, usize)> = Vec::new();
     for (side, targets) in sides.iter().enumerate() {
         for target in targets {
@@ -410,7 +420,7 @@ fn on_links(
     b: &Target,
     way: Direction,
     change: impl Fn(&mut Cluster, NodeId, NodeId),
-) -> Void {
+) -> ActionResult {
     let (ones, others) = (resolve(cluster, a)?, resolve(cluster, b)?);
     for &from in &ones {
         for &to in others.iter().filter(|&&to| to != from) {
@@ -423,7 +433,7 @@ fn on_links(
     Ok(())
 }
 
-fn fire(cluster: &mut Cluster, target: &Target, timer: &str, record: &mut Record) -> Void {
+fn fire(cluster: &mut Cluster, target: &Target, timer: &str, record: &mut Record) -> ActionResult {
     let nodes = resolve(cluster, target)?;
     record.node = single(&nodes);
     let mut fired = false;
@@ -440,7 +450,7 @@ fn clock(
     target: &Target,
     (offset_us, drift_ppm): (Option<i64>, Option<i32>),
     record: &mut Record,
-) -> Void {
+) -> ActionResult {
     let nodes = resolve(cluster, target)?;
     record.node = single(&nodes);
     let now = cluster.world.core.now;
@@ -455,7 +465,7 @@ fn clock(
     Ok(())
 }
 
-fn add_rule(cluster: &mut Cluster, rule: &Rule) -> Void {
+fn add_rule(cluster: &mut Cluster, rule: &Rule) -> ActionResult {
     let mask = |nodes: Vec<NodeId>| nodes.iter().fold(0u64, |mask, node| mask | bit(*node));
     let from = mask(resolve(cluster, &rule.from)?);
     let to = mask(resolve(cluster, &rule.to)?);

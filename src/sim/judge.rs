@@ -13,7 +13,7 @@ use crate::view::{NodeNames, Span, Time};
 
 /// The end of the faults of a cluster that has none now.
 #[derive(Clone, Copy)]
-pub struct Calm {
+pub struct FaultFree {
     /// The time of the last fault.
     pub since: Time,
     /// After this time without a write or a fault, the protocol's copies should agree.
@@ -38,16 +38,16 @@ pub fn judge<S: Service>(
     clients: Box<[Rc<Caller<S>>]>,
     promise: Consistency,
     names: NodeNames,
-    calm: Option<Calm>,
+    fault_free: Option<FaultFree>,
     limits: Limits,
 ) -> Work<Judgement> {
     // Which checker the service needs is a constant, so the compiler leaves the other one out. It
     // would keep both if this were one `async fn`.
     match S::INFO.promise {
         _ if S::INFO.ops.is_empty() => Box::pin(async move { Judgement::of_nothing(promise) }),
-        Consistency::Linearizable => {
-            Box::pin(async move { operations(&sent(&clients), promise, names, calm, limits).await })
-        }
+        Consistency::Linearizable => Box::pin(async move {
+            operations(&sent(&clients), promise, names, fault_free, limits).await
+        }),
         _ => Box::pin(async move {
             let history = transactions(&sent(&clients), names);
             let report = isolation::judge_in_turns(&history, &limits).await;
@@ -92,7 +92,7 @@ async fn operations<S: Service>(
     calls: &Sent<'_, S>,
     promise: Consistency,
     names: NodeNames,
-    calm: Option<Calm>,
+    fault_free: Option<FaultFree>,
     limits: Limits,
 ) -> Judgement {
     let mut history = History::<S>::new();
@@ -130,8 +130,8 @@ async fn operations<S: Service>(
         Ending::Open => Time::MAX,
     });
     let written = written.max().unwrap_or(0);
-    if let Some(calm) = calm {
-        let quiet_from = calm.since.max(written).saturating_add(calm.recovery_time);
+    if let Some(fault_free) = fault_free {
+        let quiet_from = fault_free.since.max(written).saturating_add(fault_free.recovery_time);
         registers.settle(|place| calls[place].2.called_at >= quiet_from);
     }
     registers::judge(&history, &registers, promise, judgement, &limits).await

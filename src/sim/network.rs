@@ -2,7 +2,7 @@
 
 use super::action::{Delay, LinkChange, RuleEffect};
 use super::rng::{Rng, Stream, high_half, mix};
-use super::setup::Weather;
+use super::setup::LinkConditions;
 use crate::view::{NodeId, NodeNames, Time};
 
 /// All directed links, and the active rules.
@@ -17,7 +17,7 @@ pub struct Network {
 #[derive(Clone, Debug)]
 pub struct Link {
     /// The network conditions of the link.
-    pub weather: Weather,
+    pub conditions: LinkConditions,
     /// True if the link is cut: all messages on it are lost, including new ones.
     pub cut: bool,
     /// Whether it holds its messages.
@@ -49,7 +49,7 @@ pub struct ActiveRule {
 
 /// The network's decision about a message, made when it is sent.
 #[derive(Clone, Copy, Debug)]
-pub struct Fate {
+pub struct Delivery {
     /// When it arrives, or would have arrived.
     pub due_at: Time,
     /// Why it is lost, if it is.
@@ -88,12 +88,12 @@ impl LossReason {
 
 impl Network {
     /// Returns links with the same conditions.
-    pub fn new(names: NodeNames, seed: u64, weather: Weather) -> Network {
+    pub fn new(names: NodeNames, seed: u64, conditions: LinkConditions) -> Network {
         let nodes = names.servers + names.clients;
         let pairs = (0..nodes).flat_map(|from| (0..nodes).map(move |to| (from, to)));
         let links = pairs
             .map(|(from, to)| Link {
-                weather,
+                conditions,
                 cut: false,
                 held: false,
                 sent: 0,
@@ -124,13 +124,13 @@ impl Network {
     }
 
     /// Returns true if every link delivers everything within a time.
-    pub fn is_calm(&self, within: Time) -> bool {
+    pub fn is_fault_free(&self, within: Time) -> bool {
         self.links.iter().all(|link| {
-            let longest = match link.weather.delay {
+            let longest = match link.conditions.delay {
                 Delay::Uniform { hi, .. } => hi,
                 Delay::Tail { base, mean } => base + 20 * mean,
             };
-            !link.cut && !link.held && link.weather.loss_ppm == 0 && longest <= within
+            !link.cut && !link.held && link.conditions.loss_ppm == 0 && longest <= within
         })
     }
 
@@ -139,33 +139,33 @@ impl Network {
         self.rules.push(rule);
     }
 
-    /// Decides the fate of a message. Every message draws the same number of random values from its
+    /// Decides whether and when a message arrives. Every message draws the same number of random values from its
     /// link's stream, so that a change of the conditions changes nothing else.
-    pub fn decide(&mut self, from: NodeId, to: NodeId, kind: u8, now: Time) -> Fate {
+    pub fn decide(&mut self, from: NodeId, to: NodeId, kind: u8, now: Time) -> Delivery {
         let (dropped, doubled, extra) = self.apply_rules(from, to, kind, now);
         let link = self.link_mut(from, to);
         let (for_delay, for_fate) = (link.rng.next_u64(), link.rng.next_u64());
         link.sent += 1;
-        let weather = link.weather;
-        let delay = weather.delay.sample(for_delay) + extra;
+        let conditions = link.conditions;
+        let delay = conditions.delay.sample(for_delay) + extra;
         let lost = if dropped {
             Some(LossReason::Dropped)
         } else if link.cut {
             Some(LossReason::Cut)
-        } else if parts_per_million(for_fate >> 32) < weather.loss_ppm {
+        } else if parts_per_million(for_fate >> 32) < conditions.loss_ppm {
             Some(LossReason::Chance)
         } else {
             None
         };
         if lost.is_some() {
             link.lost += 1;
-            return Fate { due_at: now + delay, lost, copy_due_at: None };
+            return Delivery { due_at: now + delay, lost, copy_due_at: None };
         }
-        let twice = doubled || parts_per_million(for_fate & 0xffff_ffff) < weather.duplicate_ppm;
+        let twice = doubled || parts_per_million(for_fate & 0xffff_ffff) < conditions.duplicate_ppm;
         let due_at = link.arrival(now + delay);
         let copy_due_at =
-            twice.then(|| link.arrival(now + weather.delay.sample(mix(for_delay ^ for_fate))));
-        Fate { due_at, lost, copy_due_at }
+            twice.then(|| link.arrival(now + conditions.delay.sample(mix(for_delay ^ for_fate))));
+        Delivery { due_at, lost, copy_due_at }
     }
 
     fn apply_rules(&mut self, from: NodeId, to: NodeId, kind: u8, now: Time) -> (bool, bool, Time) {
@@ -193,21 +193,21 @@ impl Link {
     /// The arrival time of a copy that a user makes.
     pub fn copy_arrival(&mut self, now: Time) -> Time {
         let draw = self.rng.next_u64();
-        let due_at = now + self.weather.delay.sample(draw);
+        let due_at = now + self.conditions.delay.sample(draw);
         self.arrival(due_at)
     }
 
     /// Applies a change. Settings that it does not contain stay.
     pub fn apply(&mut self, change: &LinkChange) {
-        let weather = &mut self.weather;
-        weather.delay = change.delay.unwrap_or(weather.delay);
-        weather.loss_ppm = change.loss_ppm.unwrap_or(weather.loss_ppm);
-        weather.duplicate_ppm = change.duplicate_ppm.unwrap_or(weather.duplicate_ppm);
-        weather.fifo = change.fifo.unwrap_or(weather.fifo);
+        let conditions = &mut self.conditions;
+        conditions.delay = change.delay.unwrap_or(conditions.delay);
+        conditions.loss_ppm = change.loss_ppm.unwrap_or(conditions.loss_ppm);
+        conditions.duplicate_ppm = change.duplicate_ppm.unwrap_or(conditions.duplicate_ppm);
+        conditions.fifo = change.fifo.unwrap_or(conditions.fifo);
     }
 
     fn arrival(&mut self, due_at: Time) -> Time {
-        let due_at = if self.weather.fifo { due_at.max(self.last_due) } else { due_at };
+        let due_at = if self.conditions.fifo { due_at.max(self.last_due) } else { due_at };
         self.last_due = self.last_due.max(due_at);
         due_at
     }
@@ -244,8 +244,8 @@ mod tests {
     const A: NodeId = NodeId(0);
     const B: NodeId = NodeId(1);
 
-    fn network(weather: Weather) -> Network {
-        Network::new(NAMES, 42, weather)
+    fn network(conditions: LinkConditions) -> Network {
+        Network::new(NAMES, 42, conditions)
     }
 
     fn share(mut happens: impl FnMut() -> bool) -> u32 {
@@ -254,8 +254,12 @@ mod tests {
 
     #[test]
     fn loss_and_duplication_have_the_stated_frequency() {
-        let weather = Weather { loss_ppm: 100_000, duplicate_ppm: 200_000, ..Weather::default() };
-        let mut net = network(weather);
+        let conditions = LinkConditions {
+            loss_ppm: 100_000,
+            duplicate_ppm: 200_000,
+            ..LinkConditions::default()
+        };
+        let mut net = network(conditions);
         let lost = share(|| net.decide(A, B, 0, 0).lost.is_some());
         assert!((900..1_100).contains(&lost), "{lost} of 10,000 at 10 %");
         let doubled = share(|| net.decide(A, B, 0, 0).copy_due_at.is_some());
@@ -265,7 +269,7 @@ mod tests {
     #[test]
     fn a_fifo_link_never_overtakes_and_another_does() {
         let overtakes = |fifo| {
-            let mut net = network(Weather { fifo, ..Weather::default() });
+            let mut net = network(LinkConditions { fifo, ..LinkConditions::default() });
             let due: Vec<Time> = (0..100).map(|now| net.decide(A, B, 0, now).due_at).collect();
             due.windows(2).any(|pair| pair[1] < pair[0])
         };
@@ -275,8 +279,8 @@ mod tests {
 
     #[test]
     fn one_link_does_not_reshuffle_another() {
-        let mut quiet = network(Weather::default());
-        let mut busy = network(Weather::default());
+        let mut quiet = network(LinkConditions::default());
+        let mut busy = network(LinkConditions::default());
         for _ in 0..50 {
             busy.decide(B, A, 0, 0);
         }
@@ -286,11 +290,11 @@ mod tests {
     }
 
     #[test]
-    fn weather_changes_no_delay_but_its_own() {
-        let mut calm = network(Weather::default());
-        let mut lossy = network(Weather { loss_ppm: 500_000, ..Weather::default() });
+    fn conditions_change_no_delay_but_their_own() {
+        let mut fault_free = network(LinkConditions::default());
+        let mut lossy = network(LinkConditions { loss_ppm: 500_000, ..LinkConditions::default() });
         for now in 0..50 {
-            assert_eq!(calm.decide(A, B, 0, now).due_at, lossy.decide(A, B, 0, now).due_at);
+            assert_eq!(fault_free.decide(A, B, 0, now).due_at, lossy.decide(A, B, 0, now).due_at);
         }
     }
 
@@ -312,7 +316,7 @@ mod tests {
 
     #[test]
     fn a_rule_applies_to_matching_messages_until_it_ends() {
-        let mut net = network(Weather::default());
+        let mut net = network(LinkConditions::default());
         net.add_rule(ActiveRule {
             until: 100,
             effect: RuleEffect::Drop,

@@ -2,7 +2,7 @@
 //!
 //! The runs are independent, but always stand at the same time. One of them is *selected*: a
 //! [`Session`]'s answers and step counts are those of this run, and the other follows its clock.
-//! [`Session::turn`] selects the other. A step is the next event of either run, or an event of the
+//! [`Session::switch_lane`] selects the other. A step is the next event of either run, or an event of the
 //! selected run with all events of the other in the same microsecond.
 
 use std::rc::Rc;
@@ -10,9 +10,11 @@ use std::rc::Rc;
 use super::action::{Action, MessageRef};
 use super::digest::Digest;
 use super::info::Info;
-use super::session::{Call, Flight, LinkShot, Loss, Mark, NodeShot, Recovery, Session, Setup};
+use super::navigate;
+use super::session::{
+    Call, Flight, LinkSnapshot, Loss, Mark, NodeSnapshot, Recovery, Session, Setup,
+};
 use super::trace::Event;
-use super::trail;
 use super::verdict::Verdict;
 use crate::check::turns::Work;
 use crate::check::{Judgement, Limits};
@@ -47,7 +49,7 @@ impl Pair {
     /// Moves the other run to the time of the selected one.
     fn follow(&mut self) {
         let (here, there) = self.both();
-        trail::seek_time(there, here.now());
+        navigate::seek_time(there, here.now());
     }
 
     /// Takes back one event: the latest of both runs.
@@ -68,7 +70,7 @@ impl Pair {
             // The other run leaves this microsecond too.
             if let Some(at) = before {
                 match at.checked_sub(1) {
-                    Some(until) => trail::seek_time(there, until),
+                    Some(until) => navigate::seek_time(there, until),
                     None => there.seek(0),
                 }
                 there.seek(there.step_count());
@@ -177,7 +179,7 @@ impl Session for Pair {
             return false;
         }
         let at = here.event(step).map_or(0, |event| event.at);
-        trail::step_at(there, at, limit).is_some()
+        navigate::step_at(there, at, limit).is_some()
     }
 
     fn missing(&self) -> Option<u64> {
@@ -242,7 +244,7 @@ impl Session for Pair {
         first.forget_one() | second.forget_one()
     }
 
-    fn node(&self, node: NodeId) -> NodeShot {
+    fn node(&self, node: NodeId) -> NodeSnapshot {
         self.here().node(node)
     }
 
@@ -270,7 +272,7 @@ impl Session for Pair {
         self.here().find_message(message)
     }
 
-    fn link(&self, from: NodeId, to: NodeId) -> LinkShot {
+    fn link(&self, from: NodeId, to: NodeId) -> LinkSnapshot {
         self.here().link(from, to)
     }
 
@@ -335,7 +337,7 @@ impl Session for Pair {
         Some(self.both().1)
     }
 
-    fn turn(&mut self) {
+    fn switch_lane(&mut self) {
         self.face = 1 - self.face;
     }
 }

@@ -254,13 +254,13 @@ pub struct Cx<'a, P: Protocol> {
     clock: Time,
     /// The token of the current request, then the token for the answers.
     pub(super) token: Option<Token>,
-    way: Way<'a, P>,
+    way: Destination<'a, P>,
 }
 
 /// Where the effects go.
-enum Way<'a, P: Protocol> {
+enum Destination<'a, P: Protocol> {
     /// To the cluster, at once.
-    Cluster(Outlet<'a, P>),
+    Cluster(EffectSink<'a, P>),
     /// To a list.
     List { rng: &'a mut Rng, listening: bool, effects: &'a mut Vec<Effect<P>> },
 }
@@ -275,14 +275,14 @@ impl<'a, P: Protocol> Cx<'a, P> {
         listening: bool,
         effects: &'a mut Vec<Effect<P>>,
     ) -> Cx<'a, P> {
-        Cx { me, names, clock, token: None, way: Way::List { rng, listening, effects } }
+        Cx { me, names, clock, token: None, way: Destination::List { rng, listening, effects } }
     }
 
     /// A context for one event at one node of a cluster.
-    pub(super) fn of(me: NodeId, outlet: Outlet<'a, P>) -> Cx<'a, P> {
-        let core = &outlet.world.core;
+    pub(super) fn of(me: NodeId, sink: EffectSink<'a, P>) -> Cx<'a, P> {
+        let core = &sink.world.core;
         let clock = core.nodes[me.index()].clock.read(core.now);
-        Cx { me, names: core.names, clock, token: None, way: Way::Cluster(outlet) }
+        Cx { me, names: core.names, clock, token: None, way: Destination::Cluster(sink) }
     }
 
     /// The node that handles the event.
@@ -314,11 +314,11 @@ impl<'a, P: Protocol> Cx<'a, P> {
     /// Sends a message to a server.
     pub fn send(&mut self, to: NodeId, msg: P::Msg) {
         match &mut self.way {
-            Way::Cluster(outlet) => {
+            Destination::Cluster(sink) => {
                 let kind = P::kind(&msg) as u8;
-                outlet.send((self.me, to), kind, Packet::Message(msg));
+                sink.send((self.me, to), kind, Packet::Message(msg));
             }
-            Way::List { effects, .. } => effects.push(Effect::Send(to, msg)),
+            Destination::List { effects, .. } => effects.push(Effect::Send(to, msg)),
         }
     }
 
@@ -333,35 +333,37 @@ impl<'a, P: Protocol> Cx<'a, P> {
     pub fn set_timer(&mut self, timer: TimerTag, lo: Time, hi: Time) {
         let after = if lo == hi { lo } else { self.rng().between(lo, hi) };
         match &mut self.way {
-            Way::Cluster(outlet) => outlet.world.core.set_timer(self.me, timer, after),
-            Way::List { effects, .. } => effects.push(Effect::SetTimer(timer, after)),
+            Destination::Cluster(sink) => sink.world.core.set_timer(self.me, timer, after),
+            Destination::List { effects, .. } => effects.push(Effect::SetTimer(timer, after)),
         }
     }
 
     /// Stops a timer.
     pub fn cancel_timer(&mut self, timer: TimerTag) {
         match &mut self.way {
-            Way::Cluster(outlet) => outlet.world.core.cancel_timer(self.me, timer),
-            Way::List { effects, .. } => effects.push(Effect::CancelTimer(timer)),
+            Destination::Cluster(sink) => sink.world.core.cancel_timer(self.me, timer),
+            Destination::List { effects, .. } => effects.push(Effect::CancelTimer(timer)),
         }
     }
 
     /// Answers request `number` of a client.
     pub fn reply(&mut self, client: NodeId, number: u64, answer: Answer<Out<P>>) {
         match &mut self.way {
-            Way::Cluster(outlet) => {
+            Destination::Cluster(sink) => {
                 let packet = Packet::Reply(number, answer, self.token.clone());
-                outlet.send((self.me, client), REPLY, packet);
+                sink.send((self.me, client), REPLY, packet);
             }
-            Way::List { effects, .. } => effects.push(Effect::Reply(client, number, answer)),
+            Destination::List { effects, .. } => {
+                effects.push(Effect::Reply(client, number, answer))
+            }
         }
     }
 
     /// Cuts the power of a server: it crashes as soon as this event ends. For protocols with a
     /// power switch among their servers. In an adapter for a single node this does nothing.
     pub fn switch_off(&mut self, server: NodeId) {
-        if let Way::Cluster(outlet) = &mut self.way {
-            outlet.world.switched_off.push(server);
+        if let Destination::Cluster(sink) = &mut self.way {
+            sink.world.switched_off.push(server);
         }
     }
 
@@ -390,7 +392,7 @@ impl<'a, P: Protocol> Cx<'a, P> {
     /// Timestamps the current event with one of the protocol's clocks ([`Info::clocks`]), by which
     /// the diagrams compare events. Messages do not carry the timestamp automatically.
     pub fn stamp(&mut self, clock: &'static str, value: &[u64]) {
-        if let Way::Cluster(Outlet { world, record, .. }) = &mut self.way
+        if let Destination::Cluster(EffectSink { world, record, .. }) = &mut self.way
             && record.on
         {
             world.stamp(clock, value, record);
@@ -400,16 +402,18 @@ impl<'a, P: Protocol> Cx<'a, P> {
     #[inline(never)]
     fn listening(&self) -> bool {
         match &self.way {
-            Way::Cluster(Outlet { record, .. }) => record.on,
-            Way::List { listening, .. } => *listening,
+            Destination::Cluster(EffectSink { record, .. }) => record.on,
+            Destination::List { listening, .. } => *listening,
         }
     }
 
     #[inline(never)]
     fn report(&mut self, id: &'static str, values: &[Value]) {
         match &mut self.way {
-            Way::Cluster(Outlet { world, record, .. }) => world.note(self.me, id, values, record),
-            Way::List { listening, effects, .. } => {
+            Destination::Cluster(EffectSink { world, record, .. }) => {
+                world.note(self.me, id, values, record)
+            }
+            Destination::List { listening, effects, .. } => {
                 let note = P::INFO.notes.iter().find(|note| note.id == id && *listening);
                 let text = note.map(|note| note.write(self.me, values, self.names).text);
                 effects.push(Effect::Note(id, text.unwrap_or_default()));
@@ -419,20 +423,20 @@ impl<'a, P: Protocol> Cx<'a, P> {
 
     fn rng(&mut self) -> &mut Rng {
         match &mut self.way {
-            Way::Cluster(outlet) => &mut outlet.world.core.nodes[self.me.index()].rng,
-            Way::List { rng, .. } => rng,
+            Destination::Cluster(sink) => &mut sink.world.core.nodes[self.me.index()].rng,
+            Destination::List { rng, .. } => rng,
         }
     }
 }
 
 /// The connection of a handler's context to the cluster.
-pub struct Outlet<'a, P: Protocol> {
+pub struct EffectSink<'a, P: Protocol> {
     pub(super) world: &'a mut World,
     pub(super) record: &'a mut Record,
     pub(super) packets: &'a mut Chunks<Option<Packet<P>>>,
 }
 
-impl<P: Protocol> Outlet<'_, P> {
+impl<P: Protocol> EffectSink<'_, P> {
     /// Sends a packet, and the copy if the network duplicates it.
     #[inline(always)]
     pub(super) fn send(&mut self, (from, to): (NodeId, NodeId), kind: u8, packet: Packet<P>) {

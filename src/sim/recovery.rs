@@ -12,21 +12,21 @@ pub const PROMPT: Time = 20 * MILLISECOND;
 /// The most events for which a cluster without a clock is followed.
 const EVENTS: usize = 20_000;
 
-/// Checks a cluster whose nodes have all been up, with fast links, since `calm_since`.
-pub fn judge(cluster: &Cluster, setup: &Setup, calm_since: Time) -> Recovery {
+/// Checks a cluster whose nodes have all been up, with fast links, since `fault_free_since`.
+pub fn judge(cluster: &Cluster, setup: &Setup, fault_free_since: Time) -> Recovery {
     let Cluster { world, engine } = cluster;
     let (up, names, now) = (&world.core.up, world.names(), world.core.now);
     let time = engine.recovery_time(&setup.params);
     let patience = time.saturating_add(setup.clients.patience(names.servers));
     let is_over = |since: Time, length: Time| now >= since.saturating_add(length);
     // The time since which no call has been open.
-    let mut idle_since = calm_since;
+    let mut idle_since = fault_free_since;
     let mut waiting = false;
     for call in engine.callers().calls() {
         let ended_at = match call.outcome {
             Outcome::Done { at, .. } | Outcome::Refused { at, .. } | Outcome::Unknown { at } => at,
             Outcome::Open if call.attempts == 0 || engine.may_wait(up, names, call.client) => 0,
-            Outcome::Open if is_over(calm_since.max(call.called_at), patience) => {
+            Outcome::Open if is_over(fault_free_since.max(call.called_at), patience) => {
                 let client = names.name(call.client);
                 return Recovery::Failed(format!("`{}` of {client} has no answer", call.op));
             }

@@ -5,23 +5,24 @@ use std::rc::Rc;
 
 use super::action::{Action, MessageRef, Moment, Scheduled};
 use super::cluster::Cluster;
-use super::core::{Casualty, FlightCore, NEVER};
+use super::core::{FlightCore, LostFlight, NEVER};
 use super::digest::Digest;
 use super::history::{History, SEGMENT};
 use super::info::{Info, MarkKind, PropertyKind};
 use super::intervene;
-use super::judge::Calm;
+use super::judge::FaultFree;
 use super::memory;
+use super::navigate;
 use super::protocol::Protocol;
 use super::recovery;
 use super::session::{
-    Call, Flight, LinkShot, Loss, Mark, NodeShot, Recovery, Session, Setup, TimerShot, Watch,
+    Call, Flight, LinkSnapshot, Loss, Mark, NodeSnapshot, Recovery, Session, Setup, TimerSnapshot,
+    Watch,
 };
 pub use super::shell::Kind;
 use super::shell::Shell;
-use super::standing::Standing;
+use super::status::ClusterStatus;
 use super::trace::{Event, EventKind};
-use super::trail;
 use super::verdict::Verdict;
 use super::world::Record;
 use crate::check::turns::Work;
@@ -109,7 +110,7 @@ impl Run {
             self.live.switch_off(record);
         }
         if !self.live.world.core.by_hand.is_empty() {
-            self.live.world.tell_overtaken(record);
+            self.live.world.record_overtaken(record);
         }
     }
 
@@ -118,7 +119,7 @@ impl Run {
     /// On a long way it keeps clusters at distances from the end that shrink fourfold, so that a
     /// user who steps back from there always finds one near.
     fn replay(&mut self, step: u64, limit: &mut u64) {
-        let mut unheard = Record::default();
+        let mut disabled = Record::default();
         while self.live.world.core.steps < step && *limit > 0 {
             let here = self.live.world.core.steps;
             let left = step - here;
@@ -126,7 +127,7 @@ impl Run {
                 self.visit(here, self.live.clone());
             }
             let Some((at, next)) = self.next() else { return };
-            self.perform(at, next, &mut unheard);
+            self.perform(at, next, &mut disabled);
             *limit -= 1;
         }
     }
@@ -148,12 +149,12 @@ impl Run {
         }
     }
 
-    /// Executes what comes next, new or as a replay. `unheard` is a record that is switched off.
-    fn go_on(&mut self, at: Time, next: Next, unheard: &mut Record) {
+    /// Executes what comes next, new or as a replay. `disabled` is a record that is switched off.
+    fn execute(&mut self, at: Time, next: Next, disabled: &mut Record) {
         if self.watch.trace && self.live.world.core.steps == self.head {
-            return self.go_on_new(at, next);
+            return self.execute_new(at, next);
         }
-        self.perform(at, next, unheard);
+        self.perform(at, next, disabled);
         if self.live.world.core.steps > self.head {
             self.head = self.live.world.core.steps;
             self.notes_reached = self.live.world.notes_reached;
@@ -184,10 +185,10 @@ impl Run {
         live.world.digest.word(3 << 32 | live.world.script_done as u64);
         let action = &self.setup.script[live.world.script_done].action;
         live.world.script_done += 1;
-        let void = intervene::perform(live, action, record).err();
-        live.world.digest.word(u64::from(void.is_some()));
+        let no_effect = intervene::perform(live, action, record).err();
+        live.world.digest.word(u64::from(no_effect.is_some()));
         if record.on {
-            record.kind = Some(EventKind::Action { action: action.clone(), void });
+            record.kind = Some(EventKind::Action { action: action.clone(), no_effect });
         }
     }
 
@@ -209,19 +210,19 @@ impl Run {
             vector,
             sent: record.sent,
             notes: record.notes,
-            standing: None,
+            status: None,
             stamps: record.stamps,
             broke: live.world.found_now(PropertyKind::Always),
             reached: live.world.found_now(PropertyKind::Sometimes),
         };
-        if switched_off || trail::Kind::of(&event) == trail::Kind::Fault {
-            event.standing = Some(Box::new(Standing::of(&live.world.core)));
+        if switched_off || navigate::Kind::of(&event) == navigate::Kind::Fault {
+            event.status = Some(Box::new(ClusterStatus::of(&live.world.core)));
         }
         event
     }
 
     /// Executes an event after the head and records it.
-    fn go_on_new(&mut self, at: Time, next: Next) {
+    fn execute_new(&mut self, at: Time, next: Next) {
         let mut record = Record { on: true, ..Record::default() };
         self.perform(at, next, &mut record);
         let mut marks = std::mem::take(&mut record.marks);
@@ -268,10 +269,10 @@ impl Run {
 
     /// The time of the last action, without clients' requests, if every node is up and every link
     /// delivers within `within`.
-    fn calm_since(&self, within: Time) -> Option<Time> {
+    fn fault_free_since(&self, within: Time) -> Option<Time> {
         let core = &self.live.world.core;
         let runs = |node: NodeId| core.up[node.index()] && !core.nodes[node.index()].paused;
-        if self.setup.manual || !core.names.all().all(runs) || !core.network.is_calm(within) {
+        if self.setup.manual || !core.names.all().all(runs) || !core.network.is_fault_free(within) {
             return None;
         }
         let done = self.setup.script[..self.live.world.script_done].iter();
@@ -332,7 +333,7 @@ impl Session for Run {
     fn step(&mut self) -> bool {
         match self.next() {
             Some((at, next)) => {
-                self.go_on(at, next, &mut Record::default());
+                self.execute(at, next, &mut Record::default());
                 true
             }
             None => false,
@@ -340,10 +341,10 @@ impl Session for Run {
     }
 
     fn run_to(&mut self, time: Time, limit: u64) -> u64 {
-        let mut unheard = Record::default();
+        let mut disabled = Record::default();
         for done in 0..limit {
             match self.next() {
-                Some((at, next)) if at <= time => self.go_on(at, next, &mut unheard),
+                Some((at, next)) if at <= time => self.execute(at, next, &mut disabled),
                 _ => {
                     self.idled |= time > self.live.world.core.now;
                     self.live.world.core.pass(time);
@@ -449,16 +450,16 @@ impl Session for Run {
         self.live.engine.picture(&world.core.up, world.names())
     }
 
-    fn node(&self, id: NodeId) -> NodeShot {
+    fn node(&self, id: NodeId) -> NodeSnapshot {
         let (names, core) = (self.names(), &self.live.world.core);
         let (client, node) = (names.is_client(id), &core.nodes[id.index()]);
-        let timers = core.timers(id).map(|timer| TimerShot {
+        let timers = core.timers(id).map(|timer| TimerSnapshot {
             name: self.live.world.timer_name(client, timer.tag),
             set_at: timer.set_at,
             due_at: timer.due_at,
         });
         let causality = self.live.world.causality.as_ref();
-        NodeShot {
+        NodeSnapshot {
             id,
             name: names.name(id),
             client,
@@ -501,10 +502,10 @@ impl Session for Run {
 
     fn losses(&self) -> Vec<Loss> {
         let core = &self.live.world.core;
-        let loss = |casualty: &Casualty| Loss {
-            flight: self.flight(casualty.slot, core.flight(casualty.slot)),
-            lost_at: casualty.lost_at,
-            why: casualty.why,
+        let loss = |lost_flight: &LostFlight| Loss {
+            flight: self.flight(lost_flight.slot, core.flight(lost_flight.slot)),
+            lost_at: lost_flight.lost_at,
+            why: lost_flight.why,
         };
         core.losses.iter().map(loss).collect()
     }
@@ -513,7 +514,7 @@ impl Session for Run {
         let core = &self.live.world.core;
         let flying = intervene::find_message(&self.live, &MessageRef::Named(name));
         let lost = || {
-            let mut slots = core.losses.iter().map(|casualty| casualty.slot);
+            let mut slots = core.losses.iter().map(|lost_flight| lost_flight.slot);
             slots.find(|&slot| core.flight(slot).name == name)
         };
         self.live.engine.packet_view(flying.or_else(lost)?, self.names())
@@ -524,11 +525,11 @@ impl Session for Run {
         Some(self.live.world.core.flight(slot).name)
     }
 
-    fn link(&self, from: NodeId, to: NodeId) -> LinkShot {
+    fn link(&self, from: NodeId, to: NodeId) -> LinkSnapshot {
         let core = &self.live.world.core;
         let link = core.network.link(from, to);
-        LinkShot {
-            weather: link.weather,
+        LinkSnapshot {
+            conditions: link.conditions,
             cut: link.cut,
             held: link.held,
             in_flight: link.in_flight,
@@ -557,14 +558,15 @@ impl Session for Run {
 
     fn judge_in_turns(&self, promise: Consistency, limits: Limits) -> Work<Judgement> {
         let recovery_time = self.live.engine.recovery_time(&self.setup.params).max(QUIET);
-        let calm = self.calm_since(CALM).map(|since| Calm { since, recovery_time });
-        self.live.engine.callers().judge(promise, self.names(), calm, limits)
+        let fault_free =
+            self.fault_free_since(CALM).map(|since| FaultFree { since, recovery_time });
+        self.live.engine.callers().judge(promise, self.names(), fault_free, limits)
     }
 
     fn recovery(&self) -> Recovery {
-        match self.calm_since(recovery::PROMPT) {
+        match self.fault_free_since(recovery::PROMPT) {
             _ if self.setup.manual => recovery::judge_without_clock(&self.live, &self.setup),
-            Some(calm_since) => recovery::judge(&self.live, &self.setup, calm_since),
+            Some(fault_free_since) => recovery::judge(&self.live, &self.setup, fault_free_since),
             None => Recovery::Pending,
         }
     }

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use super::action::{Action, MessageRef};
 use super::info::{Info, MarkKind};
 pub use super::network::LossReason;
-pub use super::setup::{ClientRules, Setup, Watch, Weather};
+pub use super::setup::{ClientRules, LinkConditions, Setup, Watch};
 use super::trace::Event;
 use super::verdict::Verdict;
 use crate::check::turns::{Work, finish};
@@ -104,7 +104,7 @@ pub trait Session {
     fn forget_one(&mut self) -> bool;
 
     /// The state of a node.
-    fn node(&self, node: NodeId) -> NodeShot;
+    fn node(&self, node: NodeId) -> NodeSnapshot;
 
     /// Pictures that compare all servers.
     fn picture(&self) -> Vec<Panel>;
@@ -130,7 +130,7 @@ pub trait Session {
     fn find_message(&self, message: &MessageRef) -> Option<MessageName>;
 
     /// The state of a directed link.
-    fn link(&self, from: NodeId, to: NodeId) -> LinkShot;
+    fn link(&self, from: NodeId, to: NodeId) -> LinkSnapshot;
 
     /// Every property with its state at the current position.
     fn verdicts(&self) -> Vec<Verdict>;
@@ -191,12 +191,12 @@ pub trait Session {
     }
 
     /// Selects the other run.
-    fn turn(&mut self) {}
+    fn switch_lane(&mut self) {}
 }
 
 /// The state of a node at the current position.
 #[derive(Clone, Debug, PartialEq)]
-pub struct NodeShot {
+pub struct NodeSnapshot {
     /// The node's id.
     pub id: NodeId,
     /// `n1`, `c1`.
@@ -210,7 +210,7 @@ pub struct NodeShot {
     /// The protocol's view of the node.
     pub view: NodeView,
     /// Its running timers, in the order of [`Info::timers`].
-    pub timers: Vec<TimerShot>,
+    pub timers: Vec<TimerSnapshot>,
     /// The time on its own clock, in microseconds.
     pub clock: Time,
     /// The offset of its clock, in microseconds.
@@ -227,7 +227,7 @@ pub struct NodeShot {
 
 /// A running timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct TimerShot {
+pub struct TimerSnapshot {
     /// One of [`Info::timers`], or a client's `timeout`, `backoff`.
     pub name: &'static str,
     /// When it was set.
@@ -274,9 +274,9 @@ pub struct Loss {
 
 /// The state of a directed link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct LinkShot {
+pub struct LinkSnapshot {
     /// The network conditions of the link.
-    pub weather: Weather,
+    pub conditions: LinkConditions,
     /// Whether it is cut.
     pub cut: bool,
     /// Whether it holds its messages.

@@ -13,7 +13,7 @@ pub struct Setup {
     /// The seed of all random streams.
     pub seed: u64,
     /// The initial network conditions.
-    pub network: Weather,
+    pub network: LinkConditions,
     /// How clients behave.
     pub clients: ClientRules,
     /// True for a run without a clock: messages are delivered and timers are fired only by actions.
@@ -26,7 +26,7 @@ pub struct Setup {
 
 /// The network conditions of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Weather {
+pub struct LinkConditions {
     /// How long messages take.
     pub delay: Delay,
     /// The loss rate, in parts per million.
@@ -37,10 +37,10 @@ pub struct Weather {
     pub fifo: bool,
 }
 
-impl Default for Weather {
-    fn default() -> Weather {
+impl Default for LinkConditions {
+    fn default() -> LinkConditions {
         let delay = Delay::Uniform { lo: 5_000, hi: 20_000 };
-        Weather { delay, loss_ppm: 0, duplicate_ppm: 0, fifo: false }
+        LinkConditions { delay, loss_ppm: 0, duplicate_ppm: 0, fifo: false }
     }
 }
 

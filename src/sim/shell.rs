@@ -9,14 +9,14 @@ use std::hash::Hash;
 use std::rc::Rc;
 
 use super::chunks::Chunks;
-use super::client::{When, Wish};
-use super::clients::{Callers, Clients, reply_view, request_view};
+use super::client::{ClientEffect, When};
+use super::clients::{AnyClients, Clients, reply_view, request_view};
 use super::command::Command;
 use super::core::REQUEST;
 use super::core::TimerTag;
 use super::digest::Digest;
 use super::info::{Info, MarkKind, Params};
-use super::protocol::{Cx, Outlet, Packet, Protocol, Servers, keep};
+use super::protocol::{Cx, EffectSink, Packet, Protocol, Servers, keep};
 use super::setup::{ClientRules, Setup};
 use super::world::{Record, World};
 use crate::service::{Consistency, Service, workload};
@@ -49,7 +49,7 @@ pub trait Engine: Any {
     fn command(&mut self, world: &mut World, node: NodeId, command: &Command, record: &mut Record);
 
     /// Adds an operation to a client. The error says what is wrong with its words.
-    fn ask(
+    fn submit(
         &mut self,
         world: &mut World,
         client: NodeId,
@@ -84,7 +84,7 @@ pub trait Engine: Any {
     fn packet_digest(&self, slot: u32) -> u64;
 
     /// The clients.
-    fn callers(&self) -> &dyn Callers;
+    fn callers(&self) -> &dyn AnyClients;
 
     /// The consistency that they are promised.
     fn promise(&self) -> Consistency;
@@ -124,7 +124,7 @@ pub struct Shell<P: Protocol> {
     /// The contents of messages, by their slots.
     packets: Chunks<Option<Packet<P>>>,
     monitor: P::Monitor,
-    wishes: Vec<Wish>,
+    effects: Vec<ClientEffect>,
 }
 
 impl<P: Protocol> Shell<P> {
@@ -141,7 +141,7 @@ impl<P: Protocol> Shell<P> {
             protocol,
             packets: Chunks::new(),
             monitor: P::Monitor::default(),
-            wishes: Vec::new(),
+            effects: Vec::new(),
         })
     }
 
@@ -163,7 +163,7 @@ impl<P: Protocol> Shell<P> {
         record: &mut Record,
         handler: impl FnOnce(&P, &mut P::State, &mut Cx<'_, P>),
     ) {
-        let mut cx = Cx::of(node, Outlet { world, record, packets: &mut self.packets });
+        let mut cx = Cx::of(node, EffectSink { world, record, packets: &mut self.packets });
         handler(&self.protocol, Rc::make_mut(&mut self.states[node.index()]), &mut cx);
         self.observe(world, node);
     }
@@ -184,11 +184,11 @@ impl<P: Protocol> Shell<P> {
         world: &mut World,
         node: NodeId,
         record: &mut Record,
-        act: impl FnOnce(&mut Clients<P::Service>, usize, When, &mut Vec<Wish>) -> T,
+        act: impl FnOnce(&mut Clients<P::Service>, usize, When, &mut Vec<ClientEffect>) -> T,
     ) -> T {
         let when = (world.core.now, world.core.steps);
         let place = (node.0 - world.names().servers) as usize;
-        let answer = act(&mut self.clients, place, when, &mut self.wishes);
+        let answer = act(&mut self.clients, place, when, &mut self.effects);
         self.grant(world, node, record);
         answer
     }
@@ -197,20 +197,20 @@ impl<P: Protocol> Shell<P> {
     #[inline(never)]
     fn grant(&mut self, world: &mut World, node: NodeId, record: &mut Record) {
         let place = (node.0 - world.names().servers) as usize;
-        let mut wishes = std::mem::take(&mut self.wishes);
-        for wish in wishes.drain(..) {
-            match wish {
-                Wish::Send(to, number, call) => {
+        let mut effects = std::mem::take(&mut self.effects);
+        for effect in effects.drain(..) {
+            match effect {
+                ClientEffect::Send(to, number, call) => {
                     let request = self.clients.request(place, number, call);
-                    let mut outlet = Outlet { world, record, packets: &mut self.packets };
+                    let mut sink = EffectSink { world, record, packets: &mut self.packets };
                     let token = self.clients.token(place);
-                    outlet.send((node, to), REQUEST, Packet::Request(request, token));
+                    sink.send((node, to), REQUEST, Packet::Request(request, token));
                 }
-                Wish::SetTimer(tag, after) => world.core.set_timer(node, tag, after),
-                Wish::CancelTimer(tag) => world.core.cancel_timer(node, tag),
+                ClientEffect::SetTimer(tag, after) => world.core.set_timer(node, tag, after),
+                ClientEffect::CancelTimer(tag) => world.core.cancel_timer(node, tag),
             }
         }
-        self.wishes = wishes;
+        self.effects = effects;
     }
 }
 
@@ -245,8 +245,8 @@ impl<P: Protocol> Engine for Shell<P> {
                 });
             }
             Some(Packet::Reply(number, answer, token)) => {
-                let ended = self.client(world, to, record, |clients, place, when, wishes| {
-                    let ended = clients.reply(place, (from, number), answer, when, wishes);
+                let ended = self.client(world, to, record, |clients, place, when, effects| {
+                    let ended = clients.reply(place, (from, number), answer, when, effects);
                     // A late answer may carry an old token.
                     if let Some(token) = token.filter(|_| ended) {
                         clients.keep(place, token);
@@ -263,8 +263,8 @@ impl<P: Protocol> Engine for Shell<P> {
 
     fn fire(&mut self, world: &mut World, node: NodeId, tag: TimerTag, record: &mut Record) {
         if world.names().is_client(node) {
-            self.client(world, node, record, |clients, place, when, wishes| {
-                clients.fire(place, tag, when, wishes);
+            self.client(world, node, record, |clients, place, when, effects| {
+                clients.fire(place, tag, when, effects);
             });
         } else {
             self.handle(world, node, record, |protocol, state, cx| {
@@ -279,7 +279,7 @@ impl<P: Protocol> Engine for Shell<P> {
         });
     }
 
-    fn ask(
+    fn submit(
         &mut self,
         world: &mut World,
         client: NodeId,
@@ -297,8 +297,8 @@ impl<P: Protocol> Engine for Shell<P> {
         let place = (client.0 - world.names().servers) as usize;
         for op in ops {
             let first = self.protocol.first_server(&op, client, self.clients.count(place));
-            self.client(world, client, record, |clients, place, when, wishes| {
-                clients.ask(place, (op, first), when, wishes);
+            self.client(world, client, record, |clients, place, when, effects| {
+                clients.submit(place, (op, first), when, effects);
             });
         }
         Ok(())
@@ -366,7 +366,7 @@ impl<P: Protocol> Engine for Shell<P> {
         }
     }
 
-    fn callers(&self) -> &dyn Callers {
+    fn callers(&self) -> &dyn AnyClients {
         &self.clients
     }
 

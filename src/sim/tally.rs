@@ -68,7 +68,7 @@ pub const ROWS: [(&str, &str); 8] = [
 /// A cache of the message delays of calls, by the steps of call and answer. They do not change as
 /// long as the run stays on the same branch.
 #[derive(Clone, Debug, Default)]
-pub struct Ledger(SortedMap<(u64, u64), u64>);
+pub struct DelayCache(SortedMap<(u64, u64), u64>);
 
 impl Tally {
     /// The formatted statistics, one for each of [`ROWS`].
@@ -93,13 +93,13 @@ impl Tally {
 
     /// Computes the statistics of a run up to its current position.
     pub fn of(session: &mut dyn Session) -> Tally {
-        Tally::with(session, &mut Ledger::default(), u64::MAX)
+        Tally::with(session, &mut DelayCache::default(), u64::MAX)
     }
 
     /// The same with a cache, for a caller that repeats it on the same branch of the run. At most
     /// `limit` forgotten events are computed again to follow causes. Calls that need more are left
     /// out of the message delays.
-    pub fn with(session: &mut dyn Session, ledger: &mut Ledger, mut limit: u64) -> Tally {
+    pub fn with(session: &mut dyn Session, cache: &mut DelayCache, mut limit: u64) -> Tally {
         let mut tally = Tally::default();
         tally.count_messages(session);
         let calls = session.calls();
@@ -109,10 +109,10 @@ impl Tally {
             if let Outcome::Done { at, step, .. } = call.outcome {
                 latency.push(at - call.called_at);
                 let key = (call.called_step, step);
-                let mut known = ledger.0.get(&key).copied();
+                let mut known = cache.0.get(&key).copied();
                 if known.is_none() {
                     known = message_delays(session, key, &mut limit);
-                    known.map(|count| ledger.0.insert(key, count));
+                    known.map(|count| cache.0.insert(key, count));
                 }
                 delays.extend(known);
             }

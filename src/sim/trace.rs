@@ -3,7 +3,7 @@
 use super::action::Action;
 pub use super::info::Note;
 use super::network::LossReason;
-use super::standing::Standing;
+use super::status::ClusterStatus;
 use crate::view::{MessageName, NodeId, Time};
 
 /// One event.
@@ -31,7 +31,7 @@ pub struct Event {
     /// The notes that the protocol reported.
     pub notes: Vec<Note>,
     /// The state of all nodes after the event, if it is an action.
-    pub standing: Option<Box<Standing>>,
+    pub status: Option<Box<ClusterStatus>>,
     /// The timestamps of the protocol's own clocks.
     pub stamps: Vec<Stamp>,
     /// The properties that it violated, by their index in `Info::properties`.
@@ -68,7 +68,7 @@ pub enum EventKind {
         /// The action.
         action: Action,
         /// Why it had no effect, if it had none: the message had already arrived, for example.
-        void: Option<String>,
+        no_effect: Option<String>,
     },
 }
 

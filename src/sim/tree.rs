@@ -98,13 +98,13 @@ impl Tree {
     }
 
     /// Selects the other of two runs in every branch.
-    pub fn turn(&mut self) {
+    pub fn switch_lane(&mut self) {
         for branch in &mut self.branches {
             if Rc::get_mut(&mut branch.session).is_none() {
                 branch.session = branch.session.fork().into();
             }
             let session = Rc::get_mut(&mut branch.session).expect("a new fork is not shared");
-            session.turn();
+            session.switch_lane();
             let pair = session.beside().is_some();
             if let Some((_, step)) = branch.parent.as_mut().filter(|_| pair) {
                 std::mem::swap(step, &mut branch.beside);

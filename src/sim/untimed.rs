@@ -59,7 +59,7 @@ pub fn messages(cluster: &Cluster) -> Vec<InFlight> {
         let mut digest = Digest::default();
         (flight.name.from, flight.to).hash(&mut digest);
         digest.word(cluster.engine.packet_digest(slot));
-        if core.network.link(flight.name.from, flight.to).weather.fifo {
+        if core.network.link(flight.name.from, flight.to).conditions.fifo {
             digest.word(ahead(cluster, slot));
         }
         messages.push(InFlight { digest: digest.value(), slot });
@@ -83,7 +83,7 @@ fn ahead(cluster: &Cluster, slot: u32) -> u64 {
 pub fn can_arrive(cluster: &Cluster, slot: u32) -> bool {
     let core = &cluster.world.core;
     let flight = core.flight(slot);
-    let fifo = core.network.link(flight.name.from, flight.to).weather.fifo;
+    let fifo = core.network.link(flight.name.from, flight.to).conditions.fifo;
     core.up[flight.to.index()] && (!fifo || ahead(cluster, slot) == 0)
 }
 

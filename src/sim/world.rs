@@ -2,7 +2,7 @@
 //! digest and record.
 
 use super::causality::Causality;
-use super::core::{CLIENT_TIMERS, Core, Launch, NEVER, REPLY, REQUEST, TimerTag};
+use super::core::{CLIENT_TIMERS, Core, NEVER, REPLY, REQUEST, SendResult, TimerTag};
 use super::digest::Digest;
 use super::info::{Info, MarkKind, PropertyKind};
 use super::setup::Watch;
@@ -88,8 +88,8 @@ impl World {
     }
 
     /// Sends a message. The caller stores its contents in the returned slots.
-    pub fn send(&mut self, from: NodeId, to: NodeId, kind: u8, record: &mut Record) -> Launch {
-        let launch = self.core.launch(from, to, kind);
+    pub fn send(&mut self, from: NodeId, to: NodeId, kind: u8, record: &mut Record) -> SendResult {
+        let launch = self.core.send(from, to, kind);
         if let Some(causality) = &mut self.causality {
             causality.stamp(from, launch.slot);
             if let Some(copy) = launch.copy {
@@ -111,7 +111,7 @@ impl World {
     /// Reports timers that an action fired but that were reset or stopped before they went off. The
     /// current event did that, so the report belongs to it.
     #[cold]
-    pub fn tell_overtaken(&mut self, record: &mut Record) {
+    pub fn record_overtaken(&mut self, record: &mut Record) {
         let mut fired = std::mem::take(&mut self.core.by_hand);
         fired.retain(|&(node, tag, at)| {
             let stands = self.core.is_due(node, tag, at);

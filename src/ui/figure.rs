@@ -5,7 +5,7 @@ use yew::{Html, Properties, component, html};
 
 use crate::draw::network::node;
 use crate::draw::{Anchor, Colour, Drawing, Element, Shape, Subject, fixed};
-use crate::sim::session::NodeShot;
+use crate::sim::session::NodeSnapshot;
 use crate::view::{NodeNames, Tone};
 
 /// Properties of [`Figure`].
@@ -138,8 +138,8 @@ pub fn selector(subject: Subject, names: NodeNames) -> String {
 }
 
 /// The shape of a node, in small size, next to its name in a text.
-pub fn node_shape(shot: &NodeShot) -> Html {
-    mini(node::form(shot, false, 10.0), 26)
+pub fn node_shape(snapshot: &NodeSnapshot) -> Html {
+    mini(node::form(snapshot, false, 10.0), 26)
 }
 
 /// The form of a role, for the legend.

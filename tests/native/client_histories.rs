@@ -7,7 +7,7 @@ use interleave::protocols::{CATALOG, Entry};
 use interleave::sim::action::{Action, Moment, Scheduled, Target};
 use interleave::sim::info::Params;
 use interleave::sim::rng::{Rng, Stream};
-use interleave::sim::session::{ClientRules, Setup, Watch, Weather};
+use interleave::sim::session::{ClientRules, LinkConditions, Setup, Watch};
 use interleave::view::{MILLISECOND, NodeId, SECOND, Time};
 
 const CLIENTS: u32 = 3;
@@ -55,7 +55,8 @@ fn setup(entry: &Entry, flaw: Option<&str>, rules: ClientRules, seed: u64) -> Se
             add(at + 600 * MILLISECOND, Action::Heal);
         }
     }
-    let network = Weather { loss_ppm: 50_000, duplicate_ppm: 20_000, ..Weather::default() };
+    let network =
+        LinkConditions { loss_ppm: 50_000, duplicate_ppm: 20_000, ..LinkConditions::default() };
     Setup { params, seed, network, clients: rules, manual: false, given: Vec::new(), script }
 }
 
@@ -79,7 +80,7 @@ fn judge(entry: &Entry, flaw: Option<&str>, rules: ClientRules) -> (usize, usize
                 answered += judgement.order.len();
             }
             Some(false) => broken += 1,
-            None => panic!("seed {seed}: {:?}", judgement.told),
+            None => panic!("seed {seed}: {:?}", judgement.explanation),
         }
     }
     (kept, broken, answered)

@@ -5,7 +5,7 @@ use interleave::diagram::camera::{Axis, Camera, Columns, MAX_EVENTS};
 use interleave::diagram::cone::{Focus, Relation, compare, contradicts, explain};
 use interleave::diagram::picture::{Picture, State};
 use interleave::diagram::run::Recorded;
-use interleave::diagram::trace::{Entry, Fate, Host, Kind, Message, Reading, Trace};
+use interleave::diagram::trace::{Delivery, Entry, Host, Kind, Message, Reading, Trace};
 use interleave::diagram::window::Window;
 use interleave::scenario::parse;
 use interleave::sim::info::{ClockForm, MarkKind};
@@ -49,7 +49,7 @@ fn pasts(trace: &mut dyn Trace) -> Vec<Vec<bool>> {
             let arrived = entry
                 .messages
                 .iter()
-                .filter(|message| matches!(message.fate, Fate::Arrived | Fate::Copied));
+                .filter(|message| matches!(message.delivery, Delivery::Arrived | Delivery::Copied));
             for before in arrived.map(|message| message.sent as usize).chain([last[lane]]) {
                 past.iter_mut().zip(&pasts[before]).for_each(|(own, other)| *own |= other);
                 past[before] = before > 0;
@@ -158,7 +158,10 @@ fn a_cut_loses_messages_in_flight() {
     let lost = &entries[cut].messages;
     assert!(lost.len() >= 4, "{lost:?}");
     for message in lost {
-        assert!(message.fate == Fate::Lost && message.sent_at + 100_000 >= 550_000, "{message:?}");
+        assert!(
+            message.delivery == Delivery::Lost && message.sent_at + 100_000 >= 550_000,
+            "{message:?}"
+        );
         assert!(message.from == 0 || message.to == 0, "{message:?}");
     }
 }
@@ -229,7 +232,7 @@ impl Trace for Endless {
             sent_at: 0,
             from: (sent % LANES) as u32,
             to: host,
-            fate: if lost { Fate::Lost } else { Fate::Arrived },
+            delivery: if lost { Delivery::Lost } else { Delivery::Arrived },
             kind: "",
         };
         let clock = (0..LANES).map(|_| (number / LANES) as u32 + 1).collect();
@@ -312,7 +315,7 @@ fn a_crowd_is_thinned_and_what_was_lost_is_still_seen() {
     let (_, columns, picture) = look(&mut trace, &mut camera, 1_400.0);
     assert!(columns.xs.len() > 9_000, "{}", columns.xs.len());
     assert!(picture.events.len() < 7_000, "{}", picture.events.len());
-    let lost = picture.arrows.iter().filter(|stroke| stroke.fate == Fate::Lost).count();
+    let lost = picture.arrows.iter().filter(|stroke| stroke.delivery == Delivery::Lost).count();
     assert!(picture.arrows.len() < 2_000 && lost > 20, "{} {lost}", picture.arrows.len());
 }
 

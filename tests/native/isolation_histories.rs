@@ -157,8 +157,9 @@ fn levels_forbid_what_databases_of_that_level_prevent() {
             let (_, level) = ELLE.iter().find(|(name, _)| *name == actual).expect(&actual);
             for (id, prevented) in row["prevents"].as_object().expect("anomalies") {
                 let kind = Kind::ALL.into_iter().find(|kind| kind.id() == id).expect(id);
-                let (transactions, edges, told) = (Vec::new(), Vec::new(), Vec::new());
-                let forbidden = Anomaly { kind, transactions, edges, told }.forbidden_by(*level);
+                let (transactions, edges, explanation) = (Vec::new(), Vec::new(), Vec::new());
+                let forbidden =
+                    Anomaly { kind, transactions, edges, explanation }.forbidden_by(*level);
                 assert!(!forbidden || *prevented != json!(false), "{row}: {id}");
                 let here = seen.entry((actual.clone(), id.clone())).or_insert(forbidden);
                 *here |= *prevented != json!(true);

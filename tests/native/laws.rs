@@ -54,7 +54,7 @@ fn every_action_of_the_library_has_an_effect() {
         session.run_to(scenario.until, 1_000_000);
         for step in 1..=session.head() {
             let event = session.event(step).expect("a trace is kept");
-            if let EventKind::Action { action, void: Some(why) } = &event.kind {
+            if let EventKind::Action { action, no_effect: Some(why) } = &event.kind {
                 panic!("{}: {action:?} at step {step}: {why}", entry.id);
             }
         }
@@ -160,7 +160,7 @@ fn faulty_seeds_break_nothing_and_reach_everything() {
         for seed in 0..seeds() {
             let scenario = fuzz::scenario(entry, seed, None);
             let found = fuzz::judge(&scenario).expect("it starts");
-            assert_eq!(found.breach, None, "{} seed {seed}:\n{}", info.id, scenario.to_text());
+            assert_eq!(found.violation, None, "{} seed {seed}:\n{}", info.id, scenario.to_text());
             if seed < 100 {
                 let again = fuzz::judge(&scenario).expect("it starts");
                 assert_eq!(found, again, "{} seed {seed} ran two ways", info.id);
@@ -188,8 +188,11 @@ fn every_flaw_is_caught_by_fuzzing() {
         for (place, flaw) in entry.info.flaws.iter().enumerate() {
             let caught = (0..fuzz::SEEDS).find_map(|seed| {
                 let scenario = fuzz::scenario(entry, seed, Some(place));
-                let breach = fuzz::judge(&scenario).expect("it starts").breach?;
-                Some((breach.kind.name(entry.info), fuzz::as_counterexample(&scenario, &breach)))
+                let violation = fuzz::judge(&scenario).expect("it starts").violation?;
+                Some((
+                    violation.kind.name(entry.info),
+                    fuzz::as_counterexample(&scenario, &violation),
+                ))
             });
             let (caught, counterexample) =
                 caught.unwrap_or_else(|| panic!("nothing catches {}", flaw.id));

@@ -60,7 +60,7 @@ fn golden_pictures_are_unchanged() {
     }
     for (name, scenario, at) in MOMENTS {
         let (mut session, lanes, scenario) = run(scenario, *at);
-        let caption = scenario.said_at(*at * MILLISECOND).map_or("", |say| &say.text);
+        let caption = scenario.caption_at(*at * MILLISECOND).map_or("", |say| &say.text);
         let size = (720.0, 480.0);
         let drawing = stage::figure(&mut *session, &scenario.title, &lanes, caption, size);
         let (path, new) = (folder.join(format!("{name}.svg")), svg::write(&drawing, Theme::Light));

@@ -271,7 +271,7 @@ fn judged<S: Store + Default>(format: fn(&[Event]) -> String) {
         assert_eq!(recordings.len(), 1);
         let work = judge(&recordings[0], None, None, Limits::default());
         let (judgement, _) = finish(work.unwrap_or_else(|why| panic!("{why}\n{text}")));
-        assert_eq!(judgement.kept, Some(right), "{seed}: {:?}\n{text}", judgement.told);
+        assert_eq!(judgement.kept, Some(right), "{seed}: {:?}\n{text}", judgement.explanation);
     }
 }
 

@@ -539,8 +539,8 @@ proptest! {
 
 #[test]
 fn an_action_alone_can_be_read_as_well() {
-    use interleave::scenario::{action::Known, cursor::Cursor, lex::lex};
-    let known = Known { entry: protocols::find("raft").expect("raft"), names: NAMES };
+    use interleave::scenario::{action::ActionContext, cursor::Cursor, lex::lex};
+    let known = ActionContext { entry: protocols::find("raft").expect("raft"), names: NAMES };
     let lexed = lex("crash n1");
     let action = read_action(&mut Cursor::new(1, &lexed), known);
     assert_eq!(action, Ok(Action::Crash(Target::Node(NodeId(0)))));

@@ -90,7 +90,7 @@ fn neither_run_knows_of_the_other() {
             }
             let mut both = Vec::new();
             for _ in 0..2 {
-                pair.turn();
+                pair.switch_lane();
                 let lane = beside(&*pair);
                 both.push((lane.step_count(), lane.digest()));
             }
@@ -144,7 +144,7 @@ fn both_runs_have_the_same_time_at_every_position() {
         let mut rng = Rng::new(11);
         for _ in 0..300 {
             match rng.below(6) {
-                0 => pair.turn(),
+                0 => pair.switch_lane(),
                 1 => {
                     let head = pair.head();
                     pair.seek(rng.below(head + 1));
@@ -180,7 +180,7 @@ fn what_is_done_to_both_is_written_so_that_both_replay() {
                     pair.step();
                 }
                 if rng.below(2) == 0 {
-                    pair.turn();
+                    pair.switch_lane();
                 }
                 let node = Target::Node(NodeId(rng.below(5) as u32));
                 let action = match rng.below(4) {
@@ -327,7 +327,7 @@ fn the_numbers_agree_with_the_trace() {
             let mut at_start = [0; 2];
             for sent in &mut at_start {
                 *sent = Tally::of(&mut *pair).messages;
-                pair.turn();
+                pair.switch_lane();
             }
             pair.run_to(scenario.until, u64::MAX);
             for at_start in at_start {
@@ -365,7 +365,7 @@ fn the_numbers_agree_with_the_trace() {
                 assert!(delays.median * 5_000 <= tally.latency.expect("the same").most);
                 assert!(tally.unavailable_us() <= pair.now());
                 assert_eq!(tally.shown().len(), ROWS.len());
-                pair.turn();
+                pair.switch_lane();
             }
         }
     }
@@ -410,7 +410,7 @@ fn what_is_done_at_one_moment_keeps_its_order() {
                 pair.step();
             }
             if turned {
-                pair.turn();
+                pair.switch_lane();
             }
             let node = Target::Node(NodeId(2));
             let timer = pair.info().timers[0].id.to_string();

@@ -48,9 +48,9 @@ fn import(text: &str, event: Option<&str>) -> Result<Vec<Log>, String> {
 }
 
 /// The clock of each event by host names. An event is named by its host and its number there.
-type Known = BTreeMap<(String, u32), BTreeMap<String, u32>>;
+type ActionContext = BTreeMap<(String, u32), BTreeMap<String, u32>>;
 
-fn known(log: &mut Log) -> Known {
+fn known(log: &mut Log) -> ActionContext {
     let hosts: Vec<String> = log.hosts().iter().map(|host| host.name.to_string()).collect();
     let events = (1..=log.count()).map(|number| {
         let entry = log.entry(number).expect("an event");
@@ -152,7 +152,7 @@ fn happened_to(run: &mut dyn Session, step: u64) -> Vec<NodeId> {
         (EventKind::Receive { .. } | EventKind::Timer(_) | EventKind::Wake, node) => {
             return node.into_iter().collect();
         }
-        (EventKind::Action { action, void: None }, node) => (action, node),
+        (EventKind::Action { action, no_effect: None }, node) => (action, node),
         _ => return Vec::new(),
     };
     let (Action::Crash(target)
@@ -331,7 +331,7 @@ fn export_and_import_preserve_the_causal_order() {
             let run = run(entry, seed);
             let what = format!("{} seed {seed}", entry.info.id);
             let names = run.names();
-            let mut wanted = Known::new();
+            let mut wanted = ActionContext::new();
             for (node, clock) in Walk::new(&*run, Window::ALL).flat_map(|step| step.nodes) {
                 let named = names.all().map(|node| names.name(node)).zip(clock.iter().copied());
                 let named = named.filter(|(_, count)| *count > 0).collect();

@@ -14,7 +14,7 @@ pub struct Anomaly {
     /// The dependencies between them. If they form a cycle, they are listed in its order.
     pub edges: Vec<Edge>,
     /// Details in words: a sentence for each edge, or one that says what is wrong.
-    pub told: Vec<String>,
+    pub explanation: Vec<String>,
 }
 
 /// One transaction has to come after another.

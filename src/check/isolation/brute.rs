@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::{History, Status, Transaction, judge};
 use crate::check::Limits;
-use crate::check::chance::Chance;
+use crate::check::rng::Rng;
 use crate::service::Consistency::{Serializable, SnapshotIsolation, StrictSerializable};
 use crate::service::{Access, Found, Predicate};
 
@@ -14,7 +14,7 @@ const CASES: u64 = 5_000;
 /// What a transaction did, as the store knows it. Versions are numbered from 1 over all keys; 0 is
 /// the initial version.
 #[derive(Clone, Debug)]
-enum Did {
+enum Executed {
     Read(usize, u64),
     Write(usize, u64),
     /// The version seen of each key.
@@ -23,7 +23,7 @@ enum Did {
 
 /// A history as the store knows it, and the writer of each version with its key.
 struct Recorded {
-    did: Vec<Vec<Did>>,
+    did: Vec<Vec<Executed>>,
     status: Vec<Status>,
     /// The first and the last step of each transaction.
     span: Vec<(u64, u64)>,
@@ -39,17 +39,17 @@ fn value(version: u64) -> Option<String> {
 impl Recorded {
     /// Up to five transactions whose steps are in random order. Reads usually show a snapshot or
     /// the latest state, sometimes an old snapshot or any version.
-    fn random(chance: &mut Chance, scans: bool) -> Recorded {
-        let count = 2 + chance.below(4);
+    fn random(rng: &mut Rng, scans: bool) -> Recorded {
+        let count = 2 + rng.below(4);
         let mut recorded = Recorded {
             did: vec![Vec::new(); count],
             status: Vec::new(),
             span: vec![(0, 0); count],
             made: Vec::new(),
         };
-        let mut left: Vec<usize> = (0..count).map(|_| 1 + chance.below(4)).collect();
+        let mut left: Vec<usize> = (0..count).map(|_| 1 + rng.below(4)).collect();
         let mut snapshots = vec![None; count];
-        let careless = chance.below(4) == 0;
+        let careless = rng.below(4) == 0;
         let mut latest = [0; 3];
         let mut past = Vec::new();
         for now in 1.. {
@@ -57,29 +57,29 @@ impl Recorded {
             if open.is_empty() {
                 break;
             }
-            let t = open[chance.below(open.len())];
+            let t = open[rng.below(open.len())];
             left[t] -= 1;
             if recorded.did[t].is_empty() {
                 recorded.span[t].0 = now;
             }
             recorded.span[t].1 = now;
             past.push(latest);
-            let stale = chance.below(5) == 0;
-            let snapshot = if stale { past[chance.below(past.len())] } else { latest };
+            let stale = rng.below(5) == 0;
+            let snapshot = if stale { past[rng.below(past.len())] } else { latest };
             let snapshot: [u64; 3] = *snapshots[t].get_or_insert(snapshot);
-            let key = chance.below(KEYS.len());
-            let mut see = |key: usize| match chance.below(if careless { 8 } else { 24 }) {
+            let key = rng.below(KEYS.len());
+            let mut see = |key: usize| match rng.below(if careless { 8 } else { 24 }) {
                 0 => {
                     let made = recorded.made.iter().enumerate();
                     let all = made.filter(|(_, (of, _))| *of == key).map(|(at, _)| at as u64 + 1);
                     let all: Vec<u64> = [0].into_iter().chain(all).collect();
-                    all[chance.below(all.len())]
+                    all[rng.below(all.len())]
                 }
                 1..=7 => latest[key],
                 _ => snapshot[key],
             };
             let seen = [see(0), see(1), see(2)];
-            let did = match chance.below(if scans { 7 } else { 5 }) {
+            let did = match rng.below(if scans { 7 } else { 5 }) {
                 0 | 1 => {
                     recorded.made.push((key, t));
                     latest[key] = recorded.made.len() as u64;
@@ -87,20 +87,20 @@ impl Recorded {
                         own[key] = latest[key];
                         own
                     });
-                    Did::Write(key, latest[key])
+                    Executed::Write(key, latest[key])
                 }
-                2..=4 => Did::Read(key, seen[key]),
-                5 => Did::Scan(Predicate::All, seen),
-                _ => Did::Scan(Predicate::Multiple(2), seen),
+                2..=4 => Executed::Read(key, seen[key]),
+                5 => Executed::Scan(Predicate::All, seen),
+                _ => Executed::Scan(Predicate::Multiple(2), seen),
             };
             recorded.did[t].push(did);
         }
-        let status = |chance: &mut Chance| match chance.below(12) {
+        let status = |rng: &mut Rng| match rng.below(12) {
             0 => Status::Aborted,
             1 => Status::Unknown,
             _ => Status::Committed,
         };
-        recorded.status = (0..count).map(|_| status(chance)).collect();
+        recorded.status = (0..count).map(|_| status(rng)).collect();
         recorded
     }
 
@@ -113,15 +113,15 @@ impl Recorded {
         };
         for (t, did) in self.did.iter().enumerate() {
             let accesses = did.iter().map(|did| match did {
-                Did::Read(key, version) => {
+                Executed::Read(key, version) => {
                     Access::Read { key: KEYS[*key].into(), found: found(*version) }
                 }
-                Did::Write(key, version) => Access::Write {
+                Executed::Write(key, version) => Access::Write {
                     key: KEYS[*key].into(),
                     value: value(*version).map(Rc::from),
                     version: numbers.then_some(*version),
                 },
-                Did::Scan(predicate, seen) => {
+                Executed::Scan(predicate, seen) => {
                     let rows = KEYS.iter().zip(seen);
                     let rows = rows.map(|(key, version)| ((*key).into(), found(*version)));
                     Access::Scan { predicate: predicate.clone(), rows: rows.collect() }
@@ -146,12 +146,12 @@ impl Recorded {
     fn fits(&self, t: usize, state: [u64; 3], order: &[usize]) -> bool {
         let mut here = state;
         self.did[t].iter().all(|did| match did {
-            Did::Write(key, version) => {
+            Executed::Write(key, version) => {
                 here[*key] = *version;
                 true
             }
-            Did::Read(key, version) => here[*key] == *version,
-            Did::Scan(predicate, seen) => (0..KEYS.len()).all(|key| {
+            Executed::Read(key, version) => here[*key] == *version,
+            Executed::Scan(predicate, seen) => (0..KEYS.len()).all(|key| {
                 let own = here[key] > 0 && self.made[here[key] as usize - 1].1 == t;
                 self.same(predicate, (key, seen[key], here[key]), own, order)
             }),
@@ -194,7 +194,7 @@ impl Recorded {
     ) -> Option<[u64; 3]> {
         let before = state;
         for did in &self.did[t] {
-            if let Did::Write(key, version) = did {
+            if let Executed::Write(key, version) = did {
                 if ordered && before[*key] > *version && self.kept(*version, *key, order) {
                     return None;
                 }
@@ -241,9 +241,9 @@ impl Recorded {
             })
         };
         order.iter().flat_map(|&t| &self.did[t]).all(|did| match did {
-            Did::Read(_, version) => there(*version),
-            Did::Write(..) => true,
-            Did::Scan(_, seen) => seen.iter().all(|version| there(*version)),
+            Executed::Read(_, version) => there(*version),
+            Executed::Write(..) => true,
+            Executed::Scan(_, seen) => seen.iter().all(|version| there(*version)),
         })
     }
 
@@ -274,7 +274,7 @@ impl Recorded {
             order.iter().all(|&t| {
                 let last = states[states.len() - 1];
                 let wrote = |key: &usize| {
-                    self.did[t].iter().any(|did| matches!(did, Did::Write(of, _) if of == key))
+                    self.did[t].iter().any(|did| matches!(did, Executed::Write(of, _) if of == key))
                 };
                 let free = |state: &[u64; 3]| {
                     (0..KEYS.len()).filter(wrote).all(|key| state[key] == last[key])
@@ -292,7 +292,7 @@ impl Recorded {
 fn serializability_and_snapshot_isolation_agree_with_brute_force() {
     let mut counts = [0; 4];
     for seed in 0..CASES {
-        let recorded = Recorded::random(&mut Chance(seed), seed % 2 == 0);
+        let recorded = Recorded::random(&mut Rng(seed), seed % 2 == 0);
         let report = judge(&recorded.history(true), &Limits::default());
         let tried = [
             (StrictSerializable, recorded.serializable(true, true)),
@@ -314,7 +314,7 @@ fn serializability_and_snapshot_isolation_agree_with_brute_force() {
 fn without_the_order_of_versions_some_order_of_both_is_enough() {
     let mut counts = [0; 3];
     for seed in 0..CASES {
-        let recorded = Recorded::random(&mut Chance(seed), false);
+        let recorded = Recorded::random(&mut Rng(seed), false);
         let report = judge(&recorded.history(false), &Limits::default());
         let tried = [
             (StrictSerializable, recorded.serializable(false, true)),

@@ -63,9 +63,11 @@ pub fn explain(history: &History, report: &Report, level: Consistency) -> Vec<St
 
 /// Says what shows an anomaly, and what the transactions involved did.
 fn particulars(history: &History, anomaly: &Anomaly, lines: &mut Vec<String>) {
-    lines.extend(anomaly.told.iter().take(LINES_MAX).map(|told| format!("  {told}")));
-    if anomaly.told.len() > LINES_MAX {
-        lines.push(format!("  … and {} more", anomaly.told.len() - LINES_MAX));
+    lines.extend(
+        anomaly.explanation.iter().take(LINES_MAX).map(|explanation| format!("  {explanation}")),
+    );
+    if anomaly.explanation.len() > LINES_MAX {
+        lines.push(format!("  … and {} more", anomaly.explanation.len() - LINES_MAX));
     }
     lines.extend(conclusion(anomaly).map(str::to_string));
     let versions = Versions::new(history);
@@ -137,7 +139,7 @@ fn line(versions: &Versions<'_>, transaction: usize) -> String {
 }
 
 /// Why one transaction has to come after another.
-pub(super) fn told(versions: &Versions<'_>, arrow: &Arrow) -> String {
+pub(super) fn explain_arrow(versions: &Versions<'_>, arrow: &Arrow) -> String {
     let history = versions.history;
     let (from, to) = (history.name(arrow.from), history.name(arrow.to));
     let (before, after) = arrow.versions;
@@ -165,7 +167,7 @@ pub(super) fn told(versions: &Versions<'_>, arrow: &Arrow) -> String {
 }
 
 /// Says what is wrong with a single read.
-pub(super) fn fault_told(versions: &Versions<'_>, fault: &Fault) -> String {
+pub(super) fn explain_fault(versions: &Versions<'_>, fault: &Fault) -> String {
     let key = &versions.keys[fault.key].name;
     let history = versions.history;
     let reader = history.name(fault.reader);

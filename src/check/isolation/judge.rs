@@ -1,7 +1,7 @@
 //! The judgement: which anomalies a history shows, and which levels can explain it.
 
 use super::anomaly::{Anomaly, Dependency, Edge, Kind};
-use super::explain::{fault_told, told};
+use super::explain::{explain_arrow, explain_fault};
 use super::graph::{Arrow, Graph};
 use super::history::History;
 use super::reads::{Read, Reads, draw};
@@ -114,9 +114,9 @@ impl Judge<'_> {
             });
             transactions.retain(|&writer| writer != fault.reader);
             transactions.push(fault.reader);
-            let told = vec![fault_told(&self.versions, fault)];
+            let explanation = vec![explain_fault(&self.versions, fault)];
             let edges = edges.into_iter().collect();
-            self.anomalies.push(Anomaly { kind: fault.kind, transactions, edges, told });
+            self.anomalies.push(Anomaly { kind: fault.kind, transactions, edges, explanation });
         }
     }
 
@@ -228,8 +228,8 @@ impl Judge<'_> {
         });
         let edges = edges.collect();
         let transactions = arrows.iter().map(|arrow| arrow.from).collect();
-        let told = arrows.iter().map(|arrow| told(&self.versions, arrow)).collect();
-        self.anomalies.push(Anomaly { kind, transactions, edges, told });
+        let explanation = arrows.iter().map(|arrow| explain_arrow(&self.versions, arrow)).collect();
+        self.anomalies.push(Anomaly { kind, transactions, edges, explanation });
     }
 
     /// Returns an order of the transactions, and the undecided levels.
@@ -289,7 +289,7 @@ impl Judge<'_> {
     /// or the work runs out. Returns the order if it is serial.
     async fn search(&mut self, allowed: &mut Vec<Consistency>) -> Option<Vec<usize>> {
         let moments = moments(self.versions.history);
-        for (level, rule, kind, told) in SEARCHES {
+        for (level, rule, kind, explanation) in SEARCHES {
             if allowed.iter().any(|allowed| allowed.includes(level)) {
                 return None;
             }
@@ -311,8 +311,8 @@ impl Judge<'_> {
                 }
                 Ok(None) => {
                     let transactions = serial.contradicting(self.budget / 8).await;
-                    let (edges, told) = (Vec::new(), vec![told.to_string()]);
-                    self.anomalies.push(Anomaly { kind, transactions, edges, told });
+                    let (edges, explanation) = (Vec::new(), vec![explanation.to_string()]);
+                    self.anomalies.push(Anomaly { kind, transactions, edges, explanation });
                 }
             }
         }

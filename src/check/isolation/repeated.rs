@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::{History, Status, Transaction, judge};
 use crate::check::Limits;
-use crate::check::chance::Chance;
+use crate::check::rng::Rng;
 use crate::service::Consistency::{
     RepeatableRead, Serializable, SnapshotIsolation, StrictSerializable,
 };
@@ -21,7 +21,7 @@ const LISTS: usize = 2;
 type State = [Vec<u64>; 4];
 
 #[derive(Clone, Debug)]
-enum Did {
+enum Executed {
     Read(usize, Vec<u64>),
     Write(usize, Vec<u64>),
     Append(usize, u64),
@@ -29,24 +29,24 @@ enum Did {
 
 #[derive(Debug)]
 struct Recorded {
-    did: Vec<Vec<Did>>,
+    did: Vec<Vec<Executed>>,
     status: Vec<Status>,
     span: Vec<(u64, u64)>,
 }
 
-impl Did {
+impl Executed {
     fn apply(&self, state: &mut State) {
         match self {
-            Did::Read(..) => {}
-            Did::Write(key, value) => state[*key].clone_from(value),
-            Did::Append(key, element) => state[*key].push(*element),
+            Executed::Read(..) => {}
+            Executed::Write(key, value) => state[*key].clone_from(value),
+            Executed::Append(key, element) => state[*key].push(*element),
         }
     }
 
     fn written(&self) -> Option<usize> {
         match self {
-            Did::Read(..) => None,
-            Did::Write(key, _) | Did::Append(key, _) => Some(*key),
+            Executed::Read(..) => None,
+            Executed::Write(key, _) | Executed::Append(key, _) => Some(*key),
         }
     }
 }
@@ -54,44 +54,44 @@ impl Did {
 impl Recorded {
     /// Up to five transactions whose steps are in random order. Usually, each sees a snapshot with
     /// its own writes, sometimes the current state or an old one.
-    fn random(chance: &mut Chance) -> Recorded {
-        let count = 2 + chance.below(4);
+    fn random(rng: &mut Rng) -> Recorded {
+        let count = 2 + rng.below(4);
         let mut recorded = Recorded {
             did: vec![Vec::new(); count],
             status: Vec::new(),
             span: vec![(0, 0); count],
         };
-        let mut left: Vec<usize> = (0..count).map(|_| 1 + chance.below(3)).collect();
+        let mut left: Vec<usize> = (0..count).map(|_| 1 + rng.below(3)).collect();
         let mut snapshots: Vec<Option<State>> = vec![None; count];
         let mut past = vec![State::default()];
-        let keys = [&[0, 1][..], &[2, 3], &[0, 2], &[0]][chance.below(4)];
+        let keys = [&[0, 1][..], &[2, 3], &[0, 2], &[0]][rng.below(4)];
         for now in 1.. {
             let open: Vec<usize> = (0..count).filter(|&t| left[t] > 0).collect();
             if open.is_empty() {
                 break;
             }
-            let t = open[chance.below(open.len())];
+            let t = open[rng.below(open.len())];
             left[t] -= 1;
             if recorded.did[t].is_empty() {
                 recorded.span[t].0 = now;
             }
             recorded.span[t].1 = now;
             let mut latest = past[past.len() - 1].clone();
-            let began = match chance.below(3) {
-                0 => past[chance.below(past.len())].clone(),
+            let began = match rng.below(3) {
+                0 => past[rng.below(past.len())].clone(),
                 _ => latest.clone(),
             };
             let snapshot = snapshots[t].get_or_insert(began);
-            let key = keys[chance.below(keys.len())];
-            let did = match chance.below(5) {
-                0 | 1 if key >= LISTS => Did::Append(key, now),
-                0 => Did::Write(key, vec![1 + chance.below(2) as u64]),
-                1 if chance.below(3) == 0 => Did::Write(key, Vec::new()),
-                1 => Did::Write(key, vec![1]),
-                _ => Did::Read(
+            let key = keys[rng.below(keys.len())];
+            let did = match rng.below(5) {
+                0 | 1 if key >= LISTS => Executed::Append(key, now),
+                0 => Executed::Write(key, vec![1 + rng.below(2) as u64]),
+                1 if rng.below(3) == 0 => Executed::Write(key, Vec::new()),
+                1 => Executed::Write(key, vec![1]),
+                _ => Executed::Read(
                     key,
-                    match chance.below(12) {
-                        0 => past[chance.below(past.len())][key].clone(),
+                    match rng.below(12) {
+                        0 => past[rng.below(past.len())][key].clone(),
                         1 => latest[key].clone(),
                         _ => snapshot[key].clone(),
                     },
@@ -102,7 +102,7 @@ impl Recorded {
             past.push(latest);
             recorded.did[t].push(did);
         }
-        let status = |_| match chance.below(16) {
+        let status = |_| match rng.below(16) {
             0 => Status::Aborted,
             1 | 2 => Status::Unknown,
             _ => Status::Committed,
@@ -117,7 +117,7 @@ impl Recorded {
         for (t, did) in self.did.iter().enumerate() {
             let known = self.status[t] == Status::Committed;
             let accesses = did.iter().map(|did| match did {
-                Did::Read(key, found) => Access::Read {
+                Executed::Read(key, found) => Access::Read {
                     key: KEYS[*key].into(),
                     found: match *key >= LISTS {
                         _ if !known => Found::Unknown,
@@ -125,12 +125,12 @@ impl Recorded {
                         false => Found::Value(found.first().map(word)),
                     },
                 },
-                Did::Write(key, value) => Access::Write {
+                Executed::Write(key, value) => Access::Write {
                     key: KEYS[*key].into(),
                     value: value.first().map(word),
                     version: None,
                 },
-                Did::Append(key, element) => {
+                Executed::Append(key, element) => {
                     Access::Append { key: KEYS[*key].into(), element: word(element) }
                 }
             });
@@ -153,7 +153,7 @@ impl Recorded {
         let known = self.status[t] == Status::Committed;
         for did in &self.did[t] {
             match did {
-                Did::Read(key, found) if known && state[*key] != *found => return None,
+                Executed::Read(key, found) if known && state[*key] != *found => return None,
                 _ => did.apply(&mut state),
             }
         }
@@ -214,7 +214,7 @@ impl Recorded {
 fn no_verdict_is_false_where_values_are_written_several_times() {
     let mut counts = [0; 3];
     for seed in 0..CASES {
-        let recorded = Recorded::random(&mut Chance(seed));
+        let recorded = Recorded::random(&mut Rng(seed));
         let report = judge(&recorded.history(), &Limits::default());
         let tried = [
             (StrictSerializable, recorded.any_order(true, false)),

@@ -12,7 +12,7 @@ use crate::service::{Access, Consistency, Found, Predicate, Statement};
 
 /// How the checker learns which write a read returned.
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Told {
+enum Evidence {
     /// The store numbers its versions.
     Versions,
     /// From the values.
@@ -22,15 +22,15 @@ enum Told {
 /// Reads a history in the notation of the papers: `r1:x=10 w2:x=11 c2 c1`. Initially, x = 10 and y
 /// = 20. `r1:x` finds nothing, `d1:x` deletes, `s1:=30[z=30]` is a scan with the rows that it
 /// selected, `a1` is a rollback. Each word is a call that is answered at once.
-fn history(text: &str, told: Told) -> History {
+fn history(text: &str, evidence: Evidence) -> History {
     let mut history = History::new();
     let mut made: Vec<(&str, Option<&str>)> = Vec::new();
     for (key, value) in [("x", "10"), ("y", "20")] {
         history.given(key, value);
     }
-    let found = |made: &[(&str, Option<&str>)], key: &str, value: Option<&str>| match told {
-        Told::Values => Found::Value(value.map(Rc::from)),
-        Told::Versions => {
+    let found = |made: &[(&str, Option<&str>)], key: &str, value: Option<&str>| match evidence {
+        Evidence::Values => Found::Value(value.map(Rc::from)),
+        Evidence::Versions => {
             let number = made.iter().rposition(|known| *known == (key, value));
             Found::Version(number.map_or(0, |number| 1 + number as u64))
         }
@@ -52,7 +52,7 @@ fn history(text: &str, told: Told) -> History {
             }
             "w" | "d" => {
                 made.push((key, value));
-                let version = (told == Told::Versions).then_some(made.len() as u64);
+                let version = (evidence == Evidence::Versions).then_some(made.len() as u64);
                 let value = value.map(Rc::from);
                 Statement::Access(Access::Write { key: key.into(), value, version })
             }
@@ -70,8 +70,8 @@ fn history(text: &str, told: Told) -> History {
     history
 }
 
-fn report(text: &str, told: Told) -> Report {
-    let report = judge(&history(text, told), &Limits::default());
+fn report(text: &str, evidence: Evidence) -> Report {
+    let report = judge(&history(text, evidence), &Limits::default());
     assert_eq!(report.undecided, [], "{text}");
     report
 }
@@ -79,15 +79,16 @@ fn report(text: &str, told: Told) -> Report {
 /// Checks that the history shows this anomaly, however the checker learns of it, that these are the
 /// strongest levels that explain it, and that the repaired history is serializable.
 fn shows(kind: Kind, text: &str, levels: &[Consistency], repaired: &str) {
-    for told in [Told::Versions, Told::Values] {
-        let found = report(text, told);
+    for evidence in [Evidence::Versions, Evidence::Values] {
+        let found = report(text, evidence);
         let anomaly = found.anomalies.iter().find(|anomaly| anomaly.kind == kind);
-        let anomaly = anomaly.unwrap_or_else(|| panic!("{told:?} {text}: {:?}", found.anomalies));
-        assert!(!anomaly.told.is_empty() && !anomaly.transactions.is_empty());
-        assert_eq!(found.levels(), levels, "{told:?} {text}: {:?}", found.anomalies);
+        let anomaly =
+            anomaly.unwrap_or_else(|| panic!("{evidence:?} {text}: {:?}", found.anomalies));
+        assert!(!anomaly.explanation.is_empty() && !anomaly.transactions.is_empty());
+        assert_eq!(found.levels(), levels, "{evidence:?} {text}: {:?}", found.anomalies);
         assert_eq!(found.order, None);
-        let repaired = report(repaired, told);
-        assert_eq!(repaired.anomalies, [], "{told:?}");
+        let repaired = report(repaired, evidence);
+        assert_eq!(repaired.anomalies, [], "{evidence:?}");
         assert_eq!(repaired.levels(), [StrictSerializable]);
         assert!(repaired.order.is_some());
     }
@@ -95,21 +96,21 @@ fn shows(kind: Kind, text: &str, levels: &[Consistency], repaired: &str) {
 
 #[test]
 fn nothing_is_serializable() {
-    assert_eq!(report("", Told::Values).levels(), [StrictSerializable]);
+    assert_eq!(report("", Evidence::Values).levels(), [StrictSerializable]);
 }
 
 #[test]
 fn dirty_writes_make_a_mix_of_two() {
     let text = "w1:x=11 w2:x=12 w2:y=22 c2 w1:y=21 c1 r3:x=12 r3:y=21 c3";
-    let found = report(text, Told::Versions);
+    let found = report(text, Evidence::Versions);
     assert_eq!(found.anomalies[0].kind, Kind::G0);
     assert_eq!(found.levels(), []);
     // Values alone show only that no order explains them.
-    let found = report(text, Told::Values);
+    let found = report(text, Evidence::Values);
     assert_eq!(found.allows(Serializable), Some(false));
     let text = "w1:x=11 w1:y=21 c1 w2:x=12 w2:y=22 c2 r3:x=12 r3:y=22 c3";
-    assert_eq!(report(text, Told::Versions).levels(), [StrictSerializable]);
-    assert_eq!(report(text, Told::Values).levels(), [StrictSerializable]);
+    assert_eq!(report(text, Evidence::Versions).levels(), [StrictSerializable]);
+    assert_eq!(report(text, Evidence::Values).levels(), [StrictSerializable]);
 }
 
 #[test]
@@ -172,24 +173,24 @@ fn a_predicate_allows_write_skew_where_rows_are_locked() {
 fn an_observer_shows_what_two_writers_alone_do_not() {
     // Fekete, O'Neil & O'Neil, *A read-only transaction anomaly under snapshot isolation*, 2004.
     let text = "r2:x=10 r2:y=20 r1:y=20 w1:y=40 c1 r3:x=10 r3:y=40 c3 w2:x=-1 c2";
-    for told in [Told::Versions, Told::Values] {
-        let found = report(text, told);
+    for evidence in [Evidence::Versions, Evidence::Values] {
+        let found = report(text, evidence);
         assert_eq!(found.levels(), [SnapshotIsolation]);
         assert_eq!(found.anomalies[0].transactions.len(), 3);
-        let without = report("r2:x=10 r2:y=20 r1:y=20 w1:y=40 c1 w2:x=-1 c2", told);
+        let without = report("r2:x=10 r2:y=20 r1:y=20 w1:y=40 c1 w2:x=-1 c2", evidence);
         assert_eq!(without.levels(), [StrictSerializable]);
     }
 }
 
-fn told(text: &str, level: Consistency) -> Vec<String> {
-    explain(&history(text, Told::Versions), &report(text, Told::Versions), level)
+fn explanation(text: &str, level: Consistency) -> Vec<String> {
+    explain(&history(text, Evidence::Versions), &report(text, Evidence::Versions), level)
 }
 
 #[test]
 fn an_anomaly_is_reported_with_its_reasons() {
     let text = "r1:x=10 r2:x=10 w1:x=11 c1 w2:x=12 c2";
     assert_eq!(
-        told(text, SnapshotIsolation),
+        explanation(text, SnapshotIsolation),
         [
             "Not snapshot isolation: lost update (P4) of T1 and T2.",
             "  T2 read x = 10 and did not see that T1 wrote x = 11.",
@@ -200,7 +201,7 @@ fn an_anomaly_is_reported_with_its_reasons() {
         ]
     );
     assert_eq!(
-        told(text, ReadCommitted),
+        explanation(text, ReadCommitted),
         [
             "Read committed, which allows this: lost update (P4) of T1 and T2.",
             "  T2 read x = 10 and did not see that T1 wrote x = 11.",
@@ -215,7 +216,7 @@ fn an_anomaly_is_reported_with_its_reasons() {
 #[test]
 fn an_order_lists_the_accesses_of_each_transaction() {
     assert_eq!(
-        told("s1:=30[] w2:z=30 d2:x c2 r1:y=20 c1 r3:x a3", Serializable),
+        explanation("s1:=30[] w2:z=30 d2:x c2 r1:y=20 c1 r3:x a3", Serializable),
         [
             "Serializable: as if 2 transactions ran in this order.",
             "  T1 of c1 looked for =30, read y = 20, committed",
@@ -226,7 +227,7 @@ fn an_order_lists_the_accesses_of_each_transaction() {
 
 #[test]
 fn transactions_may_have_names() {
-    let mut history = history("r1:x=10 r2:x=10 w1:x=11 c1 w2:x=12 c2", Told::Versions);
+    let mut history = history("r1:x=10 r2:x=10 w1:x=11 c1 w2:x=12 c2", Evidence::Versions);
     history.rename(1, "T7");
     let report = judge(&history, &Limits::default());
     let lines = explain(&history, &report, SnapshotIsolation);
@@ -237,7 +238,7 @@ fn transactions_may_have_names() {
 #[test]
 fn calls_that_contradict_each_other_are_known() {
     let text = "b1 r1:x=10 r1:y=20 b2 r2:x=10 r2:y=20 w1:x=11 w2:y=21 c1 c2";
-    let history = history(text, Told::Versions);
+    let history = history(text, Evidence::Versions);
     let report = judge(&history, &Limits::default());
     let judgement = Judgement::of_transactions(&history, &report, Serializable);
     assert!(judgement.because().contains("wrote x = 11, committed. T2 of c2"));
@@ -249,9 +250,9 @@ fn calls_that_contradict_each_other_are_known() {
 
 #[test]
 fn a_transaction_without_an_end_counts_if_it_was_seen() {
-    let found = report("r1:x=10 w1:x=11 w1:y=21", Told::Versions);
+    let found = report("r1:x=10 w1:x=11 w1:y=21", Evidence::Versions);
     assert_eq!(found.committed, [false]);
-    let found = report("w1:x=11 w1:y=21 r2:x=11 r2:y=20 c2", Told::Versions);
+    let found = report("w1:x=11 w1:y=21 r2:x=11 r2:y=20 c2", Evidence::Versions);
     assert_eq!(found.committed, [true, true]);
     assert_eq!(found.levels(), [ReadCommitted]);
 }
@@ -274,7 +275,7 @@ fn a_write_without_an_answer_may_be_the_one_that_was_read() {
 fn too_much_work_is_undecided() {
     // Nothing says which of the two writes came first.
     let text = "w1:x=11 c1 w2:x=12 c2 r3:x=11 c3";
-    let report = judge(&history(text, Told::Values), &Limits { states: 0 });
+    let report = judge(&history(text, Evidence::Values), &Limits { states: 0 });
     assert_eq!(report.allows(Serializable), None);
     assert!(explain(&History::new(), &report, Serializable)[0].starts_with("Undecided"));
 }
@@ -282,7 +283,7 @@ fn too_much_work_is_undecided() {
 #[test]
 fn a_value_that_was_written_twice_says_less_but_not_nothing() {
     let text = "w1:x=1 c1 w2:x=1 c2 w3:x=2 c3 r4:x=1 r4:x=2 c4";
-    let found = judge(&history(text, Told::Values), &Limits::default());
+    let found = judge(&history(text, Evidence::Values), &Limits::default());
     for level in [RepeatableRead, SnapshotIsolation, Serializable, StrictSerializable] {
         assert_eq!(found.allows(level), Some(false), "{:?}", found.anomalies);
     }
@@ -290,7 +291,7 @@ fn a_value_that_was_written_twice_says_less_but_not_nothing() {
     assert_eq!(found.allows(ReadCommitted), None);
     assert_eq!(found.levels(), []);
     let text = "w1:x=1 c1 w2:x=1 c2 w3:x=2 c3 r4:x=2 r4:x=2 c4 w4:x=1 c4 r5:x=1 c5";
-    assert_eq!(report(text, Told::Values).levels(), [StrictSerializable]);
+    assert_eq!(report(text, Evidence::Values).levels(), [StrictSerializable]);
 }
 
 /// A key and what was appended to it or, if it was read, the whole list.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::History;
 use super::models::{Finding, judge};
-use crate::check::chance::Chance;
+use crate::check::rng::Rng;
 use crate::check::turns::finish;
 use crate::check::{self, Interval, Outcome};
 use crate::service::{Consistency, KeyValue, KeyValueOp, KeyValueOut};
@@ -15,21 +15,21 @@ type Call = Interval<KeyValue>;
 
 /// Up to seven calls of up to three clients on two keys. There are only few values, so it is often
 /// unclear which write a read returned.
-fn random(chance: &mut Chance) -> check::History<KeyValue> {
+fn random(rng: &mut Rng) -> check::History<KeyValue> {
     let mut history = check::History::new();
-    let clients = 1 + chance.below(3);
-    for at in 0..2 + chance.below(5) as u64 {
-        let client = ["c1", "c2", "c3"][chance.below(clients)];
-        let key = ["x", "x", "y"][chance.below(3)];
-        let value = ["1", "2", "3"][chance.below(3)];
-        let (op, out) = match chance.below(9) {
+    let clients = 1 + rng.below(3);
+    for at in 0..2 + rng.below(5) as u64 {
+        let client = ["c1", "c2", "c3"][rng.below(clients)];
+        let key = ["x", "x", "y"][rng.below(3)];
+        let value = ["1", "2", "3"][rng.below(3)];
+        let (op, out) = match rng.below(9) {
             0..=3 => (KeyValueOp::Put(key.into(), value.into()), KeyValueOut::Ok),
             4 => (KeyValueOp::Delete(key.into()), KeyValueOut::Ok),
             5 => (KeyValueOp::Get(key.into()), KeyValueOut::Value(None)),
             _ => (KeyValueOp::Get(key.into()), KeyValueOut::Value(Some(value.into()))),
         };
         let call = history.call(client, op, 2 * at);
-        if chance.below(12) > 0 {
+        if rng.below(12) > 0 {
             history.close(call, Outcome::Done { out, at: 2 * at + 1 });
         }
     }
@@ -175,10 +175,10 @@ fn defined(calls: &[Call], model: Consistency, sources: &mut Vec<Option<usize>>)
 
 #[test]
 fn every_model_agrees_with_its_definition() {
-    let mut chance = Chance(1);
+    let mut rng = Rng(1);
     let mut allowed = [0; 7];
     for case in 0..CASES {
-        let history = random(&mut chance);
+        let history = random(&mut rng);
         let models = Consistency::ALL.iter().skip(1).take(7);
         for (place, model) in models.map(|info| info.what).enumerate() {
             let found = finish(judge(&History::of(&history), model, &mut 1_000_000));
@@ -214,10 +214,10 @@ fn converged(calls: &[Call]) -> bool {
 
 #[test]
 fn eventual_consistency_agrees_with_its_definition() {
-    let mut chance = Chance(2);
+    let mut rng = Rng(2);
     let (mut agreed, mut differed) = (0, 0);
     for case in 0..CASES {
-        let calls = random(&mut chance);
+        let calls = random(&mut rng);
         let mut history = History::of(&calls);
         history.settle(|_| true);
         let found = finish(judge(&history, Consistency::Eventual, &mut 1_000));

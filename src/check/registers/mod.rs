@@ -32,7 +32,7 @@ mod view;
 
 pub use history::History;
 
-use super::history::Account;
+use super::history::UntypedHistory;
 use super::judgement::Judgement;
 use super::linearizability::Limits;
 use crate::service::Consistency;
@@ -45,9 +45,9 @@ const LINES_MAX: usize = 12;
 #[derive(Debug)]
 struct Report(Vec<(Consistency, Finding)>);
 
-/// Judges a history by a model, after `linearizability` has been judged. `account` names its calls.
+/// Judges a history by a model, after `linearizability` has been judged. `untyped` names its calls.
 pub async fn judge(
-    account: &dyn Account,
+    untyped: &dyn UntypedHistory,
     history: &History,
     promise: Consistency,
     linearizability: Judgement,
@@ -62,18 +62,18 @@ pub async fn judge(
         if linearizable {
             return linearizability;
         }
-        let told =
+        let explanation =
             vec![format!("Undecided: {} applies only to reads and writes.", promise.info().title)];
-        return Judgement { kept: None, told, ..Judgement::of_nothing(promise) };
+        return Judgement { kept: None, explanation, ..Judgement::of_nothing(promise) };
     }
     let report = Report::new(history, limits).await;
     let mut judgement = match linearizable {
         true => linearizability,
-        false => report.judgement(account, history, promise),
+        false => report.judgement(untyped, history, promise),
     };
-    judgement.told.push(report.strongest());
+    judgement.explanation.push(report.strongest());
     if let Some((model, calls)) = report.next().filter(|_| judgement.kept != Some(false)) {
-        judgement.told.extend(explain(account, history, model, calls));
+        judgement.explanation.extend(explain(untyped, history, model, calls));
     }
     judgement
 }
@@ -99,7 +99,7 @@ impl Report {
 
     fn judgement(
         &self,
-        account: &dyn Account,
+        untyped: &dyn UntypedHistory,
         history: &History,
         promise: Consistency,
     ) -> Judgement {
@@ -107,20 +107,20 @@ impl Report {
         let mut judgement = Judgement::of_nothing(promise);
         match self.0.iter().find(|(model, _)| *model == promise) {
             Some((_, Finding::Satisfied)) => {
-                judgement.told = vec![format!("As promised: {title}.")];
+                judgement.explanation = vec![format!("As promised: {title}.")];
             }
             Some((_, Finding::Violated(calls))) => {
                 judgement.kept = Some(false);
                 judgement.against = calls.clone();
-                judgement.told = explain(account, history, promise, calls);
+                judgement.explanation = explain(untyped, history, promise, calls);
             }
             Some((_, Finding::Open(why))) => {
                 (judgement.kept, judgement.needs_calls) = (None, true);
-                judgement.told = vec![format!("Undecided whether this is {title}: {why}.")];
+                judgement.explanation = vec![format!("Undecided whether this is {title}: {why}.")];
             }
             _ => {
                 judgement.kept = None;
-                judgement.told = vec![format!("Undecided: too much work to check {title}.")];
+                judgement.explanation = vec![format!("Undecided: too much work to check {title}.")];
             }
         }
         judgement
@@ -157,7 +157,7 @@ impl Report {
 
 /// Says why a history violates a model: a headline, then the calls.
 fn explain(
-    account: &dyn Account,
+    untyped: &dyn UntypedHistory,
     history: &History,
     model: Consistency,
     calls: &[usize],
@@ -186,7 +186,7 @@ fn explain(
         _ => format!("the clients still read different values of {key} after a quiet phase."),
     };
     let mut lines = vec![format!("Not {}: {why}", model.info().title)];
-    lines.extend(calls.iter().take(LINES_MAX).map(|&call| format!("  {}", account.line(call))));
+    lines.extend(calls.iter().take(LINES_MAX).map(|&call| format!("  {}", untyped.line(call))));
     if calls.len() > LINES_MAX {
         lines.push(format!("  … and {} more", calls.len() - LINES_MAX));
     }

@@ -163,11 +163,11 @@ fn each_session_guarantee_can_fail_alone() {
     }
 }
 
-fn told(text: &str, promise: Consistency) -> Judgement {
+fn judgement_of(text: &str, promise: Consistency) -> Judgement {
     let history = history(text);
     let verdict = linearizability(&history, &Limits::default());
-    let told = explain(&history, &verdict, |at| at.to_string());
-    let judgement = Judgement::of_operations(verdict, told);
+    let explanation = explain(&history, &verdict, |at| at.to_string());
+    let judgement = Judgement::of_operations(verdict, explanation);
     let registers = History::of(&history);
     finish(judge(&history, &registers, promise, judgement, &Limits::default()))
 }
@@ -175,10 +175,10 @@ fn told(text: &str, promise: Consistency) -> Judgement {
 #[test]
 fn a_violation_lists_the_calls_that_show_it() {
     let text = "P1: W(y)7 W(x)1 W(y)8\n P2: R(y)7 R(x)1 R(x)0";
-    let judgement = told(text, MonotonicReads);
+    let judgement = judgement_of(text, MonotonicReads);
     assert_eq!(judgement.kept, Some(false));
     assert_eq!(
-        judgement.told,
+        judgement.explanation,
         [
             "Not monotonic reads: P2 no longer sees what it had read before.",
             "  P2 get x → 1",
@@ -192,17 +192,17 @@ fn a_violation_lists_the_calls_that_show_it() {
 
 #[test]
 fn a_kept_promise_names_the_next_violated_model() {
-    let judgement = told("P1: W(x)1 W(x)2 R(x)2\n P2: R(y)0 R(x)1 R(x)1 R(x)2", Eventual);
+    let judgement = judgement_of("P1: W(x)1 W(x)2 R(x)2\n P2: R(y)0 R(x)1 R(x)1 R(x)2", Eventual);
     assert_eq!(judgement.kept, Some(true));
-    assert_eq!(judgement.told[0], "As promised: eventual.");
+    assert_eq!(judgement.explanation[0], "As promised: eventual.");
     assert_eq!(
-        judgement.told[1],
+        judgement.explanation[1],
         "The strongest models that the answers satisfy: sequential and eventual."
     );
-    let judgement = told("P1: W(x)1 R(y)0\n P2: W(y)1 R(x)0", Causal);
+    let judgement = judgement_of("P1: W(x)1 R(y)0\n P2: W(y)1 R(x)0", Causal);
     assert_eq!(judgement.kept, Some(true));
-    assert_eq!(judgement.told[2], "Not sequential: no single order explains these answers.");
-    assert_eq!(judgement.told.len(), 7, "{:?}", judgement.told);
+    assert_eq!(judgement.explanation[2], "Not sequential: no single order explains these answers.");
+    assert_eq!(judgement.explanation.len(), 7, "{:?}", judgement.explanation);
 }
 
 /// Two guarantees can hold one at a time and not together: a reader sees two writes of a client in the wrong
@@ -213,15 +213,18 @@ fn guarantees_that_hold_each_by_itself_can_fail_together() {
     let found = models(text);
     assert!(found.contains(&MonotonicReads) && found.contains(&MonotonicWrites), "{found:?}");
     assert!(!found.contains(&Pram), "{found:?}");
-    let told = told(text, Eventual).told;
-    assert_eq!(told[2], "Not PRAM: P2 sees writes of one client in the wrong order.");
+    let explanation = judgement_of(text, Eventual).explanation;
+    assert_eq!(explanation[2], "Not PRAM: P2 sees writes of one client in the wrong order.");
 }
 
 #[test]
 fn what_was_never_written_satisfies_nothing() {
-    let judgement = told("P1: W(x)1 R(x)3", Eventual);
+    let judgement = judgement_of("P1: W(x)1 R(x)3", Eventual);
     assert_eq!(judgement.kept, Some(false));
-    assert_eq!(judgement.told[0], "Not eventual: P1 read a value of x that was never written.");
+    assert_eq!(
+        judgement.explanation[0],
+        "Not eventual: P1 read a value of x that was never written."
+    );
     assert!(models("P1: W(x)1 R(x)3").is_empty());
 }
 

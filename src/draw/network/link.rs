@@ -59,7 +59,7 @@ impl Link {
             busy: way.in_flight > 0,
             cut: way.cut,
             held: way.held,
-            lossy: way.weather.loss_ppm > 0,
+            lossy: way.conditions.loss_ppm > 0,
         });
         Link { a: link.a, b: link.b, layout: layout.clone(), ways, apart }
     }

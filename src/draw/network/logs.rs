@@ -5,7 +5,7 @@
 
 use super::badge::{badge, badge_width};
 use super::layout::{Layout, Rows, Side};
-use crate::draw::scene::{NodeSnapshot, Scene};
+use crate::draw::scene::{Scene, SharedNode};
 use crate::draw::{Anchor, Colour, Element, Point, between, text};
 use crate::view::{Cell, Tone, show_generation};
 
@@ -33,7 +33,7 @@ impl Logs {
     /// if not all fit, the older ones show their generations alone. `None` if no server has a log.
     pub fn new(scene: &Scene, layout: &Layout) -> Option<Logs> {
         let rows = layout.rows.as_ref()?;
-        let logs: Vec<&[Cell]> = scene.nodes.iter().filter_map(NodeSnapshot::log).collect();
+        let logs: Vec<&[Cell]> = scene.nodes.iter().filter_map(SharedNode::log).collect();
         if logs.is_empty() {
             return None;
         }
@@ -139,7 +139,7 @@ pub fn head(layout: &Layout, logs: &Logs, place: &str) -> Element {
 }
 
 /// A server's log, relative to the server.
-pub fn row(node: &NodeSnapshot, cells: &[Cell], rows: &Rows, logs: &Logs, own: Point) -> Element {
+pub fn row(node: &SharedNode, cells: &[Cell], rows: &Rows, logs: &Logs, own: Point) -> Element {
     let height = between(rows.pitch * 0.56, 15.0, 46.0);
     let mut row = Element::group(Point::new(rows.logs - own.x, -height / 2.0)).class("log");
     let mut end = None;
@@ -234,7 +234,7 @@ pub fn legend(layout: &Layout, settled: &str) -> Element {
 
 /// The last cells of a log beside a node of a graph, each with its generation; what is settled is
 /// whole and underlined, the rest is dashed.
-pub fn strip(node: &NodeSnapshot, cells: &[Cell], room: usize, side: Side) -> Element {
+pub fn strip(node: &SharedNode, cells: &[Cell], room: usize, side: Side) -> Element {
     let hidden = cells.len().saturating_sub(room);
     let shown = &cells[hidden..];
     let more = if hidden > 0 { 14.0 } else { 0.0 };

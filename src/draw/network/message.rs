@@ -108,7 +108,7 @@ fn apart(places: &Places, from: NodeId, to: NodeId) -> f64 {
 
 /// Messages that look the same, nearly stand on each other and share an end: they are drawn once,
 /// with their number.
-pub struct Heap<'a> {
+pub struct MessageGroup<'a> {
     /// The first of them.
     pub flight: &'a Flight,
     /// Where it is.
@@ -121,8 +121,8 @@ pub struct Heap<'a> {
 const COMPARED: usize = 64;
 
 /// Adds a message to the heap that it belongs to, or begins another.
-pub fn heap<'a>(heaps: &mut Vec<Heap<'a>>, flight: &'a Flight, at: Point, reach: f64) {
-    let same = |heap: &&mut Heap<'_>| {
+pub fn heap<'a>(heaps: &mut Vec<MessageGroup<'a>>, flight: &'a Flight, at: Point, reach: f64) {
+    let same = |heap: &&mut MessageGroup<'_>| {
         let other = heap.flight;
         (other.to == flight.to || other.name.from == flight.name.from)
             && (other.generation, other.refusal) == (flight.generation, flight.refusal)
@@ -131,7 +131,7 @@ pub fn heap<'a>(heaps: &mut Vec<Heap<'a>>, flight: &'a Flight, at: Point, reach:
     };
     match heaps.iter_mut().rev().take(COMPARED).find(same) {
         Some(heap) => heap.count += 1,
-        None => heaps.push(Heap { flight, at, count: 1 }),
+        None => heaps.push(MessageGroup { flight, at, count: 1 }),
     }
 }
 
@@ -139,12 +139,12 @@ pub fn heap<'a>(heaps: &mut Vec<Heap<'a>>, flight: &'a Flight, at: Point, reach:
 const NUMBERED: usize = 12;
 
 /// The number of messages in each heap, beside its picture. They stand over everything else.
-pub fn counts(heaps: &[Heap<'_>], reach: f64) -> Vec<Element> {
+pub fn counts(heaps: &[MessageGroup<'_>], reach: f64) -> Vec<Element> {
     let several = heaps.iter().filter(|heap| heap.count > 1);
     if several.clone().count() > NUMBERED {
         return Vec::new();
     }
-    let number = |heap: &Heap<'_>| {
+    let number = |heap: &MessageGroup<'_>| {
         let count = format!("{}×", heap.count);
         let mut at = heap.at.moved(-reach * 0.7, -reach * 0.5);
         at.x = at.x.max(text::width(&count, 12.0, true));
@@ -188,7 +188,7 @@ pub fn all(scene: &Scene, layout: &Layout, recent: u64) -> Vec<Element> {
         heap(&mut heaps, flight, at, layout.message());
     }
     let counts = counts(&heaps, layout.message());
-    for Heap { flight, at, count } in heaps {
+    for MessageGroup { flight, at, count } in heaps {
         let mut picture = picture(flight, letters.letter(flight.kind), layout.message());
         picture.shape = crate::draw::Shape::Group(at);
         let (from, to) = (scene.name(flight.name.from), scene.name(flight.to));

@@ -6,17 +6,17 @@ use std::rc::Rc;
 use super::badge::{badge, badge_width, middle};
 use super::layout::{Layout, Rows, Side};
 use super::logs::{self, Logs};
-use crate::draw::scene::{NodeSnapshot, Scene};
+use crate::draw::scene::{Scene, SharedNode};
 use crate::draw::{Anchor, Colour, Element, Point, between, fixed, text};
 use crate::sim::info::StagePart;
-use crate::sim::session::{Call, NodeShot, Outcome, TimerShot};
+use crate::sim::session::{Call, NodeSnapshot, Outcome, TimerSnapshot};
 use crate::view::{NodeId, NodeView, Quorum, Tone, Value, show_generation};
 
 /// A node with everything that its picture depends on. Equal nodes look the same.
 #[derive(Clone, PartialEq)]
 pub struct Node {
     /// The node.
-    pub snapshot: NodeSnapshot,
+    pub snapshot: SharedNode,
     /// Where everything stands.
     pub layout: Layout,
     /// What all logs have in common, if servers are rows.
@@ -41,7 +41,7 @@ impl Node {
     /// A node of a scene.
     pub fn new(scene: &Scene, node: NodeId, layout: &Layout, logs: Option<&Rc<Logs>>) -> Node {
         // In rows, the logs already show which servers have an entry.
-        let gathers = |other: &&NodeSnapshot| {
+        let gathers = |other: &&SharedNode| {
             let mut quorums = other.view.quorums.iter();
             other.up && logs.is_some() && quorums.any(|quorum| quorum.entry.is_none())
         };
@@ -49,7 +49,7 @@ impl Node {
         let counts = |quorum: &Quorum| quorum.entry.is_none() && quorum.members.contains(&node);
         let gathering = scene.nodes.iter().filter(gathers);
         let gathering = gathering.filter(|other| other.view.quorums.iter().any(counts));
-        let name = |other: &NodeSnapshot| several.then(|| other.name.to_string());
+        let name = |other: &SharedNode| several.then(|| other.name.to_string());
         Node {
             snapshot: scene.nodes[node.index()].clone(),
             layout: layout.clone(),
@@ -113,7 +113,7 @@ impl Node {
             out.pop();
             let size = between(radius * 0.75, 8.0, 14.0);
             let name = Element::text(middle(size), size, &*node.name).bold().middle();
-            out.push(name.fill(Look::of(node, false).ink).class("name"));
+            out.push(name.fill(NodeStyle::of(node, false).ink).class("name"));
         }
         if node.paused {
             let at = Point::default().at_angle(-2.356, radius + 2.0);
@@ -297,8 +297,8 @@ impl Node {
 }
 
 /// The shape of a node with its letter, or with a cross if it has crashed.
-pub fn form(node: &NodeShot, breaks: bool, radius: f64) -> Vec<Element> {
-    let look = Look::of(node, breaks);
+pub fn form(node: &NodeSnapshot, breaks: bool, radius: f64) -> Vec<Element> {
+    let look = NodeStyle::of(node, breaks);
     let outline = Element::path(shape(node.view.tone, node.client, radius));
     let mut outline = outline.class("shape").fill(look.fill).stroke(look.outline, look.width);
     outline.dash = look.dash;
@@ -315,12 +315,12 @@ pub fn form(node: &NodeShot, breaks: bool, radius: f64) -> Vec<Element> {
 
 /// The form of a role without a node, for legends.
 pub fn role(tone: Tone, radius: f64) -> Element {
-    let look = Look::of_tone(tone);
+    let look = NodeStyle::of_tone(tone);
     Element::path(shape(tone, false, radius)).fill(look.fill).stroke(look.outline, look.width)
 }
 
 /// How the form of a node is painted.
-struct Look {
+struct NodeStyle {
     fill: Colour,
     outline: Colour,
     width: f64,
@@ -328,8 +328,8 @@ struct Look {
     ink: Colour,
 }
 
-impl Look {
-    fn of_tone(tone: Tone) -> Look {
+impl NodeStyle {
+    fn of_tone(tone: Tone) -> NodeStyle {
         let (fill, ink) = match tone {
             Tone::Leading => (Colour::LeadingFill, Colour::LeadingInk),
             Tone::Trying => (Colour::TryingFill, Colour::Trying),
@@ -342,18 +342,18 @@ impl Look {
             Tone::Neutral | Tone::Settled => Colour::Following,
             tone => tone.colour(),
         };
-        Look { fill, outline, width: 2.0, dash: None, ink }
+        NodeStyle { fill, outline, width: 2.0, dash: None, ink }
     }
 
-    fn of(node: &NodeShot, breaks: bool) -> Look {
-        let look = Look::of_tone(if node.client { Tone::Client } else { node.view.tone });
-        let look = Look { dash: node.paused.then_some((9.0, 3.0)), ..look };
+    fn of(node: &NodeSnapshot, breaks: bool) -> NodeStyle {
+        let look = NodeStyle::of_tone(if node.client { Tone::Client } else { node.view.tone });
+        let look = NodeStyle { dash: node.paused.then_some((9.0, 3.0)), ..look };
         match () {
             () if !node.up => {
                 let dash = Some((4.0, 4.0));
-                Look { fill: Colour::Paper, outline: Colour::Edge, dash, ..look }
+                NodeStyle { fill: Colour::Paper, outline: Colour::Edge, dash, ..look }
             }
-            () if breaks => Look { outline: Colour::Violated, width: 4.0, ..look },
+            () if breaks => NodeStyle { outline: Colour::Violated, width: 4.0, ..look },
             () => look,
         }
     }
@@ -444,7 +444,7 @@ pub fn circle(at: Point, radius: f64) -> String {
 
 /// The answers that a node of a graph has got: a dot towards each node that supports it, and a
 /// hollow one towards each that refused. The protocol says so with its first two lists of nodes.
-fn supporters(out: &mut Vec<Element>, node: &NodeSnapshot, layout: &Layout, radius: f64) {
+fn supporters(out: &mut Vec<Element>, node: &SharedNode, layout: &Layout, radius: f64) {
     let gathers = matches!(node.view.tone, Tone::Trying | Tone::Leading) && node.up;
     if !gathers || layout.columns.is_some() {
         return;
@@ -473,7 +473,7 @@ pub fn timer(
     layout: &Layout,
     node: NodeId,
     place: usize,
-    timer: &TimerShot,
+    timer: &TimerSnapshot,
     now: f64,
 ) -> (f64, f64, Colour) {
     /// The end of a timer shorter than this needs no warning, in microseconds.

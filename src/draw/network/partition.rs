@@ -53,7 +53,7 @@ pub fn elements(places: &Places, sides: &Sides, beyond: f64) -> Element {
         for node in members {
             let region = region(places, node, beyond);
             for (place, corner) in region.iter().enumerate() {
-                go(&mut tint, place == 0, corner.at);
+                push_point(&mut tint, place == 0, corner.at);
                 let next = region[(place + 1) % region.len()].at;
                 let other = sides.get(corner.beyond as usize).copied().flatten();
                 if corner.beyond > node.0 && other.is_some_and(|other| other != side as u32) {
@@ -122,17 +122,17 @@ fn crack(path: &mut String, from: Point, to: Point) {
     let length = from.distance(to).max(1.0);
     let (nx, ny) = ((from.y - to.y) / length, (to.x - from.x) / length);
     let teeth = (length / TOOTH).ceil() as u32;
-    go(path, true, from);
+    push_point(path, true, from);
     for tooth in 1..teeth {
         let aside = TEETH[tooth as usize % TEETH.len()];
         let at = from.towards(to, f64::from(tooth) / f64::from(teeth));
-        go(path, false, at.moved(nx * aside, ny * aside));
+        push_point(path, false, at.moved(nx * aside, ny * aside));
     }
-    go(path, false, to);
+    push_point(path, false, to);
 }
 
 /// The next point of a path, or the first of its next part.
-pub fn go(path: &mut String, begins: bool, at: Point) {
+pub fn push_point(path: &mut String, begins: bool, at: Point) {
     path.push(if begins { 'M' } else { 'L' });
     path.push_str(&at.to_string());
 }

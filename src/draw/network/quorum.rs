@@ -7,8 +7,8 @@ use std::f64::consts::PI;
 use super::layout::{Places, Side};
 use super::logs::Logs;
 use super::node::circle;
-use super::partition::go;
-use crate::draw::scene::{NodeSnapshot, Scene};
+use super::partition::push_point;
+use crate::draw::scene::{Scene, SharedNode};
 use crate::draw::{Area, Colour, Element, Point, text};
 use crate::view::{Cell, NodeId, Quorum};
 
@@ -53,7 +53,7 @@ pub fn outlines(scene: &Scene, places: &Places) -> (Vec<Element>, Vec<Element>) 
 
 fn outline(
     places: &Places,
-    node: &NodeSnapshot,
+    node: &SharedNode,
     quorum: &Quorum,
     nth: usize,
 ) -> Option<(Element, Element)> {
@@ -99,7 +99,7 @@ fn outline(
 fn path(line: &[Point]) -> String {
     let mut path = String::new();
     for (place, point) in line.iter().enumerate() {
-        go(&mut path, place == 0, *point);
+        push_point(&mut path, place == 0, *point);
     }
     path
 }

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use super::frame::{Frame, MOST_DOTS, Stamps, Strokes};
+use super::frame::{Frame, MAX_DOTS, Stamps, Strokes};
 use super::labels::{Line, SIZE};
 use crate::diagram::cone::{Focus, Relation};
 use crate::diagram::picture::EventMark;
@@ -69,7 +69,7 @@ impl Frame<'_> {
 
     pub fn events(&mut self) {
         let events = &self.picture.events;
-        if events.len() > MOST_DOTS {
+        if events.len() > MAX_DOTS {
             return self.tick_marks();
         }
         let none = Stamps::default();

@@ -15,11 +15,11 @@ use crate::draw::{Colour, Element, Point, text};
 use crate::sim::info::{ClockForm, Importance, MarkKind};
 
 /// With more events in view they are ticks instead of dots.
-pub const MOST_DOTS: usize = 400;
+pub const MAX_DOTS: usize = 400;
 /// With more events in view they have no labels.
-const MOST_LABELS: usize = 120;
+const MAX_LABELS: usize = 120;
 /// With more events in view only turning points have captions.
-const MOST_CAPTIONS: usize = 16;
+const MAX_CAPTIONS: usize = 16;
 /// The widest caption of an event.
 const CAPTION: f64 = 170.0;
 
@@ -168,7 +168,7 @@ impl<'a> Frame<'a> {
         let mut order: Vec<(u32, &EventMark, Vec<Line>)> =
             shown.map(|(event, stamps)| (rank(event), event, stamps.lines.clone())).collect();
         order.sort_by_key(|(rank, event, _)| (*rank, Reverse(event.number)));
-        let few = order.len() <= MOST_CAPTIONS || self.view.now.is_none();
+        let few = order.len() <= MAX_CAPTIONS || self.view.now.is_none();
         for (_, event, mut lines) in order {
             if few || event.importance == Importance::Turn {
                 let broken = event.mark == Some(MarkKind::Violation);
@@ -194,7 +194,7 @@ impl<'a> Frame<'a> {
 
 /// Returns the timestamps of events as they are written.
 fn stamps(trace: &mut dyn Trace, window: &Window, events: &[EventMark]) -> Vec<Stamps> {
-    if events.len() > MOST_LABELS {
+    if events.len() > MAX_LABELS {
         return Vec::new();
     }
     let readings: Vec<Vec<Reading>> =

@@ -10,7 +10,7 @@ const WIDE_MARGIN: f64 = 42.0;
 /// The smallest distance of two lanes.
 pub const LEAST_PITCH: f64 = 28.0;
 /// The largest distance of two lanes: farther apart, arrows are hard to follow.
-const MOST_PITCH: f64 = 190.0;
+const MAX_PITCH: f64 = 190.0;
 
 /// The lanes of a diagram of a given size. Time runs to the right, or down if the diagram is higher
 /// than wide, because labels then have more room.
@@ -60,7 +60,7 @@ impl Lanes {
     /// The distance of two lanes.
     pub fn pitch(&self) -> f64 {
         let across = if self.down { self.width } else { self.height };
-        between((across - self.margin()) / self.count.max(1) as f64, LEAST_PITCH, MOST_PITCH)
+        between((across - self.margin()) / self.count.max(1) as f64, LEAST_PITCH, MAX_PITCH)
     }
 
     /// The place of a host's lane at a place along the time axis. What concerns the whole system is

@@ -2,21 +2,21 @@
 
 use std::fmt::Write;
 
-use super::frame::{Frame, MOST_DOTS, Strokes};
+use super::frame::{Frame, MAX_DOTS, Strokes};
 use super::labels::Line;
 use crate::diagram::cone::Relation;
 use crate::diagram::picture::Arrow;
-use crate::diagram::trace::{Fate, Trace};
+use crate::diagram::trace::{Delivery, Trace};
 use crate::draw::{Colour, Element, Point, between};
 
 /// With more messages in view their kinds are not written.
-const MOST_KINDS: usize = 24;
+const MAX_KINDS: usize = 24;
 
 impl Frame<'_> {
     pub fn arrows(&mut self) {
         let mut strokes = Strokes::default();
         let mut heads: Vec<(Colour, String)> = Vec::new();
-        let few = self.picture.arrows.len() < MOST_DOTS / 2;
+        let few = self.picture.arrows.len() < MAX_DOTS / 2;
         for arrow in &self.picture.arrows {
             let (colour, width) = match (arrow.relation, arrow.minor) {
                 (Some(Relation::Before), _) => (Colour::Focus, 1.75),
@@ -26,13 +26,13 @@ impl Frame<'_> {
                 (None, false) => (Colour::Ink2, 1.25),
                 _ => (Colour::Link, 1.0),
             };
-            let dash = (arrow.fate == Fate::Copied).then_some((5.0, 3.0));
+            let dash = (arrow.delivery == Delivery::Copied).then_some((5.0, 3.0));
             let Some((from, to)) = self.ends(arrow) else { continue };
             if few {
                 self.labels.avoid(from, to);
             }
-            match arrow.fate {
-                Fate::Lost => {
+            match arrow.delivery {
+                Delivery::Lost => {
                     // What was lost when it was sent still goes a part of the way.
                     let x = arrow.to.0.max(arrow.from.0 + 12.0);
                     let to =
@@ -40,11 +40,11 @@ impl Frame<'_> {
                     strokes.line((Colour::Violated, 1.25, None), from, to);
                     cross(&mut strokes, to, 4.0);
                 }
-                Fate::Missed => {
+                Delivery::Missed => {
                     strokes.line((Colour::Violated, 1.25, None), from, to);
                     cross(&mut strokes, to, 4.0);
                 }
-                Fate::Arrived | Fate::Copied if few => {
+                Delivery::Arrived | Delivery::Copied if few => {
                     let size = self.size(arrow.minor);
                     let length = from.distance(to).max(1.0);
                     let tip = to.towards(from, ((size + 1.0) / length).min(0.5));
@@ -57,7 +57,9 @@ impl Frame<'_> {
                     let size = if arrow.minor { 5.0 } else { 8.0 };
                     head(&mut heads[place].1, from, tip, size);
                 }
-                Fate::Arrived | Fate::Copied => strokes.line((colour, width, dash), from, to),
+                Delivery::Arrived | Delivery::Copied => {
+                    strokes.line((colour, width, dash), from, to)
+                }
             }
         }
         self.out.extend(strokes.elements());
@@ -121,7 +123,7 @@ impl Frame<'_> {
     pub fn kinds(&mut self, trace: &mut dyn Trace) {
         let named = |arrow: &&Arrow| !arrow.kind.is_empty() && !arrow.minor;
         let mut arrows: Vec<&Arrow> = self.picture.arrows.iter().filter(named).collect();
-        if arrows.len() > MOST_KINDS || arrows.windows(2).all(|pair| pair[0].kind == pair[1].kind) {
+        if arrows.len() > MAX_KINDS || arrows.windows(2).all(|pair| pair[0].kind == pair[1].kind) {
             return;
         }
         let mut sent: Vec<(&str, u64)> = arrows.iter().map(|it| (it.kind, it.sent)).collect();

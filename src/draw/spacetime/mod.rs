@@ -187,7 +187,7 @@ pub fn spacetime(trace: &mut dyn Trace, view: &View, (width, height): (f64, f64)
 /// Describes an event of a run without its details, as the lines of `run --trace` do.
 pub fn describe(event: &Event, _: &Info, names: NodeNames) -> [String; 2] {
     let plain = match &event.kind {
-        EventKind::Action { action, void: None } => words::intervention(action, names),
+        EventKind::Action { action, no_effect: None } => words::intervention(action, names),
         _ => None,
     };
     let what = || crate::scenario::trace::what(event, names).trim_start_matches("! ").to_string();

@@ -9,7 +9,7 @@ use crate::sim::action::{Action, Delay, Direction, LinkChange, Moment, Scheduled
 use crate::sim::info::{Info, Params};
 use crate::sim::rng::Rng;
 use crate::sim::run::Run;
-use crate::sim::session::{ClientRules, Session, Setup, Weather};
+use crate::sim::session::{ClientRules, LinkConditions, Session, Setup};
 use crate::view::{MILLISECOND, NodeId, SECOND, Time};
 
 /// An action at a time.
@@ -37,7 +37,7 @@ pub fn setup(info: &'static Info, servers: u32, clients: u32, flaws: &[&str]) ->
     Setup {
         params,
         seed: 1,
-        network: Weather::default(),
+        network: LinkConditions::default(),
         clients: ClientRules::default(),
         manual: false,
         given: Vec::new(),
@@ -94,7 +94,7 @@ pub fn troubled(info: &'static Info, seed: u64, trouble: Trouble, flaws: &[&str]
     let mut setup = setup(info, servers, clients, flaws);
     setup.seed = seed;
     let hi = rng.between(10 * MILLISECOND, trouble.delay_us_max);
-    setup.network = Weather {
+    setup.network = LinkConditions {
         delay: Delay::Uniform { lo: MILLISECOND, hi },
         loss_ppm: rng.below(u64::from(trouble.loss_ppm_max) + 1) as u32,
         duplicate_ppm: rng.below(u64::from(trouble.duplicate_ppm_max) + 1) as u32,

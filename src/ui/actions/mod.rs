@@ -91,12 +91,12 @@ pub fn Actions(props: &ActionsProps) -> Html {
                 <h3>{"Nodes"}</h3>
                 <table class="act-nodes">
                     <tbody>
-                        for shot in &view.nodes {
-                            <tr key={shot.name.clone()}>
-                                <th scope="row">{&shot.name}</th>
+                        for snapshot in &view.nodes {
+                            <tr key={snapshot.name.clone()}>
+                                <th scope="row">{&snapshot.name}</th>
                                 <td class="actions">
-                                    for choice in of_node(shot.id) {
-                                        {button(choice, &shot.name)}
+                                    for choice in of_node(snapshot.id) {
+                                        {button(choice, &snapshot.name)}
                                     }
                                 </td>
                             </tr>

@@ -145,7 +145,7 @@ fn verdict(store: &Store, history: &CheckedHistory) -> Html {
         Some(false) => ("broken", " The flagged results contradict each other."),
         None => ("open", ""),
     };
-    let (headline, reasons) = match judgement.told.split_first() {
+    let (headline, reasons) = match judgement.explanation.split_first() {
         Some((headline, reasons)) => (headline.as_str(), reasons),
         None => ("", &[][..]),
     };

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::input;
-use crate::sim::trail::Kind;
+use crate::sim::navigate::Kind;
 use crate::ui::components::button::IconButton;
 use crate::ui::state::analysis::{Filter, Request};
 use crate::ui::state::describe;

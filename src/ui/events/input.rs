@@ -3,7 +3,7 @@
 use web_sys::{Event, HtmlInputElement, HtmlSelectElement, InputEvent, KeyboardEvent};
 use yew::TargetCast;
 
-use crate::sim::trail::Kind;
+use crate::sim::navigate::Kind;
 use crate::ui::state::analysis::{Filter, Request};
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store};

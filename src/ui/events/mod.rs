@@ -12,8 +12,8 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::sim::info::Info;
+use crate::sim::navigate::Kind;
 use crate::sim::trace::{self, EventKind};
-use crate::sim::trail::Kind;
 use crate::ui::components::button::SmallButton;
 use crate::ui::hooks::number::Px;
 use crate::ui::state::analysis::{Filter, Request};

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::{Header, actions, node_button, table};
 use crate::scenario::units::{show_delay, show_share};
-use crate::sim::session::LinkShot;
+use crate::sim::session::LinkSnapshot;
 use crate::ui::state::choices::{choices, this_way};
 use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::store::{Store, View, use_store};
@@ -40,8 +40,13 @@ pub fn LinkDetails(props: &LinkDetailsProps) -> Html {
     }
 }
 
-fn direction(store: &Store, view: &Scene, (from, to): (NodeId, NodeId), link: &LinkShot) -> Html {
-    let conditions = &link.weather;
+fn direction(
+    store: &Store,
+    view: &Scene,
+    (from, to): (NodeId, NodeId),
+    link: &LinkSnapshot,
+) -> Html {
+    let conditions = &link.conditions;
     let state = match (link.cut, link.held) {
         (true, _) => "cut: messages are lost",
         (_, true) => "held: messages wait",

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::{Header, actions, fields, table, was};
-use crate::sim::session::{NodeShot, TimerShot};
+use crate::sim::session::{NodeSnapshot, TimerSnapshot};
 use crate::sim::trace::Event;
 use crate::ui::figure::node_shape;
 use crate::ui::panels::PanelView;
@@ -28,24 +28,24 @@ pub struct NodeDetailsProps {
 pub fn NodeDetails(props: &NodeDetailsProps) -> Html {
     let NodeDetailsProps { view, node } = props;
     let store = use_store();
-    let Some(shot) = view.node(*node) else { return Html::default() };
-    let role = view.info.roles.iter().find(|role| role.id == shot.view.role);
+    let Some(snapshot) = view.node(*node) else { return Html::default() };
+    let role = view.info.roles.iter().find(|role| role.id == snapshot.view.role);
     let before = view.before.as_deref().filter(|before| before.id == *node);
     let event = view.event.as_deref().filter(|event| event.node == Some(*node));
     let lights = event.map(|event| describe::highlight_targets(event, view.names));
     let lights = lights.as_deref();
     let old_fields = before.map_or(&[][..], |before| &before.view.fields);
     html! {
-        <article class="inspect" data-inspect={shot.name.clone()}>
-            <Header kind={shot.view.role}>{node_shape(shot)}{&shot.name}</Header>
+        <article class="inspect" data-inspect={snapshot.name.clone()}>
+            <Header kind={snapshot.view.role}>{node_shape(snapshot)}{&snapshot.name}</Header>
             <p class="state">
-                if !shot.up {
+                if !snapshot.up {
                     <b class="chip-down">{"crashed"}</b>
                 }
-                if shot.paused {
+                if snapshot.paused {
                     <b class="chip-paused">{"paused"}</b>
                 }
-                {&shot.view.headline}
+                {&snapshot.view.headline}
             </p>
             if let Some(role) = role {
                 <p class="doc">{role.doc}</p>
@@ -55,14 +55,14 @@ pub fn NodeDetails(props: &NodeDetailsProps) -> Html {
                 {last_event(&store, view, event)}
             }
             <h3>{"State"}</h3>
-            {fields(&shot.view.fields, old_fields, lights, view.names)}
-            for quorum in &shot.view.quorums {
+            {fields(&snapshot.view.fields, old_fields, lights, view.names)}
+            for quorum in &snapshot.view.quorums {
                 <p class="gathered">{describe::gathered(quorum, view.names)}</p>
             }
-            {panels(shot, before, lights)}
-            {timers(view, shot, before, lights)}
+            {panels(snapshot, before, lights)}
+            {timers(view, snapshot, before, lights)}
             <h3>{"Clocks"}</h3>
-            {clocks(view, shot)}
+            {clocks(view, snapshot)}
         </article>
     }
 }
@@ -81,13 +81,13 @@ fn last_event(store: &Store, view: &Scene, event: &Event) -> Html {
 }
 
 /// The panels that the protocol composes for the node.
-fn panels(shot: &NodeShot, before: Option<&NodeShot>, lights: Option<&str>) -> Html {
+fn panels(snapshot: &NodeSnapshot, before: Option<&NodeSnapshot>, lights: Option<&str>) -> Html {
     let changed = |place: usize| {
         let old = before.and_then(|before| before.view.panels.get(place));
-        old.is_some_and(|old| *old != shot.view.panels[place])
+        old.is_some_and(|old| *old != snapshot.view.panels[place])
     };
     html! {
-        for (place, panel) in shot.view.panels.iter().enumerate() {
+        for (place, panel) in snapshot.view.panels.iter().enumerate() {
             if changed(place) {
                 <div class="news" data-lights={lights.map(str::to_string)}>
                     <PanelView panel={panel.clone()} />
@@ -101,12 +101,18 @@ fn panels(shot: &NodeShot, before: Option<&NodeShot>, lights: Option<&str>) -> H
 }
 
 /// The timers that run, and those that the present event stopped.
-fn timers(view: &Scene, shot: &NodeShot, before: Option<&NodeShot>, lights: Option<&str>) -> Html {
-    let old = before.map_or(&shot.timers[..], |before| &before.timers);
-    let named =
-        |timers: &[TimerShot], name: &str| timers.iter().find(|timer| timer.name == name).copied();
-    let running = shot.timers.iter().map(|timer| (timer.name, Some(*timer)));
-    let stopped = old.iter().filter(|timer| named(&shot.timers, timer.name).is_none());
+fn timers(
+    view: &Scene,
+    snapshot: &NodeSnapshot,
+    before: Option<&NodeSnapshot>,
+    lights: Option<&str>,
+) -> Html {
+    let old = before.map_or(&snapshot.timers[..], |before| &before.timers);
+    let named = |timers: &[TimerSnapshot], name: &str| {
+        timers.iter().find(|timer| timer.name == name).copied()
+    };
+    let running = snapshot.timers.iter().map(|timer| (timer.name, Some(*timer)));
+    let stopped = old.iter().filter(|timer| named(&snapshot.timers, timer.name).is_none());
     let rows: Vec<_> = running.chain(stopped.map(|timer| (timer.name, None))).collect();
     if rows.is_empty() {
         return Html::default();
@@ -128,12 +134,12 @@ fn timers(view: &Scene, shot: &NodeShot, before: Option<&NodeShot>, lights: Opti
 fn timer_row(
     view: &Scene,
     name: &'static str,
-    now: Option<TimerShot>,
-    old: Option<TimerShot>,
+    now: Option<TimerSnapshot>,
+    old: Option<TimerSnapshot>,
     lights: Option<&str>,
 ) -> Html {
     let known = view.info.timers.iter().find(|known| known.id == name);
-    let due = |timer: Option<TimerShot>| timer.map(|timer| timer.due_at);
+    let due = |timer: Option<TimerSnapshot>| timer.map(|timer| timer.due_at);
     let changed = due(now) != due(old);
     html! {
         <tr key={name} title={known.map(|known| known.doc)} class={changed.then_some("changed")}
@@ -152,21 +158,21 @@ fn timer_row(
     }
 }
 
-fn clocks(view: &Scene, shot: &NodeShot) -> Html {
-    let mut local = describe::clock(shot.clock);
-    if shot.offset_us != 0 || shot.drift_ppm != 0 {
-        local += &format!(" ({:+} µs, {:+} ppm)", shot.offset_us, shot.drift_ppm);
+fn clocks(view: &Scene, snapshot: &NodeSnapshot) -> Html {
+    let mut local = describe::clock(snapshot.clock);
+    if snapshot.offset_us != 0 || snapshot.drift_ppm != 0 {
+        local += &format!(" ({:+} µs, {:+} ppm)", snapshot.offset_us, snapshot.drift_ppm);
     }
-    let counts = view.names.all().zip(&shot.vector);
+    let counts = view.names.all().zip(&snapshot.vector);
     let vector: Vec<String> =
         counts.map(|(node, count)| format!("{}:{count}", view.name(node))).collect();
     let mut rows = vec![
         ("local clock", html! { local }),
-        ("Lamport clock", html! { shot.lamport }),
+        ("Lamport clock", html! { snapshot.lamport }),
         ("vector clock", html! { vector.join(" ") }),
     ];
-    if shot.crashes > 0 {
-        rows.push(("crashes", html! { shot.crashes }));
+    if snapshot.crashes > 0 {
+        rows.push(("crashes", html! { snapshot.crashes }));
     }
     table(rows)
 }

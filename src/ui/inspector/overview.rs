@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::draw::network::message::Letters;
 use crate::draw::network::partition;
 use crate::scenario::Document;
-use crate::sim::session::NodeShot;
+use crate::sim::session::NodeSnapshot;
 use crate::ui::components::button::SmallButton;
 use crate::ui::figure::role_shape;
 use crate::ui::panels::PanelView;
@@ -90,34 +90,34 @@ fn nodes(store: &Store, view: &Scene) -> Html {
                 </tr>
             </thead>
             <tbody>
-                for shot in &view.nodes {
-                    {node(store, shot)}
+                for snapshot in &view.nodes {
+                    {node(store, snapshot)}
                 }
             </tbody>
         </table>
     }
 }
 
-fn node(store: &Store, shot: &NodeShot) -> Html {
-    let role = match shot.view.role {
-        _ if !shot.up => "crashed".to_string(),
-        role if shot.paused => format!("{role}, paused"),
-        _ if shot.client => "client".to_string(),
+fn node(store: &Store, snapshot: &NodeSnapshot) -> Html {
+    let role = match snapshot.view.role {
+        _ if !snapshot.up => "crashed".to_string(),
+        role if snapshot.paused => format!("{role}, paused"),
+        _ if snapshot.client => "client".to_string(),
         role => role.to_string(),
     };
-    let timers = shot.timers.iter();
+    let timers = snapshot.timers.iter();
     let timers: Vec<String> =
         timers.map(|timer| format!("{} {}", timer.name, describe::clock(timer.due_at))).collect();
     html! {
-        <tr key={shot.name.clone()} data-node={shot.name.clone()}>
+        <tr key={snapshot.name.clone()} data-node={snapshot.name.clone()}>
             <th scope="row">
                 <button type="button" class="link"
-                    onclick={store.on(Command::Select(Some(Selection::Node(shot.id))))}>
-                    {&shot.name}
+                    onclick={store.on(Command::Select(Some(Selection::Node(snapshot.id))))}>
+                    {&snapshot.name}
                 </button>
             </th>
             <td>{role}</td>
-            <td>{&shot.view.headline}</td>
+            <td>{&snapshot.view.headline}</td>
             <td>{timers.join(", ")}</td>
         </tr>
     }
@@ -125,9 +125,10 @@ fn node(store: &Store, shot: &NodeShot) -> Html {
 
 /// Quorums, the sides of a partition, and links that are cut or held.
 fn conditions(view: &Scene) -> Html {
-    let quorums = view.nodes.iter().flat_map(|shot| {
-        let of_node = |quorum| format!("{}: {}", shot.name, describe::gathered(quorum, view.names));
-        shot.view.quorums.iter().map(of_node)
+    let quorums = view.nodes.iter().flat_map(|snapshot| {
+        let of_node =
+            |quorum| format!("{}: {}", snapshot.name, describe::gathered(quorum, view.names));
+        snapshot.view.quorums.iter().map(of_node)
     });
     let sides = partition::sides(view).map(|sides| partition::names(view.names, &sides));
     let sides = sides.into_iter().flatten().enumerate();

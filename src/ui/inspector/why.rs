@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::sim::navigate::Kind;
 use crate::sim::trace::{Event, EventKind};
-use crate::sim::trail::Kind;
 use crate::ui::components::button::{IconButton, SmallButton};
 use crate::ui::state::analysis::{Request, Why};
 use crate::ui::state::describe;

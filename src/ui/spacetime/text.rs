@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::read;
 use crate::diagram::cone::{Focus, Relation, compare, contradicts, explain};
-use crate::diagram::trace::{Entry, Fate, Reading, Trace};
+use crate::diagram::trace::{Delivery, Entry, Reading, Trace};
 use crate::ui::components::button::{IconButton, SmallButton};
 use crate::ui::state::describe;
 use crate::ui::state::diagram::Command;
@@ -83,7 +83,8 @@ pub fn neighbour(store: &Store, direction: Direction) -> Result<u64, &'static st
             Direction::Receiver => {
                 let arrives = |entry: &Entry| {
                     let mut messages = entry.messages.iter();
-                    messages.any(|message| message.sent == here && message.fate != Fate::Lost)
+                    messages
+                        .any(|message| message.sent == here && message.delivery != Delivery::Lost)
                 };
                 (here + 1..=last)
                     .find(|number| trace.entry(*number).is_some_and(|entry| arrives(&entry)))
@@ -381,9 +382,9 @@ struct Row {
 impl Row {
     fn new(trace: &mut dyn Trace, focus: Option<&Focus>, number: u64) -> Option<Row> {
         let entry = trace.entry(number)?;
-        let received = entry.messages.iter().map(|message| match message.fate {
-            Fate::Lost if message.sent == number => format!("its {} was lost", message.kind),
-            Fate::Lost => format!("a message of event {} was lost", message.sent),
+        let received = entry.messages.iter().map(|message| match message.delivery {
+            Delivery::Lost if message.sent == number => format!("its {} was lost", message.kind),
+            Delivery::Lost => format!("a message of event {} was lost", message.sent),
             _ => format!("event {}", message.sent),
         });
         let received = received.collect::<Vec<_>>().join(", ");

@@ -242,14 +242,14 @@ struct NodeFigureProps {
 #[component]
 fn NodeFigure(props: &NodeFigureProps) -> Html {
     let NodeFigureProps { node, active, selected, tab, changed_at } = props;
-    let (shot, layout) = (&node.snapshot, &node.layout);
-    let radius = layout.radius_of(shot.id);
-    let id = |kind: &str| active.then(|| format!("{kind}-{}", shot.name));
+    let (snapshot, layout) = (&node.snapshot, &node.layout);
+    let radius = layout.radius_of(snapshot.id);
+    let id = |kind: &str| active.then(|| format!("{kind}-{}", snapshot.name));
     html! {
         <g id={id("node")} class={classes!(node.class(), selected.then_some("selected"))}
-            transform={format!("translate({})", layout.at(shot.id))}
-            data-select={format!("node:{}", shot.name)} data-role={shot.view.role}
-            data-up={shot.up.to_string()} data-paused={shot.paused.to_string()}>
+            transform={format!("translate({})", layout.at(snapshot.id))}
+            data-select={format!("node:{}", snapshot.name)} data-role={snapshot.view.role}
+            data-up={snapshot.up.to_string()} data-paused={snapshot.paused.to_string()}>
             <circle class="halo" role="button" id={id("focus")} r={fixed(radius + 12.0).to_string()}
                 tabindex={active.then_some(if *tab { "0" } else { "-1" })} aria-label={node.label()}
                 aria-pressed={selected.to_string()} aria-keyshortcuts={KEYS} />
@@ -372,15 +372,15 @@ fn tool_preview(layout: &Layout, tool: &Tool) -> Vec<Element> {
             let mut path = node::circle(to, room);
             let far = from.distance(to).max(1.0);
             if far > 2.0 * room {
-                partition::go(&mut path, true, from.towards(to, room / far));
-                partition::go(&mut path, false, to.towards(from, room / far));
+                partition::push_point(&mut path, true, from.towards(to, room / far));
+                partition::push_point(&mut path, false, to.towards(from, room / far));
             }
             aim(path)
         }
         Tool::Pen(line) => {
             let mut path = String::new();
             for (place, point) in line.iter().enumerate() {
-                partition::go(&mut path, place == 0, *point);
+                partition::push_point(&mut path, place == 0, *point);
             }
             vec![Element::path(path).class("stroke")]
         }

@@ -4,11 +4,11 @@
 use super::arrange::{self, PendingCommand};
 use super::command::Command;
 use super::form::{FormCommand, Subject};
-use super::scene::{LinkPair, Scene, Selection, Shot};
+use super::scene::{LinkPair, Scene, Selection, SharedNode};
 use crate::sim::action::{Action, Delay, Direction, LinkChange, MessageRef, Target};
 use crate::sim::command::example;
 use crate::sim::info::{ArgKind, RoleInfo};
-use crate::sim::session::LinkShot;
+use crate::sim::session::LinkSnapshot;
 use crate::view::{MessageName, NodeId};
 
 /// An action that the user can choose.
@@ -66,8 +66,8 @@ pub fn choices(scene: &Scene, what: Selection) -> Vec<Choice> {
     }
     match what {
         Selection::Node(node) => {
-            if let Some(shot) = scene.node(node) {
-                for_node(&mut list, scene, shot);
+            if let Some(snapshot) = scene.node(node) {
+                for_node(&mut list, scene, snapshot);
             }
         }
         Selection::Link(a, b) => {
@@ -95,21 +95,21 @@ const HEALED: &str = "All links work again.";
 const KEPT: &str = "The node starts again with what is on its stable storage.";
 
 #[inline(never)]
-fn for_node(list: &mut List, scene: &Scene, shot: &Shot) {
-    let node = shot.id;
+fn for_node(list: &mut List, scene: &Scene, snapshot: &SharedNode) {
+    let node = snapshot.id;
     let target = || Target::Node(node);
-    if !shot.client {
-        let (label, doc, action) = match shot.up {
+    if !snapshot.client {
+        let (label, doc, action) = match snapshot.up {
             true => ("Crash", LOST, Action::Crash(target())),
             false => ("Restart", KEPT, Action::Restart(target())),
         };
         list.act(label, doc, "C", action);
     }
-    if !shot.client && shot.up && !shot.paused {
+    if !snapshot.client && snapshot.up && !snapshot.paused {
         server_commands(list, scene, node);
     }
-    if shot.up {
-        let (label, doc, action) = match shot.paused {
+    if snapshot.up {
+        let (label, doc, action) = match snapshot.paused {
             true => (
                 "Resume",
                 "The node continues, and handles the timers and messages that waited.",
@@ -129,14 +129,14 @@ fn for_node(list: &mut List, scene: &Scene, shot: &Shot) {
     } else {
         list.act("Isolate", "All links of the node are cut.", "I", Action::Isolate(target()));
     }
-    if shot.up {
-        for timer in &shot.timers {
+    if snapshot.up {
+        for timer in &snapshot.timers {
             let action = Action::Fire { target: target(), timer: timer.name.to_string() };
-            let key = if timer.name == shot.timers[0].name { "T" } else { "" };
+            let key = if timer.name == snapshot.timers[0].name { "T" } else { "" };
             let doc = "The timer fires now.";
             list.act(&format!("Fire {} timer", timer.name), doc, key, action);
         }
-        if !shot.paused {
+        if !snapshot.paused {
             let doc = "The node stops for a time that you choose. Timers and messages wait.";
             list.form("Pause for…", doc, "", Subject::Pause(node));
         }
@@ -144,7 +144,7 @@ fn for_node(list: &mut List, scene: &Scene, shot: &Shot) {
     let doc =
         "Makes the clock of the node wrong, too fast or too slow. Its timers follow the clock.";
     list.form("Clock…", doc, "E", Subject::Clock(node));
-    if shot.client {
+    if snapshot.client {
         let mut free = "O";
         for (place, op) in scene.service.ops.iter().enumerate() {
             // The first operation that writes gets the key.
@@ -212,14 +212,14 @@ fn for_link(list: &mut List, link: &LinkPair) {
         false => ("Hold", "Messages wait until the link is released, both ways.", Action::Hold),
     };
     list.act(label, doc, "H", action(a(), b(), way));
-    weather(list, link.a, link.b, way);
+    conditions(list, link.a, link.b, way);
     let doc = "Sets delay, loss, duplicates and order to exact values, both ways.";
     list.form("Exactly…", doc, "E", Subject::Link(link.a, link.b, way));
 }
 
 /// Adds the actions on one direction of a link.
 #[inline(never)]
-pub fn this_way(from: NodeId, to: NodeId, link: &LinkShot) -> Vec<Choice> {
+pub fn this_way(from: NodeId, to: NodeId, link: &LinkSnapshot) -> Vec<Choice> {
     let way = Direction::OneWay;
     let (a, b) = (|| Target::Node(from), || Target::Node(to));
     let mut list = List::default();
@@ -235,7 +235,7 @@ pub fn this_way(from: NodeId, to: NodeId, link: &LinkShot) -> Vec<Choice> {
         }
     };
     list.act(label, doc, "", action(a(), b(), way));
-    weather(&mut list, from, to, way);
+    conditions(&mut list, from, to, way);
     let doc = "Sets delay, loss, duplicates and order to exact values, this way.";
     list.form("Exactly, this way…", doc, "", Subject::Link(from, to, way));
     list.0
@@ -246,7 +246,7 @@ type LinkAction = fn(Target, Target, Direction) -> Action;
 
 /// Adds choices of network conditions for a link, in one direction or in both.
 #[inline(never)]
-fn weather(list: &mut List, a: NodeId, b: NodeId, way: Direction) {
+fn conditions(list: &mut List, a: NodeId, b: NodeId, way: Direction) {
     let unchanged = LinkChange::default();
     let slow = Delay::Uniform { lo: 150_000, hi: 250_000 };
     let good = Delay::Uniform { lo: 5_000, hi: 20_000 };
@@ -293,7 +293,7 @@ fn for_message(list: &mut List, name: MessageName) {
 
 /// Returns whether a link loses or holds its messages.
 fn is_cut(scene: &Scene) -> bool {
-    let shut = |link: &LinkShot| link.cut || link.held;
+    let shut = |link: &LinkSnapshot| link.cut || link.held;
     scene.links.iter().any(|link| shut(&link.there) || shut(&link.back))
 }
 
@@ -317,36 +317,36 @@ pub fn suggestions(scene: &Scene) -> Vec<Choice> {
     if cut {
         list.act("Heal the network", HEALED, "", Action::Heal);
     }
-    let mut newest: Option<&Shot> = None;
-    let mut first: Option<&Shot> = None;
+    let mut newest: Option<&SharedNode> = None;
+    let mut first: Option<&SharedNode> = None;
     let (mut alive, mut down) = (0, 0);
-    for shot in scene.nodes.iter().filter(|shot| !shot.client) {
-        if !shot.up {
+    for snapshot in scene.nodes.iter().filter(|snapshot| !snapshot.client) {
+        if !snapshot.up {
             down += 1;
             if down <= 2 {
-                let action = Action::Restart(Target::Node(shot.id));
-                list.act(&format!("Restart {}", shot.name), KEPT, "", action);
+                let action = Action::Restart(Target::Node(snapshot.id));
+                list.act(&format!("Restart {}", snapshot.name), KEPT, "", action);
             }
             continue;
         }
         alive += 1;
-        first = first.or(Some(shot));
-        let leads = authority.is_some_and(|role| role.id == shot.view.role);
-        if leads && newest.is_none_or(|best| shot.view.generation > best.view.generation) {
-            newest = Some(shot);
+        first = first.or(Some(snapshot));
+        let leads = authority.is_some_and(|role| role.id == snapshot.view.role);
+        if leads && newest.is_none_or(|best| snapshot.view.generation > best.view.generation) {
+            newest = Some(snapshot);
         }
     }
     // Crashing the leader is the most instructive. Without such a role, any server will do.
     let victim = match authority {
-        Some(role) => newest.map(|shot| (shot, format!("Crash the {}", role.id))),
+        Some(role) => newest.map(|snapshot| (snapshot, format!("Crash the {}", role.id))),
         None => first
             .filter(|_| alive > 1 && !scene.info.roles.is_empty())
-            .map(|shot| (shot, format!("Crash {}", shot.name))),
+            .map(|snapshot| (snapshot, format!("Crash {}", snapshot.name))),
     };
-    if let Some((shot, label)) = victim {
+    if let Some((snapshot, label)) = victim {
         // The line of a role still fits after the author has changed the seed.
         let role = authority.filter(|role| role.id != role.plural && scene.beside.is_none());
-        let target = role.map_or(Target::Node(shot.id), |role| Target::Role(role.id.into()));
+        let target = role.map_or(Target::Node(snapshot.id), |role| Target::Role(role.id.into()));
         list.act(&label, LOST, "", Action::Crash(target));
     }
     if !commands_first {
@@ -354,7 +354,7 @@ pub fn suggestions(scene: &Scene) -> Vec<Choice> {
     }
     if !cut && scene.names.servers > 2 {
         let doc = "A minority of the servers, with the leading one, is cut off from the others.";
-        list.act("Split the network", doc, "", minority(scene, newest.map(|shot| shot.id)));
+        list.act("Split the network", doc, "", minority(scene, newest.map(|snapshot| snapshot.id)));
     }
     list.0
 }
@@ -371,7 +371,7 @@ fn suggestions_for_pair(
     if cut {
         list.act("Heal the network", HEALED, "", Action::Heal);
     }
-    if scene.nodes.iter().chain(&beside.nodes).any(|shot| !shot.up) {
+    if scene.nodes.iter().chain(&beside.nodes).any(|snapshot| !snapshot.up) {
         list.act("Restart all", KEPT, "", Action::Restart(Target::All));
     }
     let role = authority.filter(|role| beside.info.roles.iter().any(|other| other.id == role.id));
@@ -407,8 +407,8 @@ fn request(list: &mut List, scene: &Scene) {
 
 /// Adds a command to a server, for protocols without clients.
 fn suggest_commands(list: &mut List, scene: &Scene) {
-    let up = scene.nodes.iter().find(|shot| shot.up && !shot.paused);
-    let Some(node) = up.map(|shot| shot.id) else { return };
+    let up = scene.nodes.iter().find(|snapshot| snapshot.up && !snapshot.paused);
+    let Some(node) = up.map(|snapshot| snapshot.id) else { return };
     for command in scene.info.commands.iter().take(2) {
         if scene.names.servers < 2 && command.args.iter().any(|arg| arg.kind == ArgKind::Other) {
             continue;

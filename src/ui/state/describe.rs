@@ -5,9 +5,9 @@ use crate::draw::spacetime::intervention;
 use crate::sim::action::Action;
 use crate::sim::explain;
 use crate::sim::info::Info;
+use crate::sim::navigate::Kind;
 use crate::sim::session::LossReason;
 use crate::sim::trace::{Event, EventKind};
-use crate::sim::trail::Kind;
 use crate::view::{NodeNames, Quorum, Time, Value};
 
 /// Formats a virtual time with a fixed number of digits: `1.234 s`.
@@ -44,9 +44,9 @@ pub fn short(event: &Event, names: NodeNames) -> String {
         }
         EventKind::Timer(timer) => format!("{node}: {timer} timer fires"),
         EventKind::Wake => format!("{node} resumes"),
-        EventKind::Action { action, void } => {
+        EventKind::Action { action, no_effect } => {
             let what = super::source::action_line(action, names);
-            match void {
+            match no_effect {
                 Some(why) => format!("{what} (no effect: {why})"),
                 None => what,
             }
@@ -74,7 +74,7 @@ pub fn summary(event: &Event) -> Option<&str> {
 /// what the event was.
 pub fn sentence(event: &Event, info: &Info, names: NodeNames) -> String {
     let action = || match &event.kind {
-        EventKind::Action { action, void: None } => action_sentence(action, names),
+        EventKind::Action { action, no_effect: None } => action_sentence(action, names),
         _ => None,
     };
     explain::sentence(event, info).or_else(action).unwrap_or_else(|| self::event(event, names))

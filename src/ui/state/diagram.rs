@@ -140,7 +140,7 @@ impl DiagramState {
 /// Describes an event in a line, with its details.
 pub fn details(event: &Event, info: &Info, names: NodeNames) -> [String; 2] {
     let plain = match &event.kind {
-        EventKind::Action { action, void: None } => spacetime::intervention(action, names),
+        EventKind::Action { action, no_effect: None } => spacetime::intervention(action, names),
         _ => None,
     };
     let what = plain.unwrap_or_else(|| describe::short(event, names));

@@ -52,7 +52,7 @@ const CONTROLS: &[&str] = &["full", "min", "none"];
 pub const SPEED: Kind = Kind::Number(0.01, 100.0);
 
 /// The maximum number of buttons, because there is no room for more.
-const MOST_TRIES: usize = 2;
+const MAX_TRIES: usize = 2;
 /// The widest label of such a button, in pixels.
 const TRY_WIDTH: f64 = 260.0;
 
@@ -221,7 +221,7 @@ fn tries(list: &str) -> Vec<(String, String)> {
         let (name, action) = action.split_once(": ").unwrap_or((action, action));
         (text::clip(name, 14.0, false, TRY_WIDTH).to_string(), action.trim().to_string())
     });
-    named.take(MOST_TRIES).collect()
+    named.take(MAX_TRIES).collect()
 }
 
 /// The theme of that name, if there is one.

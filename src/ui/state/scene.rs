@@ -5,11 +5,11 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use crate::draw::scene;
-pub use crate::draw::scene::{LinkPair, NodeSnapshot as Shot};
+pub use crate::draw::scene::{LinkPair, SharedNode};
 use crate::scenario::narration;
 use crate::service::ServiceInfo;
 use crate::sim::info::MarkKind;
-use crate::sim::session::{Mark, NodeShot};
+use crate::sim::session::{Mark, NodeSnapshot};
 use crate::sim::trace::Event;
 use crate::sim::tree::BranchId;
 use crate::view::{MessageName, NodeId};
@@ -38,7 +38,7 @@ pub struct Scene {
     /// True if there will be further events.
     pub more: bool,
     /// The state of the last event's node before the event, if it is known.
-    pub before: Option<Rc<NodeShot>>,
+    pub before: Option<Rc<NodeSnapshot>>,
     /// The last event.
     pub event: Option<Rc<Event>>,
     /// The marks of the scrubber.

@@ -7,8 +7,8 @@ use std::task::Poll;
 use super::describe;
 use crate::scenario::link::Position;
 use crate::sim::memory;
+use crate::sim::navigate::{self, Search};
 use crate::sim::session::Session;
-use crate::sim::trail::{self, Search};
 use crate::view::Time;
 
 /// How long a slice takes, in milliseconds. A frame has 16.
@@ -108,17 +108,17 @@ impl Seek {
 
     /// Continues until the slice is over. Ready at the end of the seek; the error says why it ended
     /// at another position.
-    pub fn go_on(&mut self, run: &mut dyn Session, slice: &Slice) -> Poll<Result<(), String>> {
+    pub fn advance(&mut self, run: &mut dyn Session, slice: &Slice) -> Poll<Result<(), String>> {
         while let Some(stage) = self.stages.last_mut() {
             let mut limit = BATCH_SIZE;
             match stage {
-                Stage::Find(search, not_found) => match search.go_on(run, &mut limit) {
+                Stage::Find(search, not_found) => match search.advance(run, &mut limit) {
                     Poll::Ready(Some(step)) => self.stages = Seek::to_step(step, run.head()),
                     Poll::Ready(None) => return Poll::Ready(Err(std::mem::take(not_found))),
                     Poll::Pending => {}
                 },
                 stage => {
-                    if stage.go_on(run, &mut limit) {
+                    if stage.advance(run, &mut limit) {
                         self.stages.pop();
                     }
                 }
@@ -161,7 +161,7 @@ impl Seek {
 
 impl Stage {
     /// Does at most `limit` events. Returns true at the end of the stage.
-    fn go_on(&mut self, run: &mut dyn Session, limit: &mut u64) -> bool {
+    fn advance(&mut self, run: &mut dyn Session, limit: &mut u64) -> bool {
         let back = match self {
             Stage::Step(step) => *step < run.step_count(),
             Stage::Time(at) => *at < run.now(),
@@ -192,7 +192,7 @@ impl Stage {
             Stage::Time(at) => {
                 // Known events need not be computed again.
                 if *at < run.now() || run.step_count() < run.head() {
-                    let Some(step) = trail::step_at(run, *at, limit) else { return false };
+                    let Some(step) = navigate::step_at(run, *at, limit) else { return false };
                     run.seek(step);
                 }
                 run.run_to(*at, BATCH_SIZE) < BATCH_SIZE

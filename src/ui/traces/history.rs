@@ -127,7 +127,11 @@ async fn check(text: Rc<str>, promise: Option<Consistency>) -> Verdict {
         end_turn().await;
         let (judgement, report) = judge(recording, promise, None, Limits::default())?.await;
         if recordings.len() == 1 {
-            return Ok(judgement.told.into_iter().chain(report.as_ref().map(strongest)).collect());
+            return Ok(judgement
+                .explanation
+                .into_iter()
+                .chain(report.as_ref().map(strongest))
+                .collect());
         }
         let name = recording.name.clone().unwrap_or_else(|| format!("history {number}"));
         lines.push(format!("{name}: {}", judgement.title()));

@@ -17,7 +17,7 @@ const SCRIPT: &str = include_str!("matcher.js");
 const BLOCKED: &str = "The browser or the embedding page blocks workers. Without a worker, an \
                        expression could stop the page, so it is not tried.";
 /// A search that takes longer is given up.
-const MOST_MS: u32 = 2_000;
+const TIMEOUT_MS: u32 = 2_000;
 
 /// The executions of a log, or why the expression cannot be used.
 pub type Answer = Result<Vec<Execution>, String>;
@@ -76,7 +76,7 @@ pub fn find(source: &Source, expression: &Expression, done: Callback<Answer>) {
         &(MAX_LOG_EVENTS as u32 + 1).into(),
     );
     let _ = worker.post_message(&question);
-    let timeout = Timeout::new(MOST_MS, move || {
+    let timeout = Timeout::new(TIMEOUT_MS, move || {
         stop();
         let why = "The expression takes too long. The command line can read such a log.";
         done.emit(Err(why.to_string()));

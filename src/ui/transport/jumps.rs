@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::marks::legend;
-use crate::sim::trail::Kind;
+use crate::sim::navigate::Kind;
 use crate::ui::components::icons::icon;
 use crate::ui::state::analysis::{Jump, node_of};
 use crate::ui::state::describe;

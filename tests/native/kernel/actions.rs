@@ -126,8 +126,8 @@ fn an_action_that_comes_too_late_is_void_and_says_why() {
     let mut session = start(ping(vec![at(50, Action::Drop(MessageRef::Named(name(N1, 1))))]));
     session.step();
     let event = session.event(1).expect("a trace is kept");
-    let EventKind::Action { void, .. } = &event.kind else { panic!("{event:?}") };
-    assert_eq!(void.as_deref(), Some("n1#1 is not in flight"));
+    let EventKind::Action { no_effect, .. } = &event.kind else { panic!("{event:?}") };
+    assert_eq!(no_effect.as_deref(), Some("n1#1 is not in flight"));
 }
 
 #[test]
@@ -172,7 +172,7 @@ fn a_rule_that_has_ended_is_refused() {
 }
 
 #[test]
-fn the_weather_changes_for_one_link_or_for_all() {
+fn conditions_change_for_one_link_or_for_all() {
     let lossy = LinkChange { loss_ppm: Some(1_000_000), ..LinkChange::default() };
     let everywhere = at(50, Action::Network(lossy));
     assert_eq!(answers_after_a_second(vec![everywhere]), 0);
@@ -276,7 +276,7 @@ fn without_a_clock_no_timer_and_no_message_goes_off_by_itself() {
     let script = "fire n1 election\ndelay n1 > n2 50ms\n";
     let mut session = run_of(&format!("{head}{script}"), 60_000 * MS);
     let last = session.event(session.head()).expect("a trace is kept");
-    assert!(matches!(&last.kind, EventKind::Action { void: Some(_), .. }), "{last:?}");
+    assert!(matches!(&last.kind, EventKind::Action { no_effect: Some(_), .. }), "{last:?}");
     assert!(!session.step(), "nothing is due");
 }
 

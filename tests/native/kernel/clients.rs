@@ -162,18 +162,18 @@ fn what_clients_saw_is_judged_by_the_order_of_steps() {
     let calls = vec![ask(10, "put x 1"), ask(10, "get x"), ask(2_990, "put x 2")];
     let run = run(ClientRules::default(), calls);
     let judgement = run.judge(run.promise(), &Limits::default());
-    let told = judgement.told;
-    assert_eq!(judgement.kept, Some(true), "{told:?}");
+    let explanation = judgement.explanation;
+    assert_eq!(judgement.kept, Some(true), "{explanation:?}");
     assert_eq!(judgement.order.iter().map(|effect| effect.call).collect::<Vec<_>>(), [0, 1]);
-    assert_eq!(told[1], "  1. c1 put x 1 → ok, from 10ms on");
-    assert_eq!(told[3], "One call without an answer may not have taken effect.");
+    assert_eq!(explanation[1], "  1. c1 put x 1 → ok, from 10ms on");
+    assert_eq!(explanation[3], "One call without an answer may not have taken effect.");
 }
 
 #[test]
 fn an_append_that_was_done_twice_is_not_linearizable() {
     let run = retried_append(ClientRules::default());
     let judgement = run.judge(run.promise(), &Limits::default());
-    let told = judgement.told;
-    assert_eq!((judgement.kept, judgement.against), (Some(false), vec![1]), "{told:?}");
-    assert!(told[2].starts_with("  c1 get x → 11"), "{told:?}");
+    let explanation = judgement.explanation;
+    assert_eq!((judgement.kept, judgement.against), (Some(false), vec![1]), "{explanation:?}");
+    assert!(explanation[2].starts_with("  c1 get x → 11"), "{explanation:?}");
 }

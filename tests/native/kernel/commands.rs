@@ -21,8 +21,8 @@ fn a_command_is_an_event_of_its_target() {
     assert_eq!(event.vector[..], [0, 1, 0], "its clock ticks");
     assert_eq!(session.marks()[0].kind, MarkKind::Client);
     session.run_to(60 * MS, 10);
-    let shot = session.node(N2);
-    let answered = shot.view.field("answered").map(|field| &field.value);
+    let snapshot = session.node(N2);
+    let answered = snapshot.view.field("answered").map(|field| &field.value);
     assert_eq!(answered, Some(&interleave::view::Value::Int(1)));
 }
 
@@ -33,8 +33,8 @@ fn crashed_and_paused_nodes_ignore_commands_and_the_trace_says_so() {
         let mut session = start(ping(vec![at(5, trouble), at(6, ask("n3"))]));
         session.run_to(6 * MS, 2);
         let event = session.event(2).expect("it happened");
-        let EventKind::Action { void, .. } = &event.kind else { panic!("{event:?}") };
-        assert_eq!(void.as_deref(), Some(why));
+        let EventKind::Action { no_effect, .. } = &event.kind else { panic!("{event:?}") };
+        assert_eq!(no_effect.as_deref(), Some(why));
         assert!(event.sent.is_empty());
     }
 }

@@ -3,13 +3,13 @@
 mod actions;
 mod clients;
 mod commands;
+mod navigate;
 mod time_travel;
-mod trail;
 
 use interleave::protocols;
 use interleave::sim::action::{Action, Moment, Scheduled, Target};
 use interleave::sim::info::Params;
-use interleave::sim::session::{ClientRules, Session, Setup, Watch, Weather};
+use interleave::sim::session::{ClientRules, LinkConditions, Session, Setup, Watch};
 use interleave::view::{MessageName, NodeId, Time};
 
 const MS: Time = 1_000;
@@ -24,7 +24,7 @@ fn ping(script: Vec<Scheduled>) -> Setup {
     Setup {
         params: Params::defaults(entry.info),
         seed: 42,
-        network: Weather::default(),
+        network: LinkConditions::default(),
         clients: ClientRules::default(),
         manual: false,
         given: Vec::new(),
@@ -51,8 +51,8 @@ fn name(from: NodeId, number: u32) -> MessageName {
 
 /// How many answers `n1` has.
 fn answers(session: &dyn Session) -> i64 {
-    let shot = session.node(N1);
-    match shot.view.field("answered").map(|field| &field.value) {
+    let snapshot = session.node(N1);
+    match snapshot.view.field("answered").map(|field| &field.value) {
         Some(interleave::view::Value::Int(number)) => *number,
         other => panic!("n1 counts its answers, not {other:?}"),
     }

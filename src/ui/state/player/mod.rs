@@ -17,7 +17,7 @@ use scene::Pictures;
 
 use super::editor::ParsedScript;
 use super::query::Query;
-use super::scene::Shot;
+use super::scene::SharedNode;
 use super::seek::{BATCH_SIZE, Progress, Seek, Slice, Stage};
 use super::source::{Shared, Source};
 use crate::order::SortedMap;
@@ -25,10 +25,10 @@ use crate::scenario::limits::MAX_TIME;
 use crate::scenario::link::Position;
 use crate::sim::action::Action;
 use crate::sim::memory;
-use crate::sim::session::{Mark, NodeShot, Session};
-use crate::sim::tally::{Ledger, Tally};
+use crate::sim::navigate::Search;
+use crate::sim::session::{Mark, NodeSnapshot, Session};
+use crate::sim::tally::{DelayCache, Tally};
 use crate::sim::trace::Event;
-use crate::sim::trail::Search;
 use crate::sim::tree::{BranchId, Tree};
 use crate::view::{MILLISECOND, Time};
 
@@ -74,14 +74,14 @@ pub struct Player {
     looped: bool,
     locked: bool,
     labels: SortedMap<u32, Rc<str>>,
-    shots: Vec<Shot>,
-    before: Option<(u64, Rc<NodeShot>)>,
+    snapshots: Vec<SharedNode>,
+    before: Option<(u64, Rc<NodeSnapshot>)>,
     /// The same for the other of two runs.
-    beside: Vec<Shot>,
+    beside: Vec<SharedNode>,
     /// The pictures of both runs.
     pictures: [Pictures; 2],
     marks: (u32, Rc<Vec<Mark>>),
-    ledgers: [Ledger; 2],
+    delay_caches: [DelayCache; 2],
     /// The costs of both runs, and the time until which they are recent enough.
     tallies: (f64, [Tally; 2]),
     script: Option<Rc<ParsedScript>>,
@@ -126,12 +126,12 @@ impl Player {
             looped: false,
             locked: false,
             labels: SortedMap::default(),
-            shots: Vec::new(),
+            snapshots: Vec::new(),
             before: None,
             beside: Vec::new(),
             pictures: Default::default(),
             marks: (0, Rc::default()),
-            ledgers: Default::default(),
+            delay_caches: Default::default(),
             tallies: Default::default(),
             script: None,
             runs: 0,
@@ -153,7 +153,7 @@ impl Player {
     pub fn restore(&mut self, mut checkpoint: Checkpoint) -> Checkpoint {
         self.stop();
         if checkpoint.tree.session().lane() != self.lane() {
-            checkpoint.tree.turn();
+            checkpoint.tree.switch_lane();
         }
         self.clear_caches();
         let stop_at = std::mem::replace(&mut self.stop_at, checkpoint.stop_at);
@@ -186,10 +186,10 @@ impl Player {
 
     /// Clears caches that belong to the previous run.
     fn clear_caches(&mut self) {
-        self.shots.clear();
+        self.snapshots.clear();
         self.beside.clear();
         self.before = None;
-        self.ledgers = Default::default();
+        self.delay_caches = Default::default();
         self.marks = (u32::MAX, Rc::default());
         self.script = None;
         self.runs += 1;
@@ -246,7 +246,7 @@ impl Player {
     /// Continues the current seek. Returns true when it is complete.
     fn advance_seek(&mut self, slice: &Slice) -> bool {
         let Some(seek) = &mut self.seek else { return false };
-        match seek.go_on(self.tree.session_mut(), slice) {
+        match seek.advance(self.tree.session_mut(), slice) {
             Poll::Pending => return false,
             Poll::Ready(end) => self.failure = end.err(),
         }
@@ -416,7 +416,7 @@ impl Player {
     pub fn switch_lane(&mut self) {
         self.transition = None;
         self.seek = None;
-        self.tree.turn();
+        self.tree.switch_lane();
         self.clear_caches();
     }
 
@@ -445,7 +445,7 @@ impl Player {
             self.settle();
         }
         if branched {
-            self.ledgers = Default::default();
+            self.delay_caches = Default::default();
             self.labels.insert(self.tree.current().0, label.into());
         }
         Ok(branched)
@@ -486,7 +486,7 @@ impl Player {
         self.stop();
         self.tree.switch(BranchId(id));
         self.before = None;
-        self.ledgers = Default::default();
+        self.delay_caches = Default::default();
         self.script = None;
     }
 }

@@ -8,8 +8,8 @@ use super::{MAX_RECOMPUTED, Player};
 use crate::scenario::commentary::Commentary;
 use crate::scenario::limits::MAX_TIME;
 use crate::scenario::narration::{self, Caption, Narrator, Progress};
+use crate::sim::navigate;
 use crate::sim::session::Session;
-use crate::sim::trail;
 use crate::ui::state::describe;
 use crate::ui::state::scene::Captions;
 use crate::ui::state::seek::{BATCH_SIZE, Slice, Stage};
@@ -123,7 +123,7 @@ impl Player {
 
     /// Chooses the pace anew, because the run has moved or changed.
     pub(super) fn replan(&mut self) {
-        self.narration.narrator.go_on();
+        self.narration.narrator.resume();
     }
 
     /// Returns whether a caption is being read.
@@ -238,5 +238,5 @@ fn step_at(session: &mut dyn Session, at: Time) -> Option<u64> {
     if at > known {
         return None;
     }
-    trail::step_at(session, at, &mut { MAX_RECOMPUTED })
+    navigate::step_at(session, at, &mut { MAX_RECOMPUTED })
 }

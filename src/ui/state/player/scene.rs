@@ -7,12 +7,12 @@ use crate::draw::{self, scene::refresh};
 use crate::scenario::commentary::Commentary;
 use crate::service::ServiceInfo;
 use crate::sim::explain;
-use crate::sim::session::{Mark, NodeShot, Session};
+use crate::sim::session::{Mark, NodeSnapshot, Session};
 use crate::sim::tally::Tally;
 use crate::sim::trace::Event;
 use crate::sim::tree::BranchId;
 use crate::ui::state::describe;
-use crate::ui::state::scene::{BranchRow, Caption, Captions, Scene, Shot};
+use crate::ui::state::scene::{BranchRow, Caption, Captions, Scene, SharedNode};
 use crate::view::Panel;
 
 /// The digest covers the whole state. For a longer run it would take longer than a frame.
@@ -31,7 +31,7 @@ pub(super) struct Pictures {
 impl Player {
     /// The state that the page shows.
     pub fn scene(&mut self, service: &'static ServiceInfo) -> Scene {
-        self.refresh_shots();
+        self.refresh_snapshots();
         let event = self.present_event();
         let caption = self.caption();
         let captions = self.caption_state();
@@ -63,7 +63,7 @@ impl Player {
             locked,
             speed,
             more,
-            before: self.before.as_ref().map(|(_, shot)| shot.clone()),
+            before: self.before.as_ref().map(|(_, snapshot)| snapshot.clone()),
             event,
             marks,
             caption,
@@ -72,7 +72,7 @@ impl Player {
             digest,
             lane: session.lane(),
             beside,
-            ..lane_scene(session, service, title, (&self.shots, &self.pictures[0].panels))
+            ..lane_scene(session, service, title, (&self.snapshots, &self.pictures[0].panels))
         }
     }
 
@@ -84,9 +84,10 @@ impl Player {
         }
         let lane = self.lane();
         let session = self.tree.session_mut();
-        let mine = Tally::with(session, &mut self.ledgers[lane], MAX_RECOMPUTED);
+        let mine = Tally::with(session, &mut self.delay_caches[lane], MAX_RECOMPUTED);
         let other = session.beside_mut();
-        let other = other.map(|run| Tally::with(run, &mut self.ledgers[1 - lane], MAX_RECOMPUTED));
+        let other =
+            other.map(|run| Tally::with(run, &mut self.delay_caches[1 - lane], MAX_RECOMPUTED));
         let other = other.unwrap_or_default();
         let tallies = if lane == 0 { [mine, other] } else { [other, mine] };
         let end = (self.clock)();
@@ -106,25 +107,25 @@ impl Player {
     }
 
     /// Reads the state of every node, and keeps the pointers of those that have not changed.
-    fn refresh_shots(&mut self) {
+    fn refresh_snapshots(&mut self) {
         let step = self.session().step_count();
         let clock = self.playing.then_some(self.clock);
         let changed =
-            refresh_lane(self.tree.session(), &mut self.shots, &mut self.pictures[0], clock);
+            refresh_lane(self.tree.session(), &mut self.snapshots, &mut self.pictures[0], clock);
         if self.playing {
-            if let Some(shot) = changed {
-                self.before = Some((step, shot.0));
+            if let Some(snapshot) = changed {
+                self.before = Some((step, snapshot.0));
             }
             return;
         }
         if self.before.as_ref().is_some_and(|(at, _)| *at == step) {
             return;
         }
-        self.before = self.node_before(step).map(|shot| (step, Rc::new(shot)));
+        self.before = self.node_before(step).map(|snapshot| (step, Rc::new(snapshot)));
     }
 
     /// The state of the last event's node before the event.
-    fn node_before(&mut self, step: u64) -> Option<NodeShot> {
+    fn node_before(&mut self, step: u64) -> Option<NodeSnapshot> {
         let session = self.tree.session_mut();
         let event = session.event(step)?;
         let node = event.node?;
@@ -134,12 +135,12 @@ impl Player {
         }
         let now = session.now();
         session.seek(step - 1);
-        let shot = session.node(node);
+        let snapshot = session.node(node);
         session.seek(step);
         if now > session.now() {
             session.run_to(now, u64::MAX);
         }
-        Some(shot)
+        Some(snapshot)
     }
 
     pub(super) fn present_event(&mut self) -> Option<Rc<Event>> {
@@ -203,12 +204,12 @@ fn lane_scene(
     session: &dyn Session,
     service: &'static ServiceInfo,
     title: Rc<str>,
-    (shots, pictures): (&[Shot], &Rc<Vec<Panel>>),
+    (snapshots, pictures): (&[SharedNode], &Rc<Vec<Panel>>),
 ) -> Scene {
     let flags = &session.setup().params.flaws;
     let flaws = session.info().flaws.iter().zip(flags).filter(|(_, on)| **on);
     Scene {
-        drawing: draw::Scene::new(session, title, shots.to_vec(), pictures.clone()),
+        drawing: draw::Scene::new(session, title, snapshots.to_vec(), pictures.clone()),
         service,
         head: session.head(),
         playing: false,
@@ -236,13 +237,13 @@ fn lane_scene(
 /// updated rarely.
 fn refresh_lane(
     session: &dyn Session,
-    shots: &mut Vec<Shot>,
+    snapshots: &mut Vec<SharedNode>,
     pictures: &mut Pictures,
     clock: Option<fn() -> f64>,
-) -> Option<Shot> {
-    let old = shots.clone();
-    let changed = refresh(shots, session);
-    pictures.stale |= *shots != old;
+) -> Option<SharedNode> {
+    let old = snapshots.clone();
+    let changed = refresh(snapshots, session);
+    pictures.stale |= *snapshots != old;
     let begin = clock.map_or(f64::INFINITY, |clock| clock());
     if pictures.stale && begin >= pictures.until {
         pictures.panels = Rc::new(session.picture());

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::{Command, Store};
 use crate::protocols::{self, Entry};
-use crate::scenario::action::{Known, parse_action};
+use crate::scenario::action::{ActionContext, parse_action};
 use crate::scenario::units::{
     DELAY_FORM, SHARE_FORM, TIME_FORM, show_delay, show_share, show_signed,
 };
@@ -14,7 +14,7 @@ use crate::scenario::{Document, LANES, parse};
 use crate::sim::action::Direction;
 use crate::sim::command::example;
 use crate::sim::info::ParamKind;
-use crate::sim::session::{Setup, Weather};
+use crate::sim::session::{LinkConditions, Setup};
 use crate::ui::hooks::browser;
 use crate::ui::state::form::{FormCommand, FormField, FormState, Kind, Subject};
 use crate::ui::state::panes::Dialog;
@@ -216,11 +216,11 @@ fn read_head(store: &Store, form: &mut FormState) -> Option<Command> {
     None
 }
 
-fn known(store: &Store) -> Known {
+fn known(store: &Store) -> ActionContext {
     let (id, names) =
         store.with_player(|player| (player.session().info().id, player.session().names()));
     let entry = protocols::find(id).unwrap_or(&protocols::CATALOG[0]);
-    Known { entry, names }
+    ActionContext { entry, names }
 }
 
 /// Creates the form for a subject, with the current values.
@@ -236,12 +236,18 @@ fn open(store: &Store, subject: Subject) -> Option<FormState> {
             (format!("Pause {} for", name(node)), doc, format!("pause {} for", name(node)))
         }
         Subject::Clock(node) => {
-            let shot = scene.node(node)?;
+            let snapshot = scene.node(node)?;
             let doc = "The difference from true time, such as `-20ms` or `+1s`.";
-            fields.add("offset", "offset", show_signed(shot.offset_us), doc, Kind::Text(OFFSETS));
+            fields.add(
+                "offset",
+                "offset",
+                show_signed(snapshot.offset_us),
+                doc,
+                Kind::Text(OFFSETS),
+            );
             let doc = "How much too fast the clock and its timers run, such as `+200ppm` or `-0.1%`: \
                        at most 50%.";
-            let drift = format!("{:+}ppm", shot.drift_ppm);
+            let drift = format!("{:+}ppm", snapshot.drift_ppm);
             fields.add("drift", "drift", drift, doc, Kind::Text(DRIFTS));
             let doc = "The time that the node reads from its clock, and the speed of its timers.";
             (format!("Clock of {}", name(node)), doc, format!("clock {}", name(node)))
@@ -267,13 +273,13 @@ fn open(store: &Store, subject: Subject) -> Option<FormState> {
         Subject::Link(a, b, way) => {
             let both = way == Direction::BothWays;
             let (arrow, shown) = if both { ("<>", "↔") } else { (">", "→") };
-            link_weather(&mut fields, scene.link(a, b)?, a, way);
+            link_conditions(&mut fields, scene.link(a, b)?, a, way);
             let doc = "How the link treats messages from now on.";
             let title = format!("Link {} {shown} {}", name(a), name(b));
             (title, doc, format!("link {} {arrow} {}", name(a), name(b)))
         }
         Subject::Network => {
-            weather(&mut fields, &[]);
+            conditions(&mut fields, &[]);
             let doc = "How all links treat messages from now on.";
             ("Every link".to_string(), doc, "network".to_string())
         }
@@ -326,20 +332,20 @@ fn halves(scene: &Scene) -> String {
     text.trim().to_string()
 }
 
-fn link_weather(fields: &mut FormFields, link: &LinkPair, from: NodeId, way: Direction) {
+fn link_conditions(fields: &mut FormFields, link: &LinkPair, from: NodeId, way: Direction) {
     let (there, back) = match from == link.a {
-        true => (link.there.weather, link.back.weather),
-        false => (link.back.weather, link.there.weather),
+        true => (link.there.conditions, link.back.conditions),
+        false => (link.back.conditions, link.there.conditions),
     };
     match way {
-        Direction::OneWay => weather(fields, &[there]),
-        Direction::BothWays => weather(fields, &[there, back]),
+        Direction::OneWay => conditions(fields, &[there]),
+        Direction::BothWays => conditions(fields, &[there, back]),
     }
 }
 
 /// Adds the four settings of links. If several links differ, a setting has no initial value.
-fn weather(fields: &mut FormFields, now: &[Weather]) {
-    let shared = |show: fn(&Weather) -> String| {
+fn conditions(fields: &mut FormFields, now: &[LinkConditions]) {
+    let shared = |show: fn(&LinkConditions) -> String| {
         let first = now.first().map(show).unwrap_or_default();
         if now.iter().all(|other| show(other) == first) { first } else { String::new() }
     };
@@ -400,7 +406,7 @@ fn head(fields: &mut FormFields, lanes: &[(&'static Entry, Setup)]) {
         Kind::Seed,
     );
     fields.group("Chance", "seed");
-    weather(fields, &[setup.network]);
+    conditions(fields, &[setup.network]);
     fields.group("Network", "network");
     if params.clients > 0 {
         client_rules(fields, setup);

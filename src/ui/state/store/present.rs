@@ -1,7 +1,7 @@
 //! Shows moments of a lesson, and takes actions for lessons and embedding pages.
 
 use super::{Command, Store};
-use crate::scenario::action::{Known, parse_action};
+use crate::scenario::action::{ActionContext, parse_action};
 use crate::sim::action::Action;
 use crate::ui::state::command::Presentation;
 use crate::ui::state::source;
@@ -53,6 +53,6 @@ impl Store {
         let player = self.0.player.borrow();
         let (id, names) = (player.session().info().id, player.session().names());
         let entry = crate::protocols::find(id).ok_or("unknown protocol")?;
-        parse_action(text, Known { entry, names }).map_err(|error| error.text())
+        parse_action(text, ActionContext { entry, names }).map_err(|error| error.text())
     }
 }

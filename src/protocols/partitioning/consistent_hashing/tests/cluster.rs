@@ -8,7 +8,7 @@ use crate::sim::action::{Action, Delay, Target};
 use crate::sim::info::ParamValue;
 use crate::sim::rng::Rng;
 use crate::sim::run::{Kind, Run};
-use crate::sim::session::{Outcome, Session, Setup, Watch, Weather};
+use crate::sim::session::{LinkConditions, Outcome, Session, Setup, Watch};
 use crate::view::{MILLISECOND, SECOND, Value};
 
 const SERVERS: u32 = 6;
@@ -27,7 +27,7 @@ fn troubled(seed: u64) -> Setup {
     let mut setup = setup(info, SERVERS, CLIENTS, &[]);
     setup.seed = seed;
     let delay = Delay::Uniform { lo: MILLISECOND, hi: 30 * MILLISECOND };
-    setup.network = Weather { delay, loss_ppm: 50_000, duplicate_ppm: 50_000, fifo: false };
+    setup.network = LinkConditions { delay, loss_ppm: 50_000, duplicate_ppm: 50_000, fifo: false };
     let scheme = Scheme::WORDS[(seed % Scheme::WORDS.len() as u64) as usize];
     let values = [
         ("placement", ParamValue::Choice(scheme)),
@@ -101,6 +101,6 @@ fn whatever_happened_the_ring_settles_and_every_request_is_answered() {
         numbers.dedup();
         assert_eq!(numbers.len(), 1, "seed {seed}: {numbers:?}");
         let judgement = run.judge(run.promise(), &Limits { states: 200_000 });
-        assert_ne!(judgement.kept, Some(false), "seed {seed}: {:?}", judgement.told);
+        assert_ne!(judgement.kept, Some(false), "seed {seed}: {:?}", judgement.explanation);
     }
 }
