@@ -24,7 +24,7 @@ pub use multi_value::{MultiValue, MultiValueOp, MultiValueOut};
 pub use nothing::Nothing;
 pub use statement::{Access, Found, Predicate, Statement};
 pub use transactions::{
-    DUPLICATE_KEY, HAS_FAILED, Rows, Told, Transactions, TransactionsOp, TransactionsOut, sum,
+    DUPLICATE_KEY, HAS_FAILED, Response, Rows, Transactions, TransactionsOp, TransactionsOut, sum,
 };
 
 /// A sequential specification. `Self` is the state, and `default()` the initial one.

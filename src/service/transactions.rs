@@ -59,14 +59,14 @@ pub enum Rows {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TransactionsOut {
     /// The answer.
-    pub told: Told,
+    pub response: Response,
     /// Each version that the store read or wrote for it. Clients do not see this; the checker does.
     pub accesses: Rc<[Access]>,
 }
 
 /// The answer to a statement.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Told {
+pub enum Response {
     /// Done.
     Ok,
     /// The value of a row, if there is one.
@@ -89,13 +89,13 @@ pub const HAS_FAILED: &str = "the transaction has failed";
 /// Ignores the accesses, which follow from the answer and the earlier calls.
 impl Hash for TransactionsOut {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.told.hash(hasher);
+        self.response.hash(hasher);
     }
 }
 
-impl From<Told> for TransactionsOut {
-    fn from(told: Told) -> TransactionsOut {
-        TransactionsOut { told, accesses: Rc::new([]) }
+impl From<Response> for TransactionsOut {
+    fn from(response: Response) -> TransactionsOut {
+        TransactionsOut { response, accesses: Rc::new([]) }
     }
 }
 
@@ -159,13 +159,13 @@ impl Transactions {
         Transactions { rows: map, before: None, failed: false }
     }
 
-    fn end(&mut self, commit: bool) -> Told {
+    fn end(&mut self, commit: bool) -> Response {
         let before = self.before.take();
         let failed = std::mem::take(&mut self.failed);
         if let (true, Some(before)) = (failed || !commit, before) {
             self.rows = before;
         }
-        if failed && commit { Told::Failed(HAS_FAILED) } else { Told::Ok }
+        if failed && commit { Response::Failed(HAS_FAILED) } else { Response::Ok }
     }
 
     fn selected(&self, rows: &Rows) -> Vec<(Rc<str>, Rc<str>)> {
@@ -177,7 +177,7 @@ impl Transactions {
         &mut self,
         rows: &Rows,
         new: impl Fn(&str) -> Result<Option<Rc<str>>, &'static str>,
-    ) -> Result<Told, &'static str> {
+    ) -> Result<Response, &'static str> {
         let selected = self.selected(rows);
         for (key, value) in &selected {
             match new(value)? {
@@ -185,14 +185,16 @@ impl Transactions {
                 None => drop(self.rows.remove(key)),
             }
         }
-        Ok(Told::Count(selected.len() as u32))
+        Ok(Response::Count(selected.len() as u32))
     }
 
-    fn perform(&mut self, op: &TransactionsOp) -> Result<Told, &'static str> {
+    fn perform(&mut self, op: &TransactionsOp) -> Result<Response, &'static str> {
         match op {
-            TransactionsOp::Begin | TransactionsOp::Commit | TransactionsOp::Abort => Ok(Told::Ok),
+            TransactionsOp::Begin | TransactionsOp::Commit | TransactionsOp::Abort => {
+                Ok(Response::Ok)
+            }
             TransactionsOp::Read(rows) | TransactionsOp::Lock(rows) => {
-                Ok(Told::read(rows, self.selected(rows)))
+                Ok(Response::read(rows, self.selected(rows)))
             }
             TransactionsOp::Write(rows, value) => self.change(rows, |_| Ok(Some(value.clone()))),
             TransactionsOp::Add(rows, more) => self.change(rows, |old| sum(old, *more).map(Some)),
@@ -202,18 +204,18 @@ impl Transactions {
                     return Err(DUPLICATE_KEY);
                 }
                 self.rows.insert(key.clone(), value.clone());
-                Ok(Told::Count(1))
+                Ok(Response::Count(1))
             }
         }
     }
 }
 
-impl Told {
+impl Response {
     /// The answer to a read that found these rows.
-    pub fn read(rows: &Rows, found: Vec<(Rc<str>, Rc<str>)>) -> Told {
+    pub fn read(rows: &Rows, found: Vec<(Rc<str>, Rc<str>)>) -> Response {
         match rows {
-            Rows::Key(_) => Told::Value(found.into_iter().next().map(|(_, value)| value)),
-            Rows::Where(_) => Told::Rows(found),
+            Rows::Key(_) => Response::Value(found.into_iter().next().map(|(_, value)| value)),
+            Rows::Where(_) => Response::Rows(found),
         }
     }
 }
@@ -256,21 +258,21 @@ impl Service for Transactions {
     type Out = TransactionsOut;
 
     fn apply(&mut self, op: &TransactionsOp) -> TransactionsOut {
-        let told = match op {
+        let response = match op {
             TransactionsOp::Commit => self.end(true),
             TransactionsOp::Abort => self.end(false),
-            _ if self.failed => Told::Failed(HAS_FAILED),
+            _ if self.failed => Response::Failed(HAS_FAILED),
             _ => {
                 if self.before.is_none() {
                     self.before = Some(self.rows.clone());
                 }
                 self.perform(op).unwrap_or_else(|why| {
                     self.failed = true;
-                    Told::Failed(why)
+                    Response::Failed(why)
                 })
             }
         };
-        told.into()
+        response.into()
     }
 
     fn parse(words: &[&str]) -> Result<TransactionsOp, OpError> {
@@ -306,18 +308,18 @@ impl Service for Transactions {
     }
 
     fn print_out(out: &TransactionsOut) -> String {
-        match &out.told {
-            Told::Ok => "ok".to_string(),
-            Told::Value(Some(value)) => value.to_string(),
-            Told::Value(None) => "absent".to_string(),
-            Told::Rows(rows) if rows.is_empty() => "no rows".to_string(),
-            Told::Rows(rows) => {
+        match &out.response {
+            Response::Ok => "ok".to_string(),
+            Response::Value(Some(value)) => value.to_string(),
+            Response::Value(None) => "absent".to_string(),
+            Response::Rows(rows) if rows.is_empty() => "no rows".to_string(),
+            Response::Rows(rows) => {
                 let rows = rows.iter().map(|(key, value)| format!("{key}={value}"));
                 rows.collect::<Vec<_>>().join(" ")
             }
-            Told::Count(1) => "1 row".to_string(),
-            Told::Count(count) => format!("{count} rows"),
-            Told::Failed(why) => format!("failed: {why}"),
+            Response::Count(1) => "1 row".to_string(),
+            Response::Count(count) => format!("{count} rows"),
+            Response::Failed(why) => format!("failed: {why}"),
         }
     }
 
@@ -353,7 +355,7 @@ impl Service for Transactions {
     }
 
     fn statements(op: &TransactionsOp, out: Option<&TransactionsOut>) -> Vec<Statement> {
-        if let Some(TransactionsOut { told: Told::Failed(_), .. }) = out {
+        if let Some(TransactionsOut { response: Response::Failed(_), .. }) = out {
             return vec![Statement::Abort];
         }
         match op {

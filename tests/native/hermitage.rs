@@ -11,7 +11,7 @@ use interleave::protocols::transactions::mvcc::store::{
 };
 use interleave::protocols::transactions::mvcc::versions::TransactionId;
 use interleave::scenario::anomalies;
-use interleave::service::{Service, Told, Transactions};
+use interleave::service::{Response, Service, Transactions};
 use serde_json::Value;
 
 use crate::published;
@@ -62,11 +62,13 @@ fn rows(expected: &str) -> Vec<(String, String)> {
     pairs.map(|(key, value)| (number(key), first(value))).collect()
 }
 
-fn shown(told: &Told, asked: &str) -> Vec<(String, String)> {
+fn shown(response: &Response, asked: &str) -> Vec<(String, String)> {
     let key = asked.split(' ').next_back().unwrap_or_default().to_string();
-    match told {
-        Told::Value(value) => value.iter().map(|value| (key.clone(), value.to_string())).collect(),
-        Told::Rows(rows) => {
+    match response {
+        Response::Value(value) => {
+            value.iter().map(|value| (key.clone(), value.to_string())).collect()
+        }
+        Response::Rows(rows) => {
             rows.iter().map(|(key, value)| (key.to_string(), value.to_string())).collect()
         }
         other => panic!("{asked} is answered {other:?}"),
@@ -82,7 +84,7 @@ struct Case {
 
 impl Case {
     /// Sends a statement, and returns all answers that the store then gives.
-    fn say(&mut self, session: usize, asked: &str) -> Vec<(usize, String, Told)> {
+    fn say(&mut self, session: usize, asked: &str) -> Vec<(usize, String, Response)> {
         let words: Vec<&str> = asked.split(' ').collect();
         let op = Transactions::parse(&words).expect("a statement");
         let id = *self.sessions[session].0.get_or_insert_with(|| self.store.begin());
@@ -93,7 +95,7 @@ impl Case {
         for (who, out) in report.answers {
             let mut all = self.sessions.iter_mut().enumerate();
             let (place, session) = all.find(|(_, it)| it.0 == Some(who)).expect("a session");
-            answers.push((place, session.1.take().expect("a question"), out.told));
+            answers.push((place, session.1.take().expect("a question"), out.response));
             if self.store.transaction(who).is_none() {
                 session.0 = None;
             }
@@ -103,12 +105,12 @@ impl Case {
 }
 
 /// Compares the answers to a step with what its case says.
-fn compare(title: &str, step: &Value, session: usize, answers: &[(usize, String, Told)]) {
+fn compare(title: &str, step: &Value, session: usize, answers: &[(usize, String, Response)]) {
     let expected = step["expect"].as_str().expect("an expectation");
     let own = answers.iter().find(|(who, ..)| *who == session);
     let other = answers.iter().find(|(who, ..)| *who != session);
-    let failed = |answer: Option<&(usize, String, Told)>| match answer {
-        Some((_, _, Told::Failed(why))) => Some(*why),
+    let failed = |answer: Option<&(usize, String, Response)>| match answer {
+        Some((_, _, Response::Failed(why))) => Some(*why),
         _ => None,
     };
     let place = format!("{title}: {step} gives {answers:?}");
@@ -132,8 +134,8 @@ fn compare(title: &str, step: &Value, session: usize, answers: &[(usize, String,
         _ if expected.contains("=>") => rows(expected),
         _ => return,
     };
-    let (_, asked, told) = own.expect("an answer");
-    let shown = shown(told, asked);
+    let (_, asked, response) = own.expect("an answer");
+    let shown = shown(response, asked);
     // Some cases name only the rows that matter.
     assert!(wanted.iter().all(|row| shown.contains(row)), "{place}");
     assert!(!wanted.is_empty() || shown.is_empty(), "{place}");

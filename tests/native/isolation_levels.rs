@@ -14,7 +14,7 @@ use interleave::protocols::transactions::mvcc::level::{Flaws, Level, Rules, Vict
 use interleave::protocols::transactions::mvcc::store::{Report, Store};
 use interleave::protocols::transactions::mvcc::versions::{TransactionId, value};
 use interleave::scenario::anomalies;
-use interleave::service::{Service, Told, Transactions, TransactionsOp, TransactionsOut};
+use interleave::service::{Response, Service, Transactions, TransactionsOp, TransactionsOut};
 use interleave::sim::rng::Rng;
 
 use crate::serial;
@@ -86,7 +86,7 @@ fn play(rules: &Rules, seed: u64, transactions: usize) -> Played {
             let session = sessions.iter_mut().find(|session| session.id == id).expect("a session");
             let (op, answer) = session.said.last_mut().expect("a question");
             session.waits = false;
-            let failed = matches!(out.told, Told::Failed(_));
+            let failed = matches!(out.response, Response::Failed(_));
             if store.transaction(id).is_none() {
                 session.ended_at = Some(now);
                 session.status = match op {
@@ -156,8 +156,8 @@ fn shown(level: Level) -> BTreeMap<&'static str, u64> {
             let report = isolation::judge(&history, &Limits { states: 100_000 });
             assert_eq!(report.undecided, [], "{rules:?} seed {seed}");
             if report.against(promise).is_some() {
-                let told = isolation::explain(&history, &report, promise).join("\n");
-                panic!("{rules:?} seed {seed}\n{}{told}", transcript(&played));
+                let why = isolation::explain(&history, &report, promise).join("\n");
+                panic!("{rules:?} seed {seed}\n{}{why}", transcript(&played));
             }
             for anomaly in &report.anomalies {
                 *found.entry(anomaly.kind.id()).or_default() += 1;
@@ -196,7 +196,7 @@ fn what_commits_as_serializable_is_what_some_serial_order_gives() {
                 let committed = committed.filter(|session| session.status == Status::Committed);
                 let said = committed.map(|session| {
                     let all = session.said.iter().cloned();
-                    all.map(|(op, out)| (op, out.expect("an answer").told)).collect()
+                    all.map(|(op, out)| (op, out.expect("an answer").response)).collect()
                 });
                 let said: Vec<serial::Said> = said.collect();
                 let explained = serial::some_order_explains(&said, &played.rows);

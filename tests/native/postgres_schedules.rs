@@ -12,7 +12,9 @@ use interleave::protocols::transactions::mvcc::store::{
     CONCURRENT_UPDATE, DEADLOCK, DEPENDENCIES, Report, Store,
 };
 use interleave::protocols::transactions::mvcc::versions::{TransactionId, value};
-use interleave::service::{DUPLICATE_KEY, HAS_FAILED, Service, Told, Transactions, TransactionsOp};
+use interleave::service::{
+    DUPLICATE_KEY, HAS_FAILED, Response, Service, Transactions, TransactionsOp,
+};
 use serde_json::{Value, json};
 
 use crate::{published, serial};
@@ -52,22 +54,22 @@ pub fn statement(step: &Value) -> TransactionsOp {
     Transactions::parse(&words).unwrap_or_else(|_| panic!("an unknown step {step}"))
 }
 
-fn result(told: &Told) -> Value {
+fn result(response: &Response) -> Value {
     let number = |text: &str| text.parse::<i64>().expect("a number");
-    match told {
-        Told::Ok => json!({ "ok": true }),
-        Told::Value(value) => json!({ "value": value.as_ref().map(|value| number(value)) }),
-        Told::Rows(rows) => {
+    match response {
+        Response::Ok => json!({ "ok": true }),
+        Response::Value(value) => json!({ "value": value.as_ref().map(|value| number(value)) }),
+        Response::Rows(rows) => {
             let rows = rows.iter().map(|(key, value)| json!([**key, number(value)]));
             json!({ "rows": rows.collect::<Vec<_>>() })
         }
-        Told::Count(count) => json!({ "rowcount": count }),
-        Told::Failed(why) if [CONCURRENT_UPDATE, DEPENDENCIES].contains(why) => {
+        Response::Count(count) => json!({ "rowcount": count }),
+        Response::Failed(why) if [CONCURRENT_UPDATE, DEPENDENCIES].contains(why) => {
             json!({ "error": "40001" })
         }
-        Told::Failed(why) if *why == DEADLOCK => json!({ "error": "40P01" }),
-        Told::Failed(why) if *why == DUPLICATE_KEY => json!({ "error": "23505" }),
-        Told::Failed(why) => json!({ "error": why }),
+        Response::Failed(why) if *why == DEADLOCK => json!({ "error": "40P01" }),
+        Response::Failed(why) if *why == DUPLICATE_KEY => json!({ "error": "23505" }),
+        Response::Failed(why) => json!({ "error": why }),
     }
 }
 
@@ -106,13 +108,13 @@ fn play(schedule: &Value, rules: &Rules) -> (Vec<Value>, Value) {
             let mut all = sessions.iter_mut();
             let session = all.find(|session| session.transaction == Some(who)).expect("a session");
             let asked = session.waits.take().expect("a question");
-            let mut outcome = json!({ "result": result(&out.told) });
+            let mut outcome = json!({ "result": result(&out.response) });
             if asked != at {
                 outcome["blocked"] = json!(true);
                 outcome["unblocked_after"] = json!(at);
             }
             outcomes[asked] = outcome;
-            session.failed = matches!(out.told, Told::Failed(_)) && !(asked == at && ends);
+            session.failed = matches!(out.response, Response::Failed(_)) && !(asked == at && ends);
             if session.failed || (asked == at && ends) {
                 session.transaction = None;
             }
@@ -151,22 +153,22 @@ fn read_committed_and_repeatable_read_answer_as_postgres_did() {
 }
 
 /// PostgreSQL's answer in the form of the service.
-fn told(step: &Value) -> Told {
+fn response(step: &Value) -> Response {
     let result = &step["result"];
     let text = |value: &Value| value.to_string().into();
     if result.get("error").is_some() {
-        return Told::Failed(HAS_FAILED);
+        return Response::Failed(HAS_FAILED);
     }
     if let Some(count) = result["rowcount"].as_u64() {
-        return Told::Count(count as u32);
+        return Response::Count(count as u32);
     }
     if let Some(rows) = result["rows"].as_array() {
         let row = |row: &Value| (row[0].as_str().expect("a key").into(), text(&row[1]));
-        return Told::Rows(rows.iter().map(row).collect());
+        return Response::Rows(rows.iter().map(row).collect());
     }
     match result.get("value") {
-        Some(value) => Told::Value(Some(text(value))),
-        None => Told::Ok,
+        Some(value) => Response::Value(Some(text(value))),
+        None => Response::Ok,
     }
 }
 
@@ -175,10 +177,10 @@ fn recorded(schedule: &Value) -> (Vec<serial::Said>, Vec<(String, String)>) {
     let mut sessions: Vec<serial::Said> = vec![Vec::new(); 8];
     for step in schedule["steps"].as_array().expect("steps") {
         let session = &mut sessions[step["session"].as_u64().expect("a session") as usize];
-        session.push((statement(&step["step"]), told(step)));
+        session.push((statement(&step["step"]), response(step)));
     }
     let committed =
-        |said: &serial::Said| matches!(said.last(), Some((TransactionsOp::Commit, Told::Ok)));
+        |said: &serial::Said| matches!(said.last(), Some((TransactionsOp::Commit, Response::Ok)));
     let rows = schedule["final"].as_object().expect("rows").iter();
     (
         sessions.into_iter().filter(committed).collect(),
@@ -221,14 +223,15 @@ fn committed(schedule: &Value, rules: &Rules) -> (Vec<serial::Said>, Vec<(String
             store.end_deadlocks(rules, &mut report);
             for (id, out) in report.answers {
                 let part = parts.iter_mut().find(|part| part.id == id).expect("a part");
-                part.said.push((part.asked.take().expect("a question"), out.told));
+                part.said.push((part.asked.take().expect("a question"), out.response));
             }
         }
         if next.is_none() {
             break;
         }
     }
-    let ended = |part: &Part| matches!(part.said.last(), Some((TransactionsOp::Commit, Told::Ok)));
+    let ended =
+        |part: &Part| matches!(part.said.last(), Some((TransactionsOp::Commit, Response::Ok)));
     // A deleted row has no value.
     let rows = store.versions.rows().iter();
     let rows =

@@ -1,10 +1,10 @@
 //! Whether some serial order of transactions explains what they were answered: by trying every
 //! order on the specification of the service. It shares no code with the engine or the checker.
 
-use interleave::service::{Service, Told, Transactions, TransactionsOp};
+use interleave::service::{Response, Service, Transactions, TransactionsOp};
 
 /// The statements of a committed transaction with their answers, in order.
-pub type Said = Vec<(TransactionsOp, Told)>;
+pub type Said = Vec<(TransactionsOp, Response)>;
 
 /// Whether the transactions, one after the other in some order, get the very same answers and
 /// leave these rows.
@@ -27,6 +27,7 @@ fn search(order: &mut Vec<&Said>, at: usize, rows: &[(String, String)]) -> bool 
 
 fn explains(order: &[&Said], rows: &[(String, String)]) -> bool {
     let mut alone = Transactions::default();
-    let same = order.iter().copied().flatten().all(|(op, told)| alone.apply(op).told == *told);
+    let same =
+        order.iter().copied().flatten().all(|(op, response)| alone.apply(op).response == *response);
     same && alone.rows() == rows
 }

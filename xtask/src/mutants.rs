@@ -40,7 +40,7 @@ mod source {
             pub mod logs;
             pub mod quorum;
             pub mod sessions;
-            pub mod trouble;
+            pub mod faults;
         }
     }
 }

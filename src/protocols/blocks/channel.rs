@@ -35,7 +35,7 @@ pub struct Channels<M> {
 #[derive(Clone, Debug, Hash)]
 struct End<M> {
     sent: u64,
-    kept: VecDeque<Kept<M>>,
+    unacknowledged: VecDeque<Unacknowledged<M>>,
     heard: u64,
     /// Messages that arrived before one with a smaller number; `None` if the message was delivered
     /// nevertheless.
@@ -44,7 +44,7 @@ struct End<M> {
 
 /// A message without an acknowledgement.
 #[derive(Clone, Debug, Hash)]
-struct Kept<M> {
+struct Unacknowledged<M> {
     number: u64,
     body: M,
     /// True if it was sent after the last resending: it may still be in flight.
@@ -64,7 +64,8 @@ pub struct Arrival<M> {
 impl<M: Clone> Channels<M> {
     /// Returns the channels between `processes` processes.
     pub fn new(processes: u32) -> Channels<M> {
-        let end = End { sent: 0, kept: VecDeque::new(), heard: 0, early: BTreeMap::new() };
+        let end =
+            End { sent: 0, unacknowledged: VecDeque::new(), heard: 0, early: BTreeMap::new() };
         Channels { ends: vec![end; processes as usize], timed: false }
     }
 
@@ -72,7 +73,11 @@ impl<M: Clone> Channels<M> {
     pub fn send(&mut self, to: NodeId, body: M) -> Packet<M> {
         let end = &mut self.ends[to.index()];
         end.sent += 1;
-        end.kept.push_back(Kept { number: end.sent, body: body.clone(), fresh: true });
+        end.unacknowledged.push_back(Unacknowledged {
+            number: end.sent,
+            body: body.clone(),
+            fresh: true,
+        });
         Packet { number: end.sent, heard: end.heard, body }
     }
 
@@ -100,9 +105,9 @@ impl<M: Clone> Channels<M> {
 
     /// Handles an acknowledgement of all messages up to that number.
     pub fn acknowledged(&mut self, by: NodeId, heard: u64) {
-        let kept = &mut self.ends[by.index()].kept;
-        while kept.front().is_some_and(|first| first.number <= heard) {
-            kept.pop_front();
+        let unacknowledged = &mut self.ends[by.index()].unacknowledged;
+        while unacknowledged.front().is_some_and(|first| first.number <= heard) {
+            unacknowledged.pop_front();
         }
     }
 
@@ -118,7 +123,7 @@ impl<M: Clone> Channels<M> {
 
     /// The number of messages that are not acknowledged.
     pub fn open(&self) -> u64 {
-        self.ends.iter().map(|end| end.kept.len() as u64).sum()
+        self.ends.iter().map(|end| end.unacknowledged.len() as u64).sum()
     }
 
     /// Returns what to do with the resend timer: start it (`true`) if some messages are not
@@ -140,9 +145,13 @@ impl<M: Clone> Channels<M> {
         let mut packets = Vec::new();
         for (place, end) in self.ends.iter_mut().enumerate() {
             let heard = end.heard;
-            for kept in end.kept.iter_mut().take(AGAIN_MAX) {
-                if !std::mem::take(&mut kept.fresh) {
-                    let packet = Packet { number: kept.number, heard, body: kept.body.clone() };
+            for unacknowledged in end.unacknowledged.iter_mut().take(AGAIN_MAX) {
+                if !std::mem::take(&mut unacknowledged.fresh) {
+                    let packet = Packet {
+                        number: unacknowledged.number,
+                        heard,
+                        body: unacknowledged.body.clone(),
+                    };
                     packets.push((NodeId(place as u32), packet));
                 }
             }

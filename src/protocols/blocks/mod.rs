@@ -5,11 +5,11 @@ pub mod answers;
 pub mod ballot;
 pub mod channel;
 pub mod clocks;
+#[cfg(test)]
+pub mod faults;
 pub mod logs;
 pub mod merkle;
 pub mod placement;
 pub mod quorum;
 pub mod sessions;
 pub mod siblings;
-#[cfg(test)]
-pub mod trouble;

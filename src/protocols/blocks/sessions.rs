@@ -137,7 +137,7 @@ pub struct Requests {
 }
 
 /// The state of a request at the leader.
-enum Standing {
+enum RequestStatus {
     /// New: the leader appends it to the log.
     New,
     /// In the log but not applied: the leader answers when it is.
@@ -149,19 +149,19 @@ enum Standing {
 }
 
 impl Requests {
-    fn standing(&self, machine: &Machine, client: NodeId, number: u64) -> Standing {
+    fn status(&self, machine: &Machine, client: NodeId, number: u64) -> RequestStatus {
         if let Some(session) = machine.session(client) {
             if number == session.number {
-                return Standing::Applied(session.answer.clone());
+                return RequestStatus::Applied(session.answer.clone());
             }
             if number < session.number {
-                return Standing::Overtaken;
+                return RequestStatus::Overtaken;
             }
         }
         match self.appended.iter().find(|(other, _)| *other == client) {
-            Some((_, latest)) if number == *latest => Standing::Appended,
-            Some((_, latest)) if number < *latest => Standing::Overtaken,
-            _ => Standing::New,
+            Some((_, latest)) if number == *latest => RequestStatus::Appended,
+            Some((_, latest)) if number < *latest => RequestStatus::Overtaken,
+            _ => RequestStatus::New,
         }
     }
 
@@ -175,23 +175,23 @@ impl Requests {
         cx: &mut Cx<'_, P>,
     ) -> bool {
         let names = cx.names();
-        let standing = match suppress {
-            true => self.standing(machine, client, number),
-            false => Standing::New,
+        let status = match suppress {
+            true => self.status(machine, client, number),
+            false => RequestStatus::New,
         };
-        match standing {
-            Standing::New => {
+        match status {
+            RequestStatus::New => {
                 self.know(client, number);
                 self.waiting.push((client, number));
                 return true;
             }
-            Standing::Appended => {
+            RequestStatus::Appended => {
                 cx.note("request_pending", || [number.into(), client.into()]);
                 if !self.waiting.contains(&(client, number)) {
                     self.waiting.push((client, number));
                 }
             }
-            Standing::Applied(answer) => {
+            RequestStatus::Applied(answer) => {
                 cx.note("duplicate_request_suppressed", || {
                     let why =
                         format!("request {number} of {} was applied already", names.name(client));
@@ -199,7 +199,7 @@ impl Requests {
                 });
                 cx.reply(client, number, Answer::Done(answer));
             }
-            Standing::Overtaken => {
+            RequestStatus::Overtaken => {
                 cx.note("duplicate_request_suppressed", || {
                     let why = format!("{} has gone on from request {number}", names.name(client));
                     [why.into(), client.into()]
@@ -238,7 +238,7 @@ impl Requests {
 
     /// Redirects all waiting clients, because this server is no longer the leader and does not know
     /// whether their requests will be applied.
-    pub fn send_away<P: Protocol<Service = KeyValue>>(
+    pub fn redirect_all<P: Protocol<Service = KeyValue>>(
         &mut self,
         leader: Option<NodeId>,
         cx: &mut Cx<'_, P>,

@@ -54,13 +54,13 @@ pub struct State {
     asked: u64,
     answered: u64,
     last_answer: Option<u64>,
-    diary: Diary,
+    journal: Journal,
 }
 
 /// The last questions, for the pictures alone: no handler asks it anything, so that it is not part
 /// of a state's hash.
 #[derive(Clone, Debug, Default)]
-pub struct Diary(Vec<Question>);
+pub struct Journal(Vec<Question>);
 
 /// A question that was asked.
 #[derive(Clone, Copy, Debug)]
@@ -71,11 +71,11 @@ struct Question {
     took: Option<Time>,
 }
 
-impl Hash for Diary {
+impl Hash for Journal {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
-impl Diary {
+impl Journal {
     fn asked(&mut self, number: u64, to: NodeId, asked_at: Time) {
         if self.0.len() == SHOWN_MAX {
             self.0.remove(0);
@@ -110,7 +110,7 @@ pub enum Msg {
 impl State {
     fn ask(&mut self, to: NodeId, cx: &mut Cx<'_, Ping>) {
         self.asked += 1;
-        self.diary.asked(self.asked, to, cx.clock());
+        self.journal.asked(self.asked, to, cx.clock());
         cx.send(to, Msg::Ping(self.asked));
     }
 }
@@ -207,7 +207,7 @@ impl Protocol for Ping {
     }
 
     fn init(&self, me: NodeId) -> State {
-        State { me, asked: 0, answered: 0, last_answer: None, diary: Diary::default() }
+        State { me, asked: 0, answered: 0, last_answer: None, journal: Journal::default() }
     }
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
@@ -225,7 +225,7 @@ impl Protocol for Ping {
             Msg::Pong(number) => {
                 state.answered += 1;
                 state.last_answer = Some(number);
-                state.diary.answered(number, cx.clock());
+                state.journal.answered(number, cx.clock());
                 cx.note("answer", || [number.into()]);
             }
         }
@@ -298,7 +298,7 @@ impl Protocol for Ping {
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
-        let asked = &servers.states[0].diary.0;
+        let asked = &servers.states[0].journal.0;
         let last = &asked[asked.len().saturating_sub(CHAIN_MAX)..];
         let row = ChainRow {
             head: Head::node(servers.names.name(NodeId(0)), NodeId(0)),
@@ -331,7 +331,7 @@ impl Protocol for Ping {
 /// How long each answer took, a series for each node that was asked.
 fn round_trips(state: &State, names: NodeNames) -> Panel {
     let series = names.servers().filter(|node| *node != state.me).map(|node| {
-        let answers = state.diary.0.iter().filter(|question| question.to == node);
+        let answers = state.journal.0.iter().filter(|question| question.to == node);
         let points = answers.filter_map(|question| {
             Some((question.number as i64, question.took?.min(i64::MAX as u64) as i64))
         });

@@ -17,7 +17,7 @@ impl MultiPaxos {
     }
 
     /// Records that `from` leads the promised ballot: only its leader sends messages of phase 2.
-    pub(super) fn hear_leader(&self, state: &mut State, from: NodeId, cx: &mut Cx<'_, MultiPaxos>) {
+    pub(super) fn on_leader(&self, state: &mut State, from: NodeId, cx: &mut Cx<'_, MultiPaxos>) {
         self.reset_election_timer(cx);
         if state.leader != Some(from) {
             let ballot = state.promised;
@@ -39,7 +39,7 @@ impl MultiPaxos {
             self.refuse(state, from, ballot, cx);
             return;
         }
-        self.hear_leader(state, from, cx);
+        self.on_leader(state, from, cx);
         self.learn_up_to(state, chosen, cx);
         if state.chosen < chosen {
             let first = state.chosen + 1;

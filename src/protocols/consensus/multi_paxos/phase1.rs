@@ -41,7 +41,7 @@ impl MultiPaxos {
         state.reported.clear();
         state.open.clear();
         state.queue.clear();
-        state.requests.send_away(None, cx);
+        state.requests.redirect_all(None, cx);
     }
 
     /// Begins phase 1 with a ballot higher than any seen, after a timeout without a leader.

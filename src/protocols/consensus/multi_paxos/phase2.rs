@@ -112,7 +112,7 @@ impl MultiPaxos {
             self.refuse(state, from, ballot, cx);
             return;
         }
-        self.hear_leader(state, from, cx);
+        self.on_leader(state, from, cx);
         let names = cx.names();
         cx.note("accepted", || [slot.into(), command.text(names).into(), ballot.into()]);
         state.accepted.set(slot, Proposal { ballot, command });

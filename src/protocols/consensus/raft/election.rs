@@ -43,7 +43,7 @@ impl Raft {
         state.votes_granted = 0;
         state.votes_refused = 0;
         state.peers.clear();
-        state.requests.send_away(leader, cx);
+        state.requests.redirect_all(leader, cx);
     }
 
     /// Starts an election after a timeout without a message from the leader or a granted vote.

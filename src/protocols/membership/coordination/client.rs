@@ -18,7 +18,7 @@ pub struct Client {
     pub node: u64,
     /// What it is doing.
     pub step: Step,
-    pub diary: Diary,
+    pub journal: Journal,
 }
 
 /// The current step of a client.
@@ -44,11 +44,11 @@ pub enum Step {
 /// The last node that did not exist according to the service, for the properties. No handler reads
 /// this, so it is not part of the state's hash.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Diary {
+pub struct Journal {
     pub gone: u64,
 }
 
-impl Hash for Diary {
+impl Hash for Journal {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
@@ -65,21 +65,21 @@ impl Coordination {
         *client = Client { life: client.life + 1, ..Client::default() };
         cx.cancel_timer(SILENCE);
         cx.set_timer(PING, self.session_us / 4, self.session_us / 4);
-        self.ask(client, cx);
+        self.send_request(client, cx);
     }
 
     /// Goes to another step, and sends its request if it has one.
-    fn go_on(&self, client: &mut Client, step: Step, cx: &mut Cx<'_, Self>) {
+    fn enter_step(&self, client: &mut Client, step: Step, cx: &mut Cx<'_, Self>) {
         client.step = step;
         if matches!(step, Step::Waits(_) | Step::Leads) {
             return cx.cancel_timer(AGAIN);
         }
         client.call += 1;
-        self.ask(client, cx);
+        self.send_request(client, cx);
     }
 
     /// Sends the request of the current step. A timer repeats it if no answer comes.
-    pub(super) fn ask(&self, client: &mut Client, cx: &mut Cx<'_, Self>) {
+    pub(super) fn send_request(&self, client: &mut Client, cx: &mut Cx<'_, Self>) {
         let call = Call { session: client.session.unwrap_or_default(), number: client.call };
         let msg = match client.step {
             Step::Connects => Msg::Connect(client.life),
@@ -109,7 +109,7 @@ impl Coordination {
     pub(super) fn on_silence(&self, client: &mut Client, cx: &mut Cx<'_, Self>) {
         if client.step == Step::Leads {
             cx.note("stepped_down", || []);
-            self.go_on(client, Step::Lists, cx);
+            self.enter_step(client, Step::Lists, cx);
         }
     }
 
@@ -119,7 +119,7 @@ impl Coordination {
             return cx.note("nothing_to_release", || []);
         }
         cx.note("stepped_down", || []);
-        self.go_on(client, Step::Resigns, cx);
+        self.enter_step(client, Step::Resigns, cx);
     }
 
     pub(super) fn on_answer(&self, client: &mut Client, msg: Msg, cx: &mut Cx<'_, Self>) {
@@ -127,7 +127,7 @@ impl Coordination {
             Msg::Connected(life, session) => {
                 if (*life, client.session) == (client.life, None) {
                     client.session = Some(*session);
-                    self.go_on(client, Step::Creates, cx);
+                    self.enter_step(client, Step::Creates, cx);
                 }
                 return;
             }
@@ -149,25 +149,25 @@ impl Coordination {
         match (msg, client.step) {
             (Msg::Created(_, node), Step::Creates | Step::Lists) => {
                 client.node = node;
-                self.go_on(client, Step::Lists, cx);
+                self.enter_step(client, Step::Lists, cx);
             }
             (Msg::Nodes(_, nodes), Step::Lists) => self.queue_up(client, &nodes, cx),
             (Msg::Found(_, node, true), Step::Looks(_)) => {
-                self.go_on(client, Step::Waits(node), cx);
+                self.enter_step(client, Step::Waits(node), cx);
             }
             // The node was deleted after the list was made.
             (Msg::Found(_, node, false), Step::Looks(_) | Step::Waits(_)) => {
-                client.diary.gone = node;
+                client.journal.gone = node;
                 match self.exists_ignored {
-                    true => self.go_on(client, Step::Waits(node), cx),
-                    false => self.go_on(client, Step::Lists, cx),
+                    true => self.enter_step(client, Step::Waits(node), cx),
+                    false => self.enter_step(client, Step::Lists, cx),
                 }
             }
             (Msg::Event(_, node), Step::Looks(own) | Step::Waits(own)) if own == node => {
                 cx.note("woken_up", || []);
-                self.go_on(client, Step::Lists, cx);
+                self.enter_step(client, Step::Lists, cx);
             }
-            (Msg::Deleted(..), Step::Resigns) => self.go_on(client, Step::Creates, cx),
+            (Msg::Deleted(..), Step::Resigns) => self.enter_step(client, Step::Creates, cx),
             (Msg::Expired(_), step) => {
                 if step == Step::Leads {
                     cx.note("stepped_down", || []);
@@ -186,7 +186,7 @@ impl Coordination {
             true => nodes.iter().find(|node| node.number == client.node),
             false => nodes.iter().find(|node| Some(node.session) == client.session),
         };
-        let Some(own) = own else { return self.go_on(client, Step::Creates, cx) };
+        let Some(own) = own else { return self.enter_step(client, Step::Creates, cx) };
         client.node = own.number;
         let before = nodes.iter().filter(|node| node.number < own.number);
         let watched = match self.first_watched {
@@ -194,10 +194,10 @@ impl Coordination {
             false => before.max(),
         };
         match watched {
-            Some(node) => self.go_on(client, Step::Looks(node.number), cx),
+            Some(node) => self.enter_step(client, Step::Looks(node.number), cx),
             None => {
                 cx.note("leads", || [own.number.into()]);
-                self.go_on(client, Step::Leads, cx);
+                self.enter_step(client, Step::Leads, cx);
             }
         }
     }

@@ -43,7 +43,7 @@ mod view;
 
 use client::{Client, Step};
 pub use properties::Leaders;
-use service::Keeper;
+use service::ServiceState;
 
 use crate::service::Nothing;
 use crate::sim::command::Command;
@@ -75,7 +75,7 @@ pub struct Coordination {
 #[derive(Clone, Debug, Hash)]
 pub enum State {
     /// The service.
-    Keeper(Keeper),
+    ServiceState(ServiceState),
     /// A client of the service.
     Client(Client),
 }
@@ -147,14 +147,14 @@ impl Protocol for Coordination {
 
     fn init(&self, me: NodeId) -> State {
         match me {
-            SERVICE => State::Keeper(Keeper::default()),
+            SERVICE => State::ServiceState(ServiceState::default()),
             _ => State::Client(Client::default()),
         }
     }
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         match state {
-            State::Keeper(keeper) => self.service_starts(keeper, cx),
+            State::ServiceState(keeper) => self.service_starts(keeper, cx),
             State::Client(client) => self.connect(client, cx),
         }
     }
@@ -162,31 +162,31 @@ impl Protocol for Coordination {
     /// The service loses nothing in a crash. A client keeps only the number of its sessions.
     fn on_crash(&self, old: &State, _me: NodeId) -> State {
         match old {
-            State::Keeper(keeper) => State::Keeper(keeper.clone()),
+            State::ServiceState(keeper) => State::ServiceState(keeper.clone()),
             State::Client(client) => State::Client(client.crashed()),
         }
     }
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
         match state {
-            State::Keeper(keeper) => self.serve(keeper, from, msg, cx),
+            State::ServiceState(keeper) => self.serve(keeper, from, msg, cx),
             State::Client(client) => self.on_answer(client, msg, cx),
         }
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
         match (state, timer) {
-            (State::Keeper(keeper), _) => self.end_sessions(keeper, cx),
+            (State::ServiceState(keeper), _) => self.end_sessions(keeper, cx),
             (State::Client(client), PING) => self.ping(client, cx),
             (State::Client(client), SILENCE) => self.on_silence(client, cx),
-            (State::Client(client), _) => self.ask(client, cx),
+            (State::Client(client), _) => self.send_request(client, cx),
         }
     }
 
     fn on_command(&self, state: &mut State, _command: &Command, cx: &mut Cx<'_, Self>) {
         match state {
             State::Client(client) => self.resign(client, cx),
-            State::Keeper(_) => cx.note("nothing_to_release", || []),
+            State::ServiceState(_) => cx.note("nothing_to_release", || []),
         }
     }
 
@@ -230,7 +230,7 @@ impl Protocol for Coordination {
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
         let step = |state: &State| match state {
             State::Client(client) => Some(client.step),
-            State::Keeper(_) => None,
+            State::ServiceState(_) => None,
         };
         if !servers.states.iter().any(|state| step(state) == Some(Step::Leads)) {
             return Some("no client leads".to_string());

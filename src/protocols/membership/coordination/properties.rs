@@ -19,14 +19,14 @@ impl Leaders {
         node: NodeId,
         verdicts: &mut Verdicts,
     ) {
-        let State::Keeper(keeper) = &*servers.states[SERVICE.index()] else { return };
+        let State::ServiceState(keeper) = &*servers.states[SERVICE.index()] else { return };
         let name = |node| servers.names.name(node);
         let runs = |client: &Client| keeper.sessions.iter().any(|it| Some(it.id) == client.session);
         let clients = || {
             let all = servers.states.iter().zip((0..).map(NodeId));
             all.filter_map(|(state, node)| match &**state {
                 State::Client(client) => Some((client, node)),
-                State::Keeper(_) => None,
+                State::ServiceState(_) => None,
             })
         };
         // A session may end while its client leads, and a second client may lead at the same time.
@@ -44,7 +44,7 @@ impl Leaders {
                 format!("{} and {} believe that they lead", name(one), name(other))
             });
         }
-        if let State::Keeper(_) = &*servers.states[node.index()] {
+        if let State::ServiceState(_) = &*servers.states[node.index()] {
             let orphan = keeper
                 .nodes
                 .iter()
@@ -65,7 +65,7 @@ impl Leaders {
                 }
             }
             Step::Waits(watched) => {
-                if client.diary.gone == watched {
+                if client.journal.gone == watched {
                     verdicts.found("no_vain_wait", &[node], || {
                         format!("{} waits for node {watched}, which is gone", name(node))
                     });

@@ -8,7 +8,7 @@ use crate::view::{NodeId, Time};
 
 /// The state of the service, all of it on stable storage.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Keeper {
+pub struct ServiceState {
     /// The open sessions.
     pub sessions: Vec<Session>,
     /// The nodes, in order of their numbers.
@@ -19,7 +19,7 @@ pub struct Keeper {
     last_session: u64,
     /// The number of the latest node.
     last_node: u64,
-    pub diary: Diary,
+    pub journal: Journal,
 }
 
 /// The session of a client.
@@ -51,25 +51,31 @@ pub struct Watch {
 /// How many clients the latest deletions have notified, for display. No handler reads it, so it is
 /// not part of the state's hash.
 #[derive(Clone, Debug, Default)]
-pub struct Diary {
+pub struct Journal {
     pub latest: u64,
     pub all: u64,
     pub deletions: u64,
 }
 
-impl Hash for Diary {
+impl Hash for Journal {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
 impl Coordination {
     /// After a crash of the service, every session gets its full timeout again.
-    pub(super) fn service_starts(&self, keeper: &mut Keeper, cx: &mut Cx<'_, Self>) {
+    pub(super) fn service_starts(&self, keeper: &mut ServiceState, cx: &mut Cx<'_, Self>) {
         let until = cx.clock() + self.session_us;
         keeper.sessions.iter_mut().for_each(|session| session.until = until);
         self.wait_for_silence(keeper, cx);
     }
 
-    pub(super) fn serve(&self, keeper: &mut Keeper, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
+    pub(super) fn serve(
+        &self,
+        keeper: &mut ServiceState,
+        from: NodeId,
+        msg: Msg,
+        cx: &mut Cx<'_, Self>,
+    ) {
         if let Msg::Connect(life) = msg {
             return self.on_connect(keeper, from, life, cx);
         }
@@ -114,7 +120,13 @@ impl Coordination {
         self.wait_for_silence(keeper, cx);
     }
 
-    fn on_connect(&self, keeper: &mut Keeper, client: NodeId, life: u64, cx: &mut Cx<'_, Self>) {
+    fn on_connect(
+        &self,
+        keeper: &mut ServiceState,
+        client: NodeId,
+        life: u64,
+        cx: &mut Cx<'_, Self>,
+    ) {
         let until = cx.clock() + self.session_us;
         let known = keeper.sessions.iter().find(|it| (it.client, it.life) == (client, life));
         let id = known.map_or(keeper.last_session + 1, |session| session.id);
@@ -127,7 +139,7 @@ impl Coordination {
     }
 
     /// Ends every session whose client has been silent for too long, and deletes its nodes.
-    pub(super) fn end_sessions(&self, keeper: &mut Keeper, cx: &mut Cx<'_, Self>) {
+    pub(super) fn end_sessions(&self, keeper: &mut ServiceState, cx: &mut Cx<'_, Self>) {
         let now = cx.clock();
         let over: Vec<Session> =
             keeper.sessions.iter().filter(|session| session.until <= now).copied().collect();
@@ -143,7 +155,7 @@ impl Coordination {
     }
 
     /// Sets the timer to the end of the next session.
-    fn wait_for_silence(&self, keeper: &Keeper, cx: &mut Cx<'_, Self>) {
+    fn wait_for_silence(&self, keeper: &ServiceState, cx: &mut Cx<'_, Self>) {
         match keeper.sessions.iter().map(|session| session.until).min() {
             Some(until) => {
                 let left = until.saturating_sub(cx.clock());
@@ -156,7 +168,7 @@ impl Coordination {
     /// Deletes nodes, and tells the clients that watch them.
     fn delete(
         &self,
-        keeper: &mut Keeper,
+        keeper: &mut ServiceState,
         which: impl Fn(&Ephemeral) -> bool,
         cx: &mut Cx<'_, Self>,
     ) {
@@ -166,7 +178,7 @@ impl Coordination {
             return;
         }
         keeper.nodes.retain(|node| !which(node));
-        let Keeper { watches, sessions, diary, .. } = keeper;
+        let ServiceState { watches, sessions, journal, .. } = keeper;
         let mut woken = 0;
         for watch in watches.iter_mut().filter(|it| !it.fired && gone.contains(&it.node)) {
             watch.fired = true;
@@ -175,13 +187,13 @@ impl Coordination {
                 cx.send(session.client, Msg::Event(watch.session, watch.node));
             }
         }
-        (diary.latest, diary.all, diary.deletions) =
-            (woken, diary.all + woken, diary.deletions + 1);
+        (journal.latest, journal.all, journal.deletions) =
+            (woken, journal.all + woken, journal.deletions + 1);
         cx.note("woken", || [woken.into()]);
     }
 
     /// Repeats an event that may have been lost.
-    fn repeat_event(&self, keeper: &Keeper, session: u64, to: NodeId, cx: &mut Cx<'_, Self>) {
+    fn repeat_event(&self, keeper: &ServiceState, session: u64, to: NodeId, cx: &mut Cx<'_, Self>) {
         for watch in keeper.watches.iter().filter(|it| it.fired && it.session == session) {
             cx.send(to, Msg::Event(session, watch.node));
         }

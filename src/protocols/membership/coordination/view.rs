@@ -1,7 +1,7 @@
 //! Converts the service, its clients and the queue of nodes for display.
 
 use super::client::{Client, Step};
-use super::service::Keeper;
+use super::service::ServiceState;
 use super::{Coordination, Msg, SERVICE, State};
 use crate::sim::protocol::Servers;
 use crate::view::{
@@ -19,12 +19,12 @@ fn number(value: u64) -> Value {
 
 pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
     match state {
-        State::Keeper(keeper) => service(keeper, names),
+        State::ServiceState(keeper) => service(keeper, names),
         State::Client(client) => one_client(client),
     }
 }
 
-fn service(keeper: &Keeper, names: NodeNames) -> NodeView {
+fn service(keeper: &ServiceState, names: NodeNames) -> NodeView {
     let owner = |session: u64| {
         let session = keeper.sessions.iter().find(|known| known.id == session);
         session.map_or("session ended".to_string(), |session| names.name(session.client))
@@ -45,7 +45,7 @@ fn service(keeper: &Keeper, names: NodeNames) -> NodeView {
                 number(keeper.watches.iter().filter(|it| !it.fired).count() as u64),
                 true,
             ),
-            field("woken", number(keeper.diary.latest), false),
+            field("woken", number(keeper.journal.latest), false),
         ],
         panels: vec![Panel::Table { title: "nodes", rows: rows.collect(), durable: true }],
         quorums: Vec::new(),
@@ -115,7 +115,7 @@ const LABELLED_MAX: usize = 3;
 /// waits for, even if that is deleted, and the number of clients that the latest change has
 /// notified.
 pub(super) fn picture(servers: &Servers<'_, Coordination>) -> Vec<Panel> {
-    let State::Keeper(keeper) = &*servers.states[SERVICE.index()] else { return Vec::new() };
+    let State::ServiceState(keeper) = &*servers.states[SERVICE.index()] else { return Vec::new() };
     let owner = |session: u64| {
         let session = keeper.sessions.iter().find(|known| known.id == session)?;
         Some(session.client)
@@ -177,11 +177,11 @@ pub(super) fn picture(servers: &Servers<'_, Coordination>) -> Vec<Panel> {
         Panel::Counts {
             title: "clients woken",
             counts: vec![Count {
-                number: keeper.diary.latest,
+                number: keeper.journal.latest,
                 label: "clients woken by the latest change".to_string(),
-                detail: match keeper.diary.deletions {
+                detail: match keeper.journal.deletions {
                     0 | 1 => String::new(),
-                    changes => format!("{} by {changes} changes in all", keeper.diary.all),
+                    changes => format!("{} by {changes} changes in all", keeper.journal.all),
                 },
                 total: others.max(1),
                 tone: Tone::Neutral,

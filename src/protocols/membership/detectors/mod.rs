@@ -33,13 +33,13 @@
 //! 1996, section 2.
 
 pub mod arrivals;
-mod diary;
 mod info;
+mod journal;
 mod properties;
 mod view;
 
 use arrivals::Arrivals;
-use diary::{Diary, News};
+use journal::{Journal, News};
 pub use properties::Suspicions;
 
 use crate::service::Nothing;
@@ -82,7 +82,7 @@ pub struct State {
     watched: Vec<Watched>,
     /// How often a suspicion turned out to be wrong.
     mistakes: u64,
-    diary: Diary,
+    journal: Journal,
 }
 
 /// The monitor's state for a server.
@@ -130,8 +130,8 @@ impl Protocol for Detectors {
     }
 
     fn init(&self, me: NodeId) -> State {
-        let diary = Diary::default();
-        State { me, starts: 0, beats: 0, watched: Vec::new(), mistakes: 0, diary }
+        let journal = Journal::default();
+        State { me, starts: 0, beats: 0, watched: Vec::new(), mistakes: 0, journal }
     }
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
@@ -146,7 +146,7 @@ impl Protocol for Detectors {
         let arrivals = Arrivals::expected(self.interval_us, cx.clock());
         let watched = Watched { latest: (0, 0), arrivals, suspected: false };
         state.watched = vec![watched; cx.servers() as usize];
-        state.diary.start(cx.servers(), cx.clock());
+        state.journal.start(cx.servers(), cx.clock());
         self.wait(state, cx);
     }
 
@@ -240,7 +240,7 @@ impl Detectors {
     /// Suspects every server that has been silent for too long.
     fn suspect(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         let now = cx.clock();
-        state.diary.now = now;
+        state.journal.now = now;
         for server in cx.others() {
             let watched = &mut state.watched[server.index()];
             let silence = now.saturating_sub(watched.arrivals.latest.unwrap_or(now));
@@ -304,6 +304,6 @@ impl Detectors {
         watched.suspected &= self.never_forgiven;
         let spread = watched.arrivals.spread(self.deviation_us);
         let news = News { number, at: cx.clock(), spread };
-        state.diary.heard(from, news, (!started).then_some(before), self.interval_us);
+        state.journal.heard(from, news, (!started).then_some(before), self.interval_us);
     }
 }

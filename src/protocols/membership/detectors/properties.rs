@@ -26,10 +26,10 @@ impl Suspicions {
             return self.before.clear();
         }
         self.before.resize(state.watched.len(), (false, (0, 0)));
-        let all = state.watched.iter().zip(&state.diary.trails).zip(&mut self.before).zip(0..);
+        let all = state.watched.iter().zip(&state.journal.trails).zip(&mut self.before).zip(0..);
         for (((watched, trail), before), server) in all.filter(|(_, server)| *server != MONITOR.0) {
             let (Some(heard), server) = (trail.back(), NodeId(server)) else { continue };
-            let silence = state.diary.now.saturating_sub(heard.at);
+            let silence = state.journal.now.saturating_sub(heard.at);
             let patience = protocol.patience(&watched.arrivals);
             let name = || servers.names.name(server);
             let silent = || format!("{} has been silent for {}", name(), Span(silence));

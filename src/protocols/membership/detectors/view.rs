@@ -1,7 +1,7 @@
 //! Converts servers, heartbeats and suspicions for display.
 
 use super::arrivals::{PHI, phi};
-use super::diary::News;
+use super::journal::News;
 use super::{Detectors, Heartbeat, MONITOR, State};
 use crate::order::{SortedMap, sort_by_key};
 use crate::sim::protocol::Servers;
@@ -113,9 +113,9 @@ fn suspicion(protocol: &Detectors, servers: &Servers<'_, Detectors>) -> Panel {
         }
         false => silence.min(most) as i64,
     };
-    let now = state.diary.now;
+    let now = state.journal.now;
     let start = now.saturating_sub(SHOWN);
-    let watched = names.servers().zip(&state.diary.trails).filter(|(node, _)| *node != MONITOR);
+    let watched = names.servers().zip(&state.journal.trails).filter(|(node, _)| *node != MONITOR);
     // With these flaws, the monitor does not measure the real silence.
     let honest = !protocol.old_heartbeats_count && !protocol.sender_clock;
     let mut suspected = Vec::new();
@@ -186,7 +186,7 @@ fn suspicion(protocol: &Detectors, servers: &Servers<'_, Detectors>) -> Panel {
 /// timeouts and thresholds: quicker detection means more mistakes.
 fn trade_off(state: &State) -> Panel {
     let labels = ["fixed timeout", "φ accrual"];
-    let series = state.diary.ledger.curves().into_iter().zip(labels).zip(1..);
+    let series = state.journal.ledger.curves().into_iter().zip(labels).zip(1..);
     let series = series.map(|((points, label), generation)| Series {
         label: label.to_string(),
         form: Form::Line,

@@ -81,7 +81,7 @@ pub struct State {
     phase: Phase,
     /// The leader, with its number.
     leader: Option<Rank>,
-    diary: Diary,
+    journal: Journal,
 }
 
 /// The state of a server in an election.
@@ -105,7 +105,7 @@ pub struct Rank {
 /// The history of a server, for pictures and properties. No handler reads it, so it is not part of
 /// the state's hash.
 #[derive(Clone, Debug, Default)]
-struct Diary {
+struct Journal {
     /// How many messages of elections it has sent, by their kind.
     sent: [u64; 5],
     /// True if a server with a higher number has answered its latest election.
@@ -116,7 +116,7 @@ struct Diary {
     passed: u64,
 }
 
-impl Hash for Diary {
+impl Hash for Journal {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
@@ -169,7 +169,7 @@ impl Protocol for Election {
             restarted: false,
             phase: Phase::Quiet,
             leader: None,
-            diary: Diary::default(),
+            journal: Journal::default(),
         }
     }
 
@@ -186,21 +186,21 @@ impl Protocol for Election {
     }
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
-        state.diary.answers = false;
+        state.journal.answers = false;
         match msg {
             Msg::Election => self.on_election(state, from, cx),
             Msg::Answer => self.on_answer(state, from, cx),
-            Msg::Coordinator(rank) => self.hear_leader(state, rank, cx),
+            Msg::Coordinator(rank) => self.on_leader(state, rank, cx),
             Msg::Candidate(rank, passed) => self.on_candidate(state, rank, passed, cx),
             Msg::Elected(rank, passed) => self.on_elected(state, rank, passed, cx),
             // If there are two leaders, followers keep the one with the higher number.
             Msg::Alive(rank) if state.leader.is_some_and(|it| it > rank) && !state.leads() => {}
-            Msg::Alive(rank) => self.hear_leader(state, rank, cx),
+            Msg::Alive(rank) => self.on_leader(state, rank, cx),
         }
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        state.diary.answers = false;
+        state.journal.answers = false;
         match timer {
             LEADER => {
                 if state.leader.take().is_some() {
@@ -217,7 +217,7 @@ impl Protocol for Election {
     }
 
     fn on_command(&self, state: &mut State, command: &Command, cx: &mut Cx<'_, Self>) {
-        state.diary.answers = false;
+        state.journal.answers = false;
         match command.id {
             "elect" => self.elect(state, cx),
             _ => state.next = command.node(0),
@@ -290,7 +290,7 @@ impl Election {
     }
 
     fn send(&self, state: &mut State, to: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
-        if let Some(sent) = state.diary.sent.get_mut(Self::kind(&msg)) {
+        if let Some(sent) = state.journal.sent.get_mut(Self::kind(&msg)) {
             *sent += 1;
         }
         cx.send(to, msg);
@@ -306,7 +306,7 @@ impl Election {
             let own = Msg::Candidate(state.rank(), bit(state.me));
             return self.send(state, state.next, own, cx);
         }
-        state.diary.answered = false;
+        state.journal.answered = false;
         state.phase = Phase::Asks;
         let higher: Vec<NodeId> =
             cx.others().filter(|other| self.number(*other) > state.number).collect();
@@ -323,7 +323,7 @@ impl Election {
     /// Bully: answers a server with a lower number, and starts an election of its own.
     fn on_election(&self, state: &mut State, from: NodeId, cx: &mut Cx<'_, Self>) {
         self.send(state, from, Msg::Answer, cx);
-        state.diary.answers = true;
+        state.journal.answers = true;
         if !self.answer_only {
             self.contest(state, from, cx);
         }
@@ -345,7 +345,7 @@ impl Election {
         if state.phase != Phase::Asks {
             return;
         }
-        state.diary.answered = true;
+        state.journal.answered = true;
         if self.answer_ignored {
             return;
         }
@@ -381,7 +381,7 @@ impl Election {
     }
 
     /// Handles a leader's announcement. A leader with a lower number is rejected.
-    fn hear_leader(&self, state: &mut State, rank: Rank, cx: &mut Cx<'_, Self>) {
+    fn on_leader(&self, state: &mut State, rank: Rank, cx: &mut Cx<'_, Self>) {
         if rank < state.rank() && !self.lower_accepted {
             cx.note("contested", || [rank.server.into(), rank.number.into()]);
             return self.contest(state, rank.server, cx);
@@ -401,7 +401,7 @@ impl Election {
         let own = state.rank();
         if rank == own {
             if state.phase == Phase::Waits {
-                state.diary.passed = passed;
+                state.journal.passed = passed;
                 self.lead(state, cx);
             }
             return;
@@ -427,7 +427,7 @@ impl Election {
         if passed & bit(state.me) != 0 {
             return;
         }
-        self.hear_leader(state, rank, cx);
+        self.on_leader(state, rank, cx);
         if state.leader == Some(rank) {
             let msg = Msg::Elected(rank, passed | bit(state.me));
             self.send(state, state.next, msg, cx);

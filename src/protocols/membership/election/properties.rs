@@ -8,7 +8,7 @@ use crate::view::NodeId;
 pub(super) fn observe(servers: &Servers<'_, Election>, node: NodeId, verdicts: &mut Verdicts) {
     let state = &servers.states[node.index()];
     let name = |node| servers.names.name(node);
-    if state.diary.answers && state.phase == Phase::Quiet && !state.leads() {
+    if state.journal.answers && state.phase == Phase::Quiet && !state.leads() {
         verdicts.found("answer_takes_over", &[node], || {
             format!("{} answers an election, and does not hold one", name(node))
         });
@@ -21,12 +21,12 @@ pub(super) fn observe(servers: &Servers<'_, Election>, node: NodeId, verdicts: &
         });
     }
     if state.leads() {
-        if state.diary.answered {
+        if state.journal.answered {
             verdicts.found("answer_respected", &[node], || {
                 format!("{} leads, although a higher number has answered it", name(node))
             });
         }
-        let passed = servers.states.iter().filter(|it| state.diary.passed >> it.me.0 & 1 == 1);
+        let passed = servers.states.iter().filter(|it| state.journal.passed >> it.me.0 & 1 == 1);
         if let Some(higher) = passed.max_by_key(|it| it.rank()).filter(|it| it.rank() > leader) {
             verdicts.found("highest_wins", &[node, higher.me], || {
                 format!("{} has won against {}", leader.number, higher.number)

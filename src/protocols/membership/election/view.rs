@@ -18,7 +18,7 @@ pub(super) fn node(protocol: &Election, state: &State, _names: NodeNames) -> Nod
     };
     let field = |name, value, durable| Field { name, paper: "", value, durable };
     let leader = state.leader.map_or(Value::None, |leader| leader.server.into());
-    let [election, answer, coordinator, candidate, elected] = state.diary.sent;
+    let [election, answer, coordinator, candidate, elected] = state.journal.sent;
     let mut fields = vec![
         field("number", Value::Int(state.number.into()), true),
         field("leader", leader, false),
@@ -116,7 +116,7 @@ fn cost(protocol: &Election, servers: &Servers<'_, Election>) -> Vec<Count> {
     let n = u64::from(servers.names.servers);
     let sum = |kinds: &[usize]| {
         let sent =
-            servers.states.iter().flat_map(|it| kinds.iter().map(|kind| it.diary.sent[*kind]));
+            servers.states.iter().flat_map(|it| kinds.iter().map(|kind| it.journal.sent[*kind]));
         sent.sum::<u64>()
     };
     let (search, tell, best, worst) = match protocol.ring {

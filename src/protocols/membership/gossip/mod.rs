@@ -33,12 +33,12 @@
 //! Demers et al., *Epidemic Algorithms for Replicated Database Maintenance*, PODC 1987, sections
 //! 1.3, 1.4 and 2.
 
-mod diary;
 mod info;
+mod journal;
 mod properties;
 mod view;
 
-use diary::Diary;
+use journal::Journal;
 pub use properties::Seen;
 
 use crate::order::SortedMap;
@@ -80,7 +80,7 @@ pub struct State {
     published: u32,
     /// The news that it spreads as rumours, with the number of servers in a row that knew it already.
     rumours: SortedMap<NodeId, u64>,
-    diary: Diary,
+    journal: Journal,
 }
 
 /// The latest news of a server. Later news has a higher version.
@@ -135,7 +135,7 @@ impl Protocol for Gossip {
 
     fn init(&self, me: NodeId) -> State {
         let (known, rumours) = (SortedMap::default(), SortedMap::default());
-        State { me, known, published: 0, rumours, diary: Diary::default() }
+        State { me, known, published: 0, rumours, journal: Journal::default() }
     }
 
     fn on_start(&self, _state: &mut State, cx: &mut Cx<'_, Self>) {
@@ -241,7 +241,7 @@ impl Gossip {
         {
             return;
         }
-        state.diary.sent += 1;
+        state.journal.sent += 1;
         cx.send(partner, msg);
     }
 
@@ -251,7 +251,7 @@ impl Gossip {
         let news = News { version: state.published, withdrawn };
         state.known.insert(state.me, news);
         state.rumours.insert(state.me, 0);
-        state.diary.learned(state.me, news, state.me, cx.clock());
+        state.journal.learned(state.me, news, state.me, cx.clock());
         match withdrawn {
             true => cx.note("withdrawn", || []),
             false => cx.note("published", || []),
@@ -291,14 +291,14 @@ impl Gossip {
             }
             state.known.insert(server, news);
             state.rumours.insert(server, 0);
-            state.diary.learned(server, news, from, cx.clock());
+            state.journal.learned(server, news, from, cx.clock());
             match news.withdrawn {
                 true => cx.note("learned_withdrawn", || [server.into(), from.into()]),
                 false => cx.note("learned", || [server.into(), from.into()]),
             }
         }
         if known.iter().all(|(_, known)| *known) {
-            state.diary.useless += 1;
+            state.journal.useless += 1;
         }
         known
     }
@@ -311,7 +311,7 @@ impl Gossip {
         };
         let missing: Digest = state.known.entries().iter().filter(lacks).copied().collect();
         if !missing.is_empty() {
-            state.diary.sent += 1;
+            state.journal.sent += 1;
             cx.send(to, Msg::Answer(missing));
         }
     }

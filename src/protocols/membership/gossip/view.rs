@@ -18,7 +18,7 @@ pub(super) fn node(protocol: &Gossip, state: &State, names: NodeNames) -> NodeVi
     };
     let field = |name, paper, value, durable| Field { name, paper, value, durable };
     let rumours = state.rumours.entries().iter().map(|(server, _)| *server);
-    let rows = state.diary.heard.entries().iter().map(|(server, heard)| {
+    let rows = state.journal.heard.entries().iter().map(|(server, heard)| {
         let from = match heard.from == state.me {
             true => String::new(),
             false => format!(", from {}", names.name(heard.from)),
@@ -42,8 +42,13 @@ pub(super) fn node(protocol: &Gossip, state: &State, names: NodeNames) -> NodeVi
             field("knows", "database", Value::Nodes(valid), true),
             field("spreads", "infective", Value::Nodes(rumours.collect()), false),
             field("published", "", Value::Int(state.published.into()), true),
-            field("sent", "traffic", Value::Int(state.diary.sent as i64), false),
-            field("useless", "unnecessary contacts", Value::Int(state.diary.useless as i64), false),
+            field("sent", "traffic", Value::Int(state.journal.sent as i64), false),
+            field(
+                "useless",
+                "unnecessary contacts",
+                Value::Int(state.journal.useless as i64),
+                false,
+            ),
         ],
         panels: vec![Panel::Table { title: "news", rows: rows.collect(), durable: true }],
         quorums: Vec::new(),
@@ -102,7 +107,7 @@ fn feedback(known: &[(NodeId, bool)], names: NodeNames) -> MessageView {
 pub(super) fn picture(servers: &Servers<'_, Gossip>) -> Vec<Panel> {
     let states = || servers.states.iter();
     // Only the server that published the news knows the time of publication.
-    let own = states().filter_map(|state| Some((state.me, *state.diary.heard.get(&state.me)?)));
+    let own = states().filter_map(|state| Some((state.me, *state.journal.heard.get(&state.me)?)));
     let latest = own.max_by_key(|(_, heard)| heard.at);
     let mut points = Vec::new();
     let mut since = 0;
@@ -110,7 +115,7 @@ pub(super) fn picture(servers: &Servers<'_, Gossip>) -> Vec<Panel> {
     if let Some((server, published)) = latest {
         since = published.at;
         label = format!("news of {}", servers.names.name(server));
-        let heard = states().filter_map(|state| state.diary.heard.get(&server));
+        let heard = states().filter_map(|state| state.journal.heard.get(&server));
         let heard = heard.filter(|heard| heard.news == published.news);
         let mut times: Vec<Time> = heard.map(|heard| heard.at.max(since)).collect();
         times.sort_unstable();

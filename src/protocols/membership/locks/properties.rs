@@ -50,7 +50,7 @@ impl Leases {
                         )
                     });
                 }
-                if let Some(refused) = storage.diary.0.last().filter(|entry| !entry.accepted) {
+                if let Some(refused) = storage.journal.0.last().filter(|entry| !entry.accepted) {
                     verdicts.found("old_token_refused", &[refused.worker], || {
                         format!("token {} after {}", refused.token, storage.seen)
                     });

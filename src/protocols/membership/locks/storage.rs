@@ -21,12 +21,12 @@ pub struct Storage {
     /// The token of the last write.
     pub written: u64,
     /// The latest writes, for pictures.
-    pub diary: Diary,
+    pub journal: Journal,
 }
 
 /// The latest writes, for display. No handler reads them, so they are not part of the state's hash.
 #[derive(Clone, Debug, Default)]
-pub struct Diary(pub Vec<Entry>);
+pub struct Journal(pub Vec<Entry>);
 
 /// A write that was accepted or refused.
 #[derive(Clone, Copy, Debug)]
@@ -40,7 +40,7 @@ pub struct Entry {
     pub lost: bool,
 }
 
-impl Hash for Diary {
+impl Hash for Journal {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
@@ -73,12 +73,12 @@ impl Locks {
             return cx.send(from, Msg::Written(token));
         }
         let accepted = token >= storage.seen || self.tokens_ignored;
-        let number = storage.diary.0.last().map_or(1, |last| last.number + 1);
+        let number = storage.journal.0.last().map_or(1, |last| last.number + 1);
         let lost = accepted && value != storage.value + 1;
-        if storage.diary.0.len() == SHOWN_MAX {
-            storage.diary.0.remove(0);
+        if storage.journal.0.len() == SHOWN_MAX {
+            storage.journal.0.remove(0);
         }
-        storage.diary.0.push(Entry { number, worker: from, token, value, accepted, lost });
+        storage.journal.0.push(Entry { number, worker: from, token, value, accepted, lost });
         if !accepted {
             return self.refuse(storage, from, token, cx);
         }

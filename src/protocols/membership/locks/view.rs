@@ -72,7 +72,7 @@ fn file(storage: &Storage, names: NodeNames) -> NodeView {
         ],
         panels: vec![Panel::Log {
             title: "writes",
-            cells: storage.diary.0.iter().map(cell).collect(),
+            cells: storage.journal.0.iter().map(cell).collect(),
             marks: Vec::new(),
             durable: true,
         }],
@@ -163,7 +163,7 @@ pub(super) fn message(msg: &Msg) -> MessageView {
 /// The latest writes, with their tokens.
 pub(super) fn picture(servers: &Servers<'_, Locks>) -> Vec<Panel> {
     let State::Storage(storage) = &*servers.states[STORAGE.index()] else { return Vec::new() };
-    let entries = &storage.diary.0;
+    let entries = &storage.journal.0;
     let last = &entries[entries.len().saturating_sub(WRITES_MAX)..];
     let spot = |entry: &Entry| {
         let name = servers.names.name(entry.worker);

@@ -164,7 +164,7 @@ impl SplitBrain {
     pub(super) fn on_silence(&self, server: &mut Server, cx: &mut Cx<'_, Self>) {
         cx.note("silent", || [server.other().into()]);
         if self.no_arbiter {
-            return self.go_on_alone(server, server.epoch + 1, cx);
+            return self.continue_alone(server, server.epoch + 1, cx);
         }
         if !server.sure || self.arbiter == Arbiter::Quorum {
             return;
@@ -173,7 +173,7 @@ impl SplitBrain {
         server.orders += 1;
         self.ask(server, cx);
         if self.order_not_awaited {
-            self.go_on_alone(server, server.epoch + 1, cx);
+            self.continue_alone(server, server.epoch + 1, cx);
         }
     }
 
@@ -186,7 +186,7 @@ impl SplitBrain {
     }
 
     /// Continues without the other server: all its writes are complete.
-    fn go_on_alone(&self, server: &mut Server, epoch: u32, cx: &mut Cx<'_, Self>) {
+    fn continue_alone(&self, server: &mut Server, epoch: u32, cx: &mut Cx<'_, Self>) {
         server.role = Role::Alone;
         server.epoch = epoch;
         server.change = None;
@@ -297,7 +297,7 @@ impl SplitBrain {
         match (own, config.alone) {
             (true, true) => {
                 server.sure = true;
-                self.go_on_alone(server, config.epoch, cx);
+                self.continue_alone(server, config.epoch, cx);
             }
             (true, false) => {
                 server.sure = true;
@@ -312,7 +312,7 @@ impl SplitBrain {
     /// The power of the other server is cut.
     pub(super) fn on_off(&self, server: &mut Server, order: u64, cx: &mut Cx<'_, Self>) {
         if server.change == Some(Change::Alone) && order == server.orders {
-            self.go_on_alone(server, server.epoch + 1, cx);
+            self.continue_alone(server, server.epoch + 1, cx);
         }
     }
 }

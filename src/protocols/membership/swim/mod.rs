@@ -99,20 +99,20 @@ pub struct State {
     updates: Vec<Update>,
     /// When the next suspicion ends.
     suspicion_due: Option<Time>,
-    diary: Diary,
+    journal: Journal,
 }
 
 /// The history of a member, for pictures and properties. No handler reads it, so it is not part of
 /// the state's hash.
 #[derive(Clone, Debug, Default)]
-struct Diary {
+struct Journal {
     /// True from a suspicion of itself until its next period.
     accused: bool,
     /// The highest incarnation of itself that it has heard to be suspected or dead.
     accusation: Option<u32>,
 }
 
-impl Hash for Diary {
+impl Hash for Journal {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
@@ -181,7 +181,7 @@ impl Protocol for Swim {
             number: 0,
             updates: Vec::new(),
             suspicion_due: None,
-            diary: Diary::default(),
+            journal: Journal::default(),
         }
     }
 
@@ -209,7 +209,7 @@ impl Protocol for Swim {
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
         match timer {
             PERIOD => self.period(state, cx),
-            ANSWER => self.ask_others(state, cx),
+            ANSWER => self.probe_indirectly(state, cx),
             _ => {
                 state.suspicion_due = None;
                 self.end_suspicions(state, cx);
@@ -252,7 +252,7 @@ impl Protocol for Swim {
 impl Swim {
     /// A protocol period ends, and the next one begins with a probe.
     fn period(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        state.diary.accused = false;
+        state.journal.accused = false;
         if let Some(probe) = state.probe.filter(|probe| !probe.answered && probe.asked.is_some()) {
             let incarnation = state.members[probe.target.index()].incarnation;
             let (about, by) = (probe.target, state.me);
@@ -296,7 +296,7 @@ impl Swim {
     }
 
     /// Asks others to probe a member that has not answered in time. They may have a working link to it.
-    fn ask_others(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
+    fn probe_indirectly(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         let Some(probe) = state.probe.filter(|probe| !probe.answered) else { return };
         let others = state.not_dead(probe.target);
         let wanted = self.indirect.min(others.len() as u64);
@@ -351,7 +351,7 @@ impl Swim {
     /// Takes a claim into account if it is newer than what is known, and passes it on.
     fn learn(&self, state: &mut State, claim: Claim, cx: &mut Cx<'_, Self>) {
         if claim.about == state.me {
-            return self.hear_of_myself(state, claim, cx);
+            return self.refute(state, claim, cx);
         }
         let member = &mut state.members[claim.about.index()];
         let differs = (claim.status, claim.incarnation) != (member.status, member.incarnation);
@@ -359,7 +359,7 @@ impl Swim {
             if !differs && let Some(suspicion) = &mut member.suspicion {
                 // Another member suspects it too, so less time is left.
                 if self.timeouts.confirm(suspicion, claim.by) {
-                    state.tell(claim);
+                    state.piggyback(claim);
                 }
             }
             return;
@@ -368,7 +368,7 @@ impl Swim {
         member.incarnation = claim.incarnation;
         member.suspicion = (claim.status == Status::Suspect)
             .then(|| Suspicion { since: cx.clock(), accusers: bit(claim.by) });
-        state.tell(claim);
+        state.piggyback(claim);
         let about = claim.about.into();
         match claim.status {
             Status::Suspect => cx.note("suspected", || [about, claim.by.into()]),
@@ -378,19 +378,24 @@ impl Swim {
     }
 
     /// Contradicts a suspicion: only the member itself may raise its incarnation number.
-    fn hear_of_myself(&self, state: &mut State, claim: Claim, cx: &mut Cx<'_, Self>) {
+    fn refute(&self, state: &mut State, claim: Claim, cx: &mut Cx<'_, Self>) {
         if claim.status == Status::Alive || claim.incarnation < state.incarnation {
             return;
         }
-        state.diary.accused = true;
-        state.diary.accusation = state.diary.accusation.max(Some(claim.incarnation));
+        state.journal.accused = true;
+        state.journal.accusation = state.journal.accusation.max(Some(claim.incarnation));
         if self.no_refutation {
             return;
         }
         state.incarnation = claim.incarnation + 1;
         let incarnation = state.incarnation;
         cx.note("refuted", || [incarnation.into()]);
-        state.tell(Claim { about: state.me, status: Status::Alive, incarnation, by: state.me });
+        state.piggyback(Claim {
+            about: state.me,
+            status: Status::Alive,
+            incarnation,
+            by: state.me,
+        });
     }
 
     /// Declares every member dead that has not contradicted its suspicion in time.
@@ -456,7 +461,7 @@ impl State {
     }
 
     /// Sends a claim along with the next messages, instead of an older one about the same member.
-    fn tell(&mut self, claim: Claim) {
+    fn piggyback(&mut self, claim: Claim) {
         self.updates.retain(|update| update.claim.about != claim.about);
         self.updates.push(Update { claim, sent: 0 });
     }

@@ -33,7 +33,7 @@ impl Opinions {
             return before.clear();
         }
         before.resize(state.members.len(), (0, Status::Alive));
-        if let Some(accusation) = state.diary.accusation.filter(|it| *it >= state.incarnation) {
+        if let Some(accusation) = state.journal.accusation.filter(|it| *it >= state.incarnation) {
             verdicts.found("suspicion_refuted", &[node], || {
                 format!("{} knows that its incarnation {accusation} is suspected", name(node))
             });

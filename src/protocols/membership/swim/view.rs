@@ -23,7 +23,7 @@ pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
     };
     let suspects = with(Status::Suspect);
     let (role, letter, tone) = match suspects.is_empty() {
-        _ if state.diary.accused => ("accused", 'A', Tone::Suspect),
+        _ if state.journal.accused => ("accused", 'A', Tone::Suspect),
         false => ("suspecting", 'S', Tone::Trying),
         true => ("member", 'M', Tone::Following),
     };

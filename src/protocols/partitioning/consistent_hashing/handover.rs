@@ -34,7 +34,7 @@ impl ConsistentHashing {
             };
             holders.contains(&me)
         });
-        state.diary.dropped += dropped;
+        state.journal.dropped += dropped;
         if dropped > 0 {
             cx.note("dropped", || [dropped.into()]);
         }
@@ -123,7 +123,7 @@ impl ConsistentHashing {
         if arrived <= outbox.arrived {
             return;
         }
-        state.diary.moved(number, arrived - outbox.arrived);
+        state.journal.moved(number, arrived - outbox.arrived);
         outbox.arrived = arrived;
         if arrived < outbox.keys.len() as u64 {
             return self.transfer(state, place, cx);

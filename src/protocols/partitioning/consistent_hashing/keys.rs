@@ -7,8 +7,8 @@ use crate::protocols::blocks::sessions::Session;
 use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
 use crate::sim::protocol::Request;
 
-/// The number of parts of the circle, called shelves. A write copies only the shelf of its key.
-const SHELVES: usize = 64;
+/// The number of parts of the circle, called buckets. A write copies only the bucket of its key.
+const BUCKETS: usize = 64;
 
 /// A key with its place.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -77,21 +77,21 @@ impl Entry {
 
 /// Keys with their entries.
 #[derive(Clone, Debug, Hash)]
-pub struct Keys(Rc<Vec<Shelf>>);
+pub struct Keys(Rc<Vec<Bucket>>);
 
 /// The keys of a part of the circle.
-type Shelf = Rc<Vec<(Key, Entry)>>;
+type Bucket = Rc<Vec<(Key, Entry)>>;
 
 impl Default for Keys {
     fn default() -> Keys {
-        Keys(Rc::new(vec![Rc::default(); SHELVES]))
+        Keys(Rc::new(vec![Rc::default(); BUCKETS]))
     }
 }
 
 impl Keys {
     /// The number of keys.
     pub fn len(&self) -> u64 {
-        self.0.iter().map(|shelf| shelf.len() as u64).sum()
+        self.0.iter().map(|bucket| bucket.len() as u64).sum()
     }
 
     /// Whether there are no keys.
@@ -101,46 +101,46 @@ impl Keys {
 
     /// All keys, in order of their place.
     pub fn iter(&self) -> impl Iterator<Item = &(Key, Entry)> {
-        self.0.iter().flat_map(|shelf| shelf.iter())
+        self.0.iter().flat_map(|bucket| bucket.iter())
     }
 
     /// Returns the entry of a key.
     pub fn get(&self, key: &Key) -> Option<&Entry> {
-        let shelf = &self.0[shelf(key)];
-        find(shelf, key).ok().map(|place| &shelf[place].1)
+        let bucket = &self.0[bucket(key)];
+        find(bucket, key).ok().map(|place| &bucket[place].1)
     }
 
     /// Stores an entry, unless there is a later one.
     pub fn keep(&mut self, key: &Key, entry: Entry) {
-        let shelf = Rc::make_mut(&mut Rc::make_mut(&mut self.0)[shelf(key)]);
-        match find(shelf, key) {
-            Ok(place) if shelf[place].1.version < entry.version => shelf[place].1 = entry,
+        let bucket = Rc::make_mut(&mut Rc::make_mut(&mut self.0)[bucket(key)]);
+        match find(bucket, key) {
+            Ok(place) if bucket[place].1.version < entry.version => bucket[place].1 = entry,
             Ok(_) => {}
-            Err(place) => shelf.insert(place, (key.clone(), entry)),
+            Err(place) => bucket.insert(place, (key.clone(), entry)),
         }
     }
 
     /// Drops all keys for which `keeps` is false, and returns their number.
     pub fn retain(&mut self, keeps: impl Fn(&Key) -> bool) -> u64 {
         let mut dropped = 0;
-        for shelf in 0..SHELVES {
-            let stays = self.0[shelf].iter().filter(|(key, _)| keeps(key)).count();
-            if stays < self.0[shelf].len() {
-                dropped += (self.0[shelf].len() - stays) as u64;
-                let shelf = &mut Rc::make_mut(&mut self.0)[shelf];
-                Rc::make_mut(shelf).retain(|(key, _)| keeps(key));
+        for bucket in 0..BUCKETS {
+            let stays = self.0[bucket].iter().filter(|(key, _)| keeps(key)).count();
+            if stays < self.0[bucket].len() {
+                dropped += (self.0[bucket].len() - stays) as u64;
+                let bucket = &mut Rc::make_mut(&mut self.0)[bucket];
+                Rc::make_mut(bucket).retain(|(key, _)| keeps(key));
             }
         }
         dropped
     }
 }
 
-fn shelf(key: &Key) -> usize {
-    (key.hash >> (u64::BITS - SHELVES.ilog2())) as usize
+fn bucket(key: &Key) -> usize {
+    (key.hash >> (u64::BITS - BUCKETS.ilog2())) as usize
 }
 
-fn find(shelf: &[(Key, Entry)], key: &Key) -> Result<usize, usize> {
-    shelf.binary_search_by(|(known, _)| {
+fn find(bucket: &[(Key, Entry)], key: &Key) -> Result<usize, usize> {
+    bucket.binary_search_by(|(known, _)| {
         known.hash.cmp(&key.hash).then_with(|| known.name.cmp(&key.name))
     })
 }

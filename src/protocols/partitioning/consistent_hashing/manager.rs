@@ -97,14 +97,14 @@ impl ConsistentHashing {
         if !now.quiet() {
             return now.next.iter().filter(|server| !lost(server.id)).copied().collect();
         }
-        let wished = |id| match state.peers[id as usize].report {
+        let intended = |id| match state.peers[id as usize].report {
             Some(report) => {
-                let weight = report.wish.weight;
-                report.wish.member.then_some(Server { id, weight })
+                let weight = report.intent.weight;
+                report.intent.member.then_some(Server { id, weight })
             }
             None => now.next.iter().find(|server| server.id == id).copied(),
         };
-        (0..state.peers.len() as u32).filter(|id| !lost(*id)).filter_map(wished).collect()
+        (0..state.peers.len() as u32).filter(|id| !lost(*id)).filter_map(intended).collect()
     }
 
     fn silent(&self, state: &State, server: u32) -> bool {
@@ -118,7 +118,7 @@ impl ConsistentHashing {
             [membership.number.into(), Value::Nodes(servers.collect())]
         });
         if !membership.quiet() {
-            Rc::make_mut(&mut state.diary.changes).push(membership.clone());
+            Rc::make_mut(&mut state.journal.changes).push(membership.clone());
         }
         cx.broadcast(&Msg::Membership(membership.clone()));
         self.adopt(state, membership, cx);

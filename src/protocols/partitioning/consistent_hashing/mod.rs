@@ -82,7 +82,7 @@ use std::rc::Rc;
 use keys::{Entry, Key, Keys, Version};
 use membership::{Layout, Membership};
 use properties::Past;
-use state::{Msg, Peer, State, Wish};
+use state::{Intent, Msg, Peer, State};
 
 use crate::protocols::blocks::placement::ring::{Ring, Token, place};
 use crate::protocols::blocks::placement::{Placement, Scheme, Server};
@@ -203,9 +203,9 @@ impl Protocol for ConsistentHashing {
         for (key, _) in self.first_keys.iter().filter(|(_, holders)| holders & bit(me) != 0) {
             keys.keep(key, Entry { version: Version(1, 0), ..Entry::default() });
         }
-        let wish = Wish { member: layout.membership.has(me.0), weight: 1 };
-        let (pending, outboxes, peers, diary) = Default::default();
-        State { me, layout, keys, wish, pending, outboxes, peers, diary }
+        let intent = Intent { member: layout.membership.has(me.0), weight: 1 };
+        let (pending, outboxes, peers, journal) = Default::default();
+        State { me, layout, keys, intent, pending, outboxes, peers, journal }
     }
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
@@ -217,11 +217,11 @@ impl Protocol for ConsistentHashing {
         cx.set_timer(REPORT, 0, self.report_us);
     }
 
-    /// The membership, the keys and the server's wish are on stable storage.
+    /// The membership, the keys and the server's intent are on stable storage.
     fn on_crash(&self, old: &State, me: NodeId) -> State {
-        let (layout, keys, wish) = (old.layout.clone(), old.keys.clone(), old.wish);
+        let (layout, keys, intent) = (old.layout.clone(), old.keys.clone(), old.intent);
         let (pending, outboxes, peers) = Default::default();
-        State { me, layout, keys, wish, pending, outboxes, peers, diary: old.diary.clone() }
+        State { me, layout, keys, intent, pending, outboxes, peers, journal: old.journal.clone() }
     }
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
@@ -256,9 +256,9 @@ impl Protocol for ConsistentHashing {
     /// A command says what the server wants from now on. The manager learns it from the reports.
     fn on_command(&self, state: &mut State, command: &Command, cx: &mut Cx<'_, Self>) {
         match command.id {
-            "join" => state.wish.member = true,
-            "leave" => state.wish.member = false,
-            _ => state.wish.weight = command.number(0) as u32,
+            "join" => state.intent.member = true,
+            "leave" => state.intent.member = false,
+            _ => state.intent.weight = command.number(0) as u32,
         }
         self.report(state, cx);
     }

@@ -41,14 +41,14 @@ impl Past {
         }
         let state = &*servers.states[node.index()];
         let seen = self.seen[node.index()].clone();
-        let (number, dropped) = (state.number(), state.diary.dropped);
+        let (number, dropped) = (state.number(), state.journal.dropped);
         if number < seen.number {
             verdicts.found("memberships_in_order", &[node], || {
                 format!("{} goes from {} back to {number}", servers.names.name(node), seen.number)
             });
         }
-        let all = state.diary.acknowledged.len();
-        for (key, version) in state.diary.acknowledged.range(seen.acknowledged, all) {
+        let all = state.journal.acknowledged.len();
+        for (key, version) in state.journal.acknowledged.range(seen.acknowledged, all) {
             self.acknowledge(key, *version);
             for other in servers.names.servers() {
                 kept(servers, other, key, *version, verdicts);

@@ -44,7 +44,7 @@ impl ConsistentHashing {
         };
         let version = entry.version;
         state.keys.keep(&key, entry);
-        state.diary.lookup = Some(Lookup { at: cx.clock(), client, key: key.clone() });
+        state.journal.lookup = Some(Lookup { at: cx.clock(), client, key: key.clone() });
         let others = state.layout.holders(key.hash).into_iter().filter(|&node| node != state.me);
         let missing = others.fold(0, |bits, node| bits | bit(node));
         state.pending.retain(|pending| pending.request.client != client);
@@ -108,7 +108,7 @@ fn answer_all(state: &mut State, cx: &mut Cx<'_, ConsistentHashing>) {
         return;
     }
     for pending in state.pending.extract_if(.., |pending| ready(pending)) {
-        state.diary.acknowledged.push((pending.key, pending.version));
+        state.journal.acknowledged.push((pending.key, pending.version));
         cx.reply(pending.request.client, pending.request.number, Answer::Done(pending.answer));
     }
 }

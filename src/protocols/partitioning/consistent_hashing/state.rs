@@ -20,7 +20,7 @@ pub struct State {
     /// Stable: its keys.
     pub keys: Keys,
     /// Stable: what commands have told it to be.
-    pub wish: Wish,
+    pub intent: Intent,
     /// Requests that wait until every holder of the key has answered.
     pub pending: Vec<Pending>,
     /// Keys that it has to hand over.
@@ -28,12 +28,12 @@ pub struct State {
     /// What the manager knows of the other servers. Only the manager has entries.
     pub peers: Vec<Peer>,
     /// Data for panels and properties only.
-    pub diary: Diary,
+    pub journal: Journal,
 }
 
 /// Whether a server wants to be on the ring, and how much of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Wish {
+pub struct Intent {
     /// Whether it wants to hold keys.
     pub member: bool,
     /// How many, compared with the others.
@@ -87,7 +87,7 @@ pub struct Report {
     /// Whether it has handed over all keys that it has to under that membership.
     pub done: bool,
     /// What it wants to be.
-    pub wish: Wish,
+    pub intent: Intent,
 }
 
 /// The messages between servers.
@@ -136,7 +136,7 @@ pub enum Msg {
 /// What has happened, for panels and properties only. No handler reads it, so it is not part of a
 /// state's hash.
 #[derive(Clone, Debug, Default)]
-pub struct Diary {
+pub struct Journal {
     /// Every entry that a client was told of.
     pub acknowledged: Chunks<(Key, Version)>,
     /// How many keys were dropped.
@@ -160,7 +160,7 @@ pub struct Lookup {
     pub key: Key,
 }
 
-impl Hash for Diary {
+impl Hash for Journal {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
@@ -177,7 +177,7 @@ impl Msg {
     }
 }
 
-impl Diary {
+impl Journal {
     /// Counts keys that were handed over under a membership.
     pub fn moved(&mut self, number: u64, count: u64) {
         let moved = Rc::make_mut(&mut self.moved);
@@ -196,6 +196,6 @@ impl State {
 
     /// Its report.
     pub fn report(&self) -> Report {
-        Report { number: self.number(), done: self.outboxes.is_empty(), wish: self.wish }
+        Report { number: self.number(), done: self.outboxes.is_empty(), intent: self.intent }
     }
 }

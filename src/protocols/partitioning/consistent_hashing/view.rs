@@ -41,7 +41,7 @@ pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
     let volatile = |name, paper, value| Field { name, paper, value, durable: false };
     let count = |number: u64| Value::Int(number as i64);
     let left = state.outboxes.iter().map(|outbox| outbox.keys.len() as u64 - outbox.arrived);
-    let moved: u64 = state.diary.moved.iter().map(|(_, count)| count).sum();
+    let moved: u64 = state.journal.moved.iter().map(|(_, count)| count).sum();
     let keys = state.keys.len();
     NodeView {
         role,
@@ -52,7 +52,7 @@ pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
         fields: vec![
             stable("membership", "configuration", count(state.number())),
             stable("ring", "state on the ring", Value::text(ring)),
-            stable("weight", "weight", count(u64::from(state.wish.weight))),
+            stable("weight", "weight", count(u64::from(state.intent.weight))),
             stable("keys", "keys held, copies included", count(keys)),
             volatile("to_hand_over", "keys to be handed over", count(left.sum())),
             volatile("handed_over", "keys handed over so far", count(moved)),
@@ -61,7 +61,7 @@ pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
                 "requests that wait for holders",
                 count(state.pending.len() as u64),
             ),
-            volatile("served", "requests answered", count(state.diary.acknowledged.len())),
+            volatile("served", "requests answered", count(state.journal.acknowledged.len())),
         ],
         panels: panels(state, names),
         quorums: quorums(state),
@@ -109,17 +109,17 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
     let (kind, reply, summary, fields) = match msg {
         Msg::Report(report) => {
             let done = if report.done { "nothing to hand over" } else { "handing over" };
-            let wish = if report.wish.member { "on the ring" } else { "off the ring" };
+            let intent = if report.intent.member { "on the ring" } else { "off the ring" };
             let fields = vec![
                 under(report.number),
                 field("done", "handed over", Value::Bool(report.done)),
-                field("member", "wants to be on the ring", Value::Bool(report.wish.member)),
-                field("weight", "weight", count(u64::from(report.wish.weight))),
+                field("member", "wants to be on the ring", Value::Bool(report.intent.member)),
+                field("weight", "weight", count(u64::from(report.intent.weight))),
             ];
-            ("Report", false, format!("{}: {done}, wants to be {wish}", report.number), fields)
+            ("Report", false, format!("{}: {done}, wants to be {intent}", report.number), fields)
         }
         Msg::Membership(membership) => {
-            let (summary, fields) = told(membership, names);
+            let (summary, fields) = describe_membership(membership, names);
             ("Membership", false, summary, fields)
         }
         Msg::Replicate { number, key, entry } => {
@@ -161,7 +161,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
 }
 
 /// Describes a membership.
-fn told(membership: &Membership, names: NodeNames) -> (String, Vec<Field>) {
+fn describe_membership(membership: &Membership, names: NodeNames) -> (String, Vec<Field>) {
     let field = |name, paper, value| Field { name, paper, value, durable: false };
     let ids = |servers: &[Server]| servers.iter().fold(0, |bits, it| bits | bit(NodeId(it.id)));
     let list = |servers: &[Server]| Value::Nodes(nodes(ids(servers)));
@@ -189,7 +189,7 @@ pub(super) fn picture(
     let latest = servers.states.iter().max_by_key(|state| state.number());
     let Some(latest) = latest else { return Vec::new() };
     let keys = keys(latest, servers);
-    let change = servers.states[MANAGER.index()].diary.changes.last();
+    let change = servers.states[MANAGER.index()].journal.changes.last();
     let mut panels = vec![ring(protocol, latest, servers, &keys, change)];
     // Before the first change, nothing has moved.
     panels.push(cost(protocol, change.unwrap_or(&latest.layout.membership), servers, &keys));
@@ -197,12 +197,12 @@ pub(super) fn picture(
     let mut owned = vec![0; servers.states.len()];
     keys.iter().for_each(|(_, owner)| owned[owner.index()] += 1);
     panels.push(bars("keys owned", "keys", &owned, latest, servers.names));
-    let served = servers.states.iter().map(|state| state.diary.acknowledged.len() as i64);
+    let served = servers.states.iter().map(|state| state.journal.acknowledged.len() as i64);
     let served: Vec<i64> = served.collect();
     panels.push(bars("requests answered", "requests", &served, latest, servers.names));
     panels.extend(copies(servers));
     // A single change has its numbers above.
-    if servers.states[MANAGER.index()].diary.changes.len() > 1 {
+    if servers.states[MANAGER.index()].journal.changes.len() > 1 {
         panels.push(moved(protocol, servers, keys.len() as u64));
     }
     panels
@@ -365,7 +365,7 @@ fn cost(
 
 /// Returns how many copies of keys were handed over under a membership.
 fn sent(change: &Membership, servers: &Servers<'_, ConsistentHashing>) -> u64 {
-    let all = servers.states.iter().flat_map(|state| state.diary.moved.iter());
+    let all = servers.states.iter().flat_map(|state| state.journal.moved.iter());
     all.filter(|(number, _)| *number == change.number).map(|(_, count)| count).sum()
 }
 
@@ -387,7 +387,7 @@ fn described(
 /// The latest request that found its server, and that server.
 fn last_lookup<'a>(servers: &'a Servers<'_, ConsistentHashing>) -> Option<(&'a Lookup, NodeId)> {
     let lookups = servers.states.iter().zip(servers.names.servers());
-    let lookups = lookups.filter_map(|(state, node)| Some((state.diary.lookup.as_ref()?, node)));
+    let lookups = lookups.filter_map(|(state, node)| Some((state.journal.lookup.as_ref()?, node)));
     lookups.max_by_key(|(lookup, _)| lookup.at)
 }
 
@@ -493,7 +493,7 @@ fn moved(
     servers: &Servers<'_, ConsistentHashing>,
     keys: u64,
 ) -> Panel {
-    let changes = &servers.states[MANAGER.index()].diary.changes;
+    let changes = &servers.states[MANAGER.index()].journal.changes;
     let points = |count: &dyn Fn(&Membership) -> u64| {
         let points = changes.iter().map(|change| (change.number as i64, count(change) as i64));
         points.collect::<Vec<(i64, i64)>>()

@@ -210,7 +210,7 @@ impl Protocol for AtomicRegister {
         operation.send(cx);
         state.running.push(operation);
         cx.set_timer(AGAIN, AGAIN_US, AGAIN_US);
-        self.go_on(state, id, cx);
+        self.advance(state, id, cx);
     }
 
     /// Each client talks to one server.
@@ -279,18 +279,18 @@ impl AtomicRegister {
         if copy.version > operation.copy.version {
             operation.copy = copy;
         }
-        self.go_on(state, id, cx);
+        self.advance(state, id, cx);
     }
 
     fn on_stored(&self, state: &mut State, from: NodeId, id: u64, cx: &mut Cx<'_, Self>) {
         if let Some(operation) = state.running.iter_mut().find(|it| it.id == id && it.storing) {
             operation.answered |= bit(from);
-            self.go_on(state, id, cx);
+            self.advance(state, id, cx);
         }
     }
 
     /// Starts the next round of an operation, or ends it, when a majority has answered.
-    fn go_on(&self, state: &mut State, id: u64, cx: &mut Cx<'_, Self>) {
+    fn advance(&self, state: &mut State, id: u64, cx: &mut Cx<'_, Self>) {
         let Some(place) = state.running.iter().position(|operation| operation.id == id) else {
             return;
         };

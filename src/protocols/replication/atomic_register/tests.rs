@@ -1,7 +1,7 @@
 //! Tests whole clusters.
 
 use super::AtomicRegister;
-use crate::protocols::blocks::trouble::{at, broken, request, setup};
+use crate::protocols::blocks::faults::{at, broken, request, setup};
 use crate::sim::action::{Action, Target};
 use crate::sim::protocol::Protocol;
 use crate::sim::run::Run;

@@ -86,7 +86,7 @@ pub struct State {
     /// Updates that have arrived before others on which they depend.
     waiting: Vec<(NodeId, Change)>,
     channels: Channels<Change>,
-    diary: Diary,
+    journal: Journal,
 }
 
 /// An update, and how many updates of each replica came before it.
@@ -99,9 +99,9 @@ pub struct Change {
 /// The updates that a replica has made, for the properties. No handler reads them, so they are not
 /// part of the state's hash.
 #[derive(Clone, Debug, Default)]
-pub struct Diary(Chunks<Update>);
+pub struct Journal(Chunks<Update>);
 
-impl Hash for Diary {
+impl Hash for Journal {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
@@ -140,7 +140,7 @@ impl Protocol for Crdt {
             next_peer: me.0 + 1,
             waiting: Vec::new(),
             channels: Channels::new(self.replicas),
-            diary: Diary::default(),
+            journal: Journal::default(),
         }
     }
 
@@ -183,7 +183,7 @@ impl Protocol for Crdt {
     fn on_command(&self, state: &mut State, command: &Command, cx: &mut Cx<'_, Self>) {
         let Some(update) = state.edit(command) else { return };
         let after = state.document.updates.as_slice().into();
-        state.diary.0.push(update.clone());
+        state.journal.0.push(update.clone());
         state.document.apply(state.me, &update, self.removed_unseen);
         cx.note("edited", || [view::says(&update).into()]);
         if self.operations {

@@ -31,7 +31,7 @@ impl Monitor {
         self.updates.resize(count, Chunks::new());
         self.known.resize(count, Vec::new());
         let made = &mut self.updates[node.index()];
-        for update in state.diary.0.range(made.len(), state.diary.0.len()) {
+        for update in state.journal.0.range(made.len(), state.journal.0.len()) {
             made.push(update.clone());
         }
         let document = &state.document;

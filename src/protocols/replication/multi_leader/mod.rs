@@ -87,7 +87,7 @@ pub struct State {
     /// The site that gets the next copy of the lists.
     next_peer: u32,
     channels: Channels<Numbered>,
-    diary: Diary,
+    journal: Journal,
 }
 
 /// The lists that sites exchange as a whole.
@@ -126,7 +126,7 @@ pub struct Numbered {
 /// The history, for pictures and properties. No handler reads it, so it is not part of the state's
 /// hash.
 #[derive(Clone, Debug, Default)]
-pub struct Diary {
+pub struct Journal {
     /// The edits of users at this site: items that were added (`true`) or removed.
     edits: Chunks<(bool, Rc<str>)>,
     /// Timestamps of lists that were written here, each with that of the list that it changes.
@@ -135,7 +135,7 @@ pub struct Diary {
     removed: Chunks<(Dot, Rc<str>)>,
 }
 
-impl Hash for Diary {
+impl Hash for Journal {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
@@ -172,7 +172,7 @@ impl Protocol for MultiLeader {
             shared: Shared::default(),
             next_peer: me.0 + 1,
             channels: Channels::new(self.sites),
-            diary: Diary::default(),
+            journal: Journal::default(),
         }
     }
 
@@ -236,7 +236,7 @@ impl Protocol for MultiLeader {
         state.edit_lists(&change, cx);
         if let Some(edit) = change(&state.shared.items) {
             let item = command.word(usize::from(command.id == "insert"));
-            state.diary.edits.push((command.id != "remove", item.clone()));
+            state.journal.edits.push((command.id != "remove", item.clone()));
             self.edit_shared(state, edit, cx);
         }
         self.keep_sending(state, cx);
@@ -308,7 +308,7 @@ impl State {
             // A site never uses a timestamp twice for its own edits, even if its clock goes back.
             let least = if latest.0.1 == me.0 { latest.0.0 + 1 } else { 0 };
             let stamp = (cx.clock().max(least), me.0);
-            self.diary.written.push((stamp, latest.0));
+            self.journal.written.push((stamp, latest.0));
             if stamp > latest.0 {
                 latest.0 = stamp;
                 edit.apply(&mut latest.1);
@@ -321,7 +321,7 @@ impl State {
             let Some(edit) = change(&items) else { continue };
             let dot = (me, copy.seen.next(me));
             if let (1, Edit::Remove(at)) = (place, &edit) {
-                self.diary.removed.push((dot, items[*at].clone()));
+                self.journal.removed.push((dot, items[*at].clone()));
             }
             edit.apply(&mut items);
             let past = copy.seen.clone();

@@ -42,7 +42,7 @@ impl Monitor {
         let name = |node| servers.names.name(node);
         self.sites.resize(servers.states.len(), Seen::default());
         let seen = &mut self.sites[node.index()];
-        let (written, removed) = (&state.diary.written, &state.diary.removed);
+        let (written, removed) = (&state.journal.written, &state.journal.removed);
         let new = written.range(seen.written, written.len());
         // Other lists were discarded at once, and no later list builds on them.
         self.built_on.extend(new.filter(|(stamp, before)| before < stamp).copied());

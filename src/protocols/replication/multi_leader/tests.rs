@@ -1,7 +1,7 @@
 //! The four strategies on the same edits.
 
 use super::MultiLeader;
-use crate::protocols::blocks::trouble::{at, broken, setup};
+use crate::protocols::blocks::faults::{at, broken, setup};
 use crate::sim::action::{Action, Scheduled, Target};
 use crate::sim::protocol::Protocol;
 use crate::sim::run::Run;

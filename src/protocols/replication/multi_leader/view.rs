@@ -88,7 +88,7 @@ fn result(state: &State, strategy: usize, known: &BTreeMap<Rc<str>, i64>) -> (St
 pub(super) fn lists(servers: &Servers<'_, MultiLeader>) -> Panel {
     let lists: Vec<[String; 4]> = servers.states.iter().map(|state| shown(state)).collect();
     let mut known: BTreeMap<Rc<str>, i64> = BTreeMap::new();
-    for (added, item) in servers.states.iter().flat_map(|state| state.diary.edits.iter()) {
+    for (added, item) in servers.states.iter().flat_map(|state| state.journal.edits.iter()) {
         *known.entry(item.clone()).or_default() += if *added { 1 } else { -1 };
     }
     // Each sibling has a row of its own.

@@ -104,7 +104,7 @@ impl PrimaryReplica {
             cx.note("stepped_down", || [epoch.into()]);
             cx.cancel_timer(HEARTBEAT);
             state.peers.clear();
-            state.requests.send_away(None, cx);
+            state.requests.redirect_all(None, cx);
         }
     }
 }

@@ -191,7 +191,7 @@ impl Protocol for PrimaryReplica {
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         match state.role {
             Role::Primary => {
-                self.know_nothing_of_replicas(state);
+                self.reset_replicas(state);
                 cx.set_timer(HEARTBEAT, self.heartbeat_us, self.heartbeat_us);
             }
             _ => self.be_patient(state, cx),

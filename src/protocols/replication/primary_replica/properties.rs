@@ -60,7 +60,7 @@ impl Monitor {
                 self.primaries.insert(epoch, node);
                 // A primary of an earlier epoch cannot know what a later one has acknowledged.
                 if self.acknowledged.last().is_none_or(|(last, _)| *last <= epoch) {
-                    self.look_for_losses(safe, servers, state, verdicts);
+                    self.check_lost_writes(safe, servers, state, verdicts);
                 }
             }
             Some(other) if *other != node => {
@@ -117,7 +117,7 @@ impl Monitor {
     }
 
     /// Checks that a new primary has all acknowledged entries.
-    fn look_for_losses(
+    fn check_lost_writes(
         &mut self,
         safe: bool,
         servers: &Servers<'_, PrimaryReplica>,
@@ -145,7 +145,7 @@ impl Monitor {
         let last = number.min(self.acknowledged.len());
         let epoch = last.checked_sub(1).and_then(|last| self.acknowledged.get(last));
         if epoch.is_some_and(|(epoch, _)| state.log.epoch(last) != Some(*epoch)) {
-            self.look_for_losses(safe, servers, state, verdicts);
+            self.check_lost_writes(safe, servers, state, verdicts);
         }
         for number in self.acknowledged.len() + 1..=number {
             let Some(entry) = state.log.get(number) else { return };

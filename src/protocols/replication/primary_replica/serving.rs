@@ -75,7 +75,7 @@ impl PrimaryReplica {
     }
 
     /// Finds the writes in a new primary's log that are not applied yet.
-    pub(super) fn know_open_writes(&self, state: &mut State) {
+    pub(super) fn recover_open_writes(&self, state: &mut State) {
         state.requests.appended.clear();
         for entry in state.log.range(state.applied, state.log.len()) {
             if let Command::Client(request) = &entry.command {

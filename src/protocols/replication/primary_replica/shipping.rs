@@ -13,18 +13,18 @@ use crate::view::NodeId;
 impl PrimaryReplica {
     /// Starts the epoch of a new primary with a no-op.
     pub(super) fn lead(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        self.know_nothing_of_replicas(state);
+        self.reset_replicas(state);
         state.log.push(Entry { epoch: state.epoch, command: Command::NoOp });
         self.acknowledge(state, cx);
         self.ship_to_all(state, cx);
     }
 
     /// Resets the state of the replicas, which a new or restarted primary does not know.
-    pub(super) fn know_nothing_of_replicas(&self, state: &mut State) {
+    pub(super) fn reset_replicas(&self, state: &mut State) {
         let peer = Peer { confirmed: 0, sent: state.log.len() };
         state.primary = Some(state.me);
         state.peers = vec![peer; self.servers as usize];
-        self.know_open_writes(state);
+        self.recover_open_writes(state);
     }
 
     /// Sends every replica the entries that it has not been sent, or a heartbeat.

@@ -1,7 +1,9 @@
 //! Tests of crashes, and of whole clusters under faults.
 
 use super::{Msg, PrimaryReplica, State};
-use crate::protocols::blocks::trouble::{TROUBLE, at, broken, reached, request, setup, troubled};
+use crate::protocols::blocks::faults::{
+    FAULTS, at, broken, random_faults, reached, request, setup,
+};
 use crate::service::{KeyValue, Service};
 use crate::sim::action::{Action, Target};
 use crate::sim::info::{ParamValue, Params};
@@ -116,10 +118,10 @@ fn clusters_of_every_size_replicate_and_survive_the_loss_of_their_primary() {
 fn under_faults_every_property_holds_and_everything_happens() {
     let mut seen = std::collections::BTreeSet::new();
     for seed in 0..300 {
-        let mut setup = troubled(PrimaryReplica::INFO, seed, TROUBLE, &[]);
+        let mut setup = random_faults(PrimaryReplica::INFO, seed, FAULTS, &[]);
         let words = ["asynchronous", "semi_synchronous", "synchronous"];
         choose(&mut setup, "replication", words[seed as usize % 3]);
-        let run = run(setup, TROUBLE.until);
+        let run = run(setup, FAULTS.until);
         assert_eq!(broken(&run), [""; 0], "seed {seed}");
         seen.extend(reached(&run));
     }

@@ -146,7 +146,7 @@ impl QuorumStore {
         if own {
             state.copies.insert(key.clone(), copy.clone());
         }
-        state.diary.taken.push((key.clone(), dot, past));
+        state.journal.taken.push((key.clone(), dot, past));
         operation.seen.add(dot);
         operation.copy = copy;
     }

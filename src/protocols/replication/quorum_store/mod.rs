@@ -123,13 +123,13 @@ pub struct State {
     running: Vec<Operation>,
     /// The next server for anti-entropy.
     next_peer: u32,
-    diary: Diary,
+    journal: Journal,
 }
 
 /// The history, for pictures and properties. No handler reads it, so it is not part of the state's
 /// hash.
 #[derive(Clone, Debug, Default)]
-pub struct Diary {
+pub struct Journal {
     /// Writes that the server received: the key, the write, and the writes that its client had seen.
     taken: Chunks<(Rc<str>, Dot, Seen)>,
     /// The last comparison: for each level of the tree the nodes that differed.
@@ -138,7 +138,7 @@ pub struct Diary {
     with: Option<NodeId>,
 }
 
-impl Hash for Diary {
+impl Hash for Journal {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
@@ -201,7 +201,7 @@ impl Protocol for QuorumStore {
             asked: 0,
             running: Vec::new(),
             next_peer: me.0 + 1,
-            diary: Diary::default(),
+            journal: Journal::default(),
         }
     }
 

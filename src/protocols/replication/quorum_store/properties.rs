@@ -14,12 +14,12 @@ use crate::view::NodeId;
 pub struct Monitor {
     /// All writes of each key, with the writes that their clients had seen.
     writes: BTreeMap<Rc<str>, Vec<(Dot, Seen)>>,
-    servers: Vec<Known>,
+    servers: Vec<Checked>,
 }
 
 /// The checked state of a server.
 #[derive(Clone, Default, Hash)]
-struct Known {
+struct Checked {
     taken: u64,
     copies: BTreeMap<Rc<str>, Copy>,
     hints: Vec<(NodeId, Rc<str>)>,
@@ -34,9 +34,9 @@ impl Monitor {
         verdicts: &mut Verdicts,
     ) {
         let state = &servers.states[node.index()];
-        self.servers.resize(servers.states.len(), Known::default());
+        self.servers.resize(servers.states.len(), Checked::default());
         let known = &mut self.servers[node.index()];
-        let taken = &state.diary.taken;
+        let taken = &state.journal.taken;
         for (key, dot, past) in taken.range(known.taken, taken.len()) {
             self.writes.entry(key.clone()).or_default().push((*dot, past.clone()));
         }

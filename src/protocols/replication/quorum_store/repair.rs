@@ -42,7 +42,7 @@ impl QuorumStore {
         state.next_peer = state.next_peer % self.servers + 1;
         if peer != state.me {
             let tree = self.tree(state, peer);
-            (state.diary.compared, state.diary.with) = (Vec::new(), Some(peer));
+            (state.journal.compared, state.journal.with) = (Vec::new(), Some(peer));
             cx.send(peer, Msg::Compare(0, [(0, tree.hash(0, 0))].into()));
         }
     }
@@ -105,12 +105,12 @@ impl QuorumStore {
         let tree = self.tree(state, from);
         let differing = tree.differing(level, hashes);
         if level == 0 {
-            state.diary.compared.clear();
+            state.journal.compared.clear();
         }
-        state.diary.with = Some(from);
-        state.diary.compared.truncate(level as usize);
-        state.diary.compared.resize(level as usize, Vec::new());
-        state.diary.compared.push(differing.clone());
+        state.journal.with = Some(from);
+        state.journal.compared.truncate(level as usize);
+        state.journal.compared.resize(level as usize, Vec::new());
+        state.journal.compared.push(differing.clone());
         if differing.is_empty() {
             return;
         }

@@ -1,7 +1,7 @@
 //! Tests of quorums with and without overlap.
 
 use super::QuorumStore;
-use crate::protocols::blocks::trouble::{at, broken, request, setup};
+use crate::protocols::blocks::faults::{at, broken, request, setup};
 use crate::sim::action::{Action, Target};
 use crate::sim::info::{ParamValue, Params};
 use crate::sim::protocol::Protocol;

@@ -68,7 +68,7 @@ pub(super) fn node(engine: &QuorumStore, state: &State) -> NodeView {
 /// All copies, and the steps of the last comparison of two servers.
 pub(super) fn picture(engine: &QuorumStore, servers: &Servers<'_, QuorumStore>) -> Vec<Panel> {
     let mut panels = vec![copies(engine, servers)];
-    let compared = |state: &&Rc<State>| state.diary.compared.len();
+    let compared = |state: &&Rc<State>| state.journal.compared.len();
     let last = servers.states.iter().max_by_key(compared).filter(|state| compared(state) > 0);
     panels.extend(last.map(|state| tree(engine, state, servers.names)));
     panels
@@ -157,7 +157,7 @@ fn copies(engine: &QuorumStore, servers: &Servers<'_, QuorumStore>) -> Panel {
 
 /// The nodes of the hash tree that were compared, down to the ranges that differ.
 fn tree(engine: &QuorumStore, state: &State, names: NodeNames) -> Panel {
-    let (peer, compared) = (state.diary.with.unwrap_or(state.me), &state.diary.compared);
+    let (peer, compared) = (state.journal.with.unwrap_or(state.me), &state.journal.compared);
     let both = format!("{} and {}", names.name(state.me), names.name(peer));
     let keys: Vec<&str> = engine.shared(state, peer).map(|(key, _)| &**key).collect();
     let mut nodes: Vec<TreeNode> = Vec::new();

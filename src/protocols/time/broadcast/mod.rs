@@ -101,15 +101,15 @@ pub struct Name {
 
 /// A broadcast.
 #[derive(Clone, Debug, Hash)]
-pub struct Cast {
+pub struct Envelope {
     /// VT(m): how many broadcasts of each process the sender had sent or delivered, including this one.
     vector: Vector,
-    what: What,
+    what: Payload,
 }
 
 /// The contents of a broadcast.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum What {
+enum Payload {
     /// A message to deliver.
     Word(Name, Rc<str>),
     /// Gives this message the next position of the total order.
@@ -125,10 +125,10 @@ pub struct State {
     /// VT(p): how many broadcasts of each process have had their turn here.
     vector: Vector,
     /// Broadcasts that have arrived before their turn.
-    waiting: Vec<(NodeId, Cast)>,
+    waiting: Vec<(NodeId, Envelope)>,
     /// Messages whose position in the total order is not known yet.
     unordered: Vec<(Name, Rc<str>)>,
-    channels: Channels<Cast>,
+    channels: Channels<Envelope>,
     log: Log,
 }
 
@@ -155,7 +155,7 @@ impl Hash for Log {
 #[derive(Clone, Debug, Hash)]
 pub enum Msg {
     /// A broadcast.
-    Cast(Packet<Cast>),
+    Envelope(Packet<Envelope>),
     /// Acknowledges every packet up to that number.
     Receipt(u64),
 }
@@ -209,7 +209,7 @@ impl Protocol for Broadcast {
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
         match msg {
-            Msg::Cast(packet) => self.on_cast(state, from, packet, cx),
+            Msg::Envelope(packet) => self.on_cast(state, from, packet, cx),
             Msg::Receipt(heard) => state.channels.acknowledged(from, heard),
         }
         self.keep_sending(state, cx);
@@ -224,7 +224,7 @@ impl Protocol for Broadcast {
             self.wait_to_say(cx);
         } else {
             for (to, packet) in state.channels.again() {
-                cx.send(to, Msg::Cast(packet));
+                cx.send(to, Msg::Envelope(packet));
             }
         }
         self.keep_sending(state, cx);
@@ -237,8 +237,8 @@ impl Protocol for Broadcast {
 
     fn kind(msg: &Msg) -> usize {
         match msg {
-            Msg::Cast(Packet { body: Cast { what: What::Word(..), .. }, .. }) => 0,
-            Msg::Cast(_) => 1,
+            Msg::Envelope(Packet { body: Envelope { what: Payload::Word(..), .. }, .. }) => 0,
+            Msg::Envelope(_) => 1,
             Msg::Receipt(_) => 2,
         }
     }
@@ -302,18 +302,18 @@ impl Broadcast {
         state.said += 1;
         let name = Name { sender: state.me, number: state.said };
         state.log.done.push(Done::Broadcast(name));
-        self.cast(state, What::Word(name, word.clone()), cx);
+        self.envelope(state, Payload::Word(name, word.clone()), cx);
         self.take_turn(state, name, word, cx);
     }
 
     /// CBCAST, rule 1: increments the process's own entry, and sends the vector with the message.
-    fn cast(&self, state: &mut State, what: What, cx: &mut Cx<'_, Self>) {
+    fn envelope(&self, state: &mut State, what: Payload, cx: &mut Cx<'_, Self>) {
         state.vector.tick(state.me);
         cx.stamp("vector", &state.vector.0);
-        let cast = Cast { vector: state.vector.clone(), what };
+        let envelope = Envelope { vector: state.vector.clone(), what };
         for to in cx.others() {
-            let packet = state.channels.send(to, cast.clone());
-            cx.send(to, Msg::Cast(packet));
+            let packet = state.channels.send(to, envelope.clone());
+            cx.send(to, Msg::Envelope(packet));
         }
     }
 
@@ -321,7 +321,7 @@ impl Broadcast {
         &self,
         state: &mut State,
         from: NodeId,
-        packet: Packet<Cast>,
+        packet: Packet<Envelope>,
         cx: &mut Cx<'_, Self>,
     ) {
         let again = self.repeated_delivered.then(|| packet.body.clone());
@@ -330,27 +330,27 @@ impl Broadcast {
         // In the other orders, its vector would show that it is a duplicate.
         let again = again.filter(|_| arrival.repeated && self.order == Order::None);
         let casts = arrival.bodies.into_iter().chain(again);
-        state.waiting.extend(casts.map(|cast| (from, cast)));
+        state.waiting.extend(casts.map(|envelope| (from, envelope)));
         while let Some(next) = state
             .waiting
             .iter()
-            .position(|(from, cast)| self.has_its_turn(&state.vector, *from, &cast.vector))
+            .position(|(from, envelope)| self.has_its_turn(&state.vector, *from, &envelope.vector))
         {
-            let (from, cast) = state.waiting.remove(next);
-            self.on_turn(state, from, cast, cx);
+            let (from, envelope) = state.waiting.remove(next);
+            self.on_turn(state, from, envelope, cx);
         }
-        if let Some((_, cast)) = state.waiting.iter().find(|(sender, _)| *sender == from) {
+        if let Some((_, envelope)) = state.waiting.iter().find(|(sender, _)| *sender == from) {
             let names = cx.names();
-            cx.note("waits", || [cast.lacks(&state.vector, from, names).into()]);
+            cx.note("waits", || [envelope.lacks(&state.vector, from, names).into()]);
         }
     }
 
     /// CBCAST, rule 2: true if it is the sender's next broadcast, and this process has delivered
     /// everything that the sender had delivered before it.
-    fn has_its_turn(&self, own: &Vector, from: NodeId, cast: &Vector) -> bool {
-        let next = cast.get(from) == own.get(from) + 1;
+    fn has_its_turn(&self, own: &Vector, from: NodeId, envelope: &Vector) -> bool {
+        let next = envelope.get(from) == own.get(from) + 1;
         let missing = (0..self.processes).map(NodeId).filter(|&process| process != from);
-        let mut missing = missing.filter(|&process| cast.get(process) > own.get(process));
+        let mut missing = missing.filter(|&process| envelope.get(process) > own.get(process));
         match self.order {
             Order::None => true,
             Order::Fifo => next,
@@ -361,11 +361,11 @@ impl Broadcast {
     }
 
     /// CBCAST, rule 3: counts the broadcast in the vector.
-    fn on_turn(&self, state: &mut State, from: NodeId, cast: Cast, cx: &mut Cx<'_, Self>) {
-        state.vector.raise(from, cast.vector.get(from));
-        match cast.what {
-            What::Word(name, word) => self.take_turn(state, name, word, cx),
-            What::SetOrder(name) => {
+    fn on_turn(&self, state: &mut State, from: NodeId, envelope: Envelope, cx: &mut Cx<'_, Self>) {
+        state.vector.raise(from, envelope.vector.get(from));
+        match envelope.what {
+            Payload::Word(name, word) => self.take_turn(state, name, word, cx),
+            Payload::SetOrder(name) => {
                 // Causal order guarantees that the message has arrived before this.
                 if let Some(at) = state.unordered.iter().position(|(other, _)| *other == name) {
                     let (name, word) = state.unordered.remove(at);
@@ -380,7 +380,7 @@ impl Broadcast {
     fn take_turn(&self, state: &mut State, name: Name, word: Rc<str>, cx: &mut Cx<'_, Self>) {
         if self.order == Order::Total {
             if state.me == TOKEN_HOLDER {
-                self.cast(state, What::SetOrder(name), cx);
+                self.envelope(state, Payload::SetOrder(name), cx);
             } else if !(self.order_not_awaited && name.sender == state.me) {
                 return state.unordered.push((name, word));
             }
@@ -397,7 +397,7 @@ impl State {
     }
 }
 
-impl Cast {
+impl Envelope {
     /// Says which messages must be delivered first: `b2 waits for 1 of n1`.
     fn lacks(&self, own: &Vector, from: NodeId, names: NodeNames) -> String {
         let mut lacks = Vec::new();
@@ -412,11 +412,11 @@ impl Cast {
     }
 }
 
-impl What {
+impl Payload {
     fn show(&self, names: NodeNames) -> String {
         match self {
-            What::Word(_, word) => word.to_string(),
-            What::SetOrder(name) => {
+            Payload::Word(_, word) => word.to_string(),
+            Payload::SetOrder(name) => {
                 format!("the place of {}'s message {}", names.name(name.sender), name.number)
             }
         }

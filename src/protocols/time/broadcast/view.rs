@@ -1,6 +1,6 @@
 //! Converts processes, messages and deliveries for display.
 
-use super::{Broadcast, Msg, Name, Order, State, TOKEN_HOLDER, What};
+use super::{Broadcast, Msg, Name, Order, Payload, State, TOKEN_HOLDER};
 use crate::sim::protocol::Servers;
 use crate::view::{
     Cell, Field, Head, MatrixRow, MessageView, NodeNames, NodeView, Panel, Spot, Tone, Value,
@@ -79,10 +79,9 @@ pub(super) fn node(engine: &Broadcast, state: &State, names: NodeNames) -> NodeV
 
 /// The messages that have arrived but are not delivered, and the reason.
 fn waiting(state: &State, names: NodeNames) -> Vec<(String, String)> {
-    let casts = state
-        .waiting
-        .iter()
-        .map(|(from, cast)| (cast.what.show(names), cast.lacks(&state.vector, *from, names)));
+    let casts = state.waiting.iter().map(|(from, envelope)| {
+        (envelope.what.show(names), envelope.lacks(&state.vector, *from, names))
+    });
     let unordered = state
         .unordered
         .iter()
@@ -94,7 +93,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
     let field = |name, paper, value| Field { name, paper, value, durable: false };
     let number = |number: u64| Value::Int(number as i64);
     let packet = match msg {
-        Msg::Cast(packet) => packet,
+        Msg::Envelope(packet) => packet,
         Msg::Receipt(heard) => {
             return MessageView {
                 kind: "Receipt",
@@ -106,19 +105,19 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
             };
         }
     };
-    let cast = &packet.body;
-    let (kind, name) = match &cast.what {
-        What::Word(name, _) => ("Broadcast", *name),
-        What::SetOrder(name) => ("SetOrder", *name),
+    let envelope = &packet.body;
+    let (kind, name) = match &envelope.what {
+        Payload::Word(name, _) => ("Broadcast", *name),
+        Payload::SetOrder(name) => ("SetOrder", *name),
     };
-    let vector = names.servers().map(|node| (node, cast.vector.get(node) as i64)).collect();
-    let says = cast.what.show(names);
+    let vector = names.servers().map(|node| (node, envelope.vector.get(node) as i64)).collect();
+    let says = envelope.what.show(names);
     MessageView {
         kind,
         reply: false,
         refusal: false,
         generation: Some(name.generation()),
-        summary: format!("{says}, {}", cast.vector.show()),
+        summary: format!("{says}, {}", envelope.vector.show()),
         fields: vec![
             field("says", "m", Value::text(says)),
             field("vector", "VT(m)", Value::PerNode(vector)),

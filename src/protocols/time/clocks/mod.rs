@@ -88,23 +88,23 @@ pub struct Stamps {
 pub struct State {
     me: NodeId,
     clocks: Stamps,
-    diary: Diary,
+    journal: Journal,
 }
 
 /// The last events, for pictures and properties. No handler reads them, so they are not part of the
 /// state's hash.
 #[derive(Clone, Debug, Default)]
-pub struct Diary {
+pub struct Journal {
     count: u64,
-    last: Vec<Happened>,
+    last: Vec<StampedEvent>,
 }
 
 /// An event with its timestamps.
 #[derive(Clone, Debug)]
-struct Happened {
+struct StampedEvent {
     /// Counted from 1 at its process.
     number: u64,
-    what: What,
+    what: EventKind,
     stamps: Stamps,
     /// The physical clock at that time.
     physical: Time,
@@ -112,7 +112,7 @@ struct Happened {
 
 /// Kinds of events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum What {
+enum EventKind {
     Local,
     /// To one process, or to all others.
     Send(Option<NodeId>),
@@ -120,7 +120,7 @@ enum What {
     Receive(NodeId, u64),
 }
 
-impl Hash for Diary {
+impl Hash for Journal {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
@@ -155,7 +155,7 @@ impl Protocol for Clocks {
 
     fn init(&self, me: NodeId) -> State {
         let clocks = Stamps { vector: Vector::new(self.processes), ..Stamps::default() };
-        State { me, clocks, diary: Diary::default() }
+        State { me, clocks, journal: Journal::default() }
     }
 
     fn on_start(&self, _state: &mut State, cx: &mut Cx<'_, Self>) {
@@ -165,7 +165,7 @@ impl Protocol for Clocks {
     fn on_crash(&self, old: &State, me: NodeId) -> State {
         let State { clocks, .. } = self.init(me);
         let clocks = if self.clock_forgotten { clocks } else { old.clocks.clone() };
-        State { me, clocks, diary: old.diary.clone() }
+        State { me, clocks, journal: old.journal.clone() }
     }
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Message, cx: &mut Cx<'_, Self>) {
@@ -180,14 +180,14 @@ impl Protocol for Clocks {
         clocks.vector.merge(&msg.stamps.vector);
         clocks.vector.tick(state.me);
         clocks.hybrid.receive(msg.stamps.hybrid, cx.clock());
-        self.happened(state, What::Receive(from, msg.event), cx);
+        self.happened(state, EventKind::Receive(from, msg.event), cx);
     }
 
     fn on_timer(&self, state: &mut State, _timer: TimerTag, cx: &mut Cx<'_, Self>) {
         let others: Vec<NodeId> = cx.others().collect();
         // One in three events is local.
         match cx.choose(3) {
-            0 => self.step(state, What::Local, cx),
+            0 => self.step(state, EventKind::Local, cx),
             _ => {
                 let to = others[cx.choose(others.len() as u32) as usize];
                 self.send(state, Some(to), cx);
@@ -200,7 +200,7 @@ impl Protocol for Clocks {
         match command.id {
             "send" => self.send(state, Some(command.node(0)), cx),
             "send_all" => self.send(state, None, cx),
-            _ => self.step(state, What::Local, cx),
+            _ => self.step(state, EventKind::Local, cx),
         }
     }
 
@@ -239,7 +239,7 @@ impl Clocks {
     }
 
     /// An event that receives nothing: IR1, and the corresponding rules of the other clocks.
-    fn step(&self, state: &mut State, what: What, cx: &mut Cx<'_, Self>) {
+    fn step(&self, state: &mut State, what: EventKind, cx: &mut Cx<'_, Self>) {
         state.clocks.lamport.tick();
         state.clocks.vector.tick(state.me);
         state.clocks.hybrid.tick(cx.clock());
@@ -249,12 +249,12 @@ impl Clocks {
     /// Sends a message to one process or to all others, as one event. IR2 (a): the message carries
     /// the timestamp.
     fn send(&self, state: &mut State, to: Option<NodeId>, cx: &mut Cx<'_, Self>) {
-        self.step(state, What::Send(to), cx);
+        self.step(state, EventKind::Send(to), cx);
         let stamps = match self.timestamp_not_carried {
             true => Stamps::default(),
             false => state.clocks.clone(),
         };
-        let message = Message { stamps, event: state.diary.count };
+        let message = Message { stamps, event: state.journal.count };
         match to {
             Some(to) => cx.send(to, message),
             None => cx.broadcast(&message),
@@ -262,7 +262,7 @@ impl Clocks {
     }
 
     /// Records an event with the present values of the clocks as its timestamps.
-    fn happened(&self, state: &mut State, what: What, cx: &mut Cx<'_, Self>) {
+    fn happened(&self, state: &mut State, what: EventKind, cx: &mut Cx<'_, Self>) {
         if self.physical_part_only {
             state.clocks.hybrid.c = 0;
         }
@@ -276,34 +276,34 @@ impl Clocks {
                 [Value::Duration(hybrid.l - physical), hybrid.show().into()]
             });
         }
-        let diary = &mut state.diary;
-        diary.count += 1;
-        if diary.last.len() == SHOWN_MAX {
-            diary.last.remove(0);
+        let journal = &mut state.journal;
+        journal.count += 1;
+        if journal.last.len() == SHOWN_MAX {
+            journal.last.remove(0);
         }
         let stamps = state.clocks.clone();
-        diary.last.push(Happened { number: diary.count, what, stamps, physical });
+        journal.last.push(StampedEvent { number: journal.count, what, stamps, physical });
     }
 }
 
-impl What {
+impl EventKind {
     /// `→ n2` for a send to n2, `← n1` for a receive from n1.
     fn sign(self, names: NodeNames) -> String {
         match self {
-            What::Local => "local".to_string(),
-            What::Send(Some(to)) => format!("→ {}", names.name(to)),
-            What::Send(None) => "→ all".to_string(),
-            What::Receive(from, _) => format!("← {}", names.name(from)),
+            EventKind::Local => "local".to_string(),
+            EventKind::Send(Some(to)) => format!("→ {}", names.name(to)),
+            EventKind::Send(None) => "→ all".to_string(),
+            EventKind::Receive(from, _) => format!("← {}", names.name(from)),
         }
     }
 
     /// `send to n2`, `receive from n1`.
     fn show(self, names: NodeNames) -> String {
         match self {
-            What::Local => "local".to_string(),
-            What::Send(Some(to)) => format!("send to {}", names.name(to)),
-            What::Send(None) => "send to all".to_string(),
-            What::Receive(from, _) => format!("receive from {}", names.name(from)),
+            EventKind::Local => "local".to_string(),
+            EventKind::Send(Some(to)) => format!("send to {}", names.name(to)),
+            EventKind::Send(None) => "send to all".to_string(),
+            EventKind::Receive(from, _) => format!("receive from {}", names.name(from)),
         }
     }
 }

@@ -4,7 +4,7 @@
 //! event that sent the received message. It does not use the processes' clocks. A condition that
 //! holds between an event and these two also holds for all earlier ones.
 
-use super::{Clocks, Happened, What};
+use super::{Clocks, EventKind, StampedEvent};
 use crate::protocols::blocks::clocks::hybrid::Hybrid;
 use crate::protocols::blocks::clocks::vector::Vector;
 use crate::sim::chunks::Chunks;
@@ -15,12 +15,12 @@ use crate::view::{NodeId, NodeNames, Span, Time};
 /// Every event so far, by process.
 #[derive(Clone, Default, Hash)]
 pub struct History {
-    processes: Vec<Chunks<Known>>,
+    processes: Vec<Chunks<EventRecord>>,
 }
 
 /// The record of an event.
 #[derive(Clone, Hash)]
-struct Known {
+struct EventRecord {
     lamport: u64,
     hybrid: Hybrid,
     /// How many events of each process are in its past, itself included.
@@ -40,18 +40,18 @@ impl History {
         verdicts: &mut Verdicts,
     ) {
         self.processes.resize_with(servers.states.len(), Chunks::new);
-        let diary = &servers.states[node.index()].diary;
+        let journal = &servers.states[node.index()].journal;
         let seen = self.processes[node.index()].len();
-        let Some(event) = diary.last.last().filter(|event| event.number > seen) else { return };
+        let Some(event) = journal.last.last().filter(|event| event.number > seen) else { return };
         let mut before = Vec::new();
         if let Some(last) = self.processes[node.index()].last() {
             before.push((node, seen, last));
         }
-        if let What::Receive(from, number) = event.what {
+        if let EventKind::Receive(from, number) = event.what {
             let sent = self.processes[from.index()].get(number - 1);
             before.extend(sent.map(|sent| (from, number, sent)));
         }
-        let known = know(node, event, &before);
+        let known = derive_record(node, event, &before);
         let names = servers.names;
         let here = Place(names, node, event.number);
         for (process, number, earlier) in before {
@@ -63,7 +63,7 @@ impl History {
     }
 
     /// The last events of other processes that are not in the event's past are concurrent with it.
-    fn converse(&self, here: Place, known: &Known, verdicts: &mut Verdicts) {
+    fn converse(&self, here: Place, known: &EventRecord, verdicts: &mut Verdicts) {
         for (place, events) in self.processes.iter().enumerate() {
             let process = NodeId(place as u32);
             let Some(other) = events.last().filter(|_| process != here.1) else { continue };
@@ -93,9 +93,13 @@ impl Place {
 }
 
 /// Derives the record of an event from those of its direct predecessors.
-fn know(node: NodeId, event: &Happened, before: &[(NodeId, u64, &Known)]) -> Known {
+fn derive_record(
+    node: NodeId,
+    event: &StampedEvent,
+    before: &[(NodeId, u64, &EventRecord)],
+) -> EventRecord {
     let hybrid = event.stamps.hybrid;
-    let mut known = Known {
+    let mut known = EventRecord {
         lamport: event.stamps.lamport.0,
         hybrid,
         past: Vector::default(),
@@ -115,7 +119,13 @@ fn know(node: NodeId, event: &Happened, before: &[(NodeId, u64, &Known)]) -> Kno
 }
 
 /// Checks the conditions between an event and one that happened before it.
-fn ordered(a: Place, earlier: &Known, b: Place, later: &Known, verdicts: &mut Verdicts) {
+fn ordered(
+    a: Place,
+    earlier: &EventRecord,
+    b: Place,
+    later: &EventRecord,
+    verdicts: &mut Verdicts,
+) {
     let nodes = [a.1, b.1];
     let nodes = if a.1 == b.1 { &nodes[..1] } else { &nodes[..] };
     if earlier.lamport >= later.lamport {
@@ -133,7 +143,7 @@ fn ordered(a: Place, earlier: &Known, b: Place, later: &Known, verdicts: &mut Ve
 }
 
 /// Checks the conditions on a single event.
-fn alone(here: Place, event: &Happened, known: &Known, verdicts: &mut Verdicts) {
+fn alone(here: Place, event: &StampedEvent, known: &EventRecord, verdicts: &mut Verdicts) {
     let (vector, hybrid) = (&event.stamps.vector, event.stamps.hybrid);
     if vector.compare(&known.past) != Some(std::cmp::Ordering::Equal) {
         verdicts.found("vector_condition", &[here.1], || {

@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use super::{Clocks, Happened, Message, Stamps, State};
+use super::{Clocks, Message, StampedEvent, Stamps, State};
 use crate::order::sort_by_key;
 use crate::protocols::blocks::clocks::lamport::Timestamp;
 use crate::sim::protocol::Servers;
@@ -16,7 +16,7 @@ const LISTED: usize = 12;
 
 /// A process. Its generation is its Lamport time, so that equal times have the same colour.
 pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
-    let count = Value::Int(state.diary.count as i64);
+    let count = Value::Int(state.journal.count as i64);
     let mut fields = vec![Field { name: "events", paper: "events", value: count, durable: true }];
     fields.extend(stamps(&state.clocks, names, true));
     NodeView {
@@ -28,7 +28,7 @@ pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
         fields,
         panels: vec![Panel::Log {
             title: "events",
-            cells: state.diary.last.iter().map(|event| cell(event, names)).collect(),
+            cells: state.journal.last.iter().map(|event| cell(event, names)).collect(),
             marks: Vec::new(),
             durable: true,
         }],
@@ -62,7 +62,7 @@ fn stamps(stamps: &Stamps, names: NodeNames, durable: bool) -> Vec<Field> {
 }
 
 /// An event in the row of its process: a cell with its Lamport time.
-fn cell(event: &Happened, names: NodeNames) -> Cell {
+fn cell(event: &StampedEvent, names: NodeNames) -> Cell {
     let Stamps { lamport, vector, hybrid } = &event.stamps;
     let what = event.what.show(names);
     Cell {
@@ -80,16 +80,16 @@ pub(super) fn picture(servers: &Servers<'_, Clocks>) -> Vec<Panel> {
 
 /// The last events with their timestamps, in Lamport's total order.
 fn last_events(servers: &Servers<'_, Clocks>) -> Panel {
-    let mut events: Vec<(Timestamp, &Happened)> = Vec::new();
+    let mut events: Vec<(Timestamp, &StampedEvent)> = Vec::new();
     for state in servers.states {
-        let own = state.diary.last.iter().rev().take(LISTED);
+        let own = state.journal.last.iter().rev().take(LISTED);
         events.extend(
             own.map(|event| (Timestamp { time: event.stamps.lamport.0, process: state.me }, event)),
         );
     }
     sort_by_key(&mut events, |(at, _)| [at.time, u64::from(at.process.0), 0]);
     events.drain(..events.len().saturating_sub(LISTED));
-    let row = |(at, event): &(Timestamp, &Happened)| {
+    let row = |(at, event): &(Timestamp, &StampedEvent)| {
         let Stamps { vector, hybrid, .. } = &event.stamps;
         let first = (event.number * 64 + u64::from(at.process.0)) * 4;
         let spot = |column, text: String| Spot::new(first + column, text);
@@ -116,7 +116,7 @@ fn last_events(servers: &Servers<'_, Clocks>) -> Panel {
 
 /// Compares the last events of each two processes, by Lamport clocks and by vector clocks.
 fn compared(servers: &Servers<'_, Clocks>) -> Panel {
-    let last = |node: NodeId| servers.states[node.index()].diary.last.last();
+    let last = |node: NodeId| servers.states[node.index()].journal.last.last();
     let nodes: Vec<NodeId> = servers.names.servers().filter(|node| last(*node).is_some()).collect();
     let head = |node: &NodeId| Head::node(servers.names.name(*node), *node);
     let row = |a: &NodeId| MatrixRow {
@@ -139,7 +139,7 @@ fn compared(servers: &Servers<'_, Clocks>) -> Panel {
 }
 
 /// `3 < 5 ∥`: the order of two events by Lamport clocks and by vector clocks.
-fn compare(names: NodeNames, a: (NodeId, &Happened), b: (NodeId, &Happened)) -> Spot {
+fn compare(names: NodeNames, a: (NodeId, &StampedEvent), b: (NodeId, &StampedEvent)) -> Spot {
     let ((one, a), (other, b)) = (a, b);
     let (at, bt) = (a.stamps.lamport.0, b.stamps.lamport.0);
     let sign = match at.cmp(&bt) {

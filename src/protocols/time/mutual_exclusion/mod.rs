@@ -78,19 +78,19 @@ pub struct State {
     latest: Vec<u64>,
     /// The granted request, if the process has the resource.
     granted: Option<Timestamp>,
-    channels: Channels<Say>,
+    channels: Channels<Stamped>,
 }
 
 /// A message of the algorithm, with its timestamp.
 #[derive(Clone, Copy, Debug, Hash)]
-pub struct Say {
-    what: What,
+pub struct Stamped {
+    what: MessageKind,
     time: u64,
 }
 
 /// The kinds of messages in the paper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum What {
+enum MessageKind {
     RequestResource,
     Acknowledge,
     ReleaseResource,
@@ -100,7 +100,7 @@ enum What {
 #[derive(Clone, Debug, Hash)]
 pub enum Msg {
     /// A message of the algorithm.
-    Say(Packet<Say>),
+    Stamped(Packet<Stamped>),
     /// Acknowledges every packet up to that number.
     Receipt(u64),
 }
@@ -153,13 +153,13 @@ impl Protocol for MutualExclusion {
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
         match msg {
-            Msg::Say(packet) => {
+            Msg::Stamped(packet) => {
                 let arrival = state.channels.receive(from, packet, !self.overtaking);
                 if arrival.repeated {
                     cx.send(from, Msg::Receipt(state.channels.heard(from)));
                 }
-                for say in arrival.bodies {
-                    self.on_say(state, from, say, cx);
+                for stamped in arrival.bodies {
+                    self.on_say(state, from, stamped, cx);
                 }
                 self.take_if_granted(state, cx);
             }
@@ -174,7 +174,7 @@ impl Protocol for MutualExclusion {
             HOLD => self.release(state, cx),
             _ => {
                 for (to, packet) in state.channels.again() {
-                    cx.send(to, Msg::Say(packet));
+                    cx.send(to, Msg::Stamped(packet));
                 }
             }
         }
@@ -191,7 +191,7 @@ impl Protocol for MutualExclusion {
 
     fn kind(msg: &Msg) -> usize {
         match msg {
-            Msg::Say(packet) => packet.body.what as usize,
+            Msg::Stamped(packet) => packet.body.what as usize,
             Msg::Receipt(_) => 3,
         }
     }
@@ -257,25 +257,25 @@ impl MutualExclusion {
         cx.cancel_timer(WANT);
         let time = state.clock.tick();
         state.queue.insert(Timestamp { time, process: state.me });
-        self.tell_all(state, What::RequestResource, cx);
+        self.send_to_all(state, MessageKind::RequestResource, cx);
         self.take_if_granted(state, cx);
     }
 
-    fn on_say(&self, state: &mut State, from: NodeId, say: Say, cx: &mut Cx<'_, Self>) {
-        state.clock.receive(say.time);
+    fn on_say(&self, state: &mut State, from: NodeId, stamped: Stamped, cx: &mut Cx<'_, Self>) {
+        state.clock.receive(stamped.time);
         state.stamp(cx);
-        state.latest[from.index()] = say.time;
-        match say.what {
+        state.latest[from.index()] = stamped.time;
+        match stamped.what {
             // Rule 2: queues the request and acknowledges it with a later timestamp.
-            What::RequestResource => {
-                state.queue.insert(Timestamp { time: say.time, process: from });
-                let say = Say { what: What::Acknowledge, time: state.clock.0 };
-                let packet = state.channels.send(from, say);
-                cx.send(from, Msg::Say(packet));
+            MessageKind::RequestResource => {
+                state.queue.insert(Timestamp { time: stamped.time, process: from });
+                let stamped = Stamped { what: MessageKind::Acknowledge, time: state.clock.0 };
+                let packet = state.channels.send(from, stamped);
+                cx.send(from, Msg::Stamped(packet));
             }
-            What::Acknowledge => {}
+            MessageKind::Acknowledge => {}
             // Rule 4: removes every request of that process.
-            What::ReleaseResource => state.queue.retain(|request| request.process != from),
+            MessageKind::ReleaseResource => state.queue.retain(|request| request.process != from),
         }
     }
 
@@ -293,7 +293,7 @@ impl MutualExclusion {
         cx.note("taken", || [own.time.into()]);
         cx.set_timer(HOLD, self.hold.0, self.hold.1);
         if self.released_early {
-            self.tell_release(state, cx);
+            self.send_release(state, cx);
         }
     }
 
@@ -304,24 +304,24 @@ impl MutualExclusion {
         cx.cancel_timer(HOLD);
         cx.note("released", || []);
         if state.own().is_some() {
-            self.tell_release(state, cx);
+            self.send_release(state, cx);
         }
         self.wait_to_want(cx);
     }
 
     /// Rule 3: removes the process's own request and informs the others.
-    fn tell_release(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
+    fn send_release(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         state.queue.retain(|request| request.process != state.me);
         state.clock.tick();
-        self.tell_all(state, What::ReleaseResource, cx);
+        self.send_to_all(state, MessageKind::ReleaseResource, cx);
     }
 
     /// Sends the same message to every other process, as one event with one timestamp.
-    fn tell_all(&self, state: &mut State, what: What, cx: &mut Cx<'_, Self>) {
+    fn send_to_all(&self, state: &mut State, what: MessageKind, cx: &mut Cx<'_, Self>) {
         state.stamp(cx);
         for to in cx.others() {
-            let packet = state.channels.send(to, Say { what, time: state.clock.0 });
-            cx.send(to, Msg::Say(packet));
+            let packet = state.channels.send(to, Stamped { what, time: state.clock.0 });
+            cx.send(to, Msg::Stamped(packet));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Converts processes, messages and queues for display.
 
-use super::{Msg, MutualExclusion, State, What};
+use super::{MessageKind, Msg, MutualExclusion, State};
 use crate::protocols::blocks::clocks::lamport::Timestamp;
 use crate::sim::protocol::Servers;
 use crate::view::{
@@ -74,11 +74,11 @@ pub(super) fn message(msg: &Msg) -> MessageView {
         Field { name, paper, value, durable: false }
     };
     let (kind, reply, summary, fields) = match msg {
-        Msg::Say(packet) => {
+        Msg::Stamped(packet) => {
             let (kind, reply) = match packet.body.what {
-                What::RequestResource => ("RequestResource", false),
-                What::Acknowledge => ("Acknowledge", true),
-                What::ReleaseResource => ("ReleaseResource", false),
+                MessageKind::RequestResource => ("RequestResource", false),
+                MessageKind::Acknowledge => ("Acknowledge", true),
+                MessageKind::ReleaseResource => ("ReleaseResource", false),
             };
             let time = packet.body.time;
             let fields = vec![

@@ -44,7 +44,7 @@ impl AtomicCommit {
         });
         let msg = if first { Msg::Phase2a(id, 0, commit) } else { Msg::Phase1a(id, ballot) };
         for to in cx.names().servers() {
-            self.tell(state, to, msg.clone(), cx);
+            self.send_to(state, to, msg.clone(), cx);
         }
     }
 
@@ -59,7 +59,7 @@ impl AtomicCommit {
     ) -> Option<&'a mut Acceptor> {
         if let Some(outcome) = state.live.outcome(id) {
             let commit = outcome.commit;
-            self.tell(state, from, decision(id, commit), cx);
+            self.send_to(state, from, decision(id, commit), cx);
             return None;
         }
         let acceptors = &mut state.live.acceptors;
@@ -92,7 +92,7 @@ impl AtomicCommit {
         acceptor.promised = ballot;
         let accepted = acceptor.accepted;
         state.write("promise", id, true);
-        self.tell(state, from, Msg::Phase1b(id, ballot, accepted), cx);
+        self.send_to(state, from, Msg::Phase1b(id, ballot, accepted), cx);
     }
 
     /// A server promises.
@@ -118,7 +118,7 @@ impl AtomicCommit {
         proposal.commit = proposal.best.map_or(proposal.commit, |(_, commit)| commit);
         let msg = Msg::Phase2a(id, ballot, proposal.commit);
         for to in cx.names().servers() {
-            self.tell(state, to, msg.clone(), cx);
+            self.send_to(state, to, msg.clone(), cx);
         }
     }
 
@@ -139,7 +139,7 @@ impl AtomicCommit {
         acceptor.promised = ballot;
         acceptor.accepted = Some((ballot, commit));
         state.write("accept", id, true);
-        self.tell(state, from, Msg::Phase2b(id, ballot), cx);
+        self.send_to(state, from, Msg::Phase2b(id, ballot), cx);
     }
 
     /// A server has accepted the decision.
@@ -170,7 +170,7 @@ impl AtomicCommit {
             self.answer(task.request, done.then_some(BankOut::Ok), cx);
         }
         for to in nodes(task.peers) {
-            self.tell(state, to, decision(id, commit), cx);
+            self.send_to(state, to, decision(id, commit), cx);
         }
     }
 

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use super::state::{Decided, Id, Led, Phase, Reader, State, Task};
-use super::{AtomicCommit, COORDINATOR, Done, Knows, Msg, Variant, Vote, decision};
+use super::state::{Coordinated, Decided, Id, Phase, Reader, State, Task};
+use super::{AtomicCommit, COORDINATOR, Done, Knowledge, Msg, Variant, Vote, decision};
 use crate::protocols::blocks::accounts::home;
 use crate::protocols::blocks::quorum::{bit, nodes};
 use crate::service::{Bank, BankOp, BankOut, Service};
@@ -60,7 +60,7 @@ impl AtomicCommit {
         let task = Rc::new(Task { id, request, op, peers });
         cx.note("begun", || [id.into(), Bank::print_op(&task.op).into()]);
         let deadline = cx.clock() + 3 * self.timeout_us;
-        state.led.push(Led {
+        state.led.push(Coordinated {
             task: task.clone(),
             phase: Phase::Working,
             answered: 0,
@@ -71,7 +71,7 @@ impl AtomicCommit {
             deadline,
         });
         for to in nodes(peers) {
-            self.tell(state, to, Msg::Work(task.clone()), cx);
+            self.send_to(state, to, Msg::Work(task.clone()), cx);
         }
     }
 
@@ -109,7 +109,7 @@ impl AtomicCommit {
             state.write("start", id, true);
         }
         for (to, visit) in visits {
-            self.tell(state, to, Msg::Prepare(id, visit), cx);
+            self.send_to(state, to, Msg::Prepare(id, visit), cx);
         }
     }
 
@@ -214,10 +214,10 @@ impl AtomicCommit {
         }
         self.answer(task.request, answer, cx);
         for participant in nodes(to) {
-            self.tell(state, participant, decision(id, commit), cx);
+            self.send_to(state, participant, decision(id, commit), cx);
         }
         if acks {
-            led.phase = Phase::Telling(commit);
+            led.phase = Phase::Announcing(commit);
             led.deadline = cx.clock() + self.timeout_us;
             state.led.push(led);
         }
@@ -267,10 +267,10 @@ impl AtomicCommit {
                 // A participant that does not answer has crashed.
                 Phase::PreCommitting => self.decide(state, place, true, cx),
                 Phase::Proposing => {}
-                Phase::Telling(commit) => {
+                Phase::Announcing(commit) => {
                     let decided = state.live.decided.iter().find(|it| it.task.id == id);
                     for to in nodes(decided.map_or(0, |decided| decided.to)) {
-                        self.tell(state, to, decision(id, commit), cx);
+                        self.send_to(state, to, decision(id, commit), cx);
                     }
                 }
                 Phase::Recovering => {
@@ -283,15 +283,15 @@ impl AtomicCommit {
     }
 
     /// What the coordinator reports of a transaction.
-    pub(super) fn coordinator_knows(&self, state: &State, id: Id) -> Knows {
+    pub(super) fn coordinator_knows(&self, state: &State, id: Id) -> Knowledge {
         let led = state.led.iter().find(|led| led.task.id == id);
         match led.map(|led| led.phase) {
-            Some(Phase::Telling(commit)) => Knows::Outcome(commit),
-            Some(Phase::Recovering) => Knows::Recovered,
-            Some(_) => Knows::Uncertain,
+            Some(Phase::Announcing(commit)) => Knowledge::Outcome(commit),
+            Some(Phase::Recovering) => Knowledge::Recovered,
+            Some(_) => Knowledge::Uncertain,
             None if self.variant == Variant::ThreePhase => state.live.knows(id),
             // The coordinator still knows each commit that some participant has not acknowledged.
-            None => Knows::Outcome(false),
+            None => Knowledge::Outcome(false),
         }
     }
 }

@@ -137,7 +137,7 @@ pub enum Vote {
 
 /// What a server knows of the outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Knows {
+pub enum Knowledge {
     /// The transaction has committed, or has aborted.
     Outcome(bool),
     /// The server has voted yes, or coordinates, and knows nothing else.
@@ -172,7 +172,7 @@ pub enum Msg {
     /// Do you know the outcome?
     Inquiry(Id),
     /// The answer.
-    Report(Id, Knows),
+    Report(Id, Knowledge),
     /// Paxos: promise to ignore lower ballots.
     Phase1a(Id, u64),
     /// The promise, with what was accepted before.
@@ -214,7 +214,7 @@ impl AtomicCommit {
     }
 
     /// Sends a message to a server, which may be the same one.
-    fn tell(&self, state: &mut State, to: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
+    fn send_to(&self, state: &mut State, to: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
         if to == state.me {
             state.inbox.push(msg);
         } else {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::state::{Id, Joined, Stage, State, Task};
-use super::{AtomicCommit, COORDINATOR, Done, Knows, Msg, Variant, Vote, decision};
+use super::{AtomicCommit, COORDINATOR, Done, Knowledge, Msg, Variant, Vote, decision};
 use crate::protocols::blocks::quorum::{bit, nodes};
 use crate::service::{Account, BankOut};
 use crate::sim::protocol::{Answer, Cx};
@@ -21,7 +21,7 @@ impl AtomicCommit {
         if let Some(outcome) = state.live.outcome(task.id) {
             if self.variant == Variant::Consensus {
                 let commit = outcome.commit;
-                self.tell(state, from, decision(task.id, commit), cx);
+                self.send_to(state, from, decision(task.id, commit), cx);
             }
             return;
         }
@@ -35,7 +35,7 @@ impl AtomicCommit {
                         sum: sum(&task, me, self.servers, &state.live.balances),
                         visit: joined.visit,
                     };
-                    self.tell(state, from, Msg::Worked(task.id, Some(done)), cx);
+                    self.send_to(state, from, Msg::Worked(task.id, Some(done)), cx);
                 }
             }
             None => {
@@ -83,7 +83,7 @@ impl AtomicCommit {
             if short {
                 state.joined.remove(place);
                 cx.note("declined", || [task.id.into()]);
-                self.tell(state, from, Msg::Worked(task.id, None), cx);
+                self.send_to(state, from, Msg::Worked(task.id, None), cx);
                 continue;
             }
             state.joined[place].stage = Stage::Working;
@@ -92,7 +92,7 @@ impl AtomicCommit {
             let sum = sum(&task, state.me, self.servers, &state.live.balances);
             let done = Done { sum, visit: state.next };
             state.next += 1;
-            self.tell(state, from, Msg::Worked(task.id, Some(done)), cx);
+            self.send_to(state, from, Msg::Worked(task.id, Some(done)), cx);
             place += 1;
         }
         self.serve_readers(state, cx);
@@ -136,13 +136,13 @@ impl AtomicCommit {
             }
             Stage::Working => {}
             Stage::Prepared | Stage::PreCommitted => {
-                return self.tell(state, from, Msg::Vote(id, Vote::Yes), cx);
+                return self.send_to(state, from, Msg::Vote(id, Vote::Yes), cx);
             }
         }
         let optimised = matches!(self.variant, Variant::PresumedAbort | Variant::Consensus);
         if optimised && task.op.is_read_only() {
             state.joined.remove(place);
-            self.tell(state, from, Msg::Vote(id, Vote::Read), cx);
+            self.send_to(state, from, Msg::Vote(id, Vote::Read), cx);
             return self.grant_locks(state, cx);
         }
         joined.stage = Stage::Prepared;
@@ -150,7 +150,7 @@ impl AtomicCommit {
         state.live.prepared.push(task);
         state.write("prepare", id, !self.vote_not_forced);
         cx.note("voted_yes", || [id.into()]);
-        self.tell(state, from, Msg::Vote(id, Vote::Yes), cx);
+        self.send_to(state, from, Msg::Vote(id, Vote::Yes), cx);
     }
 
     /// Votes no, because the work is unknown or was given up.
@@ -162,7 +162,7 @@ impl AtomicCommit {
             None => state.write("abort", id, self.variant != Variant::PresumedAbort),
         }
         cx.note("voted_no", || [id.into()]);
-        self.tell(state, from, Msg::Vote(id, Vote::No), cx);
+        self.send_to(state, from, Msg::Vote(id, Vote::No), cx);
     }
 
     /// How long it waits for the outcome after a yes vote. The first participants time out first,
@@ -196,7 +196,7 @@ impl AtomicCommit {
             Variant::ThreePhase | Variant::Consensus => false,
         };
         if expected {
-            self.tell(state, from, Msg::Ack(id), cx);
+            self.send_to(state, from, Msg::Ack(id), cx);
         }
     }
 
@@ -274,19 +274,19 @@ impl AtomicCommit {
             _ if state.me == COORDINATOR => self.coordinator_knows(state, id),
             // If messages may be repeated, it might still be asked to vote.
             None if self.variant != Variant::ThreePhase && state.live.outcome(id).is_none() => {
-                Knows::Uncertain
+                Knowledge::Uncertain
             }
             None => state.live.knows(id),
-            Some(joined) if joined.recovered => Knows::Recovered,
+            Some(joined) if joined.recovered => Knowledge::Recovered,
             Some(joined) => match joined.stage {
                 // It has not voted, so it can still abort.
-                Stage::Waiting | Stage::Working => Knows::Outcome(false),
-                Stage::Prepared => Knows::Uncertain,
-                Stage::PreCommitted => Knows::PreCommitted,
+                Stage::Waiting | Stage::Working => Knowledge::Outcome(false),
+                Stage::Prepared => Knowledge::Uncertain,
+                Stage::PreCommitted => Knowledge::PreCommitted,
             },
         };
         if let Some(place) = place
-            && knows == Knows::Outcome(false)
+            && knows == Knowledge::Outcome(false)
         {
             let joined = state.joined.remove(place);
             state.live.end(&joined.task, false, None);
@@ -302,10 +302,10 @@ impl AtomicCommit {
         state: &mut State,
         from: NodeId,
         id: Id,
-        knows: Knows,
+        knows: Knowledge,
         cx: &mut Cx<'_, Self>,
     ) {
-        if let Knows::Outcome(commit) = knows {
+        if let Knowledge::Outcome(commit) = knows {
             if from != COORDINATOR && state.joined_place(id).is_some() {
                 cx.note("told_by_peer", || [id.into(), from.into()]);
             }

@@ -1,7 +1,7 @@
 //! The properties: one outcome for all, no commit without all votes, and no money lost.
 
 use super::state::{Id, Outcome};
-use super::{AtomicCommit, COORDINATOR, Knows};
+use super::{AtomicCommit, COORDINATOR, Knowledge};
 use crate::order::SortedMap;
 use crate::protocols::blocks::quorum::nodes;
 use crate::service::Account;
@@ -117,7 +117,7 @@ fn half_done(servers: &Servers<'_, AtomicCommit>) -> Option<(Id, NodeId, NodeId)
         let find = |commit: bool| {
             let knows = |peer: &NodeId| servers.states[peer.index()].live.knows(id);
             let mut peers = nodes(outcome.task.peers).into_iter();
-            peers.find(|peer| knows(peer) == Knows::Outcome(commit))
+            peers.find(|peer| knows(peer) == Knowledge::Outcome(commit))
         };
         Some((id, find(true)?, find(false)?))
     })

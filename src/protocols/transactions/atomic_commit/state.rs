@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Knows, Msg};
+use super::{Knowledge, Msg};
 use crate::protocols::blocks::accounts::home;
 use crate::protocols::blocks::quorum::{bit, nodes};
 use crate::service::{Account, BankOp, BankOut};
@@ -129,12 +129,12 @@ impl Durable {
 
     /// What it reports of a transaction that is no longer open here. One that it has never voted
     /// for cannot commit, unless it is so old that its outcome may have been forgotten.
-    pub fn knows(&self, id: Id) -> Knows {
+    pub fn knows(&self, id: Id) -> Knowledge {
         let full = self.outcomes.len() == OUTCOMES_MAX;
         match self.outcome(id) {
-            Some(outcome) => Knows::Outcome(outcome.commit),
-            None if full && self.outcomes[0].task.id > id => Knows::Uncertain,
-            None => Knows::Outcome(false),
+            Some(outcome) => Knowledge::Outcome(outcome.commit),
+            None if full && self.outcomes[0].task.id > id => Knowledge::Uncertain,
+            None => Knowledge::Outcome(false),
         }
     }
 
@@ -208,14 +208,14 @@ pub enum Phase {
     /// Commit by consensus: the servers accept the decision.
     Proposing,
     /// It has decided and waits for acknowledgements.
-    Telling(bool),
+    Announcing(bool),
     /// Three-phase commit: it has crashed and asks how the transaction ended.
     Recovering,
 }
 
 /// A transaction at its coordinator.
 #[derive(Clone, Debug, Hash)]
-pub struct Led {
+pub struct Coordinated {
     pub task: Rc<Task>,
     pub phase: Phase,
     /// The participants that have answered in this phase.
@@ -265,7 +265,7 @@ pub struct State {
     /// advance, so none is used twice.
     pub next: Id,
     pub joined: Vec<Joined>,
-    pub led: Vec<Led>,
+    pub led: Vec<Coordinated>,
     pub proposals: Vec<Proposal>,
     pub readers: Vec<Reader>,
     /// Messages to itself; empty between events.
@@ -293,7 +293,7 @@ impl State {
             asked: 0,
             poll: None,
         });
-        let led = |task: &Rc<Task>, phase| Led {
+        let led = |task: &Rc<Task>, phase| Coordinated {
             task: task.clone(),
             phase,
             answered: 0,
@@ -303,7 +303,7 @@ impl State {
             sum: 0,
             deadline: 0,
         };
-        let decided = live.decided.iter().map(|it| led(&it.task, Phase::Telling(it.commit)));
+        let decided = live.decided.iter().map(|it| led(&it.task, Phase::Announcing(it.commit)));
         let begun = live.begun.iter().map(|task| led(task, Phase::Recovering));
         State {
             me,

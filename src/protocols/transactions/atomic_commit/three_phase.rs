@@ -6,7 +6,7 @@
 //! does, none can have committed, so it aborts.
 
 use super::state::{Id, Phase, Poll, Stage, State};
-use super::{AtomicCommit, COORDINATOR, Knows, Msg, decision};
+use super::{AtomicCommit, COORDINATOR, Knowledge, Msg, decision};
 use crate::protocols::blocks::quorum::{bit, nodes};
 use crate::service::BankOut;
 use crate::sim::protocol::Cx;
@@ -85,7 +85,7 @@ impl AtomicCommit {
         state: &mut State,
         from: NodeId,
         id: Id,
-        knows: Knows,
+        knows: Knowledge,
         cx: &mut Cx<'_, Self>,
     ) {
         let Some(place) = state.joined_place(id) else { return };
@@ -97,15 +97,15 @@ impl AtomicCommit {
         }
         match knows {
             // The coordinator has not crashed.
-            Knows::Uncertain if from == COORDINATOR => {
+            Knowledge::Uncertain if from == COORDINATOR => {
                 joined.poll = None;
                 joined.deadline = cx.clock() + patience;
                 return;
             }
-            Knows::Uncertain => poll.uncertain |= bit(from),
-            Knows::PreCommitted => poll.precommitted |= bit(from),
-            Knows::Recovered => poll.recovered |= bit(from),
-            Knows::Outcome(_) => return,
+            Knowledge::Uncertain => poll.uncertain |= bit(from),
+            Knowledge::PreCommitted => poll.precommitted |= bit(from),
+            Knowledge::Recovered => poll.recovered |= bit(from),
+            Knowledge::Outcome(_) => return,
         }
         let answered = poll.uncertain | poll.precommitted | poll.recovered;
         if answered == joined.task.peers & !bit(state.me) | bit(COORDINATOR) {
@@ -168,7 +168,7 @@ impl AtomicCommit {
         cx: &mut Cx<'_, Self>,
     ) {
         let Some(place) = state.led_place(id) else { return };
-        if matches!(state.led[place].phase, Phase::Telling(_)) {
+        if matches!(state.led[place].phase, Phase::Announcing(_)) {
             return;
         }
         let led = state.led.remove(place);

@@ -2,7 +2,7 @@
 //! server.
 
 use super::state::{Id, Joined, Phase, Stage, State};
-use super::{AtomicCommit, COORDINATOR, Knows, Msg, Vote};
+use super::{AtomicCommit, COORDINATOR, Knowledge, Msg, Vote};
 use crate::protocols::blocks::accounts::{Total, home, is_shown};
 use crate::service::{Account, Bank, Service};
 use crate::sim::protocol::Servers;
@@ -87,8 +87,8 @@ fn phase(phase: Phase) -> &'static str {
         Phase::Voting => "collects votes",
         Phase::PreCommitting => "pre-commits",
         Phase::Proposing => "proposes",
-        Phase::Telling(true) => "commits",
-        Phase::Telling(false) => "aborts",
+        Phase::Announcing(true) => "commits",
+        Phase::Announcing(false) => "aborts",
         Phase::Recovering => "asks",
     }
 }
@@ -271,11 +271,11 @@ pub fn message(msg: &Msg, _names: NodeNames) -> MessageView {
         }
         Msg::Report(id, knows) => {
             let knows = match knows {
-                Knows::Outcome(true) => "committed",
-                Knows::Outcome(false) => "aborted",
-                Knows::Uncertain => "uncertain",
-                Knows::PreCommitted => "pre-committed",
-                Knows::Recovered => "uncertain after a crash",
+                Knowledge::Outcome(true) => "committed",
+                Knowledge::Outcome(false) => "aborted",
+                Knowledge::Uncertain => "uncertain",
+                Knowledge::PreCommitted => "pre-committed",
+                Knowledge::Recovered => "uncertain after a crash",
             };
             (*id, knows.to_string())
         }

@@ -8,7 +8,7 @@
 
 use std::rc::Rc;
 
-use super::versions::{Commit, Row, Sight, TransactionId, value};
+use super::versions::{Commit, Row, TransactionId, Visibility, value};
 use crate::service::Rows;
 
 /// What the store remembers of a transaction while others that overlapped with it still run.
@@ -54,14 +54,14 @@ impl Conflicts {
     /// Records a read. It conflicts with writes that its snapshot does not show.
     pub fn read(&mut self, me: TransactionId, wanted: &Rows, rows: &[Row]) {
         let Some(place) = self.records.iter().position(|record| record.id == me) else { return };
-        let sight = Sight::Snapshot(self.records[place].snapshot, me);
+        let visibility = Visibility::Snapshot(self.records[place].snapshot, me);
         if !self.records[place].reads.contains(wanted) {
             self.records[place].reads.push(wanted.clone());
         }
         for row in rows {
             // Uncommitted versions are alternatives: each would replace the last committed one.
-            let mut before = value(row.seen(sight)).cloned();
-            let seen = row.seen(sight).map(|version| version.number);
+            let mut before = value(row.seen(visibility)).cloned();
+            let seen = row.seen(visibility).map(|version| version.number);
             for version in row.versions.iter().filter(|version| Some(version.number) > seen) {
                 if touches(wanted, &row.key, [&before, &version.value]) {
                     self.edge(place, version.writer);

@@ -68,7 +68,7 @@
 
 use crate::check::isolation::Status;
 use crate::service::{
-    Consistency, HAS_FAILED, Rows, Told, Transactions, TransactionsOp, TransactionsOut,
+    Consistency, HAS_FAILED, Response, Rows, Transactions, TransactionsOp, TransactionsOut,
 };
 use crate::sim::command::Command;
 use crate::sim::info::{Info, ParamValue, Params};
@@ -77,7 +77,7 @@ use crate::sim::verdict::Verdicts;
 use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
 
 pub mod conflicts;
-pub mod diary;
+pub mod journal;
 pub mod level;
 pub mod locks;
 pub mod state;
@@ -290,7 +290,7 @@ impl Mvcc {
         session.failed |= open.is_some() || *next != TransactionsOp::Begin;
         cx.note("session_broken", || [client.into()]);
         if let Some(id) = open {
-            state.diary.ended(id, Status::Aborted);
+            state.journal.ended(id, Status::Aborted);
             let mut report = Report::default();
             state.store.cancel(&self.rules, id, &mut report);
             self.deliver(state, report, cx);
@@ -309,33 +309,33 @@ impl Mvcc {
         let session = state.session(client);
         session.asked_to_commit = op == TransactionsOp::Commit;
         let answer = match (session.failed, session.transaction) {
-            (true, _) if op == TransactionsOp::Abort => Some(Told::Ok),
-            (true, _) => Some(Told::Failed(HAS_FAILED)),
-            (false, None) if ends => Some(Told::Ok),
+            (true, _) if op == TransactionsOp::Abort => Some(Response::Ok),
+            (true, _) => Some(Response::Failed(HAS_FAILED)),
+            (false, None) if ends => Some(Response::Ok),
             _ => None,
         };
-        let Some(told) = answer else {
+        let Some(response) = answer else {
             let id = session.transaction.unwrap_or_else(|| {
                 let id = state.store.begin();
                 state.session(client).transaction = Some(id);
-                state.diary.began(id, client, cx.names());
+                state.journal.began(id, client, cx.names());
                 id
             });
-            state.diary.asked(client, Some(id), &op, cx.clock());
+            state.journal.asked(client, Some(id), &op, cx.clock());
             let mut report = Report::default();
             state.store.execute(&self.rules, id, op, &mut report);
             return self.deliver(state, report, cx);
         };
         session.failed &= !ends;
-        state.diary.asked(client, None, &op, cx.clock());
-        self.answer(state, client, told.into(), cx);
+        state.journal.asked(client, None, &op, cx.clock());
+        self.answer(state, client, response.into(), cx);
     }
 
     /// Notes the incidents of a report and sends its answers.
     fn deliver(&self, state: &mut State, report: Report, cx: &mut Cx<'_, Self>) {
         let mut answers = report.answers.into_iter();
         for incident in &report.incidents {
-            tell(state, incident, cx);
+            note_incident(state, incident, cx);
             match incident {
                 Incident::Answered => {
                     if let Some((id, out)) = answers.next() {
@@ -344,7 +344,7 @@ impl Mvcc {
                 }
                 Incident::Waits(id, _) => {
                     if let Some(client) = state.owner(*id) {
-                        state.diary.waits(client);
+                        state.journal.waits(client);
                     }
                     cx.set_timer(DEADLOCK, self.deadlock_us, self.deadlock_us);
                 }
@@ -365,12 +365,12 @@ impl Mvcc {
         cx: &mut Cx<'_, Self>,
     ) {
         let Some(client) = state.owner(id) else { return };
-        state.diary.did(id, &out);
+        state.journal.did(id, &out);
         if state.store.transaction(id).is_none() {
-            let failed = matches!(out.told, Told::Failed(_));
+            let failed = matches!(out.response, Response::Failed(_));
             let commits = state.session(client).asked_to_commit;
             let status = if commits && !failed { Status::Committed } else { Status::Aborted };
-            state.diary.ended(id, status);
+            state.journal.ended(id, status);
             let session = state.session(client);
             session.transaction = None;
             // A failed commit ends the transaction. After other failures, the client has to end it.
@@ -388,7 +388,7 @@ impl Mvcc {
         out: TransactionsOut,
         cx: &mut Cx<'_, Self>,
     ) {
-        state.diary.answered(client, &out.told, cx.clock());
+        state.journal.answered(client, &out.response, cx.clock());
         let session = state.session(client);
         session.answer = Some(out.clone());
         cx.reply(client, session.number, Answer::Done(out));
@@ -396,7 +396,7 @@ impl Mvcc {
 }
 
 /// Notes an incident.
-fn tell(state: &State, incident: &Incident, cx: &mut Cx<'_, Mvcc>) {
+fn note_incident(state: &State, incident: &Incident, cx: &mut Cx<'_, Mvcc>) {
     let names = cx.names();
     let name = |id: &u64| match state.owner(*id) {
         Some(client) => format!("T{id} of {}", names.name(client)),

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::Mvcc;
 use super::state::State;
-use super::versions::{Sight, TransactionId, Versions};
+use super::versions::{TransactionId, Versions, Visibility};
 use crate::check::{Limits, isolation};
 use crate::sim::verdict::Verdicts;
 use crate::view::NodeId;
@@ -26,9 +26,9 @@ type Shown = (Rc<str>, u64);
 
 /// The rows that a snapshot shows.
 fn shown(versions: &Versions, snapshot: u64) -> Vec<Shown> {
-    let sight = Sight::Snapshot(snapshot, 0);
+    let visibility = Visibility::Snapshot(snapshot, 0);
     let rows = versions.rows().iter().filter_map(|row| {
-        let version = row.seen(sight).filter(|version| version.value.is_some())?;
+        let version = row.seen(visibility).filter(|version| version.value.is_some())?;
         Some((row.key.clone(), version.number))
     });
     rows.collect()
@@ -46,12 +46,12 @@ pub fn observe(
     if mvcc.rules.locks_writes() {
         one_writer(state, node, verdicts);
     }
-    if monitor.judged == state.diary.count {
+    if monitor.judged == state.journal.count {
         return;
     }
-    monitor.judged = state.diary.count;
+    monitor.judged = state.journal.count;
     overlap(state, node, verdicts);
-    let (history, _) = state.diary.history(usize::MAX, false);
+    let (history, _) = state.journal.history(usize::MAX, false);
     let report = isolation::judge(&history, &Limits { states: STATES });
     let promise = mvcc.rules.level.promise();
     if report.against(promise).is_some() {
@@ -98,9 +98,10 @@ fn one_writer(state: &State, node: NodeId, verdicts: &mut Verdicts) {
 }
 
 fn overlap(state: &State, node: NodeId, verdicts: &mut Verdicts) {
-    let committed =
-        |entry: &&Rc<super::diary::Entry>| entry.transaction.status == isolation::Status::Committed;
-    let mut last = state.diary.ended.iter().rev().filter(committed);
+    let committed = |entry: &&Rc<super::journal::Entry>| {
+        entry.transaction.status == isolation::Status::Committed
+    };
+    let mut last = state.journal.ended.iter().rev().filter(committed);
     let (Some(later), Some(earlier)) = (last.next(), last.next()) else { return };
     if earlier.transaction.ended_at > Some(later.transaction.began_at) {
         verdicts.found("overlap", &[node], || format!("T{} and T{}", earlier.id, later.id));

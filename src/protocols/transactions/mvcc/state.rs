@@ -1,10 +1,10 @@
 //! The state of the store: the rows, the sessions, and what remains of them after a crash.
 
-use super::diary::Diary;
+use super::journal::Journal;
 use super::store::Store;
 use super::versions::TransactionId;
 use crate::check::isolation::Status;
-use crate::service::{Service, Told, Transactions, TransactionsOut};
+use crate::service::{Response, Service, Transactions, TransactionsOut};
 use crate::view::NodeId;
 
 /// The answer to a statement that waited when the store crashed.
@@ -20,7 +20,7 @@ pub struct State {
     /// Whether the scenario has set the initial rows.
     pub given: bool,
     /// The transcript and the history.
-    pub diary: Diary,
+    pub journal: Journal,
 }
 
 /// What the store knows of a client.
@@ -47,7 +47,7 @@ impl Default for State {
         for (key, value) in Transactions::default().rows() {
             store.versions.given(&key, value.as_str().into());
         }
-        State { store, sessions: Vec::new(), given: false, diary: Diary::default() }
+        State { store, sessions: Vec::new(), given: false, journal: Journal::default() }
     }
 }
 
@@ -58,14 +58,14 @@ impl State {
         let mut left = self.clone();
         for transaction in &self.store.running {
             left.store.versions.abort(transaction.id);
-            left.diary.ended(transaction.id, Status::Aborted);
+            left.journal.ended(transaction.id, Status::Aborted);
         }
         left.store.running.clear();
         left.store.locks = Default::default();
         left.store.conflicts = Default::default();
         for session in &mut left.sessions {
             session.failed |= session.transaction.take().is_some();
-            session.answer.get_or_insert_with(|| Told::Failed(CRASHED).into());
+            session.answer.get_or_insert_with(|| Response::Failed(CRASHED).into());
         }
         left
     }

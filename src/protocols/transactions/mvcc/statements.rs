@@ -9,8 +9,8 @@ use std::rc::Rc;
 use super::level::Level;
 use super::locks::{Mode, Need};
 use super::store::{CONCURRENT_UPDATE, Incident, Stop, Store, Work};
-use super::versions::{Sight, TransactionId, Version, value};
-use crate::service::{Access, DUPLICATE_KEY, Found, Rows, Told, TransactionsOp, sum};
+use super::versions::{TransactionId, Version, Visibility, value};
+use crate::service::{Access, DUPLICATE_KEY, Found, Response, Rows, TransactionsOp, sum};
 
 /// A row that a statement is about to change, as it is now.
 struct Target {
@@ -33,17 +33,17 @@ impl Store {
         &mut self,
         work: &mut Work<'_>,
         op: &TransactionsOp,
-    ) -> Result<Told, Stop> {
+    ) -> Result<Response, Stop> {
         match op {
-            TransactionsOp::Begin | TransactionsOp::Abort => Ok(Told::Ok),
-            TransactionsOp::Commit => self.may_commit(work).map(|()| Told::Ok),
+            TransactionsOp::Begin | TransactionsOp::Abort => Ok(Response::Ok),
+            TransactionsOp::Commit => self.may_commit(work).map(|()| Response::Ok),
             TransactionsOp::Read(rows) => self.read(work, rows),
             TransactionsOp::Lock(rows) => {
                 let targets = self.claim(work, rows)?;
                 self.conflicts.read(work.me, rows, self.versions.rows());
                 work.accesses.extend(targets.iter().map(Target::read));
                 let found = targets.into_iter().map(|target| (target.key, target.value));
-                Ok(Told::read(rows, found.collect()))
+                Ok(Response::read(rows, found.collect()))
             }
             TransactionsOp::Write(rows, value) => {
                 self.change(work, rows, false, |_| Ok(Some(value.clone())))
@@ -57,22 +57,22 @@ impl Store {
     }
 
     /// Returns which versions the statement sees. The first statement may take the snapshot.
-    fn sight(&mut self, work: &Work<'_>, writes: bool) -> Sight {
+    fn visibility(&mut self, work: &Work<'_>, writes: bool) -> Visibility {
         let level = work.rules.level;
         let now = self.versions.commits;
         let me = work.me;
         if !level.keeps_snapshot() {
             return match level {
-                Level::ReadUncommitted => Sight::Newest,
-                Level::ReadCommitted => Sight::Snapshot(work.began, me),
-                _ => Sight::Snapshot(now, me),
+                Level::ReadUncommitted => Visibility::Newest,
+                Level::ReadCommitted => Visibility::Snapshot(work.began, me),
+                _ => Visibility::Snapshot(now, me),
             };
         }
         let Some(transaction) = self.running.iter_mut().find(|running| running.id == me) else {
-            return Sight::Snapshot(now, me);
+            return Visibility::Snapshot(now, me);
         };
         if let Some(snapshot) = transaction.snapshot {
-            return Sight::Snapshot(snapshot, me);
+            return Visibility::Snapshot(snapshot, me);
         }
         if writes || !work.rules.flaws.snapshot_at_first_write {
             transaction.snapshot = Some(work.began);
@@ -80,40 +80,43 @@ impl Store {
                 self.conflicts.begin(me, work.began);
             }
         }
-        Sight::Snapshot(work.began, me)
+        Visibility::Snapshot(work.began, me)
     }
 
-    fn read(&mut self, work: &mut Work<'_>, rows: &Rows) -> Result<Told, Stop> {
-        let mut sight = self.sight(work, false);
+    fn read(&mut self, work: &mut Work<'_>, rows: &Rows) -> Result<Response, Stop> {
+        let mut visibility = self.visibility(work, false);
         if work.rules.level.locks_reads() {
             let locked = self.lock_found(work, rows, Mode::Shared);
             if work.rules.flaws.write_locks_released {
-                sight = Sight::Newest;
+                visibility = Visibility::Newest;
             } else {
                 locked?;
             }
         }
         self.conflicts.read(work.me, rows, self.versions.rows());
-        if let (Sight::Snapshot(snapshot, _), true) = (sight, work.rules.flaws.own_writes_unseen) {
-            sight = Sight::Snapshot(snapshot, 0);
+        if let (Visibility::Snapshot(snapshot, _), true) =
+            (visibility, work.rules.flaws.own_writes_unseen)
+        {
+            visibility = Visibility::Snapshot(snapshot, 0);
         }
-        self.tell(work, rows, sight);
+        self.report_reads(work, rows, visibility);
         let selected = self.versions.rows().iter().filter_map(|row| {
-            let value = value(row.seen(sight))?;
+            let value = value(row.seen(visibility))?;
             rows.select(&row.key, Some(value)).then(|| (row.key.clone(), value.clone()))
         });
-        Ok(Told::read(rows, selected.collect()))
+        Ok(Response::read(rows, selected.collect()))
     }
 
     /// Tells the checker what a statement has read.
-    fn tell(&self, work: &mut Work<'_>, rows: &Rows, sight: Sight) {
+    fn report_reads(&self, work: &mut Work<'_>, rows: &Rows, visibility: Visibility) {
         work.accesses.push(match rows {
             Rows::Key(key) => {
-                Access::Read { key: key.clone(), found: self.versions.found(key, sight) }
+                Access::Read { key: key.clone(), found: self.versions.found(key, visibility) }
             }
-            Rows::Where(predicate) => {
-                Access::Scan { predicate: predicate.clone(), rows: self.versions.found_all(sight) }
-            }
+            Rows::Where(predicate) => Access::Scan {
+                predicate: predicate.clone(),
+                rows: self.versions.found_all(visibility),
+            },
         });
     }
 
@@ -152,17 +155,18 @@ impl Store {
     /// Returns the rows that a statement will change, locked if writers wait for each other.
     fn claim(&mut self, work: &mut Work<'_>, rows: &Rows) -> Result<Vec<Target>, Stop> {
         let rules = work.rules;
-        let sight = self.sight(work, true);
-        let snapshots = matches!(sight, Sight::Snapshot(..)) && !rules.level.locks_reads();
+        let visibility = self.visibility(work, true);
+        let snapshots =
+            matches!(visibility, Visibility::Snapshot(..)) && !rules.level.locks_reads();
         if !snapshots {
             self.lock_found(work, rows, Mode::Exclusive)?;
-            let now = Sight::Snapshot(self.versions.commits, work.me);
-            self.look(work, rows, now);
+            let now = Visibility::Snapshot(self.versions.commits, work.me);
+            self.record_reads(work, rows, now);
             return Ok(self.selected(rows, now));
         }
-        self.look(work, rows, sight);
+        self.record_reads(work, rows, visibility);
         let mut targets = Vec::new();
-        for seen in self.selected(rows, sight) {
+        for seen in self.selected(rows, visibility) {
             if rules.level.keeps_snapshot() {
                 self.check_unchanged(work, &seen.key)?;
                 if rules.locks_writes() {
@@ -172,7 +176,7 @@ impl Store {
                 continue;
             }
             self.acquire(work.me, Need::Row(seen.key.clone(), Mode::Exclusive))?;
-            let now = Sight::Snapshot(self.versions.commits, work.me);
+            let now = Visibility::Snapshot(self.versions.commits, work.me);
             let row = self.versions.row(&seen.key);
             let current = row.and_then(|row| row.seen(now)).cloned();
             if current.as_ref().map(|version| version.number) == Some(seen.number) {
@@ -198,20 +202,20 @@ impl Store {
 
     /// Records what a write depends on: which rows a predicate selects, or that a row is missing. A
     /// write to an existing row does not depend on its old value.
-    fn look(&mut self, work: &mut Work<'_>, rows: &Rows, sight: Sight) {
+    fn record_reads(&mut self, work: &mut Work<'_>, rows: &Rows, visibility: Visibility) {
         let there = match rows {
-            Rows::Key(key) => value(self.versions.row(key).and_then(|row| row.seen(sight))),
+            Rows::Key(key) => value(self.versions.row(key).and_then(|row| row.seen(visibility))),
             Rows::Where(_) => None,
         };
         if there.is_none() {
             self.conflicts.read(work.me, rows, self.versions.rows());
-            self.tell(work, rows, sight);
+            self.report_reads(work, rows, visibility);
         }
     }
 
-    fn selected(&self, rows: &Rows, sight: Sight) -> Vec<Target> {
+    fn selected(&self, rows: &Rows, visibility: Visibility) -> Vec<Target> {
         let all = self.versions.rows().iter();
-        let all = all.filter_map(|row| target(&row.key, row.seen(sight)));
+        let all = all.filter_map(|row| target(&row.key, row.seen(visibility)));
         all.filter(|target| rows.select(&target.key, Some(&target.value))).collect()
     }
 
@@ -234,7 +238,7 @@ impl Store {
         rows: &Rows,
         reads: bool,
         new: impl Fn(&str) -> Result<Option<Rc<str>>, &'static str>,
-    ) -> Result<Told, Stop> {
+    ) -> Result<Response, Stop> {
         let mut changes = Vec::new();
         for target in self.claim(work, rows)? {
             let new = new(&target.value).map_err(Stop::Fail)?;
@@ -248,7 +252,7 @@ impl Store {
             }
             self.write(work, &target.key, Some(target.value), new);
         }
-        Ok(Told::Count(count))
+        Ok(Response::Count(count))
     }
 
     /// Checks that no other transaction has a predicate lock on the old or the new value.
@@ -277,8 +281,13 @@ impl Store {
         work.accesses.push(Access::Write { key: key.clone(), value: new, version });
     }
 
-    fn insert(&mut self, work: &mut Work<'_>, key: &Rc<str>, new: &Rc<str>) -> Result<Told, Stop> {
-        let mut sight = self.sight(work, true);
+    fn insert(
+        &mut self,
+        work: &mut Work<'_>,
+        key: &Rc<str>,
+        new: &Rc<str>,
+    ) -> Result<Response, Stop> {
+        let mut visibility = self.visibility(work, true);
         // As with a unique index, an insert ignores locks and waits only for a writer of the row.
         let last = self.versions.row(key).and_then(|row| row.versions.last());
         let settled = last.filter(|version| version.commit.is_some());
@@ -288,10 +297,10 @@ impl Store {
         }
         if work.rules.locks_writes() {
             self.acquire(work.me, Need::Row(key.clone(), Mode::Exclusive))?;
-            sight = Sight::Snapshot(self.versions.commits, work.me);
+            visibility = Visibility::Snapshot(self.versions.commits, work.me);
         }
         let row = self.versions.row(key);
-        if value(row.and_then(|row| row.seen(sight))).is_some() {
+        if value(row.and_then(|row| row.seen(visibility))).is_some() {
             return Err(Stop::Fail(DUPLICATE_KEY));
         }
         if work.rules.level.keeps_snapshot() {
@@ -299,7 +308,7 @@ impl Store {
         }
         self.may_change(work, key, [None, Some(new.clone())])?;
         self.write(work, key, None, Some(new.clone()));
-        Ok(Told::Count(1))
+        Ok(Response::Count(1))
     }
 
     /// First committer wins: fails if a row that it wrote has changed since the snapshot.

@@ -6,7 +6,7 @@ use super::conflicts::{Conflicts, Structure};
 use super::level::{Level, Rules, Victim};
 use super::locks::{Locks, Need};
 use super::versions::{Commit, TransactionId, Versions};
-use crate::service::{Access, Told, TransactionsOp, TransactionsOut};
+use crate::service::{Access, Response, TransactionsOp, TransactionsOut};
 
 /// Why a transaction fails that would overwrite a change it does not see.
 pub const CONCURRENT_UPDATE: &str = "concurrent update";
@@ -122,7 +122,7 @@ impl Store {
         let now = self.versions.commits;
         if let Some(transaction) = self.running.iter_mut().find(|running| running.id == id) {
             transaction.statement = Some((op, now));
-            self.go_on(rules, id, report);
+            self.try_execute(rules, id, report);
         }
         self.settle(rules, report);
     }
@@ -162,12 +162,12 @@ impl Store {
     fn settle(&mut self, rules: &Rules, report: &mut Report) {
         while let Some(id) = self.locks.next() {
             report.incidents.push(Incident::GoesOn(id));
-            self.go_on(rules, id, report);
+            self.try_execute(rules, id, report);
         }
     }
 
     /// Tries to execute the statement of a transaction.
-    fn go_on(&mut self, rules: &Rules, id: TransactionId, report: &mut Report) {
+    fn try_execute(&mut self, rules: &Rules, id: TransactionId, report: &mut Report) {
         let Some(transaction) = self.running.iter().find(|running| running.id == id) else {
             return self.locks.leave(id);
         };
@@ -177,16 +177,16 @@ impl Store {
         let (accesses, incidents) = (Vec::new(), &mut report.incidents);
         let mut work = Work { rules, me: id, began, accesses, incidents };
         let done =
-            self.perform(&mut work, &op).and_then(|told| match self.conflicts.dangerous(id) {
+            self.perform(&mut work, &op).and_then(|response| match self.conflicts.dangerous(id) {
                 Some(structure) if op != TransactionsOp::Abort => {
                     work.incidents.push(Incident::Dangerous(id, structure));
                     Err(Stop::Fail(DEPENDENCIES))
                 }
-                _ => Ok(told),
+                _ => Ok(response),
             });
         let accesses: Rc<[Access]> = work.accesses.into();
         match done {
-            Ok(told) => {
+            Ok(response) => {
                 self.locks.leave(id);
                 if let Some(transaction) = self.running.iter_mut().find(|other| other.id == id) {
                     transaction.statement = None;
@@ -197,7 +197,7 @@ impl Store {
                     _ if rules.flaws.read_locks_released => self.locks.release_reads(id),
                     _ => {}
                 }
-                report.answer(id, TransactionsOut { told, accesses });
+                report.answer(id, TransactionsOut { response, accesses });
             }
             Err(Stop::Fail(why)) => self.fail(id, why, report),
             Err(Stop::Wait(need)) => {
@@ -225,7 +225,7 @@ impl Store {
 
     fn fail(&mut self, id: TransactionId, why: &'static str, report: &mut Report) {
         self.roll_back(id);
-        report.answer(id, Told::Failed(why).into());
+        report.answer(id, Response::Failed(why).into());
     }
 
     fn commit(&mut self, id: TransactionId) {

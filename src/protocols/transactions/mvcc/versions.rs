@@ -51,7 +51,7 @@ pub struct Versions {
 
 /// Which versions a transaction sees.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sight {
+pub enum Visibility {
     /// The newest, committed or not.
     Newest,
     /// The latest that was committed by then, or the transaction's own.
@@ -70,8 +70,8 @@ impl Version {
 
 impl Row {
     /// The version that a transaction sees.
-    pub fn seen(&self, sight: Sight) -> Option<&Version> {
-        let Sight::Snapshot(snapshot, me) = sight else { return self.versions.last() };
+    pub fn seen(&self, visibility: Visibility) -> Option<&Version> {
+        let Visibility::Snapshot(snapshot, me) = visibility else { return self.versions.last() };
         let seen = |version: &&Version| {
             version.writer == me || version.commit.is_some_and(|commit| commit <= snapshot)
         };
@@ -101,19 +101,19 @@ impl Versions {
     }
 
     /// Describes to the checker what a read of the key finds.
-    pub fn found(&self, key: &str, sight: Sight) -> Found {
-        match self.row(key).and_then(|row| row.seen(sight)) {
+    pub fn found(&self, key: &str, visibility: Visibility) -> Found {
+        match self.row(key).and_then(|row| row.seen(visibility)) {
             Some(version) => version.found(),
             None => self.deleted.get(key).map_or(Found::Given(None), |it| Found::Version(*it)),
         }
     }
 
     /// The same for every key that exists or has existed.
-    pub fn found_all(&self, sight: Sight) -> Vec<(Rc<str>, Found)> {
+    pub fn found_all(&self, visibility: Visibility) -> Vec<(Rc<str>, Found)> {
         let there = self.rows.iter().map(|row| &row.key);
         let gone = self.deleted.entries().iter().map(|(key, _)| key);
         let gone = gone.filter(|key| self.row(key).is_none());
-        there.chain(gone).map(|key| (key.clone(), self.found(key, sight))).collect()
+        there.chain(gone).map(|key| (key.clone(), self.found(key, visibility))).collect()
     }
 
     /// Adds a row that exists from the start.
@@ -197,9 +197,10 @@ impl Versions {
 mod tests {
     use super::*;
 
-    fn values(versions: &Versions, sight: Sight) -> String {
+    fn values(versions: &Versions, visibility: Visibility) -> String {
         let rows = versions.rows().iter();
-        let shown = rows.filter_map(|row| Some(format!("{}={}", row.key, value(row.seen(sight))?)));
+        let shown =
+            rows.filter_map(|row| Some(format!("{}={}", row.key, value(row.seen(visibility))?)));
         shown.collect::<Vec<_>>().join(" ")
     }
 
@@ -212,13 +213,13 @@ mod tests {
         versions.write(1, &"y".into(), Some("1".into()));
         versions.write(2, &x, Some("2".into()));
         assert_eq!(versions.commit(2), 1);
-        assert_eq!(values(&versions, Sight::Snapshot(0, 9)), "x=0");
-        assert_eq!(values(&versions, Sight::Snapshot(1, 9)), "x=2");
-        assert_eq!(values(&versions, Sight::Snapshot(0, 1)), "x=0 y=1");
-        assert_eq!(values(&versions, Sight::Newest), "x=2 y=1");
+        assert_eq!(values(&versions, Visibility::Snapshot(0, 9)), "x=0");
+        assert_eq!(values(&versions, Visibility::Snapshot(1, 9)), "x=2");
+        assert_eq!(values(&versions, Visibility::Snapshot(0, 1)), "x=0 y=1");
+        assert_eq!(values(&versions, Visibility::Newest), "x=2 y=1");
         assert_eq!(versions.commit(1), 2);
-        assert_eq!(values(&versions, Sight::Snapshot(1, 9)), "x=2");
-        assert_eq!(values(&versions, Sight::Snapshot(2, 9)), "x=2 y=1");
+        assert_eq!(values(&versions, Visibility::Snapshot(1, 9)), "x=2");
+        assert_eq!(values(&versions, Visibility::Snapshot(2, 9)), "x=2 y=1");
     }
 
     #[test]
@@ -233,7 +234,7 @@ mod tests {
         versions.write(4, &x, None);
         versions.commit(4);
         assert_eq!(versions.vacuum(2), 2, "0 and 1 go, 2 stays although it is old");
-        assert_eq!(values(&versions, Sight::Snapshot(2, 9)), "x=2");
+        assert_eq!(values(&versions, Visibility::Snapshot(2, 9)), "x=2");
         assert_eq!(versions.vacuum(4), 3, "a deletion that everybody sees goes as well");
         assert!(versions.rows().is_empty());
     }
@@ -248,6 +249,6 @@ mod tests {
         versions.abort(2);
         versions.commit(1);
         assert_eq!(versions.row("x").expect("a row").versions.len(), 1);
-        assert_eq!(values(&versions, Sight::Snapshot(1, 9)), "x=2");
+        assert_eq!(values(&versions, Visibility::Snapshot(1, 9)), "x=2");
     }
 }

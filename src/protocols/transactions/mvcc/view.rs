@@ -1,7 +1,7 @@
 //! The panels of the store: the transcript, versions and snapshots, the lock table, the wait-for
 //! graph and the dependency graph.
 
-use super::diary::{Diary, Entry, Line};
+use super::journal::{Entry, Journal, Line};
 use super::level::Rules;
 use super::locks::{Mode, Need};
 use super::state::State;
@@ -9,7 +9,7 @@ use super::store::{CONCURRENT_UPDATE, DEPENDENCIES};
 use super::versions::{Commit, Row, TransactionId, Version, value};
 use crate::check::Limits;
 use crate::check::isolation::{self, Anomaly, Dependency, Edge, Status};
-use crate::service::{Access, Service, Told, Transactions};
+use crate::service::{Access, Response, Service, Transactions};
 use crate::view::{
     Field, GraphEdge, Head, MILLISECOND, MatrixRow, NodeId, NodeNames, NodeView, Panel, PanelMark,
     Pointer, Span, Spot, Tone, Value,
@@ -112,16 +112,16 @@ fn transcript(state: &State, names: NodeNames) -> Panel {
     // The dependency graph names transactions. If a client has only one, its column's head names
     // it; otherwise the first statement of each transaction does.
     let of = |client: NodeId| {
-        let lines = state.diary.lines.iter().filter(move |line| line.client == client);
+        let lines = state.journal.lines.iter().filter(move |line| line.client == client);
         let mut ids: Vec<TransactionId> = lines.filter_map(|line| line.transaction).collect();
         ids.dedup();
         ids
     };
     let row = |(place, line): (usize, &Line)| {
-        let mut before = state.diary.lines[..place].iter();
+        let mut before = state.journal.lines[..place].iter();
         let begins = before.all(|other| other.transaction != line.transaction);
         let spot = |client: NodeId| {
-            let spot = (client == line.client).then(|| said(line))?;
+            let spot = (client == line.client).then(|| line_spot(line))?;
             Some(match line.transaction {
                 Some(id) if begins && of(client).len() > 1 => spot.tag(format!("T{id}")),
                 _ => spot,
@@ -140,20 +140,21 @@ fn transcript(state: &State, names: NodeNames) -> Panel {
     Panel::Matrix {
         title: "transcript",
         columns: names.clients().map(head).collect(),
-        rows: state.diary.lines.iter().enumerate().map(row).collect(),
+        rows: state.journal.lines.iter().enumerate().map(row).collect(),
         durable: false,
     }
 }
 
-fn said(line: &Line) -> Spot {
-    let answer = line.answer.as_ref().map(|told| Transactions::print_out(&told.clone().into()));
+fn line_spot(line: &Line) -> Spot {
+    let answer =
+        line.answer.as_ref().map(|response| Transactions::print_out(&response.clone().into()));
     let asked = line.asked.as_deref();
     let (label, tone) = match (asked, answer) {
         (Some(asked), None) if line.waits => (format!("{asked}: waits"), Tone::Trying),
         (Some(asked), None) => (asked.to_string(), Tone::Neutral),
         (asked, Some(answer)) => {
             let tone = match (&line.answer, asked) {
-                (Some(Told::Failed(_)), _) => Tone::Violated,
+                (Some(Response::Failed(_)), _) => Tone::Violated,
                 (_, Some("commit")) => Tone::Settled,
                 _ => Tone::Neutral,
             };
@@ -386,47 +387,47 @@ fn transaction(id: TransactionId, owner: Option<NodeId>, names: NodeNames) -> Sp
 /// committed transactions is an anomaly, whether the level forbids it or not. A transaction that
 /// the store refused is in the graph if it would have closed a cycle.
 fn dependencies(state: &State, names: NodeNames) -> Panel {
-    if let Some((diary, refused)) = with_refused(&state.diary) {
-        let (panel, explained) = graph(&diary, Some(refused), names);
+    if let Some((journal, refused)) = with_refused(&state.journal) {
+        let (panel, explained) = graph(&journal, Some(refused), names);
         if explained {
             return panel;
         }
     }
-    graph(&state.diary, None, names).0
+    graph(&state.journal, None, names).0
 }
 
-/// Returns the diary as if the latest transaction that failed because of a conflict had committed,
+/// Returns the journal as if the latest transaction that failed because of a conflict had committed,
 /// and the number of that transaction.
-fn with_refused(diary: &Diary) -> Option<(Diary, TransactionId)> {
-    let first = diary.ended.len().saturating_sub(DEPENDENCIES_MAX);
+fn with_refused(journal: &Journal) -> Option<(Journal, TransactionId)> {
+    let first = journal.ended.len().saturating_sub(DEPENDENCIES_MAX);
     let refused = |entry: &Entry| {
         let why = |line: &Line| match line.answer {
-            Some(Told::Failed(why)) => why == CONCURRENT_UPDATE || why == DEPENDENCIES,
+            Some(Response::Failed(why)) => why == CONCURRENT_UPDATE || why == DEPENDENCIES,
             _ => false,
         };
-        let mut lines = diary.lines.iter().filter(|line| line.transaction == Some(entry.id));
+        let mut lines = journal.lines.iter().filter(|line| line.transaction == Some(entry.id));
         entry.transaction.status == Status::Aborted && lines.any(why)
     };
-    let place = first + diary.ended[first..].iter().rposition(|entry| refused(entry))?;
-    let mut diary = diary.clone();
-    let mut entry = (*diary.ended[place]).clone();
+    let place = first + journal.ended[first..].iter().rposition(|entry| refused(entry))?;
+    let mut journal = journal.clone();
+    let mut entry = (*journal.ended[place]).clone();
     let (id, transaction) = (entry.id, &mut entry.transaction);
     transaction.status = Status::Committed;
     // The write that the store refused.
-    let lines = diary.lines.iter().rev().filter(|line| line.transaction == Some(id));
+    let lines = journal.lines.iter().rev().filter(|line| line.transaction == Some(id));
     let asked = lines.filter_map(|line| line.asked.as_deref()).next().unwrap_or_default();
     if let ["write", key, value] = asked.split(' ').collect::<Vec<_>>()[..] {
         let (key, value) = (key.into(), Some(value.into()));
         transaction.accesses.push(Access::Write { key, value, version: Some(REFUSED) });
         transaction.calls.resize(transaction.accesses.len(), 0);
     }
-    diary.ended[place] = entry.into();
-    Some((diary, id))
+    journal.ended[place] = entry.into();
+    Some((journal, id))
 }
 
-/// Returns the graph of a diary, and whether the refused transaction is in a cycle.
-fn graph(diary: &Diary, refused: Option<TransactionId>, names: NodeNames) -> (Panel, bool) {
-    let (history, entries) = diary.history(DEPENDENCIES_MAX, true);
+/// Returns the graph of a journal, and whether the refused transaction is in a cycle.
+fn graph(journal: &Journal, refused: Option<TransactionId>, names: NodeNames) -> (Panel, bool) {
+    let (history, entries) = journal.history(DEPENDENCIES_MAX, true);
     let status = |at: usize| entries[at].transaction.status;
     let places: Vec<usize> =
         (0..entries.len()).filter(|at| status(*at) != Status::Aborted).collect();

@@ -1,7 +1,7 @@
 //! The properties: every saga ends as a whole, and money and books are conserved.
 
 use super::Saga;
-use super::state::{Fate, MEMORY, Task};
+use super::state::{MEMORY, StepOutcome, Task};
 use crate::service::Account;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
@@ -27,7 +27,8 @@ pub fn observe(servers: &Servers<'_, Saga>, node: NodeId, verdicts: &mut Verdict
     }
     let steps = || servers.states.iter().flat_map(|state| &state.steps);
     let done = |task: &Task| {
-        let done = steps().filter(|step| step.fate == Fate::Done && step.task.id == task.id);
+        let done =
+            steps().filter(|step| step.outcome == StepOutcome::Done && step.task.id == task.id);
         done.count()
     };
     // A server that has forgotten a step says nothing about its saga.

@@ -34,7 +34,7 @@ impl Task {
 
 /// The outcome of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum StepOutcome {
     Done,
     /// Refused, because this account does not hold enough.
     Refused(Account),
@@ -43,7 +43,7 @@ pub enum Fate {
 }
 
 /// Only the picture needs to know why a step was refused.
-impl Hash for Fate {
+impl Hash for StepOutcome {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         std::mem::discriminant(self).hash(hasher);
     }
@@ -54,7 +54,7 @@ impl Hash for Fate {
 pub struct Step {
     pub task: Rc<Task>,
     pub step: u32,
-    pub fate: Fate,
+    pub outcome: StepOutcome,
 }
 
 /// A message that has not been answered.
@@ -132,11 +132,11 @@ impl State {
     }
 
     /// Remembers a step. The oldest one is forgotten.
-    pub fn remember(&mut self, task: Rc<Task>, step: u32, fate: Fate) {
+    pub fn remember(&mut self, task: Rc<Task>, step: u32, outcome: StepOutcome) {
         if self.steps.len() == MEMORY {
             self.steps.remove(0);
         }
-        self.steps.push(Step { task, step, fate });
+        self.steps.push(Step { task, step, outcome });
     }
 
     /// Adds a saga to the log, and forgets the oldest one that has ended.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::state::{Fate, State, Task};
+use super::state::{State, StepOutcome, Task};
 use super::{Msg, ORCHESTRATOR, Saga};
 use crate::sim::protocol::Cx;
 use crate::view::NodeId;
@@ -18,27 +18,29 @@ impl Saga {
         cx: &mut Cx<'_, Self>,
     ) {
         let known = state.steps.iter().find(|it| it.task.id == task.id && it.step == step);
-        let known = known.map(|known| known.fate);
-        let fate = known.unwrap_or_else(|| {
+        let known = known.map(|known| known.outcome);
+        let outcome = known.unwrap_or_else(|| {
             let changes = task.changes(state.me, self.servers);
             let short = changes.iter().find(|(own, change)| state.balance(*own) + change < 0);
-            let fate = short.map_or(Fate::Done, |(own, _)| Fate::Refused(*own));
-            if fate == Fate::Done {
+            let outcome = short.map_or(StepOutcome::Done, |(own, _)| StepOutcome::Refused(*own));
+            if outcome == StepOutcome::Done {
                 state.apply(&changes, 1);
             }
-            state.remember(task.clone(), step, fate);
-            fate
+            state.remember(task.clone(), step, outcome);
+            outcome
         });
-        match (known, fate) {
+        match (known, outcome) {
             (Some(_), _) => cx.note("repeated", || [task.id.into()]),
-            (None, Fate::Done) => cx.note("step_done", || [task.id.into(), (step + 1).into()]),
+            (None, StepOutcome::Done) => {
+                cx.note("step_done", || [task.id.into(), (step + 1).into()])
+            }
             (None, _) => cx.note("step_refused", || [task.id.into(), (step + 1).into()]),
         }
-        self.reply(from, &Msg::Do(task.clone(), step), fate == Fate::Done, cx);
+        self.reply(from, &Msg::Do(task.clone(), step), outcome == StepOutcome::Done, cx);
         if self.choreographed && known.is_none() {
-            match fate {
-                Fate::Done => self.go_on(state, task, step + 1, cx),
-                _ => self.go_back(state, task, step, cx),
+            match outcome {
+                StepOutcome::Done => self.hand_over(state, task, step + 1, cx),
+                _ => self.compensate_previous(state, task, step, cx),
             }
         }
     }
@@ -54,14 +56,15 @@ impl Saga {
     ) {
         let changes = task.changes(state.me, self.servers);
         let known = state.steps.iter_mut().find(|it| it.task.id == task.id && it.step == step);
-        let first = known.as_ref().is_none_or(|known| known.fate != Fate::Undone);
+        let first = known.as_ref().is_none_or(|known| known.outcome != StepOutcome::Undone);
         let undo = match known {
             Some(known) => {
-                let before = std::mem::replace(&mut known.fate, Fate::Undone);
-                before == Fate::Done || before == Fate::Undone && self.compensation_repeated
+                let before = std::mem::replace(&mut known.outcome, StepOutcome::Undone);
+                before == StepOutcome::Done
+                    || before == StepOutcome::Undone && self.compensation_repeated
             }
             None => {
-                state.remember(task.clone(), step, Fate::Undone);
+                state.remember(task.clone(), step, StepOutcome::Undone);
                 self.unknown_step_undone
             }
         };
@@ -73,7 +76,7 @@ impl Saga {
         }
         self.reply(from, &Msg::Undo(task.clone(), step), true, cx);
         if self.choreographed && first {
-            self.go_back(state, task, step, cx);
+            self.compensate_previous(state, task, step, cx);
         }
     }
 
@@ -84,7 +87,7 @@ impl Saga {
     }
 
     /// Choreography: hands the saga to the next service.
-    fn go_on(&self, state: &mut State, task: Rc<Task>, next: u32, cx: &mut Cx<'_, Self>) {
+    fn hand_over(&self, state: &mut State, task: Rc<Task>, next: u32, cx: &mut Cx<'_, Self>) {
         match task.steps.get(next as usize) {
             Some(&to) => self.order(state, to, Msg::Do(task, next), cx),
             None => self.order(state, ORCHESTRATOR, Msg::Finished(task, true), cx),
@@ -92,7 +95,13 @@ impl Saga {
     }
 
     /// Choreography: tells the service before this one to undo its step.
-    fn go_back(&self, state: &mut State, task: Rc<Task>, step: u32, cx: &mut Cx<'_, Self>) {
+    fn compensate_previous(
+        &self,
+        state: &mut State,
+        task: Rc<Task>,
+        step: u32,
+        cx: &mut Cx<'_, Self>,
+    ) {
         match step.checked_sub(1) {
             Some(before) => {
                 let to = task.steps[before as usize];

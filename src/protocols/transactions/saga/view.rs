@@ -1,6 +1,6 @@
 //! The panels: the steps of each saga, and the accounts.
 
-use super::state::{Fate, Id, MEMORY, State, Step, Task};
+use super::state::{Id, MEMORY, State, Step, StepOutcome, Task};
 use super::{Msg, ORCHESTRATOR, Ordered, Saga};
 use crate::protocols::blocks::accounts::{Total, is_shown};
 use crate::service::{Account, Bank, Service};
@@ -101,23 +101,25 @@ fn spot(servers: &Servers<'_, Saga>, task: &Task, step: u32, goes_on: bool) -> O
     let state = &servers.states[server.index()];
     let known = state.steps.iter().position(|it| it.task.id == task.id && it.step == step);
     let changes = task.changes(server, servers.names.servers);
-    let fate = known.map(|place| state.steps[place].fate);
-    let words = |fate| {
+    let outcome = known.map(|place| state.steps[place].outcome);
+    let words = |outcome| {
         // The other changes of a refused step were possible.
-        let told = |own: Account| !matches!(fate, Fate::Refused(short) if short != own);
+        let told = |own: Account| !matches!(outcome, StepOutcome::Refused(short) if short != own);
         let words = changes.iter().filter(|(own, _)| told(*own));
-        let words = words.map(|(own, change)| in_words(*own, *change, fate));
+        let words = words.map(|(own, change)| in_words(*own, *change, outcome));
         words.collect::<Vec<_>>().join(", ")
     };
-    let (label, tone) = match fate {
+    let (label, tone) = match outcome {
         None if goes_on => ("not yet".to_string(), Tone::Neutral),
         None => ("not done".to_string(), Tone::Neutral),
-        Some(Fate::Done) => (words(Fate::Done), Tone::Settled),
-        Some(refused @ Fate::Refused(_)) => (words(refused), Tone::Suspect),
-        Some(Fate::Undone) => match known.and_then(|place| undone_wrongly(state, place, servers)) {
-            Some(wrong) => (wrong, Tone::Violated),
-            None => (words(Fate::Undone), Tone::Neutral),
-        },
+        Some(StepOutcome::Done) => (words(StepOutcome::Done), Tone::Settled),
+        Some(refused @ StepOutcome::Refused(_)) => (words(refused), Tone::Suspect),
+        Some(StepOutcome::Undone) => {
+            match known.and_then(|place| undone_wrongly(state, place, servers)) {
+                Some(wrong) => (wrong, Tone::Violated),
+                None => (words(StepOutcome::Undone), Tone::Neutral),
+            }
+        }
     };
     let changes: Vec<String> =
         changes.iter().map(|(own, change)| format!("{} {change:+}", own.name())).collect();
@@ -132,18 +134,18 @@ fn is_person(account: Account) -> bool {
 }
 
 /// Describes what happened to an account. A step that is undone may never have happened.
-fn in_words(account: Account, change: i64, fate: Fate) -> String {
+fn in_words(account: Account, change: i64, outcome: StepOutcome) -> String {
     let (name, amount) = (account.name(), change.abs());
-    match (is_person(account), change < 0, fate) {
-        (true, true, Fate::Done) => format!("{name} paid {amount}"),
-        (true, true, Fate::Refused(_)) => format!("{name} cannot pay {amount}"),
-        (true, true, Fate::Undone) => "payment undone".to_string(),
-        (true, false, Fate::Done) => format!("{name} got {amount}"),
+    match (is_person(account), change < 0, outcome) {
+        (true, true, StepOutcome::Done) => format!("{name} paid {amount}"),
+        (true, true, StepOutcome::Refused(_)) => format!("{name} cannot pay {amount}"),
+        (true, true, StepOutcome::Undone) => "payment undone".to_string(),
+        (true, false, StepOutcome::Done) => format!("{name} got {amount}"),
         (true, false, _) => format!("{name} got nothing"),
-        (false, true, Fate::Done) => "book taken".to_string(),
-        (false, true, Fate::Refused(_)) => "no book left".to_string(),
-        (false, true, Fate::Undone) => "book back in stock".to_string(),
-        (false, false, Fate::Done) => "book shipped".to_string(),
+        (false, true, StepOutcome::Done) => "book taken".to_string(),
+        (false, true, StepOutcome::Refused(_)) => "no book left".to_string(),
+        (false, true, StepOutcome::Undone) => "book back in stock".to_string(),
+        (false, false, StepOutcome::Done) => "book shipped".to_string(),
         (false, false, _) => "no book shipped".to_string(),
     }
 }
@@ -154,7 +156,8 @@ fn undone_wrongly(state: &State, place: usize, servers: &Servers<'_, Saga>) -> O
     let count = servers.names.servers;
     let changes = |step: &Step| step.task.changes(state.me, count);
     changes(&state.steps[place]).into_iter().find_map(|(account, _)| {
-        let mut later = state.steps[place + 1..].iter().filter(|step| step.fate == Fate::Undone);
+        let mut later =
+            state.steps[place + 1..].iter().filter(|step| step.outcome == StepOutcome::Undone);
         let again = later.any(|step| changes(step).iter().any(|(own, _)| *own == account));
         let surplus = surplus(state, account, count);
         (surplus != 0 && !again).then(|| too_much(account, surplus))
@@ -166,7 +169,7 @@ fn surplus(state: &State, account: Account, servers: u32) -> i64 {
     if state.steps.len() == MEMORY {
         return 0;
     }
-    let done = state.steps.iter().filter(|step| step.fate == Fate::Done);
+    let done = state.steps.iter().filter(|step| step.outcome == StepOutcome::Done);
     let changes = done.flat_map(|step| step.task.changes(state.me, servers));
     let explained = changes.filter(|(own, _)| *own == account).map(|(_, change)| change);
     state.balance(account) - account.opening() - explained.sum::<i64>()

@@ -124,14 +124,14 @@ impl Disk {
 
     /// Applies what remains after a crash of records that were being written. Disks write in any
     /// order, so each record may have been written or not.
-    pub fn interrupt(&mut self, records: &[Record], left: Left) {
+    pub fn interrupt(&mut self, records: &[Record], left: Persisted) {
         for (place, record) in records.iter().enumerate() {
             let record = record.clone();
             self.log.push(match left {
-                Left::Nothing => break,
-                Left::Torn if place == 0 => Sector::Torn(record),
-                Left::Torn | Left::Everything => Sector::Whole(record),
-                Left::Some(bits) => match bits >> (place % 16 * 2) & 3 {
+                Persisted::Nothing => break,
+                Persisted::Torn if place == 0 => Sector::Torn(record),
+                Persisted::Torn | Persisted::Everything => Sector::Whole(record),
+                Persisted::Some(bits) => match bits >> (place % 16 * 2) & 3 {
                     0 => Sector::Old,
                     1 => Sector::Torn(record),
                     _ => Sector::Whole(record),
@@ -154,7 +154,7 @@ fn first_half(record: Record) -> Record {
 
 /// What remains after a crash of a write that was in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Left {
+pub enum Persisted {
     Nothing,
     /// Half of the first record, and all others.
     Torn,

@@ -51,7 +51,7 @@ use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
 use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
 
-use disk::{Checkpoint, Left, Loser, Lsn, Record};
+use disk::{Checkpoint, Loser, Lsn, Persisted, Record};
 use state::{Active, Mode, PageWrite, Stage, State, Sync};
 
 const WORK: TimerTag = TimerTag(0);
@@ -69,7 +69,7 @@ pub struct WriteAheadLog {
     checkpoint_us: Time,
     group_commit: bool,
     /// What remains of a write after a crash; `None` for a random part.
-    left: Option<Left>,
+    left: Option<Persisted>,
     acknowledged_early: bool,
     page_before_log: bool,
     no_checksum: bool,
@@ -115,7 +115,7 @@ impl WriteAheadLog {
             }
             let txn = state.next;
             state.next += 1;
-            state.diary.open.push((txn, op.clone()));
+            state.promises.open.push((txn, op.clone()));
             let log = Loser { txn, request, first: 0, next: 0 };
             if !state.active.iter().any(|active| !matches!(active.stage, Stage::Ending(..))) {
                 cx.set_timer(WORK, self.work_us, self.work_us);
@@ -153,7 +153,7 @@ impl WriteAheadLog {
                 }
                 Stage::TakingBack if self.take_back(state, &mut log) => Stage::TakingBack,
                 Stage::TakingBack => {
-                    state.diary.take_back(txn);
+                    state.promises.take_back(txn);
                     let lsn = state.append(Record::End { txn, request: log.request });
                     Stage::Ending(lsn, BankOut::Declined)
                 }
@@ -182,14 +182,14 @@ impl WriteAheadLog {
                     cx.reply(log.request.0, log.request.1, Answer::Done(out));
                     if out == BankOut::Ok {
                         state.commits += 1;
-                        state.diary.acknowledge(log.txn, lsn);
+                        state.promises.acknowledge(log.txn, lsn);
                         cx.note("committed", || [log.txn.into()]);
                     }
                 }
                 _ => place += 1,
             }
         }
-        state.diary.reached(end);
+        state.promises.reached(end);
         self.admit(state, cx);
     }
 
@@ -210,7 +210,7 @@ impl WriteAheadLog {
         let Some(last) = first.filter(|_| state.sync.is_none()) else { return };
         let count = ((last - end) as u32).min(state.tail.len() as u32);
         if count > 0 {
-            let chance = Left::Some(cx.choose(u32::MAX));
+            let chance = Persisted::Some(cx.choose(u32::MAX));
             state.sync = Some(Sync { count, left: self.left.unwrap_or(chance) });
             cx.set_timer(LOG, self.disk_us, self.disk_us);
         }
@@ -244,7 +244,7 @@ impl WriteAheadLog {
             }
             state.to_write.remove(0);
             let arrives = match self.left {
-                Some(left) => left == Left::Everything,
+                Some(left) => left == Persisted::Everything,
                 None => cx.choose(2) == 0,
             };
             state.page_write = Some(PageWrite { account, page: frame.page, arrives });
@@ -356,9 +356,9 @@ impl Protocol for WriteAheadLog {
             checkpoint_us: duration("checkpoint"),
             group_commit: params.flag(info::INFO, "group_commit"),
             left: match params.choice(info::INFO, "interrupted") {
-                "nothing" => Some(Left::Nothing),
-                "torn" => Some(Left::Torn),
-                "everything" => Some(Left::Everything),
+                "nothing" => Some(Persisted::Nothing),
+                "torn" => Some(Persisted::Torn),
+                "everything" => Some(Persisted::Everything),
                 _ => None,
             },
             acknowledged_early: flaw("acknowledged_early"),
@@ -374,9 +374,9 @@ impl Protocol for WriteAheadLog {
     }
 
     fn on_crash(&self, old: &State, me: NodeId) -> State {
-        let mut diary = old.diary.clone();
-        diary.interrupted += u32::from(old.mode != Mode::Running);
-        State { next: old.next, ..State::from_disk(me, old.crash(), diary) }
+        let mut promises = old.promises.clone();
+        promises.interrupted += u32::from(old.mode != Mode::Running);
+        State { next: old.next, ..State::from_disk(me, old.crash(), promises) }
     }
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {

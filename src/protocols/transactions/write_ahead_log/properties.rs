@@ -8,7 +8,7 @@ use crate::view::NodeId;
 /// Checks the properties after an event.
 pub fn observe(state: &State, verdicts: &mut Verdicts) {
     let node = &[NodeId(0)];
-    if let Some(txn) = state.diary.lost {
+    if let Some(txn) = state.promises.lost {
         verdicts.found("durability", node, || {
             format!("T{txn} was acknowledged, and its commit record is not on disk")
         });
@@ -23,7 +23,7 @@ pub fn observe(state: &State, verdicts: &mut Verdicts) {
             });
         }
     }
-    if state.diary.interrupted > 0 && state.mode == Mode::Running {
+    if state.promises.interrupted > 0 && state.mode == Mode::Running {
         verdicts.found("interrupted_recovery", node, || "recovery began again".to_string());
     }
     if state.mode == Mode::Running && state.active.is_empty() {
@@ -31,7 +31,8 @@ pub fn observe(state: &State, verdicts: &mut Verdicts) {
             verdicts.found("committed", node, || format!("{} transfers", state.commits));
         }
         for account in Account::all() {
-            let (is, must) = (state.balance(account), state.diary.settled[usize::from(account.0)]);
+            let (is, must) =
+                (state.balance(account), state.promises.settled[usize::from(account.0)]);
             if is != must {
                 verdicts.found("all_or_nothing", node, || {
                     format!("{} holds {is}, and the transfers leave {must}", account.name())

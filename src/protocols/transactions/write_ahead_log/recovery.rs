@@ -30,7 +30,7 @@ impl WriteAheadLog {
                 _ => None,
             })
             .collect();
-        state.diary.compare(&|txn| committed.contains(&txn));
+        state.promises.compare(&|txn| committed.contains(&txn));
         state.losers = tables.active;
         state.sessions = tables.sessions;
         let redo = tables.dirty.iter().map(|(_, lsn)| *lsn).min().unwrap_or(end + 1);

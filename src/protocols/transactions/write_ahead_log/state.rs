@@ -2,7 +2,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use super::disk::{Disk, Left, Loser, Lsn, Page, Record, Request, Txn};
+use super::disk::{Disk, Loser, Lsn, Page, Persisted, Record, Request, Txn};
 use crate::service::{ACCOUNTS, Account, BankOp, BankOut, OPENING};
 use crate::view::NodeId;
 
@@ -50,7 +50,7 @@ pub struct Active {
 pub struct Sync {
     /// How many of the records in memory it covers.
     pub count: u32,
-    pub left: Left,
+    pub left: Persisted,
 }
 
 /// A write of a page.
@@ -88,13 +88,13 @@ pub struct State {
     /// Counters, for the pictures.
     pub syncs: u64,
     pub commits: u64,
-    pub diary: Diary,
+    pub promises: Promises,
 }
 
 /// What clients were promised. Only the properties read it, so it survives every crash and is not
 /// part of a state's hash.
 #[derive(Clone, Debug, Default)]
-pub struct Diary {
+pub struct Promises {
     /// What the accounts must hold, apart from the transfers below.
     pub settled: [i64; ACCOUNTS.len()],
     /// Transfers that have not been acknowledged.
@@ -107,11 +107,11 @@ pub struct Diary {
     pub interrupted: u32,
 }
 
-impl Hash for Diary {
+impl Hash for Promises {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
-impl Diary {
+impl Promises {
     fn add(&mut self, op: &BankOp) {
         for (account, change) in op.changes() {
             self.settled[usize::from(account.0)] += change;
@@ -157,12 +157,12 @@ impl Diary {
 
 impl State {
     pub fn new(me: NodeId) -> State {
-        let diary = Diary { settled: OPENING, ..Diary::default() };
-        State { mode: Mode::Running, ..State::from_disk(me, Disk::new(), diary) }
+        let promises = Promises { settled: OPENING, ..Promises::default() };
+        State { mode: Mode::Running, ..State::from_disk(me, Disk::new(), promises) }
     }
 
     /// The database after a crash, before recovery.
-    pub fn from_disk(me: NodeId, disk: Disk, diary: Diary) -> State {
+    pub fn from_disk(me: NodeId, disk: Disk, promises: Promises) -> State {
         let frames = disk.pages.map(|page| Frame { page, dirty: 0 });
         State {
             me,
@@ -181,7 +181,7 @@ impl State {
             next: 1,
             syncs: 0,
             commits: 0,
-            diary,
+            promises,
         }
     }
 

@@ -114,15 +114,16 @@ fn writes(state: &State) -> Panel {
 /// The pictures for the stage: the buffer beside the pages on disk, and the log.
 pub fn picture(protocol: &WriteAheadLog, state: &State) -> Vec<Panel> {
     // Recovery does not depend on time, so it can run at once on a copy.
-    let mut after = State::from_disk(state.me, state.crash(), state.diary.clone());
+    let mut after = State::from_disk(state.me, state.crash(), state.promises.clone());
     protocol.recover(&mut after);
     // Until recovery has read the log, nothing is in memory.
     let crashed = state.mode == Mode::Analysis;
     // A transfer that a client was told of, and that the crash undoes.
-    let lost = after.diary.lost != state.diary.lost;
+    let lost = after.promises.lost != state.promises.lost;
     let is_wrong = |account: Account, left: i64| {
-        let mut acknowledged = state.diary.acknowledged.iter().flat_map(|(_, _, op)| op.changes());
-        left != after.diary.settled[usize::from(account.0)]
+        let mut acknowledged =
+            state.promises.acknowledged.iter().flat_map(|(_, _, op)| op.changes());
+        left != after.promises.settled[usize::from(account.0)]
             || lost && acknowledged.any(|(own, _)| own == account)
     };
     let then = match state.mode {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::protocols::blocks::trouble::*;
+use crate::protocols::blocks::faults::*;
 use crate::protocols::consensus::multi_paxos::MultiPaxos;
 use crate::sim::action::{Action, Delay, LinkChange, Target};
 use crate::sim::info::{Info, ParamValue, PropertyKind};
@@ -45,11 +45,11 @@ fn under_faults_every_property_holds_and_everything_happens() {
     let mut seen = BTreeSet::new();
     let mut notes = 0u128;
     for seed in 0..500 {
-        let mut setup = troubled(PAXOS, seed, TROUBLE, &[]);
+        let mut setup = random_faults(PAXOS, seed, FAULTS, &[]);
         // With a window this small, requests have to wait now and then.
         let window = PAXOS.params.iter().position(|param| param.name == "window");
         setup.params.values[window.expect("declared")] = ParamValue::Count(1 + seed % 4);
-        let run = run(setup, TROUBLE.until);
+        let run = run(setup, FAULTS.until);
         assert_eq!(broken(&run), [] as [String; 0], "seed {seed}");
         seen.extend(reached(&run));
         notes |= run.notes_reached();
@@ -66,7 +66,7 @@ fn under_faults_every_property_holds_and_everything_happens() {
 fn every_flaw_is_found_under_random_faults() {
     for flaw in PAXOS.flaws {
         let found = (0..1_000).find_map(|seed| {
-            let run = run(troubled(PAXOS, seed, TROUBLE, &[flaw.id]), TROUBLE.until);
+            let run = run(random_faults(PAXOS, seed, FAULTS, &[flaw.id]), FAULTS.until);
             let broken = broken(&run);
             (!broken.is_empty()).then_some(broken)
         });
@@ -80,7 +80,7 @@ fn every_flaw_is_found_under_random_faults() {
 #[test]
 fn a_forgotten_promise_has_two_values_chosen() {
     let agreement = (0..2_000).find(|&seed| {
-        let setup = troubled(PAXOS, seed, BOUNCES, &["promise_forgotten"]);
+        let setup = random_faults(PAXOS, seed, BOUNCES, &["promise_forgotten"]);
         reached(&run(setup, BOUNCES.until)).contains("agreement")
     });
     assert!(agreement.is_some());
@@ -88,9 +88,9 @@ fn a_forgotten_promise_has_two_values_chosen() {
 
 #[test]
 fn other_troubles_break_nothing_without_a_flaw() {
-    for trouble in [BOUNCES, SPLITS] {
+    for faults in [BOUNCES, SPLITS] {
         for seed in 0..200 {
-            let run = run(troubled(PAXOS, seed, trouble, &[]), trouble.until);
+            let run = run(random_faults(PAXOS, seed, faults, &[]), faults.until);
             assert_eq!(broken(&run), [] as [String; 0], "seed {seed}");
         }
     }
@@ -101,8 +101,8 @@ fn other_troubles_break_nothing_without_a_flaw() {
 #[test]
 fn when_the_trouble_is_over_everything_is_chosen_and_learned() {
     for seed in 0..100 {
-        let mut setup = troubled(PAXOS, seed, TROUBLE, &[]);
-        let (servers, end) = (setup.params.servers, TROUBLE.until + 2 * SECOND);
+        let mut setup = random_faults(PAXOS, seed, FAULTS, &[]);
+        let (servers, end) = (setup.params.servers, FAULTS.until + 2 * SECOND);
         let calm = LinkChange {
             delay: Some(Delay::Uniform { lo: 5 * MILLISECOND, hi: 20 * MILLISECOND }),
             loss_ppm: Some(0),

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::protocols::blocks::ballot::Ballot;
+use crate::protocols::blocks::faults::{BOUNCES, FAULTS, SPLITS, broken, random_faults};
 use crate::protocols::blocks::sessions::Command;
-use crate::protocols::blocks::trouble::{BOUNCES, SPLITS, TROUBLE, broken, troubled};
 use crate::protocols::consensus::multi_paxos::ledger::{Ledger, Slot};
 use crate::protocols::consensus::multi_paxos::{MultiPaxos, State};
 use crate::sim::protocol::Protocol;
@@ -152,12 +152,12 @@ fn nothing_goes_unseen_that_comparing_everything_would_see() {
     let pairs =
         [vec!["quorum_too_small", "gap_skipped"], vec!["promise_forgotten", "skip_phase_1"]];
     for flaws in flaws.chain(pairs).chain([vec![]]) {
-        for (trouble, seeds) in [(TROUBLE, 6), (BOUNCES, 4), (SPLITS, 6)] {
+        for (faults, seeds) in [(FAULTS, 6), (BOUNCES, 4), (SPLITS, 6)] {
             for seed in 0..seeds {
-                let setup = troubled(info, seed, trouble, &flaws);
+                let setup = random_faults(info, seed, faults, &flaws);
                 let mut run = Run::new::<MultiPaxos>(setup, Watch::PROPERTIES).expect("a setup");
                 let mut naive = Naive::default();
-                while run.next_at().is_some_and(|time| time <= trouble.until) && run.step() {
+                while run.next_at().is_some_and(|time| time <= faults.until) && run.step() {
                     naive.look(run.states::<MultiPaxos>().expect("the states"));
                 }
                 let broken = broken(&run);

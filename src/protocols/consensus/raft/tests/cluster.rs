@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::protocols::blocks::trouble::*;
+use crate::protocols::blocks::faults::*;
 use crate::protocols::consensus::raft::Raft;
 use crate::sim::info::ParamValue;
 use crate::sim::protocol::Protocol;
@@ -40,15 +40,15 @@ fn clusters_of_every_size_elect_a_leader_and_serve_a_client() {
 /// Returns the first seed under which a property breaks, and the property.
 fn first_broken(
     seeds: u64,
-    trouble: Trouble,
+    faults: FaultMix,
     flaws: &[&str],
     no_op: bool,
 ) -> Option<(u64, Vec<String>)> {
     let place = Raft::INFO.params.iter().position(|param| param.name == "no_op");
     (0..seeds).find_map(|seed| {
-        let mut setup = troubled(Raft::INFO, seed, trouble, flaws);
+        let mut setup = random_faults(Raft::INFO, seed, faults, flaws);
         setup.params.values[place.expect("declared")] = ParamValue::Flag(no_op);
-        let broken = broken(&run(setup, trouble.until));
+        let broken = broken(&run(setup, faults.until));
         (!broken.is_empty()).then_some((seed, broken))
     })
 }
@@ -58,7 +58,7 @@ fn under_faults_every_property_holds_and_everything_happens() {
     let mut seen = BTreeSet::new();
     let mut notes = 0u128;
     for seed in 0..500 {
-        let run = run(troubled(Raft::INFO, seed, TROUBLE, &[]), TROUBLE.until);
+        let run = run(random_faults(Raft::INFO, seed, FAULTS, &[]), FAULTS.until);
         assert_eq!(broken(&run), [] as [String; 0], "seed {seed}");
         seen.extend(reached(&run));
         notes |= run.notes_reached();
@@ -76,12 +76,12 @@ fn under_faults_every_property_holds_and_everything_happens() {
 #[test]
 fn every_flaw_is_found_under_random_faults() {
     for flaw in Raft::INFO.flaws {
-        let trouble = match flaw.id {
+        let faults = match flaw.id {
             "commit_old_term" => SPLITS,
             "vote_not_persisted" => BOUNCES,
-            _ => TROUBLE,
+            _ => FAULTS,
         };
-        let (seed, broken) = first_broken(1_000, trouble, &[flaw.id], true).expect(flaw.id);
+        let (seed, broken) = first_broken(1_000, faults, &[flaw.id], true).expect(flaw.id);
         let caught = |id: &&str| broken.iter().any(|text| text.starts_with(*id));
         assert!(flaw.caught_by.iter().any(caught), "{} at seed {seed}: {broken:?}", flaw.id);
     }
@@ -89,7 +89,7 @@ fn every_flaw_is_found_under_random_faults() {
 
 #[test]
 fn other_troubles_break_nothing_without_a_flaw() {
-    for (trouble, no_op) in [(BOUNCES, true), (SPLITS, true), (SPLITS, false)] {
-        assert_eq!(first_broken(200, trouble, &[], no_op), None);
+    for (faults, no_op) in [(BOUNCES, true), (SPLITS, true), (SPLITS, false)] {
+        assert_eq!(first_broken(200, faults, &[], no_op), None);
     }
 }

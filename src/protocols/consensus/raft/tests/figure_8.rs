@@ -1,6 +1,6 @@
 //! Figure 8, message by message: why counting replicas does not commit entries of earlier terms.
 
-use crate::protocols::blocks::trouble::{at, broken, request, setup};
+use crate::protocols::blocks::faults::{at, broken, request, setup};
 use crate::protocols::consensus::raft::Raft;
 use crate::sim::action::{Action, MessageRef, Scheduled, Target};
 use crate::sim::info::ParamValue;

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::protocols::blocks::trouble::{BOUNCES, SPLITS, TROUBLE, broken, troubled};
+use crate::protocols::blocks::faults::{BOUNCES, FAULTS, SPLITS, broken, random_faults};
 use crate::protocols::consensus::raft::log::{Entry, Index, Term};
 use crate::protocols::consensus::raft::{Raft, State};
 use crate::sim::protocol::Protocol;
@@ -111,12 +111,12 @@ fn nothing_goes_unseen_that_comparing_everything_would_see() {
         vec!["vote_without_log_check", "no_truncation"],
     ];
     for flaws in flaws.chain(pairs).chain([vec![]]) {
-        for (trouble, seeds) in [(TROUBLE, 15), (BOUNCES, 10), (SPLITS, 15)] {
+        for (faults, seeds) in [(FAULTS, 15), (BOUNCES, 10), (SPLITS, 15)] {
             for seed in 0..seeds {
-                let setup = troubled(Raft::INFO, seed, trouble, &flaws);
+                let setup = random_faults(Raft::INFO, seed, faults, &flaws);
                 let mut run = Run::new::<Raft>(setup, Watch::PROPERTIES).expect("a good setup");
                 let mut naive = Naive::default();
-                while run.next_at().is_some_and(|time| time <= trouble.until) && run.step() {
+                while run.next_at().is_some_and(|time| time <= faults.until) && run.step() {
                     naive.look(run.states::<Raft>().expect("Raft's states"));
                 }
                 let broken = broken(&run);

@@ -1,8 +1,8 @@
 //! Whole clusters: after any trouble they settle, and every acknowledged write is found.
 
 use crate::check::Limits;
+use crate::protocols::blocks::faults::{at, broken, request, setup};
 use crate::protocols::blocks::placement::Scheme;
-use crate::protocols::blocks::trouble::{at, broken, request, setup};
 use crate::protocols::partitioning::consistent_hashing::*;
 use crate::sim::action::{Action, Delay, Target};
 use crate::sim::info::ParamValue;
@@ -21,7 +21,7 @@ fn server(rng: &mut Rng) -> Target {
 
 /// Servers join, leave, change their weight, crash and are cut off while clients write. After five
 /// seconds, all are back and no more faults occur.
-fn troubled(seed: u64) -> Setup {
+fn random_faults(seed: u64) -> Setup {
     let info = ConsistentHashing::INFO;
     let mut rng = Rng::new(seed);
     let mut setup = setup(info, SERVERS, CLIENTS, &[]);
@@ -79,8 +79,9 @@ fn troubled(seed: u64) -> Setup {
 #[test]
 fn whatever_happened_the_ring_settles_and_every_request_is_answered() {
     for seed in 0..60 {
-        let mut run = Run::of(Kind::of::<ConsistentHashing>(), troubled(seed), Watch::PROPERTIES)
-            .unwrap_or_else(|(_, why)| panic!("{why}"));
+        let mut run =
+            Run::of(Kind::of::<ConsistentHashing>(), random_faults(seed), Watch::PROPERTIES)
+                .unwrap_or_else(|(_, why)| panic!("{why}"));
         run.run_to(CALM + 10 * SECOND, 1_000_000);
         assert_eq!(broken(&run), [""; 0], "seed {seed}");
         for call in run.calls() {

@@ -186,15 +186,15 @@ fn a_crash_leaves_what_is_on_stable_storage() {
     let left = lab.store.on_crash(&lab.state, N2);
     assert_eq!(left.number(), 2);
     assert_eq!(left.keys.get(&key), lab.state.keys.get(&key));
-    assert_eq!(left.wish, lab.state.wish);
+    assert_eq!(left.intent, lab.state.intent);
     assert!(left.pending.is_empty() && left.outboxes.is_empty() && left.peers.is_empty());
 }
 
 #[test]
 fn the_manager_settles_after_all_handovers() {
     let mut lab = Lab::new(N1);
-    let wish = Wish { member: true, weight: 1 };
-    let report = |number, done| Msg::Report(Report { number, done, wish });
+    let intent = Intent { member: true, weight: 1 };
+    let report = |number, done| Msg::Report(Report { number, done, intent });
     lab.receive(NodeId(3), report(1, true));
     assert_eq!(lab.state.number(), 2);
     let waiting: Vec<(NodeId, u64)> =
