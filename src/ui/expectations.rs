@@ -137,7 +137,7 @@ pub fn use_expectations(text: Rc<str>) -> Rc<Vec<Expectation>> {
     if *of == text { list.clone() } else { Rc::default() }
 }
 
-/// Returns the expectations as they are before anything is known.
+/// Returns the expectations with undecided outcomes.
 fn pending(scenario: &Scenario) -> Vec<Expectation> {
     let lanes = scenario.lanes().enumerate();
     let all = lanes.flat_map(|(lane, scenario)| {
@@ -149,7 +149,7 @@ fn pending(scenario: &Scenario) -> Vec<Expectation> {
     Expectation::of_lines(all.collect(), scenario.lanes().count())
 }
 
-/// Runs that are still to be evaluated, and what came of the others.
+/// Runs that are still to be evaluated, and the outcomes of the others.
 struct Evaluation {
     runs: usize,
     runners: Vec<(usize, Runner)>,

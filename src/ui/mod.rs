@@ -3,7 +3,7 @@
 //! There are two update rates. Yew renders what changes from event to event. What moves in between
 //! is drawn by one loop of animation frames, which rests when nothing moves. In reading order:
 //! access to the browser; the state; shared components; the features, a folder each; the page that
-//! is composed of them; the ways in from outside.
+//! is composed of them; the external interfaces.
 
 pub mod hooks;
 
@@ -124,7 +124,7 @@ fn start(is_loaded: bool) {
     if !linked && !store.query().looped {
         store.with_player(|player| player.clear_stop_time());
     }
-    // The address names it.
+    // The address names the scenario.
     let query = store.query();
     if query.panels.is_some() && query.shows("diagram", false) {
         store.send(Command::Diagram(diagram::Command::Toggle));

@@ -12,7 +12,7 @@ use super::state::store::{Command, Store, use_store};
 use crate::draw::panels;
 use crate::view::Panel;
 
-/// The most that a panel takes of the page's height.
+/// The maximum height of a panel.
 const HEIGHT: f64 = 600.0;
 
 /// The width before the first measurement: that of the side panel.
@@ -67,7 +67,7 @@ pub fn PanelView(props: &PanelViewProps) -> Html {
     }
 }
 
-/// Follows the pressed element. Returns false if it leads nowhere.
+/// Goes to the subject of the pressed element. Returns false if it has none.
 pub fn press(store: &Store, event: &Event) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let word = target

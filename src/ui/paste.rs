@@ -10,7 +10,7 @@ use super::hooks::browser;
 use crate::exchange::MAX_LOG;
 use crate::scenario::limits::MAX_TEXT;
 
-/// The most characters that may be pasted into a field of one line.
+/// The maximum number of characters that may be pasted into a field of one line.
 const MAX_LINE: usize = 1_000;
 /// How long a refusal is shown, in milliseconds.
 const SHOWN_MS: f64 = 5_000.0;

@@ -21,7 +21,8 @@ pub fn ProgressBar(props: &ProgressBarProps) -> Html {
         <section class="notice progress" aria-label="Progress">
             <p>{ text.clone() }</p>
             <progress max="100" value={percent.map(|percent| percent.to_string())} />
-            <button type="button" class="small" onclick={store.on(Command::CancelSeek)}>{ "Stop" }</button>
+            <button type="button" class="small"
+                onclick={store.on(Command::CancelSeek)}>{ "Stop" }</button>
         </section>
     }
 }

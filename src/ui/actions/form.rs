@@ -67,7 +67,7 @@ struct FieldProps {
     field: FormField,
 }
 
-/// A field with its label, its presets and its explanation, or its fault instead.
+/// A field with its label, its presets and its explanation, or its error instead.
 #[component]
 fn Field(props: &FieldProps) -> Html {
     let FieldProps { place, field } = props;
@@ -153,7 +153,7 @@ fn fill(place: usize, value: &str) -> Command {
     Command::Form(FormCommand::Fill(place, value.into()))
 }
 
-/// Renders what stands between backticks as code.
+/// Renders text between backticks as code.
 fn with_code(text: &str) -> Html {
     html! {
         for (place, part) in text.split('`').enumerate() {

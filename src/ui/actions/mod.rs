@@ -49,7 +49,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
         }
     };
     let form = |subject| store.on(Command::Form(FormCommand::Open(subject)));
-    // What clients ask has a form of its own.
+    // Client requests have their own form.
     let is_request = |choice: &Choice| {
         matches!(choice.command, Command::Form(FormCommand::Open(Subject::Request(..))))
     };

@@ -20,7 +20,7 @@ pub struct SuggestionsProps {
     pub chosen: Vec<(String, String)>,
 }
 
-/// The suggested actions, the most telling one first.
+/// The suggested actions, the most instructive first.
 #[component]
 pub fn Suggestions(props: &SuggestionsProps) -> Html {
     let SuggestionsProps { view, full, chosen } = props;

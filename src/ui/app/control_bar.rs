@@ -23,7 +23,7 @@ const SMALL: &str = "(max-width: 900px), (max-height: 500px)";
 pub struct ControlBarProps {
     /// The run.
     pub view: View,
-    /// The page around it.
+    /// The state of the page.
     pub shell: Rc<Shell>,
     /// True beside a lesson, which has suggestions of its own.
     pub guided: bool,

@@ -24,7 +24,7 @@ use crate::ui::traces::show_recorded;
 pub struct DialogsProps {
     /// The run.
     pub view: View,
-    /// The page around it.
+    /// The state of the page.
     pub shell: Rc<Shell>,
 }
 

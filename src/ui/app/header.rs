@@ -75,7 +75,7 @@ pub fn Header(props: &HeaderProps) -> Html {
 pub struct FrameHeaderProps {
     /// The run.
     pub view: View,
-    /// The page around it.
+    /// The state of the page.
     pub shell: Rc<Shell>,
 }
 

@@ -149,7 +149,7 @@ fn use_model(store: &Store) -> Model {
     (*model).clone()
 }
 
-/// Properties of what shows the run and the page around it.
+/// Properties of components that need the run and the state of the page.
 #[derive(Properties, PartialEq)]
 struct PartProps {
     view: View,

@@ -13,7 +13,7 @@ use crate::ui::state::store::{Command, use_store};
 /// Properties of [`Repair`].
 #[derive(Properties, PartialEq)]
 pub struct RepairProps {
-    /// The text and its faults.
+    /// The text and its errors.
     pub broken: Rc<OpenError>,
     /// Whether the text may be changed.
     pub edit: bool,
@@ -26,7 +26,7 @@ pub fn Repair(props: &RepairProps) -> Html {
     let store = use_store();
     let edited = use_state(|| None::<String>);
     {
-        // The corrected text may have faults of its own, and then comes back as a new one.
+        // If the corrected text fails too, it arrives as a new error and replaces the edit.
         let edited = edited.setter();
         use_effect_with(props.broken.clone(), move |_| edited.set(None));
     }

@@ -73,7 +73,8 @@ fn panel(store: &Store, tab: Tab, view: &View, shell: &Rc<Shell>) -> Html {
         }
         Tab::Branches => html! { <Branches branches={view.branches.clone()} /> },
         Tab::Script => html! {
-            <Script view={view.clone()} script={store.parsed_script(shell)} editor={shell.script.clone()} />
+            <Script view={view.clone()} script={store.parsed_script(shell)}
+                editor={shell.script.clone()} />
         },
     }
 }

@@ -16,9 +16,9 @@ use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store, View, use_store};
 use crate::view::Time;
 
-/// The most calls that are shown; the earlier ones are left out.
+/// The maximum number of calls that are shown; the earlier ones are left out.
 const SHOWN: usize = 120;
-/// The most lines of an explanation that are unfolded from the start.
+/// The maximum number of lines of an explanation that are unfolded from the start.
 const UNFOLDED: usize = 8;
 
 /// Properties of [`Clients`].
@@ -173,7 +173,7 @@ fn verdict(store: &Store, history: &CheckedHistory) -> Html {
         }
 }
 
-/// The selected call, with ways to its events.
+/// The selected call, with links to its events.
 fn details(store: &Store, view: &Scene, call: &Call, finding: Finding) -> Html {
     let answered = end(call).and_then(|(_, step)| step);
     html! {

@@ -18,7 +18,7 @@ use crate::view::{NodeId, Time};
 
 /// The least and the greatest distance between two moments, in pixels.
 const GAP: (f64, f64) = (24.0, 72.0);
-/// The most interventions that are shown.
+/// The maximum number of interventions that are shown.
 const INTERVENTIONS: usize = 60;
 
 /// Draws the calls from number `first` on.
@@ -149,7 +149,7 @@ impl Axis {
     }
 }
 
-/// Where a call that may have taken effect from `step` on is numbered.
+/// Returns the vertical position of the number of a call that takes effect at `step` or later.
 fn effect(axis: &Axis, history: &CheckedHistory, call: &Call, step: u64) -> f64 {
     let since = history.calls.iter().find(|other| other.called_step == step);
     axis.place(since.map_or(call.called_at, |other| other.called_at.max(call.called_at)))

@@ -35,9 +35,9 @@ pub struct IconButtonProps {
     /// The id of that element.
     #[prop_or_default]
     pub controls: Option<&'static str>,
-    /// What a press does.
+    /// The click handler.
     pub onclick: Callback<MouseEvent>,
-    /// What stands beside the icon.
+    /// The content beside the icon.
     #[prop_or_default]
     pub children: Html,
 }
@@ -83,7 +83,7 @@ pub struct SmallButtonProps {
     /// The tooltip.
     #[prop_or_default]
     pub title: Option<AttrValue>,
-    /// What a press does.
+    /// The click handler.
     pub onclick: Callback<MouseEvent>,
     /// The text.
     pub children: Html,

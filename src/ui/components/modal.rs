@@ -15,7 +15,7 @@ pub struct ModalProps {
     pub title: AttrValue,
     /// True for dialogs that need the width.
     pub wide: bool,
-    /// What is in it.
+    /// The content.
     pub children: Html,
 }
 

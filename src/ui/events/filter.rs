@@ -1,4 +1,4 @@
-//! The filter of the list: by text, node and kind, with ways from match to match.
+//! The filter of the list: by text, node and kind, with buttons for the previous and next match.
 
 use yew::prelude::*;
 
@@ -63,7 +63,7 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
     }
 }
 
-/// The number of matches, the progress of the search, and the ways to the next and previous match.
+/// The number of matches, the progress of the search, and buttons for the next and previous match.
 fn matches(store: &Store, props: &FilterBarProps) -> Html {
     let FilterBarProps { view, found, searched, .. } = props;
     let searched = (*searched).min(view.head);

@@ -1,4 +1,4 @@
-//! The list of events, with a filter. Only the rows in sight are elements of the page, so the list
+//! The list of events, with a filter. Only the visible rows are elements of the page, so the list
 //! may be as long as the run.
 
 mod filter;
@@ -95,7 +95,7 @@ fn events(store: &Store, filter: &Filter, rows: Range<usize>) -> Vec<(usize, Rc<
     })
 }
 
-/// The part of the list that is in sight, in pixels of its scroll bar.
+/// The visible part of the list, in pixels of its scroll bar.
 #[derive(Clone, Copy, PartialEq)]
 struct Viewport {
     top: f64,
@@ -133,7 +133,7 @@ impl Rows {
         Rows { count, present: passed.saturating_sub(1), scale }
     }
 
-    /// Returns which rows to render for what is in sight, and how far to move them.
+    /// Returns which rows to render for the viewport, and how far to move them.
     fn rendered(self, Viewport { top, height }: Viewport) -> (Range<usize>, f64) {
         let above = top * self.scale;
         let first = ((above / ROW) as usize).saturating_sub(OVERSCAN);
@@ -141,7 +141,7 @@ impl Rows {
         (first.min(self.count)..last.min(self.count), top - above)
     }
 
-    /// Scrolls to the present row, unless it is in sight.
+    /// Scrolls to the present row, unless it is visible.
     fn show_present(self, list: &NodeRef) {
         let Viewport { top, height } = Viewport::of(list);
         let (above, row) = (top * self.scale, self.present as f64 * ROW);
@@ -223,7 +223,8 @@ fn Row(props: &RowProps) -> Html {
     let broke = (!event.broke.is_empty()).then_some("broke");
     html! {
         <li class={classes!("event", kind, when, broke)} value={step.to_string()}
-            style={format!("top:{}px", Px(*top))} data-lights={describe::highlight_targets(event, *names)}>
+            style={format!("top:{}px", Px(*top))}
+            data-lights={describe::highlight_targets(event, *names)}>
             <button type="button" aria-current={present.then_some("step")}
                 title={format!("Event {step}, {}", describe::exact(event.at))}
                 onclick={store.on(Command::Seek(step))}>

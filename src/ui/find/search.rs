@@ -39,9 +39,9 @@ pub enum Status {
     /// It has not begun.
     #[default]
     Idle,
-    /// It goes on.
+    /// It is running.
     Running,
-    /// A person has stopped it.
+    /// The user has stopped it.
     Stopped,
     /// It has ended.
     Ended(Answer),

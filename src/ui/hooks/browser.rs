@@ -247,7 +247,7 @@ pub fn highlight(element: Option<&Element>) {
     }
 }
 
-/// Marks the root element: themes, embedding, and what tests read.
+/// Sets an attribute of the root element, for the style sheet or for tests.
 pub fn set_root_attribute(name: &str, value: &str) {
     let root = document().and_then(|document| document.document_element());
     if let Some(root) = root {

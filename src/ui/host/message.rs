@@ -5,7 +5,7 @@ use wasm_bindgen::{JsCast, JsValue};
 
 use crate::ui::hooks::browser;
 
-/// The longest short text of a message, in characters.
+/// The maximum length of a short field of a message, in characters.
 const SHORT: u32 = 100;
 
 /// Why a message is refused: a stable code, and a sentence.

@@ -21,7 +21,7 @@ use crate::view::{NodeId, NodeNames};
 
 /// The topics of a subscription, which is a set of bits in this order.
 const TOPICS: [&str; 3] = ["state", "event", "check"];
-/// The most events that `seek` computes beyond the known ones.
+/// The maximum number of events that `seek` computes beyond the known ones.
 const MAX_SEEK_EVENTS: u64 = 100_000;
 /// The longest action, condition or note, in characters.
 const LONGEST_LINE: u32 = 200;

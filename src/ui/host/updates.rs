@@ -38,7 +38,7 @@ const CAPS: [&str; 17] = [
 ];
 /// The least time between two `state` messages while the run plays, in milliseconds.
 const STATE_EVERY_MS: f64 = 100.0;
-/// The most events that are sent at once; of more, only the last ones are.
+/// The maximum number of events that are sent at once; of more, only the last ones are.
 const EVENTS_AT_ONCE: u64 = 64;
 /// A decrease of the page's height by less than this is not reported, so that the embedding page
 /// does not jump with each line of text.

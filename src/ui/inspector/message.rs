@@ -69,7 +69,7 @@ pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
     }
 }
 
-/// When a message was sent, with ways to that event and to its causes.
+/// When a message was sent, with links to that event and to its causes.
 fn sent(store: &Store, flight: &Flight) -> Html {
     let step = flight.sent_step;
     html! {

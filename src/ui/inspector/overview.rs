@@ -15,7 +15,7 @@ use crate::ui::state::panes::Dialog;
 use crate::ui::state::scene::{LinkPair, Scene, Selection};
 use crate::ui::state::store::{Command, Store, View, use_store};
 
-/// The most messages that are listed; the others are only counted.
+/// The maximum number of messages that are listed; the others are only counted.
 const LISTED: usize = 40;
 
 /// Properties of [`Overview`].

@@ -12,9 +12,10 @@ use crate::ui::state::describe;
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
-/// The most events of one kind at one node that are shown in a row; longer rows are folded.
+/// The maximum number of events of one kind at one node that are shown in a row; longer rows are
+/// folded.
 const UNFOLDED: usize = 3;
-/// The most effects that are shown.
+/// The maximum number of effects that are shown.
 const EFFECTS: usize = 12;
 
 /// Properties of [`Explanation`].
@@ -102,7 +103,7 @@ fn cause(store: &Store, view: &Scene, event: &Event) -> Html {
     }
 }
 
-/// An event, with the way there.
+/// An event, with a link to it.
 fn entry(store: &Store, view: &Scene, event: &Event) -> Html {
     html! {
         <button type="button" class="entry" title={format!("Go to event {}", event.step)}

@@ -39,7 +39,7 @@ pub struct LessonPaneProps {
     pub onoutcome: Callback<Outcome>,
 }
 
-/// The text of the present step with its task, and the way through the lesson.
+/// The text of the present step with its task, and the lesson's navigation.
 #[component]
 pub fn LessonPane(props: &LessonPaneProps) -> Html {
     let LessonPaneProps { lesson, view, selection, onoutcome } = props;

@@ -87,7 +87,7 @@ fn Predict(props: &PredictProps) -> Html {
     }
     use_effect_with(decided.is_some(), |decided| {
         if let Some(result) = browser::first(".task [role=status]").filter(|_| *decided) {
-            // Its end, above the way to the next step.
+            // Scroll to its end, which is above the button for the next step.
             result.scroll_into_view_with_bool(false);
         }
     });

@@ -47,7 +47,7 @@ pub fn PropertyList(props: &PropertyListProps) -> Html {
     }
 }
 
-/// The way to the first violation, which may lie after the present position.
+/// A link to the first violation, which may lie after the present position.
 fn first_violation(store: &Store, view: &Scene) -> Html {
     let Some(step) = view.violation().filter(|step| *step != view.step) else {
         return Html::default();
@@ -122,7 +122,7 @@ fn property(store: &Store, view: &Scene, verdict: &Verdict) -> Html {
     }
 }
 
-/// The reason of a finding, with ways to its event and its nodes.
+/// The reason of a finding, with links to its event and its nodes.
 fn reason(store: &Store, view: &Scene, finding: &Finding) -> Html {
     let Finding { step, at, .. } = *finding;
     html! {

@@ -18,7 +18,7 @@ pub struct LineProps {
     pub coloured: bool,
     /// The error in it.
     pub error: Option<Diagnostic>,
-    /// What is added behind the text.
+    /// A remark after the text.
     pub remark: Option<String>,
 }
 
@@ -31,7 +31,7 @@ pub fn Line(props: &LineProps) -> Html {
     if *coloured {
         colour(text, &mut styles);
     }
-    // An error behind the last letter is something that is missing.
+    // An error after the last character means that something is missing.
     let mut missing = false;
     if let Some(error) = error {
         let place = span(error.column, error.column.saturating_add(error.length), letters.len());

@@ -140,7 +140,7 @@ struct CopyProps {
     format: UseStateHandle<Format>,
 }
 
-/// The text to be copied, in the format that the person chooses.
+/// The text to be copied, in the format that the user chooses.
 #[component]
 fn Copy(props: &CopyProps) -> Html {
     let CopyProps { link, text, view, format } = props;

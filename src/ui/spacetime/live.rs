@@ -18,7 +18,7 @@ use crate::ui::state::store::Store;
 const FIRST_ROOM: u64 = 24;
 /// The present stays this far from the end of the view, in pixels.
 const END: f64 = 8.0;
-/// The duration of the way from one camera to the next, in milliseconds.
+/// The duration of a camera transition, in milliseconds.
 const TRANSITION_MS: f64 = 400.0;
 
 /// A diagram on the page.
@@ -35,7 +35,7 @@ pub struct LiveDiagram {
     follows: Cell<bool>,
     /// False once the reader has moved or zoomed.
     fits: Cell<bool>,
-    /// The camera that is left, the one that is to come, and the time at which that began.
+    /// The old camera, the new camera, and the start time of the transition.
     transition: Cell<Option<(Camera, Camera, f64)>>,
     /// The event under the pointer.
     hovered: Cell<Option<u64>>,
@@ -194,11 +194,11 @@ impl LiveDiagram {
         }
     }
 
-    /// Moves the camera on its way to the next one.
+    /// Advances the camera's transition.
     fn transition(&self, diagram: &mut Diagram) {
         let Some((from, to, start)) = self.transition.get() else { return };
         let part = between((browser::now_ms() - start) / TRANSITION_MS, 0.0, 1.0);
-        // It starts and ends slowly.
+        // Ease in and out.
         diagram.camera = from.towards(&to, part * part * (3.0 - 2.0 * part));
         if part < 1.0 {
             self.store.schedule_frame();

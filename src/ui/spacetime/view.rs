@@ -33,7 +33,7 @@ const RESERVED_HEIGHT: f64 = 212.0;
 pub struct SpaceTimeProps {
     /// The run.
     pub view: View,
-    /// The page around it.
+    /// The state of the page.
     pub shell: Rc<Shell>,
     /// True if it fills its container, as on the stage: without a toolbar, and with its explanation
     /// below the drawing. Otherwise it is the panel under the stage.

@@ -20,9 +20,9 @@ use crate::ui::state::store::{Command, Store, View, use_store};
 pub struct MenuProps {
     /// The run.
     pub view: View,
-    /// The page around it, which says whether the menu is open and for what.
+    /// The state of the page, which includes the open menu.
     pub shell: Rc<Shell>,
-    /// Where everything stands.
+    /// The positions of the nodes.
     pub layout: Layout,
 }
 
@@ -81,7 +81,7 @@ fn list(view: &Scene, shell: &Shell, what: Selection) -> Vec<Choice> {
     list
 }
 
-/// The arrow keys go round, and what closes the menu gives the focus back.
+/// The arrow keys cycle through the items. Closing the menu restores the focus.
 fn on_arrow_key(store: &Store, event: &KeyboardEvent) {
     let model = store.model();
     let Some(context) = &model.shell.context else { return };

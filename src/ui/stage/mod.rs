@@ -40,9 +40,9 @@ use crate::view::{MessageName, NodeNames, Panel};
 pub struct StageProps {
     /// The run.
     pub view: View,
-    /// The page around it.
+    /// The state of the page.
     pub shell: Rc<Shell>,
-    /// Where everything stands.
+    /// The positions of the nodes.
     pub layout: Layout,
     /// The user's arrangement of the stage.
     pub stage: Rc<StageState>,

@@ -251,7 +251,8 @@ impl Painter {
             for (nth, running) in node.timers.iter().take(layout.timers()).enumerate() {
                 let (radius, left, colour) = timer(layout, node.id, nth, running, shown);
                 let end = left * TAU - FRAC_PI_2;
-                // In a crowd, the full circles behind the arcs only add noise and painting time.
+                // With many nodes, the full circles behind the arcs only add noise and painting
+                // time.
                 let track = (!layout.crowded).then_some((Colour::Line, TAU - FRAC_PI_2));
                 for (colour, end) in track.into_iter().chain([(colour, end)]) {
                     context.set_stroke_style_str(canvas.colour(colour));

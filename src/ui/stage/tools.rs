@@ -54,7 +54,8 @@ pub fn tools(store: &Store, _: &View, shell: &Shell) -> Html {
                 {tool(StageCommand::Zoom(ZOOM, None), "in", "Zoom in", "+", None)}
                 if query.edit {
                     <i />
-                    {tool(StageCommand::TogglePen, "rift", "Draw a partition", "R", Some(matches!(arranged.tool, Tool::Pen(_))))}
+                    {tool(StageCommand::TogglePen, "rift", "Draw a partition", "R",
+                        Some(matches!(arranged.tool, Tool::Pen(_))))}
                 }
             </div>
             <button type="button" class="tool opener" aria-controls="stage-tools"
@@ -95,7 +96,7 @@ fn ToolButton(props: &ToolButtonProps) -> Html {
 pub struct ToolHintProps {
     /// The run.
     pub view: View,
-    /// Where everything stands.
+    /// The positions of the nodes.
     pub layout: Layout,
     /// The arranged stage, which has the tool.
     pub stage: Rc<StageState>,
@@ -127,7 +128,8 @@ pub fn ToolHint(props: &ToolHintProps) -> Html {
         <div class="in-hand" role="group" aria-label="In hand">
             <p>{text}</p>
             {other}
-            <button type="button" class="small" onclick={store.on(Command::Stage(StageCommand::CancelTool))}>
+            <button type="button" class="small"
+                onclick={store.on(Command::Stage(StageCommand::CancelTool))}>
                 {"Cancel"}
             </button>
         </div>

@@ -91,7 +91,7 @@ pub struct PendingCommand {
     pub node: NodeId,
     /// The command.
     pub what: &'static str,
-    /// The other node, as far as it is chosen.
+    /// The node that is currently chosen as the argument.
     pub peer: NodeId,
     /// Whether it may be the server itself.
     allows_self: bool,
@@ -173,11 +173,11 @@ pub enum StageCommand {
     FinishMove,
     /// Start a command to a server whose other node the user points at.
     PickNode(PendingCommand),
-    /// Take the pen for partitions, or put it away.
+    /// Switch the pen for partitions on or off.
     TogglePen,
     /// Start the line at a point, or continue it to there.
     Draw(Point),
-    /// Put the tool away.
+    /// Cancel the current tool.
     CancelTool,
     /// Change the scale by a factor, around a point of the stage.
     Zoom(f64, Option<Point>),

@@ -29,7 +29,7 @@ pub enum Command {
     Step(i64),
     /// Jump to the next event of a kind, or to the previous one.
     Jump(Jump, bool),
-    /// To a position.
+    /// Seek a step.
     Seek(u64),
     /// Seek a time, after all events up to it.
     SeekTime(Time),

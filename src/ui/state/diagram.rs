@@ -21,7 +21,7 @@ use crate::view::NodeNames;
 pub struct DiagramState {
     /// True if the diagram is open under the stage.
     pub open: bool,
-    /// The event whose past and future are lit. In a run it is the present event.
+    /// The event whose past and future are highlighted. In a run it is the present event.
     pub selected: Option<u64>,
     /// The event that it is compared with.
     pub compared: Option<u64>,
@@ -37,14 +37,14 @@ pub struct DiagramState {
     lanes: u32,
 }
 
-/// A log as a person has opened or pasted it.
+/// A log that the user has opened or pasted.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LogText {
     /// The name of its file.
     pub title: Rc<str>,
     /// The text.
     pub text: Rc<str>,
-    /// How an event reads, if the person says so.
+    /// The user's regular expression for events. May be empty.
     pub expression: Expression,
 }
 
@@ -53,7 +53,7 @@ pub struct LogText {
 pub enum Command {
     /// Open the diagram, or close it.
     Toggle,
-    /// Light the past and the future of an event, or of none.
+    /// Highlight the past and the future of an event, or clear the highlight.
     Select(Option<u64>),
     /// Compare the selected event with another one, or end the comparison.
     Compare(Option<u64>),

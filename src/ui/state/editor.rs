@@ -26,7 +26,7 @@ const GUTTER: i32 = 64;
 /// The id of the text area.
 pub const TEXT: &str = "script-text";
 
-/// A scenario text with the meaning of its lines.
+/// A scenario text with its errors and the times of its lines.
 #[derive(Debug, PartialEq, Eq)]
 pub struct ParsedScript {
     /// The text.
@@ -122,7 +122,7 @@ pub struct Editor {
 }
 
 impl Editor {
-    /// Returns the draft, unless it runs.
+    /// Returns the draft if it has not been applied to the run.
     pub fn pending_draft(&self) -> Option<Rc<ParsedScript>> {
         self.draft.as_ref().filter(|draft| !draft.ran).map(|draft| draft.script.clone())
     }
@@ -219,7 +219,7 @@ pub fn scroll_into_view(line: usize, column: u32, below: i32) {
     });
 }
 
-/// Returns the distance from the start of the lines to the right edge of what is in sight.
+/// Returns the distance from the start of the lines to the right edge of the viewport.
 pub fn visible_right_edge() -> i32 {
     let editor = browser::element("script-editor");
     editor.map_or(0, |editor| editor.scroll_left() + editor.client_width() - GUTTER)

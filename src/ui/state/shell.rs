@@ -190,7 +190,7 @@ impl Shell {
         }
     }
 
-    /// Puts the tool in use away.
+    /// Cancels the current tool.
     pub fn cancel_tool(&mut self) {
         Rc::make_mut(&mut self.stage.0).tool = Tool::None;
         self.tools = self.stage.shown();

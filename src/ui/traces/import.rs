@@ -18,7 +18,7 @@ use crate::ui::state::store::{Command, use_store};
 /// The log is read when typing has paused for this long, in milliseconds.
 const PAUSE_MS: u32 = 250;
 
-/// What came of a log.
+/// The result of parsing a log.
 #[derive(Clone)]
 enum Outcome {
     Empty,
@@ -34,7 +34,7 @@ pub struct ImportProps {
     pub log: Rc<LogText>,
 }
 
-/// The text of the log, how an event reads, and what was found.
+/// The text of the log, the expression for its events, and the result.
 #[component]
 pub fn Import(props: &ImportProps) -> Html {
     let ImportProps { log } = props;
@@ -133,7 +133,7 @@ pub fn Import(props: &ImportProps) -> Html {
     }
 }
 
-/// Cuts the log into events whenever it or the expression has changed.
+/// Splits the log into events whenever it or the expression has changed.
 #[hook]
 fn use_outcome(log: &Rc<LogText>, source: &Rc<Source>, expression: &Expression) -> Outcome {
     let outcome = use_state(|| Outcome::Empty);

@@ -13,7 +13,7 @@ use crate::exchange::expression::{Execution, Expression, Found, Source};
 
 const SCRIPT: &str = include_str!("matcher.js");
 
-/// The answer where no worker can be started.
+/// The error if no worker can be started.
 const BLOCKED: &str = "The browser or the embedding page blocks workers. Without a worker, an \
                        expression could stop the page, so it is not tried.";
 /// A search that takes longer is given up.
@@ -45,7 +45,7 @@ pub fn stop() {
     drop(SEARCH.take());
 }
 
-/// Cuts a log into events. A search that still runs is stopped.
+/// Splits a log into events. A search that still runs is stopped.
 pub fn find(source: &Source, expression: &Expression, done: Callback<Answer>) {
     stop();
     let Some(worker) = worker() else {

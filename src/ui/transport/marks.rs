@@ -1,4 +1,4 @@
-//! The marks above the scrubber: where something worth a look happened, told apart by shape.
+//! The marks above the scrubber: notable events, with a shape for each kind.
 //!
 //! Together they are one slider that stops at marks alone, so that keys and screen readers reach
 //! them as the mouse and the finger do.
@@ -122,7 +122,7 @@ pub fn Marks(props: &MarksProps) -> Html {
             let bounds = strip.get_bounding_client_rect();
             let at = between(f64::from(event.client_x()) - bounds.left(), 0.0, bounds.width());
             let away = |mark: &Mark| (share(mark.step, &view) * bounds.width() - at).abs();
-            // What lies on top wins.
+            // The topmost mark takes precedence.
             let near = shown.iter().rev().filter(|mark| away(mark) <= REACH);
             near.min_by(|one, other| away(one).total_cmp(&away(other))).cloned()
         }

@@ -27,7 +27,7 @@ const NARRATED: &str = "narrated";
 pub struct TransportProps {
     /// The run.
     pub view: View,
-    /// What is selected: one can jump to its next event.
+    /// The selection, for jumps to its next event.
     pub selection: Option<Selection>,
     /// Whether the space-time diagram is open; `None` if the page has none.
     pub diagram: Option<bool>,

@@ -1,4 +1,4 @@
-//! The controls that a reader needs: go on, pause, and see how far the story is.
+//! The basic controls: next caption, play and pause, and the progress through the captions.
 
 use yew::prelude::*;
 
@@ -71,7 +71,7 @@ struct NextProps {
     captions: Captions,
 }
 
-/// The button that goes on. While a caption is held, a ring around it shows the time that is left.
+/// The *Next* button. While a caption is held, a ring around it shows the time that is left.
 #[component]
 fn Next(props: &NextProps) -> Html {
     let Captions { shown, waits, hold, ended, .. } = props.captions;

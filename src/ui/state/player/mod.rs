@@ -82,7 +82,7 @@ pub struct Player {
     pictures: [Pictures; 2],
     marks: (u32, Rc<Vec<Mark>>),
     delay_caches: [DelayCache; 2],
-    /// The costs of both runs, and the time until which they are recent enough.
+    /// The costs of both runs, and the earliest time of their next update.
     tallies: (f64, [Tally; 2]),
     script: Option<Rc<ParsedScript>>,
     /// The number of runs so far.
@@ -94,7 +94,7 @@ pub struct Player {
     then_play_to: Option<Time>,
     /// A position that must be computed again before it can be shown.
     wanted: Option<u64>,
-    /// Why a seek ended at another position.
+    /// Why the last seek did not reach its target.
     failure: Option<String>,
 }
 
@@ -209,7 +209,7 @@ impl Player {
         (self.runs, self.branch())
     }
 
-    /// The scenario's text with the meaning of its lines.
+    /// Returns the parsed text of the scenario. The result is cached.
     pub fn parsed_script(&mut self) -> Rc<ParsedScript> {
         let script = match self.script.take() {
             Some(script) => script,
@@ -267,7 +267,7 @@ impl Player {
         self.seek.as_ref()?.progress(self.session(), &Slice::begin(self.clock))
     }
 
-    /// Returns once why a seek ended at another position.
+    /// Takes the reason why the last seek did not reach its target.
     pub fn take_failure(&mut self) -> Option<String> {
         self.failure.take()
     }

@@ -144,7 +144,7 @@ impl Player {
         more
     }
 
-    /// The run continues as long as it is watched.
+    /// Lets playback continue beyond the end of the scenario.
     pub fn clear_stop_time(&mut self) {
         self.stop_at = None;
     }

@@ -24,7 +24,7 @@ pub(super) struct Pictures {
     panels: Rc<Vec<Panel>>,
     /// True if a node has changed since.
     stale: bool,
-    /// The time until which they are recent enough while the run plays.
+    /// The earliest time of the next update during playback.
     until: f64,
 }
 

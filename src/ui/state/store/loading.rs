@@ -113,7 +113,7 @@ impl Store {
         self.0.load_id.get() == load_id
     }
 
-    /// Returns the text that becomes the run by a command.
+    /// Returns the scenario text that a command would run.
     fn text_to_run(&self, command: &Command) -> Option<String> {
         match command {
             Command::OpenText(text) | Command::Rerun(text) => Some(text.clone()),

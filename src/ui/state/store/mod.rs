@@ -39,7 +39,7 @@ pub struct Model {
     /// The run as the panels show it. While it plays, they are updated only a few times a second,
     /// which is fast enough for reading and leaves time for the frames.
     pub throttled: View,
-    /// The page around it.
+    /// The state of the page.
     pub shell: Rc<Shell>,
 }
 

@@ -25,7 +25,7 @@ impl Store {
         }
     }
 
-    /// Handles input to the script editor. Returns what the live region says.
+    /// Handles input to the script editor. Returns a message for the live region.
     pub(super) fn edit_script(&self, input: Input) -> Option<String> {
         let mut shell = self.0.shell.borrow_mut();
         let editor = &mut shell.script;

@@ -22,9 +22,9 @@ const DEPTH: usize = 64;
 /// A change that was made or undone.
 struct Entry {
     what: Rc<str>,
-    /// The run on the other side of the change; `None` for a draft that never ran.
+    /// The run to restore; `None` for a draft that never ran.
     run: Option<Checkpoint>,
-    /// The draft there that did not run.
+    /// The pending draft to restore.
     draft: Option<Rc<ParsedScript>>,
 }
 
