@@ -1,14 +1,14 @@
 //! The actions on a node, a link or a message. The inspector's buttons, the menu on the stage and
 //! the keys all use this list, so that they offer the same actions.
 
-use super::arrange::{self, Telling};
+use super::arrange::{self, PendingCommand};
 use super::command::Command;
-use super::form::{Subject, Wish};
-use super::scene::{LinkPair, Scene, Selection, Shot};
+use super::form::{FormCommand, Subject};
+use super::scene::{LinkPair, Scene, Selection, SharedNode};
 use crate::sim::action::{Action, Delay, Direction, LinkChange, MessageRef, Target};
 use crate::sim::command::example;
 use crate::sim::info::{ArgKind, RoleInfo};
-use crate::sim::session::LinkShot;
+use crate::sim::session::LinkSnapshot;
 use crate::view::{MessageName, NodeId};
 
 /// An action that the user can choose.
@@ -47,7 +47,7 @@ impl List {
     /// Adds a choice that opens a form. Its label ends with three dots.
     #[inline(never)]
     fn form(&mut self, label: &str, doc: &'static str, key: &'static str, subject: Subject) {
-        self.add(label, doc, key, Command::Form(Wish::Open(subject)));
+        self.add(label, doc, key, Command::Form(FormCommand::Open(subject)));
     }
 }
 
@@ -66,8 +66,8 @@ pub fn choices(scene: &Scene, what: Selection) -> Vec<Choice> {
     }
     match what {
         Selection::Node(node) => {
-            if let Some(shot) = scene.node(node) {
-                for_node(&mut list, scene, shot);
+            if let Some(snapshot) = scene.node(node) {
+                for_node(&mut list, scene, snapshot);
             }
         }
         Selection::Link(a, b) => {
@@ -86,7 +86,7 @@ pub fn choices(scene: &Scene, what: Selection) -> Vec<Choice> {
 
 fn move_to(list: &mut List, node: NodeId) {
     let doc = "Moves the node to another place on the stage. The run does not change.";
-    list.add("Move to…", doc, "J", Command::Stage(arrange::Wish::Take(node)));
+    list.add("Move to…", doc, "J", Command::Stage(arrange::StageCommand::StartMove(node)));
 }
 
 const LOST: &str =
@@ -95,21 +95,21 @@ const HEALED: &str = "All links work again.";
 const KEPT: &str = "The node starts again with what is on its stable storage.";
 
 #[inline(never)]
-fn for_node(list: &mut List, scene: &Scene, shot: &Shot) {
-    let node = shot.id;
+fn for_node(list: &mut List, scene: &Scene, snapshot: &SharedNode) {
+    let node = snapshot.id;
     let target = || Target::Node(node);
-    if !shot.client {
-        let (label, doc, action) = match shot.up {
+    if !snapshot.client {
+        let (label, doc, action) = match snapshot.up {
             true => ("Crash", LOST, Action::Crash(target())),
             false => ("Restart", KEPT, Action::Restart(target())),
         };
         list.act(label, doc, "C", action);
     }
-    if !shot.client && shot.up && !shot.paused {
-        told(list, scene, node);
+    if !snapshot.client && snapshot.up && !snapshot.paused {
+        server_commands(list, scene, node);
     }
-    if shot.up {
-        let (label, doc, action) = match shot.paused {
+    if snapshot.up {
+        let (label, doc, action) = match snapshot.paused {
             true => (
                 "Resume",
                 "The node continues, and handles the timers and messages that waited.",
@@ -129,14 +129,14 @@ fn for_node(list: &mut List, scene: &Scene, shot: &Shot) {
     } else {
         list.act("Isolate", "All links of the node are cut.", "I", Action::Isolate(target()));
     }
-    if shot.up {
-        for timer in &shot.timers {
+    if snapshot.up {
+        for timer in &snapshot.timers {
             let action = Action::Fire { target: target(), timer: timer.name.to_string() };
-            let key = if timer.name == shot.timers[0].name { "T" } else { "" };
+            let key = if timer.name == snapshot.timers[0].name { "T" } else { "" };
             let doc = "The timer fires now.";
             list.act(&format!("Fire {} timer", timer.name), doc, key, action);
         }
-        if !shot.paused {
+        if !snapshot.paused {
             let doc = "The node stops for a time that you choose. Timers and messages wait.";
             list.form("Pause for…", doc, "", Subject::Pause(node));
         }
@@ -144,12 +144,12 @@ fn for_node(list: &mut List, scene: &Scene, shot: &Shot) {
     let doc =
         "Makes the clock of the node wrong, too fast or too slow. Its timers follow the clock.";
     list.form("Clock…", doc, "E", Subject::Clock(node));
-    if shot.client {
+    if snapshot.client {
         let mut free = "O";
         for (place, op) in scene.service.ops.iter().enumerate() {
             // The first operation that writes gets the key.
             let key = if op.args.len() == 2 { std::mem::take(&mut free) } else { "" };
-            list.form(&format!("Ask: {}…", op.name), op.doc, key, Subject::Ask(node, place));
+            list.form(&format!("Ask: {}…", op.name), op.doc, key, Subject::Request(node, place));
         }
     }
     move_to(list, node);
@@ -157,7 +157,7 @@ fn for_node(list: &mut List, scene: &Scene, shot: &Shot) {
 
 /// Adds the protocol's commands for a server: those without arguments, those with a node that the
 /// user points at, and those with a form.
-fn told(list: &mut List, scene: &Scene, node: NodeId) {
+fn server_commands(list: &mut List, scene: &Scene, node: NodeId) {
     let mut free = "O";
     for (place, command) in scene.info.commands.iter().enumerate() {
         if command.args.is_empty() {
@@ -168,12 +168,12 @@ fn told(list: &mut List, scene: &Scene, node: NodeId) {
         let label = format!("{}…", command.id);
         // The first command with an argument gets the key.
         let key = std::mem::take(&mut free);
-        match Telling::new(node, command, scene.names) {
-            Some(telling) => {
-                let wish = Command::Stage(arrange::Wish::Tell(telling));
-                list.add(&label, command.doc, key, wish);
+        match PendingCommand::new(node, command, scene.names) {
+            Some(pending) => {
+                let change = Command::Stage(arrange::StageCommand::PickNode(pending));
+                list.add(&label, command.doc, key, change);
             }
-            None => list.form(&label, command.doc, key, Subject::Tell(node, place)),
+            None => list.form(&label, command.doc, key, Subject::Command(node, place)),
         }
     }
 }
@@ -202,57 +202,61 @@ fn reconnect(scene: &Scene, node: NodeId) -> Vec<Action> {
 fn for_link(list: &mut List, link: &LinkPair) {
     let way = Direction::BothWays;
     let (a, b) = (|| Target::Node(link.a), || Target::Node(link.b));
-    let (label, doc, action): (_, _, Passage) = match link.there.cut && link.back.cut {
+    let (label, doc, action): (_, _, LinkAction) = match link.there.cut && link.back.cut {
         true => ("Restore", "Messages arrive again, both ways.", Action::Release),
         false => ("Cut", "Messages on the link are lost, both ways.", Action::Cut),
     };
     list.act(label, doc, "X", action(a(), b(), way));
-    let (label, doc, action): (_, _, Passage) = match link.there.held && link.back.held {
+    let (label, doc, action): (_, _, LinkAction) = match link.there.held && link.back.held {
         true => ("Release", "Messages that waited are sent on, both ways.", Action::Release),
         false => ("Hold", "Messages wait until the link is released, both ways.", Action::Hold),
     };
     list.act(label, doc, "H", action(a(), b(), way));
-    weather(list, link.a, link.b, way);
+    conditions(list, link.a, link.b, way);
     let doc = "Sets delay, loss, duplicates and order to exact values, both ways.";
     list.form("Exactly…", doc, "E", Subject::Link(link.a, link.b, way));
 }
 
 /// Adds the actions on one direction of a link.
 #[inline(never)]
-pub fn this_way(from: NodeId, to: NodeId, link: &LinkShot) -> Vec<Choice> {
+pub fn this_way(from: NodeId, to: NodeId, link: &LinkSnapshot) -> Vec<Choice> {
     let way = Direction::OneWay;
     let (a, b) = (|| Target::Node(from), || Target::Node(to));
     let mut list = List::default();
-    let (label, doc, action): (_, _, Passage) = match link.cut {
+    let (label, doc, action): (_, _, LinkAction) = match link.cut {
         true => ("Restore this way", "Messages arrive again, this way.", Action::Release),
         false => ("Cut this way", "Messages this way are lost.", Action::Cut),
     };
     list.act(label, doc, "", action(a(), b(), way));
-    let (label, doc, action): (_, _, Passage) = match link.held {
+    let (label, doc, action): (_, _, LinkAction) = match link.held {
         true => ("Release this way", "Messages that waited are sent on.", Action::Release),
         false => {
             ("Hold this way", "Messages this way wait until the link is released.", Action::Hold)
         }
     };
     list.act(label, doc, "", action(a(), b(), way));
-    weather(&mut list, from, to, way);
+    conditions(&mut list, from, to, way);
     let doc = "Sets delay, loss, duplicates and order to exact values, this way.";
     list.form("Exactly, this way…", doc, "", Subject::Link(from, to, way));
     list.0
 }
 
 /// Creates an action that closes a link or opens it again.
-type Passage = fn(Target, Target, Direction) -> Action;
+type LinkAction = fn(Target, Target, Direction) -> Action;
 
 /// Adds choices of network conditions for a link, in one direction or in both.
 #[inline(never)]
-fn weather(list: &mut List, a: NodeId, b: NodeId, way: Direction) {
-    let calm = LinkChange::default();
+fn conditions(list: &mut List, a: NodeId, b: NodeId, way: Direction) {
+    let unchanged = LinkChange::default();
     let slow = Delay::Uniform { lo: 150_000, hi: 250_000 };
     let good = Delay::Uniform { lo: 5_000, hi: 20_000 };
     let kinds = [
-        ("Slow", "Messages take 150 to 250 ms.", LinkChange { delay: Some(slow), ..calm }),
-        ("Lossy", "Half of the messages are lost.", LinkChange { loss_ppm: Some(500_000), ..calm }),
+        ("Slow", "Messages take 150 to 250 ms.", LinkChange { delay: Some(slow), ..unchanged }),
+        (
+            "Lossy",
+            "Half of the messages are lost.",
+            LinkChange { loss_ppm: Some(500_000), ..unchanged },
+        ),
         (
             "Good",
             "Messages take 5 to 20 ms, and none is lost.",
@@ -289,75 +293,75 @@ fn for_message(list: &mut List, name: MessageName) {
 
 /// Returns whether a link loses or holds its messages.
 fn is_cut(scene: &Scene) -> bool {
-    let shut = |link: &LinkShot| link.cut || link.held;
+    let shut = |link: &LinkSnapshot| link.cut || link.held;
     scene.links.iter().any(|link| shut(&link.there) || shut(&link.back))
 }
 
 /// Suggests actions for the current moment, the most instructive first.
 #[inline(never)]
-pub fn proposals(scene: &Scene) -> Vec<Choice> {
+pub fn suggestions(scene: &Scene) -> Vec<Choice> {
     let mut list = List::default();
     if scene.locked {
         return list.0;
     }
     let authority = scene.info.roles.iter().find(|role| role.tone == crate::view::Tone::Leading);
     if let Some(beside) = &scene.beside {
-        return proposals_of_two(scene, beside, authority);
+        return suggestions_for_pair(scene, beside, authority);
     }
     // In protocols without leaders and clients, commands to servers are the most instructive.
-    let told = authority.is_none() && scene.names.clients == 0;
-    if told {
-        orders(&mut list, scene);
+    let commands_first = authority.is_none() && scene.names.clients == 0;
+    if commands_first {
+        suggest_commands(&mut list, scene);
     }
     let cut = is_cut(scene);
     if cut {
         list.act("Heal the network", HEALED, "", Action::Heal);
     }
-    let mut newest: Option<&Shot> = None;
-    let mut first: Option<&Shot> = None;
+    let mut newest: Option<&SharedNode> = None;
+    let mut first: Option<&SharedNode> = None;
     let (mut alive, mut down) = (0, 0);
-    for shot in scene.nodes.iter().filter(|shot| !shot.client) {
-        if !shot.up {
+    for snapshot in scene.nodes.iter().filter(|snapshot| !snapshot.client) {
+        if !snapshot.up {
             down += 1;
             if down <= 2 {
-                let action = Action::Restart(Target::Node(shot.id));
-                list.act(&format!("Restart {}", shot.name), KEPT, "", action);
+                let action = Action::Restart(Target::Node(snapshot.id));
+                list.act(&format!("Restart {}", snapshot.name), KEPT, "", action);
             }
             continue;
         }
         alive += 1;
-        first = first.or(Some(shot));
-        let leads = authority.is_some_and(|role| role.id == shot.view.role);
-        if leads && newest.is_none_or(|best| shot.view.generation > best.view.generation) {
-            newest = Some(shot);
+        first = first.or(Some(snapshot));
+        let leads = authority.is_some_and(|role| role.id == snapshot.view.role);
+        if leads && newest.is_none_or(|best| snapshot.view.generation > best.view.generation) {
+            newest = Some(snapshot);
         }
     }
     // Crashing the leader is the most instructive. Without such a role, any server will do.
     let victim = match authority {
-        Some(role) => newest.map(|shot| (shot, format!("Crash the {}", role.id))),
+        Some(role) => newest.map(|snapshot| (snapshot, format!("Crash the {}", role.id))),
         None => first
             .filter(|_| alive > 1 && !scene.info.roles.is_empty())
-            .map(|shot| (shot, format!("Crash {}", shot.name))),
+            .map(|snapshot| (snapshot, format!("Crash {}", snapshot.name))),
     };
-    if let Some((shot, label)) = victim {
+    if let Some((snapshot, label)) = victim {
         // The line of a role still fits after the author has changed the seed.
         let role = authority.filter(|role| role.id != role.plural && scene.beside.is_none());
-        let target = role.map_or(Target::Node(shot.id), |role| Target::Role(role.id.into()));
+        let target = role.map_or(Target::Node(snapshot.id), |role| Target::Role(role.id.into()));
         list.act(&label, LOST, "", Action::Crash(target));
     }
-    if !told {
+    if !commands_first {
         request(&mut list, scene);
     }
     if !cut && scene.names.servers > 2 {
         let doc = "A minority of the servers, with the leading one, is cut off from the others.";
-        list.act("Split the network", doc, "", minority(scene, newest.map(|shot| shot.id)));
+        list.act("Split the network", doc, "", minority(scene, newest.map(|snapshot| snapshot.id)));
     }
     list.0
 }
 
 /// The same for two runs side by side: actions that both can execute. The runs may have different
 /// leaders, so the leader is named by its role.
-fn proposals_of_two(
+fn suggestions_for_pair(
     scene: &Scene,
     beside: &Scene,
     authority: Option<&'static RoleInfo>,
@@ -367,7 +371,7 @@ fn proposals_of_two(
     if cut {
         list.act("Heal the network", HEALED, "", Action::Heal);
     }
-    if scene.nodes.iter().chain(&beside.nodes).any(|shot| !shot.up) {
+    if scene.nodes.iter().chain(&beside.nodes).any(|snapshot| !snapshot.up) {
         list.act("Restart all", KEPT, "", Action::Restart(Target::All));
     }
     let role = authority.filter(|role| beside.info.roles.iter().any(|other| other.id == role.id));
@@ -390,7 +394,7 @@ fn request(list: &mut List, scene: &Scene) {
     let ops = scene.service.ops;
     let op = ops.iter().find(|op| op.args.len() == 2).or(ops.first());
     let (Some(client), Some(op)) = (scene.names.clients().next(), op) else {
-        return orders(list, scene);
+        return suggest_commands(list, scene);
     };
     let mut words = vec![op.name.to_string()];
     if op.args.len() == 2 {
@@ -402,9 +406,9 @@ fn request(list: &mut List, scene: &Scene) {
 }
 
 /// Adds a command to a server, for protocols without clients.
-fn orders(list: &mut List, scene: &Scene) {
-    let up = scene.nodes.iter().find(|shot| shot.up && !shot.paused);
-    let Some(node) = up.map(|shot| shot.id) else { return };
+fn suggest_commands(list: &mut List, scene: &Scene) {
+    let up = scene.nodes.iter().find(|snapshot| snapshot.up && !snapshot.paused);
+    let Some(node) = up.map(|snapshot| snapshot.id) else { return };
     for command in scene.info.commands.iter().take(2) {
         if scene.names.servers < 2 && command.args.iter().any(|arg| arg.kind == ArgKind::Other) {
             continue;

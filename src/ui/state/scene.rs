@@ -5,11 +5,11 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use crate::draw::scene;
-pub use crate::draw::scene::{LinkPair, NodeSnapshot as Shot};
+pub use crate::draw::scene::{LinkPair, SharedNode};
 use crate::scenario::narration;
 use crate::service::ServiceInfo;
 use crate::sim::info::MarkKind;
-use crate::sim::session::{Mark, NodeShot};
+use crate::sim::session::{Mark, NodeSnapshot};
 use crate::sim::trace::Event;
 use crate::sim::tree::BranchId;
 use crate::view::{MessageName, NodeId};
@@ -18,7 +18,7 @@ use crate::view::{MessageName, NodeId};
 #[derive(Clone)]
 pub struct Scene {
     /// The state for drawings.
-    pub seen: scene::Scene,
+    pub drawing: scene::Scene,
     /// The service that its clients use.
     pub service: &'static ServiceInfo,
     /// The number of known events.
@@ -38,7 +38,7 @@ pub struct Scene {
     /// True if there will be further events.
     pub more: bool,
     /// The state of the last event's node before the event, if it is known.
-    pub before: Option<Rc<NodeShot>>,
+    pub before: Option<Rc<NodeSnapshot>>,
     /// The last event.
     pub event: Option<Rc<Event>>,
     /// The marks of the scrubber.
@@ -63,7 +63,7 @@ impl Deref for Scene {
     type Target = scene::Scene;
 
     fn deref(&self) -> &scene::Scene {
-        &self.seen
+        &self.drawing
     }
 }
 
@@ -84,7 +84,7 @@ pub struct Captions {
     /// The number of captions up to the user's first intervention.
     pub count: usize,
     /// The number of captions that have appeared.
-    pub told: usize,
+    pub shown: usize,
     /// The last step before each caption, as far as the run has been computed.
     pub steps: Rc<Vec<u64>>,
     /// Whether playback follows the reader.

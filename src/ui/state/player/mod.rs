@@ -5,51 +5,40 @@
 //! shows.
 
 mod narrator;
+mod playback;
+mod scene;
 
 use std::rc::Rc;
 use std::task::Poll;
 
 use narrator::Narration;
+use playback::Transition;
+use scene::Pictures;
 
-use super::describe as tell;
-use super::editor::Sheet;
+use super::editor::ParsedScript;
 use super::query::Query;
-use super::scene::{BranchRow, Caption, Captions, Scene, Shot};
-use super::seek::{AT_ONCE, Progress, Seek, Slice, Stage, no_room};
+use super::scene::SharedNode;
+use super::seek::{BATCH_SIZE, Progress, Seek, Slice, Stage};
 use super::source::{Shared, Source};
-use crate::draw::{
-    self,
-    scene::{FLIGHTS_MAX, refresh},
-};
 use crate::order::SortedMap;
-use crate::scenario::commentary::Commentary;
 use crate::scenario::limits::MAX_TIME;
 use crate::scenario::link::Position;
-use crate::service::ServiceInfo;
 use crate::sim::action::Action;
-use crate::sim::explain;
 use crate::sim::memory;
-use crate::sim::session::{Flight, Mark, NodeShot, Session};
-use crate::sim::tally::{Ledger, Tally};
+use crate::sim::navigate::Search;
+use crate::sim::session::{Mark, NodeSnapshot, Session};
+use crate::sim::tally::{DelayCache, Tally};
 use crate::sim::trace::Event;
-use crate::sim::trail::Search;
 use crate::sim::tree::{BranchId, Tree};
-use crate::ui::hooks::number::between;
-use crate::view::{MILLISECOND, Panel, Time};
+use crate::view::{MILLISECOND, Time};
 
 /// The maximum number of events that follow at once from an action in a run without a clock.
-const SETTLE_MOST: u64 = 4_000;
-/// The digest covers the whole state. For a longer run it would take longer than a frame.
-const DIGEST_MOST: u64 = 100_000;
+const MAX_SETTLE_EVENTS: u64 = 4_000;
 /// While a run plays, long lists are updated only after this many times the duration of an update.
-pub const REST: f64 = 20.0;
+pub const UPDATE_BACKOFF: f64 = 20.0;
 /// The maximum number of events that are computed again to count the costs of calls or to place
 /// captions.
-pub(super) const COUNT_WORK: u64 = 2_000;
-/// The duration of the animation after a step, in milliseconds.
-const GLIDE_MS: f64 = 240.0;
-/// Steps over more events than this are not animated, because the eye could not follow.
-const GLIDE_MOST: i64 = 20;
+pub(super) const MAX_RECOMPUTED: u64 = 2_000;
 /// The speeds that the user can choose, in virtual seconds per second.
 pub const SPEEDS: &[(&str, f64)] = &[
     ("0.01", 0.01),
@@ -80,22 +69,22 @@ pub struct Player {
     pub(super) carry: f64,
     pub(super) stop_at: Option<Time>,
     pub(super) narration: Narration,
-    glide: Option<Glide>,
+    transition: Option<Transition>,
     smooth: bool,
     looped: bool,
     locked: bool,
     labels: SortedMap<u32, Rc<str>>,
-    shots: Vec<Shot>,
-    before: Option<(u64, Rc<NodeShot>)>,
+    snapshots: Vec<SharedNode>,
+    before: Option<(u64, Rc<NodeSnapshot>)>,
     /// The same for the other of two runs.
-    beside: Vec<Shot>,
+    beside: Vec<SharedNode>,
     /// The pictures of both runs.
     pictures: [Pictures; 2],
     marks: (u32, Rc<Vec<Mark>>),
-    ledgers: [Ledger; 2],
-    /// The costs of both runs, and the time until which they are recent enough.
+    delay_caches: [DelayCache; 2],
+    /// The costs of both runs, and the earliest time of their next update.
     tallies: (f64, [Tally; 2]),
-    sheet: Option<Rc<Sheet>>,
+    script: Option<Rc<ParsedScript>>,
     /// The number of runs so far.
     runs: u32,
     clock: fn() -> f64,
@@ -105,42 +94,16 @@ pub struct Player {
     then_play_to: Option<Time>,
     /// A position that must be computed again before it can be shown.
     wanted: Option<u64>,
-    /// Why a seek ended at another position.
+    /// Why the last seek did not reach its target.
     failure: Option<String>,
 }
 
 /// A snapshot of a run for undo.
-pub struct Kept {
+pub struct Checkpoint {
     tree: Tree,
     source: Rc<Source>,
     labels: SortedMap<u32, Rc<str>>,
     stop_at: Option<Time>,
-}
-
-/// The protocol's pictures that compare all servers.
-#[derive(Default)]
-struct Pictures {
-    panels: Rc<Vec<Panel>>,
-    /// True if a node has changed since.
-    stale: bool,
-    /// The time until which they are recent enough while the run plays.
-    until: f64,
-}
-
-/// The animation of the picture from one position to the next.
-struct Glide {
-    from: f64,
-    to: f64,
-    part: f64,
-    arriving: Vec<Flight>,
-}
-
-/// The result of a frame.
-pub struct Advance {
-    /// Whether anything but the time has changed.
-    pub changed: bool,
-    /// Whether another frame is needed.
-    pub more: bool,
 }
 
 impl Player {
@@ -158,19 +121,19 @@ impl Player {
             carry: 0.0,
             stop_at,
             narration: Narration::default(),
-            glide: None,
+            transition: None,
             smooth: true,
             looped: false,
             locked: false,
             labels: SortedMap::default(),
-            shots: Vec::new(),
+            snapshots: Vec::new(),
             before: None,
             beside: Vec::new(),
             pictures: Default::default(),
             marks: (0, Rc::default()),
-            ledgers: Default::default(),
+            delay_caches: Default::default(),
             tallies: Default::default(),
-            sheet: None,
+            script: None,
             runs: 0,
             clock,
             seek: None,
@@ -181,28 +144,33 @@ impl Player {
     }
 
     /// Returns a snapshot of the run.
-    pub fn keep(&self) -> Kept {
+    pub fn checkpoint(&self) -> Checkpoint {
         let (tree, labels) = (self.tree.keep(), self.labels.clone());
-        Kept { tree, source: self.source.clone(), labels, stop_at: self.stop_at }
+        Checkpoint { tree, source: self.source.clone(), labels, stop_at: self.stop_at }
     }
 
     /// Restores a snapshot, and returns one of the current run.
-    pub fn restore(&mut self, mut kept: Kept) -> Kept {
-        self.stand();
-        if kept.tree.session().lane() != self.lane() {
-            kept.tree.turn();
+    pub fn restore(&mut self, mut checkpoint: Checkpoint) -> Checkpoint {
+        self.stop();
+        if checkpoint.tree.session().lane() != self.lane() {
+            checkpoint.tree.switch_lane();
         }
-        self.forget_looks();
-        let stop_at = std::mem::replace(&mut self.stop_at, kept.stop_at);
-        if Rc::ptr_eq(&self.source, &kept.source) {
+        self.clear_caches();
+        let stop_at = std::mem::replace(&mut self.stop_at, checkpoint.stop_at);
+        if Rc::ptr_eq(&self.source, &checkpoint.source) {
             // Later branches stay, and so do their labels.
-            let (labels, source) = (self.labels.clone(), kept.source);
-            return Kept { tree: self.tree.restore(kept.tree), source, labels, stop_at };
+            let (labels, source) = (self.labels.clone(), checkpoint.source);
+            return Checkpoint {
+                tree: self.tree.restore(checkpoint.tree),
+                source,
+                labels,
+                stop_at,
+            };
         }
-        Kept {
-            tree: std::mem::replace(&mut self.tree, kept.tree),
-            source: std::mem::replace(&mut self.source, kept.source),
-            labels: std::mem::replace(&mut self.labels, kept.labels),
+        Checkpoint {
+            tree: std::mem::replace(&mut self.tree, checkpoint.tree),
+            source: std::mem::replace(&mut self.source, checkpoint.source),
+            labels: std::mem::replace(&mut self.labels, checkpoint.labels),
             stop_at,
         }
     }
@@ -210,20 +178,20 @@ impl Player {
     /// Replaces the run, with the same playback settings. With `same`, it is the same run for the
     /// user, who may already have played beyond the scenario's end. Returns a snapshot of the old
     /// run.
-    pub fn replace(&mut self, opened: Tree, source: Source, same: bool) -> Kept {
+    pub fn replace(&mut self, opened: Tree, source: Source, same: bool) -> Checkpoint {
         let stop_at = source.until.filter(|_| !same || self.stop_at.is_some());
         let source = Rc::new(source);
-        self.restore(Kept { tree: opened, source, labels: SortedMap::default(), stop_at })
+        self.restore(Checkpoint { tree: opened, source, labels: SortedMap::default(), stop_at })
     }
 
     /// Clears caches that belong to the previous run.
-    fn forget_looks(&mut self) {
-        self.shots.clear();
+    fn clear_caches(&mut self) {
+        self.snapshots.clear();
         self.beside.clear();
         self.before = None;
-        self.ledgers = Default::default();
+        self.delay_caches = Default::default();
         self.marks = (u32::MAX, Rc::default());
-        self.sheet = None;
+        self.script = None;
         self.runs += 1;
     }
 
@@ -241,14 +209,14 @@ impl Player {
         (self.runs, self.branch())
     }
 
-    /// The scenario's text with the meaning of its lines.
-    pub fn sheet(&mut self) -> Rc<Sheet> {
-        let sheet = match self.sheet.take() {
-            Some(sheet) => sheet,
-            None => Rc::new(Sheet::read(self.text().into())),
+    /// Returns the parsed text of the scenario. The result is cached.
+    pub fn parsed_script(&mut self) -> Rc<ParsedScript> {
+        let script = match self.script.take() {
+            Some(script) => script,
+            None => Rc::new(ParsedScript::read(self.text().into())),
         };
-        self.sheet = Some(sheet.clone());
-        sheet
+        self.script = Some(script.clone());
+        script
     }
 
     /// The current position, as in a link; `None` at the start.
@@ -258,7 +226,7 @@ impl Player {
 
     /// Seeks a time, after all events up to it.
     pub fn seek_time(&mut self, at: Time) {
-        self.go(vec![Stage::Time(at)]);
+        self.start_seek(vec![Stage::Time(at)]);
     }
 
     /// Shows a preview picture of a run that has not started. Playback starts at the beginning.
@@ -268,17 +236,17 @@ impl Player {
     }
 
     /// Starts a seek. A short one is completed at once, a long one by [`Player::advance`].
-    pub(super) fn go(&mut self, stages: Vec<Stage>) {
-        self.stand();
+    pub(super) fn start_seek(&mut self, stages: Vec<Stage>) {
+        self.stop();
         let slice = Slice::begin(self.clock);
         self.seek = Some(Seek::new(stages, self.session(), &slice));
-        self.approach(&slice);
+        self.advance_seek(&slice);
     }
 
     /// Continues the current seek. Returns true when it is complete.
-    fn approach(&mut self, slice: &Slice) -> bool {
+    fn advance_seek(&mut self, slice: &Slice) -> bool {
         let Some(seek) = &mut self.seek else { return false };
-        match seek.go_on(self.tree.session_mut(), slice) {
+        match seek.advance(self.tree.session_mut(), slice) {
             Poll::Pending => return false,
             Poll::Ready(end) => self.failure = end.err(),
         }
@@ -299,7 +267,7 @@ impl Player {
         self.seek.as_ref()?.progress(self.session(), &Slice::begin(self.clock))
     }
 
-    /// Returns once why a seek ended at another position.
+    /// Takes the reason why the last seek did not reach its target.
     pub fn take_failure(&mut self) -> Option<String> {
         self.failure.take()
     }
@@ -311,9 +279,9 @@ impl Player {
     }
 
     /// Stops playback and seeking.
-    pub fn stand(&mut self) {
+    pub fn stop(&mut self) {
         self.pause();
-        self.glide = None;
+        self.transition = None;
         self.seek = None;
         self.then_play_to = None;
         self.poster = false;
@@ -328,7 +296,7 @@ impl Player {
             0 => session,
             _ => session.beside_mut().expect("it has asked for something"),
         };
-        while !run.recall(step, &mut { AT_ONCE }) {
+        while !run.recall(step, &mut { BATCH_SIZE }) {
             if slice.over() {
                 return false;
             }
@@ -369,194 +337,27 @@ impl Player {
 
     /// Returns true if the picture is animated.
     pub fn moving(&self) -> bool {
-        self.playing || self.glide.is_some()
+        self.playing || self.transition.is_some()
     }
 
     /// Applies settings of the page: whether steps are animated, whether playback starts again at
     /// the end, and whether the run may be changed.
-    pub fn follow(&mut self, query: &Query, still: bool) {
-        self.smooth = !still;
-        self.wait_at_captions(still);
+    pub fn follow(&mut self, query: &Query, reduced_motion: bool) {
+        self.smooth = !reduced_motion;
+        self.wait_at_captions(reduced_motion);
         self.looped = query.looped;
         self.locked = !query.edit;
     }
 
-    /// The displayed time, in microseconds. It also changes between two events.
-    pub fn shown(&self) -> f64 {
-        match &self.glide {
-            Some(glide) => {
-                let part = glide.part * (2.0 - glide.part);
-                glide.from + (glide.to - glide.from) * part
-            }
-            None => self.session().now() as f64 + self.carry,
-        }
-    }
-
-    /// The messages that the last step delivered, during its animation.
-    pub fn arriving(&self) -> &[Flight] {
-        self.glide.as_ref().map_or(&[], |glide| &glide.arriving)
-    }
-
-    /// Advances playback by `dt_ms` milliseconds of real time.
-    pub fn advance(&mut self, dt_ms: f64) -> Advance {
-        let slice = Slice::begin(self.clock);
-        if self.seeking() {
-            let changed = self.approach(&slice);
-            return Advance { changed, more: !changed || self.playing };
-        }
-        if let Some(glide) = &mut self.glide {
-            glide.part += dt_ms / GLIDE_MS;
-            if glide.part >= 1.0 {
-                self.glide = None;
-            }
-        }
-        let changed = self.playing
-            && match self.narrated() {
-                true => self.play_narrated(dt_ms, &slice),
-                false => self.play_on(dt_ms, &slice),
-            };
-        let recalled = self.recall(&slice);
-        // A caption that waits for the reader needs no frames.
-        let more = self.moving() && !self.waits_for_reader() || self.missing().is_some();
-        Advance { changed: changed || recalled, more }
-    }
-
-    /// Continues playback. Returns true if anything but the time has changed.
-    fn play_on(&mut self, dt_ms: f64, slice: &Slice) -> bool {
-        let told = self.told();
-        let ahead = dt_ms * 1_000.0 * self.speed + self.carry;
-        let whole = ahead.floor();
-        self.carry = ahead - whole;
-        let mut until = self.session().now() + whole as u64;
-        // No link or text can contain a later time than the maximum.
-        let end = self.stop_at.unwrap_or(MAX_TIME);
-        let stop = until >= end;
-        if stop {
-            until = end.max(self.session().now());
-        }
-        let before = self.done();
-        let session = self.tree.session_mut();
-        let mut there = false;
-        while !there && !slice.over() {
-            there = session.run_to(until, AT_ONCE) < AT_ONCE;
-            if !memory::has_room(session) {
-                self.failure = Some(no_room(session.now()));
-                self.pause();
-                return true;
-            }
-        }
-        let stepped = self.done() != before;
-        let quiet = !stepped && self.session_mut().next_at().is_none();
-        let idle = quiet && !self.has_caption_ahead();
-        let stop = stop && there;
-        if stop || idle {
-            self.stop_at = self.stop_at.filter(|_| !stop);
-            self.end();
-        }
-        stepped || stop || idle || told != self.told()
-    }
-
-    /// Stops at the end, or starts again if the run is looped.
-    pub(super) fn end(&mut self) {
-        self.pause();
-        if self.looped {
-            self.begin_again();
-            self.read_first();
-        }
-    }
-
-    /// Plays from the start, if the run has any events.
-    fn begin_again(&mut self) {
-        self.session_mut().seek(0);
-        self.stop_at = self.source.until;
-        self.playing = self.session_mut().next_at().is_some();
-    }
-
-    /// Starts playback. Returns false if the run has no further events.
-    pub fn play(&mut self) -> bool {
-        if self.poster {
-            self.stand();
-            self.begin_again();
-            self.read_first();
-            return self.playing;
-        }
-        if self.looped && self.stop_at.is_none_or(|stop| stop <= self.session().now()) {
-            self.begin_again();
-            return self.playing;
-        }
-        self.stand();
-        let more = self.session_mut().next_at().is_some_and(|at| at <= MAX_TIME)
-            || self.has_caption_ahead();
-        self.playing = more;
-        if self.stop_at.is_some_and(|stop| stop <= self.session().now()) {
-            self.stop_at = None;
-        }
-        more
-    }
-
-    /// The run continues as long as it is watched.
-    pub fn go_on(&mut self) {
-        self.stop_at = None;
-    }
-
-    /// Pauses playback.
-    pub fn pause(&mut self) {
-        self.playing = false;
-        self.carry = 0.0;
-        self.replan();
-    }
-
-    /// Goes that many events forward, or back if negative.
-    pub fn step(&mut self, count: i64) {
-        if count < 0 {
-            let count = count.unsigned_abs();
-            let (step, pair) = (self.session().step_count(), self.session().beside().is_some());
-            let back =
-                if pair { Stage::Back(count) } else { Stage::Step(step.saturating_sub(count)) };
-            return self.go(vec![back]);
-        }
-        if count > GLIDE_MOST {
-            return self.go(vec![Stage::Events(count.unsigned_abs(), Time::MAX)]);
-        }
-        let (from, slice) = (self.shown(), Slice::begin(self.clock));
-        self.stand();
-        let flying = self.session().oldest_flights(FLIGHTS_MAX);
-        for done in 0..count.unsigned_abs() {
-            if slice.over() {
-                let rest = count.unsigned_abs() - done;
-                return self.go(vec![Stage::Events(rest, Time::MAX)]);
-            }
-            if !self.session_mut().step() {
-                break;
-            }
-        }
-        self.begin_glide(from, &flying);
-    }
-
-    fn begin_glide(&mut self, from: f64, flying: &[Flight]) {
-        let to = self.session().now();
-        if !self.smooth || (to as f64) <= from {
-            self.glide = None;
-            return;
-        }
-        let still = self.session().oldest_flights(FLIGHTS_MAX);
-        let still: Vec<_> = still.iter().map(|flight| flight.name).collect();
-        let arrived = |flight: &&Flight| {
-            flight.due_at.is_some_and(|due| due <= to) && !still.contains(&flight.name)
-        };
-        let arriving = flying.iter().filter(arrived).cloned().collect();
-        self.glide = Some(Glide { from, to: to as f64, part: 0.0, arriving });
-    }
-
     /// Seeks a step, which may be after the last known one.
     pub fn seek(&mut self, step: u64) {
-        self.go(Seek::to_step(step, self.session().head()));
+        self.start_seek(Seek::to_step(step, self.session().head()));
     }
 
     /// Seeks the position of a link, and computes the events up to it.
     pub fn seek_position(&mut self, position: Position) {
         self.stop_at = self.stop_at.filter(|stop| *stop > position.at);
-        self.go(Seek::to_position(position));
+        self.start_seek(Seek::to_position(position));
     }
 
     /// Creates a link to the run, to its start or to its current position.
@@ -572,16 +373,16 @@ impl Player {
     }
 
     /// Seeks the next or previous event that matches. If there is none nearby, the run stays where
-    /// it is, and `in_vain` is the error.
+    /// it is, and `not_found` is the error.
     pub fn jump(
         &mut self,
         fits: impl Fn(&Event) -> bool + 'static,
         forward: bool,
         within: u64,
-        in_vain: String,
+        not_found: String,
     ) {
         let search = Search::new(self.session(), fits, forward, within);
-        self.go(vec![Stage::Find(search, in_vain)]);
+        self.start_seek(vec![Stage::Find(search, not_found)]);
     }
 
     /// Queries the run at its last known position. `None` if that must be computed again first; the
@@ -612,71 +413,29 @@ impl Player {
     }
 
     /// Selects the other of two runs.
-    pub fn turn(&mut self) {
-        self.glide = None;
+    pub fn switch_lane(&mut self) {
+        self.transition = None;
         self.seek = None;
-        self.tree.turn();
-        self.forget_looks();
-    }
-
-    /// The costs of both runs up to now, in their order.
-    pub fn tallies(&mut self) -> [Tally; 2] {
-        let begin = (self.clock)();
-        if self.playing && begin < self.tallies.0 {
-            return self.tallies.1.clone();
-        }
-        let lane = self.lane();
-        let session = self.tree.session_mut();
-        let mine = Tally::with(session, &mut self.ledgers[lane], COUNT_WORK);
-        let other = session.beside_mut();
-        let other = other.map(|run| Tally::with(run, &mut self.ledgers[1 - lane], COUNT_WORK));
-        let other = other.unwrap_or_default();
-        let tallies = if lane == 0 { [mine, other] } else { [other, mine] };
-        let end = (self.clock)();
-        self.tallies = (end + REST * (end - begin), tallies.clone());
-        tallies
+        self.tree.switch_lane();
+        self.clear_caches();
     }
 
     /// The number of events so far, in both runs together.
-    pub(super) fn done(&self) -> u64 {
+    pub(super) fn event_count(&self) -> u64 {
         let beside = self.session().beside().map_or(0, |run| run.step_count());
         self.session().step_count() + beside
     }
 
-    /// The speed of playback.
-    pub fn speed(&self) -> f64 {
-        self.speed
-    }
-
-    /// The name of the speed.
-    pub fn speed_name(&self) -> &'static str {
-        let near = SPEEDS.iter().rev().find(|(_, speed)| *speed <= self.speed + 1e-9);
-        near.map_or(SPEEDS[0].0, |(name, _)| name)
-    }
-
-    /// Sets the speed of playback.
-    pub fn set_speed(&mut self, speed: f64) {
-        self.speed = between(speed, SPEEDS[0].1, SPEEDS[SPEEDS.len() - 1].1);
-        self.set_narrated(false);
-    }
-
-    /// Changes to the next slower or faster of [`SPEEDS`].
-    pub fn shift_speed(&mut self, by: i32) {
-        let at = SPEEDS.iter().position(|(_, speed)| *speed >= self.speed - 1e-9);
-        let at = at.unwrap_or(SPEEDS.len() - 1) as i32 + by;
-        self.set_speed(SPEEDS[at.clamp(0, SPEEDS.len() as i32 - 1) as usize].1);
-    }
-
     /// Takes an action on the run. Returns true if it started a branch.
     pub fn act(&mut self, action: Action) -> Result<bool, String> {
-        self.glide = None;
+        self.transition = None;
         self.seek = None;
         self.poster = false;
         let label = super::source::action_line(&action, self.session().names());
         self.session().check_action(&action)?;
         self.round_time();
         let branched = self.tree.act(action)?;
-        self.sheet = None;
+        self.script = None;
         self.replan();
         // From here on it is the user's run, so the scenario's end no longer applies.
         if !self.looped {
@@ -686,7 +445,7 @@ impl Player {
             self.settle();
         }
         if branched {
-            self.ledgers = Default::default();
+            self.delay_caches = Default::default();
             self.labels.insert(self.tree.current().0, label.into());
         }
         Ok(branched)
@@ -710,13 +469,13 @@ impl Player {
     fn settle(&mut self) {
         let slice = Slice::begin(self.clock);
         let session = self.tree.session_mut();
-        for done in 0..SETTLE_MOST {
+        for done in 0..MAX_SETTLE_EVENTS {
             let now = session.now();
             if session.next_at().is_none_or(|at| at > now) {
                 break;
             }
             if slice.over() {
-                return self.go(vec![Stage::Events(SETTLE_MOST - done, now)]);
+                return self.start_seek(vec![Stage::Events(MAX_SETTLE_EVENTS - done, now)]);
             }
             session.step();
         }
@@ -724,208 +483,10 @@ impl Player {
 
     /// Switches to another branch.
     pub fn switch(&mut self, id: u32) {
-        self.stand();
+        self.stop();
         self.tree.switch(BranchId(id));
         self.before = None;
-        self.ledgers = Default::default();
-        self.sheet = None;
+        self.delay_caches = Default::default();
+        self.script = None;
     }
-
-    /// The state that the page shows.
-    pub fn scene(&mut self, service: &'static ServiceInfo) -> Scene {
-        self.refresh_shots();
-        let event = self.present_event();
-        let caption = self.caption();
-        let captions = self.caption_state();
-        let branches = self.branch_rows();
-        let marks = self.marks();
-        let (playing, poster) = (self.playing, self.poster);
-        let seeking = self.seeking();
-        let speed = self.speed;
-        let locked = self.locked;
-        let title = self.source.title.clone();
-        let session = self.tree.session_mut();
-        let more = session.next_at().is_some();
-        let short = session.step_count() <= DIGEST_MOST;
-        let digest = (!playing && short).then(|| session.digest());
-        let beside = session.beside().map(|run| {
-            look(run, &mut self.beside, &mut self.pictures[1], playing.then_some(self.clock));
-            let looked = (&self.beside[..], &self.pictures[1].panels);
-            Rc::new(Scene { playing, ..seen(run, service, title.clone(), looked) })
-        });
-        Scene {
-            playing,
-            poster,
-            seeking,
-            locked,
-            speed,
-            more,
-            before: self.before.as_ref().map(|(_, shot)| shot.clone()),
-            event,
-            marks,
-            caption,
-            captions,
-            branches,
-            digest,
-            lane: session.lane(),
-            beside,
-            ..seen(session, service, title, (&self.shots, &self.pictures[0].panels))
-        }
-    }
-
-    /// The marks of the present branch. They only grow: most frames add none.
-    fn marks(&mut self) -> Rc<Vec<Mark>> {
-        let branch = self.branch();
-        let known = self.tree.session().marks();
-        let same = self.marks.1.len() == known.len() && self.marks.1.last() == known.last();
-        if self.marks.0 != branch || !same {
-            self.marks = (branch, Rc::new(known.to_vec()));
-        }
-        self.marks.1.clone()
-    }
-
-    /// Reads the state of every node, and keeps the pointers of those that have not changed.
-    fn refresh_shots(&mut self) {
-        let step = self.session().step_count();
-        let clock = self.playing.then_some(self.clock);
-        let changed = look(self.tree.session(), &mut self.shots, &mut self.pictures[0], clock);
-        if self.playing {
-            if let Some(shot) = changed {
-                self.before = Some((step, shot.0));
-            }
-            return;
-        }
-        if self.before.as_ref().is_some_and(|(at, _)| *at == step) {
-            return;
-        }
-        self.before = self.look_back(step).map(|shot| (step, Rc::new(shot)));
-    }
-
-    /// The state of the last event's node before the event.
-    fn look_back(&mut self, step: u64) -> Option<NodeShot> {
-        let session = self.tree.session_mut();
-        let event = session.event(step)?;
-        let node = event.node?;
-        if !session.recall(step - 1, &mut 0) {
-            self.wanted = Some(step - 1);
-            return None;
-        }
-        let now = session.now();
-        session.seek(step - 1);
-        let shot = session.node(node);
-        session.seek(step);
-        if now > session.now() {
-            session.run_to(now, u64::MAX);
-        }
-        Some(shot)
-    }
-
-    fn present_event(&mut self) -> Option<Rc<Event>> {
-        let session = self.tree.session_mut();
-        let step = session.step_count();
-        if step == 0 { None } else { session.event(step) }
-    }
-
-    /// The author's caption at this time, or else a description of the last notable event.
-    fn caption(&mut self) -> Option<Caption> {
-        let now = self.session().now();
-        // After an intervention, the author's captions may no longer be true.
-        let script = &self.session().setup().script;
-        let own = script.iter().any(|done| done.recorded && done.moment.at <= now);
-        let written = self.source.says.iter().rev().find(|(at, _)| *at <= now);
-        if let Some((_, text)) = written.filter(|_| !own) {
-            return Some(Caption { text: text.clone(), written: true });
-        }
-        let session = self.tree.session_mut();
-        let (info, names) = (session.info(), session.names());
-        let event = explain::latest(session);
-        let covers = |span: &&Commentary| event.as_ref().is_none_or(|event| event.at <= span.until);
-        let comments = self.commentary().filter(covers).map_or(&[][..], |span| &span.captions);
-        let text = match comments.iter().rfind(|(at, _)| *at <= now) {
-            Some((_, text)) => text.clone(),
-            None => tell::told(&*event?, info, names).into(),
-        };
-        Some(Caption { text, written: false })
-    }
-
-    fn branch_rows(&self) -> Vec<BranchRow> {
-        let branches = self.tree.branches();
-        let mut rows = Vec::with_capacity(branches.len());
-        self.push_branches(None, 0, &mut rows);
-        rows
-    }
-
-    fn push_branches(&self, parent: Option<BranchId>, depth: u32, rows: &mut Vec<BranchRow>) {
-        for branch in self.tree.branches() {
-            if branch.parent.map(|(from, _)| from) != parent {
-                continue;
-            }
-            let label = self.labels.get(&branch.id.0).cloned();
-            rows.push(BranchRow {
-                id: branch.id,
-                depth,
-                parent,
-                from: branch.parent.map(|(_, step)| step),
-                label: label.unwrap_or_else(|| "original run".into()),
-                head: branch.session.head(),
-                current: branch.id == self.tree.current(),
-            });
-            self.push_branches(Some(branch.id), depth + 1, rows);
-        }
-    }
-}
-
-/// The visible state of a single run.
-#[inline(never)]
-fn seen(
-    session: &dyn Session,
-    service: &'static ServiceInfo,
-    title: Rc<str>,
-    (shots, pictures): (&[Shot], &Rc<Vec<Panel>>),
-) -> Scene {
-    let flags = &session.setup().params.flaws;
-    let flaws = session.info().flaws.iter().zip(flags).filter(|(_, on)| **on);
-    Scene {
-        seen: draw::Scene::new(session, title, shots.to_vec(), pictures.clone()),
-        service,
-        head: session.head(),
-        playing: false,
-        poster: false,
-        seeking: false,
-        manual: session.setup().manual,
-        locked: false,
-        speed: 0.0,
-        more: false,
-        before: None,
-        event: None,
-        marks: Rc::default(),
-        caption: None,
-        captions: Captions::default(),
-        branches: Vec::new(),
-        digest: None,
-        flaws: flaws.map(|(flaw, _)| flaw.id).collect(),
-        lane: 0,
-        beside: None,
-    }
-}
-
-/// Reads the state of every node, and the pictures of all servers if any node has changed. Returns
-/// the old state of a changed node. `clock` is given while the run plays: then large pictures are
-/// updated rarely.
-fn look(
-    session: &dyn Session,
-    shots: &mut Vec<Shot>,
-    pictures: &mut Pictures,
-    clock: Option<fn() -> f64>,
-) -> Option<Shot> {
-    let old = shots.clone();
-    let changed = refresh(shots, session);
-    pictures.stale |= *shots != old;
-    let begin = clock.map_or(f64::INFINITY, |clock| clock());
-    if pictures.stale && begin >= pictures.until {
-        pictures.panels = Rc::new(session.picture());
-        pictures.stale = false;
-        pictures.until = clock.map_or(0.0, |clock| clock() + REST * (clock() - begin));
-    }
-    changed
 }
