@@ -1,6 +1,6 @@
 // Completes the page that Trunk has built. Trunk runs this as its `post_build` hook.
 //
-// Trunk's program is one file. Here the protocol engines, which `src/protocols/engine.rs` marks, get
+// Trunk's program is one file. Here the protocol engines, which `src/protocols/listing.rs` marks, get
 // files of their own, and the service worker gets the list of all files.
 
 import { execFileSync } from 'node:child_process';

@@ -80,9 +80,7 @@ impl Schedules {
         if scenario.beside.is_some() {
             return Err("two runs side by side cannot be searched".to_string());
         }
-        let Some(kind) = scenario.entry.kind() else {
-            return Err(format!("the engine of {} is not loaded", scenario.entry.info.title));
-        };
+        let kind = scenario.entry.kind;
         let mut setup = scenario.setup.clone();
         let actions = std::mem::take(&mut setup.script).into_iter();
         let requests: Vec<Action> = actions

@@ -1,4 +1,4 @@
-//! The protocols, by family. Each is one folder or file and one line in [`CATALOG`].
+//! The protocols, by family. Each is one folder or file and one line in `catalog!`.
 
 use crate::service::{OpError, Service, ServiceInfo, workload};
 use crate::sim::info::{Faults, Info, Params};
@@ -6,12 +6,13 @@ use crate::sim::protocol::Protocol;
 use crate::sim::run::{Kind, Run};
 use crate::sim::session::{ClientRules, Session, Setup, Watch};
 use crate::view::Time;
-use engine::{Engine, engine};
+pub use listing::Listing;
+use listing::{Location, location};
 
 pub mod blocks;
 pub mod communication;
 pub mod consensus;
-mod engine;
+mod listing;
 pub mod membership;
 pub mod partitioning;
 pub mod replication;
@@ -76,14 +77,20 @@ impl Family {
     }
 }
 
-/// Defines [`CATALOG`] from lines of the form `FAMILY: PROTOCOL`.
+/// Defines `CATALOG` and [`LISTINGS`] from lines of the form `FAMILY: PROTOCOL`.
 macro_rules! catalog {
     ($($family:ident: $folder:ident::$module:ident::$protocol:ident,)*) => {
-        /// Every protocol, in the order in which the page lists them.
+        /// Every protocol. The page does not contain them all, and uses [`LISTINGS`].
+        #[cfg(not(target_arch = "wasm32"))]
         pub static CATALOG: &[Entry] = &[$(
-            Entry::of::<$folder::$module::$protocol>(
+            Entry::of::<$folder::$module::$protocol>(Family::$family),
+        )*];
+
+        /// The listing of every protocol, in the order in which the page shows them.
+        pub static LISTINGS: &[Listing] = &[$(
+            Listing::of::<$folder::$module::$protocol>(
                 Family::$family,
-                engine!($module, $folder::$module::$protocol),
+                location!($module, Entry::of::<$folder::$module::$protocol>(Family::$family)),
             ),
         )*];
     };
@@ -117,20 +124,26 @@ catalog! {
     Communication: communication::ping::Ping,
 }
 
-/// The protocol of that id.
+/// Returns the listing of the protocol with the given id.
+pub fn listing(id: &str) -> Option<&'static Listing> {
+    LISTINGS.iter().find(|listing| listing.id == id)
+}
+
+/// Returns the protocol with the given id. In the page, it must be loaded first.
 pub fn find(id: &str) -> Option<&'static Entry> {
-    CATALOG.iter().find(|entry| entry.info.id == id)
+    listing(id)?.entry()
 }
 
 /// A protocol without its types.
 pub struct Entry {
     /// The family that it belongs to.
     pub family: Family,
-    /// What it says of itself.
+    /// Its static description.
     pub info: &'static Info,
     /// What its clients are promised.
     pub service: &'static ServiceInfo,
-    engine: Engine,
+    /// Its engine.
+    pub kind: Kind,
     parse_op: fn(&[&str]) -> Result<String, OpError>,
     generate_op: fn(&mut dyn FnMut(u32) -> u32) -> String,
     tolerates: fn(&Params) -> Faults,
@@ -148,12 +161,12 @@ pub struct GivenError {
 
 impl Entry {
     /// The entry of a protocol.
-    const fn of<P: Protocol>(family: Family, engine: Engine) -> Entry {
+    const fn of<P: Protocol>(family: Family) -> Entry {
         Entry {
             family,
             info: P::INFO,
             service: &<P::Service as Service>::INFO,
-            engine,
+            kind: Kind::of::<P>(),
             parse_op: parse_op::<P::Service>,
             generate_op: generate_op::<P::Service>,
             tolerates: P::tolerates,
@@ -161,43 +174,20 @@ impl Entry {
         }
     }
 
-    /// Returns true if runs can start. In the page most engines have to be loaded first.
-    pub fn is_loaded(&self) -> bool {
-        self.engine.get().is_some()
-    }
-
-    /// Loads the engine if it is not loaded yet. Returns true if runs can start.
-    #[cfg(target_arch = "wasm32")]
-    pub async fn load(&self) -> bool {
-        match &self.engine {
-            Engine::Included(_) => true,
-            Engine::Separate(part) => part.load().await,
-        }
-    }
-
-    /// Returns the engine, or `None` while it is not loaded.
-    pub fn kind(&self) -> Option<Kind> {
-        self.engine.get()
-    }
-
     /// Starts a run.
     pub fn start(&self, setup: Setup, watch: Watch) -> Result<Box<dyn Session>, GivenError> {
-        let Some(kind) = self.engine.get() else {
-            let message = format!("the engine of {} is not loaded", self.info.title);
-            return Err(GivenError { place: 0, message });
-        };
-        match Run::of(kind, setup, watch) {
+        match Run::of(self.kind, setup, watch) {
             Ok(run) => Ok(Box::new(run)),
             Err((place, message)) => Err(GivenError { place, message }),
         }
     }
 
-    /// What its clients do if nothing is said of them.
+    /// Returns the default behaviour of its clients.
     pub fn client_rules(&self) -> ClientRules {
         ClientRules::of(self.service.promise)
     }
 
-    /// Whether these words are an operation of the service; if so, as the service prints it.
+    /// Parses an operation of the service, and returns its canonical text.
     pub fn parse_op(&self, words: &[&str]) -> Result<String, OpError> {
         (self.parse_op)(words)
     }

@@ -146,8 +146,8 @@ fn describe(word: &str, head: &str, entry: Option<&Entry>) -> &'static str {
     if let Some(what) = in_table(LINES).filter(|_| first) {
         return what;
     }
-    if let Some(entry) = protocols::find(word).filter(|_| first || beside) {
-        return entry.info.title;
+    if let Some(listing) = protocols::listing(word).filter(|_| first || beside) {
+        return listing.title;
     }
     let own = entry.and_then(|entry| {
         let info = entry.info;

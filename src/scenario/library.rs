@@ -3,6 +3,8 @@
 //! The page contains only the first one. It loads the others together, when a link names one of them
 //! or a person opens the library.
 
+use super::lex::lex;
+use super::parse::protocols_in;
 use super::{Diagnostic, Scenario, parse};
 
 /// A scenario of the library.
@@ -24,7 +26,38 @@ macro_rules! entry {
     };
 }
 
+/// A scenario as a list shows it.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub struct Summary {
+    /// The id of the scenario.
+    pub id: &'static str,
+    /// The id of its protocol.
+    pub protocol: &'static str,
+    /// Its title.
+    pub title: String,
+    /// Its first caption.
+    pub about: String,
+    /// True if the protocol runs with a flaw.
+    pub flawed: bool,
+}
+
 impl LibraryEntry {
+    /// Returns its summary. Unlike parsing, this works before the protocol is loaded.
+    pub fn summary(&self) -> Option<Summary> {
+        let protocol = protocols_in(self.text).first()?.id;
+        let mut summary = Summary { id: self.id, protocol, ..Summary::default() };
+        for line in self.text.lines().map(lex) {
+            let words: Vec<&str> = line.tokens.iter().map(|token| &*token.text).collect();
+            match words[..] {
+                ["title", title] => summary.title = title.to_string(),
+                ["say", _, text] if summary.about.is_empty() => summary.about = text.to_string(),
+                ["flaw", _] | ["first", "flaw", _] => summary.flawed = true,
+                _ => {}
+            }
+        }
+        Some(summary)
+    }
+
     /// Parses the scenario. Tests ensure that this succeeds for the whole library.
     pub fn scenario(&self) -> Result<Scenario, Diagnostic> {
         let parsed = parse(self.text);
@@ -355,4 +388,24 @@ mod on_demand {
 /// Returns the scenario with the given id.
 pub fn find(id: &str) -> Option<&'static LibraryEntry> {
     all().iter().find(|entry| entry.id == id)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn summaries_agree_with_the_parser() {
+        for entry in all() {
+            let scenario = entry.scenario().unwrap();
+            let parsed = Summary {
+                id: entry.id,
+                protocol: scenario.entry.info.id,
+                about: scenario.says[0].text.clone(),
+                flawed: scenario.setup.params.flaws.contains(&true),
+                title: scenario.title,
+            };
+            assert_eq!(entry.summary(), Some(parsed));
+        }
+    }
 }

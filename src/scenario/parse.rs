@@ -13,7 +13,7 @@ use super::lex::{Lexed, lex, quoted};
 use super::limits::*;
 use super::{LANES, Say, Scenario, VERSION, units};
 use crate::order::{SortedMap, sort_by_key};
-use crate::protocols::{self, CATALOG, Entry};
+use crate::protocols::{self, Entry, LISTINGS, Listing};
 use crate::sim::action::{Action, Moment, Scheduled, Target};
 use crate::sim::info::{Count, Info, Params, StagePart};
 use crate::sim::session::{ClientRules, LinkConditions, Session, Setup, Watch};
@@ -69,6 +69,9 @@ pub fn parse_bytes(bytes: &[u8]) -> Parsed {
 }
 
 /// Reads a text.
+///
+/// In the page, a text that names a protocol which is not loaded gives neither a scenario nor
+/// errors. The page loads the protocol and parses the text again.
 pub fn parse(text: &str) -> Parsed {
     if text.len() > MAX_TEXT {
         let message = format_args!(
@@ -82,6 +85,9 @@ pub fn parse(text: &str) -> Parsed {
     }
     let document = Document::parse(text);
     let lexed: Vec<Lexed<'_>> = document.lines().iter().map(|line| lex(line)).collect();
+    if lexed.iter().filter_map(protocol_of).any(|listing| listing.entry().is_none()) {
+        return Parsed { document, scenario: None, diagnostics: Vec::new() };
+    }
     let mut reader = Reader { paired: lexed.iter().any(is_beside), ..Reader::default() };
     let mut scenario = reader.read(&lexed);
     let mut diagnostics = reader.faults;
@@ -372,7 +378,7 @@ impl Reader {
             }
             Some(_) => {}
             None => words
-                .splice(..0, CATALOG.iter().map(|entry| entry.info.id.to_string()))
+                .splice(..0, LISTINGS.iter().map(|listing| listing.id.to_string()))
                 .for_each(drop),
         }
         words
@@ -681,10 +687,6 @@ impl Reader {
     /// Starts the run without any event, to check that the given states are valid and that the
     /// fields in the expectations exist.
     fn check_against_run(&mut self, entry: &'static Entry, setup: &Setup, lines: &[Lexed<'_>]) {
-        if !entry.is_loaded() {
-            // The page loads the engine and then parses the text again.
-            return;
-        }
         let setup = Setup { script: Vec::new(), ..setup.clone() };
         let session = match entry.start(setup, Watch::RAW) {
             Ok(session) => session,
@@ -716,18 +718,19 @@ fn read_beside_line(
     }
     let names = NodeNames { servers: params.servers, clients: params.clients };
     let within = |count: u32, bounds: Count| (bounds.min..=bounds.max).contains(&count);
-    let fits = |entry: &Entry| {
-        within(names.servers, entry.info.servers) && within(names.clients, entry.info.clients)
-    };
-    let same = |entry: &Entry| entry.service.id == first.service.id;
-    let fitting = CATALOG.iter().filter(|entry| same(entry) && fits(entry));
-    let fitting = fitting.map(|entry| entry.info.id).collect::<Vec<_>>();
+    let fits = |servers, clients| within(names.servers, servers) && within(names.clients, clients);
+    let service = first.service.id;
+    let fitting: Vec<_> = LISTINGS
+        .iter()
+        .filter(|other| other.service == service && fits(other.servers, other.clients))
+        .map(|other| other.id)
+        .collect();
     let token = cursor.word(&one_of(&fitting))?;
-    let Some(entry) = protocols::find(&token.text).filter(|entry| same(entry)) else {
+    let Some(entry) = protocols::find(&token.text).filter(|entry| entry.service.id == service) else {
         let what = format!("is not a protocol of the service of {}", first.info.title);
         return Err(cursor.unknown(token, &what, &fitting));
     };
-    if !fits(entry) {
+    if !fits(entry.info.servers, entry.info.clients) {
         let Count { min, max, .. } = entry.info.servers;
         let clients = entry.info.clients.max;
         let fault = cursor.at(token, "this protocol does not support that number of nodes");
@@ -788,13 +791,16 @@ fn check_value(
 }
 
 /// Returns the protocols that a text names, even if the text has errors.
-pub fn protocols_in(text: &str) -> Vec<&'static Entry> {
-    let named = text.lines().filter_map(|line| {
-        let mut words = line.split_ascii_whitespace();
-        let first = words.next()?;
-        protocols::find(if first == "beside" { words.next()? } else { first })
-    });
-    named.collect()
+pub fn protocols_in(text: &str) -> Vec<&'static Listing> {
+    if text.len() > MAX_TEXT {
+        return Vec::new();
+    }
+    Document::parse(text).lines().iter().filter_map(|line| protocol_of(&lex(line))).collect()
+}
+
+/// Returns the protocol that a line names.
+fn protocol_of(lexed: &Lexed<'_>) -> Option<&'static Listing> {
+    protocols::listing(&lexed.tokens.get(usize::from(is_beside(lexed)))?.text)
 }
 
 fn is_beside(lexed: &Lexed<'_>) -> bool {
@@ -831,14 +837,14 @@ fn is_client_name(word: &str) -> bool {
 
 fn unknown_start(cursor: &Cursor<'_>) -> Fault {
     let Some(token) = cursor.peek() else { return cursor.missing("a line of a scenario") };
-    let protocols = words_of(CATALOG, |entry| entry.info.id);
+    let protocols = words_of(LISTINGS, |listing| listing.id);
     let known = [KEYWORDS, &protocols, VERBS, &LANES].concat();
     let message = format_args!("a line of a scenario cannot begin with {}", quote(&token.text));
     cursor.at(token, message).expected(one_of(KEYWORDS)).nearest(&token.text, &known)
 }
 
 fn protocol_list() -> String {
-    one_of(&words_of(CATALOG, |entry| entry.info.id))
+    one_of(&words_of(LISTINGS, |listing| listing.id))
 }
 
 fn too_many(cursor: &Cursor<'_>, what: &str, most: usize) -> Fault {

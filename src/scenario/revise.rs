@@ -121,7 +121,7 @@ impl Document {
                 Some(of) if of == lane => lines.extend(behind(line, LANES[lane])),
                 Some(_) => {}
                 None if word == "beside" => {}
-                None if lane == 1 && protocols::find(&word).is_some() => {
+                None if lane == 1 && protocols::listing(&word).is_some() => {
                     let counts = lex(line).tokens.into_iter().filter(|token| {
                         ["nodes=", "clients="].iter().any(|name| token.text.starts_with(name))
                     });
@@ -158,7 +158,7 @@ impl Document {
     pub fn beside_flawless(&self) -> Document {
         let lines = self.lines().iter().flat_map(|line| match &*first_word(line) {
             "flaw" | "expect" => vec![format!("first {}", line.trim_start())],
-            word if protocols::find(word).is_some() => {
+            word if protocols::listing(word).is_some() => {
                 let tokens = lex(line).tokens;
                 let own =
                     |word: &&str| !word.starts_with("nodes=") && !word.starts_with("clients=");
@@ -257,7 +257,7 @@ fn add(lines: &mut Vec<String>, place: HeadPlace<'_>, word: &str) {
 fn rank(word: &str) -> usize {
     const ORDER: [&str; 8] =
         ["interleave", "title", "", "beside", "seed", "network", "clients", "flaw"];
-    match protocols::find(word) {
+    match protocols::listing(word) {
         Some(_) => 3,
         None if word.is_empty() => 0,
         None => ORDER.iter().position(|known| *known == word).map_or(0, |at| at + 1),

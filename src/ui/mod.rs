@@ -68,6 +68,9 @@ pub fn main() {
     yew::set_custom_panic_hook(Box::new(|info| crash_screen::show(&info.to_string())));
     crash_screen::watch();
     spawn_local(async {
+        if let Some(draft) = address::draft() {
+            loading::load_for_text(&draft.text).await;
+        }
         start(loading::load_for_link(&browser::fragment()).await);
     });
 }

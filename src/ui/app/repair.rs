@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::scenario::parse;
 use crate::ui::components::button::SmallButton;
 use crate::ui::state::source::OpenError;
-use crate::ui::state::store::{Command, use_store};
+use crate::ui::state::store::{Command, loading, use_store};
 
 /// Properties of [`Repair`].
 #[derive(Properties, PartialEq)]
@@ -40,7 +40,9 @@ pub fn Repair(props: &RepairProps) -> Html {
         None => problems.iter().cloned().map(AttrValue::from).collect(),
     };
     let oninput = move |event: InputEvent| {
-        edited.set(Some(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
+        let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+loading::prefetch(&text);
+edited.set(Some(text));
     };
     let open = match is_link {
         true => Command::OpenFragment(now.clone()),

@@ -148,7 +148,7 @@ fn judge(
     selection: Option<Selection>,
 ) -> Option<ProgressAction> {
     let step = progress.current();
-    if protocols_in(&step.scenario).iter().all(|entry| entry.info.id != view.info.id) {
+    if protocols_in(&step.scenario).iter().all(|listing| listing.id != view.info.id) {
         // The engine of this step is still loading, and the present run belongs to the previous step.
         return None;
     }

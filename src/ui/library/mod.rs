@@ -11,31 +11,12 @@ use super::hooks::browser;
 use super::state::panes::Dialog;
 use super::state::store::{Command, use_store};
 use crate::exchange::recorded::{RECORDED, Recorded};
-use crate::protocols::{CATALOG, Entry};
-use crate::scenario::{VERSION, library, parse};
+use crate::protocols::{LISTINGS, Listing};
+use crate::scenario::VERSION;
+use crate::scenario::library::{self, LibraryEntry, Summary};
 
-/// A scenario in the list.
-#[derive(PartialEq)]
-struct Row {
-    id: &'static str,
-    title: String,
-    protocol: &'static str,
-    about: String,
-    flawed: bool,
-}
-
-fn all_rows() -> Vec<Rc<Row>> {
-    let row = |entry: &library::LibraryEntry| {
-        let scenario = parse(entry.text).scenario?;
-        Some(Rc::new(Row {
-            id: entry.id,
-            protocol: scenario.entry.info.id,
-            about: scenario.says.first().map(|say| say.text.clone()).unwrap_or_default(),
-            flawed: scenario.setup.params.flaws.contains(&true),
-            title: scenario.title,
-        }))
-    };
-    library::all().iter().filter_map(row).collect()
+fn all_rows() -> Vec<Rc<Summary>> {
+    library::all().iter().filter_map(LibraryEntry::summary).map(Rc::new).collect()
 }
 
 /// Returns whether `text` contains every word of `search`.
@@ -60,10 +41,10 @@ pub fn Library(props: &LibraryProps) -> Html {
     // The index in the catalog of the only protocol that is listed.
     let only = use_state(|| None::<usize>);
     let rows = use_memo((), |()| all_rows());
-    let listed = CATALOG.iter().enumerate();
+    let listed = LISTINGS.iter().enumerate();
     let listed = listed.filter(|(place, _)| only.is_none_or(|only| only == *place));
-    let groups: Vec<(&Entry, Vec<Rc<Row>>)> =
-        listed.filter_map(|(_, entry)| Some((entry, fitting(&rows, &search, entry)?))).collect();
+    let groups: Vec<(&Listing, Vec<Rc<Summary>>)> =
+        listed.filter_map(|(_, listing)| Some((listing, fitting(&rows, &search, listing)?))).collect();
     let count = match groups.iter().map(|(_, rows)| rows.len()).sum() {
         0 => "No scenario matches.".to_string(),
         1 => "One scenario.".to_string(),
@@ -93,9 +74,9 @@ pub fn Library(props: &LibraryProps) -> Html {
                     {"Protocol"}
                     <select id="library-only" onchange={on_only}>
                         <option value="" selected={only.is_none()}>{"All"}</option>
-                        for (place, entry) in CATALOG.iter().enumerate() {
+                        for (place, listing) in LISTINGS.iter().enumerate() {
                             <option value={place.to_string()} selected={*only == Some(place)}>
-                                {entry.info.title}
+                                {listing.title}
                             </option>
                         }
                     </select>
@@ -103,8 +84,8 @@ pub fn Library(props: &LibraryProps) -> Html {
                 <span class="doc" role="status">{count}</span>
             </div>
             <div class="shelves" onkeydown={on_arrow_key}>
-                for (entry, rows) in groups {
-                    <Group key={entry.info.id} id={entry.info.id} {rows} />
+                for (listing, rows) in groups {
+                    <Group key={listing.id} id={listing.id} {rows} />
                 }
                 if only.is_none() && props.edit {
                     <Logs key="logs" search={(*search).clone()} on_log={props.on_log.clone()} />
@@ -116,12 +97,11 @@ pub fn Library(props: &LibraryProps) -> Html {
 
 /// Returns the scenarios of a protocol that match the search. `None` if neither they nor the
 /// protocol match.
-fn fitting(rows: &[Rc<Row>], search: &str, entry: &Entry) -> Option<Vec<Rc<Row>>> {
-    let info = entry.info;
-    let protocol = format!("{} {} {}", info.title, entry.family.title(), info.summary);
-    let fit = |row: &&Rc<Row>| {
+fn fitting(rows: &[Rc<Summary>], search: &str, listing: &Listing) -> Option<Vec<Rc<Summary>>> {
+    let protocol = format!("{} {} {}", listing.title, listing.family.title(), listing.summary);
+    let fit = |row: &&Rc<Summary>| {
         let text = format!("{protocol} {} {} {}", row.title, row.about, row.id);
-        row.protocol == info.id && fits(search, &text)
+        row.protocol == listing.id && fits(search, &text)
     };
     let found: Vec<_> = rows.iter().filter(fit).cloned().collect();
     (!found.is_empty() || fits(search, &protocol)).then_some(found)
@@ -130,7 +110,7 @@ fn fitting(rows: &[Rc<Row>], search: &str, entry: &Entry) -> Option<Vec<Rc<Row>>
 #[derive(Properties, PartialEq)]
 struct GroupProps {
     id: &'static str,
-    rows: Vec<Rc<Row>>,
+    rows: Vec<Rc<Summary>>,
 }
 
 /// A protocol with its scenarios.
@@ -138,26 +118,25 @@ struct GroupProps {
 fn Group(props: &GroupProps) -> Html {
     let GroupProps { id, rows } = props;
     let store = use_store();
-    let Some(entry) = crate::protocols::find(id) else { return Html::default() };
-    let info = entry.info;
+    let Some(listing) = crate::protocols::listing(id) else { return Html::default() };
     let current = store.with_player(|player| player.source().id);
     let open_empty = {
         let store = store.clone();
-        move |_| store.send(Command::OpenText(empty_text(entry)))
+        move |_| store.send(Command::OpenText(empty_text(listing)))
     };
     html! {
-        <section data-protocol={info.id} aria-label={info.title}>
+        <section data-protocol={listing.id} aria-label={listing.title}>
             <header>
-                <h3>{info.title}</h3>
-                <span class="detail">{entry.family.title()}</span>
-                <SmallButton label={format!("Empty scenario of {}", info.title)}
+                <h3>{listing.title}</h3>
+                <span class="detail">{listing.family.title()}</span>
+                <SmallButton label={format!("Empty scenario of {}", listing.title)}
                     title="The protocol with its defaults, a new seed and no interventions"
                     onclick={open_empty}>
                     {"Empty scenario"}
                 </SmallButton>
             </header>
-            <p>{info.summary}</p>
-            <p class="doc">{info.reference}</p>
+            <p>{listing.summary}</p>
+            <p class="doc">{listing.reference}</p>
             <ul class="library">
                 for row in rows {
                     <li key={row.id}>
@@ -222,16 +201,15 @@ fn Logs(props: &LogsProps) -> Html {
 }
 
 /// Returns a scenario of the protocol with its defaults and a random seed.
-fn empty_text(entry: &Entry) -> String {
-    let info = entry.info;
+fn empty_text(listing: &Listing) -> String {
     let seed = getrandom::u32().unwrap_or(1) % 9_999 + 1;
-    let clients = match info.clients.max {
+    let clients = match listing.clients.max {
         0 => String::new(),
-        _ => format!(" clients={}", info.clients.default),
+        _ => format!(" clients={}", listing.clients.default),
     };
     format!(
         "interleave {VERSION}\n{} nodes={}{clients}\nseed {seed}\n",
-        info.id, info.servers.default
+        listing.id, listing.servers.default
     )
 }
 

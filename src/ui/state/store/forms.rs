@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::{Command, Store};
 use crate::protocols::{self, Entry};
-use crate::scenario::action::{ActionContext, parse_action};
+use crate::scenario::action::{parse_action};
 use crate::scenario::units::{
     DELAY_FORM, SHARE_FORM, TIME_FORM, show_delay, show_share, show_signed,
 };
@@ -131,7 +131,7 @@ fn read(store: &Store, form: &mut FormState) -> Option<Command> {
 
 #[inline(never)]
 fn read_line(store: &Store, form: &mut FormState) -> Option<Command> {
-    let known = known(store);
+    let context = store.action_context()?;
     let mut text = form.words.clone();
     let mut spans = Vec::new();
     for field in &form.fields {
@@ -143,7 +143,7 @@ fn read_line(store: &Store, form: &mut FormState) -> Option<Command> {
         }
         spans.push((from, text.chars().count() as u32 + 1));
     }
-    let refused = match parse_action(&text, known) {
+    let refused = match parse_action(&text, context) {
         Ok(action) => match store.with_player(|player| player.session().check_action(&action)) {
             Ok(()) => return Some(Command::Act(action)),
             Err(why) => (0, why),
@@ -214,13 +214,6 @@ fn read_head(store: &Store, form: &mut FormState) -> Option<Command> {
         }
     }
     None
-}
-
-fn known(store: &Store) -> ActionContext {
-    let (id, names) =
-        store.with_player(|player| (player.session().info().id, player.session().names()));
-    let entry = protocols::find(id).unwrap_or(&protocols::CATALOG[0]);
-    ActionContext { entry, names }
 }
 
 /// Creates the form for a subject, with the current values.
@@ -386,8 +379,8 @@ fn head(fields: &mut FormFields, lanes: &[(&'static Entry, Setup)]) {
     }
     settings(fields, entry, setup);
     fields.group("Cluster", info.id);
-    let others = protocols::CATALOG.iter().filter(|other| other.service.id == entry.service.id);
-    let mut others: Vec<&str> = others.map(|other| other.info.id).collect();
+    let others = protocols::LISTINGS.iter().filter(|other| other.service == entry.service.id);
+    let mut others: Vec<&str> = others.map(|other| other.id).collect();
     others.insert(0, "");
     let now = beside.first().map_or("", |(entry, _)| entry.info.id).to_string();
     let doc = "Runs another protocol of the same service beside this one, with the same nodes, clients \

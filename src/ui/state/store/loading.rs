@@ -6,19 +6,20 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
 use super::{Command, Store, address};
-use crate::protocols::Entry;
+use crate::protocols::Listing;
 use crate::scenario::parse::protocols_in;
 use crate::scenario::{library, link};
 use crate::ui::state::editor;
+use crate::ui::state::form::FormCommand;
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::shell::Notice;
 
 /// Returns the protocols that a text names and whose engines are not loaded.
-fn missing_engines(text: &str) -> Vec<&'static Entry> {
-    protocols_in(text).into_iter().filter(|entry| !entry.is_loaded()).collect()
+fn missing_engines(text: &str) -> Vec<&'static Listing> {
+    protocols_in(text).into_iter().filter(|listing| listing.entry().is_none()).collect()
 }
 
-async fn load_engines(engines: Vec<&'static Entry>) -> bool {
+async fn load_engines(engines: Vec<&'static Listing>) -> bool {
     let mut loaded = true;
     for engine in engines {
         loaded &= engine.load().await;
@@ -29,6 +30,14 @@ async fn load_engines(engines: Vec<&'static Entry>) -> bool {
 /// Loads the engines that a text names. Returns false if one of them could not be loaded.
 pub async fn load_for_text(text: &str) -> bool {
     load_engines(missing_engines(text)).await
+}
+
+/// Starts to load the engines that a text names while it is typed, for errors and suggestions.
+pub fn prefetch(text: &str) {
+    let engines = missing_engines(text);
+    spawn_local(async {
+        load_engines(engines).await;
+    });
 }
 
 /// Loads what a link needs: the library if it names a scenario, and engines. Returns false if
@@ -63,7 +72,7 @@ impl Store {
         let engines = missing_engines(&text);
         match engines.first() {
             Some(first) => {
-                let what = format!("the engine of {}", first.info.title);
+                let what = format!("the engine of {}", first.title);
                 self.send_after(what, load_engines(engines), command);
             }
             None => self.execute(command),
@@ -123,6 +132,12 @@ impl Store {
             // A typed text becomes the run when typing pauses, or before an action.
             Command::Script(editor::Input::Debounced(_)) | Command::Act(_) | Command::ActAll(_) => {
                 self.0.shell.borrow().script.pending_draft().map(|script| script.text.to_string())
+            }
+            // A field of the form may name a protocol to run beside the first one.
+            Command::Form(FormCommand::Submit) => {
+                let form = self.shell(|shell| shell.form.clone())?;
+                let beside = form.fields.iter().find(|field| &*field.line == "beside")?;
+                Some(format!("beside {}", beside.value))
             }
             _ => None,
         }

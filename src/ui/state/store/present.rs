@@ -50,9 +50,14 @@ impl Store {
     }
 
     fn read_action(&self, text: &str) -> Result<Action, String> {
+        let context = self.action_context().ok_or("unknown protocol")?;
+        parse_action(text, context).map_err(|error| error.text())
+    }
+
+    /// Returns the protocol and the nodes that an action in the current run can refer to.
+    pub(super) fn action_context(&self) -> Option<ActionContext> {
         let player = self.0.player.borrow();
-        let (id, names) = (player.session().info().id, player.session().names());
-        let entry = crate::protocols::find(id).ok_or("unknown protocol")?;
-        parse_action(text, ActionContext { entry, names }).map_err(|error| error.text())
+        let entry = crate::protocols::find(player.session().info().id)?;
+        Some(ActionContext { entry, names: player.session().names() })
     }
 }

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use super::{Command, Store};
+use super::{Command, Store, loading};
 use crate::ui::hooks::browser;
 use crate::ui::state::editor::{
     Draft, Input, POPUP_LINES, ParsedScript, Popup, SUGGESTION_HEIGHT, TEXT, new_lines,
@@ -31,6 +31,7 @@ impl Store {
         let editor = &mut shell.script;
         match input {
             Input::Write(text, caret, typed) => {
+                loading::prefetch(&text);
                 let choosing = std::mem::take(&mut editor.choosing);
                 editor.popup =
                     if typed && !choosing { suggestions_at(&text, caret, false) } else { None };
@@ -100,7 +101,9 @@ impl Store {
     /// live region says.
     pub(super) fn run_draft(&self) -> Option<String> {
         let mut shell = self.0.shell.borrow_mut();
-        let script = shell.script.pending_draft()?;
+        // Its protocol may have been loaded after the text was typed.
+        let script = Rc::new(ParsedScript::read(shell.script.pending_draft()?.text.clone()));
+        shell.script.draft = Some(Draft { script: script.clone(), ran: false });
         if let Some(error) = script.errors.first() {
             let count = script.errors.len();
             let more = if count > 1 { format!("{count} faults. ") } else { String::new() };
