@@ -4,6 +4,7 @@ use super::network::layout::{Arrangement, Layout, Places, Plan};
 use super::scene::Scene;
 use super::{Area, Colour, Drawing, Element, Point, between, network, panels, spacetime, text};
 use crate::diagram::run::Recorded;
+use crate::order::sort_by_key;
 use crate::scenario::Scenario;
 use crate::sim::info::{LogWords, StagePart};
 use crate::sim::session::Session;
@@ -45,7 +46,9 @@ pub fn lanes(scenario: &Scenario, session: &dyn Session) -> Vec<Lane> {
         let mut parts = parts(scenario, run);
         if pair {
             // Numbers are the easiest to compare.
-            parts.sort_by_key(|part| !matches!(part, StagePart::Counts(_)));
+            sort_by_key(&mut parts, |part| {
+                [u64::from(!matches!(part, StagePart::Counts(_))), 0, 0]
+            });
         }
         Lane { name, parts }
     };

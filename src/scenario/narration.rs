@@ -7,6 +7,7 @@
 use std::rc::Rc;
 
 use super::Say;
+use crate::order::sort_by_key;
 use crate::sim::session::Session;
 use crate::view::Time;
 
@@ -91,7 +92,7 @@ fn travels(run: &dyn Session, until: Time, enough: &dyn Fn() -> bool) -> Vec<Tra
         sent(beside, now.step_count() + 1, &mut list);
     }
     list.retain(|travel| travel.sent < travel.due);
-    list.sort_by_key(|travel| travel.sent);
+    sort_by_key(&mut list, |travel| [travel.sent, 0, 0]);
     list
 }
 

@@ -226,7 +226,7 @@ pub fn key(scene: &Scene, layout: &Layout) -> Element {
             kinds.push(flight);
         }
     }
-    kinds.sort_by_key(|flight| flight.kind);
+    kinds.sort_unstable_by_key(|flight| flight.kind);
     let mut x = start.x;
     for flight in kinds {
         let width = 12.0 + text::width(flight.kind, 12.0, false);
