@@ -151,7 +151,7 @@ impl Frame<'_> {
                 _ => Colour::Ink3,
             };
             let marked = event.mark.is_some() || event.relation == Some(Relation::Same);
-            let (width, half) = if marked { (2.5, 8.0) } else { (1.25, 5.0) };
+            let (width, half) = if marked { (2.5, 8.0) } else { (1.0, 5.0) };
             let at = self.lanes.at(event.x, event.host);
             let (from, to) = match self.lanes.down {
                 true => (at.moved(-half, 0.0), at.moved(half, 0.0)),

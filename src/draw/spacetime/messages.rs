@@ -23,7 +23,8 @@ impl Frame<'_> {
                 (Some(Relation::After), _) if self.view.selected.is_some() => {
                     (Colour::Trying, 1.75)
                 }
-                (None, false) => (Colour::Ink2, 1.25),
+                // Browsers paint lines of one pixel much faster than wider ones.
+                (None, false) => (Colour::Ink2, if few { 1.25 } else { 1.0 }),
                 _ => (Colour::Link, 1.0),
             };
             let dash = (arrow.delivery == Delivery::Copied).then_some((5.0, 3.0));
