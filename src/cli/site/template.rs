@@ -36,7 +36,9 @@ impl Template {
         for link in &styles {
             let file = link.split_once("href=\"./").and_then(|(_, rest)| rest.split_once('"'));
             let (file, _) = file.ok_or_else(|| format!("index.html: no file in `{link}`"))?;
-            inlined = inlined.replace(link, &format!("<style>\n{}</style>", read(file)?));
+            // After the preloads, so that the browser requests the program as early as possible.
+            let style = format!("<style>\n{}</style>\n</head>", read(file)?);
+            inlined = inlined.replace(link, "").replacen("</head>", &style, 1);
         }
         Ok(Template { text: inlined, styles: styles.join("\n") })
     }
