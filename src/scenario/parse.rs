@@ -726,7 +726,8 @@ fn read_beside_line(
         .map(|other| other.id)
         .collect();
     let token = cursor.word(&one_of(&fitting))?;
-    let Some(entry) = protocols::find(&token.text).filter(|entry| entry.service.id == service) else {
+    let Some(entry) = protocols::find(&token.text).filter(|entry| entry.service.id == service)
+    else {
         let what = format!("is not a protocol of the service of {}", first.info.title);
         return Err(cursor.unknown(token, &what, &fitting));
     };

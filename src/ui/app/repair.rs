@@ -41,8 +41,8 @@ pub fn Repair(props: &RepairProps) -> Html {
     };
     let oninput = move |event: InputEvent| {
         let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-loading::prefetch(&text);
-edited.set(Some(text));
+        loading::prefetch(&text);
+        edited.set(Some(text));
     };
     let open = match is_link {
         true => Command::OpenFragment(now.clone()),

@@ -43,8 +43,9 @@ pub fn Library(props: &LibraryProps) -> Html {
     let rows = use_memo((), |()| all_rows());
     let listed = LISTINGS.iter().enumerate();
     let listed = listed.filter(|(place, _)| only.is_none_or(|only| only == *place));
-    let groups: Vec<(&Listing, Vec<Rc<Summary>>)> =
-        listed.filter_map(|(_, listing)| Some((listing, fitting(&rows, &search, listing)?))).collect();
+    let groups: Vec<(&Listing, Vec<Rc<Summary>>)> = listed
+        .filter_map(|(_, listing)| Some((listing, fitting(&rows, &search, listing)?)))
+        .collect();
     let count = match groups.iter().map(|(_, rows)| rows.len()).sum() {
         0 => "No scenario matches.".to_string(),
         1 => "One scenario.".to_string(),

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::{Command, Store};
 use crate::protocols::{self, Entry};
-use crate::scenario::action::{parse_action};
+use crate::scenario::action::parse_action;
 use crate::scenario::units::{
     DELAY_FORM, SHARE_FORM, TIME_FORM, show_delay, show_share, show_signed,
 };
