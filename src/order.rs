@@ -1,15 +1,15 @@
 //! Sorting by numbers, and maps in the order of their keys.
 //!
-//! Each type that the standard library sorts brings five kilobytes of code of its own to the page,
-//! and each pair of types in a B-tree as much. Whatever is sorted here by a key of numbers shares
-//! one sort, and a sorted list needs next to nothing.
+//! The standard library adds five kilobytes of code to the page for each type that it sorts, and
+//! for each pair of types in a B-tree. Here all types share one sort by numeric keys, and a sorted
+//! list needs very little code.
 
 use std::borrow::Borrow;
 
 /// A key: compared from left to right.
 pub type Key = [u64; 3];
 
-/// Sorts by a key of numbers; equals keep their order.
+/// Sorts by a numeric key. The sort is stable.
 pub fn sort_by_key<T>(items: &mut [T], key: impl Fn(&T) -> Key) {
     let mut order: Vec<(Key, usize)> = items.iter().map(key).zip(0..).collect();
     sort(&mut order);
@@ -28,7 +28,7 @@ fn sort(order: &mut [(Key, usize)]) {
     order.sort_unstable();
 }
 
-/// A map in the order of its keys, for some hundred entries: a sorted list.
+/// A map in the order of its keys, for a few hundred entries: a sorted list.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SortedMap<K, V>(Vec<(K, V)>);
 
@@ -47,7 +47,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.place(key).ok().map(|place| &self.0[place].1)
     }
 
-    /// Sets the value of a key, and answers the old one.
+    /// Sets the value of a key, and returns the old one.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.place(&key) {
             Ok(place) => Some(std::mem::replace(&mut self.0[place].1, value)),
@@ -58,7 +58,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         }
     }
 
-    /// The value of a key, which is made if it has none.
+    /// Returns the value of a key, inserting one if it is missing.
     pub fn or_insert_with(&mut self, key: K, value: impl FnOnce() -> V) -> &mut V {
         let place = self.place(&key).unwrap_or_else(|place| {
             self.0.insert(place, (key, value()));
@@ -67,7 +67,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         &mut self.0[place].1
     }
 
-    /// Takes a key out, and answers its value.
+    /// Removes a key and returns its value.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
@@ -75,23 +75,23 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.place(key).ok().map(|place| self.0.remove(place).1)
     }
 
-    /// Everything up to a key and with it.
+    /// The entries up to and including a key.
     pub fn up_to_mut(&mut self, key: &K) -> &mut [(K, V)] {
         let place = self.0.partition_point(|(known, _)| known <= key);
         &mut self.0[..place]
     }
 
-    /// Everything beyond a key.
+    /// The entries after a key.
     pub fn after(&self, key: &K) -> &[(K, V)] {
         &self.0[self.0.partition_point(|(known, _)| known <= key)..]
     }
 
-    /// Everything.
+    /// All entries.
     pub fn entries(&self) -> &[(K, V)] {
         &self.0
     }
 
-    /// Takes everything out.
+    /// Removes all entries.
     pub fn clear(&mut self) {
         self.0.clear();
     }

@@ -10,7 +10,7 @@
 const HOME = new URL('./', import.meta.url).href;
 const DEFAULTS = new URL(import.meta.url).searchParams;
 
-/** What documentation tools make of a code block that is marked `interleave`. */
+/** The elements that documentation tools generate for a code block marked `interleave`. */
 const BLOCKS = ['.language-interleave', '.highlight-interleave', 'pre.interleave', 'code.interleave'];
 
 /** Returns the address of a frame for a scenario's text, or for the address of a scenario. */
@@ -74,7 +74,7 @@ export class Figure extends EventTarget {
   }
 
   #post(message) {
-    // Nothing of it is secret, and a sandboxed frame has no origin that could be named.
+    // The message is not secret, and a sandboxed frame has no origin to target.
     this.frame.contentWindow?.postMessage({ ns: 'interleave', v: 1, ...message }, '*');
   }
 
@@ -86,14 +86,14 @@ export class Figure extends EventTarget {
       else answer?.reject(Object.assign(new Error(data.msg), { code: data.code }));
       return;
     }
-    // The first `ready` has no id: it asks who is there.
+    // The first `ready` has no id: it starts the handshake.
     if (data.type === 'ready' && data.id === undefined) return this.#post({ type: 'hello', id: 'hello' });
     if (data.type === 'resize') this.frame.style.height = `${data.height}px`;
     if (data.type === 'leave' || data.type === 'key') this.#passOn(data);
     this.dispatchEvent(new CustomEvent(data.type, { detail: data }));
   }
 
-  /** A key that the figure has no use for does what it does elsewhere on this page. */
+  /** Forwards a key that the figure does not handle to the host page. */
   #passOn({ type, key, code, keyCode, shiftKey }) {
     if (type === 'leave' && document.activeElement === this.frame) this.frame.blur();
     const init = { key, code, keyCode, shiftKey, bubbles: true, cancelable: true };
@@ -101,7 +101,7 @@ export class Figure extends EventTarget {
   }
 }
 
-/** Puts a figure behind an element and hides the element. */
+/** Inserts a figure after an element and hides the element. */
 export function embed(element, scenario, parameters = {}) {
   const frame = document.createElement('iframe');
   const followsPage = !('theme' in parameters) && !DEFAULTS.has('theme');
@@ -135,7 +135,7 @@ export function render(root = document) {
     const inner = block.parentElement.closest(BLOCKS.join());
     const whole = block.matches('code') ? block.closest('pre') ?? block : block;
     if (inner || whole.hidden) continue;
-    // Some tools end lines by elements, which only the rendered text shows.
+    // Some tools mark line breaks with elements, so only the rendered text has them.
     const code = whole.querySelector('code') ?? whole;
     figures.push(embed(whole, code.innerText));
   }
@@ -148,7 +148,7 @@ export function render(root = document) {
   return figures;
 }
 
-/** Whether the page is dark where an element stands. */
+/** Whether the page is dark behind an element. */
 function isDark(element) {
   // A canvas converts every notation of colours, such as `oklch(…)`.
   const pixel = document.createElement('canvas').getContext('2d', { willReadFrequently: true });
@@ -163,6 +163,6 @@ function isDark(element) {
 }
 
 if (!DEFAULTS.has('manual')) {
-  // A module runs when the document is there.
+  // Modules run after the document is parsed.
   render();
 }

@@ -186,8 +186,9 @@ impl Camera {
         ((room / EVENT_ROOM) as u64).max(4)
     }
 
-    /// Returns the camera at `part` of the way to another one: 0 is this camera, 1 the other. The
-    /// way leads through the anchor, so both need the same one; otherwise it is the other camera.
+    /// Returns the camera at `part` of the way to another camera: 0 is this camera, 1 the other.
+    /// The way leads through the anchor, so both need the same one; otherwise it is the other
+    /// camera.
     pub fn towards(&self, other: &Camera, part: f64) -> Camera {
         if self.anchor != other.anchor || self.axis != other.axis {
             return *other;

@@ -23,7 +23,7 @@ pub enum Relation {
     Outside,
 }
 
-/// An event with what is needed to tell its past from its future.
+/// An event with the data that distinguishes its past from its future.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Focus {
     /// The number of the event.
@@ -90,7 +90,7 @@ impl Focus {
             let own = entry.clock.get(known.host as usize).copied();
             let Some(own) = own.filter(|_| known.last.is_none()) else { continue };
             if own > newest {
-                // The first one that is met is the newest of its host.
+                // The search goes backwards, so the first match is the newest event of its host.
                 known.newer = known.newer.max(own - newest);
             } else {
                 known.last = Some((number, entry.at));
@@ -136,7 +136,7 @@ impl Focus {
 pub struct Knowledge {
     /// The other host.
     pub host: u32,
-    /// Its last event that was known, with its time. `None` if none was, or not for long.
+    /// Its last event that was known, with its time. `None` if none was, or if it is too far back.
     pub last: Option<(u64, Time)>,
     /// The number of its events since.
     pub newer: u32,

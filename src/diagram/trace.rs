@@ -12,7 +12,7 @@ use crate::view::Time;
 pub struct Host {
     /// Its name: `n1`, `loadBalancer`.
     pub name: Rc<str>,
-    /// What it is for, if it is the only one with this role and keeps it; or else empty.
+    /// Its role, if that is permanent and no other host has it; otherwise empty.
     pub role: &'static str,
     /// True for clients.
     pub client: bool,
@@ -93,7 +93,7 @@ pub struct Message {
     pub kind: &'static str,
 }
 
-/// What became of a message.
+/// The outcome of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Delivery {
     /// It arrived.

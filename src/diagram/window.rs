@@ -166,7 +166,7 @@ impl Window {
         self.messages.range(first..).take_while(move |(end, _)| *end <= to)
     }
 
-    /// The conditions of all hosts, each list with the event from which on it holds.
+    /// The conditions of all hosts, each list with the event at which it takes effect.
     pub fn conditions(&self) -> impl Iterator<Item = (u64, &[Condition])> {
         let changes = self.conditions.iter().map(|(number, conditions)| (*number, &**conditions));
         std::iter::once((self.first, &*self.before.0)).chain(changes)

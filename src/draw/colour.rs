@@ -9,7 +9,7 @@ pub enum Theme {
     Light,
     /// Light ink on black.
     Dark,
-    /// For paper: as light, without tinted grounds.
+    /// For paper: as light, without tinted backgrounds.
     Print,
     /// For a document with the style sheet of the page: colours refer to its variables.
     Page,

@@ -72,7 +72,7 @@ pub enum Shape {
     },
 }
 
-/// Which end of a text stands at its point.
+/// The alignment of a text relative to its point.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
     /// The text begins there.
@@ -92,7 +92,7 @@ pub struct Element {
     pub fill: Option<Colour>,
     /// The colour and the width of the outline.
     pub stroke: Option<(Colour, f64)>,
-    /// The lengths of a dash and of the gap behind it; `None` for a whole line.
+    /// The lengths of a dash and of the gap after it; `None` for a solid line.
     pub dash: Option<(f64, f64)>,
     /// From 0 (invisible) to 1.
     pub opacity: f64,
@@ -188,7 +188,7 @@ impl Element {
         self.anchor(Anchor::End)
     }
 
-    /// Sets which end of a text stands at its point.
+    /// Sets the alignment of a text.
     pub fn anchor(mut self, to: Anchor) -> Element {
         if let Shape::Text { anchor, .. } = &mut self.shape {
             *anchor = to;
@@ -253,7 +253,7 @@ impl Element {
         Element { subject: Some(subject), ..self }
     }
 
-    /// Sets what tells it from its siblings.
+    /// Sets the key that distinguishes it from its siblings.
     pub fn key(self, key: impl ToString) -> Element {
         Element { key: Some(key.to_string()), ..self }
     }

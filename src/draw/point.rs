@@ -39,8 +39,7 @@ impl Point {
     }
 }
 
-/// Writes `x y`, as paths have it.
-/// A rectangle with upright sides.
+/// A rectangle with horizontal and vertical sides.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Area {
     /// The upper left corner.

@@ -35,7 +35,7 @@ pub struct Scene {
     pub flights: Rc<Vec<Flight>>,
     /// The number of messages on their way.
     pub in_flight: usize,
-    /// Messages that were lost lately.
+    /// Messages that were lost recently.
     pub losses: Rc<Vec<Loss>>,
     /// Every link that can carry a message.
     pub links: Rc<Vec<LinkPair>>,
@@ -179,7 +179,7 @@ impl Scene {
         self.broken_where(|nodes| nodes.contains(&node))
     }
 
-    /// The titles of the properties of which this is the first node that breaks them.
+    /// The titles of the properties that this node violates and no earlier node does.
     pub fn broken_first_by(&self, node: NodeId) -> Vec<&'static str> {
         self.broken_where(|nodes| nodes.iter().min() == Some(&node))
     }

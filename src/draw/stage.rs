@@ -166,7 +166,7 @@ pub fn picture(
     let middle = layout.surrounds(area);
     let is_counts = |part: &StagePart| matches!(part, StagePart::Counts(_));
     let numbers = is_counts(&part);
-    // The first picture, and the one below large numbers, speak for themselves.
+    // The first picture, and the one below large numbers, need no title.
     let counted = layout.pictures.iter().any(|(part, _)| is_counts(part));
     let second = area.at.x > 0.0 || area.at.y > 0.0 && !counted;
     let titled = second && !middle && !numbers;
@@ -179,7 +179,7 @@ pub fn picture(
     };
     let area = area.inset(margins);
     let drawing = match shown {
-        // One number makes the point; beside another run, that one has the other.
+        // One number is enough. Side by side, each run shows its own for comparison.
         Panel::Counts { counts, .. } if leads || strip => {
             let counts = if leads { counts.get(..1).unwrap_or_default() } else { &counts[..] };
             panels::headline(counts, names, area.width, area.height)
@@ -284,7 +284,7 @@ pub fn figure(
     let stage = stage(session, title, lanes, (width, height - head - foot));
     let mut figure = Drawing::new(width, height, format!("{title}, at {time}"));
     figure.push(stage.placed(Point::new(0.0, head)));
-    // Whatever reaches beyond the stage ends at its edge.
+    // Clips everything to the stage.
     figure.push(Element::rect(Point::default(), width, head).fill(Colour::Paper));
     for (nth, title) in titles.into_iter().enumerate() {
         let at = Point::new(margin, 24.0 + 20.0 * nth as f64);

@@ -72,7 +72,7 @@ fn write_one(out: &mut String, element: &Element, theme: Theme, depth: usize) {
             let (x, y) = (fixed(at.x), fixed(at.y));
             let _ = write!(out, "<text x=\"{x}\" y=\"{y}\" font-size=\"{}\"", fixed(*size));
             if theme != Theme::Page && text.len() > 3 {
-                // Another typeface takes no more room than this one.
+                // Keeps a fallback font from taking more room.
                 let width = fixed(text::width(text, *size, *bold));
                 let _ = write!(out, " textLength=\"{width}\" lengthAdjust=\"spacingAndGlyphs\"");
             }
@@ -95,7 +95,7 @@ fn write_one(out: &mut String, element: &Element, theme: Theme, depth: usize) {
         let (colour, width) = (colour.value(theme), fixed(width));
         let _ = write!(out, " stroke=\"{colour}\" stroke-width=\"{width}\"");
         if name == "text" {
-            // The outline of a text keeps lines behind it apart and covers no letter.
+            // The outline of a text hides the lines behind it but covers no letter.
             out.push_str(" stroke-linejoin=\"round\"");
             if theme == Theme::Page {
                 out.push_str(" paint-order=\"stroke\"");
@@ -135,7 +135,7 @@ fn write_one(out: &mut String, element: &Element, theme: Theme, depth: usize) {
     let _ = writeln!(out, "</{name}>");
 }
 
-/// Appends a text as XML has it. Control characters, which XML forbids, become spaces.
+/// Appends a text escaped for XML. Control characters, which XML forbids, become spaces.
 fn escape(out: &mut String, text: &str) {
     for letter in text.chars() {
         match letter {

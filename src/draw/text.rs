@@ -4,7 +4,7 @@
 use super::widths::{REGULAR, SEMIBOLD, SIGNS};
 use crate::view::Time;
 
-/// The family of the typeface, with what stands in where it cannot be loaded: faces that are no wider.
+/// The font family, with fallbacks that are no wider.
 pub const FAMILY: &str = "Inter, Arial, Helvetica, sans-serif";
 
 /// The width of a character that the typeface does not have.

@@ -77,7 +77,7 @@ mod tests {
     use crate::sim::rng::Rng;
 
     #[test]
-    fn it_knows_what_was_inserted_and_nothing_else() {
+    fn the_set_contains_exactly_the_inserted_fingerprints() {
         let (mut seen, mut tree, mut rng) = (Seen::new(), BTreeMap::new(), Rng::new(3));
         for state in 0..20_000 {
             // Few different numbers with equal low bits: slots collide.

@@ -6,8 +6,8 @@ use pulldown_cmark::Event;
 use crate::protocols::Family;
 use crate::scenario::glossary::{self, Term};
 
-/// Returns a text in which each term of the glossary shows its definition to a reader who points at
-/// it, taps it or reaches it with the Tab key. `site.css` does the showing.
+/// Returns a text in which each glossary term shows its definition on hover, tap or keyboard focus.
+/// `site.css` displays the tooltip.
 pub fn explained(text: &str, family: Family) -> Markup {
     first_uses(text, family, &mut Vec::new())
 }

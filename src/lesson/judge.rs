@@ -6,7 +6,7 @@ use crate::scenario::fact::Scene;
 use crate::scenario::parse;
 use crate::sim::session::Session;
 
-/// A condition that was read for the runs of one scenario.
+/// A condition, parsed for the runs of one scenario.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Condition(Expectation);
 

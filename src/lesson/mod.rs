@@ -1,4 +1,4 @@
-//! Lessons: short texts beside a live run, which ask before they tell.
+//! Lessons: short texts beside a live run, which ask for a prediction before they explain.
 //!
 //! A lesson is a Markdown file of the folder `lessons`. [`read`] makes a [`Lesson`] of it when the
 //! site is built; the page gets that value as JSON and needs no parser of Markdown. What the reader
@@ -34,9 +34,9 @@ pub struct Lesson {
     pub minutes: u32,
     /// One sentence for search engines and link previews.
     pub description: String,
-    /// What people type when they look for it.
+    /// Search keywords.
     pub search: Vec<String>,
-    /// The lesson to go on with.
+    /// The next lesson.
     pub next: Option<Next>,
     /// The steps, in order.
     pub steps: Vec<Step>,
@@ -60,9 +60,9 @@ pub struct Step {
     pub html: String,
     /// The scenario that runs beside it.
     pub scenario: String,
-    /// Where the run stands when the step begins.
+    /// The time of the run when the step begins.
     pub at: Time,
-    /// Up to where it then plays by itself; `None`: it waits.
+    /// The time up to which the run then plays; `None` if it stays paused.
     pub play_to: Option<Time>,
     /// What the reader does.
     pub task: Task,
@@ -73,11 +73,11 @@ pub struct Step {
 pub enum Task {
     /// Nothing: read, and watch.
     Read,
-    /// To say what will happen, before it does.
+    /// To predict what will happen.
     Predict(Prediction),
-    /// To make something happen.
+    /// To reach a goal.
     Exercise(Exercise),
-    /// To try what they like.
+    /// To experiment freely.
     Explore(Vec<Suggestion>),
 }
 
@@ -86,11 +86,11 @@ pub enum Task {
 pub struct Prediction {
     /// The question, as HTML.
     pub question: String,
-    /// The run goes on up to here before the answers are judged.
+    /// The run continues to this time before the answers are checked.
     pub until: Time,
     /// What the reader chooses from.
     pub answers: Answers,
-    /// What explains the result, as HTML.
+    /// The explanation of the result, as HTML.
     pub why: String,
 }
 
@@ -99,8 +99,8 @@ pub struct Prediction {
 pub enum Answers {
     /// Some sentences. The one whose condition holds is right.
     Choices(Vec<Choice>),
-    /// A server on the stage. Right is each for which the condition holds, in which `it` stands for
-    /// the server.
+    /// A server on the stage. A server is a correct answer if the condition holds with its name in
+    /// place of `it`.
     Server(String),
 }
 
@@ -109,24 +109,24 @@ pub enum Answers {
 pub struct Choice {
     /// The sentence.
     pub text: String,
-    /// The condition, as behind `expect at …`.
+    /// The condition, as written after `expect at …`.
     pub when: String,
 }
 
-/// Something that the reader is to bring about.
+/// A goal for the reader to reach.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Exercise {
     /// The text, as HTML.
     pub goal: String,
     /// It is done when this condition holds.
     pub done_when: String,
-    /// What explains the result, as HTML.
+    /// The explanation of the result, as HTML.
     pub why: String,
     /// Help, as HTML, from the first hint to the last.
     pub hints: Vec<String>,
-    /// Actions that need no search on the stage, as buttons.
+    /// Actions offered as buttons, so that the reader need not find them on the stage.
     pub actions: Vec<Suggestion>,
-    /// One way to do it, as action lines of a scenario. Tests take it, and readers can see it.
+    /// A solution, as action lines of a scenario. Tests run it, and readers can view it.
     pub solution: Vec<String>,
 }
 

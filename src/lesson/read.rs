@@ -81,7 +81,7 @@ fn unknown(key: &str, known: &[&str]) -> String {
 /// A line `key: value` with its number.
 type Entry<'a> = (usize, &'a str, &'a str);
 
-/// Parts the front matter from the text, and says in which line the text begins.
+/// Splits off the front matter, and returns the line at which the text begins.
 fn split_head(text: &str) -> Result<(Vec<Entry<'_>>, &str, usize), String> {
     let rest =
         text.strip_prefix("---\n").ok_or_else(|| at(1, "expected `---` and the front matter"))?;
@@ -101,7 +101,7 @@ fn entries(block: &str, first: usize) -> Result<Vec<Entry<'_>>, String> {
     entries.collect()
 }
 
-/// What is gathered of the step that is being read.
+/// The step that is being parsed.
 struct Draft {
     step: Step,
     line: usize,
@@ -172,7 +172,7 @@ fn read_steps(body: &str, first: usize, family: Family) -> Result<Vec<Step>, Str
 
 const KINDS: &[&str] = &["scenario", "stage", "predict", "exercise", "explore"];
 
-/// Where the run stands when a step is over: the next one goes on from there.
+/// The time of the run at the end of a step, where the next step continues.
 fn end_of(step: &Step) -> Time {
     match &step.task {
         Task::Predict(prediction) => prediction.until,
@@ -180,7 +180,7 @@ fn end_of(step: &Step) -> Time {
     }
 }
 
-/// Adds a finished step, and says where the run stands after it.
+/// Adds a finished step, and returns the time of the run after it.
 fn finish(
     steps: &mut Vec<Step>,
     draft: Option<Draft>,

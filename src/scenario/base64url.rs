@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_written_is_not_read() {
+    fn non_canonical_input_is_rejected() {
         assert_eq!(decode("Zm9="), Err(Error::Alphabet));
         assert_eq!(decode("Zm9+"), Err(Error::Alphabet));
         assert_eq!(decode("Zm9vY"), Err(Error::End));

@@ -431,7 +431,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_seen_before_passes_first() {
+    fn repeated_messages_are_sped_up_first() {
         let travel = |sent: Time, new| Travel { sent, due: sent + 10_000, new };
         let beats: Vec<Travel> = (0..40).map(|beat| travel(beat * 50_000, beat == 0)).collect();
         let pace = Pace::new(0, 2_000_000, &beats);

@@ -405,7 +405,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_with_a_statement_is_said_in_its_own_terms() {
+    fn statement_errors_name_the_expected_syntax() {
         for (text, word, message) in [
             ("commit now", 1, "expected `commit`"),
             ("write x", 2, "expected `write rows value`"),

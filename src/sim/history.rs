@@ -276,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_visited_is_near_until_it_is_forgotten() {
+    fn a_visited_position_is_a_keyframe_until_thinning() {
         let mut history = past(1_000_000);
         history.visit(700_001, 700_001);
         assert_eq!(history.nearest(700_005), 700_001);

@@ -131,7 +131,7 @@ fn paragraphs(text: &str) -> Vec<(&str, Vec<&str>)> {
 
 /// `laws.rs` checks that these expectations hold, as for all others.
 #[test]
-fn what_a_caption_claims_is_expected_at_its_moment() {
+fn captions_have_expectations_at_their_time() {
     let mut wrong = Vec::new();
     for (entry, _) in library() {
         for (place, (say, expects)) in paragraphs(entry.text).into_iter().enumerate() {

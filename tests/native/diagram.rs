@@ -92,7 +92,7 @@ fn the_cones_are_what_a_walk_along_messages_reaches() {
 }
 
 #[test]
-fn what_a_node_knew_is_the_newest_event_in_its_past() {
+fn knowledge_of_a_node_is_its_newest_event_in_the_causal_past() {
     let mut run = session(TEXT, 1_300_000);
     let mut trace = recorded(&mut *run);
     let pasts = pasts(&mut trace);
@@ -118,7 +118,7 @@ fn what_a_node_knew_is_the_newest_event_in_its_past() {
 }
 
 #[test]
-fn crashes_pauses_and_partitions_are_spans_and_what_they_lose_is_lost() {
+fn faults_are_spans_and_dropped_messages_are_shown_as_lost() {
     let mut run = session(TEXT, 2_000_000);
     let mut trace = recorded(&mut *run);
     let count = trace.count();
@@ -308,7 +308,7 @@ fn quiet_spans_are_short_where_events_count() {
 }
 
 #[test]
-fn a_crowd_is_thinned_and_what_was_lost_is_still_seen() {
+fn dense_events_are_thinned_but_lost_messages_stay_visible() {
     let mut trace = Endless { asked: 0 };
     let mut camera =
         Camera { anchor: 5_000, x: 700.0, scale: 0.19, axis: Axis::Events, ..TO_SCALE };
@@ -320,7 +320,7 @@ fn a_crowd_is_thinned_and_what_was_lost_is_still_seen() {
 }
 
 #[test]
-fn clocks_say_what_they_can() {
+fn timestamp_comparisons_are_explained() {
     let read = |form, value: &[u64]| {
         let value = value.into();
         Reading { clock: "", form, complete: true, value }

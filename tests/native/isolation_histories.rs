@@ -294,7 +294,7 @@ fn postgres(schedule: &Value) -> History {
 }
 
 #[test]
-fn what_postgres_did_is_what_its_levels_promise() {
+fn recorded_postgres_histories_satisfy_their_levels() {
     let schedules = schedules();
     let mut weaker = 0;
     for schedule in &schedules {

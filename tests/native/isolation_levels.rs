@@ -187,7 +187,7 @@ fn no_level_shows_what_it_excludes() {
 }
 
 #[test]
-fn what_commits_as_serializable_is_what_some_serial_order_gives() {
+fn serializable_commits_match_a_serial_order() {
     for level in [Level::SerializableLocks, Level::SerializableSsi] {
         for rules in variants(level) {
             for seed in 0..seeds() / 4 {

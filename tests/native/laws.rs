@@ -292,7 +292,7 @@ fn act_at_random(entry: &'static Entry, seed: u64) {
 }
 
 #[test]
-fn what_was_done_on_a_run_replays_from_its_text() {
+fn actions_on_a_run_replay_from_its_text() {
     for entry in CATALOG {
         for seed in 0..seeds().min(100) {
             act_at_random(entry, seed);
@@ -330,7 +330,7 @@ fn something_by_hand(rng: &mut Rng, entry: &Entry, session: &dyn Session) -> Opt
 }
 
 #[test]
-fn what_was_done_by_hand_replays_from_its_text() {
+fn a_run_without_a_clock_replays_from_its_text() {
     for entry in CATALOG {
         for seed in 0..seeds().min(100) {
             let mut rng = Rng::new(seed);

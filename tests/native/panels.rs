@@ -331,7 +331,7 @@ fn hostile_data_stays_inside_and_readable() {
 }
 
 #[test]
-fn what_is_left_out_is_counted() {
+fn omitted_items_are_counted() {
     let texts = |panel: &Panel, height: f64| {
         let drawing = panels::panel(panel, NAMES, 340.0, height);
         let mut all = Vec::new();

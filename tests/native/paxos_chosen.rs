@@ -54,7 +54,7 @@ fn compare(seed: u64, flaw: Option<usize>) -> (bool, bool) {
 }
 
 #[test]
-fn what_is_chosen_is_what_the_properties_say() {
+fn chosen_values_agree_with_the_properties() {
     let chosen = (0..300).filter(|&seed| compare(seed, None) == (true, false)).count();
     assert!(chosen > 200, "in {chosen} of 300 runs something is chosen");
     let entry = find("paxos").expect("in the catalog");

@@ -240,7 +240,7 @@ fn committed(schedule: &Value, rules: &Rules) -> (Vec<serial::Said>, Vec<(String
 }
 
 #[test]
-fn at_serializable_only_what_a_serial_order_explains_commits_there_and_here() {
+fn serializable_commits_have_a_serial_order_in_postgres_and_here() {
     let (mut there, mut here) = (0, [0, 0]);
     for schedule in schedules().iter().filter(|schedule| schedule["level"] == "SER") {
         let (said, rows) = recorded(schedule);

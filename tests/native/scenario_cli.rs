@@ -203,7 +203,7 @@ fn help_is_printed_on_request() {
 
 #[test]
 #[cfg(target_os = "linux")]
-fn what_cannot_be_written_is_an_error() {
+fn a_failed_write_to_stdout_is_an_error() {
     let full = std::fs::OpenOptions::new().write(true).open("/dev/full").expect("it is there");
     let output = Command::new(env!("CARGO_BIN_EXE_interleave"))
         .args(["run", "raft-first-election"])

@@ -168,7 +168,7 @@ fn both_runs_have_the_same_time_at_every_position() {
 }
 
 #[test]
-fn what_is_done_to_both_is_written_so_that_both_replay() {
+fn actions_on_both_runs_replay_from_the_text() {
     for (first, second) in pairs() {
         for seed in 0..30 {
             let source = text(first, second, seed);
@@ -397,7 +397,7 @@ fn a_quiet_call_costs_two_round_trips_and_no_outage() {
 /// What is done at one moment, first to one run alone and then to both, or the other way round,
 /// happens in that order, now and when it is replayed.
 #[test]
-fn what_is_done_at_one_moment_keeps_its_order() {
+fn simultaneous_actions_keep_their_order() {
     for (first, second) in pairs() {
         let source = format!(
             "interleave 1\n{first} nodes=3 clients=1\nbeside {second}\nseed 4\n\

@@ -183,7 +183,7 @@ fn check(scenario: &Scenario, rng: &mut Rng) {
 }
 
 #[test]
-fn whatever_is_played_replays_from_its_text() {
+fn a_randomly_played_run_replays_from_its_text() {
     let rounds: u64 = if cfg!(debug_assertions) { 60 } else { 1_000 };
     for entry in CATALOG {
         for seed in 0..rounds {

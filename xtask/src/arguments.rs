@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_took_is_an_error() {
+    fn unused_arguments_are_an_error() {
         assert!(arguments(&["--what"]).finish().is_err());
         assert!(arguments(&["what"]).finish().is_err());
     }

@@ -296,7 +296,7 @@ mod tests {
     }
 
     #[test]
-    fn a_failed_step_counts_and_what_builds_on_it_is_told() {
+    fn a_failed_step_is_counted_and_returns_false() {
         let mut suite = Suite::default();
         assert!(suite.done("format", Ok(())));
         assert!(!suite.done("release build", Err(Failure::new("broken"))));

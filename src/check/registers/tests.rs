@@ -218,7 +218,7 @@ fn guarantees_that_hold_each_by_itself_can_fail_together() {
 }
 
 #[test]
-fn what_was_never_written_satisfies_nothing() {
+fn reading_an_unwritten_value_satisfies_no_model() {
     let judgement = judgement_of("P1: W(x)1 R(x)3", Eventual);
     assert_eq!(judgement.kept, Some(false));
     assert_eq!(

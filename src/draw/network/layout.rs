@@ -45,14 +45,14 @@ impl Plan {
     }
 }
 
-/// What decides where nodes stand, besides the size of the stage.
+/// The inputs of a layout, besides the size of the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Arrangement {
     /// The plan.
     pub plan: Plan,
     /// The rank of each server in [`Plan::Tiers`].
     pub ranks: Rc<[u8]>,
-    /// Nodes that a person has moved, to that part of the stage's width and height.
+    /// Nodes that the user has moved, with positions as fractions of the stage's size.
     pub moved: Vec<(NodeId, f64, f64)>,
 }
 
@@ -81,7 +81,7 @@ pub enum Side {
     Right,
 }
 
-/// What [`Plan::Rows`] has besides the places of the nodes.
+/// The dimensions specific to [`Plan::Rows`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Rows {
     /// The distance from one server to the next.
@@ -102,7 +102,7 @@ pub struct Rows {
     pub foot: f64,
 }
 
-/// What [`Plan::Columns`] has besides the places of the nodes.
+/// The dimensions specific to [`Plan::Columns`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Columns {
     /// The area of the picture.
@@ -177,15 +177,15 @@ pub struct Places {
     pub radius: f64,
     /// Whether there is room for names only.
     pub brief: bool,
-    /// Whether servers have their names inside, for want of room around them.
+    /// Whether servers have their names inside, for lack of room around them.
     pub crowded: bool,
     /// Whether servers are so close that there is no room for timers around them.
     tight: bool,
     /// The number of log cells that fit beside a node.
     pub cells: usize,
-    /// What the servers have as rows.
+    /// The dimensions of the rows, if servers are rows.
     pub rows: Option<Rows>,
-    /// What the servers have above columns.
+    /// The dimensions of the columns, if servers are above columns.
     pub columns: Option<Columns>,
     /// The other pictures of the stage.
     pub pictures: Vec<(StagePart, Area)>,
@@ -203,7 +203,7 @@ const NARROW: f64 = 600.0;
 const SHORT: f64 = 440.0;
 /// Below this height a narrow network has room for names only.
 const BRIEF: f64 = 340.0;
-/// Below this width too.
+/// Below this width a network has room for names only.
 const SLIM: f64 = 330.0;
 /// Below this height a wide one has room for names only.
 const FLAT: f64 = 260.0;
@@ -232,9 +232,9 @@ pub const REACH: f64 = 11.0;
 pub const EDGE: f64 = 0.04;
 /// Half of the height of a client's name and call, in rows.
 const CAPTION: f64 = 22.0;
-/// The lowest row in which a name can be read.
+/// The minimum row height at which a name is readable.
 const LOW: f64 = 17.0;
-/// The highest row: beyond that, more room makes no row easier to read.
+/// The maximum row height. Taller rows are no easier to read.
 const HIGH: f64 = 92.0;
 /// The narrowest and the widest column below a server.
 const COLUMN: (f64, f64) = (50.0, 150.0);
@@ -295,7 +295,7 @@ impl Places {
         self.area.width < NARROW
     }
 
-    /// Whether names stand to the left and right only, for want of height.
+    /// Whether names stand to the left and right only, for lack of height.
     fn short(&self) -> bool {
         !self.narrow() && self.area.height < SHORT
     }
@@ -309,7 +309,7 @@ impl Places {
         self.area.height - 44.0 >= LOW * self.row_count()
     }
 
-    /// Servers below each other, in the order to which a person has moved them.
+    /// Stacks the servers in the order that the user has chosen.
     fn stand_in_rows(&mut self, moved: &[(NodeId, f64, f64)]) {
         let (names, area, narrow) = (self.names, self.area, self.narrow());
         let count = self.row_count().max(1.0);
@@ -385,7 +385,7 @@ impl Places {
         servers > 0.0 && area.height >= 220.0 && area.width - head - 12.0 >= COLUMN.0 * servers
     }
 
-    /// The height of the longest way between two servers above columns.
+    /// The height of the longest path between two servers above columns.
     fn arcs_above(&self) -> f64 {
         between(self.area.height * 0.16, 34.0, 90.0)
     }
@@ -401,7 +401,7 @@ impl Places {
         let left = ((width - head - pitch * servers) / 2.0).max(0.0);
         let arcs = self.arcs_above();
         let aside = names.clients > 0 && narrow;
-        // On a large stage, what is not needed is above and below.
+        // On a large stage, the spare height is split between top and bottom.
         let spare = (height - 520.0).max(0.0) * 0.3;
         let top = if aside { spare + 44.0 } else { spare };
         self.radius = between((pitch * 0.2).min(height * 0.06), 9.0, 28.0);
@@ -641,7 +641,7 @@ impl Places {
         }
     }
 
-    /// Puts a node somewhere else than its plan would.
+    /// Overrides the position that the plan gives a node.
     fn put(&mut self, node: NodeId, at: Point) {
         let (narrow, right) = (self.narrow(), self.area.right());
         let lower = at.y > self.area.middle().y;
@@ -660,7 +660,7 @@ impl Places {
         self.nodes.get(node.index()).copied().unwrap_or(self.area.middle())
     }
 
-    /// The middle of what belongs to a node: the node itself, or a client with its call below it.
+    /// The centre of a node, or of a client together with the call below it.
     pub fn centre(&self, node: NodeId) -> Point {
         let below = self.rows.is_some() && self.side(node) == Side::Below;
         self.at(node).moved(0.0, if below { CAPTION } else { 0.0 })
@@ -711,8 +711,8 @@ impl Places {
         self.names.servers <= ROOMY
     }
 
-    /// The way of a message: start, bend and end of a quadratic curve. The two directions of a
-    /// link stand apart, and a way goes round nodes that stand between its ends.
+    /// The path of a message: start, control point and end of a quadratic curve. The two directions
+    /// of a link are offset, and a path avoids the nodes between its ends.
     pub fn way(&self, from: NodeId, to: NodeId) -> [Point; 3] {
         let (a, b) = (self.at(from), self.at(to));
         let length = a.distance(b).max(1.0);
@@ -748,8 +748,8 @@ impl Places {
         [right(edge(a, from, bend), apart), bend, right(edge(b, to, bend), apart)]
     }
 
-    /// The distance from the column of rows to the bend of a way on its left, or from the row above
-    /// columns to the bend of a way above it.
+    /// The distance from the column of rows to the bend of a path on its left, or from the row
+    /// above columns to the bend of a path above it.
     fn bulge(&self, from: NodeId, to: NodeId) -> f64 {
         let (a, b) = (self.order[from.index()], self.order[to.index()]);
         let (arcs, count) = match self.columns {
@@ -761,7 +761,7 @@ impl Places {
         self.radius + 2.0 * arcs * (0.3 + 0.7 * far) + apart
     }
 
-    /// The distance to the right by which a way has to bend so that it passes no other node;
+    /// The distance to the right by which a path has to bend so that it passes no other node;
     /// negative: to the left. Both directions bend to the same side and so stay beside each other.
     fn detour(&self, from: NodeId, to: NodeId, (ux, uy): (f64, f64), length: f64) -> f64 {
         let a = self.at(from);
@@ -792,12 +792,12 @@ impl Places {
         sign * (most + 40.0 * count).min(length * 0.6)
     }
 
-    /// The point at a part of a way, from 0 to 1.
+    /// The point at a fraction of a path, from 0 to 1.
     pub fn along(&self, from: NodeId, to: NodeId, part: f64) -> Point {
         point_on(&self.way(from, to), part)
     }
 
-    /// A way as the path of an element.
+    /// The path of a message in SVG syntax.
     pub fn path(&self, from: NodeId, to: NodeId) -> String {
         let [a, b, c] = self.way(from, to);
         format!("M{a}Q{b} {c}")
@@ -824,7 +824,7 @@ impl Places {
     }
 }
 
-/// The point at a part of a way, from 0 to 1.
+/// The point at a fraction of a path, from 0 to 1.
 pub fn point_on([a, b, c]: &[Point; 3], part: f64) -> Point {
     let part = between(part, 0.0, 1.0);
     let rest = 1.0 - part;

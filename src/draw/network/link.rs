@@ -1,5 +1,5 @@
-//! A link between two nodes. While nothing is on it, it is barely visible; it carries weight when
-//! something travels on it, and it always shows what is wrong with it.
+//! A link between two nodes. It is faint while idle and stronger while it carries messages. Faults
+//! are always shown.
 
 use super::layout::Layout;
 use super::partition;
@@ -14,7 +14,7 @@ pub struct Link {
     pub a: NodeId,
     /// The other end.
     pub b: NodeId,
-    /// Where everything stands.
+    /// The layout of the stage.
     pub layout: Layout,
     /// From `a` to `b`, and back.
     pub ways: [Way; 2],
@@ -36,7 +36,7 @@ pub struct Way {
     pub lossy: bool,
 }
 
-/// With more servers than this, links that are as they should be are not drawn.
+/// With more servers than this, only faulty links are drawn.
 const MANY: u32 = 16;
 
 impl Link {
@@ -64,7 +64,7 @@ impl Link {
         Link { a: link.a, b: link.b, layout: layout.clone(), ways, apart }
     }
 
-    /// What it is, in words.
+    /// A description in words.
     pub fn label(&self) -> String {
         let state = match self.ways {
             [Way { cut: true, .. }, Way { cut: true, .. }] => ", cut",
@@ -80,8 +80,8 @@ impl Link {
     pub fn elements(&self) -> Vec<Element> {
         let mut out = Vec::new();
         let quiet = |way: &Way| !(way.busy || way.cut || way.held);
-        // Nothing covers a picture in the middle without a reason, and above columns the ways of
-        // clients would cover those of servers.
+        // Idle links would cover a central picture. Above columns, the links of clients would cover
+        // those of servers.
         let client = self.layout.columns.is_some() && self.layout.names.is_client(self.b);
         let covers = (self.layout.has_middle() || client) && self.ways.iter().all(quiet);
         if self.apart || covers {
@@ -117,12 +117,12 @@ impl Link {
         out
     }
 
-    /// The sign in the middle of a way on which nothing passes.
+    /// The symbol in the middle of a blocked link.
     fn obstacle(&self, from: NodeId, to: NodeId, cut: bool) -> Element {
         let (at, on) = (self.layout.along(from, to, 0.5), self.layout.along(from, to, 0.55));
         let far = at.distance(on).max(0.01);
         let (ux, uy) = ((on.x - at.x) / far, (on.y - at.y) / far);
-        // Along the way, and across it.
+        // Along the path, and across it.
         let place = |along: f64, across: f64| {
             Point::new(along * ux - across * uy, along * uy + across * ux)
         };

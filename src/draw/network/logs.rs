@@ -111,7 +111,7 @@ impl Logs {
 
 /// The font size of values.
 fn size(rows: &Rows) -> f64 {
-    // Where there is little room beside each other, smaller values are better than none.
+    // In narrow columns, a smaller font is better than omitting the values.
     let most = if rows.right - rows.logs < 240.0 { 13.0 } else { 16.0 };
     between(rows.pitch * 0.25, 11.0, most)
 }
@@ -167,7 +167,7 @@ pub fn row(node: &SharedNode, cells: &[Cell], rows: &Rows, logs: &Logs, own: Poi
     row.attribute("data-log", &node.name)
 }
 
-/// An entry: whole if it is settled, else pale and dashed.
+/// An entry: solid if it is settled, else pale and dashed.
 fn entry(cell: &Cell, x: f64, width: f64, height: f64, size: f64, settled: bool) -> Element {
     let mut group = Element::group(Point::new(x, 0.0)).key(cell.index);
     group = group.class(if settled { "cell settled" } else { "cell" });
@@ -209,7 +209,7 @@ fn entry(cell: &Cell, x: f64, width: f64, height: f64, size: f64, settled: bool)
     group.child(if settled { label.bold().fill(Colour::OnGen) } else { label })
 }
 
-/// What the looks of entries mean. `settled` is the protocol's word for an entry that will stay, with
+/// The legend of entry styles. `settled` is the protocol's word for an entry that will stay, with
 /// the reason after a colon.
 pub fn legend(layout: &Layout, settled: &str) -> Element {
     let mut legend = Element::group(Point::default()).class("legend");
@@ -232,8 +232,8 @@ pub fn legend(layout: &Layout, settled: &str) -> Element {
     legend
 }
 
-/// The last cells of a log beside a node of a graph, each with its generation; what is settled is
-/// whole and underlined, the rest is dashed.
+/// The last cells of a log beside a node of a graph, each with its generation; settled cells are
+/// solid and underlined, the others dashed.
 pub fn strip(node: &SharedNode, cells: &[Cell], room: usize, side: Side) -> Element {
     let hidden = cells.len().saturating_sub(room);
     let shown = &cells[hidden..];

@@ -100,14 +100,14 @@ pub fn place(
     places.along(from, to, travelled(flight.sent_at, due, now))
 }
 
-/// The part of a way between two messages that wait on it. On a short way they need more of it.
+/// The gap between two waiting messages, as a fraction of their path. It is larger on short paths.
 fn apart(places: &Places, from: NodeId, to: NodeId) -> f64 {
     let length = places.at(from).distance(places.at(to)).max(1.0);
     between(2.0 * places.message() / length, 0.07, 0.16)
 }
 
-/// Messages that look the same, nearly stand on each other and share an end: they are drawn once,
-/// with their number.
+/// Messages that look the same, nearly coincide and share an end: they are drawn once, with their
+/// number.
 pub struct MessageGroup<'a> {
     /// The first of them.
     pub flight: &'a Flight,
@@ -153,13 +153,13 @@ pub fn counts(heaps: &[MessageGroup<'_>], reach: f64) -> Vec<Element> {
     several.map(number).collect()
 }
 
-/// The part of its way that a message has travelled. What was delivered by hand in the instant in
-/// which it was sent has arrived.
+/// The fraction of its path that a message has travelled. A message delivered by hand at the
+/// instant of sending counts as arrived.
 pub fn travelled(sent: u64, due: u64, now: f64) -> f64 {
     if now >= due as f64 { 1.0 } else { (now - sent as f64) / (due as f64 - sent as f64) }
 }
 
-/// The part of its way at which a message was lost.
+/// The fraction of its path at which a message was lost.
 pub fn lost_at(loss: &Loss) -> f64 {
     let flight = &loss.flight;
     let Some(due) = flight.due_at else { return 0.5 };
@@ -202,7 +202,7 @@ pub fn all(scene: &Scene, layout: &Layout, recent: u64) -> Vec<Element> {
     out
 }
 
-/// What the letters mean of the messages that are on their way, as many as there is room for.
+/// The legend for the letters of messages in flight, with as many entries as fit.
 pub fn key(scene: &Scene, layout: &Layout) -> Element {
     let mut key = Element::group(Point::default()).class("key");
     let start = layout.area.at.moved(16.0, 18.0);
@@ -210,7 +210,7 @@ pub fn key(scene: &Scene, layout: &Layout) -> Element {
         Some(rows) => (rows.head, rows.logs - 48.0),
         None => (start.y, start.x + layout.area.width * 0.4),
     };
-    // There are clients in the corner, or servers.
+    // Clients or servers occupy the corner.
     let clients = layout.rows.is_some()
         && layout.names.clients().any(|client| {
             let top = layout.at(client).y - layout.radius_of(client);

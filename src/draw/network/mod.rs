@@ -26,7 +26,7 @@ use super::scene::Scene;
 use super::{Element, Point, fixed};
 use crate::sim::info::LogWords;
 
-/// A message that was lost in the last microseconds, this many, still shows its cross.
+/// How long a lost message shows its cross, in microseconds.
 const RECENT: u64 = 40_000;
 
 /// The whole network, from back to front. `words` are the protocol's for its log.
@@ -61,7 +61,7 @@ pub fn elements(scene: &Scene, layout: &Layout, words: LogWords) -> Vec<Element>
     out
 }
 
-/// What stands around the logs of rows: indexes, notes and the legend.
+/// The annotations around the logs in rows: indexes, notes and the legend.
 pub fn rows(scene: &Scene, layout: &Layout, logs: &Logs, words: LogWords) -> Vec<Element> {
     let mut out = quorum::notes(scene, layout, logs);
     // On a phone, a note at the foot takes the place of the legend.
@@ -85,7 +85,7 @@ fn timers(node: &Node, now: f64) -> Vec<Element> {
         if left <= 0.0 {
             continue;
         }
-        // A whole circle has no arc that begins where it ends.
+        // An SVG arc cannot end where it begins, so it cannot draw a full circle.
         let turn = left.min(0.999) * std::f64::consts::TAU;
         let angle = turn - std::f64::consts::FRAC_PI_2;
         let (start, end) = (Point::new(0.0, -radius), Point::default().at_angle(angle, radius));

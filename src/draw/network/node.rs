@@ -17,7 +17,7 @@ use crate::view::{NodeId, NodeView, Quorum, Tone, Value, show_generation};
 pub struct Node {
     /// The node.
     pub snapshot: SharedNode,
-    /// Where everything stands.
+    /// The layout of the stage.
     pub layout: Layout,
     /// What all logs have in common, if servers are rows.
     pub logs: Option<Rc<Logs>>,
@@ -29,8 +29,8 @@ pub struct Node {
     pub breaks: Vec<&'static str>,
     /// The properties that no earlier node violates: each property is named once.
     pub breaks_first: Vec<&'static str>,
-    /// The generations for whose nodes it counts in a quorum, if servers are rows, with the names of
-    /// these nodes if there are several.
+    /// The generations of the quorums that include it, if servers are rows. With several quorums,
+    /// each also names the node that collects it.
     pub counted: Vec<(Option<u64>, Option<String>)>,
 }
 
@@ -63,7 +63,7 @@ impl Node {
         }
     }
 
-    /// The classes of the page's element: what it is and how it fares.
+    /// The CSS classes for its kind and state.
     pub fn class(&self) -> String {
         let node = &self.snapshot;
         let mut class = format!("node tone-{}", node.view.tone.word());
@@ -109,7 +109,7 @@ impl Node {
         }
         out.extend(form(node, !self.breaks.is_empty(), radius));
         if layout.crowded && !node.client && node.up {
-            // The form says the role, so the name takes the place of its letter.
+            // The shape shows the role, so the name replaces the letter.
             out.pop();
             let size = between(radius * 0.75, 8.0, 14.0);
             let name = Element::text(middle(size), size, &*node.name).bold().middle();
@@ -279,7 +279,7 @@ impl Node {
             None => {}
         }
         out.push(caption);
-        // Below columns is a line for what is broken.
+        // Violations have their own line below the columns.
         if !self.breaks_first.is_empty() && layout.columns.is_none() {
             let step = size + 3.0;
             let first = match side {
@@ -313,13 +313,13 @@ pub fn form(node: &NodeSnapshot, breaks: bool, radius: f64) -> Vec<Element> {
     vec![outline, letter.bold().middle().fill(look.ink).class("letter")]
 }
 
-/// The form of a role without a node, for legends.
+/// The shape of a role without a node, for legends.
 pub fn role(tone: Tone, radius: f64) -> Element {
     let look = NodeStyle::of_tone(tone);
     Element::path(shape(tone, false, radius)).fill(look.fill).stroke(look.outline, look.width)
 }
 
-/// How the form of a node is painted.
+/// How the shape of a node is painted.
 struct NodeStyle {
     fill: Colour,
     outline: Colour,
@@ -359,7 +359,7 @@ impl NodeStyle {
     }
 }
 
-/// A line of the second rank, as long as there is room.
+/// A line of secondary text, clipped to fit.
 fn quiet(at: Point, size: f64, line: &str, room: f64) -> Element {
     Element::text(at, size, text::clip(line, size, false, room)).fill(Colour::Ink2).class("second")
 }
@@ -394,7 +394,7 @@ fn counted(at: Point, generation: Option<u64>) -> Element {
     Element::group(at).class("counted").child(ground).child(check)
 }
 
-/// The sign at a node that counts in one of several quorums: for whom.
+/// The mark that shows which of several quorums includes a node.
 fn supports(at: Point, generation: Option<u64>, name: &str) -> Element {
     let (size, text) = (11.0, format!("for {name}"));
     let width = text::width(&text, size, true) + 8.0;
@@ -405,8 +405,8 @@ fn supports(at: Point, generation: Option<u64>, name: &str) -> Element {
     Element::group(at).class("counted").child(ground).child(text)
 }
 
-/// The outline of a role: a hexagon leads, a diamond tries, a circle follows, a client is a square.
-/// So no role depends on its colour.
+/// The outline of a role: a hexagon for leaders, a diamond for candidates, a circle for followers,
+/// a square for clients. So no role depends on its colour.
 pub fn shape(tone: Tone, client: bool, radius: f64) -> String {
     let polygon = |corners: u32, turn: f64, reach: f64| {
         let mut path = String::new();
@@ -436,7 +436,7 @@ pub fn shape(tone: Tone, client: bool, radius: f64) -> String {
 
 /// A circle as a path.
 pub fn circle(at: Point, radius: f64) -> String {
-    // Written with one digit, a diameter is to be twice the radius that is written.
+    // After rounding to one decimal, the diameter must still be twice the radius.
     let radius = (radius * 10.0).round() / 10.0;
     let (left, r, d) = (at.moved(-radius, 0.0), fixed(radius), fixed(radius * 2.0));
     format!("M{left}a{r} {r} 0 1 0 {d} 0a{r} {r} 0 1 0 -{d} 0Z")
@@ -484,7 +484,7 @@ pub fn timer(
     (layout.radius_of(node) + 5.5 + 4.5 * place as f64, left, colour)
 }
 
-/// The operation of a call, and what came of it.
+/// The operation of a call, and its outcome.
 fn describe(call: &Call) -> (String, String) {
     let state = match &call.outcome {
         Outcome::Open => "waiting".to_string(),

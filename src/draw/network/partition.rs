@@ -1,6 +1,6 @@
-//! A partition: the sides are tinted apart, and a crack runs between them. Both follow from the cut
-//! links alone, so that a partition made link by link looks the same, and from where the nodes
-//! stand, so that it looks right in every layout: each place belongs to the nearest node.
+//! A partition: each side has its own tint, and a crack runs between them. The sides are derived
+//! from the cut links, so a partition made link by link looks the same. Each point belongs to the
+//! nearest node, which works in every layout.
 
 use super::layout::Places;
 use crate::draw::scene::Scene;
@@ -10,7 +10,7 @@ use crate::view::{NodeId, NodeNames, Value};
 /// The side of each node; none for a client that reaches more than one of them.
 pub type Sides = Vec<Option<u32>>;
 
-/// Beyond an edge at which no other node begins: the end of the picture.
+/// Marks an edge on the border of the picture, which has no neighbouring node.
 const FRAME: u32 = u32::MAX;
 /// The length of a tooth of the crack.
 const TOOTH: f64 = 14.0;
@@ -152,7 +152,7 @@ pub(super) fn label_at(places: &Places, sides: &Sides, side: u32) -> Option<Poin
             let nearest = if sides[node.index()] == Some(side) { &mut room } else { &mut others };
             *nearest = nearest.min(far);
         }
-        // The crack runs where both are equally far.
+        // The crack is equidistant from both.
         let clear = others - room > 64.0;
         // Far from every node, no place is better than another.
         let room = room.min(150.0);
@@ -164,8 +164,8 @@ pub(super) fn label_at(places: &Places, sides: &Sides, side: u32) -> Option<Poin
     best
 }
 
-/// The sides of a line that a person draws: across the stage, as if it went on at both ends, or
-/// round some nodes. `None` if all nodes are on one side.
+/// The sides of a line that the user draws: either a loop around some nodes, or a line that is
+/// extended across the stage. `None` if all nodes are on one side.
 pub fn split(places: &Places, line: &[Point]) -> Option<Sides> {
     let (first, last) = (*line.first()?, *line.last()?);
     let reach: f64 = line.windows(2).map(|pair| pair[0].distance(pair[1])).sum();
@@ -176,7 +176,8 @@ pub fn split(places: &Places, line: &[Point]) -> Option<Sides> {
     if reach > 160.0 && first.distance(last) < reach * 0.2 {
         line.push(first);
     } else {
-        // Hands tremble where they start and stop: the ends go on as a quarter of the line did.
+        // Strokes are shaky at their ends, so each end is extended in the direction of the nearest
+        // quarter of the line.
         let quarter = line.len() / 4;
         let (near, far) = (line[quarter.max(1)], line[line.len() - 1 - quarter.max(1)]);
         let on = |from: Point, to: Point| from.towards(to, 20_000.0 / from.distance(to).max(1.0));

@@ -61,7 +61,7 @@ fn outline(
     let members = &quorum.members;
     let mut line = hull(places, members, away);
     line.push(*line.first()?);
-    // Nodes between the members that are no members themselves are left out.
+    // Excludes non-members that lie between the members.
     let mut area = path(&line);
     for node in places.names.all().filter(|node| !members.contains(node)) {
         if inside(&line, places.at(node)) {
@@ -155,7 +155,7 @@ fn hull(places: &Places, members: &[NodeId], away: f64) -> Vec<Point> {
     line
 }
 
-/// Whether a point is inside of a closed line that turns to one side only.
+/// Whether a point is inside a convex polygon.
 fn inside(line: &[Point], at: Point) -> bool {
     line.windows(2).all(|pair| {
         let (a, b) = (pair[0], pair[1]);
@@ -188,7 +188,7 @@ fn label_at(
     })
 }
 
-/// Roughly what a node takes with its name.
+/// The approximate area of a node with its name.
 fn taken(places: &Places, node: NodeId) -> Area {
     let (at, r) = (places.at(node), places.radius_of(node) + 8.0);
     let [left, top, right, bottom] = match places.side(node) {
@@ -268,13 +268,13 @@ fn confirmed(quorum: &Quorum) -> String {
     format!("{}, confirmed by {}", quorum.what, quorum.state())
 }
 
-/// What has no room at its server, in a line below all of them: as many parts as fit.
+/// Puts notes that do not fit beside their server in a line at the bottom, as many as fit.
 fn foot(mut parts: Vec<String>, at: Point, room: f64) -> Option<Element> {
     while parts.len() > 1 && text::width(&parts.join("; "), SIZE, false) > room {
         parts.pop();
     }
     let mut line = parts.join("; ");
-    // What follows from the legend is left out first.
+    // Parts that repeat the legend are dropped first.
     if text::width(&line, SIZE, false) > room {
         line = line.split(", majority").next().unwrap_or_default().to_string();
     }
@@ -286,7 +286,7 @@ fn foot(mut parts: Vec<String>, at: Point, room: f64) -> Option<Element> {
     line.map(|line| line.stroke(Colour::Paper, 4.0))
 }
 
-/// Whether an entry that is not settled stands in one log alone.
+/// Whether an unsettled entry is in only one log.
 fn only_copy(scene: &Scene, logs: &Logs, entry: &Cell) -> bool {
     let same = |cell: &&Cell| {
         let equal = cell.generation == entry.generation || cell.label == entry.label;

@@ -1,7 +1,7 @@
 //! Boxes with a label: entries of a log, cells of a matrix, links of a chain, nodes of a tree.
 //!
 //! The colour of a box is that of its generation; its border says what it means. So a committed
-//! entry has full colour and a whole border, and one that may still be lost is pale and dashed.
+//! entry has full colour and a solid border, and one that may still be lost is pale and dashed.
 
 use super::Room;
 use crate::draw::{Colour, Element, Point, text};
@@ -110,20 +110,20 @@ pub(super) fn draw(spot: &Spot, room: &Room, at: Point, area: (f64, f64), size: 
     match colour {
         _ if spot.tone == Tone::Violated => group.push(rect(Colour::ViolatedFill)),
         Some(colour) => {
-            // What is behind the box does not cross its label.
+            // Hides lines that would cross the label.
             if strength < 1.0 {
                 group.push(rect(Colour::Paper));
             }
             group.push(rect(colour).opacity(strength));
         }
-        // Something to press on.
+        // The click target.
         None => group.push(rect(Colour::Paper)),
     }
     let full = settled && colour.is_some();
     let ink = if full { Colour::OnGen } else { Colour::Ink };
     let tag = tag_width(spot, size);
     if tag > 0.0 {
-        // The tag keeps the full colour, the label has a paler ground.
+        // The tag keeps the full colour, the label has a paler background.
         let label = Element::rect(Point::new(tag, 0.0), width - tag, height).corner(3.0);
         group.push(label.fill(Colour::Paper).opacity(0.62));
         let at = Point::new(tag / 2.0, height / 2.0 + size * 0.36);
@@ -141,7 +141,7 @@ pub(super) fn draw(spot: &Spot, room: &Room, at: Point, area: (f64, f64), size: 
     group
 }
 
-/// Gives the outline of a box or a node its looks.
+/// Styles the outline of a box or a node.
 pub(super) fn border(spot: &Spot, outline: Element) -> Element {
     match spot.tone {
         Tone::Settled if spot.generation.is_some() => outline.stroke(Colour::Ink, 1.2),

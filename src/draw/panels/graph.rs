@@ -1,7 +1,7 @@
 //! Graphs: nodes on an ellipse and curved arrows between them, with their labels beside them.
 //!
-//! Arrows that lead there and back bend to different sides. A cycle that matters has thick lines, and
-//! the other arrows step back.
+//! Opposite arrows bend to different sides. A highlighted cycle has thick lines, and the other
+//! arrows are subdued.
 
 use super::notes::Notes;
 use super::{Room, boxes};
@@ -154,7 +154,7 @@ impl Layout {
         };
         let mut taken: Vec<Place> = layout.places.iter().flatten().copied().collect();
         let mut missing = 0;
-        // The cycle has the first choice.
+        // The labels of the cycle are placed first.
         for first in [true, false] {
             for (at, edge) in edges.iter().enumerate() {
                 let lit = edge.tone == Tone::Violated;
@@ -233,7 +233,7 @@ impl Layout {
     fn draw(self, nodes: &[Spot], edges: &[GraphEdge], room: &Room) -> Drawing {
         let mut drawing = Drawing::new(self.width, self.height, "");
         let cycle = edges.iter().any(|edge| edge.tone == Tone::Violated);
-        // What matters is drawn last.
+        // Highlighted arrows are drawn last, on top.
         for lit in [false, true] {
             for ((edge, bow), label) in edges.iter().zip(&self.bows).zip(&self.labels) {
                 if let (Some(bow), true) = (bow, (edge.tone == Tone::Violated) == lit) {

@@ -202,7 +202,7 @@ impl<'a> Grid<'a> {
         for width in &widths {
             lefts.push(lefts[lefts.len() - 1] + width + gap);
         }
-        // What a session does hangs on a line of its own.
+        // A line connects the cells of each session.
         let sessions = columns.iter().all(node) && grows(rows.iter().map(|row| &row.head));
         for ((column, left), width) in columns.iter().zip(&lefts).zip(&widths) {
             let middle = left + width / 2.0;
@@ -267,7 +267,7 @@ fn head_lines(row: &MatrixRow, size: f64, width: f64) -> (Vec<String>, bool) {
     boxes::wrap(&row.head.label, size, node(&row.head), width - 11.0)
 }
 
-/// Draws the texts of a head, and makes it lead to what it stands for.
+/// Draws the texts of a header, and links it to its subject.
 fn draw_head(head: &Head, texts: Vec<Element>, room: &Room) -> Element {
     let mut group = Element::group(Point::default());
     for text in texts {

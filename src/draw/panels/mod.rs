@@ -30,7 +30,7 @@ const READABLE: f64 = 13.0;
 const MARGIN: f64 = 2.0;
 
 /// Draws a panel, without its title, at most `width` wide and `height` high. An infinite height
-/// stands for as much as it takes at that width.
+/// means no limit.
 pub fn panel(panel: &Panel, names: NodeNames, width: f64, height: f64) -> Drawing {
     draw(panel, names, (width, height), false)
 }
@@ -113,7 +113,7 @@ impl Room {
         lay(self.largest().min(READABLE))
     }
 
-    /// Gives an element its accessible name, and makes it lead somewhere.
+    /// Gives an element its accessible name and its link target.
     fn leads(&self, element: Element, of: Option<Pointer>, label: &str) -> Element {
         let element = element.label(label);
         match of {
@@ -137,7 +137,7 @@ fn covered(at: Point, text: &str, size: f64) -> Area {
     Area { at: at.moved(-width / 2.0, -size), width, height: size * 1.3 }
 }
 
-/// Writes a number with the word for one thing or for many.
+/// Formats a number with a singular or plural noun.
 fn count(number: usize, one: &str, many: &str) -> String {
     format!("{number} {}", if number == 1 { one } else { many })
 }

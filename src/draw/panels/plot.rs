@@ -119,7 +119,7 @@ pub(super) fn plot(axes: [&Axis; 2], series: &[Series], levels: &[Level], room: 
     drawing
 }
 
-/// Draws a line for each number of the vertical axis, as long as they keep apart.
+/// Draws a line for each number of the vertical axis, unless they are too close.
 fn lines(axis: &Axis, ticks: Vec<i64>, field: &Field, size: f64, drawing: &mut Drawing) {
     let mut free = f64::INFINITY;
     for tick in ticks {
@@ -165,7 +165,7 @@ fn numbers<'a>(
     }
 }
 
-/// Draws levels with their names at the right, which keep apart where levels are close.
+/// Draws levels with their names at the right, moved apart where levels are close.
 fn thresholds(levels: &[Level], field: &Field, size: f64, drawing: &mut Drawing) {
     let mut order: Vec<&Level> = levels.iter().collect();
     sort_by_key(&mut order, |level| [(level.at as u64) ^ 1 << 63, 0, 0]);
@@ -213,7 +213,7 @@ fn one(series: &Series, place: usize, field: &Field, bar: f64) -> Element {
         Form::Bars => group.push(Element::path(path).stroke(colour, bar)),
         _ => group.push(dashed(Element::path(path).stroke(colour, 2.0), place)),
     }
-    // Steps end where they are now, however few they are.
+    // A step series always ends at its current value, even with few points.
     if let (Form::Steps, Some(last)) = (series.form, series.points.last()) {
         group.push(mark(field.at(*last), place, colour));
     }
@@ -226,8 +226,7 @@ fn one(series: &Series, place: usize, field: &Field, bar: f64) -> Element {
     group
 }
 
-/// Dashes the line of a series, each differently, as the marks have different forms: colour alone
-/// tells nothing.
+/// Gives each series its own dash pattern, so that colour is not the only difference.
 fn dashed(line: Element, place: usize) -> Element {
     match place % 4 {
         0 => line,

@@ -282,7 +282,7 @@ fn dots(keys: &[&RingPlace], circle: &Circle, rim: f64, room: &Room) -> (Element
     };
     let dot = between(dot, 1.5, 5.0);
     let outer = circle.radius - rim - dot - 5.0;
-    // How far each lane is taken.
+    // How far each lane is occupied.
     let mut lanes = [f64::NEG_INFINITY; 6];
     let mut inner = circle.radius;
     let mut group = Element::group(Point::default());

@@ -100,7 +100,7 @@ fn branch_width(node: &TreeNode, size: f64) -> f64 {
     }
 }
 
-/// Returns how many parents each node has above it.
+/// Returns the depth of each node.
 fn depths(nodes: &[TreeNode]) -> Vec<usize> {
     let mut depths: Vec<usize> = Vec::with_capacity(nodes.len());
     for node in nodes {
@@ -134,7 +134,7 @@ fn place(nodes: &[TreeNode], depths: &[usize], columns: usize, rows: f64) -> Vec
         }
         open.extend(children[at].iter().rev());
     }
-    // Children stand behind their parents in the list, so that they have their rows first.
+    // Children follow their parents in the list, so going backwards assigns their rows first.
     for at in (0..nodes.len()).rev() {
         let rows = || children[at].iter().filter_map(|child| places[*child].row);
         if let (Some(first), Some(last)) = (rows().next(), rows().next_back()) {

@@ -22,7 +22,7 @@ impl Frame<'_> {
         let pitch = self.lanes.pitch();
         let end = self.present().unwrap_or(self.columns.length);
         for span in &self.picture.spans {
-            // What has not ended lasts until now.
+            // Open spans extend to the present.
             let to =
                 if span.to < self.columns.length { span.to } else { end.max(span.from + 16.0) };
             let (from, to) = (self.lanes.at(span.from, span.host), self.lanes.at(to, span.host));

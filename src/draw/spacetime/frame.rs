@@ -37,7 +37,7 @@ pub struct Frame<'a> {
     pub picture: &'a Picture,
     /// What is shown of the trace.
     pub view: &'a View,
-    /// The event whose past and future are lit.
+    /// The event whose past and future are highlighted.
     pub focus: Option<&'a Focus>,
     /// The event that it is compared with, and its relation.
     pub compared: Option<(EventMark, Relation)>,

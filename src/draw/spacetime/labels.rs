@@ -190,7 +190,7 @@ impl Line {
         Line { text: text.into(), bold: true, colour: Colour::Ink }
     }
 
-    /// A line of the second rank.
+    /// A line of secondary text.
     pub fn quiet(text: impl Into<String>) -> Line {
         Line { text: text.into(), bold: false, colour: Colour::Ink2 }
     }

@@ -33,7 +33,7 @@ impl Frame<'_> {
             }
             match arrow.delivery {
                 Delivery::Lost => {
-                    // What was lost when it was sent still goes a part of the way.
+                    // A message that was lost on sending still gets a short arrow.
                     let x = arrow.to.0.max(arrow.from.0 + 12.0);
                     let to =
                         self.lanes.at(x, arrow.from.1).towards(self.lanes.at(x, arrow.to.1), 0.45);
@@ -75,8 +75,8 @@ impl Frame<'_> {
         (first < last).then(|| (from.towards(to, first), from.towards(to, last)))
     }
 
-    /// The present moment: how far messages in flight have come, and a veil over what is known of
-    /// the future.
+    /// The present moment: how far messages in flight have come, and an overlay that dims future
+    /// events.
     pub fn now(&mut self, trace: &mut dyn Trace) {
         let (Some(now), Some(x)) = (self.view.now, self.present()) else { return };
         let breadth = self.lanes.breadth();
@@ -99,7 +99,7 @@ impl Frame<'_> {
                     let gone = now.saturating_sub(flight.sent_at);
                     (x.max(sent + 22.0), between(gone as f64 / length as f64, 0.0, 1.0))
                 }
-                // Delivered by hand: it has just left, for as long as the reader likes.
+                // A message that awaits delivery by hand stays near its sender.
                 None => (sent + 30.0, 0.3),
             };
             let from = self.lanes.at(sent, flight.from);

@@ -26,7 +26,7 @@ use crate::sim::info::Info;
 use crate::sim::trace::{Event, EventKind};
 use crate::view::{NodeNames, Time};
 
-/// The reach of a press: events up to this far away are hit, in pixels.
+/// The hit radius of a click or tap, in pixels.
 const REACH: f64 = 14.0;
 /// The font size of the names of lanes.
 const NAME: f64 = 13.0;
@@ -40,9 +40,9 @@ const FOOT_LINE: f64 = 16.0;
 pub struct View {
     /// The number of the last event that has happened. Later ones are pale.
     pub position: u64,
-    /// The virtual time, from which follows how far messages in flight have come. `None` for logs.
+    /// The virtual time, which determines how far messages in flight have come. `None` for logs.
     pub now: Option<Time>,
-    /// The event whose past and future are lit.
+    /// The event whose past and future are highlighted.
     pub selected: Option<u64>,
     /// The event that it is compared with.
     pub compared: Option<u64>,
@@ -60,12 +60,13 @@ pub struct Diagram {
 }
 
 impl Diagram {
-    /// Turns to a trace and shows all of it, or the events around `position` if there are too many.
+    /// Switches to a trace and shows all of it, or the events around `position` if there are too
+    /// many.
     pub fn fit(&mut self, trace: &mut dyn Trace, position: u64, lanes: &Lanes) {
         let hosts = trace.hosts().len();
         self.window.clear(hosts);
         self.camera.fit(&mut self.window, trace, position, lanes.length());
-        // The trace may have been a longer one, to leave room for what is to come.
+        // The view may have been fitted to a longer trace, to leave room for future events.
         self.window.clear(hosts);
         self.columns = Columns { length: lanes.length(), ..Columns::default() };
     }
@@ -109,7 +110,7 @@ impl Diagram {
     }
 }
 
-/// The latest event, if the protocol stamps every event: such a run is about what came first.
+/// The latest event, if the protocol stamps every event: such a run is about event order.
 fn latest_stamped(trace: &mut dyn Trace, view: &View) -> Option<u64> {
     view.now?;
     (view.position.saturating_sub(8).max(1)..=view.position)

@@ -7,8 +7,8 @@ use crate::sim::action::{Action, Delay, Direction, Target};
 use crate::sim::info::ClockForm;
 use crate::view::{NodeNames, Span};
 
-/// Returns what there is to say about a diagram: how the compared events are related, or what the
-/// colours mean; and how to read the timestamps.
+/// Returns the explanation of a diagram: how the compared events are related, or what the colours
+/// mean; and how to read the timestamps.
 pub fn explain(trace: &mut dyn Trace, view: &View) -> Vec<String> {
     let hosts = trace.hosts();
     let name = |focus: &Focus| {
@@ -66,8 +66,7 @@ pub fn explain(trace: &mut dyn Trace, view: &View) -> Vec<String> {
     lines
 }
 
-/// Returns what was done to the network, in plain words; `None` if the line of the scenario says it
-/// as well.
+/// Describes a network action in plain words; `None` if its scenario line is clear enough.
 pub fn intervention(action: &Action, names: NodeNames) -> Option<String> {
     let name = |target: &Target| match target {
         Target::Node(node) => names.name(*node),

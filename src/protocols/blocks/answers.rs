@@ -5,7 +5,7 @@ use crate::order::sort_by_key;
 use crate::sim::session::{Call, Outcome};
 use crate::view::{Head, MatrixRow, NodeId, NodeNames, Panel, Pointer, Spot, Tone};
 
-/// The number of calls that are shown. So many fit a phone, even with two runs side by side.
+/// The number of calls that are shown. This many fit on a phone, even with two runs side by side.
 const CALLS_MAX: usize = 3;
 /// The answer to a read of a key without a value.
 const ABSENT: &str = "absent";

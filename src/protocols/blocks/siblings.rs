@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_replaced_does_not_come_back() {
+    fn a_replaced_value_does_not_come_back() {
         let mut old = Siblings::default();
         old.write((A, 1), "one", &Seen::default());
         let mut new = old.clone();

@@ -37,7 +37,7 @@ const INTERVAL: TimerTag = TimerTag(0);
 
 /// How many questions the asker remembers, to be shown.
 const SHOWN_MAX: usize = 48;
-/// How many of them stand in the chain.
+/// How many of them the chain shows.
 const CHAIN_MAX: usize = 8;
 
 /// The parameters.
@@ -57,8 +57,7 @@ pub struct State {
     journal: Journal,
 }
 
-/// The last questions, for the pictures alone: no handler asks it anything, so that it is not part
-/// of a state's hash.
+/// The latest pings, for display. No handler reads them, so they are not part of the state's hash.
 #[derive(Clone, Debug, Default)]
 pub struct Journal(Vec<Question>);
 
@@ -91,8 +90,8 @@ impl Journal {
     }
 }
 
-/// What the properties remember: a crash makes the asker start over, and answers to questions
-/// that it has forgotten are answers to questions all the same.
+/// The history for the properties. A crash makes the sender forget its pings, but answers to them
+/// are still valid.
 #[derive(Clone, Default, Hash)]
 pub struct Asked {
     most: u64,

@@ -158,7 +158,7 @@ fn a_client_that_does_not_retry_does_not_know_what_happened() {
 }
 
 #[test]
-fn what_clients_saw_is_judged_by_the_order_of_steps() {
+fn client_histories_are_checked_in_step_order() {
     let calls = vec![ask(10, "put x 1"), ask(10, "get x"), ask(2_990, "put x 2")];
     let run = run(ClientRules::default(), calls);
     let judgement = run.judge(run.promise(), &Limits::default());

@@ -125,7 +125,7 @@ fn a_branch_that_was_begun_outlives_its_undoing() {
 }
 
 #[test]
-fn what_was_kept_stays_where_it_was_while_others_move() {
+fn a_kept_branch_stays_in_place_while_others_move() {
     let mut tree = Tree::new(start(busy()));
     tree.session_mut().run_to(1_000 * MS, 10_000);
     tree.session_mut().seek(20);
@@ -143,7 +143,7 @@ fn what_was_kept_stays_where_it_was_while_others_move() {
 }
 
 #[test]
-fn what_was_done_by_hand_replays_from_the_script() {
+fn manual_actions_replay_from_the_script() {
     let mut played = start(ping(vec![]));
     // Into the middle of things: right after the first message was sent, then between two times.
     played.step();

@@ -36,7 +36,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_receive_is_later_than_its_message_and_than_what_was_before() {
+    fn a_receive_is_later_than_its_message_and_the_previous_event() {
         let mut clock = Lamport::default();
         assert_eq!(clock.tick(), 1);
         assert_eq!(clock.receive(5), 6);

@@ -80,7 +80,7 @@ impl Hash for Recalled {
 /// A slot in phase 2.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Open {
-    /// Which.
+    /// The slot number.
     pub slot: Slot,
     /// The proposed command.
     pub command: Command,

@@ -34,7 +34,7 @@ pub enum Task {
 }
 
 impl Worker {
-    /// The token of the lock that the worker believes to have.
+    /// The token of the lock that the worker believes it holds.
     pub fn token(&self) -> Option<u64> {
         match self.task {
             Task::Rests | Task::Waits => None,

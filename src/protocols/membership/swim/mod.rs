@@ -451,7 +451,7 @@ impl Swim {
 }
 
 impl State {
-    /// The members that are not thought to be dead, but for itself and one other.
+    /// The members that are not thought to be dead, except for itself and one other.
     fn not_dead(&self, but: NodeId) -> Vec<NodeId> {
         let members = (0..).map(NodeId).zip(&self.members);
         let members = members.filter(|(member, known)| {

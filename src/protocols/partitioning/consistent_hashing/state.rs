@@ -19,7 +19,7 @@ pub struct State {
     pub layout: Layout,
     /// Stable: its keys.
     pub keys: Keys,
-    /// Stable: what commands have told it to be.
+    /// Stable: the intent that commands have set.
     pub intent: Intent,
     /// Requests that wait until every holder of the key has answered.
     pub pending: Vec<Pending>,
@@ -31,7 +31,7 @@ pub struct State {
     pub journal: Journal,
 }
 
-/// Whether a server wants to be on the ring, and how much of it.
+/// Whether a server wants to be on the ring, and with what weight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Intent {
     /// Whether it wants to hold keys.
@@ -86,7 +86,7 @@ pub struct Report {
     pub number: u64,
     /// Whether it has handed over all keys that it has to under that membership.
     pub done: bool,
-    /// What it wants to be.
+    /// Its intent.
     pub intent: Intent,
 }
 

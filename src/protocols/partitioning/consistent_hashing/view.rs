@@ -288,7 +288,7 @@ fn ring(
         places.push(RingPlace { at, token: false, spot: spot.of(Pointer::Node(*node)) });
     }
     sort_by_key(&mut places, |place| [place.at.into(), u64::from(!place.token), place.spot.id]);
-    // The way of the latest request: from its key to the next token of the server that performed
+    // The path of the latest request: from its key to the next token of the server that performed
     // it.
     let served =
         |place: &RingPlace, node| place.token && place.spot.of == Some(Pointer::Node(node));
@@ -391,7 +391,7 @@ fn last_lookup<'a>(servers: &'a Servers<'_, ConsistentHashing>) -> Option<(&'a L
     lookups.max_by_key(|(lookup, _)| lookup.at)
 }
 
-/// The way of the latest request: from the client to the key's owner, and to the other holders.
+/// The path of the latest request: from the client to the key's owner, and to the other holders.
 fn lookup(latest: &State, servers: &Servers<'_, ConsistentHashing>) -> Option<Panel> {
     let names = servers.names;
     let (lookup, node) = last_lookup(servers)?;

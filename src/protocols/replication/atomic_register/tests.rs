@@ -38,7 +38,7 @@ fn a_minority_may_crash_and_no_more() {
 }
 
 #[test]
-fn what_was_stored_survives_the_crash_of_all() {
+fn stored_values_survive_a_crash_of_all_servers() {
     let mut setup = setup(AtomicRegister::INFO, 3, 1, &[]);
     setup.script.push(at(100 * MILLISECOND, request(3, "put x 1")));
     setup.script.push(at(SECOND, Action::Crash(Target::All)));

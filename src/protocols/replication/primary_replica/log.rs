@@ -45,7 +45,7 @@ impl Log {
         }
     }
 
-    /// Where the log stands.
+    /// The position of the log.
     pub fn position(&self) -> Position {
         (self.0.last().map_or(0, |entry| entry.epoch), self.len())
     }

@@ -161,7 +161,7 @@ pub enum Msg {
     Vote(Id, Vote),
     /// All have voted yes.
     PreCommit(Id),
-    /// Understood.
+    /// Acknowledges a pre-commit.
     PreCommitted(Id),
     /// The transaction has committed.
     Commit(Id),
@@ -288,7 +288,7 @@ impl Protocol for AtomicCommit {
     }
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        // The server continues at once what its log leaves open.
+        // The server immediately resumes the transactions that are open in its log.
         let now = cx.clock();
         state.joined.iter_mut().for_each(|joined| joined.deadline = now);
         state.led.iter_mut().for_each(|led| led.deadline = now);

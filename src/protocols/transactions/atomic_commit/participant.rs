@@ -128,7 +128,7 @@ impl AtomicCommit {
         let task = joined.task.clone();
         match joined.stage {
             Stage::Waiting => return,
-            // The coordinator means work that a crash has undone, and its locks are lost.
+            // The coordinator refers to work that a crash has undone, and its locks are lost.
             Stage::Working if joined.visit != visit => {
                 state.joined.remove(place);
                 self.vote_no(state, from, id, cx);

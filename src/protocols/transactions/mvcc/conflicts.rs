@@ -182,7 +182,7 @@ mod tests {
     use crate::service::Predicate;
 
     #[test]
-    fn whoever_only_might_commit_hides_nobody_else() {
+    fn an_uncommitted_write_does_not_hide_other_conflicts() {
         let y: Rc<str> = "y".into();
         let mut versions = Versions::default();
         versions.given("y", "0".into());
@@ -197,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn who_replaced_what_the_other_had_read_cannot_commit_second() {
+    fn the_second_commit_of_a_write_skew_fails() {
         let (x, y): (Rc<str>, Rc<str>) = ("x".into(), "y".into());
         let mut conflicts = Conflicts::default();
         (1..=2).for_each(|id| conflicts.begin(id, 0));

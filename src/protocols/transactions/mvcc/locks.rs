@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn a_predicate_lock_is_in_the_way_of_what_it_would_notice() {
+    fn a_predicate_lock_blocks_changes_to_matching_rows() {
         let mut locks = Locks::default();
         locks.predicates.push((1, Predicate::Equal("on".into())));
         let change = |old: Option<&str>, new: Option<&str>| {

@@ -69,7 +69,7 @@ fn a_statement_that_waits_is_answered_when_its_time_has_come() {
 }
 
 #[test]
-fn whoever_lets_another_go_on_is_told_of_first() {
+fn a_commit_is_reported_before_the_statement_it_unblocks() {
     let mut lab = Lab::new();
     assert_eq!(lab.ask(1, 1, "write x 1"), ["c1 1: 1 row"]);
     assert_eq!(lab.ask(2, 1, "write x 2"), [""; 0]);

@@ -205,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_shows_what_was_committed_by_then_and_ones_own() {
+    fn a_snapshot_shows_earlier_commits_and_own_writes() {
         let mut versions = Versions::default();
         versions.given("x", "0".into());
         let x: Rc<str> = "x".into();

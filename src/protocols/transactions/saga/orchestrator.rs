@@ -131,7 +131,7 @@ impl Saga {
         }
     }
 
-    /// Asks all servers how much money they hold. Sagas go on meanwhile.
+    /// Asks all servers how much money they hold. Sagas continue meanwhile.
     pub(super) fn begin_audit(
         &self,
         state: &mut State,

@@ -57,7 +57,7 @@ pub enum Sector {
     Whole(Record),
     /// Only the first half of a record was written.
     Torn(Record),
-    /// Old data that makes no sense.
+    /// Garbage left over from earlier data.
     Old,
 }
 

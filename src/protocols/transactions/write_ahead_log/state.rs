@@ -241,7 +241,7 @@ impl State {
         op.changes().into_iter().any(|(account, _)| self.lock(account).is_some())
     }
 
-    /// The latest last record of a transaction that waits for the disk; 0 if there is none.
+    /// The highest final record among transactions that wait for the disk; 0 if there is none.
     pub fn last_ending(&self) -> Lsn {
         let ending = self.active.iter().map(|active| match active.stage {
             Stage::Ending(lsn, _) => lsn,

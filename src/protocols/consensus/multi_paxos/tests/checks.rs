@@ -138,7 +138,7 @@ fn an_unrequested_command_violates_validity() {
 }
 
 #[test]
-fn another_value_above_a_chosen_one_breaks_what_keeps_it_chosen() {
+fn another_value_in_a_higher_ballot_violates_chosen_stays_chosen() {
     let mut stage = Stage::asked(&["put x 1", "put x 2"]);
     stage.accept(&[N1, N2, N3], 1, request("1.1", 1, "put x 1"));
     stage.accept(&[N4], 1, request("2.4", 1, "put x 1"));
@@ -158,7 +158,7 @@ fn another_value_above_a_chosen_one_breaks_what_keeps_it_chosen() {
 }
 
 #[test]
-fn a_promise_is_held_against_what_is_accepted_later_even_if_it_was_forgotten() {
+fn a_forgotten_promise_is_still_checked() {
     let mut stage = Stage::new();
     stage.promise(N1, "2.2").accept(&[N1], 1, proposal("2.2", ""));
     stage.accept(&[N1], 2, proposal("3.3", "")).at(N1, |state| *state = state.after_crash());
@@ -253,7 +253,7 @@ fn a_request_with_effects_in_two_slots_breaks_exactly_once() {
 
 /// Keyframes contain copies of the monitor, and later events must not change them.
 #[test]
-fn a_copy_of_the_history_stays_what_it_was() {
+fn later_events_do_not_change_a_copy_of_the_history() {
     let mut stage = Stage::asked(&["put x 1", "put x 2"]);
     stage.accept(&[N1, N2], 1, request("1.1", 1, "put x 1"));
     let keyframe = (stage.states.clone(), stage.monitor.clone(), stage.verdicts.clone());

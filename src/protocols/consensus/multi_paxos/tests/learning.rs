@@ -5,7 +5,7 @@ use crate::protocols::consensus::multi_paxos::state::Role;
 use crate::protocols::consensus::multi_paxos::*;
 
 #[test]
-fn what_was_accepted_in_the_leaders_ballot_is_what_is_chosen() {
+fn followers_learn_proposals_accepted_in_the_leaders_ballot() {
     let mut lab = Lab::new(&[]);
     lab.receive(N2, accept("1.2", 1, "append x 1", 0));
     lab.receive(N2, accept("1.2", 2, "append x 2", 0));

@@ -83,7 +83,7 @@ fn a_take_over_proposes_the_highest_reported_and_fills_gaps() {
 }
 
 #[test]
-fn what_was_accepted_is_ignored_by_a_flaw() {
+fn a_flawed_leader_ignores_accepted_values() {
     let mut lab = Lab::new(&["accepted_value_ignored"]);
     lab.receive(N2, heartbeat("1.2", 0));
     let seen = lab.lead(&[(1, proposal("1.2", "put x 1"))], &[]);
@@ -92,7 +92,7 @@ fn what_was_accepted_is_ignored_by_a_flaw() {
 }
 
 #[test]
-fn what_a_leader_knows_to_be_chosen_is_not_proposed_again() {
+fn a_leader_does_not_propose_chosen_slots_again() {
     let mut lab = Lab::leader(&[]);
     lab.request(C1, 1, "put x 1");
     lab.request(C2, 1, "put x 2");
@@ -106,7 +106,7 @@ fn what_a_leader_knows_to_be_chosen_is_not_proposed_again() {
 }
 
 #[test]
-fn an_accept_is_repeated_after_a_whole_heartbeat_to_those_who_have_not_answered() {
+fn an_accept_is_resent_to_silent_acceptors_after_a_whole_heartbeat() {
     let mut lab = Lab::leader(&[]);
     lab.request(C1, 1, "put x 1");
     lab.receive(N2, accepted("1.1", 1));

@@ -45,7 +45,7 @@ fn an_acceptor_promises_the_higher_ballot_and_refuses_the_lower() {
 }
 
 #[test]
-fn a_promise_tells_what_was_accepted_and_is_repeated_until_something_is() {
+fn a_promise_reports_the_accepted_proposal_and_can_be_repeated() {
     let paxos = all(&[]);
     let mut state = paxos.init(N3);
     receive(&paxos, &mut state, N1, Msg::Accept(proposal(1, N1, "x")));

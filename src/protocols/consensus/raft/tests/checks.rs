@@ -165,7 +165,7 @@ fn an_entry_of_an_earlier_term_on_a_majority_is_not_committed() {
 }
 
 #[test]
-fn what_a_leader_takes_for_committed_counts_as_well() {
+fn leader_completeness_covers_the_leaders_commit_index() {
     let mut stage = Stage::new();
     stage.append(N1, 2, &no_ops(&[1, 2])).lead(N1, 4).at(N1, |state| state.commit_index = 2);
     stage.append(N5, 3, &no_ops(&[1, 3])).lead(N5, 5);
@@ -236,7 +236,7 @@ fn an_entry_that_is_applied_twice_breaks_exactly_once() {
 
 /// Keyframes contain copies of the monitor, and later events must not change them.
 #[test]
-fn a_copy_of_the_history_stays_what_it_was() {
+fn later_events_do_not_change_a_copy_of_the_history() {
     let mut stage = Stage::new();
     stage.append(N1, 1, &no_ops(&[1, 1])).apply(N1, 1);
     let keyframe = (stage.states.clone(), stage.monitor.clone(), stage.verdicts.clone());

@@ -1,4 +1,4 @@
-//! Whole clusters: after any trouble they settle, and every acknowledged write is found.
+//! Whole clusters: after any faults they settle, and every acknowledged write is found.
 
 use crate::check::Limits;
 use crate::protocols::blocks::faults::{at, broken, request, setup};
@@ -77,7 +77,7 @@ fn random_faults(seed: u64) -> Setup {
 }
 
 #[test]
-fn whatever_happened_the_ring_settles_and_every_request_is_answered() {
+fn after_random_faults_the_ring_settles_and_every_request_is_answered() {
     for seed in 0..60 {
         let mut run =
             Run::of(Kind::of::<ConsistentHashing>(), random_faults(seed), Watch::PROPERTIES)

@@ -137,7 +137,7 @@ fn a_client_is_sent_to_the_owner() {
 }
 
 #[test]
-fn who_has_moved_on_stores_nothing_for_who_has_not() {
+fn a_server_stores_nothing_from_an_older_membership() {
     let mut lab = Lab::new(N2);
     let key = lab.key(&[N1, N2]);
     let before = lab.state.keys.len();
