@@ -58,7 +58,7 @@ pub fn what(event: &Event, names: NodeNames) -> String {
             format!("{node} is down and misses {} {kind}", message.text(names))
         }
         EventKind::Timer(timer) => format!("{node} timer {timer}"),
-        EventKind::Wake => format!("{node} goes on"),
+        EventKind::Wake => format!("{node} resumes"),
         EventKind::Action { action, no_effect: None } => {
             format!("! {}", print_action(action, names))
         }

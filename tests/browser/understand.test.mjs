@@ -258,7 +258,7 @@ test('branches are a tree that the arrow keys walk', async ({ open, app, page })
 test('the inspector strikes what timers and pictures were before', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-minority-leader&t=560ms' });
   await tab(app, 'Events');
-  await app().getByRole('searchbox').fill('1 entries up to 2');
+  await app().getByRole('searchbox').fill('entries: 1, up to 2');
   await app().locator('.events li button').first().click();
   const name = (await app().locator('.events .now .what').innerText()).split(' ')[0];
   await app().locator(`#focus-${name}`).focus();

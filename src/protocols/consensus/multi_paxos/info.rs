@@ -269,14 +269,14 @@ const NOTES: &[NoteInfo] = &[
         "election_undecided",
         Step,
         "A candidate's timeout has run out before it had a majority of promises.",
-        "{0} promises for {1}: not enough",
+        "too few promises for {1}: {0}",
         "{node} did not get enough promises for ballot {1}, so it tries a higher one.",
     ),
     NoteInfo::new(
         "promised",
         Step,
         "An acceptor promises a ballot, and reports what it has accepted.",
-        "{0} to {1}, with {2} accepted slots",
+        "{0} to {1}, accepted slots: {2}",
         "{node} promises {1} to accept nothing from a lower ballot than {0}.",
     ),
     NoteInfo::new(
@@ -297,7 +297,7 @@ const NOTES: &[NoteInfo] = &[
         "became_leader",
         Turn,
         "A majority has promised, so phase 1 is done for all slots.",
-        "leads ballot {0} with {1} promises, from slot {2} on",
+        "leads ballot {0} from slot {2}, promises: {1}",
         "{node} has promises from a majority, so it leads with ballot {0}.",
     )
     .marked(MarkKind::Leadership),

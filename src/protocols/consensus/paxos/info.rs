@@ -299,7 +299,7 @@ const NOTES: &[NoteInfo] = &[
         "request_waits",
         Step,
         "A client asks a proposer that already has a value.",
-        "{0} is told what is chosen, whatever it is",
+        "{0} waits for the chosen value",
         "{node} is already proposing a value. It will tell {0} which one is chosen.",
     ),
 ];

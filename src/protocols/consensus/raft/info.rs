@@ -235,7 +235,7 @@ const NOTES: &[NoteInfo] = &[
         "restored",
         Detail,
         "A server starts with what is on its stable storage.",
-        "term {0} and {1} entries were kept",
+        "term {0}, log length {1}",
         "{node} starts with the term, the vote and the log from its disk.",
     ),
     NoteInfo::new(
@@ -249,7 +249,7 @@ const NOTES: &[NoteInfo] = &[
         "election_undecided",
         Step,
         "A candidate's timeout has run out before it had a majority of votes.",
-        "{0} votes in term {1}: not enough",
+        "too few votes in term {1}: {0}",
         "{node} did not get enough votes in term {1}, so it tries again.",
     ),
     NoteInfo::new(
@@ -284,7 +284,7 @@ const NOTES: &[NoteInfo] = &[
         "became_leader",
         Turn,
         "A majority voted for the candidate: it leads the term.",
-        "leads term {0} with {1} votes",
+        "leads term {0}, votes: {1}",
         "{node} has votes from a majority, so it leads term {0}.",
     )
     .marked(MarkKind::Leadership),
@@ -362,7 +362,7 @@ const NOTES: &[NoteInfo] = &[
         "entries_appended",
         Step,
         "A follower stores new entries.",
-        "{0} entries up to {1}",
+        "entries: {0}, up to {1}",
         "{node} stores what the leader has sent, up to entry {1}.",
     ),
     NoteInfo::new(
@@ -397,7 +397,7 @@ const NOTES: &[NoteInfo] = &[
         "stale_refusal_ignored",
         Detail,
         "A refusal arrives after a newer answer.",
-        "{0}'s refusal at {1} is overtaken",
+        "{0}'s refusal at {1} is outdated",
         "{node} ignores an old refusal from {0}.",
     ),
     NoteInfo::new(

@@ -199,7 +199,7 @@ pub(super) static INFO: Info = Info {
             "woken",
             Step,
             "Nodes are deleted, and clients that watch them are told.",
-            "{0} clients",
+            "clients: {0}",
             "{node} deletes a node and notifies the clients that watch it: {0}.",
         ),
         NoteInfo::new(

@@ -174,9 +174,9 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
         }
         Msg::Ask(of, change) => {
             let summary = match change {
-                Some(Change::Alone) => "may I go on alone?",
+                Some(Change::Alone) => "continue alone?",
                 Some(Change::Both) => "both are needed again",
-                None => "who may go on?",
+                None => "who is active?",
             };
             ("Ask", false, Some(*of), summary.to_string(), vec![epoch(*of)])
         }
@@ -186,7 +186,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
                 field("active", (*active).into(), false),
                 field("alone", Value::Bool(*alone), false),
             ];
-            let rest = if *alone { " alone" } else { " with the other one" };
+            let rest = if *alone { " alone" } else { " with its peer" };
             ("Config", true, Some(*of), names.name(*active) + rest, fields)
         }
         Msg::SwitchOff(order) => {

@@ -173,7 +173,7 @@ pub(super) static INFO: Info = Info {
             "no_answer",
             Step,
             "A probe is not answered in time.",
-            "{0}, asks {1} others",
+            "{0}, indirect probes: {1}",
             "{0} has not answered {node} in time. Perhaps only the link between them is broken.",
         ),
         NoteInfo::new(

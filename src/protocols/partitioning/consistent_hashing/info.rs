@@ -234,14 +234,14 @@ pub(super) const INFO: Info = Info {
             "handed_over",
             Step,
             "A server has received all its keys from another one.",
-            "{0} has {1} keys",
+            "keys sent to {0}: {1}",
             "{node} has sent {0} all keys that belong there now.",
         ),
         NoteInfo::new(
             "dropped",
             Step,
             "A server deletes keys that it no longer owns.",
-            "{0} keys that belong to others now",
+            "keys that now belong to others: {0}",
             "{node} deletes keys that belong to other servers now.",
         ),
         NoteInfo::new(

@@ -117,7 +117,7 @@ pub(super) static INFO: Info = Info {
             "update_waits",
             Detail,
             "An update arrives before one that it follows.",
-            "{0} updates wait",
+            "waiting updates: {0}",
             "{node} delays an update, because an earlier one is still missing.",
         ),
     ],

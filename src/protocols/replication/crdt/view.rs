@@ -16,8 +16,8 @@ const LETTERS_MAX: usize = 16;
 /// An update in a few words.
 pub(super) fn says(update: &Update) -> String {
     match update {
-        Update::Like(true) => "a like more".to_string(),
-        Update::Like(false) => "a like less".to_string(),
+        Update::Like(true) => "+1 like".to_string(),
+        Update::Like(false) => "-1 like".to_string(),
         Update::Title(.., title) => format!("title {title}"),
         Update::Tag(_, tag) => format!("tag {tag}"),
         Update::Untag(_, tag) => format!("no tag {tag}"),
@@ -135,7 +135,7 @@ pub(super) fn message(msg: &Msg) -> MessageView {
             let updates: u64 = document.updates.iter().sum();
             let parts = parts(document).into_iter();
             let fields = parts.map(|(name, value)| field(name, "", value.into()));
-            ("Copy", false, format!("document with {updates} updates"), fields.collect())
+            ("Copy", false, format!("document, updates: {updates}"), fields.collect())
         }
         Msg::Update(packet) => {
             let update = says(&packet.body.update);

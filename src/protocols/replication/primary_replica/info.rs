@@ -206,7 +206,7 @@ const NOTES: &[NoteInfo] = &[
         "acknowledged",
         Turn,
         "Enough replicas have a write: it takes effect, and the client is answered.",
-        "up to {0}, confirmed by {1} replicas",
+        "up to {0}, confirmations: {1}",
         "{node} acknowledges entry {0}. The number of replicas that had to confirm it is {1}.",
     )
     .marked(MarkKind::Decision),
@@ -270,7 +270,7 @@ const NOTES: &[NoteInfo] = &[
         "missing_writes_fetched",
         Step,
         "A candidate copies missing writes from another server.",
-        "{0} has {1} entries",
+        "{0} has a log of length {1}",
         "{node} lacks writes that {0} has, so it copies them before it takes over.",
     ),
     NoteInfo::new(

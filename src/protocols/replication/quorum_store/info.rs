@@ -215,7 +215,7 @@ const NOTES: &[NoteInfo] = &[
         "ranges_differ",
         Step,
         "Two servers have found where their copies differ.",
-        "{0}: {1} ranges",
+        "{0}, differing ranges: {1}",
         "{node} and {0} have compared hashes and found {1} ranges of keys that differ.",
     ),
 ];

@@ -173,7 +173,7 @@ const PROPERTIES: &[PropertyInfo] = &[
 const NOTES: &[NoteInfo] = &[
 NoteInfo::new("statement_waits",Step,"A statement has to wait for another transaction.","{0} waits for {1}","{0} has to wait until {1} has ended."),
 NoteInfo::new("statement_goes_on",Detail,"A waiting statement continues.","{0} continues","{0} no longer has to wait, and continues."),
-NoteInfo::new("row_looked_at_again",Step,"A row has changed since the statement began, so the database reads it again.","{0} finds that {1} was changed, and looks again","{1} has changed while {0} was waiting, so the database reads it again."),
+NoteInfo::new("row_looked_at_again",Step,"A row has changed since the statement began, so the database reads it again.","{0} rereads {1}, which has changed","{1} has changed while {0} was waiting, so the database reads it again."),
 NoteInfo::new("deadlock_ended",Turn,"The database ends a deadlock: one transaction fails.","{0} fails in the deadlock {1}","Transactions were waiting for each other: a deadlock. {0} fails, so that the others can continue.").marked(MarkKind::Leadership),
 NoteInfo::new("update_refused",Turn,"A transaction fails, because it would overwrite a change that it does not see.","{0} does not see the latest {1}","{0} fails, because {1} has changed since its snapshot was taken.").marked(MarkKind::Leadership),
 NoteInfo::new("dependencies_refused",Turn,"A transaction fails, because no serial order might explain the results.","{0} would complete {1}","{0} fails, because no order of the transactions could explain all results.").marked(MarkKind::Leadership),

@@ -258,7 +258,7 @@ fn a_leader_skips_a_whole_term_that_only_the_follower_has() {
 fn the_notes_of_a_follower_say_what_it_stores_and_why_it_refuses() {
     let mut lab = Lab::with(4, &[1]);
     for (previous, id, text) in [
-        ((1, 1), "entries_appended", "2 entries up to 3"),
+        ((1, 1), "entries_appended", "entries: 2, up to 3"),
         ((1, 1), "entries_known", "2 to 3 are in the log already"),
         ((4, 5), "append_refused", "the log ends at 3, before 5"),
         ((2, 1), "append_refused", "index 1 holds term 1, not 2"),
