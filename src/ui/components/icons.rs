@@ -2,7 +2,7 @@
 
 use yew::{Html, component, html};
 
-const ICONS: [(&str, &str); 33] = [
+const ICONS: &[(&str, &str)] = &[
     ("play", "M7 4.5v15l12-7.5z"),
     ("pause", "M7 5h3.5v14H7zM13.5 5H17v14h-3.5z"),
     ("next", "M6 5v14l9-7zM16 5h2.5v14H16z"),
@@ -72,9 +72,10 @@ const ICONS: [(&str, &str); 33] = [
     ),
 ];
 
-/// Returns the icon called `name`, or an empty one if there is none.
+/// Returns the icon called `name`.
 pub fn icon(name: &str) -> Html {
     let path = ICONS.iter().find(|(other, _)| *other == name).map_or("", |(_, path)| *path);
+    debug_assert!(!path.is_empty(), "there is no icon `{name}`");
     html! {
         <svg class="icon" viewBox="0 0 24 24" width="20" height="20" aria-hidden="true">
             <path d={path} />

@@ -16,6 +16,7 @@ use crate::ui::state::source::{self, OpenError, Opened};
 use crate::view::NodeId;
 
 impl Store {
+    /// Executes a command. Returns the announcement for screen readers, if there is one.
     pub(super) fn perform(&self, command: Command) -> Option<String> {
         match command {
             Command::Toggle => return self.toggle(),
@@ -88,8 +89,24 @@ impl Store {
             }
             Command::OpenLibrary(id) => return self.open(source::open_library(&id), true, true),
             Command::Present(shown) => return self.present(&shown),
-            other => return self.perform_on_shell(other),
+            Command::Select(_)
+            | Command::NextMessage
+            | Command::NextLink
+            | Command::Tab(_)
+            | Command::Dialog(_)
+            | Command::Context(_)
+            | Command::Highlight(_)
+            | Command::Dismiss
+            | Command::Notify(..)
+            | Command::OfferRetry(..)
+            | Command::Keys(_)
+            | Command::Announce(_)
+            | Command::EditLog(_)
+            | Command::TabStop(_)
+            | Command::Resize(..)
+            | Command::Stage(_) => return self.perform_on_shell(command),
         }
+        // The arms that do not return have moved or paused the run.
         self.0.shell.borrow_mut().context = None;
         self.save_hash();
         Some(self.position())
@@ -192,6 +209,7 @@ impl Store {
         self.toggle()
     }
 
+    /// Executes a command that does not change the run.
     pub(super) fn perform_on_shell(&self, command: Command) -> Option<String> {
         let scene = self.0.scene.borrow().clone();
         let mut shell = self.0.shell.borrow_mut();
@@ -261,7 +279,7 @@ impl Store {
             Command::Stage(change) => {
                 return stage::arrange(&mut shell, scene.lane, scene.names, change);
             }
-            _ => {}
+            _ => debug_assert!(false, "this command belongs to `perform`"),
         }
         None
     }
