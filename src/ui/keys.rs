@@ -46,6 +46,7 @@ pub struct Binding {
     pub character: bool,
 }
 
+/// A single character, with or without Shift.
 const fn key(
     keys: &'static [&'static str],
     shown: &'static str,
@@ -75,6 +76,7 @@ const fn shifted(
     Binding { shift: Some(true), ..key(keys, shown, what, KeyAction::Send(command)) }
 }
 
+/// A key that is not a character, such as `Home`.
 const fn named(
     keys: &'static [&'static str],
     shift: Option<bool>,
@@ -85,7 +87,8 @@ const fn named(
     Binding { keys, shift, ctrl: false, shown, what, act, character: false }
 }
 
-const fn held(
+/// A key with Ctrl.
+const fn with_ctrl(
     keys: &'static [&'static str],
     shift: Option<bool>,
     shown: &'static str,
@@ -212,15 +215,15 @@ pub const BINDINGS: &[Binding] = &[
     key(&["0"], "0", "Show the whole stage", KeyAction::Send(|| Command::Stage(StageCommand::Fit))),
     named(&[], None, "Alt + arrows", "Move the focused node", KeyAction::PassThrough),
     key(&["f", "F"], "F", "Scroll the selection into view", KeyAction::Reveal),
-    held(
+    with_ctrl(
         &["z", "Z"],
         Some(false),
         "Ctrl Z",
         "Undo (on a Mac ⌘ instead of Ctrl)",
         KeyAction::Send(|| Command::Undo),
     ),
-    held(&["z", "Z"], Some(true), "Ctrl Shift Z", "Redo", KeyAction::Send(|| Command::Redo)),
-    held(&["y", "Y"], Some(false), "Ctrl Y", "Redo", KeyAction::Send(|| Command::Redo)),
+    with_ctrl(&["z", "Z"], Some(true), "Ctrl Shift Z", "Redo", KeyAction::Send(|| Command::Redo)),
+    with_ctrl(&["y", "Y"], Some(false), "Ctrl Y", "Redo", KeyAction::Send(|| Command::Redo)),
     key(&["a", "A"], "A", "More actions…", KeyAction::Send(|| Command::Dialog(Some(Dialog::Act)))),
     key(&["?"], "?", "This help", KeyAction::Send(|| Command::Dialog(Some(Dialog::Help)))),
     named(&["Escape"], None, "Esc", "Close, or clear the selection", KeyAction::Escape),

@@ -77,7 +77,7 @@ fn every_panel_fits_together_at_every_step_and_has_a_name_of_its_own() {
                 titles.dedup();
                 assert_eq!(titles.len(), panels.len(), "{}: two panels of one title", entry.id);
                 for panel in &panels {
-                    assert_eq!(panel.faults(), [""; 0], "{}: {panel:?}", entry.id);
+                    assert_eq!(panel.errors(), [""; 0], "{}: {panel:?}", entry.id);
                     assert!(panel.text().iter().all(|line| !line.is_empty()), "{panel:?}");
                 }
             }

@@ -13,7 +13,7 @@ use crate::ui::state::query::Controls;
 use crate::ui::state::shell::Shell;
 use crate::ui::state::store::View;
 use crate::ui::transport::Transport;
-use crate::ui::transport::steps::Steps;
+use crate::ui::transport::playback::Playback;
 
 /// On a smaller page the transport is folded at first.
 const SMALL: &str = "(max-width: 900px), (max-height: 500px)";
@@ -40,7 +40,7 @@ pub fn ControlBar(props: &ControlBarProps) -> Html {
         move |_| unfolded.set(!*unfolded)
     };
     let controls = query.controls != Controls::None;
-    // Without captions, the transport is the only control.
+    // Without captions to step through, the transport is always shown.
     let foldable = *guided || view.captions.count > 0;
     let open = !foldable || *unfolded;
     let family = protocols::find(view.info.id).map_or(Family::Consensus, |entry| entry.family);
@@ -52,7 +52,7 @@ pub fn ControlBar(props: &ControlBarProps) -> Html {
             }
             if controls {
                 <div class="guide">
-                    <Steps view={view.clone()} />
+                    <Playback view={view.clone()} />
                     if query.edit && !guided {
                         <Suggestions view={view.clone()} full={query.controls == Controls::Full}
                             chosen={query.tries.clone()} />

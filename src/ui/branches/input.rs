@@ -27,7 +27,7 @@ pub fn on_key(store: &Store, event: &KeyboardEvent) {
     };
     event.prevent_default();
     if let Some(row) = to.and_then(|to| rows.get(to)) {
-        store.send(Command::Switch(row.id.0));
+        store.send(Command::SwitchBranch(row.id.0));
         browser::focus(&id(row));
     }
 }

@@ -36,7 +36,7 @@ pub fn Branches(props: &BranchesProps) -> Html {
                         tabindex={if row.current { "0" } else { "-1" }}
                         data-branch={row.id.0.to_string()}
                         title={format!("{}: {}", row.label, origin(row, rows))}
-                        onclick={store.on(Command::Switch(row.id.0))}>
+                        onclick={store.on(Command::SwitchBranch(row.id.0))}>
                         {lines(rows, at, &path)}
                         <span class="title">{&*row.label}</span>
                         <span class="detail">{origin(row, rows)}</span>

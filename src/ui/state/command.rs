@@ -27,7 +27,7 @@ pub enum Command {
     CancelSeek,
     /// Go that many events forward, or back if negative.
     Step(i64),
-    /// Jump to the next event of a kind, or to the previous one.
+    /// Jump to the next event of a kind (`true`), or to the previous one.
     Jump(Jump, bool),
     /// Seek a step.
     Seek(u64),
@@ -48,7 +48,7 @@ pub enum Command {
     /// Take several actions at the same time.
     ActAll(Vec<Action>),
     /// Switch to another branch.
-    Switch(u32),
+    SwitchBranch(u32),
     /// Select one of two runs side by side.
     SelectLane(usize),
     /// Select a node, a link or a message, or clear the selection.
@@ -57,7 +57,7 @@ pub enum Command {
     NextMessage,
     /// Select the next link.
     NextLink,
-    /// Open a panel.
+    /// Open a tab beside the stage.
     Tab(Tab),
     /// Open a dialog, or close it.
     Dialog(Option<Dialog>),

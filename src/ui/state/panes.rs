@@ -1,9 +1,9 @@
-//! The parts of the page that can be open: a side panel, a dialog, a menu on the stage.
+//! The parts of the page that can be open: a tab, a dialog, a menu on the stage.
 
 use super::query::Query;
 use super::scene::Selection;
 
-/// A side panel.
+/// A tab beside the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
     /// The inspector of the selection, or an overview.

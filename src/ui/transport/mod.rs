@@ -1,8 +1,8 @@
-//! Transport controls: play, step, seek, and the speed.
+//! Transport controls: step, seek, and the speed. The play button is in [`playback`].
 
 mod jumps;
 mod marks;
-pub mod steps;
+pub mod playback;
 
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -41,6 +41,7 @@ pub fn Transport(props: &TransportProps) -> Html {
     let TransportProps { view, selection, diagram, timeline } = props;
     let store = use_store();
     let (at_start, at_end) = (view.step == 0, !view.more);
+    // `keys` only labels the shortcut. `ui/keys.rs` binds it.
     let button = |icon, label, keys, disabled, command| {
         html! { <IconButton {icon} {label} {keys} {disabled} onclick={store.on(command)} /> }
     };

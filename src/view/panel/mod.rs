@@ -478,25 +478,25 @@ impl Panel {
 
     /// Returns what is wrong with the data, for tests of protocols: two items with the same id, places
     /// out of order, an arrow that leads nowhere.
-    pub fn faults(&self) -> Vec<String> {
-        let mut faults = Vec::new();
+    pub fn errors(&self) -> Vec<String> {
+        let mut errors = Vec::new();
         let mut ids: Vec<u64> = self.spots().iter().map(|spot| spot.id).collect();
         let count = ids.len();
         ids.sort_unstable();
         ids.dedup();
         if ids.len() != count {
-            faults.push("two spots have the same id".to_string());
+            errors.push("two spots have the same id".to_string());
         }
         match self {
             Panel::Ring { places, .. } if !places.is_sorted_by_key(|place| place.at) => {
-                faults.push("the places are not in order".to_string());
+                errors.push("the places are not in order".to_string());
             }
             Panel::Tree { nodes, .. } => {
                 let early = |(at, node): (usize, &TreeNode)| {
                     node.parent.is_none_or(|parent| (parent as usize) < at)
                 };
                 if !nodes.iter().enumerate().all(early) {
-                    faults.push("a child comes before its parent".to_string());
+                    errors.push("a child comes before its parent".to_string());
                 }
             }
             Panel::Matrix { columns, rows, .. } => {
@@ -505,7 +505,7 @@ impl Panel {
                         && row.marks.iter().all(|mark| mark.index <= columns.len() as u64)
                 };
                 if !rows.iter().all(fits) {
-                    faults.push("a row does not have a place for every column".to_string());
+                    errors.push("a row does not have a place for every column".to_string());
                 }
             }
             Panel::Graph { nodes, edges, .. } => {
@@ -513,21 +513,21 @@ impl Panel {
                     edge.from.max(edge.to) < nodes.len() as u32 && edge.from != edge.to
                 };
                 if !edges.iter().all(fits) {
-                    faults.push("an arrow does not lead from one thing to another".to_string());
+                    errors.push("an arrow does not lead from one thing to another".to_string());
                 }
             }
             Panel::Plot { series, .. } => {
                 let ordered = |series: &Series| series.points.is_sorted_by_key(|(x, _)| *x);
                 if !series.iter().all(ordered) {
-                    faults.push("the points are not in order".to_string());
+                    errors.push("the points are not in order".to_string());
                 }
             }
             Panel::Log { cells, .. } if !cells.is_sorted_by_key(|cell| cell.index) => {
-                faults.push("the cells are not in order".to_string());
+                errors.push("the cells are not in order".to_string());
             }
             _ => {}
         }
-        faults
+        errors
     }
 
     fn spots(&self) -> Vec<&Spot> {

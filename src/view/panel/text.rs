@@ -273,7 +273,7 @@ mod tests {
         let counts = Panel::Counts { title: "moved", counts: vec![count(""), count("a fifth")] };
         assert_eq!(counts.text(), ["87 of 400 keys moved", "87 of 400 keys moved; a fifth"]);
         for panel in [ring, chain, tree, matrix, graph, plot, counts] {
-            assert_eq!(panel.faults(), [""; 0], "{panel:?}");
+            assert_eq!(panel.errors(), [""; 0], "{panel:?}");
         }
     }
 
@@ -301,17 +301,17 @@ mod tests {
         let row = MatrixRow { head: Head::new("n1"), spots: vec![None; 2], marks: Vec::new() };
         let columns = vec![Head::new("1")];
         let matrix = Panel::Matrix { title: "m", columns, rows: vec![row], durable: false };
-        assert_eq!(matrix.faults().len(), 1);
+        assert_eq!(matrix.errors().len(), 1);
         let orphan = TreeNode { parent: Some(0), branch: String::new(), spot: Spot::new(0, "") };
         let tree = Panel::Tree { title: "t", nodes: vec![orphan], durable: false };
-        assert_eq!(tree.faults().len(), 1);
+        assert_eq!(tree.errors().len(), 1);
         let (label, detail, tone) = (String::new(), String::new(), Tone::Neutral);
         let edges = vec![GraphEdge { from: 0, to: 1, label, detail, tone }];
         let graph = Panel::Graph { title: "g", nodes: vec![Spot::new(0, "")], edges, verdict: "" };
-        assert_eq!(graph.faults().len(), 1);
+        assert_eq!(graph.errors().len(), 1);
         let twins = vec![Spot::new(7, "a"), Spot::new(7, "b")];
         let rows = vec![ChainRow { head: Head::new(""), spots: twins, joint: "then" }];
-        assert_eq!(Panel::Chain { title: "c", rows, durable: false }.faults().len(), 1);
+        assert_eq!(Panel::Chain { title: "c", rows, durable: false }.errors().len(), 1);
     }
 
     #[test]

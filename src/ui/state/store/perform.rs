@@ -49,7 +49,7 @@ impl Store {
                 let head = self.0.player.borrow().session().head();
                 self.0.player.borrow_mut().seek(head);
             }
-            Command::Switch(id) => self.0.player.borrow_mut().switch(id),
+            Command::SwitchBranch(id) => self.0.player.borrow_mut().switch(id),
             Command::SelectLane(lane) => return self.select_lane(lane),
             Command::Act(action) => return self.act(vec![action]),
             Command::ActAll(actions) => return self.act(actions),

@@ -108,7 +108,7 @@ fn open_slots_show_who_has_accepted_them() {
     lab.receive(N4, accepted("1.1", 2));
     let view = lab.paxos.view(&lab.state, NAMES);
     assert_eq!(view.panels[2].title(), "open slots");
-    assert_eq!(view.panels[2].faults(), [""; 0]);
+    assert_eq!(view.panels[2].errors(), [""; 0]);
     let Panel::Matrix { columns, rows, .. } = &view.panels[2] else { panic!("a matrix") };
     assert_eq!(columns.len(), 5);
     let who = |row: &crate::view::MatrixRow| {
@@ -132,7 +132,7 @@ fn all_logs_are_aligned_with_gaps() {
     assert_eq!(rows[0].spots[0], None);
     let spot = rows[0].spots[1].as_ref().expect("there");
     assert_eq!((&*spot.tag, &*spot.label), ("1.2", "x=1"));
-    assert_eq!(panels[0].faults(), [""; 0]);
+    assert_eq!(panels[0].errors(), [""; 0]);
 }
 
 #[test]

@@ -11,17 +11,17 @@ use crate::ui::state::store::{Command, View, use_store};
 /// With more captions than this, numbers take the place of the dots.
 const DOTS: usize = 12;
 
-/// Properties of [`Steps`].
+/// Properties of [`Playback`].
 #[derive(Properties, PartialEq)]
-pub struct StepsProps {
+pub struct PlaybackProps {
     /// The run.
     pub view: View,
 }
 
 /// *Next*, play and pause, and the progress through the captions.
 #[component]
-pub fn Steps(props: &StepsProps) -> Html {
-    let StepsProps { view } = props;
+pub fn Playback(props: &PlaybackProps) -> Html {
+    let PlaybackProps { view } = props;
     let store = use_store();
     let Captions { count, shown, .. } = view.captions;
     let (face, play) = if view.playing { ("pause", "Pause") } else { ("play", "Play") };
