@@ -405,8 +405,8 @@ fn golden_traces_are_unchanged() {
         let place = differs.unwrap_or_else(|| old.lines().count().min(new.lines().count()));
         assert!(
             old == new,
-            "{} runs otherwise from line {} of its golden trace on:\n  {}\n  {}\n\
-             if that is meant, raise Info::revision and run again with INTERLEAVE_BLESS=1",
+            "{} differs from its golden trace at line {}:\n  {}\n  {}\n\
+             INTERLEAVE_BLESS=1 rewrites the trace; if the engine has changed, raise Info::revision",
             entry.id,
             place + 1,
             old.lines().nth(place).unwrap_or("(end)"),

@@ -40,7 +40,7 @@ fn run(id: &str, milliseconds: u64) -> Box<dyn Session> {
     session
 }
 
-/// A tree and a small ring: no protocol of the library shows any yet.
+/// A tree and a small ring, built by hand.
 fn composed() -> Vec<(&'static str, Panel, (f64, f64))> {
     let node = |id: u64, parent, label: &str, tone| {
         let spot = Spot::new(id, label).generation(id).tone(tone);

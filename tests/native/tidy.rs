@@ -256,3 +256,19 @@ fn names_are_unique_and_in_snake_case() {
     let ids: BTreeSet<_> = CATALOG.iter().map(|entry| entry.info.id).collect();
     assert_eq!(ids.len(), CATALOG.len());
 }
+
+#[test]
+fn the_documentation_names_only_source_files_that_exist() {
+    let sources = ["src", "tests", "xtask/src"].map(|folder| files(folder, "rs")).concat();
+    let mut found = Vec::new();
+    for page in files("docs", "md") {
+        let text = read(&page);
+        let is_file = |code: &&str| code.ends_with(".rs") && !code.contains(['<', '*', ' ']);
+        for name in text.split('`').filter(is_file) {
+            if !sources.iter().any(|source| source.ends_with(name)) {
+                found.push(format!("{}: {name}", shown(&page)));
+            }
+        }
+    }
+    none("files that do not exist", found);
+}

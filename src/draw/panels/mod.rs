@@ -1,4 +1,5 @@
-//! Panels as drawings: one function for all kinds, a file for each.
+//! Panels as drawings: one function for all kinds, a file for each. `boxes` and `notes` are
+//! shared by several kinds.
 //!
 //! A drawing uses the room that it is given. Type is as large as the room allows, up to 16 px, and
 //! never smaller than 11 px. What does not fit even then is left out, and a note says how much; the

@@ -1,4 +1,4 @@
-//! Panels in words, as a text alternative of the picture and for the conditions of a scenario.
+//! Panels in words, as a text alternative of the picture.
 
 use super::{
     Axis, ChainRow, Count, GraphEdge, Head, MatrixRow, Panel, RingOwner, RingPlace, Series, Spot,

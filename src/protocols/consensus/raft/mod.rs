@@ -30,7 +30,7 @@
 //!
 //! ## What is left out, and where this differs from the paper
 //! - Snapshots (§7; they would replace the front of `log.rs`), membership changes (§6; they would
-//!   replace `../quorum.rs`), and from Ongaro's dissertation PreVote, CheckQuorum and leadership
+//!   replace `blocks/quorum.rs`), and from Ongaro's dissertation PreVote, CheckQuorum and leadership
 //!   transfer (`election.rs`).
 //! - Reads go through the log like writes. ReadIndex and leases (§8, last paragraph) would stand
 //!   in `client.rs`.
