@@ -53,7 +53,9 @@ export function publish(directory) {
   return renamed;
 }
 
+// The headless shell is first: it opens a page with about half the work of a full browser.
 const BROWSERS = [
+  'chromium-headless-shell',
   'chromium',
   'chromium-browser',
   'google-chrome',
@@ -166,8 +168,9 @@ export const launchServer = () => chromium.launchServer(options([]));
 function browserPath() {
   const named = process.env.INTERLEAVE_BROWSER;
   if (named) return named;
-  for (const directory of (process.env.PATH ?? '').split(delimiter)) {
-    const found = BROWSERS.map((name) => join(directory, name)).find((path) => existsSync(path));
+  const directories = (process.env.PATH ?? '').split(delimiter);
+  for (const name of BROWSERS) {
+    const found = directories.map((directory) => join(directory, name)).find((path) => existsSync(path));
     if (found) return found;
   }
   throw new Error('no Chromium or Chrome on the PATH; INTERLEAVE_BROWSER may name one');

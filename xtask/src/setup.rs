@@ -14,8 +14,15 @@ use std::process::Command;
 const NPM_STAMP: &str = "node_modules/.interleave-lock.json";
 
 const BROWSER_VARIABLE: &str = "INTERLEAVE_BROWSER";
-const BROWSERS: [&str; 5] =
-    ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
+/// In order of preference. The headless shell opens a page with about half the work of the others.
+const BROWSERS: [&str; 6] = [
+    "chromium-headless-shell",
+    "chromium",
+    "chromium-browser",
+    "google-chrome",
+    "google-chrome-stable",
+    "chrome",
+];
 
 /// The tools for building the page.
 pub struct PageTools {
