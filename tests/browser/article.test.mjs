@@ -1,9 +1,8 @@
 // Figures in an article on another site: several screens of text with eight runs, made by embed.js.
 // The figures show their moment, do not disturb the reader, and follow the theme of the text.
 
-import { rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { after } from 'node:test';
 import { copyOfPage } from './site.mjs';
 import { assert, test } from './support.mjs';
 
@@ -30,7 +29,6 @@ const ARTICLE = `<!doctype html><html lang="en"><meta charset="utf-8"><title>An 
 
 const directory = copyOfPage();
 writeFileSync(join(directory, 'article.html'), ARTICLE);
-after(() => rmSync(directory, { recursive: true }));
 
 /** Visits the article and waits for its first figure. */
 async function read({ page, server }, number = 0) {

@@ -1,6 +1,6 @@
 // The page starts at any address, and requests files only from its own host.
 
-import { readdirSync, rmSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { copyOfPage, publish } from './site.mjs';
 import { assert, dist, serve, test } from './support.mjs';
 
@@ -201,7 +201,6 @@ test('a new build replaces the old one as a whole, and the oldest files go', { s
       await page.evaluate(() => fetch('gone', { cache: 'no-store' }).catch(() => {}));
     } finally {
       await server.close();
-      rmSync(directory, { recursive: true });
     }
   });
 

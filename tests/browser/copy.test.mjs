@@ -2,8 +2,7 @@
 
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { assert, browser, dist } from './support.mjs';
-import { test } from 'node:test';
+import { assert, browser, dist, test } from './support.mjs';
 
 test('one file is the whole laboratory', async () => {
   const context = await (await browser()).newContext({ offline: true });

@@ -1,33 +1,30 @@
 // The same text gives the same run: the command line and the page agree on the number of events,
 // the virtual time and the digest, for every scenario of the library and for random ones.
 
-import { execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
 import { assert, project, test } from './support.mjs';
 import { library } from './site.mjs';
 
+/** Runs a program without blocking the other tests, and returns its output. */
+async function output(file, args, input) {
+  const running = promisify(execFile)(file, args, { cwd: project, maxBuffer: 64 * 1024 * 1024 });
+  running.child.stdin.end(input);
+  return (await running).stdout;
+}
+
 /** Builds the command line if it is out of date, and returns its path. */
-function program() {
+async function program() {
   const build = ['build', '--locked', '--release', '--bin', 'interleave', '--message-format', 'json'];
-  const told = execFileSync('cargo', build, {
-    cwd: project,
-    encoding: 'utf8',
-    maxBuffer: 64 * 1024 * 1024,
-    stdio: ['ignore', 'pipe', 'ignore'],
-  });
-  const messages = told.split('\n').filter(Boolean).map((line) => JSON.parse(line));
+  const messages = (await output('cargo', build)).split('\n').filter(Boolean).map((line) => JSON.parse(line));
   const found = messages.findLast(({ executable, target }) => executable && target.name === 'interleave');
   assert.ok(found, 'cargo names the program that it has built');
   return found.executable;
 }
 
 /** The result of the command line for a text, in the format of `window.interleave.digest`. */
-function natively(interleave, text) {
-  const told = execFileSync(interleave, ['run', '-', '--json'], {
-    input: text,
-    encoding: 'utf8',
-    maxBuffer: 64 * 1024 * 1024,
-  });
-  const { steps, time_us, digest } = JSON.parse(told);
+async function natively(interleave, text) {
+  const { steps, time_us, digest } = JSON.parse(await output(interleave, ['run', '-', '--json'], text));
   return `${steps} ${time_us} ${digest}`;
 }
 
@@ -78,15 +75,15 @@ function madeUp(number) {
 }
 
 test('the page and the command line agree on every run', { timeout: 600_000 }, async ({ open, page }) => {
-  const interleave = program();
+  const interleave = await program();
   const texts = library();
   assert.ok(texts.length >= 12, `${texts.length} scenarios in the library`);
   for (let number = 0; number < 50; number += 1) {
     texts.push([`made up ${number}`, madeUp(number)]);
   }
-  await open();
+  await open({ query: 'autoplay=0' });
   for (const [name, text] of texts) {
-    const here = natively(interleave, text);
+    const here = await natively(interleave, text);
     assert.match(here, /^\d+ \d+ [0-9a-f]{16}$/, name);
     const there = await page.evaluate((given) => globalThis.interleave.digest(given), text);
     assert.equal(there, here, `${name}:\n${text}`);

@@ -1,23 +1,16 @@
-// Runs browser tests: `node tests/browser/run.mjs FILE…`. As many files run at once as there are
-// processors, and all of them use one browser.
+// Runs browser tests and prints their results: `node tests/browser/run.mjs FILE…`.
 
-import { availableParallelism } from 'node:os';
 import { run } from 'node:test';
 import { spec } from 'node:test/reporters';
-import { launchServer } from './site.mjs';
+import { fileURLToPath } from 'node:url';
 
-const browser = await launchServer();
-// The files run in separate processes, which inherit this variable (see `launch` in site.mjs).
-process.env.INTERLEAVE_BROWSER_SERVER = browser.wsEndpoint();
+// suite.mjs runs in a child process, which inherits this variable.
+process.env.INTERLEAVE_TEST_FILES = JSON.stringify(process.argv.slice(2));
 
-// The browser ends early if it crashes, or if a signal asks this process to end.
-const stop = () => process.exit(1);
-browser.on('close', stop);
+const stop = new AbortController();
+for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());
 
-const tests = run({ files: process.argv.slice(2), concurrency: availableParallelism() });
+const suite = fileURLToPath(new URL('suite.mjs', import.meta.url));
+const tests = run({ files: [suite], signal: stop.signal });
 tests.on('test:fail', () => { process.exitCode = 1; });
-tests.on('end', () => {
-  browser.off('close', stop);
-  browser.close();
-});
 tests.compose(new spec()).pipe(process.stdout);

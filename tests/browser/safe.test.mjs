@@ -1,9 +1,8 @@
 // Safety: no link freezes the tab, no run uses up the memory, and no work is lost.
 
-import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { after } from 'node:test';
+import { existsSync, readFileSync } from 'node:fs';
 import { copyOfPage, publish } from './site.mjs';
-import { assert, browser, test } from './support.mjs';
+import { assert, test } from './support.mjs';
 
 // Five million events up to its position.
 const SLOW = '#/s/1.VyeW5t8BQ9GUnJ9XDAxuUIkGLN8zQMkcpsECZoQZyDtAAwyAAJibslPzgMkdKJqcX5AJtqIotSC_qASU7hSSM4B1ka2hQm5mMbACAlqKlp5LEUUA1BvGZgYGxVwA&t=3600s';
@@ -18,8 +17,8 @@ const notice = (app, pattern) =>
 const runText = (page) => page.evaluate(() => globalThis.interleave.text());
 
 /** The peak memory of the page's process, in MB; 0 if it is unknown. */
-async function mostMemory() {
-  const session = await (await browser()).newBrowserCDPSession();
+async function peakMemory(page) {
+  const session = await page.context().browser().newBrowserCDPSession();
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');
   const peaks = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => {
     const status = `/proc/${id}/status`;
@@ -42,12 +41,12 @@ test('a link to a late moment of a busy run opens at once, says how far it is, a
   });
 
 test('a run that wants more memory than there is ends and says so',
-  { timeout: 400_000 }, async ({ open, app, page }) => {
+  { timeout: 400_000, ownBrowser: true }, async ({ open, app, page }) => {
     await open({ hash: LARGE, wait: false });
     await notice(app, /The run ends here, at .* needs more than 192 MB/).waitFor({ timeout: 360_000 });
     assert.ok(await number(app, 'step') > 0);
     await page.keyboard.press('ArrowLeft');
-    const memory = await mostMemory();
+    const memory = await peakMemory(page);
     assert.ok(memory < 500, `${memory} MB`);
   });
 
@@ -264,9 +263,8 @@ test('a tab that was closed opens again with what was done, however long the tex
     }
   });
 
-// The tests below publish further versions here, one after the other.
-const published = copyOfPage();
-after(() => rmSync(published, { recursive: true }));
+// Each of the two tests below publishes a new version into its own copy.
+const [cached, uncached] = [copyOfPage(), copyOfPage()];
 
 /** Waits until the service worker has stored the page's files. */
 const kept = (page) => page.evaluate(async () => {
@@ -275,10 +273,10 @@ const kept = (page) => page.evaluate(async () => {
 });
 
 test('a tab that was open before a new version was published goes on with its own files',
-  { directory: published, serviceWorkers: 'allow' }, async ({ open, app, page, context, url }) => {
+  { directory: cached, serviceWorkers: 'allow' }, async ({ open, app, page, context, url }) => {
     await open({ hash: '#/g/raft-first-election' });
     await kept(page);
-    const program = publish(published);
+    const program = publish(cached);
     const second = await context.newPage();
     await second.goto(url({ hash: '#/g/raft-first-election' }));
     await second.waitForFunction(() => document.documentElement.dataset.boot === 'ready');
@@ -292,13 +290,13 @@ test('a tab that was open before a new version was published goes on with its ow
   });
 
 test('where an old tab has no files of its own, it keeps the work and offers the new version',
-  { directory: published }, async ({ open, app, page, expectProblem }) => {
+  { directory: uncached }, async ({ open, app, page, expectProblem }) => {
     expectProblem(/\.wasm: 404/);
     expectProblem(/console: /);
     await open({ hash: '#/g/raft-first-election&t=1s' });
     await button(app, 'Crash the leader').click();
     const text = await runText(page);
-    const program = publish(published);
+    const program = publish(uncached);
     await openText(page, PING);
     await notice(app, 'Could not load').waitFor();
     await button(app, 'Load the page again').click();

@@ -1,7 +1,7 @@
 // Serves the page as a host does, and starts a browser, for tests and programs.
 
 import {
-  cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync,
+  cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync,
 } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -34,9 +34,10 @@ export function published(name) {
   return existsSync(path) ? path : undefined;
 }
 
-/** Returns a copy of the page, for a test that publishes another version of it. */
+/** Returns a temporary copy of the page, for a test that publishes another version of it. */
 export function copyOfPage() {
   const directory = mkdtempSync(join(tmpdir(), 'interleave-'));
+  process.on('exit', () => rmSync(directory, { recursive: true }));
   cpSync(dist, directory, { recursive: true });
   return directory;
 }
@@ -154,16 +155,10 @@ function answer(response, status, type, body, headers = {}) {
   response.end(body);
 }
 
-const options = (flags) => ({ executablePath: browserPath(), args: [...BROWSER_FLAGS, ...flags] });
-
-/** Returns the browser that `run.mjs` has started, or starts one, with these further flags. */
+/** Starts a browser with these additional flags. */
 export function launch(flags = []) {
-  const server = process.env.INTERLEAVE_BROWSER_SERVER;
-  return server ? chromium.connect(server) : chromium.launch(options(flags));
+  return chromium.launch({ executablePath: browserPath(), args: [...BROWSER_FLAGS, ...flags] });
 }
-
-/** Starts a browser that several processes can use. */
-export const launchServer = () => chromium.launchServer(options([]));
 
 function browserPath() {
   const named = process.env.INTERLEAVE_BROWSER;

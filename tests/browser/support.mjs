@@ -17,6 +17,7 @@
 //
 //   test('it fits a telephone', { viewport: { width: 320, height: 640 } }, async ({ open }) => {…});
 //
+// Tests run concurrently, also those of one file, so they must not share anything that changes.
 // Every test gets its own server and a fresh browser context. It FAILS automatically if the page
 // logs an error, throws, crashes, gets a response of 400 or more, fails to load a file, or sends a
 // request to ANY other origin. A test must announce problems that it causes on purpose:
@@ -32,7 +33,8 @@
 //   types     other content types by extension, such as `{ '.wasm': 'text/plain' }`
 //   directory   what is served instead of `dist/`: a copy that a test may change (`copyOfPage`)
 //   serviceWorkers   'allow': the page may keep itself for times without a network; 'block' unless told
-//   timeout   in ms, 120000 unless told
+//   ownBrowser   true: the test does not share its browser with other tests
+//   timeout   in ms, 300000 unless told
 //   skip      why the test does not run; it counts as skipped
 //
 // A failed test is tried once more, with a message.
@@ -65,6 +67,15 @@ export { assert, dist, project, serve };
 
 const TIMEOUT_MS = 300_000;
 
+let define = nodeTest;
+
+/** Returns a list that receives all later tests instead of running them, as arguments for node:test. */
+export function collectTests() {
+  const tests = [];
+  define = (...definition) => tests.push(definition);
+  return tests;
+}
+
 /** Defines a test of the page. See the head of this file. */
 export function test(name, ...rest) {
   const body = rest.pop();
@@ -79,7 +90,7 @@ export function test(name, ...rest) {
       for (const cleanup of cleanups.reverse()) await cleanup();
     }
   };
-  nodeTest(name, { timeout: 2 * timeout, skip }, async (t) => {
+  define(name, { timeout: 2 * timeout, skip }, async (t) => {
     try {
       await attempt(t);
     } catch (error) {
@@ -92,13 +103,19 @@ export function test(name, ...rest) {
 
 let launched;
 
-/** The browser, started by the first test of this file. */
+/** Ends the process if the browser crashes or a signal closes it. */
+function abort() {
+  console.error('The browser closed before the tests were finished.');
+  process.exit(1);
+}
+
+/** Returns the shared browser. The first call starts it. */
 export function browser() {
-  launched ??= launch();
+  launched ??= launch().then((started) => started.on('disconnected', abort));
   return launched;
 }
 
-after(async () => (await launched)?.close());
+after(async () => (await launched)?.off('disconnected', abort).close());
 
 async function fixtureFor(t, server, options, cleanups, body) {
   const watch = new Watch(server.origin);
@@ -116,8 +133,10 @@ async function fixtureFor(t, server, options, cleanups, body) {
 
 /** A context with one page, as one user has. */
 async function person(t, server, options, watch, cleanups) {
-  const { base, headers, types, directory, sandbox, storage, ...contextOptions } = options;
-  const context = await (await browser()).newContext({ serviceWorkers: 'block', ...contextOptions });
+  const { base, headers, types, directory, sandbox, storage, ownBrowser, ...contextOptions } = options;
+  const instance = await (ownBrowser ? launch() : browser());
+  if (ownBrowser) cleanups.push(() => instance.close());
+  const context = await instance.newContext({ serviceWorkers: 'block', ...contextOptions });
   cleanups.push(() => context.close());
   await watch.over(context);
   if (storage === 'blocked') await context.addInitScript(blockStorage);
