@@ -174,7 +174,6 @@ test('a new build replaces the old one as a whole, and the oldest files go', { s
     const server = await serve({ directory });
     try {
       expectProblem(/asked another origin/);
-      await context.unrouteAll();
       const ready = () => page.waitForSelector('html[data-boot="ready"]', { state: 'attached' });
       await page.goto(`${server.root}#/`);
       await ready();

@@ -73,6 +73,7 @@ const BROWSER_FLAGS = [
   '--disable-sync',
   // No host name but this machine's resolves, so no request can reach another host.
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
+  '--no-proxy-server',
 ];
 const TYPES = {
   '.css': 'text/css; charset=utf-8',

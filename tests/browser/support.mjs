@@ -138,7 +138,7 @@ async function person(t, server, options, watch, cleanups) {
   if (ownBrowser) cleanups.push(() => instance.close());
   const context = await instance.newContext({ serviceWorkers: 'block', ...contextOptions });
   cleanups.push(() => context.close());
-  await watch.over(context);
+  watch.over(context);
   if (storage === 'blocked') await context.addInitScript(blockStorage);
   const page = await context.newPage();
   const app = () => (sandbox === undefined ? page : page.frameLocator('iframe'));
@@ -218,10 +218,9 @@ class Watch {
     this.expected = [];
   }
 
-  async over(context) {
+  over(context) {
     const note = (problem) => this.problems.push(problem);
     const foreign = (url) => !/^(data|blob|about):/.test(url) && new URL(url).origin !== this.origin;
-    await context.route((url) => foreign(url.href), (route) => route.abort());
     context.on('request', (request) => {
       if (foreign(request.url())) note(`asked another origin: ${request.url()}`);
     });
