@@ -28,7 +28,7 @@ const MODES = {
 
 for (const [mode, options] of Object.entries(MODES)) {
   test(`axe finds nothing: ${mode}`, options, async ({ open, app, axe, page }) => {
-    const clean = async (where) => assert.deepEqual(await axe(WCAG), [], where);
+    const clean = async (where, within) => assert.deepEqual(await axe(WCAG, within), [], where);
     await open();
     await status(app, 'playing');
     await button(app, 'Pause').click();
@@ -36,7 +36,8 @@ for (const [mode, options] of Object.entries(MODES)) {
     await open({ hash: RIFT });
     for (const tab of TABS) {
       await app().getByRole('tab', { name: new RegExp(`^${tab}`) }).click();
-      await clean(tab);
+      // A tab changes only the side panel. One mode checks the rules about the whole page each time.
+      await clean(tab, mode === 'light' || tab === TABS[0] ? undefined : '.side');
     }
     for (const dialog of DIALOGS) {
       await button(app, dialog).click();

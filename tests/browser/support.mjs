@@ -50,7 +50,9 @@
 //   server    { origin, root, requests }: every path asked for so far, in order
 //   received()       messages that the page posted to its parent (only with `sandbox`)
 //   post(message)    sends a message to the page, as its parent (only with `sandbox`)
-//   axe(options)     the violations that axe-core finds in the page, [] if none
+//   axe(options, within)   the violations that axe-core finds in the page, or within a selector; []
+//             if none. With dark, high-contrast or forced colours it checks only the rules about
+//             colours, so run the same test with the default colours, too.
 //   expectProblem(pattern)   see above
 //   t         the context of node:test
 //
@@ -155,7 +157,7 @@ async function person(t, server, options, watch, cleanups) {
     post: (message) => page.evaluate((sent) => globalThis.send(sent), message),
     fresh: (more = {}) => person(t, server, { ...options, ...more }, watch, cleanups),
     open: (where) => open(page, sandbox, url(where), where?.wait ?? true),
-    axe: (axeOptions) => axe(page, sandbox, axeOptions),
+    axe: (rules, within) => axe(page, sandbox, isRecoloured(options) ? COLOUR_RULES : rules, within),
   };
 }
 
@@ -187,16 +189,23 @@ function innermost(page, sandbox) {
   return sandbox === undefined ? page.mainFrame() : page.frames().at(-1);
 }
 
-async function axe(page, sandbox, options = {}) {
-  const script = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
+const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+const COLOUR_RULES = { runOnly: ['color-contrast', 'link-in-text-block'] };
+
+const isRecoloured = ({ colorScheme, contrast, forcedColors }) =>
+  colorScheme === 'dark' || contrast === 'more' || forcedColors === 'active';
+
+async function axe(page, sandbox, options, within) {
   const frame = innermost(page, sandbox);
-  await frame.evaluate(readFileSync(script, 'utf8'));
-  const result = await frame.evaluate((given) => globalThis.axe.run(document, given), options);
-  return result.violations.map(({ id, help, nodes }) => ({
-    id,
-    help,
-    targets: nodes.map((node) => node.target.join(' ')),
-  }));
+  if (!(await frame.evaluate(() => 'axe' in globalThis))) await frame.evaluate(AXE);
+  return frame.evaluate(async ([given, selector]) => {
+    const { violations } = await globalThis.axe.run(selector ?? document, given);
+    return violations.map(({ id, help, nodes }) => ({
+      id,
+      help,
+      targets: nodes.map((node) => node.target.join(' ')),
+    }));
+  }, [{ resultTypes: ['violations'], ...options }, within]);
 }
 
 /** Runs in the page before its own scripts. */
