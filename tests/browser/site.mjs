@@ -1,7 +1,8 @@
 // Serves the page as a host does, and starts a browser, for tests and programs.
 
 import {
-  cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync,
+  cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync,
+  writeFileSync,
 } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -38,7 +39,12 @@ export function published(name) {
 export function copyOfPage() {
   const directory = mkdtempSync(join(tmpdir(), 'interleave-'));
   process.on('exit', () => rmSync(directory, { recursive: true }));
-  cpSync(dist, directory, { recursive: true });
+  // Links are much faster than copies of the many files that no test changes.
+  for (const entry of readdirSync(dist, { withFileTypes: true })) {
+    const [from, to] = [join(dist, entry.name), join(directory, entry.name)];
+    if (entry.isDirectory()) symlinkSync(from, to, 'junction');
+    else cpSync(from, to);
+  }
   return directory;
 }
 
