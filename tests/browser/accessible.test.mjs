@@ -1,7 +1,8 @@
 // Accessibility: screen readers, colour blindness, keyboard use, reduced motion and fourfold zoom.
 // The criteria are WCAG 2.2 AA.
 
-import { assert, test } from './support.mjs';
+import { openWithStoppedClock } from './clock.mjs';
+import { assert, eventually, test } from './support.mjs';
 
 /** A partition, a candidate, messages in flight, a waiting client. */
 const RIFT = '#/g/raft-minority-leader&t=830ms';
@@ -146,6 +147,7 @@ test('without a pointer: watch, break, mend, ask, share', async ({ open, page, a
   await press('?');
   await app().getByRole('dialog', { name: 'Help' }).waitFor();
   await press('Escape');
+  await app().getByRole('dialog').waitFor({ state: 'detached' });
   await app().locator('#share').focus();
   await press('Enter');
   await app().getByRole('dialog').waitFor();
@@ -195,13 +197,7 @@ for (const id of ['raft-minority-leader', 'raft-split-vote', 'raft-leader-crash-
     await open({ hash: `#/g/${id}&t=400ms` });
     for (let stop = 0; stop < 12; stop += 1) {
       // Picture and table are updated together, shortly after the action.
-      let differences;
-      for (let look = 0; look < 40; look += 1) {
-        differences = await page.evaluate(compare);
-        if (!differences) break;
-        await new Promise((done) => setTimeout(done, 50));
-      }
-      assert.equal(differences, undefined);
+      await eventually(async () => assert.equal(await page.evaluate(compare), undefined));
       await page.keyboard.press(stop % 3 ? '.' : 'Shift+ArrowRight');
     }
   });
@@ -221,21 +217,24 @@ test('a row of the log leads to its event, and the event to its row', async ({ o
 });
 
 test('one live region speaks, not too often, and can be silenced', async ({ open, app, page }) => {
-  await open({ hash: '#/g/raft-first-election' });
+  await openWithStoppedClock({ open, page }, { query: 'autoplay=0' });
+  // At this speed, there is a new leader to announce in every frame.
+  const faults = Array.from({ length: 60 }, (_, at) => `at ${at + 1}s crash leader\nat ${at + 1}.5s restart all\n`);
+  await page.evaluate((text) => interleave.open(text), `interleave 1\nraft nodes=3\n${faults.join('')}until 600s\n`);
   assert.equal(await app().locator('[aria-live], [role=status], [role=log]').count(), 1);
   await app().getByRole('combobox', { name: 'Speed' }).selectOption({ label: '10×' });
   await page.evaluate(() => {
     globalThis.spoken = 0;
-    globalThis.began = performance.now();
     new MutationObserver(() => { globalThis.spoken += 1; })
       .observe(document.getElementById('spoken'), { childList: true, characterData: true, subtree: true });
   });
   await button(app, 'Play').click();
-  await page.waitForTimeout(6_000);
-  const [times, passed] = await page.evaluate(() => [spoken, performance.now() - began]);
+  for (let frame = 0; frame < 30; frame += 1) await page.clock.fastForward(200);
+  const times = await page.evaluate(() => spoken);
   // The start is announced. After that there are at least two seconds between two announcements.
-  assert.ok(times <= passed / 2_000 + 2, `spoken ${times} times in ${passed} ms`);
-  if (await app().locator('#app[data-status=playing]').count()) await button(app, 'Pause').click();
+  assert.ok(times >= 3 && times <= 5, `${times} announcements in 6 s`);
+  await page.clock.resume();
+  await button(app, 'Pause').click();
   await button(app, 'Help').click();
   await app().getByLabel('Announce events to screen readers').uncheck();
   await page.keyboard.press('Escape');
@@ -384,23 +383,25 @@ test('the scrubber is a native slider that says where it stands', async ({ open,
 });
 
 test('nothing flashes, at the highest speed', async ({ open, app, page, context }) => {
-  await open({ query: 'autoplay=0' });
+  await openWithStoppedClock({ open, page }, { query: 'autoplay=0' });
   // No caption pauses this run.
   await page.evaluate(() => interleave.open('interleave 1\nraft nodes=5 clients=1\nuntil 600s\n'));
   await app().getByRole('combobox', { name: 'Speed' }).selectOption({ label: '100×' });
   const cdp = await context.newCDPSession(page);
   const frames = [];
-  cdp.on('Page.screencastFrame', ({ data, metadata, sessionId }) => {
-    frames.push({ data, at: metadata.timestamp });
-    cdp.send('Page.screencastFrameAck', { sessionId }).catch(() => {});
-  });
-  await cdp.send('Page.startScreencast', { format: 'jpeg', quality: 60, maxWidth: 640 });
+  // CSS animations do not follow Playwright's clock, so the test stops and advances them itself.
+  await cdp.send('Animation.setPlaybackRate', { playbackRate: 0 });
   await button(app, 'Play').click();
-  await page.waitForTimeout(3_000);
-  while (frames.length < 10) await page.waitForTimeout(100);
-  await cdp.send('Page.stopScreencast');
+  // Playwright's clock has a frame every 16 ms.
+  for (let ms = 0; ms < 1_200; ms += 16) {
+    await page.clock.runFor(16);
+    await page.evaluate(() => document.getAnimations().forEach((animation) => { animation.currentTime += 16; }));
+    const { data } = await cdp.send('Page.captureScreenshot', { format: 'jpeg', quality: 80 });
+    frames.push({ data, at: ms / 1_000 });
+  }
+  assert.ok(Number(await app().locator('#app').getAttribute('data-time')) > 100e6, 'it played at full speed');
   const worst = await page.evaluate(flashing, frames);
-  // WCAG 2.3.1 allows a quarter of a 341 × 256 block. The page measures 9 to 11 %.
+  // WCAG 2.3.1 allows a quarter of a 341 × 256 block. The page measures 13.5 %: messages and timer rings.
   assert.ok(worst < 0.15, `${(worst * 100).toFixed(1)} % of a block flashes more than 3 times a second`);
 });
 
@@ -410,7 +411,7 @@ async function flashing(frames) {
   const pictures = [];
   for (const { data, at } of frames) {
     const blob = await (await fetch(`data:image/jpeg;base64,${data}`)).blob();
-    const bitmap = await createImageBitmap(blob);
+    const bitmap = await createImageBitmap(blob, { resizeWidth: 640 });
     const canvas = new OffscreenCanvas(bitmap.width, bitmap.height);
     const context = canvas.getContext('2d');
     context.drawImage(bitmap, 0, 0);

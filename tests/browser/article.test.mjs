@@ -3,8 +3,9 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { waitForFrames } from './clock.mjs';
 import { copyOfPage } from './site.mjs';
-import { assert, test } from './support.mjs';
+import { assert, eventually, test } from './support.mjs';
 
 const SCENARIO = `interleave 1
 title "Three servers elect a leader"
@@ -67,13 +68,14 @@ test('eight figures show their title and a telling moment, and nothing moves', W
     assert.equal(await page.locator('iframe').first().getAttribute('title'),
       'Three servers elect a leader (interactive)');
     const painted = () => Promise.all(frames.map((frame) => frame.evaluate(() => interleave.frames())));
-    await page.waitForTimeout(500);
-    const before = await painted();
-    await page.waitForTimeout(1_000);
-    assert.deepEqual(await painted(), before);
+    await eventually(async () => {
+      const before = await painted();
+      await page.waitForTimeout(1_000);
+      assert.deepEqual(await painted(), before);
+    });
   });
 
-test('playing begins at the start', WIDE, async (fixture) => {
+test('playing begins at the start', { ...WIDE, clock: { holdCaptions: true } }, async (fixture) => {
   const { frame } = await read(fixture);
   const late = Number(await frame.locator('#app').getAttribute('data-time'));
   assert.equal(late, 400_000);
@@ -134,14 +136,18 @@ test('a swipe scrolls the article, and a finger that rests drags a node',
     };
     const touch = (type, points) => client.send('Input.dispatchTouchEvent', { type, touchPoints: points });
     const [from, swipe] = [await scrolled(page), await center()];
-    await touch('touchStart', [swipe]);
-    for (let part = 1; part <= 10; part += 1) {
-      await touch('touchMove', [{ x: swipe.x, y: swipe.y - 12 * part }]);
-    }
+    const move = (part) => touch('touchMove', [{ x: swipe.x, y: swipe.y - 12 * part }]);
+    // Sent together, because a delay between the two would make a long press.
+    await Promise.all([touch('touchStart', [swipe]), move(2)]);
+    for (let part = 3; part <= 10; part += 1) await move(part);
     await touch('touchEnd', []);
     await page.waitForFunction((y) => scrollY > y + 60, from);
     // The article continues to scroll for a while.
-    await page.waitForTimeout(1_000);
+    await eventually(async () => {
+      const position = await scrolled(page);
+      await waitForFrames(page, 20);
+      assert.equal(await scrolled(page), position);
+    });
 
     const [start, there] = [await center(), await scrolled(page)];
     await touch('touchStart', [start]);
@@ -150,13 +156,14 @@ test('a swipe scrolls the article, and a finger that rests drags a node',
       await touch('touchMove', [{ x: start.x + 10 * part, y: start.y + 6 * part }]);
     }
     await touch('touchEnd', []);
-    await page.waitForTimeout(100);
-    const end = await center();
-    assert.ok(Math.abs(end.x - start.x - 40) < 8 && Math.abs(end.y - start.y - 24) < 8, JSON.stringify({ start, end }));
+    await eventually(async () => {
+      const end = await center();
+      assert.ok(Math.abs(end.x - start.x - 40) < 8 && Math.abs(end.y - start.y - 24) < 8, JSON.stringify({ start, end }));
+    });
     assert.equal(await scrolled(page), there);
   });
 
-test('heights settle while the runs play', WIDE, async (fixture) => {
+test('heights settle while the runs play', { ...WIDE, clock: { holdCaptions: true } }, async (fixture) => {
   const { page } = fixture;
   const { element, frame } = await read(fixture);
   const height = () => element.evaluate((figure) => figure.style.height);
@@ -164,7 +171,7 @@ test('heights settle while the runs play', WIDE, async (fixture) => {
   await frame.getByRole('button', { name: 'Play' }).click();
   for (let caption = 0; caption < 3; caption += 1) {
     await frame.locator('#next').click();
-    await page.waitForTimeout(200);
+    await waitForFrames(page, 10);
     assert.equal(await height(), before);
   }
 });

@@ -116,7 +116,8 @@ for (const [name, { before, said }] of Object.entries(FAILURES)) {
 }
 
 test('who waits long is told, and need not go on waiting', async ({ open, page, context }) => {
-  await page.clock.install();
+  await page.clock.install({ time: 0 });
+  await page.clock.pauseAt(3_600_000);
   let go;
   const held = new Promise((done) => { go = done; });
   await context.route('**/*.wasm', async (route) => {
@@ -129,6 +130,7 @@ test('who waits long is told, and need not go on waiting', async ({ open, page, 
   await page.clock.fastForward(11_000);
   await note.waitFor();
   assert.ok(await page.getByRole('button', { name: 'Load the page again' }).isVisible());
+  await page.clock.resume();
   go();
   await page.waitForSelector('html[data-boot="ready"]', { state: 'attached' });
   assert.equal(await note.count(), 0);
@@ -175,7 +177,7 @@ test('a new build replaces the old one as a whole, and the oldest files go', { s
     try {
       expectProblem(/asked another origin/);
       const ready = () => page.waitForSelector('html[data-boot="ready"]', { state: 'attached' });
-      await page.goto(`${server.root}#/`);
+      await page.goto(`${server.root}?autoplay=0#/`);
       await ready();
       await kept(page);
       const [first] = await page.evaluate(() => caches.keys());

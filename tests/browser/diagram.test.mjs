@@ -1,7 +1,8 @@
 // The space-time diagram: opening and closing, navigation by mouse, keys and touch, highlights on
 // the stage, and the text alternative.
 
-import { assert, test } from './support.mjs';
+import { waitForFrames } from './clock.mjs';
+import { assert, eventually, test } from './support.mjs';
 
 /** A leader in the minority, a partition, and messages that it lost. */
 const RIFT = '#/g/raft-minority-leader&t=830ms';
@@ -157,10 +158,12 @@ test('it is moved and looked at from nearer without a change of the run', async 
   const box = await app().locator('.spacetime canvas').boundingBox();
   const seen = [await picture()];
   const settled = async () => {
-    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
-    const now = await picture();
-    assert.ok(!seen.includes(now), `${seen.length}`);
-    seen.push(now);
+    await waitForFrames(page, 2);
+    await eventually(async () => {
+      const now = await picture();
+      assert.ok(!seen.includes(now), `${seen.length}`);
+      seen.push(now);
+    });
   };
   await page.mouse.move(box.x + 400, box.y + 60);
   await page.mouse.down();

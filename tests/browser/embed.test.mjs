@@ -35,6 +35,7 @@ for (const [kind, sandbox] of Object.entries(FRAMES)) {
   test(`a frame that is ${kind} is commanded and tells`, { sandbox }, async (fixture) => {
     const { open, app, page, received } = fixture;
     await open({ query: 'embed=1&api=1', hash: START });
+    await told(fixture, 'ready');
     const [ready, ...rest] = await received();
     assert.deepEqual(rest, [], 'nothing but `ready` before anybody asked');
     assert.deepEqual([ready.ns, ready.v, ready.type, ready.api, ready.id],
@@ -237,6 +238,8 @@ test('Tab leads out of the frame, Escape says so, PageDown is not taken', { sand
     await page.keyboard.press('Escape');
     await page.keyboard.press('Escape');
     assert.equal((await told(fixture, 'leave', "(m) => m.key === 'Escape'")).dir, 'up');
+    // The focus arrives late from another process, so the loop may press Tab once too often.
+    await page.locator('#after').evaluate((after) => { after.onkeydown = () => false; });
     let presses = 0;
     while ((await where()) === 'IFRAME' && presses < 60) {
       await page.keyboard.press('Tab');
@@ -264,7 +267,7 @@ test('out of sight it rests, and goes on after', { sandbox: 'allow-scripts' }, a
   await page.waitForFunction((old) => globalThis.received.some((m) => m.step > old), Number(step));
 });
 
-test('each parameter does what it says', async ({ open, app, page }) => {
+test('each parameter does what it says', { clock: { frameMs: 16 } }, async ({ open, app, page }) => {
   const hash = START;
   await open({ query: 'embed=1&controls=full&links=0', hash });
   assert.equal(await app().locator('.top').count(), 1);
@@ -412,7 +415,7 @@ const strict = { base: '/a/b/', headers: { 'content-security-policy': policy() }
 test('below a path and under the policy that the documentation gives', strict, async (fixture) => {
   const { open, app, page, server } = fixture;
   await open({ query: 'speed=1' });
-  await button(app, 'Crash the leader').click({ timeout: 30_000 });
+  await button(app, 'Crash the leader').click();
   await button(app, 'Share').click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
@@ -460,12 +463,12 @@ for (const colorScheme of ['light', 'dark']) {
     });
 }
 
-test('a lesson in a frame tells how its tasks went', { sandbox: FRAMES.opaque }, async (fixture) => {
+test('a lesson in a frame tells how its tasks went', { sandbox: FRAMES.opaque, clock: { frameMs: 0 } }, async (fixture) => {
   const { open, app } = fixture;
   await open({ path: 'lessons/who-is-in-charge/', query: 'api=1', hash: '' });
   assert.equal((await ask(fixture, { type: 'hello' })).type, 'ready');
   const choices = app().locator('.predict .choice');
-  while ((await choices.count()) === 0) await app().locator('#lesson-next').click();
+  await app().locator('#lesson-next').click();
   await choices.first().click();
   await button(app, 'Show the result now').click();
   const outcome = await told(fixture, 'outcome');

@@ -22,7 +22,7 @@ test('a first visit loads no further engine', async ({ open, page, server }) => 
 });
 
 test('a scenario of the library brings its engine, once', async ({ open, page, server }) => {
-  await open();
+  await open({ query: 'autoplay=0' });
   for (const _ of [1, 2]) {
     await page.getByRole('button', { name: 'Scenarios' }).click();
     await page.getByRole('dialog').getByRole('button', { name: /Which servers are running/ }).first().click();
@@ -40,7 +40,7 @@ test('a link to another protocol opens it', async ({ open, page, server }) => {
 });
 
 test('a typed text may name another protocol', async ({ open, page, server }) => {
-  await open();
+  await open({ query: 'autoplay=0' });
   await page.getByRole('tab', { name: 'Script' }).click();
   await page.locator('#script-text').fill(PING);
   await page.getByRole('heading', { level: 1, name: 'Ping' }).waitFor();
@@ -64,7 +64,7 @@ async function breakPing({ context, expectProblem }) {
 
 test('an engine that cannot be loaded can be tried again', async (fixture) => {
   const { open, page } = fixture;
-  await open();
+  await open({ query: 'autoplay=0' });
   const before = await page.getByRole('heading', { level: 1 }).textContent();
   const mend = await breakPing(fixture);
   await page.evaluate((text) => globalThis.interleave.open(text), PING);

@@ -1,6 +1,6 @@
 // The `expect` lines of a scenario show their state while the run is watched.
 
-import { assert, test } from './support.mjs';
+import { assert, eventually, test } from './support.mjs';
 
 const tab = (app, name) => app().getByRole('tab', { name: new RegExp(`^${name}`) }).click();
 const listed = (app, state) => app().locator(`[data-expectation][data-state=${state}]`);
@@ -64,6 +64,8 @@ test('of two runs each has its own state', async ({ open, app }) => {
   const texts = await app().locator('[data-expectation] summary code').allInnerTexts();
   const own = texts.filter((text) => /^(first|second) /.test(text));
   assert.ok(own.length > 1 && own.length < texts.length, texts.join('\n'));
-  assert.ok(await listed(app, 'met').count() >= 4);
-  assert.equal(await listed(app, 'failed').count(), 0);
+  await eventually(async () => {
+    assert.ok(await listed(app, 'met').count() >= 4);
+    assert.equal(await listed(app, 'failed').count(), 0);
+  });
 });

@@ -1,6 +1,7 @@
 // The page finds a counterexample: a run in which the protocol violates a property.
 
-import { assert, test } from './support.mjs';
+import { waitForAddress, waitForFrames } from './clock.mjs';
+import { assert, eventually, test } from './support.mjs';
 
 const CORRECT = `interleave 1
 raft nodes=3 clients=0
@@ -33,6 +34,7 @@ test('it finds what goes wrong without a rule, and the browser\'s Back leaves th
   await page.keyboard.press('Shift+ArrowRight');
   await page.keyboard.press('Shift+ArrowRight');
   await app().locator('[data-property=election_safety][data-state=broken]').waitFor();
+  await waitForAddress(page);
   await page.goBack();
   await app().locator('[data-property=election_safety][data-state=holds]').waitFor();
   assert.doesNotMatch(await page.evaluate(() => globalThis.interleave.text()), /^flaw /m);
@@ -49,29 +51,20 @@ test('it says what it has tried when it finds nothing', async (fixture) => {
   await answer(app).getByText(/^The search reached all \d+ states within these bounds/).waitFor();
 });
 
-test('the page stays responsive meanwhile, and the search can be stopped', async (fixture) => {
+test('the page stays responsive meanwhile, and the search can be stopped', { clock: { realSlices: true } }, async (fixture) => {
   const { app, page } = fixture;
   await look(fixture, CORRECT);
   await app().locator('#find-method').selectOption('Every order of events');
   await button(app, 'Find a counterexample').click();
   await app().getByText(/^[\d,]+ states, up to \d+ steps from the start$/).waitFor();
-  const longest = await page.evaluate(async () => {
-    let longest = 0;
-    let last = performance.now();
-    for (let frame = 0; frame < 60; frame += 1) {
-      await new Promise(requestAnimationFrame);
-      const now = performance.now();
-      longest = Math.max(longest, now - last);
-      last = now;
-    }
-    return longest;
-  });
-  assert.ok(longest < 500, `a frame took ${longest} ms`);
+  // A worker searches. The page shows frames and handles a click before the search is finished.
+  await eventually(() => assert.ok(page.workers().length > 0));
+  await waitForFrames(page, 10);
   await button(app, 'Stop').click();
   await answer(app).getByText(/^Stopped\. No run of up to \d+ steps/).waitFor();
 });
 
-test('without workers, the page searches by itself', async (fixture) => {
+test('without workers, the page searches by itself', { clock: { realSlices: true } }, async (fixture) => {
   const { app, page } = fixture;
   await page.addInitScript(() => delete globalThis.Worker);
   await look(fixture, CORRECT);

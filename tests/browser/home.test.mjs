@@ -3,9 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { library } from './site.mjs';
-import { assert, dist, test } from './support.mjs';
-
-const ready = (page) => page.waitForSelector('html[data-boot=ready]', { state: 'attached' });
+import { assert, dist, eventually, ready, test } from './support.mjs';
 
 /** Search terms, and the expected results. */
 const SEARCHES = [
@@ -34,8 +32,10 @@ test('home says what this is, has a live cluster, and finds what people type', a
     await page.getByRole('searchbox').fill(words);
     const found = page.locator('#search-results').getByRole('link', { name: wanted });
     await found.waitFor();
-    const links = await page.locator('#search-results a').allInnerTexts();
-    assert.ok(links.indexOf(wanted) < 3, `${words}: ${links.join(' | ')}`);
+    await eventually(async () => {
+      const links = await page.locator('#search-results a').allInnerTexts();
+      assert.ok(links.indexOf(wanted) < 3, `${words}: ${links.join(' | ')}`);
+    });
   }
   await page.getByRole('searchbox').press('Enter');
   await page.waitForURL(/lessons\/which-keys-have-to-move/);

@@ -2,12 +2,11 @@
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, dist, test } from './support.mjs';
+import { setFrameMs } from './clock.mjs';
+import { assert, dist, ready, test } from './support.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const LESSONS = readdirSync(join(dist, 'lessons')).sort();
-
-const ready = (page) => page.waitForSelector('html[data-boot=ready]', { state: 'attached' });
 
 /** Ways to press a button. */
 const MOUSE = (button) => button.click();
@@ -27,6 +26,8 @@ const rightAnswers = new Map();
 async function play(page, server, id, { press, choose, solve }) {
   await page.goto(`${server.root}lessons/${id}/`);
   await ready(page);
+  // Playback would decide a prediction before the test asks for the result.
+  await setFrameMs(page, 0);
   const lesson = JSON.parse(await page.locator('#lesson').textContent());
   const verdicts = [];
   for (const [place, step] of lesson.steps.entries()) {
@@ -34,6 +35,7 @@ async function play(page, server, id, { press, choose, solve }) {
     const { Predict: prediction, Exercise: exercise } = step.task;
     if (prediction) {
       const choices = page.locator('.predict .choice');
+      await choices.first().waitFor();
       const chosen = choose(rightAnswers.get(id + place), await choices.count());
       await press(choices.nth(chosen));
       await press(page.getByRole('button', { name: 'Show the result now' }));
@@ -50,11 +52,15 @@ async function play(page, server, id, { press, choose, solve }) {
         await press(page.locator('#lesson-hint'));
       }
       await press(page.locator('#lesson-solution'));
-      await page.locator('#lesson-step').getByText('Done.', { exact: true }).waitFor({ timeout: 60_000 });
+      await setFrameMs(page, 100);
+      await page.locator('#lesson-step').getByText('Done.', { exact: true }).waitFor();
+      await setFrameMs(page, 0);
     }
     if (place < lesson.steps.length - 1) await press(page.locator('#lesson-next'));
   }
   assert.equal(await page.locator('.lesson-nav a.primary').count(), 1, 'it leads on');
+  // An open page would keep playing during the rest of the test.
+  await page.close();
   return verdicts;
 }
 
@@ -78,7 +84,7 @@ for (const [place, id] of LESSONS.filter((lesson) => !BASICS.includes(lesson)).e
 }
 
 for (const id of BASICS) {
-  test(`${id}: by mouse, by keyboard and on a phone`, { timeout: 240_000 }, async ({ page, server, fresh }) => {
+  test(`${id}: by mouse, by keyboard and on a phone`, async ({ page, server, fresh }) => {
     await play(page, server, id, { press: MOUSE, choose: first, solve: true });
     const pupil = await fresh();
     const misses = await play(pupil.page, server, id, { press: KEYBOARD, choose: wrong });
@@ -89,7 +95,7 @@ for (const id of BASICS) {
   });
 }
 
-test('a prediction is decided by the run that plays on', async ({ page, server }) => {
+test('a prediction is decided by the run that plays on', { clock: { frameMs: 100 } }, async ({ page, server }) => {
   await page.goto(`${server.root}lessons/who-is-in-charge/`);
   await ready(page);
   await page.locator('#lesson-next').click();
@@ -146,7 +152,7 @@ test('terms are explained on hover, on focus and on a tap', async ({ page, serve
 });
 
 for (const colorScheme of ['light', 'dark']) {
-  test(`axe finds nothing in a lesson, ${colorScheme}`, { colorScheme }, async ({ page, server, axe }) => {
+  test(`axe finds nothing in a lesson, ${colorScheme}`, { colorScheme, clock: { frameMs: 0 } }, async ({ page, server, axe }) => {
     await page.goto(`${server.root}lessons/who-is-in-charge/`);
     await ready(page);
     assert.deepEqual(await axe(), []);

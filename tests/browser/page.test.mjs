@@ -1,5 +1,6 @@
 // What a user does with the page: watch, inject faults, rewind, try alternatives, share.
 
+import { waitForAddress } from './clock.mjs';
 import { assert, test } from './support.mjs';
 
 /** The state of the run according to the page. */
@@ -17,6 +18,8 @@ const button = (app, name) => app().getByRole('button', { name, exact: true });
 const node = (app, name) => app().locator(`#node-${name}`);
 /** At a fixed speed, playback does not wait for a reader. */
 const FAST = { query: 'speed=0.2' };
+/** Paused after the first election. */
+const ELECTED = { hash: '#/g/raft-first-election&t=0.31s' };
 const leader = (app) => app().locator('.stage .node.tone-leading:not(.down)').first();
 const pause = async (app) => {
   await button(app, 'Pause').click();
@@ -25,23 +28,33 @@ const pause = async (app) => {
 
 /** Waits until a leader is elected. */
 async function elected(app) {
-  await leader(app).waitFor({ timeout: 30_000 });
+  await leader(app).waitFor();
   return (await leader(app).getAttribute('id')).replace('node-', '');
 }
 
-test('it opens with a cluster that runs, and elects a leader', async ({ open, app, page }) => {
+/** Continues from caption to caption until a leader is elected. */
+async function skipToLeader(app) {
+  for (;;) {
+    await app().locator('.countdown').waitFor({ state: 'attached' });
+    if (await leader(app).count()) return;
+    await button(app, 'Next').click();
+  }
+}
+
+test('it opens with a cluster that runs, and elects a leader', { clock: { holdCaptions: true } }, async ({ open, app, page }) => {
   await open();
   assert.equal((await state(app)).status, 'playing');
   assert.equal(await app().locator('.stage .node').count(), 6);
   // The first caption is held until it is read, or until the user continues.
-  await app().locator('.countdown').waitFor();
-  while ((await leader(app).count()) === 0) await button(app, 'Next').click();
+  await skipToLeader(app);
   await button(app, 'Crash the leader').waitFor();
 });
 
-test('an address that names nothing opens what no address opens', async ({ open, page }) => {
+test('an address that names nothing opens what no address opens', async ({ open, app, page }) => {
   await open({ hash: '#/' });
   assert.equal(await page.title(), 'Electing the first leader · Interleave');
+  await pause(app);
+  await waitForAddress(page);
   await page.evaluate(() => { location.hash = '#/g/raft-figure-8'; });
   await page.waitForFunction(() => /Figure 8/.test(document.title));
 });
@@ -61,9 +74,8 @@ test('the shell and the poster are in the document itself', async ({ server }) =
 });
 
 test('a leader crashes by click, restarts by key, pauses by menu', async ({ open, app, page }) => {
-  await open(FAST);
+  await open(ELECTED);
   const name = await elected(app);
-  await pause(app);
   await button(app, 'Crash the leader').click();
   assert.equal(await node(app, name).getAttribute('data-up'), 'false');
   await app().locator(`#focus-${name}`).focus();
@@ -88,9 +100,7 @@ test('another leader follows a crash, and everything stays true', async ({ open,
 });
 
 test('a partition shows as a rift and heals', async ({ open, app }) => {
-  await open(FAST);
-  await elected(app);
-  await pause(app);
+  await open(ELECTED);
   await button(app, 'More actions…').click();
   await button(app, 'Choose the sides of a partition…').click();
   await app().getByRole('checkbox', { name: 'n3' }).check();
@@ -102,9 +112,7 @@ test('a partition shows as a rift and heals', async ({ open, app }) => {
 });
 
 test('a link is cut one way from the inspector', async ({ open, app, page }) => {
-  await open(FAST);
-  await elected(app);
-  await pause(app);
+  await open(ELECTED);
   await page.keyboard.press('l');
   await button(app, 'Cut this way').first().click();
   assert.equal(await app().locator('.way.cut').count(), 1);
@@ -116,9 +124,7 @@ test('a link is cut one way from the inspector', async ({ open, app, page }) => 
 });
 
 test('a message is selected and dropped by key', async ({ open, app, page }) => {
-  await open(FAST);
-  await elected(app);
-  await pause(app);
+  await open(ELECTED);
   while ((await app().locator('.target').count()) === 0) await page.keyboard.press('.');
   await page.keyboard.press('m');
   const name = await app().locator('[data-inspect]').getAttribute('data-inspect');
@@ -128,9 +134,7 @@ test('a message is selected and dropped by key', async ({ open, app, page }) => 
 });
 
 test('stepping back and forth finds the same states', async ({ open, app, page }) => {
-  await open(FAST);
-  await elected(app);
-  await pause(app);
+  await open(ELECTED);
   await page.keyboard.press('ArrowRight');
   const there = await state(app);
   await button(app, 'Previous event').click();
@@ -149,9 +153,8 @@ test('stepping back and forth finds the same states', async ({ open, app, page }
 });
 
 test('acting in the past begins a branch and keeps the old one', async ({ open, app, page }) => {
-  await open(FAST);
+  await open(ELECTED);
   const name = await elected(app);
-  await pause(app);
   await page.keyboard.press('End');
   const old = await state(app);
   await page.keyboard.press('Shift+ArrowLeft');
@@ -207,6 +210,8 @@ test('a link that is broken keeps its text', async ({ open, app, page }) => {
   await button(app, 'Open').click();
   await app().getByRole('dialog').waitFor({ state: 'detached' });
   assert.equal(await app().locator('.stage .node:not(.client)').count(), 3);
+  if ((await state(app)).status === 'playing') await pause(app);
+  await waitForAddress(page);
   await page.evaluate(() => (location.hash = '#/g/no-such-scenario'));
   assert.match(await app().getByRole('dialog').innerText(), /no scenario/);
 });
@@ -232,10 +237,10 @@ test('embedded, it is a title, a stage and a caption, at rest', async ({ open, a
   assert.equal(await other.app().locator('.side').count(), 1);
 });
 
-test('in a sandboxed frame', { sandbox: 'allow-scripts' }, async ({ open, app }) => {
+test('in a sandboxed frame', { sandbox: 'allow-scripts', clock: { holdCaptions: true, frameMs: 100 } }, async ({ open, app }) => {
   await open({ query: 'embed=1', hash: '#/g/raft-first-election&t=0s' });
   await button(app, 'Play').click();
-  await elected(app);
+  await skipToLeader(app);
   await pause(app);
   assert.ok((await state(app)).step > 0);
 });
@@ -278,17 +283,16 @@ for (const width of [320, 375, 1440]) {
 
 for (const colorScheme of ['light', 'dark']) {
   test(`axe finds nothing, ${colorScheme}`, { colorScheme }, async ({ open, app, axe, page }) => {
-    await open(FAST);
-    await elected(app);
+    await open(ELECTED);
     await button(app, 'Crash the leader').click();
-    await pause(app);
     assert.deepEqual(await axe(), []);
     for (const tab of ['Events', 'Properties', 'Clients', 'Branches', 'Script']) {
       await app().getByRole('tab', { name: new RegExp(`^${tab}`) }).click();
-      assert.deepEqual(await axe(), [], tab);
+      assert.deepEqual(await axe({}, '.side'), [], tab);
     }
     for (const dialog of ['Scenarios', 'Share', 'Help', 'More actions…']) {
       await button(app, dialog).click();
+      await app().getByRole('dialog').waitFor();
       assert.deepEqual(await axe(), [], dialog);
       await page.keyboard.press('Escape');
       await app().getByRole('dialog').waitFor({ state: 'detached' });

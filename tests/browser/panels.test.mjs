@@ -62,7 +62,7 @@ test('ping draws its questions as a chain and its round trips as a plot', async 
 
 test('panels keep up while the run plays', async ({ open, app }) => {
   await open({ query: 'speed=2' });
-  await panel(app, 'all logs').getByText('settled').first().waitFor({ state: 'attached', timeout: 30_000 });
+  await panel(app, 'all logs').getByText('settled').first().waitFor({ state: 'attached' });
   assert.equal((await words(app, 'all logs')).length, 5);
 });
 

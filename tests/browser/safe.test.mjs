@@ -1,6 +1,7 @@
 // Safety: no link freezes the tab, no run uses up the memory, and no work is lost.
 
 import { existsSync, readFileSync } from 'node:fs';
+import { openWithStoppedClock, waitForAddress } from './clock.mjs';
 import { copyOfPage, publish } from './site.mjs';
 import { assert, test } from './support.mjs';
 
@@ -29,7 +30,7 @@ async function peakMemory(page) {
 }
 
 test('a link to a late moment of a busy run opens at once, says how far it is, and stops',
-  async ({ open, app, page }) => {
+  { clock: { realSlices: true } }, async ({ open, app, page }) => {
     await open({ hash: SLOW, wait: false });
     const progress = app().getByRole('region', { name: 'Progress' });
     await progress.filter({ hasText: /Running to 3600/ }).waitFor();
@@ -41,7 +42,7 @@ test('a link to a late moment of a busy run opens at once, says how far it is, a
   });
 
 test('a run that wants more memory than there is ends and says so',
-  { timeout: 400_000, ownBrowser: true }, async ({ open, app, page }) => {
+  { timeout: 400_000, ownBrowser: true, clock: { realSlices: true } }, async ({ open, app, page }) => {
     await open({ hash: LARGE, wait: false });
     await notice(app, /The run ends here, at .* needs more than 192 MB/).waitFor({ timeout: 360_000 });
     assert.ok(await number(app, 'step') > 0);
@@ -50,10 +51,10 @@ test('a run that wants more memory than there is ends and says so',
     assert.ok(memory < 500, `${memory} MB`);
   });
 
-test('what is done while the run plays is there after a reload', async ({ open, app, page }) => {
-  await open({ hash: '#/g/raft-first-election' });
+test('what is done while the run plays is there after a reload', { clock: { holdCaptions: true } }, async ({ open, app, page }) => {
+  await open({ hash: '#/g/raft-first-election&t=0.3s' });
   await button(app, 'Play').click();
-  await button(app, 'Crash the leader').click({ timeout: 60_000 });
+  await button(app, 'Crash the leader').click();
   assert.equal(await app().locator('#app').getAttribute('data-status'), 'playing');
   await page.waitForFunction(() => location.hash.startsWith('#/s/'));
   await page.reload();
@@ -75,6 +76,7 @@ test('a draft that does not run survives a reload, and the browser’s Back retu
     await button(app, 'Scenarios').click();
     await app().getByRole('button', { name: /^The leader crashes before it commits/ }).click();
     await page.waitForFunction(() => /leader crashes/.test(document.title));
+    await waitForAddress(page);
     await page.goBack();
     await page.waitForFunction(() => /first leader/.test(document.title));
     await app().getByRole('tab', { name: /^Script/ }).click();
@@ -146,8 +148,10 @@ test('five megabytes that are pasted into any field are refused at once', async 
   }
   for (const way of FIELDS) {
     for (const name of way) await button(app, name).click();
+    await app().getByRole('dialog').waitFor();
     await paste();
     await page.keyboard.press('Escape');
+    await app().getByRole('dialog').waitFor({ state: 'detached' });
   }
   for (const field of ['script-text', 'library-search', 'log-text', 'log-event']) {
     assert.ok(seen.has(field), `${field} was not among ${[...seen].join(', ')}`);
@@ -191,11 +195,12 @@ const openText = (page, text) => page.evaluate((given) => globalThis.interleave.
 test('an engine that never arrives is given up', async ({ open, app, page, context, expectProblem }) => {
   expectProblem(/did not arrive/);
   await context.route('**/split_ping.wasm', () => {});
-  await open({ hash: '#/g/raft-first-election' });
-  await page.clock.install();
+  await openWithStoppedClock({ open, page }, { hash: '#/g/raft-first-election' });
+  const requested = page.waitForRequest(/split_ping/);
   await openText(page, PING);
   await notice(app, 'Loading the engine of Ping').waitFor();
-  await page.clock.runFor(21_000);
+  await requested;
+  await page.clock.fastForward(21_000);
   await notice(app, 'Could not load the engine of Ping').waitFor();
   await button(app, 'Try again').waitFor();
   await heading(app, 'Electing the first leader').waitFor();
@@ -245,7 +250,7 @@ test('a tab that was closed opens again with what was done, however long the tex
       assert.match(text, /crash leader/);
       const kind = extra.length ? '#/kept/' : '#/s/';
       await page.waitForFunction((begin) => location.hash.startsWith(begin), kind);
-      await page.waitForTimeout(600);
+      await waitForAddress(page);
       const again = await context.newPage();
       await again.goto(page.url());
       await again.waitForFunction(() => document.documentElement.dataset.boot === 'ready');

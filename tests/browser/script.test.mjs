@@ -1,6 +1,6 @@
 // The script editor next to the run: an action becomes a line, valid text runs, and both can be undone.
 
-import { assert, test } from './support.mjs';
+import { assert, eventually, test } from './support.mjs';
 
 const HASH = '#/g/raft-leader-crash-before-commit&t=560ms';
 
@@ -31,6 +31,12 @@ const says = (app, pattern) => app().locator('#spoken').filter({ hasText: patter
   state: 'attached',
 });
 
+/** Waits until the whole text runs. After slow typing, a part of it may run first. */
+async function applied(app) {
+  await eventually(async () => assert.ok(await text(app).evaluate(({ value }) => value === interleave.text())));
+  await says(app, /The run follows the text/);
+}
+
 /** Puts the caret after a part of the text, as a click does. */
 const caretBehind = (app, piece) =>
   text(app).evaluate((area, wanted) => {
@@ -48,7 +54,7 @@ test('what is written runs after a pause, at the same moment, and the caret stay
     const before = await state(app);
     await caretBehind(app, 'raft nodes=5 clients=1');
     await page.keyboard.type(' heartbeat=40ms');
-    await says(app, /The run follows the text/);
+    await applied(app);
     const after = await state(app);
     assert.equal(after.time, before.time);
     assert.equal(after.status, 'paused');
@@ -66,7 +72,7 @@ test('an edit behind the present moment changes what comes and not what was',
     const before = await state(app);
     await caretBehind(app, 'at 1.5s restart n1');
     await page.keyboard.type('\nat 2s crash n4');
-    await says(app, /The run follows the text/);
+    await applied(app);
     assert.equal((await state(app)).digest, before.digest);
     await app().getByRole('button', { name: /: go to 2\.000 s$/ }).click();
     await app().locator('#node-n4[data-up=false]').waitFor();
@@ -114,7 +120,7 @@ test('words are completed by keyboard', async ({ open, app, page, axe }) => {
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   assert.equal((await caret(app)).before, 'at 1.6s crash n2');
-  await says(app, /The run follows the text/);
+  await applied(app);
   await page.keyboard.press('Control+ ');
   await words(app).waitFor();
   await page.keyboard.press('Escape');
@@ -165,7 +171,7 @@ test('an action while the text does not read is not lost', async ({ open, app, p
   const { digest } = await state(app);
   await caretBehind(app, 'seed 32x');
   await page.keyboard.press('Backspace');
-  await says(app, /The run follows the text/);
+  await applied(app);
   assert.equal((await state(app)).digest, digest, 'mended, it says what was done');
 });
 
@@ -236,13 +242,15 @@ test('an edit is one thing to undo, and so is another scenario', async ({ open, 
   const was = await text(app).inputValue();
   await caretBehind(app, 'seed 3');
   await page.keyboard.type('4');
-  await says(app, /The run follows the text/);
+  await applied(app);
+  const { digest } = await state(app);
   await page.keyboard.type('5');
-  await app().locator(`#app:not([data-digest="${(await state(app)).digest}"])`).waitFor();
+  await applied(app);
   const edited = await state(app);
+  assert.notEqual(edited.digest, digest);
   await button(app, 'Scenarios').click();
   await app().locator('[data-scenario=ping-first]').click();
-  await page.waitForFunction(() => !document.querySelector('dialog'));
+  await page.waitForFunction(() => !document.querySelector('dialog') && /^ping /m.test(interleave.text()));
   assert.notEqual(await page.evaluate(() => document.activeElement.tagName), 'BODY');
   await button(app, 'Undo').click();
   await says(app, /Undone: open/);
@@ -277,7 +285,7 @@ test('a telephone: words by touch, errors, undo',
     await words(app).waitFor({ state: 'detached' });
     assert.equal((await caret(app)).before, 'at 1.6s crash');
     await page.keyboard.type(' n3');
-    await says(app, /The run follows the text/);
+    await applied(app);
     const { digest } = await state(app);
     await button(app, 'Undo').tap();
     assert.doesNotMatch(await text(app).inputValue(), /crash n3/);
@@ -317,7 +325,7 @@ test('a link that does not open gives way to what runs', async ({ open, app, pag
 test('the address follows when play ends by itself', async ({ open, app, page }) => {
   await open({ query: 'speed=1', hash: '#/g/ping-first' });
   await button(app, 'Play').click();
-  await button(app, 'Pause').waitFor();
+  await app().locator('#app[data-status=paused]:not([data-step="0"])').waitFor();
   await button(app, 'Play').waitFor();
   const { time } = await state(app);
   assert.ok(time > 0);
@@ -328,7 +336,7 @@ test('a caption can be written for the present moment', async ({ open, app, page
   await script({ open, app });
   await button(app, 'Say something here').click();
   await page.keyboard.type('Here it becomes interesting.');
-  await says(app, /The run follows the text/);
+  await applied(app);
   assert.match(await text(app).inputValue(), /\nsay 560ms "Here it becomes interesting\."\n/);
   await app().locator('#narration').getByText('Here it becomes interesting.').waitFor();
 });

@@ -2,16 +2,15 @@
 
 import { buffer as bytes, text as read } from 'node:stream/consumers';
 import { FRAME_PATH } from './site.mjs';
-import { assert, test } from './support.mjs';
+import { assert, ready, test } from './support.mjs';
 
 const button = (app, name) => app().getByRole('button', { name, exact: true });
 const state = (app) => app().locator('#app').evaluate(({ dataset }) => ({ ...dataset }));
 
 /** A paused run with an action of the user. */
-async function acted({ open, app, page }, where = { query: 'speed=1' }) {
-  await open(where);
-  await button(app, 'Crash the leader').click({ timeout: 30_000 });
-  await button(app, 'Pause').click();
+async function acted({ open, app, page }) {
+  await open({ hash: '#/g/raft-first-election&t=0.21s' });
+  await button(app, 'Crash the leader').click();
   await app().locator('#app[data-status=paused]').waitFor();
   const { step } = await state(app);
   await page.keyboard.press('.');
@@ -33,7 +32,7 @@ test('a copied link shows somebody else the same moment',
     assert.equal(link, await shared(app));
     const friend = await fresh();
     await friend.page.goto(link);
-    await friend.page.waitForSelector('html[data-boot=ready]', { state: 'attached' });
+    await ready(friend.page);
     const there = await state(friend.app);
     assert.deepEqual([there.digest, there.step, there.time], [seen.digest, seen.step, seen.time]);
     assert.equal(there.status, 'paused');
@@ -187,6 +186,7 @@ test('a file holds the run, and is opened by choosing and by dropping it', async
   await drop('interleave 1\nraft nodes=3\nat 1s crsh n1\n', 'wrong.scenario');
   assert.match(await friend.app().getByRole('dialog').innerText(), /line 3.*crash/s);
   await friend.page.keyboard.press('Escape');
+  await friend.app().getByRole('dialog').waitFor({ state: 'detached' });
   await drop('\u0000\u0001\ufffd binary', 'picture.png');
   assert.match(await friend.app().getByRole('dialog').innerText(), /line 1/);
 });
@@ -232,7 +232,9 @@ test('every protocol starts from nothing, each time with another seed', async ({
   await page.keyboard.press('Escape');
   for (const title of [...protocols, protocols[0]]) {
     await button(app, 'Scenarios').click();
-    await button(app, `Empty scenario of ${title}`).click();
+    // A search by role is slow in the whole library.
+    const section = () => app().locator(`[data-protocol][aria-label="${title}"]`);
+    await button(section, `Empty scenario of ${title}`).click();
     await app().getByRole('dialog').waitFor({ state: 'detached' });
     await app().getByRole('heading', { level: 1, name: title, exact: true }).waitFor();
     const text = await page.evaluate(() => globalThis.interleave.text());

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, project, test } from './support.mjs';
+import { assert, eventually, project, test } from './support.mjs';
 
 const PAIR = '#/g/raft-two-timeouts&t=1.2s';
 /** The titles of the runs are their differences. */
@@ -34,11 +34,13 @@ test('two stages stand on one clock', async ({ open, app }) => {
   assert.equal(left.length, 6);
   assert.equal(right.length, 6);
   // Both canvases are painted, because messages are in flight in both runs.
-  const inked = await app().locator('.stage canvas').evaluateAll((canvases) => canvases.map((canvas) => {
-    const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
-    return data.some((value) => value > 0);
-  }));
-  assert.deepEqual(inked, [true, true]);
+  await eventually(async () => {
+    const inked = await app().locator('.stage canvas').evaluateAll((canvases) => canvases.map((canvas) => {
+      const { data } = canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height);
+      return data.some((value) => value > 0);
+    }));
+    assert.deepEqual(inked, [true, true]);
+  });
 });
 
 test('what is counted grows as they go, and agrees with the table', async ({ open, app, page }) => {
@@ -56,8 +58,7 @@ test('what is counted grows as they go, and agrees with the table', async ({ ope
   const back = (await figures(app, 'messages')).map(Number);
   assert.ok(back[0] <= after[0]);
   // At the end the second service was unavailable for longer, as the command line also reports.
-  await page.goto(page.url().replace(/&t=.*/, '&t=5s'));
-  await page.reload();
+  await open({ hash: PAIR.replace(/&t=.*/, '&t=5s') });
   await app().locator('#app[data-time="5000000"]').waitFor();
   const numbers = (await figures(app, 'unavailable')).map(Number.parseFloat);
   assert.ok(numbers[1] > 2 * numbers[0] && numbers[0] > 0, `${numbers}`);
@@ -108,6 +109,7 @@ test('a crash of each leader hits both, is one line, and its link replays', asyn
   await friend.open({ hash: new URL(link).hash });
   assert.equal((await state(friend.app)).digest, (await state(app)).digest);
   await page.keyboard.press('Escape');
+  await app().getByRole('dialog').waitFor({ state: 'detached' });
   // Undo starts both nodes again, redo crashes both.
   await page.keyboard.press('Control+z');
   assert.deepEqual(await roles(app), before);
@@ -239,7 +241,8 @@ test('in a frame two runs play as one', { sandbox: 'allow-scripts' }, async ({ o
   await button(app, 'Play').click();
   await app().locator('#app[data-status=playing]').waitFor();
   const before = (await figures(app, 'messages')).map(Number);
-  let after;
-  do after = (await figures(app, 'messages')).map(Number);
-  while (!after.every((count, lane) => count > before[lane]));
+  await eventually(async () => {
+    const after = (await figures(app, 'messages')).map(Number);
+    assert.ok(after.every((count, lane) => count > before[lane]));
+  });
 });

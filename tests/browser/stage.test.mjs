@@ -1,7 +1,8 @@
 // The stage: positions of nodes, zoom, partitions, quorums and changes. Everything that can be
 // dragged also works by click and by key.
 
-import { assert, test } from './support.mjs';
+import { waitForAddress, waitForFrames } from './clock.mjs';
+import { assert, eventually, test } from './support.mjs';
 
 const WRITING = '#/g/raft-minority-leader&t=515ms';
 // The graph of the nodes, which is not the default of every scenario.
@@ -26,13 +27,10 @@ const text = (page) => page.evaluate(() => globalThis.interleave.text());
 
 /** Waits until a node is at a position. */
 async function stands(app, name, there, reach = 3) {
-  const deadline = Date.now() + 20_000;
-  let seen = await at(app, name);
-  while (!near(seen, there, reach)) {
-    if (Date.now() > deadline) assert.fail(`${name} is at ${JSON.stringify(seen)}, not ${JSON.stringify(there)}`);
-    await new Promise((done) => { setTimeout(done, 50); });
-    seen = await at(app, name);
-  }
+  await eventually(async () => {
+    const seen = await at(app, name);
+    assert.ok(near(seen, there, reach), `${name} is at ${JSON.stringify(seen)}, not ${JSON.stringify(there)}`);
+  });
 }
 
 async function drag(page, from, to, steps = 6) {
@@ -176,11 +174,15 @@ test('nodes stay where they were put when the window changes, and not in another
     await drag(page, await at(app, 'n1'), to);
     await stands(app, 'n1', to);
     await page.setViewportSize({ width: 1100, height: 700 });
+    await waitForFrames(page, 2);
     const now = await stage(app).boundingBox();
     await stands(app, 'n1', { x: now.x + now.width / 2, y: now.y + now.height / 2 }, 4);
+    await waitForAddress(page);
     await page.evaluate(() => { location.hash = '#/g/raft-first-election'; });
     await page.waitForFunction(() => /first leader/.test(document.title));
-    assert.ok((await at(app, 'n1')).y < now.y + now.height * 0.35);
+    await eventually(async () => {
+      assert.ok((await at(app, 'n1')).y < now.y + now.height * 0.35);
+    });
   });
 
 test('ring, row and tiers, by button and by address', DESK, async ({ open, app }) => {
@@ -560,14 +562,16 @@ test('the stage at rest asks for no frame, and axe finds nothing while the pen i
     await page.keyboard.press('r');
     await app().locator('.in-hand').waitFor();
     assert.deepEqual(await axe(), []);
-    const still = await page.evaluate(async () => {
-      const frame = () => new Promise((done) => { requestAnimationFrame(done); });
-      for (let count = 0; count < 6; count += 1) await frame();
-      const before = globalThis.interleave.frames();
-      for (let count = 0; count < 20; count += 1) await frame();
-      return globalThis.interleave.frames() - before;
+    await eventually(async () => {
+      const still = await page.evaluate(async () => {
+        const frame = () => new Promise((done) => { requestAnimationFrame(done); });
+        for (let count = 0; count < 6; count += 1) await frame();
+        const before = globalThis.interleave.frames();
+        for (let count = 0; count < 20; count += 1) await frame();
+        return globalThis.interleave.frames() - before;
+      });
+      assert.equal(still, 0);
     });
-    assert.equal(still, 0);
   });
 
 test('the tools are large enough to be touched', PHONE, async ({ open, app }) => {

@@ -33,11 +33,13 @@
 //   types     other content types by extension, such as `{ '.wasm': 'text/plain' }`
 //   directory   what is served instead of `dist/`: a copy that a test may change (`copyOfPage`)
 //   serviceWorkers   'allow': the page may keep itself for times without a network; 'block' unless told
+//   clock     how time passes in the page, such as `{ frameMs: 0 }`: see clock.mjs
 //   ownBrowser   true: the test does not share its browser with other tests
 //   timeout   in ms, 300000 unless told
 //   skip      why the test does not run; it counts as skipped
 //
-// A failed test is tried once more, with a message.
+// No test may depend on the speed of the machine. Wait for a condition (`waitFor`, `eventually`), not
+// for a time. Open a paused run (`&t=…`) unless the test is about playback.
 //
 // The fixture:
 //   open({ query, hash, wait })   visits the page and waits until the program has started and the run
@@ -63,11 +65,14 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { after, test as nodeTest } from 'node:test';
+import { installClock } from './clock.mjs';
 import { dist, FRAME_PATH, launch, project, serve } from './site.mjs';
 
 export { assert, dist, project, serve };
 
 const TIMEOUT_MS = 300_000;
+/** The limit of a single wait. Only a failing test should reach it. */
+const WAIT_MS = 60_000;
 
 let define = nodeTest;
 
@@ -82,7 +87,7 @@ export function collectTests() {
 export function test(name, ...rest) {
   const body = rest.pop();
   const { timeout = TIMEOUT_MS, skip, ...options } = rest.pop() ?? {};
-  const attempt = async (t) => {
+  define(name, { timeout, skip }, async (t) => {
     const cleanups = [];
     try {
       const server = await serve(options);
@@ -91,16 +96,20 @@ export function test(name, ...rest) {
     } finally {
       for (const cleanup of cleanups.reverse()) await cleanup();
     }
-  };
-  define(name, { timeout: 2 * timeout, skip }, async (t) => {
-    try {
-      await attempt(t);
-    } catch (error) {
-      // A busy machine may cause a browser to lose a click. A real error fails again.
-      t.diagnostic(`a second attempt follows: ${String(error.message).split('\n')[0]}`);
-      await attempt(t);
-    }
   });
+}
+
+/** Repeats `check` until it does not throw, and returns its result. Fails with its last error. */
+export async function eventually(check) {
+  const deadline = Date.now() + WAIT_MS;
+  for (;;) {
+    try {
+      return await check();
+    } catch (error) {
+      if (Date.now() > deadline) throw error;
+      await new Promise((done) => setTimeout(done, 50));
+    }
+  }
 }
 
 let launched;
@@ -135,14 +144,17 @@ async function fixtureFor(t, server, options, cleanups, body) {
 
 /** A context with one page, as one user has. */
 async function person(t, server, options, watch, cleanups) {
-  const { base, headers, types, directory, sandbox, storage, ownBrowser, ...contextOptions } = options;
+  const { base, headers, types, directory, sandbox, storage, clock, ownBrowser, ...contextOptions } = options;
   const instance = await (ownBrowser ? launch() : browser());
   if (ownBrowser) cleanups.push(() => instance.close());
   const context = await instance.newContext({ serviceWorkers: 'block', ...contextOptions });
   cleanups.push(() => context.close());
+  context.setDefaultTimeout(WAIT_MS);
   watch.over(context);
+  await context.addInitScript(installClock, clock ?? {});
   if (storage === 'blocked') await context.addInitScript(blockStorage);
   const page = await context.newPage();
+  await avoidSystemPointer(page);
   const app = () => (sandbox === undefined ? page : page.frameLocator('iframe'));
   const url = (where) => addressOf(server, where);
   return {
@@ -161,6 +173,16 @@ async function person(t, server, options, watch, cleanups) {
   };
 }
 
+/**
+ * Moves the window of a page away from the corner of the screen. The headless shell has a mouse
+ * pointer there, which would hover over the page and close tooltips that a tap has opened.
+ */
+async function avoidSystemPointer(page) {
+  const cdp = await page.context().newCDPSession(page);
+  const { windowId } = await cdp.send('Browser.getWindowForTarget');
+  await cdp.send('Browser.setWindowBounds', { windowId, bounds: { left: 100, top: 100 } });
+}
+
 // Without a hash, the root is the home page.
 function addressOf(server, { path = '', query = '', hash = '#/' } = {}) {
   const search = query && !query.startsWith('?') ? `?${query}` : query;
@@ -176,13 +198,23 @@ async function open(page, sandbox, url, wait) {
   if (page.url() !== 'about:blank') await page.goto('about:blank');
   await page.goto(visited);
   const frame = innermost(page, sandbox);
-  if (wait) {
-    await frame.waitForSelector('html[data-boot]', { state: 'attached' });
-    assert.equal(await frame.evaluate(() => document.documentElement.dataset.boot), 'ready');
-    // A seek to a late position takes several frames.
-    await frame.waitForSelector('html[data-status]:not([data-status=seeking])', { state: 'attached' });
-  }
+  if (wait) await ready(frame);
   return frame;
+}
+
+/** Waits until the program has started, has reached the position in its address, and has drawn it. */
+export async function ready(frame) {
+  // A seek to a late position takes several frames.
+  const started = 'html[data-boot=failed], html[data-boot][data-status]:not([data-status=seeking])';
+  await frame.locator(started).waitFor({ state: 'attached' });
+  const boot = await frame.evaluate(async () => {
+    await document.fonts.ready;
+    // The stage measures its size in one frame, and paints in the next.
+    await new Promise(requestAnimationFrame);
+    await new Promise(requestAnimationFrame);
+    return document.documentElement.dataset.boot;
+  });
+  assert.equal(boot, 'ready');
 }
 
 function innermost(page, sandbox) {

@@ -136,6 +136,7 @@ test('a run leaves as a log and comes back, as JSON lines, and as a diagram', as
   const diagram = await app().getByLabel('The text to copy').inputValue();
   assert.match(diagram, /^```mermaid\nsequenceDiagram\n[\s\S]*->>[\s\S]*```$/);
   await page.keyboard.press('Escape');
+  await app().getByRole('dialog').waitFor({ state: 'detached' });
 
   await drop(page, logName, log);
   await said(app, `${events.filter((event) => event.node).length} events match`);

@@ -1,6 +1,7 @@
 // Navigation in time: jumps by kind, node and mark, with keys, mouse and touch.
 
-import { assert, test } from './support.mjs';
+import { playFor } from './clock.mjs';
+import { assert, eventually, test } from './support.mjs';
 
 const state = (app) =>
   app().locator('#app').evaluate(({ dataset }) => ({
@@ -149,7 +150,7 @@ const told = async (app) => {
 const caption = (app) => app().locator('#narration p').innerText();
 
 test('the run holds at each caption, and goes on at once with Next or Space',
-  async ({ open, app, page }) => {
+  { clock: { holdCaptions: true } }, async ({ open, app, page }) => {
     await open({ hash: '#/g/raft-first-election' });
     assert.equal(await told(app), 1);
     const seen = [await caption(app)];
@@ -158,29 +159,29 @@ test('the run holds at each caption, and goes on at once with Next or Space',
     for (const go of [() => button(app, 'Next').click(), () => page.keyboard.press('Escape')
       .then(() => page.evaluate(() => document.activeElement.blur()))
       .then(() => page.keyboard.press('Space'))]) {
-      await app().locator('.countdown').waitFor();
+      await eventually(async () => assert.equal(await told(app), seen.length + 1));
+      await app().locator('.countdown').waitFor({ state: 'attached' });
       seen.push(await caption(app));
       const { step } = await state(app);
-      await page.waitForTimeout(300);
+      await playFor(page, 300);
       assert.equal((await state(app)).step, step, 'the run stands still while a caption is read');
       await go();
-      await app().locator('.countdown').waitFor({ state: 'detached' });
     }
     assert.equal(new Set(seen).size, 3, seen.join('\n'));
-    assert.equal(await told(app), 3);
+    await eventually(async () => assert.equal(await told(app), 4));
   });
 
 test('a caption that is read goes by itself, unless it waits for the reader',
-  async ({ open, app, page }) => {
+  { clock: { frameMs: 100 } }, async ({ open, app, page }) => {
     await open({ hash: '#/g/ping-first' });
     await app().getByRole('switch', { name: 'Wait for me' }).click();
     await button(app, 'Next').click();
     await app().locator('.countdown.full').waitFor();
     const here = await told(app);
-    await page.waitForTimeout(9_000);
+    await playFor(page, 9_000);
     assert.equal(await told(app), here);
     await app().getByRole('switch', { name: 'Wait for me' }).click();
-    await app().locator('.countdown').waitFor({ state: 'detached' });
+    await eventually(async () => assert.ok(await told(app) > here));
     assert.equal((await state(app)).step > 0, true);
   });
 

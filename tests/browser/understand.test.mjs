@@ -1,5 +1,6 @@
 // Analysis of a run: searching events, their causes, the clients' history, violations, and branches.
 
+import { setFrameMs } from './clock.mjs';
 import { assert, test } from './support.mjs';
 
 const state = (app) =>
@@ -30,6 +31,7 @@ async function run(open, app, page, text) {
   await app().locator('#script-text').fill(text);
   await app().locator('#node-c2').waitFor();
   await app().locator('#speed').selectOption('1');
+  await setFrameMs(page, 100);
   await button(app, 'Play').click();
   await page.waitForFunction(() => Number(document.querySelector('#app').dataset.time) > 1_500_000);
   await page.keyboard.press('k');
@@ -103,7 +105,7 @@ test('a row leads to its event, and the event to its row', async ({ open, app, p
   assert.ok(await row.isVisible());
 });
 
-test('a hundred thousand events are searched without a freeze', async ({ open, app, page }) => {
+test('a hundred thousand events are searched without a freeze', { clock: { frameMs: 100, realSlices: true } }, async ({ open, app, page }) => {
   await open({ query: 'motion=reduce' });
   await app().locator('#speed').selectOption('100');
   await button(app, 'Play').click();
@@ -289,7 +291,7 @@ for (const colorScheme of ['light', 'dark']) {
     });
 }
 
-test('after a cut, captions wait for the reader and explain the two leaders', async ({ open, app }) => {
+test('after a cut, captions wait for the reader and explain the two leaders', { clock: { frameMs: 100, holdCaptions: true } }, async ({ open, app }) => {
   const query = 'embed=1&motion=reduce&try=Cut: partition n1 n2 | n3 n4 n5';
   await open({ query, hash: '#/g/raft-first-election&t=1s' });
   await app().getByRole('button', { name: 'Cut', exact: true }).click();

@@ -1,0 +1,66 @@
+// Makes the page behave the same on fast, slow and busy machines.
+
+/**
+ * Runs in the page before its own scripts. The settings are the option `clock` of a test:
+ *
+ *   frameMs        how far each frame advances playback: 0 freezes it, 100 is the most that the page
+ *                  accepts; real time by default
+ *   holdCaptions   true: playback time stops during the countdown of a caption
+ *   realSlices     true: slices of work end by real time, for tests of responsiveness
+ */
+export function installClock(settings) {
+  globalThis.testClock = settings;
+
+  const requestFrame = requestAnimationFrame;
+  let [lastFrame, playbackTime] = [0, 0];
+  globalThis.requestAnimationFrame = (callback) => requestFrame((now) => {
+    const held = settings.holdCaptions && document.querySelector('.countdown');
+    if (now !== lastFrame && !held) playbackTime += settings.frameMs ?? now - lastFrame;
+    lastFrame = now;
+    callback(playbackTime);
+  });
+
+  if (settings.realSlices) return;
+  // The page seeks and searches in slices of about 8 ms, and reads the clock after each event. On a
+  // busy machine, even a single step may be left for the next frame. This clock advances by at most
+  // 4 µs per reading until the running script returns, so a slice always has room for 2,000 events.
+  const READING_MS = 0.004;
+  const realNow = performance.now.bind(performance);
+  let limit;
+  performance.now = () => {
+    const now = realNow();
+    if (limit === undefined) queueMicrotask(() => { limit = undefined; });
+    limit = (limit ?? now) + READING_MS;
+    return Math.min(now, limit);
+  };
+}
+
+/** Changes `frameMs` until the page is loaded again. */
+export const setFrameMs = (page, ms) => page.evaluate((given) => { testClock.frameMs = given; }, ms);
+
+/** Waits until the browser has shown `count` more frames. */
+export const waitForFrames = (page, count) => page.evaluate(async (frames) => {
+  for (let frame = 0; frame < frames; frame += 1) await new Promise(requestAnimationFrame);
+}, count);
+
+/** Lets `ms` milliseconds of playback time pass quickly, also during a caption. */
+export const playFor = (page, ms) => page.evaluate(async (total) => {
+  const { frameMs, holdCaptions } = testClock;
+  Object.assign(testClock, { frameMs: 100, holdCaptions: false });
+  for (let passed = 0; passed < total; passed += 100) await new Promise(requestAnimationFrame);
+  Object.assign(testClock, { frameMs, holdCaptions });
+}, ms);
+
+/** Waits until the paused page has saved its run in the address, which it delays by up to 500 ms. */
+export const waitForAddress = (page) =>
+  // Timers of the page fire in order, however slow the machine is.
+  page.evaluate(() => new Promise((done) => setTimeout(done, 600)));
+
+/** Opens the page with Playwright's clock, and stops it: only `page.clock` advances timers and frames. */
+export async function openWithStoppedClock({ open, page }, where) {
+  await page.clock.install({ time: 0 });
+  // The program checks the type of `performance`, and would ignore Playwright's replacement.
+  await page.addInitScript(() => { Object.setPrototypeOf(performance, Performance.prototype); });
+  await open(where);
+  await page.clock.pauseAt(3_600_000);
+}
