@@ -49,7 +49,7 @@ async function read({ page, server }, number = 0) {
 const scrolled = (page) => page.evaluate(() => scrollY);
 const WIDE = { directory, viewport: { width: 900, height: 700 } };
 
-test('eight figures show their title and a telling moment, and nothing moves', WIDE,
+test('eight figures show their title and poster, and request no frames', WIDE,
   async (fixture) => {
     const { page } = fixture;
     await read(fixture);
@@ -123,7 +123,7 @@ test('PageDown scrolls the article, and Escape gives the focus back', WIDE, asyn
   assert.deepEqual(await page.evaluate(() => pressed), ['Escape', 'PageDown', 'y']);
 });
 
-test('a swipe scrolls the article, and a finger that rests drags a node',
+test('a swipe scrolls the article, and a long press drags a node',
   { directory, viewport: { width: 390, height: 700 }, hasTouch: true }, async (fixture) => {
     const { page, context } = fixture;
     // A ring, because nodes in rows cannot be moved freely.
@@ -163,7 +163,7 @@ test('a swipe scrolls the article, and a finger that rests drags a node',
     assert.equal(await scrolled(page), there);
   });
 
-test('heights settle while the runs play', { ...WIDE, clock: { holdCaptions: true } }, async (fixture) => {
+test('a figure keeps its height while it plays', { ...WIDE, clock: { holdCaptions: true } }, async (fixture) => {
   const { page } = fixture;
   const { element, frame } = await read(fixture);
   const height = () => element.evaluate((figure) => figure.style.height);
@@ -176,7 +176,7 @@ test('heights settle while the runs play', { ...WIDE, clock: { holdCaptions: tru
   }
 });
 
-test('the text around a figure drives it', WIDE, async (fixture) => {
+test('a script in the article controls a figure', WIDE, async (fixture) => {
   const { page } = fixture;
   const { frame } = await read(fixture);
   await page.evaluate(async () => {

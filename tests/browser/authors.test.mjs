@@ -11,7 +11,7 @@ async function snippet(page, words) {
   return page.locator('#share-link').inputValue();
 }
 
-test('on paper, the page is title, stage and caption', async ({ open, page }) => {
+test('the printed page has only the title, the stage and the caption', async ({ open, page }) => {
   await open({ hash: '#/g/raft-figure-8&t=0.17s' });
   await page.emulateMedia({ media: 'print' });
   assert.deepEqual(await page.locator('button:visible, select:visible').allInnerTexts(), []);
@@ -58,7 +58,7 @@ test('a locked lesson has no links', async ({ open, page }) => {
   assert.deepEqual(await page.locator('a[href]:visible').allInnerTexts(), []);
 });
 
-test('the label of a button is clipped and cannot turn the text', async ({ open, page }) => {
+test('the label of a button is truncated and cannot change the text direction', async ({ open, page }) => {
   await open({ query: `embed=1&try=%E2%80%AE${'W'.repeat(150)}: crash n1`, hash: '#/g/raft-first-election' });
   assert.match(await page.locator('.try .chip').innerText(), /^\ufffdW{5,30}…$/);
 });

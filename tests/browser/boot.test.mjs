@@ -115,7 +115,7 @@ for (const [name, { before, said }] of Object.entries(FAILURES)) {
   }
 }
 
-test('who waits long is told, and need not go on waiting', async ({ open, page, context }) => {
+test('a slow start shows a note and a reload button', async ({ open, page, context }) => {
   await page.clock.install({ time: 0 });
   await page.clock.pauseAt(3_600_000);
   let go;
@@ -136,7 +136,7 @@ test('who waits long is told, and need not go on waiting', async ({ open, page, 
   assert.equal(await note.count(), 0);
 });
 
-test('the poster is there while the program is not, and the focus nowhere', async ({ open, page, context }) => {
+test('the poster shows while the program loads, and nothing takes the focus', async ({ open, page, context }) => {
   let go;
   const held = new Promise((done) => { go = done; });
   await context.route('**/*.wasm', async (route) => {
@@ -151,7 +151,7 @@ test('the poster is there while the program is not, and the focus nowhere', asyn
 });
 
 /** Waits until the service worker has stored the page for offline use. */
-const kept = (page) => page.evaluate(async () => {
+const waitForCache = (page) => page.evaluate(async () => {
   const { active } = await navigator.serviceWorker.ready;
   while (active.state !== 'activated') await new Promise((done) => setTimeout(done, 20));
 });
@@ -159,7 +159,7 @@ const kept = (page) => page.evaluate(async () => {
 test('after the first visit it works without a network, below any path',
   { base: '/a/b/', serviceWorkers: 'allow' }, async ({ open, app, page, context, expectProblem }) => {
     await open({ hash: '#/g/raft-split-vote' });
-    await kept(page);
+    await waitForCache(page);
     expectProblem(/ERR_INTERNET_DISCONNECTED|Failed to load resource/);
     await context.setOffline(true);
     const offline = await page.evaluate(() => fetch('index.html?gone', { cache: 'no-store' }).catch(() => 'offline'));
@@ -170,7 +170,7 @@ test('after the first visit it works without a network, below any path',
     }
   });
 
-test('a new build replaces the old one as a whole, and the oldest files go', { serviceWorkers: 'allow' },
+test('a new build replaces the cached one, and the oldest cache is deleted', { serviceWorkers: 'allow' },
   async ({ page, context, expectProblem }) => {
     const directory = copyOfPage();
     const server = await serve({ directory });
@@ -179,7 +179,7 @@ test('a new build replaces the old one as a whole, and the oldest files go', { s
       const ready = () => page.waitForSelector('html[data-boot="ready"]', { state: 'attached' });
       await page.goto(`${server.root}?autoplay=0#/`);
       await ready();
-      await kept(page);
+      await waitForCache(page);
       const [first] = await page.evaluate(() => caches.keys());
       let program;
       // The files of three earlier builds stay, for open tabs.
@@ -191,7 +191,7 @@ test('a new build replaces the old one as a whole, and the oldest files go', { s
           const is = (keys) => keys.length === wanted && keys.at(-1).includes(name);
           while (!is(await caches.keys())) await new Promise((done) => setTimeout(done, 20));
         }, [count, program]);
-        await kept(page);
+        await waitForCache(page);
       }
       assert.ok(!(await page.evaluate(() => caches.keys())).includes(first));
       expectProblem(/ERR_INTERNET_DISCONNECTED|Failed to load resource|ERR_FAILED/);
@@ -210,7 +210,7 @@ for (const [name, options] of Object.entries({
   'in a sandboxed frame': { sandbox: 'allow-scripts' },
   'in any frame': { sandbox: 'allow-scripts allow-same-origin' },
 })) {
-  test(`${name} nothing is kept`, { serviceWorkers: 'allow', ...options }, async ({ open, server }) => {
+  test(`${name} no service worker is registered`, { serviceWorkers: 'allow', ...options }, async ({ open, server }) => {
     const frame = await open({ query: 'embed=1' });
     await frame.evaluate(() => boot.keep().catch(() => {}));
     const workers = await frame.evaluate(async () => {

@@ -5,7 +5,7 @@ import { waitForFrames } from './clock.mjs';
 import { assert, eventually, test } from './support.mjs';
 
 /** A leader in the minority, a partition, and messages that it lost. */
-const RIFT = '#/g/raft-minority-leader&t=830ms';
+const PARTITIONED = '#/g/raft-minority-leader&t=830ms';
 const WCAG = {
   runOnly: {
     type: 'tag',
@@ -28,7 +28,7 @@ const drawn = (app) => app().locator('.spacetime canvas').evaluate((canvas) => {
   return painted;
 });
 
-async function opened({ open, app, page }, hash = RIFT) {
+async function openDiagram({ open, app, page }, hash = PARTITIONED) {
   await open({ hash });
   await page.keyboard.press('g');
   await lanes(app).waitFor();
@@ -60,7 +60,7 @@ async function pick(fixture, lane, from = 0.86, options = undefined) {
 
 test('it opens under the stage, which keeps a third of the window', async (fixture) => {
   const { app, page } = fixture;
-  await opened(fixture);
+  await openDiagram(fixture);
   assert.ok((await drawn(app)) > 2_000);
   const stage = await app().locator('#stage').boundingBox();
   assert.ok(stage.height >= page.viewportSize().height / 3, `${stage.height}`);
@@ -72,10 +72,10 @@ test('it opens under the stage, which keeps a third of the window', async (fixtu
   await lanes(app).waitFor();
 });
 
-test('an event that is pressed is gone to, and its past is lit there and on the stage',
+test('a click seeks an event and highlights its causal past, also on the stage',
   async (fixture) => {
     const { app, page } = fixture;
-    await opened(fixture);
+    await openDiagram(fixture);
     const before = await step(app);
     await pick(fixture, 2, 0.7);
     const there = await step(app);
@@ -96,7 +96,7 @@ test('an event that is pressed is gone to, and its past is lit there and on the 
 
 test('keys lead along lanes and messages, and two events are compared', async (fixture) => {
   const { app, page } = fixture;
-  await opened(fixture);
+  await openDiagram(fixture);
   await lanes(app).focus();
   await page.keyboard.press('ArrowLeft');
   const first = await focus(app);
@@ -136,7 +136,7 @@ test('keys lead along lanes and messages, and two events are compared', async (f
 
 test('a second event is chosen with Shift', async (fixture) => {
   const { app, page } = fixture;
-  await opened(fixture);
+  await openDiagram(fixture);
   await pick(fixture, 0);
   const lit = await focus(app);
   const { width } = await app().locator('.spacetime canvas').boundingBox();
@@ -149,9 +149,9 @@ test('a second event is chosen with Shift', async (fixture) => {
   assert.equal(await focus(app), lit);
 });
 
-test('it is moved and looked at from nearer without a change of the run', async (fixture) => {
+test('panning and zooming do not change the run', async (fixture) => {
   const { app, page } = fixture;
-  await opened(fixture);
+  await openDiagram(fixture);
   const before = await step(app);
   const picture = () =>
     app().locator('.spacetime canvas').evaluate((canvas) => canvas.toDataURL());
@@ -184,11 +184,11 @@ test('it is moved and looked at from nearer without a change of the run', async 
   assert.equal(await step(app), before);
 });
 
-test('a finger moves it, and a tap goes to an event',
+test('a tap selects an event on a phone',
   { viewport: { width: 375, height: 760 }, hasTouch: true, isMobile: true },
   async (fixture) => {
     const { app, page } = fixture;
-    await fixture.open({ hash: RIFT });
+    await fixture.open({ hash: PARTITIONED });
     await app().locator('#timeline').tap();
     await app().locator('.opens-diagram').tap();
     const canvas = app().locator('.spacetime canvas');
@@ -204,9 +204,9 @@ test('a finger moves it, and a tap goes to an event',
     assert.ok(wide <= 375, `${wide}`);
   });
 
-test('it reads as text', async (fixture) => {
+test('the diagram has a text alternative', async (fixture) => {
   const { app } = fixture;
-  await opened(fixture);
+  await openDiagram(fixture);
   await button(app, 'As text').click();
   const rows = app().locator('.spacetime .twin tbody tr');
   assert.ok((await rows.count()) > 40);
@@ -216,9 +216,9 @@ test('it reads as text', async (fixture) => {
   for (const word of ['before', 'concurrent', 'selected', 'event ']) assert.ok(told.includes(word), word);
 });
 
-test('an event is found by its words', async (fixture) => {
+test('the search finds an event by its description', async (fixture) => {
   const { app, page } = fixture;
-  await opened(fixture, '#/g/raft-minority-leader&t=2s');
+  await openDiagram(fixture, '#/g/raft-minority-leader&t=2s');
   await page.keyboard.press('Home');
   await page.waitForFunction(() => document.querySelector('#app').dataset.step === '0');
   await app().getByRole('searchbox', { name: 'Find an event' }).fill('requestvote');
@@ -228,9 +228,9 @@ test('an event is found by its words', async (fixture) => {
 });
 
 test('the address opens it in a frame', async ({ open, app }) => {
-  await open({ query: 'embed=1&panels=timeline,diagram', hash: RIFT });
+  await open({ query: 'embed=1&panels=timeline,diagram', hash: PARTITIONED });
   await lanes(app).waitFor();
-  await open({ query: 'embed=1', hash: RIFT });
+  await open({ query: 'embed=1', hash: PARTITIONED });
   assert.equal(await app().locator('.spacetime, .opens-diagram').count(), 0);
 });
 
@@ -244,7 +244,7 @@ const MODES = {
 for (const [mode, options] of Object.entries(MODES)) {
   test(`axe finds nothing in the diagram: ${mode}`, options, async (fixture) => {
     const { app, axe, page } = fixture;
-    await opened(fixture);
+    await openDiagram(fixture);
     assert.deepEqual(await axe(WCAG), [], 'open');
     await lanes(app).focus();
     await page.keyboard.press('ArrowLeft');

@@ -23,7 +23,7 @@ async function ask({ page, post }, message) {
   return found.jsonValue();
 }
 
-const told = async ({ page }, type, test_ = '() => true') => {
+const waitForMessage = async ({ page }, type, test_ = '() => true') => {
   const found = await page.waitForFunction(
     ([wanted, source]) => globalThis.received.findLast((message) =>
       message.type === wanted && (0, eval)(source)(message)), [type, test_]);
@@ -32,10 +32,10 @@ const told = async ({ page }, type, test_ = '() => true') => {
 
 const FRAMES = { opaque: 'allow-scripts', 'of the same origin': 'allow-scripts allow-same-origin' };
 for (const [kind, sandbox] of Object.entries(FRAMES)) {
-  test(`a frame that is ${kind} is commanded and tells`, { sandbox }, async (fixture) => {
+  test(`a frame that is ${kind} accepts commands and reports its state`, { sandbox }, async (fixture) => {
     const { open, app, page, received } = fixture;
     await open({ query: 'embed=1&api=1', hash: START });
-    await told(fixture, 'ready');
+    await waitForMessage(fixture, 'ready');
     const [ready, ...rest] = await received();
     assert.deepEqual(rest, [], 'nothing but `ready` before anybody asked');
     assert.deepEqual([ready.ns, ready.v, ready.type, ready.api, ready.id],
@@ -47,7 +47,7 @@ for (const [kind, sandbox] of Object.entries(FRAMES)) {
     assert.equal((await ask(fixture, { type: 'step', n: 12 })).type, 'ack');
     assert.equal((await state(app)).step, '12');
     assert.equal((await ask(fixture, { type: 'step', n: -2 })).type, 'ack');
-    assert.equal((await told(fixture, 'state', '(s) => s.step === 10')).status, 'paused');
+    assert.equal((await waitForMessage(fixture, 'state', '(s) => s.step === 10')).status, 'paused');
     assert.equal((await ask(fixture, { type: 'seek', step: 30 })).type, 'ack');
     const { value } = await ask(fixture, { type: 'get', what: 'state' });
     assert.deepEqual([value.status, value.step, value.steps, value.speed], ['paused', 30, 30, 0.1]);
@@ -67,19 +67,19 @@ for (const [kind, sandbox] of Object.entries(FRAMES)) {
     assert.equal(await app().locator('html').getAttribute('lang'), 'en-GB');
     await ask(fixture, { type: 'subscribe', events: ['state', 'event'] });
     await ask(fixture, { type: 'play' });
-    assert.ok((await told(fixture, 'state', '(s) => s.status === "playing"')).speed === 1);
-    const event = await told(fixture, 'event');
+    assert.ok((await waitForMessage(fixture, 'state', '(s) => s.status === "playing"')).speed === 1);
+    const event = await waitForMessage(fixture, 'event');
     assert.match(event.text, /\w/);
     assert.ok(event.step > 30 && event.simTimeUs > 0 && /^n\d$/.test(event.node));
     await ask(fixture, { type: 'pause' });
-    await told(fixture, 'state', '(s) => s.status === "paused"');
+    await waitForMessage(fixture, 'state', '(s) => s.status === "paused"');
     const steps = (await received()).filter(({ type }) => type === 'event').map(({ step }) => step);
     assert.deepEqual(steps, steps.map((_, at) => steps[0] + at), 'no event twice, none left out');
     assert.equal(await page.evaluate(() => document.activeElement.tagName), focused);
   });
 }
 
-test('what makes no sense is refused, and nothing breaks', { sandbox: 'allow-scripts' },
+test('invalid messages are rejected and change nothing', { sandbox: 'allow-scripts' },
   async (fixture) => {
     const { open, app, page, post, received } = fixture;
     await open({ query: 'embed=1&api=1', hash: START });
@@ -144,7 +144,7 @@ test('what makes no sense is refused, and nothing breaks', { sandbox: 'allow-scr
     assert.ok((await received()).every(({ ns, v }) => ns === 'interleave' && v === 1));
   });
 
-test('who is not the embedding page is not heard', { sandbox: 'allow-scripts' }, async (fixture) => {
+test('messages from other windows than the parent are ignored', { sandbox: 'allow-scripts' }, async (fixture) => {
   const { open, page, received } = fixture;
   const frame = await open({ query: 'embed=1&api=1', hash: START });
   // Messages from the page itself and from another frame.
@@ -159,7 +159,7 @@ test('who is not the embedding page is not heard', { sandbox: 'allow-scripts' },
   assert.ok(!(await received()).some(({ id }) => id === 'self' || id === 'other'));
 });
 
-test('without api=1 it is only asked who it is', { sandbox: 'allow-scripts' }, async (fixture) => {
+test('without api=1, the frame answers only `hello`', { sandbox: 'allow-scripts' }, async (fixture) => {
   const { open, app, received } = fixture;
   await open({ query: 'embed=1', hash: START });
   assert.deepEqual(await received(), []);
@@ -169,19 +169,19 @@ test('without api=1 it is only asked who it is', { sandbox: 'allow-scripts' }, a
   assert.equal((await state(app)).step, '0');
 });
 
-test('a property that breaks is told', { sandbox: 'allow-scripts' }, async (fixture) => {
+test('the frame reports a violated property', { sandbox: 'allow-scripts' }, async (fixture) => {
   const { open } = fixture;
   await open({ query: 'embed=1&api=1', hash: '#/g/raft-flaw-vote-not-persisted&t=0s' });
   await ask(fixture, { type: 'subscribe', events: ['check'] });
   await ask(fixture, { type: 'seek', step: 5_000 });
-  const check = await told(fixture, 'check');
+  const check = await waitForMessage(fixture, 'check');
   assert.match(check.name, /^[a-z_]+$/);
   assert.equal(check.ok, false);
   await ask(fixture, { type: 'seek', step: 0 });
-  assert.equal((await told(fixture, 'check', '(c) => c.ok')).name, check.name);
+  assert.equal((await waitForMessage(fixture, 'check', '(c) => c.ok')).name, check.name);
 });
 
-test('slides start it only where the address says so, and stop it', { sandbox: 'allow-scripts' },
+test('a slide starts playback only with autoplay=1, and stops it', { sandbox: 'allow-scripts' },
   async ({ open, app, post }) => {
     await open({ query: 'embed=1', hash: START });
     await post('slide:start');
@@ -196,12 +196,12 @@ test('slides start it only where the address says so, and stop it', { sandbox: '
     await app().locator('#app[data-status=playing]').waitFor();
   });
 
-test('it says how high it would like to be, and does not chase its own height',
+test('the frame reports its preferred height without a resize loop',
   { sandbox: 'allow-scripts', viewport: { width: 900, height: 500 } }, async (fixture) => {
     const { open, page, received } = fixture;
     await open({ query: 'embed=1&autosize=1&api=1', hash: START });
     await ask(fixture, { type: 'hello' });
-    const { height } = await told(fixture, 'resize');
+    const { height } = await waitForMessage(fixture, 'resize');
     assert.ok(Number.isInteger(height) && height > 300 && height < 1_000, String(height));
     await page.evaluate((px) => { document.querySelector('iframe').style.height = `${px}px`; }, height);
     for (let step = 0; step < 20; step += 1) await ask(fixture, { type: 'step' });
@@ -209,10 +209,10 @@ test('it says how high it would like to be, and does not chase its own height',
     assert.ok(all.length <= 3, `${all}`);
     assert.ok(all.every((other) => Math.abs(other - height) < 80), `${all}`);
     await page.setViewportSize({ width: 400, height: 500 });
-    assert.ok((await told(fixture, 'resize', `(m) => m.height < ${height}`)).height < height);
+    assert.ok((await waitForMessage(fixture, 'resize', `(m) => m.height < ${height}`)).height < height);
   });
 
-test('Tab leads out of the frame, Escape says so, PageDown is not taken', { sandbox: 'allow-scripts' },
+test('Tab leaves the frame, Escape is reported, and PageDown is not captured', { sandbox: 'allow-scripts' },
   async (fixture) => {
     const { open, app, page } = fixture;
     const frame = await open({ query: 'embed=1&api=1', hash: START });
@@ -237,7 +237,7 @@ test('Tab leads out of the frame, Escape says so, PageDown is not taken', { sand
     await app().locator('#focus-n1').click();
     await page.keyboard.press('Escape');
     await page.keyboard.press('Escape');
-    assert.equal((await told(fixture, 'leave', "(m) => m.key === 'Escape'")).dir, 'up');
+    assert.equal((await waitForMessage(fixture, 'leave', "(m) => m.key === 'Escape'")).dir, 'up');
     // The focus arrives late from another process, so the loop may press Tab once too often.
     await page.locator('#after').evaluate((after) => { after.onkeydown = () => false; });
     let presses = 0;
@@ -248,7 +248,7 @@ test('Tab leads out of the frame, Escape says so, PageDown is not taken', { sand
     await page.waitForFunction(() => document.activeElement.id === 'after');
   });
 
-test('out of sight it rests, and goes on after', { sandbox: 'allow-scripts' }, async (fixture) => {
+test('playback stops outside the viewport and resumes inside it', { sandbox: 'allow-scripts' }, async (fixture) => {
   const { open, app, page } = fixture;
   const frame = await open({ query: 'embed=1&api=1&speed=1', hash: START });
   await page.evaluate(() => document.body.insertAdjacentHTML('afterbegin', '<div style="height:3000px"></div>'));
@@ -292,7 +292,7 @@ test('each parameter does what it says', { clock: { frameMs: 16 } }, async ({ op
   await page.keyboard.press('ArrowRight');
 });
 
-test('with nothing to press, every key works', async ({ open, app, page }) => {
+test('keys work without visible controls', async ({ open, app, page }) => {
   await open({ query: 'embed=1&controls=none', hash: START });
   assert.equal(await app().locator('button:visible, a:visible').count(), 0);
   await page.keyboard.press('Tab');
@@ -307,7 +307,7 @@ test('with nothing to press, every key works', async ({ open, app, page }) => {
   await app().getByRole('dialog', { name: 'Help' }).waitFor();
 });
 
-test('an exam is watched, not changed', async ({ open, app, page }) => {
+test('with edit=0, a run can be watched but not changed', async ({ open, app, page }) => {
   await open({ query: 'edit=0', hash: '#/g/raft-first-election&t=0.5s' });
   assert.equal(await app().locator('.try').count(), 0);
   assert.deepEqual(await app().getByRole('tab').allInnerTexts(),
@@ -330,7 +330,7 @@ test('an exam is watched, not changed', async ({ open, app, page }) => {
   assert.notEqual((await state(app)).digest, digest, 'it can be stepped');
 });
 
-test('no way leads from a locked frame to a page that is not locked', { sandbox: 'allow-scripts' },
+test('a locked frame has no link to an unlocked page', { sandbox: 'allow-scripts' },
   async (fixture) => {
     const { open, app } = fixture;
     const full = () => app().getByRole('link', { name: 'Open in full' }).getAttribute('href');
@@ -345,7 +345,7 @@ test('no way leads from a locked frame to a page that is not locked', { sandbox:
     assert.equal(await app().getByRole('dialog').locator('textarea').count(), 0);
   });
 
-test('a button of the author does its action at the moment of the picture', async ({ open, app, page }) => {
+test('a custom button applies its action at the time of the poster', async ({ open, app, page }) => {
   const action = encodeURIComponent('Crash the leader: crash leader');
   await open({ query: `embed=1&poster=0.5s&try=${action}`, hash: '#/g/raft-first-election' });
   assert.equal((await state(app)).time, '500000');
@@ -358,7 +358,7 @@ test('a button of the author does its action at the moment of the picture', asyn
   assert.equal((await state(app)).status, 'paused');
 });
 
-test('a bad value is told and does nothing, a tracker is passed over', async ({ open, app, axe }) => {
+test('an invalid parameter is reported, and tracking parameters are ignored', async ({ open, app, axe }) => {
   await open({ query: 'theme=blue&speed=fast&utm_source=x&=&bare&%', hash: '#/g/ping-first' });
   const notice = app().locator('.notice');
   const text = await notice.innerText();
@@ -370,7 +370,7 @@ test('a bad value is told and does nothing, a tracker is passed over', async ({ 
   assert.equal(await notice.count(), 0);
 });
 
-test('a broken link in a frame takes nobody\'s focus', { sandbox: 'allow-scripts' },
+test('a broken link in a frame does not take the focus', { sandbox: 'allow-scripts' },
   async ({ open, app, page }) => {
     await open({ query: 'embed=1', hash: '#/s/1.AAAA' });
     await app().getByRole('dialog').waitFor();
@@ -379,7 +379,7 @@ test('a broken link in a frame takes nobody\'s focus', { sandbox: 'allow-scripts
     await app().getByRole('dialog').waitFor({ state: 'detached' });
   });
 
-test('opened in full, everything that was done is there', async ({ open, app, page, fresh }) => {
+test('the link to the full page keeps all interventions', async ({ open, app, page, fresh }) => {
   await open({ query: 'embed=1&edit=1', hash: '#/g/raft-first-election&t=0.5s' });
   await app().locator('#focus-n1').focus();
   await page.keyboard.press('c');
@@ -463,7 +463,7 @@ for (const colorScheme of ['light', 'dark']) {
     });
 }
 
-test('a lesson in a frame tells how its tasks went', { sandbox: FRAMES.opaque, clock: { frameMs: 0 } }, async (fixture) => {
+test('a lesson in a frame reports the outcome of its tasks', { sandbox: FRAMES.opaque, clock: { frameMs: 0 } }, async (fixture) => {
   const { open, app } = fixture;
   await open({ path: 'lessons/who-is-in-charge/', query: 'api=1', hash: '' });
   assert.equal((await ask(fixture, { type: 'hello' })).type, 'ready');
@@ -471,7 +471,7 @@ test('a lesson in a frame tells how its tasks went', { sandbox: FRAMES.opaque, c
   await app().locator('#lesson-next').click();
   await choices.first().click();
   await button(app, 'Show the result now').click();
-  const outcome = await told(fixture, 'outcome');
+  const outcome = await waitForMessage(fixture, 'outcome');
   assert.deepEqual([outcome.lesson, outcome.task], ['who-is-in-charge', 'prediction']);
   const current = await app().locator('.lesson-steps [aria-current=step]').getAttribute('aria-label');
   assert.ok(current.startsWith(`Step ${outcome.step} of `), current);

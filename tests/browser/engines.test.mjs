@@ -66,12 +66,12 @@ test('an engine that cannot be loaded can be tried again', async (fixture) => {
   const { open, page } = fixture;
   await open({ query: 'autoplay=0' });
   const before = await page.getByRole('heading', { level: 1 }).textContent();
-  const mend = await breakPing(fixture);
+  const restore = await breakPing(fixture);
   await page.evaluate((text) => globalThis.interleave.open(text), PING);
   const notice = page.getByRole('region', { name: 'Notice' });
   await notice.getByText('Could not load the engine of Ping.').waitFor();
   assert.equal(await page.getByRole('heading', { level: 1 }).textContent(), before);
-  await mend();
+  await restore();
   await notice.getByRole('button', { name: 'Try again' }).click();
   await page.getByRole('heading', { level: 1, name: 'Ping' }).waitFor();
   assert.equal(await notice.count(), 0);
@@ -79,10 +79,10 @@ test('an engine that cannot be loaded can be tried again', async (fixture) => {
 
 test('a link opens the page even if its engine cannot be loaded', async (fixture) => {
   const { open, page } = fixture;
-  const mend = await breakPing(fixture);
+  const restore = await breakPing(fixture);
   await open({ hash: '#/g/ping-first' });
   await page.locator('.stage .node').first().waitFor();
-  await mend();
+  await restore();
   await page.getByRole('button', { name: 'Try again' }).click();
   await page.getByRole('heading', { level: 1, name: 'Which servers are running?' }).waitFor();
 });

@@ -57,7 +57,7 @@ test('an intervention shows at once which expectations fail, and why', async (fi
   assert.equal(await listed(app, 'pending').count(), 2);
 });
 
-test('of two runs each has its own state', async ({ open, app }) => {
+test('each of two runs has its own expectations', async ({ open, app }) => {
   await open({ hash: '#/g/raft-two-timeouts&t=2s' });
   await tab(app, 'Properties');
   await listed(app, 'met').first().waitFor();

@@ -37,7 +37,7 @@ test('ten thousand keys on 64 servers are drawn by owner', async ({ open, app })
   assert.equal(await ring(app).locator('li').count(), 64);
 });
 
-test('two rivals stand side by side, each with its panels', async ({ open, app }) => {
+test('two placement methods run side by side, each with its panels', async ({ open, app }) => {
   await open({ hash: '#/g/consistent-hashing-mod-n&t=3s' });
   const [modulo, ring] = ['keys by hash mod n', 'ring'].map((title) =>
     app().locator(`.twins [data-panel="${title}"]`));
@@ -48,7 +48,7 @@ test('two rivals stand side by side, each with its panels', async ({ open, app }
   assert.equal(await modulo.locator('.glide').count(), 400);
 });
 
-test('it fits a telephone', { viewport: { width: 375, height: 720 }, hasTouch: true },
+test('the ring fits a phone', { viewport: { width: 375, height: 720 }, hasTouch: true },
   async ({ open, page }) => {
     await open({ hash: `${JOIN}&t=1.05s` });
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);

@@ -20,7 +20,7 @@ const SEARCHES = [
   ['sharding', 'A store gets one more server. Which keys have to move?'],
 ];
 
-test('home says what this is, has a live cluster, and finds what people type', async ({ page, server }) => {
+test('the home page has a heading, a live cluster and a working search', async ({ page, server }) => {
   await page.goto(server.root);
   await ready(page);
   assert.match(await page.title(), /^Interleave/);
@@ -78,7 +78,7 @@ for (const [name, options] of [
   });
 }
 
-test('home gives way to the laboratory when the address names a run', async ({ page, server }) => {
+test('the home page links to the laboratory', async ({ page, server }) => {
   await page.goto(server.root);
   await ready(page);
   await page.getByRole('link', { name: 'Laboratory' }).click();

@@ -12,11 +12,11 @@ const state = (app) => app().locator('#app').evaluate(({ dataset }) => ({
   step: Number(dataset.step), time: Number(dataset.time), digest: dataset.digest,
 }));
 const text = (page) => page.evaluate(() => globalThis.interleave.text());
-const gone = (app) => app().getByRole('dialog').waitFor({ state: 'detached' });
+const dialogClosed = (app) => app().getByRole('dialog').waitFor({ state: 'detached' });
 const select = (app, name) => app().locator(`#focus-${name}`).click({ force: true });
 const doIt = async (app) => {
   await button(app, 'Do it').click();
-  await gone(app);
+  await dialogClosed(app);
 };
 
 /** The action lines that an intervention has added to the text. */
@@ -38,7 +38,7 @@ async function sharesExactly({ app, fresh }) {
   assert.deepEqual(await state(friend.app), seen);
 }
 
-test('one of each kind, done by button, replays to the same run', async (fixture) => {
+test('every kind of intervention works by button and replays from a link', async (fixture) => {
   const { open, app, page } = fixture;
   await open({ hash: WRITING });
   const lines = await added(page, async () => {
@@ -115,19 +115,19 @@ test('every key of a node, a link and a message does what the table says', async
     await page.keyboard.press('e');
     await field(app, 'drift').fill('-100ppm');
     await page.keyboard.press('Enter');
-    await gone(app);
+    await dialogClosed(app);
     await select(app, 'c1');
     await page.keyboard.press('o');
     await field(app, 'value').fill('7');
     await page.keyboard.press('Enter');
-    await gone(app);
+    await dialogClosed(app);
     await page.keyboard.press('Shift+I');
     await app().getByRole('dialog', { name: 'Partition' }).waitFor();
     await button(app, 'Partition').click();
-    await gone(app);
+    await dialogClosed(app);
     await page.keyboard.press('Shift+I');
     await button(app, 'Hold between the sides').click();
-    await gone(app);
+    await dialogClosed(app);
   });
   assert.deepEqual(lines.map((line) => line.split(' ')[0]).filter((verb) => verb !== 'release'), [
     'duplicate', 'delay', 'deliver', 'drop', 'hold', 'cut', 'fire', 'isolate', 'pause', 'resume',
@@ -135,7 +135,7 @@ test('every key of a node, a link and a message does what the table says', async
   await sharesExactly(fixture);
 });
 
-test('a menu has all of it too', async ({ open, app, page }) => {
+test('interventions work from the context menu', async ({ open, app, page }) => {
   await open({ hash: WRITING });
   const lines = await added(page, async () => {
     await app().locator('#focus-n5').click({ button: 'right', force: true });
@@ -156,7 +156,7 @@ test('a menu has all of it too', async ({ open, app, page }) => {
   assert.match(lines.join('\n'), /clock n5 offset=\+1s\nfire n5 election\nc1 get x\ndelay \S+ 1s/);
 });
 
-test('a finger does it', { viewport: { width: 375, height: 740 }, hasTouch: true },
+test('interventions work by touch', { viewport: { width: 375, height: 740 }, hasTouch: true },
   async ({ open, app, page }) => {
     await open({ hash: WRITING });
     const lines = await added(page, async () => {
@@ -164,19 +164,19 @@ test('a finger does it', { viewport: { width: 375, height: 740 }, hasTouch: true
       await button(app, 'Pause for…').tap();
       await button(app, 'for: 200ms').tap();
       await button(app, 'Do it').tap();
-      await gone(app);
+      await dialogClosed(app);
       await app().locator('#focus-n2').tap({ force: true });
       await button(app, 'Clock…').tap();
       await button(app, 'drift: +10%').tap();
       await button(app, 'Do it').tap();
-      await gone(app);
+      await dialogClosed(app);
     });
     assert.match(lines.join('\n'), /^pause n2 for 200ms\nclock n2 drift=\S+$/);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
     assert.ok(wide <= 375);
   });
 
-test('what is out of bounds is said at the field, and nothing happens', async ({ open, app, page }) => {
+test('an invalid value shows an error at its field and changes nothing', async ({ open, app, page }) => {
   await open({ hash: WRITING });
   await select(app, 'n2');
   const lines = await added(page, async () => {
@@ -193,7 +193,7 @@ test('what is out of bounds is said at the field, and nothing happens', async ({
     await button(app, 'Do it').click();
     await app().getByRole('dialog').getByText('Nothing is changed yet.').waitFor();
     await button(app, 'Cancel').click();
-    await gone(app);
+    await dialogClosed(app);
     await page.keyboard.press('l');
     await page.keyboard.press('e');
     await field(app, 'loss').fill('150%');
@@ -202,7 +202,7 @@ test('what is out of bounds is said at the field, and nothing happens', async ({
     await field(app, 'delay').fill('5ms');
     await app().getByText(/no share is more than 100%|150%/).waitFor();
     await page.keyboard.press('Escape');
-    await gone(app);
+    await dialogClosed(app);
     await button(app, 'More actions…').click();
     await button(app, 'Type the sides of a partition…').click();
     await field(app, 'sides').fill('n1 n2 | n9');
@@ -211,7 +211,7 @@ test('what is out of bounds is said at the field, and nothing happens', async ({
   assert.deepEqual(lines, []);
 });
 
-test('the run changes and keeps its actions, its comments and its moment', async (fixture) => {
+test('new settings keep the actions, comments and position of the run', async (fixture) => {
   const { open, app, page } = fixture;
   await open({ hash: QUIET });
   await page.evaluate(() => globalThis.interleave.open([
@@ -229,7 +229,7 @@ test('the run changes and keeps its actions, its comments and its moment', async
   await field(app, 'loss').fill('1%');
   await app().getByRole('checkbox', { name: 'quorum_too_small' }).check();
   await button(app, 'Run with these').click();
-  await gone(app);
+  await dialogClosed(app);
   const after = await text(page);
   assert.match(after, /^interleave 1\n# mine\nraft nodes=5 {2}clients=1 election=100ms..500ms {3}# five\nseed 12\nnetwork loss=1%\nflaw quorum_too_small\nat 0.2s crash n2 {2}# early\nat \S+ clock n1 offset=\+7ms\nuntil 3s\n$/);
   assert.equal((await state(app)).time, before.time);
@@ -241,12 +241,12 @@ test('the run changes and keeps its actions, its comments and its moment', async
   assert.notEqual(await field(app, 'seed').inputValue(), '12');
   await app().getByRole('checkbox', { name: 'quorum_too_small' }).uncheck();
   await button(app, 'Run with these').click();
-  await gone(app);
+  await dialogClosed(app);
   assert.doesNotMatch(await text(page), /flaw|seed 12\n/);
   await sharesExactly(fixture);
 });
 
-test('a run that cannot be is refused where it is wrong', async ({ open, app, page, axe }) => {
+test('invalid settings are rejected with an error at their field', async ({ open, app, page, axe }) => {
   await open({ hash: QUIET });
   await select(app, 'n5');
   await page.keyboard.press('c');
@@ -265,11 +265,11 @@ test('a run that cannot be is refused where it is wrong', async ({ open, app, pa
   await field(app, 'heartbeat').fill('');
   await field(app, 'nodes').fill('7');
   await button(app, 'Run with these').click();
-  await gone(app);
+  await dialogClosed(app);
   assert.equal(await app().locator('.stage .node:not(.client)').count(), 7);
 });
 
-test('no key of the table stands for two things', async ({ open, app, page }) => {
+test('the table of keys has no duplicates', async ({ open, app, page }) => {
   await open({ hash: QUIET });
   await page.keyboard.press('?');
   await app().locator('table.keys tr').first().waitFor();
@@ -285,14 +285,14 @@ test('a dialog that closes gives the focus back to the node that had it', async 
     await app().locator('#focus-n3').focus();
     await page.keyboard.press('e');
     await button(app, close).click();
-    await gone(app);
+    await dialogClosed(app);
     assert.equal(await page.evaluate(() => document.activeElement.id), 'focus-n3', close);
   }
   await app().locator('#focus-n2').focus();
   await page.keyboard.press('s');
   await field(app, 'seed').fill('77');
   await page.keyboard.press('Enter');
-  await gone(app);
+  await dialogClosed(app);
   assert.match(await text(page), /seed 77/);
   await page.keyboard.press('Control+z');
   assert.doesNotMatch(await text(page), /seed 77/);

@@ -50,7 +50,7 @@ test('it opens with a cluster that runs, and elects a leader', { clock: { holdCa
   await button(app, 'Crash the leader').waitFor();
 });
 
-test('an address that names nothing opens what no address opens', async ({ open, app, page }) => {
+test('an empty fragment opens the default scenario', async ({ open, app, page }) => {
   await open({ hash: '#/' });
   assert.equal(await page.title(), 'Electing the first leader · Interleave');
   await pause(app);
@@ -89,7 +89,7 @@ test('a leader crashes by click, restarts by key, pauses by menu', async ({ open
   assert.match(text, new RegExp(`crash leader[\\s\\S]*restart ${name}[\\s\\S]*pause ${name}`));
 });
 
-test('another leader follows a crash, and everything stays true', async ({ open, app }) => {
+test('a new leader follows a crash, and all properties hold', async ({ open, app }) => {
   await open({ query: 'speed=1' });
   const first = await elected(app);
   await button(app, 'Crash the leader').click();
@@ -99,7 +99,7 @@ test('another leader follows a crash, and everything stays true', async ({ open,
   assert.equal(await app().locator('[data-state=broken]').count(), 0);
 });
 
-test('a partition shows as a rift and heals', async ({ open, app }) => {
+test('a partition is drawn until it heals', async ({ open, app }) => {
   await open(ELECTED);
   await button(app, 'More actions…').click();
   await button(app, 'Choose the sides of a partition…').click();
@@ -217,7 +217,7 @@ test('a link that is broken keeps its text', async ({ open, app, page }) => {
 });
 
 
-test('embedded, it is a title, a stage and a caption, at rest', async ({ open, app, page, fresh }) => {
+test('the embedded page is paused and shows a title, a stage and a caption', async ({ open, app, page, fresh }) => {
   await open({ query: 'embed=1&theme=dark&utm_source=x&=&bare' });
   assert.equal((await state(app)).status, 'paused');
   assert.equal(await app().locator('.side, .top, .transport').count(), 0);
@@ -304,7 +304,7 @@ for (const colorScheme of ['light', 'dark']) {
   });
 }
 
-test('keys do what they say, once, and nothing while somebody types', async ({ open, app, page }) => {
+test('shortcuts act once, and not while the user types', async ({ open, app, page }) => {
   await open(FAST);
   await elected(app);
   await page.keyboard.press(' ');
@@ -331,7 +331,7 @@ test('keys do what they say, once, and nothing while somebody types', async ({ o
   assert.equal(await page.evaluate(() => document.activeElement.id), focused);
 });
 
-test('at rest it draws nothing, and a person who wants no motion gets none',
+test('with reduced motion, the page starts paused and requests no frames',
   { reducedMotion: 'reduce' }, async ({ open, app, page }) => {
     await open(FAST);
     assert.equal((await state(app)).status, 'paused');
@@ -345,7 +345,7 @@ test('at rest it draws nothing, and a person who wants no motion gets none',
     for (let tries = 0; !(await rests()); tries += 1) assert.ok(tries < 20, 'it never rests');
   });
 
-test('the text twin says what the picture shows', async ({ open, app }) => {
+test('the text alternative matches the stage', async ({ open, app }) => {
   await open(FAST);
   await elected(app);
   await pause(app);

@@ -8,7 +8,7 @@ const words = (app, title) => panel(app, title).locator('li').allTextContents();
 const select = (app, name) => app().locator(`#focus-${name}`).click({ force: true });
 const clear = (app) => app().getByRole('button', { name: 'Clear selection' }).click();
 
-test('all logs stand aligned, with term, command, and how far they are committed',
+test('the logs are aligned and show terms, commands and the commit index',
   async ({ open, app }) => {
     await open({ hash: WRITING });
     const lines = await words(app, 'all logs');
@@ -20,7 +20,7 @@ test('all logs stand aligned, with term, command, and how far they are committed
     assert.equal(await drawing.locator('text', { hasText: 'x=old' }).count(), 1);
   });
 
-test('what is committed stays so when the only server that knows crashes', async ({ open, app }) => {
+test('an entry stays committed when the leader crashes', async ({ open, app }) => {
   await open({ hash: WRITING });
   await app().getByRole('button', { name: 'Crash the leader' }).click();
   const crashed = (await words(app, 'all logs'))[0];
@@ -29,7 +29,7 @@ test('what is committed stays so when the only server that knows crashes', async
   assert.match((await words(app, 'all logs'))[0], /^n1: 1 no-op/);
 });
 
-test('what stands for a node selects it, by click and by key', async ({ open, app, page }) => {
+test('the name of a node in a panel selects it, by click and by key', async ({ open, app, page }) => {
   await open({ hash: WRITING });
   const logs = panel(app, 'all logs');
   await logs.getByRole('button', { name: 'n3', exact: true }).click();

@@ -23,13 +23,13 @@ async function program() {
 }
 
 /** The result of the command line for a text, in the format of `window.interleave.digest`. */
-async function natively(interleave, text) {
+async function nativeDigest(interleave, text) {
   const { steps, time_us, digest } = JSON.parse(await output(interleave, ['run', '-', '--json'], text));
   return `${steps} ${time_us} ${digest}`;
 }
 
 /** A small random generator with a seed, so that the random texts are the same each time. */
-function chance(seed) {
+function seededRandom(seed) {
   let state = seed;
   return (bound) => {
     state = (state * 48_271) % 2_147_483_647;
@@ -38,8 +38,8 @@ function chance(seed) {
 }
 
 /** A random text with faults of every kind. Times increase, as the format requires. */
-function madeUp(number) {
-  const below = chance(1_000 + number);
+function randomScenario(number) {
+  const below = seededRandom(1_000 + number);
   const nodes = 3 + 2 * below(3);
   const node = () => `n${1 + below(nodes)}`;
   const other = (than) => {
@@ -79,11 +79,11 @@ test('the page and the command line agree on every run', { timeout: 600_000 }, a
   const texts = library();
   assert.ok(texts.length >= 12, `${texts.length} scenarios in the library`);
   for (let number = 0; number < 50; number += 1) {
-    texts.push([`made up ${number}`, madeUp(number)]);
+    texts.push([`made up ${number}`, randomScenario(number)]);
   }
   await open({ query: 'autoplay=0' });
   for (const [name, text] of texts) {
-    const here = await natively(interleave, text);
+    const here = await nativeDigest(interleave, text);
     assert.match(here, /^\d+ \d+ [0-9a-f]{16}$/, name);
     const there = await page.evaluate((given) => globalThis.interleave.digest(given), text);
     assert.equal(there, here, `${name}:\n${text}`);

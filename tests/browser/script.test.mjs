@@ -48,7 +48,7 @@ const caretBehind = (app, piece) =>
 const caret = (app) => text(app).evaluate(({ selectionStart, selectionEnd, value }) =>
   ({ before: value.slice(0, selectionStart).split('\n').at(-1), empty: selectionStart === selectionEnd }));
 
-test('what is written runs after a pause, at the same moment, and the caret stays',
+test('an edit runs after a pause and keeps the position and the caret',
   async ({ open, app, page }) => {
     await script({ open, app });
     const before = await state(app);
@@ -66,7 +66,7 @@ test('what is written runs after a pause, at the same moment, and the caret stay
     assert.doesNotMatch(await text(app).inputValue(), /heartbeat=40ms/, "the browser's own undo");
   });
 
-test('an edit behind the present moment changes what comes and not what was',
+test('an edit after the current time changes only the future',
   async ({ open, app, page }) => {
     await script({ open, app });
     const before = await state(app);
@@ -78,7 +78,7 @@ test('an edit behind the present moment changes what comes and not what was',
     await app().locator('#node-n4[data-up=false]').waitFor();
   });
 
-test('what is wrong is marked where it is, said, and leads there', async ({ open, app, page, axe }) => {
+test('an error is marked and announced, and its button selects the wrong word', async ({ open, app, page, axe }) => {
   await script({ open, app });
   const before = await state(app);
   await caretBehind(app, 'at 520ms ');
@@ -159,7 +159,7 @@ test('an action becomes a line, in sight and marked', async ({ open, app, page }
   assert.match(await text(app).inputValue(), /^at 560ms pause n2$/m);
 });
 
-test('an action while the text does not read is not lost', async ({ open, app, page }) => {
+test('an action is kept while the text has an error', async ({ open, app, page }) => {
   await script({ open, app });
   await caretBehind(app, 'seed 32');
   await page.keyboard.type('x');
@@ -175,7 +175,7 @@ test('an action while the text does not read is not lost', async ({ open, app, p
   assert.equal((await state(app)).digest, digest, 'mended, it says what was done');
 });
 
-test('the line of the moment follows the run, and its time leads there', async ({ open, app, page }) => {
+test('the current line follows the run, and the time of a line seeks it', async ({ open, app, page }) => {
   await script({ open, app });
   const present = app().locator('.sheet .text-line.t-present');
   const next = app().locator('.sheet .text-line.t-next');
@@ -236,7 +236,7 @@ test('undo and redo by key and by button bring back the very same run', async ({
   assert.equal(await button(app, 'Redo').getAttribute('aria-disabled'), 'true');
 });
 
-test('an edit is one thing to undo, and so is another scenario', async ({ open, app, page }) => {
+test('an edit is one undo step, and so is opening another scenario', async ({ open, app, page }) => {
   await script({ open, app });
   const before = await state(app);
   const was = await text(app).inputValue();
@@ -263,7 +263,7 @@ test('an edit is one thing to undo, and so is another scenario', async ({ open, 
   assert.equal((await state(app)).digest, edited.digest);
 });
 
-test('undo leads back from a text that does not read, and redo to it', async ({ open, app, page }) => {
+test('undo and redo work on a text with an error', async ({ open, app, page }) => {
   await script({ open, app });
   const was = await text(app).inputValue();
   await caretBehind(app, 'interleave 1');
@@ -275,7 +275,7 @@ test('undo leads back from a text that does not read, and redo to it', async ({ 
   assert.match(await text(app).inputValue(), /^interleave 1 2\n/);
 });
 
-test('a telephone: words by touch, errors, undo',
+test('completion and undo work on a phone',
   { viewport: { width: 375, height: 760 }, hasTouch: true, isMobile: true },
   async ({ open, app, page, axe }) => {
     await script({ open, app });
@@ -304,7 +304,7 @@ test('a telephone: words by touch, errors, undo',
     assert.deepEqual(await axe({ rules }), []);
   });
 
-test('where nothing happens by itself, lines without a time have one all the same',
+test('in a manual run, lines without a time show when they ran',
   async ({ open, app }) => {
     await script({ open, app }, '#/g/raft-by-hand&t=100ms');
     const times = app().getByRole('button', { name: /^Line \d+: go to/ });
@@ -313,7 +313,7 @@ test('where nothing happens by itself, lines without a time have one all the sam
     assert.ok(await app().locator('.sheet .text-line.t-present').count() === 1);
   });
 
-test('a link that does not open gives way to what runs', async ({ open, app, page }) => {
+test('dismissing a broken link restores the address of the current run', async ({ open, app, page }) => {
   await open({ hash: '#/g/no-such-scenario' });
   await app().getByRole('dialog').waitFor();
   await page.keyboard.press('Escape');

@@ -8,7 +8,7 @@ const button = (app, name) => app().getByRole('button', { name, exact: true });
 const state = (app) => app().locator('#app').evaluate(({ dataset }) => ({ ...dataset }));
 
 /** A paused run with an action of the user. */
-async function acted({ open, app, page }) {
+async function openWithCrash({ open, app, page }) {
   await open({ hash: '#/g/raft-first-election&t=0.21s' });
   await button(app, 'Crash the leader').click();
   await app().locator('#app[data-status=paused]').waitFor();
@@ -20,10 +20,10 @@ async function acted({ open, app, page }) {
 
 const shared = (app) => app().locator('#share-link').inputValue();
 
-test('a copied link shows somebody else the same moment',
+test('a copied link shows another user the same moment',
   { permissions: ['clipboard-read', 'clipboard-write'] }, async (fixture) => {
     const { app, page, fresh } = fixture;
-    const seen = await acted(fixture);
+    const seen = await openWithCrash(fixture);
     await button(app, 'Share').click();
     assert.match(await app().locator('#share-said').innerText(), /^The link has \d+ characters: it fits/);
     await button(app, 'Copy').click();
@@ -47,7 +47,7 @@ test('a copied link shows somebody else the same moment',
     assert.equal((await state(friend.app)).digest, seen.digest);
   });
 
-test('where copying is forbidden, the text is selected and the person told',
+test('without clipboard access, the text is selected and a hint appears',
   async ({ open, app, page }) => {
     await page.addInitScript(() => {
       navigator.clipboard.writeText = () => Promise.reject(new Error('forbidden'));
@@ -65,7 +65,7 @@ test('where copying is forbidden, the text is selected and the person told',
 
 test('every snippet opens, in the frame that it describes', async (fixture) => {
   const { app, page, fresh, server } = fixture;
-  const seen = await acted(fixture);
+  const seen = await openWithCrash(fixture);
   await button(app, 'Share').click();
   const other = await fresh();
   const what = app().getByLabel('What to copy');
@@ -114,7 +114,7 @@ test('every snippet opens, in the frame that it describes', async (fixture) => {
 
 test('a picture is saved, and leads back to its run', async (fixture) => {
   const { app, page, fresh } = fixture;
-  const seen = await acted(fixture);
+  const seen = await openWithCrash(fixture);
   await button(app, 'Share').click();
   const friend = await fresh();
   for (const [name, type] of [['Save as SVG', 'image/svg+xml'], ['Save as PNG', 'image/png']]) {
@@ -141,7 +141,7 @@ test('a picture is saved, and leads back to its run', async (fixture) => {
 
 test('a file holds the run, and is opened by choosing and by dropping it', async (fixture) => {
   const { app, page, fresh } = fixture;
-  const seen = await acted(fixture);
+  const seen = await openWithCrash(fixture);
   await button(app, 'Share').click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
@@ -221,7 +221,7 @@ test('the library is searched, filtered and walked by keyboard', async ({ open, 
   assert.ok(last.startsWith((await page.title()).split(' · ')[0]), last);
 });
 
-test('every protocol starts from nothing, each time with another seed', async ({ open, app, page }) => {
+test('every protocol has an empty scenario with a random seed', async ({ open, app, page }) => {
   await open({ query: 'motion=reduce' });
   const seeds = new Set();
   await button(app, 'Scenarios').click();

@@ -12,7 +12,7 @@ const state = (app) => app().locator('#app').evaluate(({ dataset }) => ({
   step: Number(dataset.step), time: Number(dataset.time), digest: dataset.digest,
 }));
 const text = (page) => page.evaluate(() => globalThis.interleave.text());
-const faced = (app) => app().locator('.lane').evaluateAll((lanes) =>
+const selectedLanes = (app) => app().locator('.lane').evaluateAll((lanes) =>
   lanes.map(({ dataset }) => dataset.faced));
 const figures = (app, name) => app().locator(`.figures [data-figure="${name}"]`).allInnerTexts();
 const tab = (app, name) => app().getByRole('tab', { name }).click();
@@ -20,10 +20,10 @@ const tab = (app, name) => app().getByRole('tab', { name }).click();
 const roles = (app) => app().locator('.lane').evaluateAll((lanes) => lanes.map((lane) =>
   [...lane.querySelectorAll('g.node')].map(({ dataset }) => `${dataset.role} ${dataset.up}`)));
 
-test('two stages stand on one clock', async ({ open, app }) => {
+test('two stages share one clock', async ({ open, app }) => {
   await open({ hash: PAIR });
   assert.equal(await app().locator('.stage').count(), 2);
-  assert.deepEqual(await faced(app), ['true', 'false']);
+  assert.deepEqual(await selectedLanes(app), ['true', 'false']);
   assert.deepEqual(await app().locator('.lane-name').allInnerTexts(), [FIRST, SECOND]);
   const [first, second] = await app().locator('.stage').evaluateAll((stages) => stages.map((stage) => {
     const { width, height } = stage.getBoundingClientRect();
@@ -43,7 +43,7 @@ test('two stages stand on one clock', async ({ open, app }) => {
   });
 });
 
-test('what is counted grows as they go, and agrees with the table', async ({ open, app, page }) => {
+test('the counters grow during the run and agree with the table', async ({ open, app, page }) => {
   await open({ hash: PAIR });
   const before = (await figures(app, 'messages')).map(Number);
   assert.ok(before.every((count) => count > 0), `${before}`);
@@ -65,19 +65,19 @@ test('what is counted grows as they go, and agrees with the table', async ({ ope
   assert.equal(await app().locator('.strip i').count(), 2);
 });
 
-test('a stage is faced by click, by key and by its head', async ({ open, app, page }) => {
+test('a run is selected by its stage, by its title and by key', async ({ open, app, page }) => {
   await open({ hash: PAIR });
   const { digest } = await state(app);
   await app().locator('#stage-beside [data-select="node:n3"] .halo').click();
-  assert.deepEqual(await faced(app), ['false', 'true']);
+  assert.deepEqual(await selectedLanes(app), ['false', 'true']);
   // A click selects the node in the run of that stage.
   await app().locator('#stage #node-n3.selected').waitFor();
   assert.equal(await app().locator('.lane').nth(1).locator('#node-n3').count(), 1);
   await button(app, FIRST).click();
-  assert.deepEqual(await faced(app), ['true', 'false']);
+  assert.deepEqual(await selectedLanes(app), ['true', 'false']);
   await button(app, SECOND).focus();
   await page.keyboard.press('Enter');
-  assert.deepEqual(await faced(app), ['false', 'true']);
+  assert.deepEqual(await selectedLanes(app), ['false', 'true']);
   assert.equal((await state(app)).digest, digest, 'turning round changes nothing');
   // The panels show the log of the selected run.
   await tab(app, 'Properties');
@@ -117,7 +117,7 @@ test('a crash of each leader hits both, is one line, and its link replays', asyn
   assert.deepEqual(await roles(app), after);
 });
 
-test('what is done to one message is done to the run that is faced', async ({ open, app, page }) => {
+test('an action on a message applies only to the selected run', async ({ open, app, page }) => {
   await open({ hash: PAIR });
   await button(app, SECOND).click();
   await page.keyboard.press('ArrowRight');
@@ -128,7 +128,7 @@ test('what is done to one message is done to the run that is faced', async ({ op
   assert.match(lines[0], /^second at 1\.2.* drop n\d#\d+$/);
 });
 
-test('a branch and a turn in the past go together', async ({ open, app, page }) => {
+test('an action in the past of the second run branches both runs', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-two-timeouts&t=3s' });
   await app().locator('#scrubber').evaluate((range) => {
     range.value = String(Math.round(Number(range.max) / 2));
@@ -144,7 +144,7 @@ test('a branch and a turn in the past go together', async ({ open, app, page }) 
   assert.deepEqual(both.map((role) => role.split(' ')[1]), ['false', 'false']);
 });
 
-test('another protocol is put beside, and taken away', async ({ open, app, page }) => {
+test('a second protocol is added and removed', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election&t=1s' });
   assert.equal(await app().locator('.lane').count(), 0);
   assert.equal(await app().getByRole('tab', { name: 'Compare' }).count(), 0);
@@ -173,7 +173,7 @@ test('another protocol is put beside, and taken away', async ({ open, app, page 
   await app().locator('.lane').nth(1).waitFor();
 });
 
-test('another second protocol leaves behind what was the old one\'s', async ({ open, app, page }) => {
+test('changing the second protocol removes the settings of the previous one', async ({ open, app, page }) => {
   await open({ hash: PAIR });
   const dialog = app().getByRole('dialog');
   const second = () => dialog.getByLabel('protocol', { exact: true });
@@ -197,7 +197,7 @@ test('another second protocol leaves behind what was the old one\'s', async ({ o
   assert.match(await text(page), /^flaw commit_old_term$/m);
 });
 
-test('a fault of the second protocol is said in the text', async ({ open, app, page }) => {
+test('the editor reports an unknown second protocol', async ({ open, app, page }) => {
   await open({ hash: PAIR });
   await tab(app, 'Script');
   const area = app().locator('#script-text');
@@ -227,7 +227,7 @@ for (const viewport of [{ width: 375, height: 760 }, { width: 320, height: 640 }
 }
 
 for (const colorScheme of ['light', 'dark']) {
-  test(`nothing is wrong for who does not see it, ${colorScheme}`, { colorScheme }, async ({ open, app, axe }) => {
+  test(`axe finds nothing in two runs, ${colorScheme}`, { colorScheme }, async ({ open, app, axe }) => {
     await open({ hash: '#/g/raft-two-timeouts&t=2.4s' });
     assert.deepEqual(await axe(), []);
     await tab(app, 'Compare');

@@ -26,7 +26,7 @@ const places = (app, names) => Promise.all(names.map((name) => at(app, name)));
 const text = (page) => page.evaluate(() => globalThis.interleave.text());
 
 /** Waits until a node is at a position. */
-async function stands(app, name, there, reach = 3) {
+async function waitForPosition(app, name, there, reach = 3) {
   await eventually(async () => {
     const seen = await at(app, name);
     assert.ok(near(seen, there, reach), `${name} is at ${JSON.stringify(seen)}, not ${JSON.stringify(there)}`);
@@ -61,7 +61,7 @@ test('a node is dragged by mouse, and its links and messages follow', DESK,
     const before = await link.getAttribute('d');
     const to = { x: from.x + 90, y: from.y - 60 };
     await drag(page, from, to);
-    await stands(app, 'n3', to);
+    await waitForPosition(app, 'n3', to);
     assert.ok(near(await at(app, 'n4'), other, 0.5));
     assert.notEqual(await link.getAttribute('d'), before);
     // The drag was not a click: nothing is selected, and the run has not changed.
@@ -74,7 +74,7 @@ test('a node is dragged by mouse, and its links and messages follow', DESK,
     assert.equal(await target.getAttribute('aria-pressed'), 'true');
   });
 
-test('a hand that trembles still clicks', DESK, async ({ open, app, page }) => {
+test('a drag of 2 px counts as a click', DESK, async ({ open, app, page }) => {
   await open({ hash: WRITING, query: RING });
   const from = await at(app, 'n2');
   await drag(page, from, { x: from.x + 2, y: from.y + 2 }, 2);
@@ -96,7 +96,7 @@ test('a client is dragged by touch, and a node as well', PHONE,
         await finger.move({ x: from.x + dx * part / 5, y: from.y + dy * part / 5 });
       }
       await finger.up();
-      await stands(app, name, to, 4);
+      await waitForPosition(app, name, to, 4);
     }
     assert.equal(await page.evaluate(() => scrollY), 0);
   });
@@ -108,7 +108,7 @@ test('Alt and arrows move the node that has the focus', DESK, async ({ open, app
   await page.keyboard.press('Alt+ArrowRight');
   await page.keyboard.press('Alt+ArrowRight');
   await page.keyboard.press('Alt+ArrowUp');
-  await stands(app, 'n3', { x: from.x + 32, y: from.y - 16 }, 1.5);
+  await waitForPosition(app, 'n3', { x: from.x + 32, y: from.y - 16 }, 1.5);
   assert.equal(await app().locator('#focus-n3:focus').count(), 1);
   // Without Alt, the arrow keys move the focus.
   await page.keyboard.press('ArrowLeft');
@@ -124,11 +124,11 @@ test('a node is moved by its menu and a click, and put back by its menu', DESK,
     await app().getByRole('menuitem', { name: /^Move to/ }).click();
     await inHand(app, 'Click the new place of n2').waitFor();
     await page.mouse.click(to.x, to.y);
-    await stands(app, 'n2', to);
+    await waitForPosition(app, 'n2', to);
     assert.equal(await app().locator('.in-hand').count(), 0);
     await halo(app, 'n2').click({ button: 'right' });
     await app().getByRole('menuitem', { name: 'Put it back' }).click();
-    await stands(app, 'n2', from, 0.5);
+    await waitForPosition(app, 'n2', from, 0.5);
   });
 
 test('a node is moved by keys alone, and Escape leaves it where it was', DESK,
@@ -146,12 +146,12 @@ test('a node is moved by keys alone, and Escape leaves it where it was', DESK,
     await page.keyboard.press('Shift+ArrowRight');
     const step = await app().locator('#app').getAttribute('data-step');
     await page.keyboard.press('Enter');
-    await stands(app, 'n5', { x: from.x + 64, y: from.y + 16 }, 1.5);
+    await waitForPosition(app, 'n5', { x: from.x + 64, y: from.y + 16 }, 1.5);
     // The arrow keys moved the node, not the run.
     assert.equal(await app().locator('#app').getAttribute('data-step'), step);
   });
 
-test('a finger that rests opens the menu, and a tap puts the node down', PHONE,
+test('a long press opens the menu, and a tap places the node', PHONE,
   async ({ open, app, page, context }) => {
     await open({ hash: WRITING, query: RING });
     const finger = await touch(context, page);
@@ -163,7 +163,7 @@ test('a finger that rests opens the menu, and a tap puts the node down', PHONE,
     await inHand(app, 'Click the new place of n3').waitFor();
     const to = { x: from.x - 60, y: from.y + 24 };
     await page.touchscreen.tap(to.x, to.y);
-    await stands(app, 'n3', to, 4);
+    await waitForPosition(app, 'n3', to, 4);
   });
 
 test('nodes stay where they were put when the window changes, and not in another scenario', DESK,
@@ -172,11 +172,11 @@ test('nodes stay where they were put when the window changes, and not in another
     const box = await stage(app).boundingBox();
     const to = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     await drag(page, await at(app, 'n1'), to);
-    await stands(app, 'n1', to);
+    await waitForPosition(app, 'n1', to);
     await page.setViewportSize({ width: 1100, height: 700 });
     await waitForFrames(page, 2);
     const now = await stage(app).boundingBox();
-    await stands(app, 'n1', { x: now.x + now.width / 2, y: now.y + now.height / 2 }, 4);
+    await waitForPosition(app, 'n1', { x: now.x + now.width / 2, y: now.y + now.height / 2 }, 4);
     await waitForAddress(page);
     await page.evaluate(() => { location.hash = '#/g/raft-first-election'; });
     await page.waitForFunction(() => /first leader/.test(document.title));
@@ -226,12 +226,12 @@ test('servers as rows: logs are aligned, and a server is dragged to another row'
     const notes = await app().locator('#stage .quorum text, #stage text.quorum').allTextContents();
     assert.match(notes.join(' '), /2 of 5 servers, majority is 3/);
     await drag(page, rows[0], rows[3]);
-    await stands(app, 'n1', rows[3]);
+    await waitForPosition(app, 'n1', rows[3]);
     assert.ok(near(await at(app, 'n2'), rows[0]));
     await button(app, 'Lay out as a ring').click();
     await app().locator('.stage .log').first().waitFor({ state: 'detached' });
     await button(app, 'Show the pictures of the scenario').click();
-    await stands(app, 'n1', rows[0]);
+    await waitForPosition(app, 'n1', rows[0]);
   });
 
 test('a scenario chooses its pictures, and they lead to nodes and events', DESK,
@@ -244,7 +244,7 @@ test('a scenario chooses its pictures, and they lead to nodes and events', DESK,
     assert.equal(await app().locator('.stage .log').count(), 0);
   });
 
-test('tiers follow the roles of the beginning, and nobody moves while it runs', DESK,
+test('tiers follow the initial roles, and nodes stay in place during the run', DESK,
   async ({ open, app, page }) => {
     await open({ hash: '#/g/ping-first&t=100ms', query: 'layout=tiers' });
     const [asker, ...others] = await places(app, ['n1', 'n2', 'n3', 'n4']);
@@ -263,7 +263,7 @@ test('tiers follow the roles of the beginning, and nobody moves while it runs', 
     assert.ok(after.every((place, at) => near(place, before[at], 0.02)));
   });
 
-test('one looks nearer by keys, buttons and the wheel, and the canvas obeys', DESK,
+test('keys, buttons and the wheel zoom the stage', DESK,
   async ({ open, app, page }) => {
     await open({ hash: WRITING, query: RING });
     const [a, b] = await places(app, ['n4', 'n3']);
@@ -289,7 +289,7 @@ test('one looks nearer by keys, buttons and the wheel, and the canvas obeys', DE
       const box = document.querySelector('#focus-n4').getBoundingClientRect();
       return box.x < x - 60;
     }, [a.x]);
-    await stands(app, 'n3', b, 2);
+    await waitForPosition(app, 'n3', b, 2);
     // A click finds a message at its displayed position.
     const target = app().locator('.target[aria-label*="to n3"]').first();
     const box = await target.boundingBox();
@@ -298,11 +298,11 @@ test('one looks nearer by keys, buttons and the wheel, and the canvas obeys', DE
     // Dragging the background selects nothing.
     const empty = { x: b.x + 60, y: b.y + 50 };
     await drag(page, empty, { x: empty.x - 80, y: empty.y - 40 });
-    await stands(app, 'n3', { x: b.x - 80, y: b.y - 40 }, 2);
+    await waitForPosition(app, 'n3', { x: b.x - 80, y: b.y - 40 }, 2);
     assert.equal(await target.getAttribute('aria-pressed'), 'true');
   });
 
-test('two fingers look nearer, one finger scrolls the page', PHONE,
+test('a pinch zooms the stage', PHONE,
   async ({ open, app, page, context }) => {
     await open({ hash: WRITING, query: RING });
     const finger = await touch(context, page);
@@ -356,7 +356,7 @@ async function stroke(app, page, release = true) {
   if (release) await page.mouse.up();
 }
 
-test('a rift is drawn with the pointer and becomes a line of the script', DESK,
+test('a partition is drawn with the pointer and becomes a line of the script', DESK,
   async ({ open, app, page }) => {
     await open({ hash: '#/g/raft-first-election&t=500ms', query: RING });
     await button(app, 'Draw a rift').click();
@@ -401,7 +401,7 @@ test('a rift is drawn with the pointer and becomes a line of the script', DESK,
     }
   });
 
-test('the pen is put away by Escape, and by a stroke that parts nobody it stays', DESK,
+test('Escape cancels drawing a partition, and a line that separates no nodes does not', DESK,
   async ({ open, app, page }) => {
     await open({ hash: '#/g/raft-first-election&t=500ms', query: RING });
     const before = await text(page);
@@ -421,7 +421,7 @@ test('the pen is put away by Escape, and by a stroke that parts nobody it stays'
     assert.equal(await text(page), before);
   });
 
-test('a rift around one node, by a finger', PHONE, async ({ open, app, page, context }) => {
+test('a circle drawn by touch isolates a node', PHONE, async ({ open, app, page, context }) => {
   await open({ hash: '#/g/raft-first-election&t=500ms', query: RING });
   await app().locator('.opener').tap();
   await button(app, 'Draw a rift').tap();
@@ -436,20 +436,20 @@ test('a rift around one node, by a finger', PHONE, async ({ open, app, page, con
 });
 
 /** The quorums according to the nodes that wait for them, next to their outlines. */
-const gathering = (app) => app().locator('#stage').evaluate((shown) => {
+const quorumText = (app) => app().locator('#stage').evaluate((shown) => {
   const said = [...shown.querySelectorAll('.halo')].map((halo) =>
     halo.getAttribute('aria-label').match(/(votes|entry \d+): \d of \d/)?.[0]).filter(Boolean);
   if (said.length !== shown.querySelectorAll('.quorum').length) return `not drawn: ${said}`;
   return said[0] ?? '';
 });
 
-test('an outline closes around those who vote', DESK, async ({ open, app, page }) => {
+test('an outline encloses the nodes that voted', DESK, async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election', query: RING });
   assert.equal(await app().locator('.quorum').count(), 0);
   const told = [];
   for (let step = 0; step < 60 && told.at(-1) !== 'votes: 3 of 5'; step += 1) {
     await page.keyboard.press('.');
-    const now = await gathering(app);
+    const now = await quorumText(app);
     if (now && now !== told.at(-1)) told.push(now);
     if (now === 'votes: 2 of 5') {
       assert.equal(await app().locator('.quorum.reached').count(), 0);
@@ -477,7 +477,7 @@ test('an outline closes around those who vote', DESK, async ({ open, app, page }
   }
 });
 
-test('a new entry gathers its quorum, and nothing is gathered when everybody has it', DESK,
+test('the quorum of a new entry shows until all servers have the entry', DESK,
   async ({ open, app, page }) => {
     await open({ hash: '#/g/raft-first-election&t=1s', query: RING });
     assert.equal(await app().locator('.quorum').count(), 0);
@@ -485,21 +485,21 @@ test('a new entry gathers its quorum, and nothing is gathered when everybody has
     const seen = new Set();
     for (let step = 0; step < 80 && !(seen.size && seen.has('')); step += 1) {
       await page.keyboard.press('.');
-      const now = await gathering(app);
+      const now = await quorumText(app);
       if (now || seen.size) seen.add(now);
     }
     assert.ok(seen.has('entry 2: 1 of 5') && seen.has('entry 2: 3 of 5'), [...seen].join());
     assert.ok(seen.has(''));
   });
 
-test('who breaks a property is marked, and the property is named once', DESK, async ({ open, app }) => {
+test('nodes that violate a property are marked, and the property is named once', DESK, async ({ open, app }) => {
   await open({ hash: '#/g/raft-flaw-vote-not-persisted&t=500ms', query: RING });
   assert.equal(await app().locator('.node.violating').count(), 2);
   assert.deepEqual(await app().locator('.node .flag').allTextContents(), ['broken: Election safety']);
   assert.match(await halo(app, 'n2').getAttribute('aria-label'), /breaks: Election safety/);
 });
 
-test('what just changed is marked once; without motion the mark stays', DESK,
+test('a changed node glows briefly; with reduced motion the mark stays', DESK,
   async ({ open, app, page, fresh }) => {
     await open({ hash: WRITING, query: RING });
     await page.keyboard.press('.');
@@ -521,7 +521,7 @@ test('what just changed is marked once; without motion the mark stays', DESK,
 
 const MANY = 'interleave 1\ntitle "Many"\nping nodes=16 interval=20ms\nseed 1\nuntil 1s\n';
 
-test('sixteen servers are named, in every layout, and no name lies on another', DESK,
+test('the names of sixteen servers do not overlap in any layout', DESK,
   async ({ open, app, page }) => {
     await open({ query: 'autoplay=0' });
     await page.evaluate((made) => globalThis.interleave.open(made), MANY);
@@ -548,7 +548,7 @@ function overlaps(boxes) {
   return found;
 }
 
-test('on a phone on its side names do not lie on each other or on nodes',
+test('names and nodes do not overlap on a phone in landscape',
   { viewport: { width: 667, height: 375 }, hasTouch: true }, async ({ open, app }) => {
     await open({ hash: WRITING, query: RING });
     const boxes = await app().locator('.stage .caption .name, .stage .node .shape')
@@ -556,7 +556,7 @@ test('on a phone on its side names do not lie on each other or on nodes',
     assert.deepEqual(overlaps(boxes), []);
   });
 
-test('the stage at rest asks for no frame, and axe finds nothing while the pen is in the hand', DESK,
+test('the partition tool passes axe, and the idle stage requests no frames', DESK,
   async ({ open, app, page, axe }) => {
     await open({ hash: '#/g/raft-minority-leader&t=830ms', query: RING });
     await page.keyboard.press('r');
@@ -582,7 +582,7 @@ test('the tools are large enough to be touched', PHONE, async ({ open, app }) =>
   assert.ok(sizes.length === 9 && sizes.flat().every((size) => size >= 24), JSON.stringify(sizes));
 });
 
-test('the keys of the stage stand in the help, each once', DESK, async ({ open, app, page }) => {
+test('the help lists each key of the stage once', DESK, async ({ open, app, page }) => {
   await open({ hash: WRITING, query: RING });
   await page.keyboard.press('?');
   await app().locator('table.keys tr').first().waitFor();

@@ -130,7 +130,7 @@ after(async () => (await launched)?.off('disconnected', abort).close());
 
 async function fixtureFor(t, server, options, cleanups, body) {
   const watch = new Watch(server.origin);
-  const fixture = await person(t, server, options, watch, cleanups);
+  const fixture = await newUser(t, server, options, watch, cleanups);
   try {
     await body(fixture);
     watch.judge();
@@ -143,7 +143,7 @@ async function fixtureFor(t, server, options, cleanups, body) {
 }
 
 /** A context with one page, as one user has. */
-async function person(t, server, options, watch, cleanups) {
+async function newUser(t, server, options, watch, cleanups) {
   const { base, headers, types, directory, sandbox, storage, clock, ownBrowser, ...contextOptions } = options;
   const instance = await (ownBrowser ? launch() : browser());
   if (ownBrowser) cleanups.push(() => instance.close());
@@ -167,7 +167,7 @@ async function person(t, server, options, watch, cleanups) {
     expectProblem: (pattern) => watch.expected.push(pattern),
     received: () => page.evaluate(() => globalThis.received),
     post: (message) => page.evaluate((sent) => globalThis.send(sent), message),
-    fresh: (more = {}) => person(t, server, { ...options, ...more }, watch, cleanups),
+    fresh: (more = {}) => newUser(t, server, { ...options, ...more }, watch, cleanups),
     open: (where) => open(page, sandbox, url(where), where?.wait ?? true),
     axe: (rules, within) => axe(page, sandbox, isRecoloured(options) ? COLOUR_RULES : rules, within),
   };

@@ -63,7 +63,7 @@ test('a log that is pasted is read as it is typed, and drawn', async (fixture) =
   assert.deepEqual((await lanes.allInnerTexts()).map((name) => name.trim()), ['a', 'b', 'c']);
 });
 
-test('what is wrong with a log is said with its lines', async (fixture) => {
+test('errors in a log are reported with their lines', async (fixture) => {
   const { app } = fixture;
   await dialog(fixture);
   await app().getByLabel('The log').fill(LOG.replace('"a":2, "b":2', '"a":3, "b":2'));
@@ -82,7 +82,7 @@ test('what is wrong with a log is said with its lines', async (fixture) => {
   await said(app, /Invalid regular expression.*group/i);
 });
 
-test('an expression that would take for ever is stopped, and the page lives', async (fixture) => {
+test('a regular expression that takes too long is stopped, and the page keeps working', async (fixture) => {
   const { app } = fixture;
   await dialog(fixture);
   await app().getByLabel('The log').fill(`${'a'.repeat(60)}!`);
@@ -112,7 +112,7 @@ test('the library holds a recorded log', async ({ open, app }) => {
   assert.equal(await app().locator('.spacetime .lanes li').count(), 5);
 });
 
-test('a run leaves as a log and comes back, as JSON lines, and as a diagram', async (fixture) => {
+test('a run is exported as JSON lines, a diagram and a log that can be imported', async (fixture) => {
   const { open, app, page } = fixture;
   await open({ query: 'motion=reduce', hash: '#/g/raft-first-election&t=400ms' });
   const steps = Number(await app().locator('#app').getAttribute('data-step'));
@@ -175,7 +175,7 @@ test('the dialog for logs is accessible', async (fixture) => {
   assert.deepEqual(await axe(), []);
 });
 
-test('a client history that is dropped onto the page is judged', async ({ open, app, page, axe }) => {
+test('a dropped client history is checked', async ({ open, app, page, axe }) => {
   await open({ hash: '#/g/ping-first' });
   await drop(page, 'history.txt', '0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read nil\n');
   await said(app, /^Not linearizable/);

@@ -11,7 +11,7 @@ const button = (app, name) => app().getByRole('button', { name, exact: true });
 const MINORITY = '#/g/raft-minority-leader&t=1.2s';
 
 /** The current event according to the log. */
-async function present(app) {
+async function currentEvent(app) {
   await app().getByRole('tab', { name: /^Events/ }).click();
   return app().locator('.events .now .what').innerText();
 }
@@ -21,10 +21,10 @@ test('to the next event of the same kind and back, by key and by button',
     await open({ hash: MINORITY });
     await page.keyboard.press('Home');
     await page.keyboard.press('.');
-    while (!/election timer/.test(await present(app))) await page.keyboard.press('.');
+    while (!/election timer/.test(await currentEvent(app))) await page.keyboard.press('.');
     const first = await state(app);
     await page.keyboard.press('Shift+N');
-    assert.match(await present(app), /election timer fires/);
+    assert.match(await currentEvent(app), /election timer fires/);
     const second = await state(app);
     assert.ok(second.step > first.step);
     await page.keyboard.press('Shift+P');
@@ -45,7 +45,7 @@ test('to the next event of a node, the selected one or that of the present event
     await app().locator('#focus-n4').focus();
     await page.keyboard.press('Enter');
     await page.keyboard.press('n');
-    assert.match(await present(app), /^n4/);
+    assert.match(await currentEvent(app), /^n4/);
     const { step } = await state(app);
     await app().locator('.jumps summary').click();
     await button(app, 'Next: Event at n4').click();
@@ -54,10 +54,10 @@ test('to the next event of a node, the selected one or that of the present event
     assert.equal((await state(app)).step, step);
     await page.keyboard.press('Escape');
     await page.keyboard.press('n');
-    assert.match(await present(app), /^n4/);
+    assert.match(await currentEvent(app), /^n4/);
   });
 
-test('a search in vain leaves the run where it was', async ({ open, app, page }) => {
+test('a jump without a target keeps the position', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election&t=1s' });
   const before = await state(app);
   await app().locator('#focus-c1').focus();
@@ -67,7 +67,7 @@ test('a search in vain leaves the run where it was', async ({ open, app, page })
   assert.deepEqual(await state(app), before);
 });
 
-test('marks are walked by key, and the strip of marks says what they are',
+test('keys move between marks, and the slider describes each mark',
   async ({ open, app, page }) => {
     await open({ hash: MINORITY });
     await page.keyboard.press('Home');
@@ -90,7 +90,7 @@ test('marks are walked by key, and the strip of marks says what they are',
   });
 
 for (const hasTouch of [false, true]) {
-  test(`a mark is read and gone to by ${hasTouch ? 'finger' : 'mouse'}`, { hasTouch },
+  test(`a mark shows its tooltip and seeks its event by ${hasTouch ? 'finger' : 'mouse'}`, { hasTouch },
     async ({ open, app, page }) => {
       await open({ hash: MINORITY });
       const box = await app().locator('#marks path.fault').boundingBox();
@@ -99,11 +99,11 @@ for (const hasTouch of [false, true]) {
       else await page.mouse.move(x, y);
       await app().getByRole('tooltip').getByText(/^Intervention, event \d+.*The network splits/).waitFor();
       if (!hasTouch) await page.mouse.click(x, y);
-      assert.match(await present(app), /partition/);
+      assert.match(await currentEvent(app), /partition/);
     });
 }
 
-test('to the first violation, from wherever one stands', async ({ open, app, page }) => {
+test('a button and a key jump to the first violation', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-flaw-vote-not-persisted&t=500ms' });
   await app().getByRole('button', { name: /^Broken.*first violation, at event \d+/ }).click();
   const { step } = await state(app);
@@ -117,7 +117,7 @@ test('to the first violation, from wherever one stands', async ({ open, app, pag
   await app().getByText('No property is broken in the known part of the run.').first().waitFor();
 });
 
-test('ten events and every jump are within reach of a finger', {
+test('the jump menu works on a phone', {
   viewport: { width: 375, height: 760 }, hasTouch: true,
 }, async ({ open, app, page }) => {
   await open({ hash: MINORITY });
@@ -143,7 +143,7 @@ test('the speeds reach from a hundredth to a hundredfold', async ({ open, app, p
 });
 
 /** The number of captions that have appeared. */
-const told = async (app) => {
+const captionNumber = async (app) => {
   const label = await app().locator('.progress').getAttribute('aria-label');
   return Number(/^Caption (\d+) of \d+$/.exec(label)[1]);
 };
@@ -152,14 +152,14 @@ const caption = (app) => app().locator('#narration p').innerText();
 test('the run holds at each caption, and goes on at once with Next or Space',
   { clock: { holdCaptions: true } }, async ({ open, app, page }) => {
     await open({ hash: '#/g/raft-first-election' });
-    assert.equal(await told(app), 1);
+    assert.equal(await captionNumber(app), 1);
     const seen = [await caption(app)];
     // A user who presses Next has read the current caption.
     await button(app, 'Next').click();
     for (const go of [() => button(app, 'Next').click(), () => page.keyboard.press('Escape')
       .then(() => page.evaluate(() => document.activeElement.blur()))
       .then(() => page.keyboard.press('Space'))]) {
-      await eventually(async () => assert.equal(await told(app), seen.length + 1));
+      await eventually(async () => assert.equal(await captionNumber(app), seen.length + 1));
       await app().locator('.countdown').waitFor({ state: 'attached' });
       seen.push(await caption(app));
       const { step } = await state(app);
@@ -168,24 +168,24 @@ test('the run holds at each caption, and goes on at once with Next or Space',
       await go();
     }
     assert.equal(new Set(seen).size, 3, seen.join('\n'));
-    await eventually(async () => assert.equal(await told(app), 4));
+    await eventually(async () => assert.equal(await captionNumber(app), 4));
   });
 
-test('a caption that is read goes by itself, unless it waits for the reader',
+test('a caption ends after its reading time, unless it waits for the reader',
   { clock: { frameMs: 100 } }, async ({ open, app, page }) => {
     await open({ hash: '#/g/ping-first' });
     await app().getByRole('switch', { name: 'Wait for me' }).click();
     await button(app, 'Next').click();
     await app().locator('.countdown.full').waitFor();
-    const here = await told(app);
+    const here = await captionNumber(app);
     await playFor(page, 9_000);
-    assert.equal(await told(app), here);
+    assert.equal(await captionNumber(app), here);
     await app().getByRole('switch', { name: 'Wait for me' }).click();
-    await eventually(async () => assert.ok(await told(app) > here));
+    await eventually(async () => assert.ok(await captionNumber(app) > here));
     assert.equal((await state(app)).step > 0, true);
   });
 
-test('one steps by caption, and the scrubber marks them', async ({ open, app, page }) => {
+test('keys and buttons step by caption, and the scrubber marks captions', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election' });
   const time = () => app().locator('#app').getAttribute('data-time').then(Number);
   const arrive = (count) => app().locator(`.progress[aria-label^="Caption ${count} "]`).waitFor();

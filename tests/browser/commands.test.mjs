@@ -12,7 +12,7 @@ const text = (page) => page.evaluate(() => globalThis.interleave.text());
 /** Clicks on a node, even if another node's name covers its centre. */
 const press = (app, name) => halo(app, name).click({ force: true });
 
-test('select a node, choose send, click on whom it is for', DESK, async ({ open, app, page }) => {
+test('a command takes its target node by click', DESK, async ({ open, app, page }) => {
   await open({ query: 'layout=ring', hash: PLAYGROUND });
   await press(app, 'n1');
   await app().getByRole('button', { name: /^send…/ }).first().click();
@@ -29,7 +29,7 @@ test('select a node, choose send, click on whom it is for', DESK, async ({ open,
   assert.equal(await halo(app, 'n1').getAttribute('aria-pressed'), 'true');
 });
 
-test('the same by keyboard', DESK, async ({ open, app, page }) => {
+test('a command takes its target node by keyboard', DESK, async ({ open, app, page }) => {
   await open({ query: 'layout=ring', hash: PLAYGROUND });
   await halo(app, 'n2').focus();
   await page.keyboard.press('o');
@@ -49,7 +49,7 @@ test('the same by keyboard', DESK, async ({ open, app, page }) => {
   assert.equal((await text(page)).match(/ send /g).length, 2);
 });
 
-test('and by touch', PHONE, async ({ open, app, page }) => {
+test('a command takes its target node by touch', PHONE, async ({ open, app, page }) => {
   await open({ query: 'layout=ring', hash: PLAYGROUND });
   await halo(app, 'n3').tap({ force: true });
   await app().getByRole('button', { name: /^send…/ }).first().tap();
@@ -58,7 +58,7 @@ test('and by touch', PHONE, async ({ open, app, page }) => {
   assert.match(await text(page), /^at 1s\S* n3 send n1$/m);
 });
 
-test('the last events are listed with their three times, and the last of each are compared', DESK,
+test('panels list and compare the Lamport, vector and hybrid times of recent events', DESK,
   async ({ open, app }) => {
     await open({ hash: '#/g/clocks-smaller-not-earlier&t=1.2s' });
     const lines = async (title) => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { assert, browser, dist, test } from './support.mjs';
 
-test('one file is the whole laboratory', async () => {
+test('the single-file page works from a disk without a network', async () => {
   const context = await (await browser()).newContext({ offline: true });
   const page = await context.newPage();
   const problems = [];

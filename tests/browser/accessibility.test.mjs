@@ -5,7 +5,7 @@ import { openWithStoppedClock } from './clock.mjs';
 import { assert, eventually, test } from './support.mjs';
 
 /** A partition, a candidate, messages in flight, a waiting client. */
-const RIFT = '#/g/raft-minority-leader&t=830ms';
+const PARTITIONED = '#/g/raft-minority-leader&t=830ms';
 const WCAG = {
   runOnly: {
     type: 'tag',
@@ -34,7 +34,7 @@ for (const [mode, options] of Object.entries(MODES)) {
     await status(app, 'playing');
     await button(app, 'Pause').click();
     await clean('paused');
-    await open({ hash: RIFT });
+    await open({ hash: PARTITIONED });
     for (const tab of TABS) {
       await app().getByRole('tab', { name: new RegExp(`^${tab}`) }).click();
       // A tab changes only the side panel. One mode checks the rules about the whole page each time.
@@ -54,7 +54,7 @@ for (const [mode, options] of Object.entries(MODES)) {
       await app().locator('[data-inspect]').waitFor();
       await clean(selected);
     }
-    await open({ query: 'embed=1', hash: RIFT });
+    await open({ query: 'embed=1', hash: PARTITIONED });
     await clean('embedded');
   });
 }
@@ -87,9 +87,9 @@ function focused() {
   };
 }
 
-test('Tab walks the page in reading order, is always to be seen, and gets out again',
+test('Tab follows the reading order, keeps the focus visible, and leaves the page',
   async ({ open, page }) => {
-    await open({ hash: RIFT });
+    await open({ hash: PARTITIONED });
     const walk = [];
     for (let press = 0; press < 300; press += 1) {
       await page.keyboard.press('Tab');
@@ -110,7 +110,7 @@ test('Tab walks the page in reading order, is always to be seen, and gets out ag
     assert.equal(stops.length, 1, 'the nodes are one stop, and arrows walk among them');
   });
 
-test('without a pointer: watch, break, mend, ask, share', async ({ open, page, app }) => {
+test('the keyboard alone plays a run, injects and repairs faults, and opens dialogs', async ({ open, page, app }) => {
   await open({ hash: '#/g/raft-minority-leader&t=515ms' });
   const press = (...keys) => keys.reduce((last, key) =>
     last.then(() => page.keyboard.press(key)), Promise.resolve());
@@ -156,8 +156,8 @@ test('without a pointer: watch, break, mend, ask, share', async ({ open, page, a
   assert.equal(await page.evaluate(() => document.activeElement.id), 'share');
 });
 
-test('the picture is a group of named things', async ({ open, app }) => {
-  await open({ hash: RIFT });
+test('the stage is a group of labelled elements', async ({ open, app }) => {
+  await open({ hash: PARTITIONED });
   const tree = await app().locator('.stage').ariaSnapshot();
   assert.match(tree, /^- 'group "[^"]*: 7 nodes"/);
   assert.doesNotMatch(tree, /\bimg\b/, 'an image would hide what is in it');
@@ -193,7 +193,7 @@ function compare() {
 }
 
 for (const id of ['raft-minority-leader', 'raft-split-vote', 'raft-leader-crash-before-commit']) {
-  test(`the text twin has all that the picture has: ${id}`, async ({ open, app, page }) => {
+  test(`the text alternative matches the stage: ${id}`, async ({ open, app, page }) => {
     await open({ hash: `#/g/${id}&t=400ms` });
     for (let stop = 0; stop < 12; stop += 1) {
       // Picture and table are updated together, shortly after the action.
@@ -204,7 +204,7 @@ for (const id of ['raft-minority-leader', 'raft-split-vote', 'raft-leader-crash-
 }
 
 test('a row of the log leads to its event, and the event to its row', async ({ open, app, page }) => {
-  await open({ hash: RIFT });
+  await open({ hash: PARTITIONED });
   await app().getByRole('tab', { name: /^Events/ }).click();
   await app().locator('.events [aria-current=step]').waitFor();
   const row = app().locator('.events li button').first();
@@ -216,7 +216,7 @@ test('a row of the log leads to its event, and the event to its row', async ({ o
   await app().locator(`.events li[value="${Number(value) + 1}"] [aria-current=step]`).waitFor();
 });
 
-test('one live region speaks, not too often, and can be silenced', async ({ open, app, page }) => {
+test('the single live region limits its announcements and can be turned off', async ({ open, app, page }) => {
   await openWithStoppedClock({ open, page }, { query: 'autoplay=0' });
   // At this speed, there is a new leader to announce in every frame.
   const faults = Array.from({ length: 60 }, (_, at) => `at ${at + 1}s crash leader\nat ${at + 1}.5s restart all\n`);
@@ -242,7 +242,7 @@ test('one live region speaks, not too often, and can be silenced', async ({ open
   assert.equal(await app().locator('#spoken').textContent(), '');
 });
 
-test('who wants no motion gets states one after the other, and nothing that moves',
+test('with reduced motion, playback has no animations',
   { reducedMotion: 'reduce' }, async ({ open, app, page }) => {
     await open();
     await status(app, 'paused');
@@ -301,14 +301,14 @@ function contrasts() {
 
 for (const query of ['theme=light', 'theme=dark', 'theme=light&palette=contrast',
   'theme=dark&palette=contrast']) {
-  test(`text and lines stand out: ${query}`, async ({ open, page }) => {
-    await open({ query, hash: RIFT });
+  test(`text and lines have enough contrast: ${query}`, async ({ open, page }) => {
+    await open({ query, hash: PARTITIONED });
     assert.deepEqual(await page.evaluate(contrasts), []);
   });
 }
 
 test('roles and messages differ in more than colour', async ({ open, app, page }) => {
-  await open({ hash: RIFT });
+  await open({ hash: PARTITIONED });
   const forms = await app().locator('.stage .node').evaluateAll((nodes) => nodes.map((node) => {
     const shape = node.querySelector('.shape');
     const corners = (shape.getAttribute('d') ?? '').replaceAll(/[^A-Z]/gi, '');
@@ -324,7 +324,7 @@ test('roles and messages differ in more than colour', async ({ open, app, page }
 });
 
 /** Targets that are too small, and text that is cut off. */
-function cramped() {
+function layoutProblems() {
   const shown = [...document.querySelectorAll('button, select, summary, input, textarea, a, [role=tab]')]
     .filter((element) => element.checkVisibility());
   const target = (element) => (element.matches('input') && element.closest('label')) || element;
@@ -349,17 +349,17 @@ const SIZES = {
 };
 
 for (const [size, options] of Object.entries(SIZES)) {
-  test(`everything can be hit and read: ${size}`, options, async ({ open, app, page }) => {
+  test(`targets are large enough and text is not clipped: ${size}`, options, async ({ open, app, page }) => {
     const nothing = { small: [], clipped: [], wide: 0 };
-    await open({ hash: RIFT });
+    await open({ hash: PARTITIONED });
     for (const tab of TABS) {
       await app().getByRole('tab', { name: new RegExp(`^${tab}`) }).click();
-      assert.deepEqual(await page.evaluate(cramped), nothing, tab);
+      assert.deepEqual(await page.evaluate(layoutProblems), nothing, tab);
     }
     for (const dialog of DIALOGS) {
       await button(app, dialog).click();
       await app().getByRole('dialog').waitFor();
-      assert.deepEqual(await page.evaluate(cramped), nothing, dialog);
+      assert.deepEqual(await page.evaluate(layoutProblems), nothing, dialog);
       await page.keyboard.press('Escape');
       await app().getByRole('dialog').waitFor({ state: 'detached' });
     }
@@ -367,12 +367,12 @@ for (const [size, options] of Object.entries(SIZES)) {
     await page.addStyleTag({ content: `* { line-height: 1.5 !important;
       letter-spacing: 0.12em !important; word-spacing: 0.16em !important; }` });
     await app().getByRole('tab', { name: /^Inspect/ }).click();
-    assert.equal((await page.evaluate(cramped)).wide, 0);
+    assert.equal((await page.evaluate(layoutProblems)).wide, 0);
   });
 }
 
-test('the scrubber is a native slider that says where it stands', async ({ open, app, page }) => {
-  await open({ hash: RIFT });
+test('the scrubber is a native slider that describes its position', async ({ open, app, page }) => {
+  await open({ hash: PARTITIONED });
   const slider = app().getByRole('slider', { name: 'Position' });
   assert.equal(await slider.evaluate((element) => `${element.tagName} ${element.type}`), 'INPUT range');
   assert.match(await slider.getAttribute('aria-valuetext'), /^event 139 of 139, 0\.8\d* s$/i);
@@ -453,7 +453,7 @@ async function flashing(frames) {
   return worst;
 }
 
-test('the document says its language', async ({ open, page }) => {
+test('the document declares its language', async ({ open, page }) => {
   await open({ query: 'lang=tlh' });
   assert.equal(await page.evaluate(() => document.documentElement.lang), 'en');
 });

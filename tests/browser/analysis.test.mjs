@@ -70,7 +70,7 @@ test('the log is searched, filtered and walked from match to match', async ({ op
   assert.equal(await matches.count(), 0);
 });
 
-test('the log is filtered by what an event was, and says what would fill it when nothing fits',
+test('the log is filtered by kind, and explains an empty result',
   async ({ open, app }) => {
     await open({ hash: '#/g/raft-minority-leader&t=1.2s' });
     await tab(app, 'Events');
@@ -159,7 +159,7 @@ test('a commit is explained back to the client that asked', async ({ open, app, 
   assert.equal(await app().locator('.causes').count(), 0);
 });
 
-test('long stretches of the same are folded', async ({ open, app, page }) => {
+test('repeated causes are collapsed', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election&t=1.9s' });
   await tab(app, 'Events');
   await app().getByRole('combobox', { name: 'Kind' }).selectOption('heartbeat timer');
@@ -173,7 +173,7 @@ test('long stretches of the same are folded', async ({ open, app, page }) => {
   assert.ok(await app().locator('.causes.stay .entry:visible').count() > shown + 10);
 });
 
-test('a history that no order explains is marked, and one that can be is numbered',
+test('a non-linearizable history is flagged, and a linearizable one is numbered',
   async ({ open, app, page }) => {
     await run(open, app, page, TWICE);
     await tab(app, 'Clients');
@@ -199,7 +199,7 @@ test('a history that no order explains is marked, and one that can be is numbere
     assert.deepEqual(await app().locator('.point').allInnerTexts(), ['1', '2']);
   });
 
-test('open calls, faults and the present stand in the history', async ({ open, app, page }) => {
+test('the history shows open calls, faults and the current time', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-minority-leader&t=2s' });
   await tab(app, 'Clients');
   await app().locator('.bar.open', { hasText: 'put x stale' }).waitFor();
@@ -211,7 +211,7 @@ test('open calls, faults and the present stand in the history', async ({ open, a
   assert.equal(await app().locator('.bar.future').count(), 2);
 });
 
-test('a broken property says since when and why, and shows where', async ({ open, app, page }) => {
+test('a violated property shows its first event, its reason and its nodes', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-flaw-vote-not-persisted&t=500ms' });
   await tab(app, 'Properties');
   const broken = app().locator('[data-state=broken]').first();
@@ -227,7 +227,7 @@ test('a broken property says since when and why, and shows where', async ({ open
   assert.ok(await app().locator('.causes .entry').count() > 1);
 });
 
-test('branches are a tree that the arrow keys walk', async ({ open, app, page }) => {
+test('arrow keys navigate the tree of branches', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election&t=1s' });
   const crash = async (name) => {
     await page.keyboard.press('Shift+ArrowLeft');
@@ -257,7 +257,7 @@ test('branches are a tree that the arrow keys walk', async ({ open, app, page })
   assert.equal(await app().locator('.marks .fork').count() > 0, true);
 });
 
-test('the inspector strikes what timers and pictures were before', async ({ open, app, page }) => {
+test('the inspector shows which timers and panels an event changed', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-minority-leader&t=560ms' });
   await tab(app, 'Events');
   await app().getByRole('searchbox').fill('1 entries up to 2');
@@ -271,7 +271,7 @@ test('the inspector strikes what timers and pictures were before', async ({ open
 });
 
 for (const colorScheme of ['light', 'dark']) {
-  test(`axe finds nothing in what explains, ${colorScheme}`, { colorScheme },
+  test(`axe finds nothing in the analysis panels, ${colorScheme}`, { colorScheme },
     async ({ open, app, page, axe }) => {
       await run(open, app, page, TWICE);
       await tab(app, 'Clients');

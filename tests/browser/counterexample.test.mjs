@@ -10,16 +10,16 @@ const button = (app, name) => app().getByRole('button', { name, exact: true });
 const answer = (app) => app().locator('#find-answer');
 
 /** Opens the dialog for a run of this text. */
-async function look({ open, app, page }, text) {
+async function openSearch({ open, app, page }, text) {
   await open({ query: 'motion=reduce' });
   await page.evaluate((scenario) => globalThis.interleave.open(scenario), text);
   await app().getByRole('tab', { name: /^Properties/ }).click();
   await button(app, 'Find a counterexample…').click();
 }
 
-test('it finds what goes wrong without a rule, and the browser\'s Back leaves the run', async (fixture) => {
+test('the search finds the violation of a flaw, and Back leaves its run', async (fixture) => {
   const { app, page, axe } = fixture;
-  await look(fixture, CORRECT);
+  await openSearch(fixture, CORRECT);
   await app().getByLabel('vote_not_persisted').check();
   assert.deepEqual(await axe(), []);
   await button(app, 'Find a counterexample').click();
@@ -40,9 +40,9 @@ test('it finds what goes wrong without a rule, and the browser\'s Back leaves th
   assert.doesNotMatch(await page.evaluate(() => globalThis.interleave.text()), /^flaw /m);
 });
 
-test('it says what it has tried when it finds nothing', async (fixture) => {
+test('a search without a result reports its bounds', async (fixture) => {
   const { app } = fixture;
-  await look(fixture, CORRECT);
+  await openSearch(fixture, CORRECT);
   await app().locator('#find-method').selectOption('Every order of events');
   await app().locator('#find-timeouts').selectOption('1');
   await app().locator('#find-crashes').selectOption('0');
@@ -53,7 +53,7 @@ test('it says what it has tried when it finds nothing', async (fixture) => {
 
 test('the page stays responsive meanwhile, and the search can be stopped', { clock: { realSlices: true } }, async (fixture) => {
   const { app, page } = fixture;
-  await look(fixture, CORRECT);
+  await openSearch(fixture, CORRECT);
   await app().locator('#find-method').selectOption('Every order of events');
   await button(app, 'Find a counterexample').click();
   await app().getByText(/^[\d,]+ states, up to \d+ steps from the start$/).waitFor();
@@ -67,7 +67,7 @@ test('the page stays responsive meanwhile, and the search can be stopped', { clo
 test('without workers, the page searches by itself', { clock: { realSlices: true } }, async (fixture) => {
   const { app, page } = fixture;
   await page.addInitScript(() => delete globalThis.Worker);
-  await look(fixture, CORRECT);
+  await openSearch(fixture, CORRECT);
   await app().getByLabel('quorum_too_small').check();
   await button(app, 'Find a counterexample').click();
   await answer(app).getByText(/It takes 2 steps/).waitFor();

@@ -29,7 +29,7 @@ async function peakMemory(page) {
   return Math.max(0, ...peaks);
 }
 
-test('a link to a late moment of a busy run opens at once, says how far it is, and stops',
+test('a long seek from a link shows its progress and can be stopped',
   { clock: { realSlices: true } }, async ({ open, app, page }) => {
     await open({ hash: SLOW, wait: false });
     const progress = app().getByRole('region', { name: 'Progress' });
@@ -41,7 +41,7 @@ test('a link to a late moment of a busy run opens at once, says how far it is, a
     assert.ok(await number(app, 'time') < 3_600_000_000);
   });
 
-test('a run that wants more memory than there is ends and says so',
+test('a run ends with a notice at the memory limit',
   { timeout: 400_000, ownBrowser: true, clock: { realSlices: true } }, async ({ open, app, page }) => {
     await open({ hash: LARGE, wait: false });
     await notice(app, /The run ends here, at .* needs more than 192 MB/).waitFor({ timeout: 360_000 });
@@ -51,7 +51,7 @@ test('a run that wants more memory than there is ends and says so',
     assert.ok(memory < 500, `${memory} MB`);
   });
 
-test('what is done while the run plays is there after a reload', { clock: { holdCaptions: true } }, async ({ open, app, page }) => {
+test('an intervention during playback survives a reload', { clock: { holdCaptions: true } }, async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election&t=0.3s' });
   await button(app, 'Play').click();
   await button(app, 'Crash the leader').click();
@@ -192,7 +192,7 @@ const PING = 'interleave 1\ntitle "Ping"\nping nodes=3\nseed 1\nuntil 2s\n';
 const heading = (app, name) => app().getByRole('heading', { level: 1, name });
 const openText = (page, text) => page.evaluate((given) => globalThis.interleave.open(given), text);
 
-test('an engine that never arrives is given up', async ({ open, app, page, context, expectProblem }) => {
+test('loading an engine times out', async ({ open, app, page, context, expectProblem }) => {
   expectProblem(/did not arrive/);
   await context.route('**/split_ping.wasm', () => {});
   await openWithStoppedClock({ open, page }, { hash: '#/g/raft-first-election' });
@@ -231,7 +231,7 @@ test('an engine that arrives late replaces nothing that was opened since',
     assert.equal(server.requests.filter((path) => path.includes('split_ping')).length, 1);
   });
 
-test('a tab that was closed opens again with what was done, however long the text is',
+test('a reopened tab restores its interventions, even if the text is too long for a link',
   async ({ open, app, page, context }) => {
     await open({ hash: '#/g/raft-first-election&t=1s' });
     // Random comments, which are too long for a link.
@@ -272,15 +272,15 @@ test('a tab that was closed opens again with what was done, however long the tex
 const [cached, uncached] = [copyOfPage(), copyOfPage()];
 
 /** Waits until the service worker has stored the page's files. */
-const kept = (page) => page.evaluate(async () => {
+const waitForCache = (page) => page.evaluate(async () => {
   const { active } = await navigator.serviceWorker.ready;
   while (active.state !== 'activated') await new Promise((done) => setTimeout(done, 20));
 });
 
-test('a tab that was open before a new version was published goes on with its own files',
+test('an open tab keeps using its cached files after a new version is published',
   { directory: cached, serviceWorkers: 'allow' }, async ({ open, app, page, context, url }) => {
     await open({ hash: '#/g/raft-first-election' });
-    await kept(page);
+    await waitForCache(page);
     const program = publish(cached);
     const second = await context.newPage();
     await second.goto(url({ hash: '#/g/raft-first-election' }));
@@ -288,13 +288,13 @@ test('a tab that was open before a new version was published goes on with its ow
     await second.evaluate(async (name) => {
       while (!(await caches.keys()).at(-1).includes(name)) await new Promise((done) => setTimeout(done, 20));
     }, program);
-    await kept(second);
+    await waitForCache(second);
     assert.ok(!(await page.content()).includes(program), 'the first tab is the old version');
     await openText(page, PING);
     await heading(app, 'Ping').waitFor();
   });
 
-test('where an old tab has no files of its own, it keeps the work and offers the new version',
+test('an old tab without cached files keeps the work and offers the new version',
   { directory: uncached }, async ({ open, app, page, expectProblem }) => {
     expectProblem(/\.wasm: 404/);
     expectProblem(/console: /);
