@@ -77,6 +77,8 @@ const BROWSER_FLAGS = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
+  // As in a full browser, a sandboxed frame gets its own process.
+  '--site-per-process',
   // No host name but this machine's resolves, so no request can reach another host.
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
   '--no-proxy-server',
