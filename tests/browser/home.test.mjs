@@ -3,9 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { library } from './site.mjs';
-import { assert, dist, test } from './support.mjs';
-
-const ready = (page) => page.waitForSelector('html[data-boot=ready]', { state: 'attached' });
+import { assert, dist, eventually, ready, test } from './support.mjs';
 
 /** Search terms, and the expected results. */
 const SEARCHES = [
@@ -22,7 +20,7 @@ const SEARCHES = [
   ['sharding', 'A store gets one more server. Which keys have to move?'],
 ];
 
-test('home says what this is, has a live cluster, and finds what people type', async ({ page, server }) => {
+test('the home page has a heading, a live cluster and a working search', async ({ page, server }) => {
   await page.goto(server.root);
   await ready(page);
   assert.match(await page.title(), /^Interleave/);
@@ -34,8 +32,10 @@ test('home says what this is, has a live cluster, and finds what people type', a
     await page.getByRole('searchbox').fill(words);
     const found = page.locator('#search-results').getByRole('link', { name: wanted });
     await found.waitFor();
-    const links = await page.locator('#search-results a').allInnerTexts();
-    assert.ok(links.indexOf(wanted) < 3, `${words}: ${links.join(' | ')}`);
+    await eventually(async () => {
+      const links = await page.locator('#search-results a').allInnerTexts();
+      assert.ok(links.indexOf(wanted) < 3, `${words}: ${links.join(' | ')}`);
+    });
   }
   await page.getByRole('searchbox').press('Enter');
   await page.waitForURL(/lessons\/which-keys-have-to-move/);
@@ -78,7 +78,7 @@ for (const [name, options] of [
   });
 }
 
-test('home gives way to the laboratory when the address names a run', async ({ page, server }) => {
+test('the home page links to the laboratory', async ({ page, server }) => {
   await page.goto(server.root);
   await ready(page);
   await page.getByRole('link', { name: 'Laboratory' }).click();

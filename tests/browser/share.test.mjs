@@ -2,16 +2,15 @@
 
 import { buffer as bytes, text as read } from 'node:stream/consumers';
 import { FRAME_PATH } from './site.mjs';
-import { assert, test } from './support.mjs';
+import { assert, ready, test } from './support.mjs';
 
 const button = (app, name) => app().getByRole('button', { name, exact: true });
 const state = (app) => app().locator('#app').evaluate(({ dataset }) => ({ ...dataset }));
 
 /** A paused run with an action of the user. */
-async function acted({ open, app, page }, where = { query: 'speed=1' }) {
-  await open(where);
-  await button(app, 'Crash the leader').click({ timeout: 30_000 });
-  await button(app, 'Pause').click();
+async function openWithCrash({ open, app, page }) {
+  await open({ hash: '#/g/raft-first-election&t=0.21s' });
+  await button(app, 'Crash the leader').click();
   await app().locator('#app[data-status=paused]').waitFor();
   const { step } = await state(app);
   await page.keyboard.press('.');
@@ -21,10 +20,10 @@ async function acted({ open, app, page }, where = { query: 'speed=1' }) {
 
 const shared = (app) => app().locator('#share-link').inputValue();
 
-test('a copied link shows somebody else the same moment',
+test('a copied link shows another user the same moment',
   { permissions: ['clipboard-read', 'clipboard-write'] }, async (fixture) => {
     const { app, page, fresh } = fixture;
-    const seen = await acted(fixture);
+    const seen = await openWithCrash(fixture);
     await button(app, 'Share').click();
     assert.match(await app().locator('#share-said').innerText(), /^The link has \d+ characters: it fits/);
     await button(app, 'Copy').click();
@@ -33,7 +32,7 @@ test('a copied link shows somebody else the same moment',
     assert.equal(link, await shared(app));
     const friend = await fresh();
     await friend.page.goto(link);
-    await friend.page.waitForSelector('html[data-boot=ready]', { state: 'attached' });
+    await ready(friend.page);
     const there = await state(friend.app);
     assert.deepEqual([there.digest, there.step, there.time], [seen.digest, seen.step, seen.time]);
     assert.equal(there.status, 'paused');
@@ -48,7 +47,7 @@ test('a copied link shows somebody else the same moment',
     assert.equal((await state(friend.app)).digest, seen.digest);
   });
 
-test('where copying is forbidden, the text is selected and the person told',
+test('without clipboard access, the text is selected and a hint appears',
   async ({ open, app, page }) => {
     await page.addInitScript(() => {
       navigator.clipboard.writeText = () => Promise.reject(new Error('forbidden'));
@@ -66,7 +65,7 @@ test('where copying is forbidden, the text is selected and the person told',
 
 test('every snippet opens, in the frame that it describes', async (fixture) => {
   const { app, page, fresh, server } = fixture;
-  const seen = await acted(fixture);
+  const seen = await openWithCrash(fixture);
   await button(app, 'Share').click();
   const other = await fresh();
   const what = app().getByLabel('What to copy');
@@ -115,7 +114,7 @@ test('every snippet opens, in the frame that it describes', async (fixture) => {
 
 test('a picture is saved, and leads back to its run', async (fixture) => {
   const { app, page, fresh } = fixture;
-  const seen = await acted(fixture);
+  const seen = await openWithCrash(fixture);
   await button(app, 'Share').click();
   const friend = await fresh();
   for (const [name, type] of [['Save as SVG', 'image/svg+xml'], ['Save as PNG', 'image/png']]) {
@@ -142,7 +141,7 @@ test('a picture is saved, and leads back to its run', async (fixture) => {
 
 test('a file holds the run, and is opened by choosing and by dropping it', async (fixture) => {
   const { app, page, fresh } = fixture;
-  const seen = await acted(fixture);
+  const seen = await openWithCrash(fixture);
   await button(app, 'Share').click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
@@ -187,6 +186,7 @@ test('a file holds the run, and is opened by choosing and by dropping it', async
   await drop('interleave 1\nraft nodes=3\nat 1s crsh n1\n', 'wrong.scenario');
   assert.match(await friend.app().getByRole('dialog').innerText(), /line 3.*crash/s);
   await friend.page.keyboard.press('Escape');
+  await friend.app().getByRole('dialog').waitFor({ state: 'detached' });
   await drop('\u0000\u0001\ufffd binary', 'picture.png');
   assert.match(await friend.app().getByRole('dialog').innerText(), /line 1/);
 });
@@ -221,7 +221,7 @@ test('the library is searched, filtered and walked by keyboard', async ({ open, 
   assert.ok(last.startsWith((await page.title()).split(' · ')[0]), last);
 });
 
-test('every protocol starts from nothing, each time with another seed', async ({ open, app, page }) => {
+test('every protocol has an empty scenario with a random seed', async ({ open, app, page }) => {
   await open({ query: 'motion=reduce' });
   const seeds = new Set();
   await button(app, 'Scenarios').click();
@@ -232,7 +232,9 @@ test('every protocol starts from nothing, each time with another seed', async ({
   await page.keyboard.press('Escape');
   for (const title of [...protocols, protocols[0]]) {
     await button(app, 'Scenarios').click();
-    await button(app, `Empty scenario of ${title}`).click();
+    // A search by role is slow in the whole library.
+    const section = () => app().locator(`[data-protocol][aria-label="${title}"]`);
+    await button(section, `Empty scenario of ${title}`).click();
     await app().getByRole('dialog').waitFor({ state: 'detached' });
     await app().getByRole('heading', { level: 1, name: title, exact: true }).waitFor();
     const text = await page.evaluate(() => globalThis.interleave.text());

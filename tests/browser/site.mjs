@@ -1,7 +1,8 @@
 // Serves the page as a host does, and starts a browser, for tests and programs.
 
 import {
-  cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync,
+  cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync,
+  writeFileSync,
 } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -34,10 +35,16 @@ export function published(name) {
   return existsSync(path) ? path : undefined;
 }
 
-/** Returns a copy of the page, for a test that publishes another version of it. */
+/** Returns a temporary copy of the page, for a test that publishes another version of it. */
 export function copyOfPage() {
   const directory = mkdtempSync(join(tmpdir(), 'interleave-'));
-  cpSync(dist, directory, { recursive: true });
+  process.on('exit', () => rmSync(directory, { recursive: true }));
+  // Links are much faster than copies of the many files that no test changes.
+  for (const entry of readdirSync(dist, { withFileTypes: true })) {
+    const [from, to] = [join(dist, entry.name), join(directory, entry.name)];
+    if (entry.isDirectory()) symlinkSync(from, to, 'junction');
+    else cpSync(from, to);
+  }
   return directory;
 }
 
@@ -53,7 +60,9 @@ export function publish(directory) {
   return renamed;
 }
 
+// The headless shell is first: it opens a page with about half the work of a full browser.
 const BROWSERS = [
+  'chromium-headless-shell',
   'chromium',
   'chromium-browser',
   'google-chrome',
@@ -68,8 +77,11 @@ const BROWSER_FLAGS = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
+  // As in a full browser, a sandboxed frame gets its own process.
+  '--site-per-process',
   // No host name but this machine's resolves, so no request can reach another host.
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
+  '--no-proxy-server',
 ];
 const TYPES = {
   '.css': 'text/css; charset=utf-8',
@@ -152,22 +164,17 @@ function answer(response, status, type, body, headers = {}) {
   response.end(body);
 }
 
-const options = (flags) => ({ executablePath: browserPath(), args: [...BROWSER_FLAGS, ...flags] });
-
-/** Returns the browser that `run.mjs` has started, or starts one, with these further flags. */
+/** Starts a browser with these additional flags. */
 export function launch(flags = []) {
-  const server = process.env.INTERLEAVE_BROWSER_SERVER;
-  return server ? chromium.connect(server) : chromium.launch(options(flags));
+  return chromium.launch({ executablePath: browserPath(), args: [...BROWSER_FLAGS, ...flags] });
 }
-
-/** Starts a browser that several processes can use. */
-export const launchServer = () => chromium.launchServer(options([]));
 
 function browserPath() {
   const named = process.env.INTERLEAVE_BROWSER;
   if (named) return named;
-  for (const directory of (process.env.PATH ?? '').split(delimiter)) {
-    const found = BROWSERS.map((name) => join(directory, name)).find((path) => existsSync(path));
+  const directories = (process.env.PATH ?? '').split(delimiter);
+  for (const name of BROWSERS) {
+    const found = directories.map((directory) => join(directory, name)).find((path) => existsSync(path));
     if (found) return found;
   }
   throw new Error('no Chromium or Chrome on the PATH; INTERLEAVE_BROWSER may name one');

@@ -17,6 +17,7 @@
 //
 //   test('it fits a telephone', { viewport: { width: 320, height: 640 } }, async ({ open }) => {…});
 //
+// Tests run concurrently, also those of one file, so they must not share anything that changes.
 // Every test gets its own server and a fresh browser context. It FAILS automatically if the page
 // logs an error, throws, crashes, gets a response of 400 or more, fails to load a file, or sends a
 // request to ANY other origin. A test must announce problems that it causes on purpose:
@@ -32,10 +33,13 @@
 //   types     other content types by extension, such as `{ '.wasm': 'text/plain' }`
 //   directory   what is served instead of `dist/`: a copy that a test may change (`copyOfPage`)
 //   serviceWorkers   'allow': the page may keep itself for times without a network; 'block' unless told
-//   timeout   in ms, 120000 unless told
+//   clock     how time passes in the page, such as `{ frameMs: 0 }`: see clock.mjs
+//   ownBrowser   true: the test does not share its browser with other tests
+//   timeout   in ms, 300000 unless told
 //   skip      why the test does not run; it counts as skipped
 //
-// A failed test is tried once more, with a message.
+// No test may depend on the speed of the machine. Wait for a condition (`waitFor`, `eventually`), not
+// for a time. Open a paused run (`&t=…`) unless the test is about playback.
 //
 // The fixture:
 //   open({ query, hash, wait })   visits the page and waits until the program has started and the run
@@ -48,7 +52,9 @@
 //   server    { origin, root, requests }: every path asked for so far, in order
 //   received()       messages that the page posted to its parent (only with `sandbox`)
 //   post(message)    sends a message to the page, as its parent (only with `sandbox`)
-//   axe(options)     the violations that axe-core finds in the page, [] if none
+//   axe(options, within)   the violations that axe-core finds in the page, or within a selector; []
+//             if none. With dark, high-contrast or forced colours it checks only the rules about
+//             colours, so run the same test with the default colours, too.
 //   expectProblem(pattern)   see above
 //   t         the context of node:test
 //
@@ -59,17 +65,29 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { after, test as nodeTest } from 'node:test';
+import { installClock } from './clock.mjs';
 import { dist, FRAME_PATH, launch, project, serve } from './site.mjs';
 
 export { assert, dist, project, serve };
 
 const TIMEOUT_MS = 300_000;
+/** The limit of a single wait. Only a failing test should reach it. */
+const WAIT_MS = 60_000;
+
+let define = nodeTest;
+
+/** Returns a list that receives all later tests instead of running them, as arguments for node:test. */
+export function collectTests() {
+  const tests = [];
+  define = (...definition) => tests.push(definition);
+  return tests;
+}
 
 /** Defines a test of the page. See the head of this file. */
 export function test(name, ...rest) {
   const body = rest.pop();
   const { timeout = TIMEOUT_MS, skip, ...options } = rest.pop() ?? {};
-  const attempt = async (t) => {
+  define(name, { timeout, skip }, async (t) => {
     const cleanups = [];
     try {
       const server = await serve(options);
@@ -78,31 +96,41 @@ export function test(name, ...rest) {
     } finally {
       for (const cleanup of cleanups.reverse()) await cleanup();
     }
-  };
-  nodeTest(name, { timeout: 2 * timeout, skip }, async (t) => {
-    try {
-      await attempt(t);
-    } catch (error) {
-      // A busy machine may cause a browser to lose a click. A real error fails again.
-      t.diagnostic(`a second attempt follows: ${String(error.message).split('\n')[0]}`);
-      await attempt(t);
-    }
   });
+}
+
+/** Repeats `check` until it does not throw, and returns its result. Fails with its last error. */
+export async function eventually(check) {
+  const deadline = Date.now() + WAIT_MS;
+  for (;;) {
+    try {
+      return await check();
+    } catch (error) {
+      if (Date.now() > deadline) throw error;
+      await new Promise((done) => setTimeout(done, 50));
+    }
+  }
 }
 
 let launched;
 
-/** The browser, started by the first test of this file. */
+/** Ends the process if the browser crashes or a signal closes it. */
+function abort() {
+  console.error('The browser closed before the tests were finished.');
+  process.exit(1);
+}
+
+/** Returns the shared browser. The first call starts it. */
 export function browser() {
-  launched ??= launch();
+  launched ??= launch().then((started) => started.on('disconnected', abort));
   return launched;
 }
 
-after(async () => (await launched)?.close());
+after(async () => (await launched)?.off('disconnected', abort).close());
 
 async function fixtureFor(t, server, options, cleanups, body) {
   const watch = new Watch(server.origin);
-  const fixture = await person(t, server, options, watch, cleanups);
+  const fixture = await newUser(t, server, options, watch, cleanups);
   try {
     await body(fixture);
     watch.judge();
@@ -115,13 +143,18 @@ async function fixtureFor(t, server, options, cleanups, body) {
 }
 
 /** A context with one page, as one user has. */
-async function person(t, server, options, watch, cleanups) {
-  const { base, headers, types, directory, sandbox, storage, ...contextOptions } = options;
-  const context = await (await browser()).newContext({ serviceWorkers: 'block', ...contextOptions });
+async function newUser(t, server, options, watch, cleanups) {
+  const { base, headers, types, directory, sandbox, storage, clock, ownBrowser, ...contextOptions } = options;
+  const instance = await (ownBrowser ? launch() : browser());
+  if (ownBrowser) cleanups.push(() => instance.close());
+  const context = await instance.newContext({ serviceWorkers: 'block', ...contextOptions });
   cleanups.push(() => context.close());
-  await watch.over(context);
+  context.setDefaultTimeout(WAIT_MS);
+  watch.over(context);
+  await context.addInitScript(installClock, clock ?? {});
   if (storage === 'blocked') await context.addInitScript(blockStorage);
   const page = await context.newPage();
+  await avoidSystemPointer(page);
   const app = () => (sandbox === undefined ? page : page.frameLocator('iframe'));
   const url = (where) => addressOf(server, where);
   return {
@@ -134,10 +167,20 @@ async function person(t, server, options, watch, cleanups) {
     expectProblem: (pattern) => watch.expected.push(pattern),
     received: () => page.evaluate(() => globalThis.received),
     post: (message) => page.evaluate((sent) => globalThis.send(sent), message),
-    fresh: (more = {}) => person(t, server, { ...options, ...more }, watch, cleanups),
+    fresh: (more = {}) => newUser(t, server, { ...options, ...more }, watch, cleanups),
     open: (where) => open(page, sandbox, url(where), where?.wait ?? true),
-    axe: (axeOptions) => axe(page, sandbox, axeOptions),
+    axe: (rules, within) => axe(page, sandbox, isRecoloured(options) ? COLOUR_RULES : rules, within),
   };
+}
+
+/**
+ * Moves the window of a page away from the corner of the screen. The headless shell has a mouse
+ * pointer there, which would hover over the page and close tooltips that a tap has opened.
+ */
+async function avoidSystemPointer(page) {
+  const cdp = await page.context().newCDPSession(page);
+  const { windowId } = await cdp.send('Browser.getWindowForTarget');
+  await cdp.send('Browser.setWindowBounds', { windowId, bounds: { left: 100, top: 100 } });
 }
 
 // Without a hash, the root is the home page.
@@ -155,29 +198,46 @@ async function open(page, sandbox, url, wait) {
   if (page.url() !== 'about:blank') await page.goto('about:blank');
   await page.goto(visited);
   const frame = innermost(page, sandbox);
-  if (wait) {
-    await frame.waitForSelector('html[data-boot]', { state: 'attached' });
-    assert.equal(await frame.evaluate(() => document.documentElement.dataset.boot), 'ready');
-    // A seek to a late position takes several frames.
-    await frame.waitForSelector('html[data-status]:not([data-status=seeking])', { state: 'attached' });
-  }
+  if (wait) await ready(frame);
   return frame;
+}
+
+/** Waits until the program has started, has reached the position in its address, and has drawn it. */
+export async function ready(frame) {
+  // A seek to a late position takes several frames.
+  const started = 'html[data-boot=failed], html[data-boot][data-status]:not([data-status=seeking])';
+  await frame.locator(started).waitFor({ state: 'attached' });
+  const boot = await frame.evaluate(async () => {
+    await document.fonts.ready;
+    // The stage measures its size in one frame, and paints in the next.
+    await new Promise(requestAnimationFrame);
+    await new Promise(requestAnimationFrame);
+    return document.documentElement.dataset.boot;
+  });
+  assert.equal(boot, 'ready');
 }
 
 function innermost(page, sandbox) {
   return sandbox === undefined ? page.mainFrame() : page.frames().at(-1);
 }
 
-async function axe(page, sandbox, options = {}) {
-  const script = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
+const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+const COLOUR_RULES = { runOnly: ['color-contrast', 'link-in-text-block'] };
+
+const isRecoloured = ({ colorScheme, contrast, forcedColors }) =>
+  colorScheme === 'dark' || contrast === 'more' || forcedColors === 'active';
+
+async function axe(page, sandbox, options, within) {
   const frame = innermost(page, sandbox);
-  await frame.evaluate(readFileSync(script, 'utf8'));
-  const result = await frame.evaluate((given) => globalThis.axe.run(document, given), options);
-  return result.violations.map(({ id, help, nodes }) => ({
-    id,
-    help,
-    targets: nodes.map((node) => node.target.join(' ')),
-  }));
+  if (!(await frame.evaluate(() => 'axe' in globalThis))) await frame.evaluate(AXE);
+  return frame.evaluate(async ([given, selector]) => {
+    const { violations } = await globalThis.axe.run(selector ?? document, given);
+    return violations.map(({ id, help, nodes }) => ({
+      id,
+      help,
+      targets: nodes.map((node) => node.target.join(' ')),
+    }));
+  }, [{ resultTypes: ['violations'], ...options }, within]);
 }
 
 /** Runs in the page before its own scripts. */
@@ -199,10 +259,9 @@ class Watch {
     this.expected = [];
   }
 
-  async over(context) {
+  over(context) {
     const note = (problem) => this.problems.push(problem);
     const foreign = (url) => !/^(data|blob|about):/.test(url) && new URL(url).origin !== this.origin;
-    await context.route((url) => foreign(url.href), (route) => route.abort());
     context.on('request', (request) => {
       if (foreign(request.url())) note(`asked another origin: ${request.url()}`);
     });

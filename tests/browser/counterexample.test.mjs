@@ -1,6 +1,7 @@
 // The page finds a counterexample: a run in which the protocol violates a property.
 
-import { assert, test } from './support.mjs';
+import { waitForAddress, waitForFrames } from './clock.mjs';
+import { assert, eventually, test } from './support.mjs';
 
 const CORRECT = `interleave 1
 raft nodes=3 clients=0
@@ -9,16 +10,16 @@ const button = (app, name) => app().getByRole('button', { name, exact: true });
 const answer = (app) => app().locator('#find-answer');
 
 /** Opens the dialog for a run of this text. */
-async function look({ open, app, page }, text) {
+async function openSearch({ open, app, page }, text) {
   await open({ query: 'motion=reduce' });
   await page.evaluate((scenario) => globalThis.interleave.open(scenario), text);
   await app().getByRole('tab', { name: /^Properties/ }).click();
   await button(app, 'Find a counterexample…').click();
 }
 
-test('it finds what goes wrong without a rule, and the browser\'s Back leaves the run', async (fixture) => {
+test('the search finds the violation of a flaw, and Back leaves its run', async (fixture) => {
   const { app, page, axe } = fixture;
-  await look(fixture, CORRECT);
+  await openSearch(fixture, CORRECT);
   await app().getByLabel('vote_not_persisted').check();
   assert.deepEqual(await axe(), []);
   await button(app, 'Find a counterexample').click();
@@ -33,14 +34,15 @@ test('it finds what goes wrong without a rule, and the browser\'s Back leaves th
   await page.keyboard.press('Shift+ArrowRight');
   await page.keyboard.press('Shift+ArrowRight');
   await app().locator('[data-property=election_safety][data-state=broken]').waitFor();
+  await waitForAddress(page);
   await page.goBack();
   await app().locator('[data-property=election_safety][data-state=holds]').waitFor();
   assert.doesNotMatch(await page.evaluate(() => globalThis.interleave.text()), /^flaw /m);
 });
 
-test('it says what it has tried when it finds nothing', async (fixture) => {
+test('a search without a result reports its bounds', async (fixture) => {
   const { app } = fixture;
-  await look(fixture, CORRECT);
+  await openSearch(fixture, CORRECT);
   await app().locator('#find-method').selectOption('Every order of events');
   await app().locator('#find-timeouts').selectOption('1');
   await app().locator('#find-crashes').selectOption('0');
@@ -49,32 +51,23 @@ test('it says what it has tried when it finds nothing', async (fixture) => {
   await answer(app).getByText(/^The search reached all \d+ states within these bounds/).waitFor();
 });
 
-test('the page stays responsive meanwhile, and the search can be stopped', async (fixture) => {
+test('the page stays responsive meanwhile, and the search can be stopped', { clock: { realSlices: true } }, async (fixture) => {
   const { app, page } = fixture;
-  await look(fixture, CORRECT);
+  await openSearch(fixture, CORRECT);
   await app().locator('#find-method').selectOption('Every order of events');
   await button(app, 'Find a counterexample').click();
   await app().getByText(/^[\d,]+ states, up to \d+ steps from the start$/).waitFor();
-  const longest = await page.evaluate(async () => {
-    let longest = 0;
-    let last = performance.now();
-    for (let frame = 0; frame < 60; frame += 1) {
-      await new Promise(requestAnimationFrame);
-      const now = performance.now();
-      longest = Math.max(longest, now - last);
-      last = now;
-    }
-    return longest;
-  });
-  assert.ok(longest < 500, `a frame took ${longest} ms`);
+  // A worker searches. The page shows frames and handles a click before the search is finished.
+  await eventually(() => assert.ok(page.workers().length > 0));
+  await waitForFrames(page, 10);
   await button(app, 'Stop').click();
   await answer(app).getByText(/^Stopped\. No run of up to \d+ steps/).waitFor();
 });
 
-test('without workers, the page searches by itself', async (fixture) => {
+test('without workers, the page searches by itself', { clock: { realSlices: true } }, async (fixture) => {
   const { app, page } = fixture;
   await page.addInitScript(() => delete globalThis.Worker);
-  await look(fixture, CORRECT);
+  await openSearch(fixture, CORRECT);
   await app().getByLabel('quorum_too_small').check();
   await button(app, 'Find a counterexample').click();
   await answer(app).getByText(/It takes 2 steps/).waitFor();

@@ -1,5 +1,6 @@
 // Analysis of a run: searching events, their causes, the clients' history, violations, and branches.
 
+import { setFrameMs } from './clock.mjs';
 import { assert, test } from './support.mjs';
 
 const state = (app) =>
@@ -30,6 +31,7 @@ async function run(open, app, page, text) {
   await app().locator('#script-text').fill(text);
   await app().locator('#node-c2').waitFor();
   await app().locator('#speed').selectOption('1');
+  await setFrameMs(page, 100);
   await button(app, 'Play').click();
   await page.waitForFunction(() => Number(document.querySelector('#app').dataset.time) > 1_500_000);
   await page.keyboard.press('k');
@@ -68,7 +70,7 @@ test('the log is searched, filtered and walked from match to match', async ({ op
   assert.equal(await matches.count(), 0);
 });
 
-test('the log is filtered by what an event was, and says what would fill it when nothing fits',
+test('the log is filtered by kind, and explains an empty result',
   async ({ open, app }) => {
     await open({ hash: '#/g/raft-minority-leader&t=1.2s' });
     await tab(app, 'Events');
@@ -103,7 +105,7 @@ test('a row leads to its event, and the event to its row', async ({ open, app, p
   assert.ok(await row.isVisible());
 });
 
-test('a hundred thousand events are searched without a freeze', async ({ open, app, page }) => {
+test('a hundred thousand events are searched without a freeze', { clock: { frameMs: 100, realSlices: true } }, async ({ open, app, page }) => {
   await open({ query: 'motion=reduce' });
   await app().locator('#speed').selectOption('100');
   await button(app, 'Play').click();
@@ -157,7 +159,7 @@ test('a commit is explained back to the client that asked', async ({ open, app, 
   assert.equal(await app().locator('.causes').count(), 0);
 });
 
-test('long stretches of the same are folded', async ({ open, app, page }) => {
+test('repeated causes are collapsed', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election&t=1.9s' });
   await tab(app, 'Events');
   await app().getByRole('combobox', { name: 'Kind' }).selectOption('heartbeat timer');
@@ -171,7 +173,7 @@ test('long stretches of the same are folded', async ({ open, app, page }) => {
   assert.ok(await app().locator('.causes.stay .entry:visible').count() > shown + 10);
 });
 
-test('a history that no order explains is marked, and one that can be is numbered',
+test('a non-linearizable history is flagged, and a linearizable one is numbered',
   async ({ open, app, page }) => {
     await run(open, app, page, TWICE);
     await tab(app, 'Clients');
@@ -197,7 +199,7 @@ test('a history that no order explains is marked, and one that can be is numbere
     assert.deepEqual(await app().locator('.point').allInnerTexts(), ['1', '2']);
   });
 
-test('open calls, faults and the present stand in the history', async ({ open, app, page }) => {
+test('the history shows open calls, faults and the current time', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-minority-leader&t=2s' });
   await tab(app, 'Clients');
   await app().locator('.bar.open', { hasText: 'put x stale' }).waitFor();
@@ -209,7 +211,7 @@ test('open calls, faults and the present stand in the history', async ({ open, a
   assert.equal(await app().locator('.bar.future').count(), 2);
 });
 
-test('a broken property says since when and why, and shows where', async ({ open, app, page }) => {
+test('a violated property shows its first event, its reason and its nodes', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-flaw-vote-not-persisted&t=500ms' });
   await tab(app, 'Properties');
   const broken = app().locator('[data-state=broken]').first();
@@ -225,7 +227,7 @@ test('a broken property says since when and why, and shows where', async ({ open
   assert.ok(await app().locator('.causes .entry').count() > 1);
 });
 
-test('branches are a tree that the arrow keys walk', async ({ open, app, page }) => {
+test('arrow keys navigate the tree of branches', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election&t=1s' });
   const crash = async (name) => {
     await page.keyboard.press('Shift+ArrowLeft');
@@ -255,7 +257,7 @@ test('branches are a tree that the arrow keys walk', async ({ open, app, page })
   assert.equal(await app().locator('.marks .fork').count() > 0, true);
 });
 
-test('the inspector strikes what timers and pictures were before', async ({ open, app, page }) => {
+test('the inspector shows which timers and panels an event changed', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-minority-leader&t=560ms' });
   await tab(app, 'Events');
   await app().getByRole('searchbox').fill('entries: 1, up to 2');
@@ -269,7 +271,7 @@ test('the inspector strikes what timers and pictures were before', async ({ open
 });
 
 for (const colorScheme of ['light', 'dark']) {
-  test(`axe finds nothing in what explains, ${colorScheme}`, { colorScheme },
+  test(`axe finds nothing in the analysis panels, ${colorScheme}`, { colorScheme },
     async ({ open, app, page, axe }) => {
       await run(open, app, page, TWICE);
       await tab(app, 'Clients');
@@ -289,7 +291,7 @@ for (const colorScheme of ['light', 'dark']) {
     });
 }
 
-test('after a cut, captions wait for the reader and explain the two leaders', async ({ open, app }) => {
+test('after a cut, captions wait for the reader and explain the two leaders', { clock: { frameMs: 100, holdCaptions: true } }, async ({ open, app }) => {
   const query = 'embed=1&motion=reduce&try=Cut: partition n1 n2 | n3 n4 n5';
   await open({ query, hash: '#/g/raft-first-election&t=1s' });
   await app().getByRole('button', { name: 'Cut', exact: true }).click();

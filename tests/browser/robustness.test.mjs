@@ -1,9 +1,9 @@
 // Safety: no link freezes the tab, no run uses up the memory, and no work is lost.
 
-import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { after } from 'node:test';
+import { existsSync, readFileSync } from 'node:fs';
+import { openWithStoppedClock, waitForAddress } from './clock.mjs';
 import { copyOfPage, publish } from './site.mjs';
-import { assert, browser, test } from './support.mjs';
+import { assert, test } from './support.mjs';
 
 // Five million events up to its position.
 const SLOW = '#/s/1.VyeW5t8BQ9GUnJ9XDAxuUIkGLN8zQMkcpsECZoQZyDtAAwyAAJibslPzgMkdKJqcX5AJtqIotSC_qASU7hSSM4B1ka2hQm5mMbACAlqKlp5LEUUA1BvGZgYGxVwA&t=3600s';
@@ -18,8 +18,8 @@ const notice = (app, pattern) =>
 const runText = (page) => page.evaluate(() => globalThis.interleave.text());
 
 /** The peak memory of the page's process, in MB; 0 if it is unknown. */
-async function mostMemory() {
-  const session = await (await browser()).newBrowserCDPSession();
+async function peakMemory(page) {
+  const session = await page.context().browser().newBrowserCDPSession();
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');
   const peaks = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => {
     const status = `/proc/${id}/status`;
@@ -29,8 +29,8 @@ async function mostMemory() {
   return Math.max(0, ...peaks);
 }
 
-test('a link to a late moment of a busy run opens at once, says how far it is, and stops',
-  async ({ open, app, page }) => {
+test('a long seek from a link shows its progress and can be stopped',
+  { clock: { realSlices: true } }, async ({ open, app, page }) => {
     await open({ hash: SLOW, wait: false });
     const progress = app().getByRole('region', { name: 'Progress' });
     await progress.filter({ hasText: /Running to 3600/ }).waitFor();
@@ -41,20 +41,20 @@ test('a link to a late moment of a busy run opens at once, says how far it is, a
     assert.ok(await number(app, 'time') < 3_600_000_000);
   });
 
-test('a run that wants more memory than there is ends and says so',
-  { timeout: 400_000 }, async ({ open, app, page }) => {
+test('a run ends with a notice at the memory limit',
+  { timeout: 400_000, ownBrowser: true, clock: { realSlices: true } }, async ({ open, app, page }) => {
     await open({ hash: LARGE, wait: false });
     await notice(app, /The run ends here, at .* needs more than 192 MB/).waitFor({ timeout: 360_000 });
     assert.ok(await number(app, 'step') > 0);
     await page.keyboard.press('ArrowLeft');
-    const memory = await mostMemory();
+    const memory = await peakMemory(page);
     assert.ok(memory < 500, `${memory} MB`);
   });
 
-test('what is done while the run plays is there after a reload', async ({ open, app, page }) => {
-  await open({ hash: '#/g/raft-first-election' });
+test('an intervention during playback survives a reload', { clock: { holdCaptions: true } }, async ({ open, app, page }) => {
+  await open({ hash: '#/g/raft-first-election&t=0.3s' });
   await button(app, 'Play').click();
-  await button(app, 'Crash the leader').click({ timeout: 60_000 });
+  await button(app, 'Crash the leader').click();
   assert.equal(await app().locator('#app').getAttribute('data-status'), 'playing');
   await page.waitForFunction(() => location.hash.startsWith('#/s/'));
   await page.reload();
@@ -76,6 +76,7 @@ test('a draft that does not run survives a reload, and the browser’s Back retu
     await button(app, 'Scenarios').click();
     await app().getByRole('button', { name: /^The leader crashes before it commits/ }).click();
     await page.waitForFunction(() => /leader crashes/.test(document.title));
+    await waitForAddress(page);
     await page.goBack();
     await page.waitForFunction(() => /first leader/.test(document.title));
     await app().getByRole('tab', { name: /^Script/ }).click();
@@ -147,8 +148,10 @@ test('five megabytes that are pasted into any field are refused at once', async 
   }
   for (const way of FIELDS) {
     for (const name of way) await button(app, name).click();
+    await app().getByRole('dialog').waitFor();
     await paste();
     await page.keyboard.press('Escape');
+    await app().getByRole('dialog').waitFor({ state: 'detached' });
   }
   for (const field of ['script-text', 'library-search', 'log-text', 'log-event']) {
     assert.ok(seen.has(field), `${field} was not among ${[...seen].join(', ')}`);
@@ -189,14 +192,15 @@ const PING = 'interleave 1\ntitle "Ping"\nping nodes=3\nseed 1\nuntil 2s\n';
 const heading = (app, name) => app().getByRole('heading', { level: 1, name });
 const openText = (page, text) => page.evaluate((given) => globalThis.interleave.open(given), text);
 
-test('an engine that never arrives is given up', async ({ open, app, page, context, expectProblem }) => {
+test('loading an engine times out', async ({ open, app, page, context, expectProblem }) => {
   expectProblem(/did not arrive/);
   await context.route('**/split_ping.wasm', () => {});
-  await open({ hash: '#/g/raft-first-election' });
-  await page.clock.install();
+  await openWithStoppedClock({ open, page }, { hash: '#/g/raft-first-election' });
+  const requested = page.waitForRequest(/split_ping/);
   await openText(page, PING);
   await notice(app, 'Loading the engine of Ping').waitFor();
-  await page.clock.runFor(21_000);
+  await requested;
+  await page.clock.fastForward(21_000);
   await notice(app, 'Could not load the engine of Ping').waitFor();
   await button(app, 'Try again').waitFor();
   await heading(app, 'Electing the first leader').waitFor();
@@ -227,7 +231,7 @@ test('an engine that arrives late replaces nothing that was opened since',
     assert.equal(server.requests.filter((path) => path.includes('split_ping')).length, 1);
   });
 
-test('a tab that was closed opens again with what was done, however long the text is',
+test('a reopened tab restores its interventions, even if the text is too long for a link',
   async ({ open, app, page, context }) => {
     await open({ hash: '#/g/raft-first-election&t=1s' });
     // Random comments, which are too long for a link.
@@ -246,7 +250,7 @@ test('a tab that was closed opens again with what was done, however long the tex
       assert.match(text, /crash leader/);
       const kind = extra.length ? '#/kept/' : '#/s/';
       await page.waitForFunction((begin) => location.hash.startsWith(begin), kind);
-      await page.waitForTimeout(600);
+      await waitForAddress(page);
       const again = await context.newPage();
       await again.goto(page.url());
       await again.waitForFunction(() => document.documentElement.dataset.boot === 'ready');
@@ -264,41 +268,40 @@ test('a tab that was closed opens again with what was done, however long the tex
     }
   });
 
-// The tests below publish further versions here, one after the other.
-const published = copyOfPage();
-after(() => rmSync(published, { recursive: true }));
+// Each of the two tests below publishes a new version into its own copy.
+const [cached, uncached] = [copyOfPage(), copyOfPage()];
 
 /** Waits until the service worker has stored the page's files. */
-const kept = (page) => page.evaluate(async () => {
+const waitForCache = (page) => page.evaluate(async () => {
   const { active } = await navigator.serviceWorker.ready;
   while (active.state !== 'activated') await new Promise((done) => setTimeout(done, 20));
 });
 
-test('a tab that was open before a new version was published goes on with its own files',
-  { directory: published, serviceWorkers: 'allow' }, async ({ open, app, page, context, url }) => {
+test('an open tab keeps using its cached files after a new version is published',
+  { directory: cached, serviceWorkers: 'allow' }, async ({ open, app, page, context, url }) => {
     await open({ hash: '#/g/raft-first-election' });
-    await kept(page);
-    const program = publish(published);
+    await waitForCache(page);
+    const program = publish(cached);
     const second = await context.newPage();
     await second.goto(url({ hash: '#/g/raft-first-election' }));
     await second.waitForFunction(() => document.documentElement.dataset.boot === 'ready');
     await second.evaluate(async (name) => {
       while (!(await caches.keys()).at(-1).includes(name)) await new Promise((done) => setTimeout(done, 20));
     }, program);
-    await kept(second);
+    await waitForCache(second);
     assert.ok(!(await page.content()).includes(program), 'the first tab is the old version');
     await openText(page, PING);
     await heading(app, 'Ping').waitFor();
   });
 
-test('where an old tab has no files of its own, it keeps the work and offers the new version',
-  { directory: published }, async ({ open, app, page, expectProblem }) => {
+test('an old tab without cached files keeps the work and offers the new version',
+  { directory: uncached }, async ({ open, app, page, expectProblem }) => {
     expectProblem(/\.wasm: 404/);
     expectProblem(/console: /);
     await open({ hash: '#/g/raft-first-election&t=1s' });
     await button(app, 'Crash the leader').click();
     const text = await runText(page);
-    const program = publish(published);
+    const program = publish(uncached);
     await openText(page, PING);
     await notice(app, 'Could not load').waitFor();
     await button(app, 'Load the page again').click();
