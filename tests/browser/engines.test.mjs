@@ -1,6 +1,7 @@
 // The page loads the engine of a protocol when a text names the protocol, and not before.
 
 import { readdirSync } from 'node:fs';
+import { waitForAddress } from './clock.mjs';
 import { assert, dist, test } from './support.mjs';
 
 /** The engines that the page has requested, in order. */
@@ -84,5 +85,20 @@ test('a link opens the page even if its engine cannot be loaded', async (fixture
   await page.locator('.stage .node').first().waitFor();
   await restore();
   await page.getByRole('button', { name: 'Try again' }).click();
+  await page.getByRole('heading', { level: 1, name: 'Which servers are running?' }).waitFor();
+});
+
+test('the old run does not overwrite the address of one that is still loading', async (fixture) => {
+  const { open, page, context } = fixture;
+  await open({ hash: '#/g/raft-first-election' });
+  let hold;
+  const request = new Promise((resolve) => { hold = resolve; });
+  await context.route('**/split_ping.wasm', hold);
+  await page.evaluate(() => { location.hash = '#/g/ping-first'; });
+  const route = await request;
+  await page.keyboard.press('ArrowRight');
+  await waitForAddress(page);
+  assert.equal(await page.evaluate(() => location.hash), '#/g/ping-first');
+  await route.continue();
   await page.getByRole('heading', { level: 1, name: 'Which servers are running?' }).waitFor();
 });

@@ -167,7 +167,7 @@ impl Store {
     /// If the last save was too recent, it is delayed.
     pub(super) fn save_hash(&self) {
         let player = self.0.player.borrow();
-        if player.seeking() || !is_lab() {
+        if player.seeking() || !is_lab() || self.is_navigating() {
             return;
         }
         let every = match (self.0.unsaved.get(), player.playing()) {
@@ -189,6 +189,18 @@ impl Store {
             return;
         }
         self.write_address(&self.0.shell.borrow());
+    }
+
+    /// Returns true if the address names another run that the page has not opened yet, for example
+    /// just after Back. Saving the current run would overwrite it.
+    fn is_navigating(&self) -> bool {
+        let fragment = browser::fragment();
+        fragment.len() > 1 && fragment != *self.0.known_fragment.borrow()
+    }
+
+    /// Records that the page has handled the current address, and may overwrite it.
+    pub(super) fn accept_address(&self) {
+        self.0.known_fragment.replace(browser::fragment());
     }
 
     /// Saves the run and reloads the page.
@@ -221,5 +233,6 @@ impl Store {
             storage::save_draft(&fragment, draft.as_deref());
         }
         Entry { text, draft, offered: false }.write(&fragment);
+        self.accept_address();
     }
 }

@@ -96,6 +96,10 @@ impl Store {
             if store.shell(|shell| shell.notice.as_ref().is_some_and(is_own)) {
                 store.execute(Command::Dismiss);
             }
+            if !loaded || !store.is_latest_load(load_id) {
+                // The address may name the run that now does not open.
+                store.accept_address();
+            }
             if !store.is_latest_load(load_id) {
                 return;
             }

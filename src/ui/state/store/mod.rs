@@ -107,6 +107,8 @@ struct Inner {
     progress_at: Cell<f64>,
     hash_at: Cell<f64>,
     hash_waits: Cell<bool>,
+    /// The fragment of the address that the page has last written or opened.
+    known_fragment: RefCell<String>,
     /// Whether there are actions that the address does not contain yet.
     unsaved: Cell<bool>,
     /// True while the page is hidden.
@@ -172,6 +174,7 @@ impl Store {
             progress_at: Cell::new(0.0),
             hash_at: Cell::new(-1e9),
             hash_waits: Cell::new(false),
+            known_fragment: RefCell::new(browser::fragment()),
             unsaved: Cell::new(false),
             hidden: Cell::new(false),
             storage_id: Cell::new(address::own_number()),

@@ -341,6 +341,7 @@ impl Store {
         link: bool,
         push_history: bool,
     ) -> Option<String> {
+        self.accept_address();
         if opened.is_ok() {
             // This must come before any borrow: the element that gets the focus back may send commands.
             browser::close_dialog();
