@@ -2,6 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 import { waitForAddress } from './clock.mjs';
+import { library } from './site.mjs';
 import { assert, dist, test } from './support.mjs';
 
 /** The engines that the page has requested, in order. */
@@ -101,4 +102,24 @@ test('the old run does not overwrite the address of one that is still loading', 
   assert.equal(await page.evaluate(() => location.hash), '#/g/ping-first');
   await route.continue();
   await page.getByRole('heading', { level: 1, name: 'Which servers are running?' }).waitFor();
+});
+
+test('the library lists every protocol without loading it', async ({ open, page, server }) => {
+  await open({ hash: '#/g/raft-first-election' });
+  await page.getByRole('button', { name: 'Scenarios' }).click();
+  await page.locator('[data-protocol=ping] [data-scenario=ping-first]').waitFor();
+  assert.equal(await page.locator('[data-scenario]').count(), library().length);
+  assert.deepEqual(engines(server), []);
+});
+
+test('a draft of another protocol shows its errors, also after a reload', async ({ open, page }) => {
+  const error = page.locator('#panel').getByText(/did you mean .?interval/).first();
+  await open({ hash: '#/g/raft-first-election' });
+  await page.getByRole('tab', { name: 'Script' }).click();
+  await page.locator('#script-text').fill('interleave 1\nping intervall=1s\n');
+  await error.waitFor();
+  await page.waitForFunction(() => history.state?.[1]?.includes('intervall'));
+  await page.reload();
+  await page.getByRole('tab', { name: 'Script' }).click();
+  await error.waitFor();
 });

@@ -220,3 +220,13 @@ for (const viewport of [{ width: 905, height: 700 }, { width: 390, height: 800 }
       assert.equal(wide, viewport.width);
     });
 }
+
+test('the transport fits at every width, also with a violation', async ({ open, page }) => {
+  await open({ hash: '#/g/raft-flaw-apply-twice' });
+  while (!(await page.locator('.alarm').count())) await page.keyboard.press('Shift+ArrowRight');
+  for (let width = 920; width <= 1440; width += 20) {
+    await page.setViewportSize({ width, height: 720 });
+    const overflow = await page.locator('#transport').evaluate((bar) => bar.scrollWidth - bar.clientWidth);
+    assert.equal(overflow, 0, `at ${width} px`);
+  }
+});
