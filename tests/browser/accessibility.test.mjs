@@ -80,7 +80,7 @@ function focused() {
   return {
     name: element.getAttribute('aria-label') ?? element.textContent.trim().slice(0, 40),
     id: element.id,
-    region: element.closest('header, .scene, .deck, .side')?.className.split(' ')[0],
+    region: element.closest('header, .scene, .control-bar, .side')?.className.split(' ')[0],
     inSight: box.bottom > 0 && box.top < innerHeight && box.right > 0 && box.left < innerWidth,
     covered: !related && !element.closest('.stage'),
     rings: rings || style.boxShadow !== 'none',
@@ -100,7 +100,7 @@ test('Tab follows the reading order, keeps the focus visible, and leaves the pag
     assert.ok(walk.length > 20 && walk.length < 300, `${walk.length} stops`);
     const regions = walk.map((at) => at.region).filter(Boolean);
     const order = [...new Set(regions)];
-    assert.deepEqual(order, ['top', 'scene', 'deck', 'side']);
+    assert.deepEqual(order, ['top', 'scene', 'control-bar', 'side']);
     assert.deepEqual(regions, regions.toSorted((a, b) => order.indexOf(a) - order.indexOf(b)));
     assert.deepEqual(walk.filter((at) => !at.inSight).map((at) => at.name), []);
     assert.deepEqual(walk.filter((at) => at.covered).map((at) => at.name), []);

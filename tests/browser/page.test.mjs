@@ -62,9 +62,9 @@ test('an empty fragment opens the default scenario', async ({ open, app, page })
 test('a phone on its side shows the stage above the controls',
   { viewport: { width: 667, height: 375 } }, async ({ open, app }) => {
     await open(FAST);
-    const [stage, deck] = await Promise.all(['.stage', '.deck'].map((part) =>
+    const [stage, bar] = await Promise.all(['.stage', '.control-bar'].map((part) =>
       app().locator(part).boundingBox()));
-    assert.ok(stage.y + stage.height <= deck.y + 1, `${JSON.stringify({ stage, deck })}`);
+    assert.ok(stage.y + stage.height <= bar.y + 1, `${JSON.stringify({ stage, bar })}`);
   });
 
 test('the shell and the poster are in the document itself', async ({ server }) => {

@@ -209,7 +209,7 @@ for (const viewport of [{ width: 905, height: 700 }, { width: 390, height: 800 }
       await open({ hash: '#/g/raft-flaw-apply-twice' });
       const heights = new Set();
       for (let step = 0; step < 6; step += 1) {
-        heights.add((await app().locator('.deck').boundingBox()).height);
+        heights.add((await app().locator('.control-bar').boundingBox()).height);
         const clipped = await app().locator('#narration p').evaluate((p) =>
           p.getBoundingClientRect().bottom > p.parentElement.getBoundingClientRect().bottom + 1);
         assert.equal(clipped, false, await caption(app));

@@ -45,7 +45,7 @@ pub fn ControlBar(props: &ControlBarProps) -> Html {
     let open = !foldable || *unfolded;
     let family = protocols::find(view.info.id).map_or(Family::Consensus, |entry| entry.family);
     html! {
-        <section class="deck" aria-label="Story and time">
+        <section class="control-bar" aria-label="Story and time">
             if query.shows("narration", true) {
                 <Caption caption={view.caption.clone()} playing={view.playing} begun={view.step > 0}
                     all={view.captions.all.clone()} family={family} />

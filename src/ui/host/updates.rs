@@ -208,7 +208,7 @@ impl Host {
         // In a narrow frame, two runs stand below each other.
         let least = if self.store.scene().beside.is_some() { 560.0 } else { 240.0 };
         let mut height = between(f64::from(width) * 0.5625, least, 560.0);
-        for part in [".top", ".frame-head", ".deck", ".side"] {
+        for part in [".top", ".frame-head", ".control-bar", ".side"] {
             let part = document.query_selector(part).ok().flatten();
             let Some(part) = part.and_then(|part| part.dyn_into::<HtmlElement>().ok()) else {
                 continue;
