@@ -1,6 +1,6 @@
 // The page finds a counterexample: a run in which the protocol violates a property.
 
-import { waitForAddress, waitForFrames } from './clock.mjs';
+import { waitForFrames } from './clock.mjs';
 import { assert, eventually, test } from './support.mjs';
 
 const CORRECT = `interleave 1
@@ -34,7 +34,6 @@ test('the search finds the violation of a flaw, and Back leaves its run', async 
   await page.keyboard.press('Shift+ArrowRight');
   await page.keyboard.press('Shift+ArrowRight');
   await app().locator('[data-property=election_safety][data-state=broken]').waitFor();
-  await waitForAddress(page);
   await page.goBack();
   await app().locator('[data-property=election_safety][data-state=holds]').waitFor();
   assert.doesNotMatch(await page.evaluate(() => globalThis.interleave.text()), /^flaw /m);

@@ -76,7 +76,6 @@ test('a draft that does not run survives a reload, and the browser’s Back retu
     await button(app, 'Scenarios').click();
     await app().getByRole('button', { name: /^The leader crashes before it commits/ }).click();
     await page.waitForFunction(() => /leader crashes/.test(document.title));
-    await waitForAddress(page);
     await page.goBack();
     await page.waitForFunction(() => /first leader/.test(document.title));
     await app().getByRole('tab', { name: /^Script/ }).click();
