@@ -120,6 +120,9 @@ fn start(is_loaded: bool) {
     }
     browser::set_title(&opened.source.title);
     let store = Store::new(opened, shell);
+    if !is_loaded {
+        store.protect_address();
+    }
     exports::attach(&store);
     mount(&store, lesson::of_document().map(Rc::new));
     host::attach(&store);

@@ -123,3 +123,28 @@ test('a draft of another protocol shows its errors, also after a reload', async 
   await page.getByRole('tab', { name: 'Script' }).click();
   await error.waitFor();
 });
+
+test('a link survives a failed download and a reload', async (fixture) => {
+  const { open, page } = fixture;
+  const repair = await breakPing(fixture);
+  await open({ hash: '#/g/ping-first' });
+  const notice = page.getByRole('region', { name: 'Notice' });
+  await notice.getByText('Could not load the engine of Ping.').waitFor();
+  await repair();
+  await notice.getByRole('button', { name: 'Load the page again' }).click();
+  await page.getByRole('heading', { level: 1, name: 'Which servers are running?' }).waitFor();
+});
+
+test('a draft is saved beside a link that failed to load', async (fixture) => {
+  const { open, page } = fixture;
+  const repair = await breakPing(fixture);
+  await open({ hash: '#/g/ping-first' });
+  await page.getByRole('button', { name: 'Try again' }).waitFor();
+  await page.getByRole('tab', { name: 'Script' }).click();
+  await page.locator('#script-text').fill(PING);
+  await page.waitForFunction((text) => history.state?.[1] === text, PING);
+  await page.getByRole('button', { name: 'Try again' }).waitFor();
+  await repair();
+  await page.goBack();
+  await page.getByRole('heading', { level: 1, name: 'Which servers are running?' }).waitFor();
+});

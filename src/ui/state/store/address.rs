@@ -203,9 +203,23 @@ impl Store {
         self.0.known_fragment.replace(browser::fragment());
     }
 
+    /// Records that the run of the current address has not been opened.
+    pub fn protect_address(&self) {
+        self.0.known_fragment.take();
+    }
+
+    /// Makes room for a change by the user. If the address names a run that is still loading or has
+    /// failed to load, it stays in the history, and the change is saved in a new entry.
+    pub(super) fn claim_address(&self) {
+        if is_lab() && self.is_navigating() && !browser::is_framed() {
+            browser::push_address();
+        }
+        self.accept_address();
+    }
+
     /// Saves the run and reloads the page.
     pub fn reload(&self) {
-        if is_lab() {
+        if is_lab() && !self.is_navigating() {
             self.write_address(&self.0.shell.borrow());
         }
         browser::reload();

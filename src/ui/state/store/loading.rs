@@ -88,6 +88,8 @@ impl Store {
         command: Command,
     ) {
         let message = format!("Loading {what}…");
+        // If the download fails, the user may reload the page.
+        self.save_hash();
         self.execute(Command::Notify(message.clone(), false));
         let (store, load_id) = (self.clone(), self.0.load_id.get());
         spawn_local(async move {
@@ -95,10 +97,6 @@ impl Store {
             let is_own = |notice: &Notice| *notice.text == *message;
             if store.shell(|shell| shell.notice.as_ref().is_some_and(is_own)) {
                 store.execute(Command::Dismiss);
-            }
-            if !loaded || !store.is_latest_load(load_id) {
-                // The address may name the run that now does not open.
-                store.accept_address();
             }
             if !store.is_latest_load(load_id) {
                 return;
@@ -133,6 +131,11 @@ impl Store {
             Command::OpenFragment(link) => address::text_of(link),
             Command::Present(shown) => Some(shown.scenario.to_string()),
             Command::OpenLibrary(id) => library::find(id).map(|entry| entry.text.to_string()),
+            Command::Script(editor::Input::Debounced(version))
+                if *version != self.0.shell.borrow().script.version =>
+            {
+                None
+            }
             // A typed text becomes the run when typing pauses, or before an action.
             Command::Script(editor::Input::Debounced(_)) | Command::Act(_) | Command::ActAll(_) => {
                 self.0.shell.borrow().script.pending_draft().map(|script| script.text.to_string())

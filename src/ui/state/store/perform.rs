@@ -285,6 +285,7 @@ impl Store {
     }
 
     fn act(&self, actions: Vec<Action>) -> Option<String> {
+        self.claim_address();
         // A valid draft becomes the run before the action.
         self.run_draft();
         let (mut branched, mut message, mut failed) = (false, Vec::new(), None);
@@ -341,7 +342,11 @@ impl Store {
         link: bool,
         push_history: bool,
     ) -> Option<String> {
-        self.accept_address();
+        if push_history {
+            self.claim_address();
+        } else {
+            self.accept_address();
+        }
         if opened.is_ok() {
             // This must come before any borrow: the element that gets the focus back may send commands.
             browser::close_dialog();

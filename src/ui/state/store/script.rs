@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use super::{Command, Store, loading};
+use super::{Command, Store};
 use crate::ui::hooks::browser;
 use crate::ui::state::editor::{
     Draft, Input, POPUP_LINES, ParsedScript, Popup, SUGGESTION_HEIGHT, TEXT, new_lines,
@@ -31,7 +31,7 @@ impl Store {
         let editor = &mut shell.script;
         match input {
             Input::Write(text, caret, typed) => {
-                loading::prefetch(&text);
+                self.claim_address();
                 let choosing = std::mem::take(&mut editor.choosing);
                 editor.popup =
                     if typed && !choosing { suggestions_at(&text, caret, false) } else { None };
