@@ -68,9 +68,6 @@ pub fn main() {
     yew::set_custom_panic_hook(Box::new(|info| crash_screen::show(&info.to_string())));
     crash_screen::watch();
     spawn_local(async {
-        if let Some(draft) = address::draft() {
-            loading::load_for_text(&draft.text).await;
-        }
         start(loading::load_for_link(&browser::fragment()).await);
     });
 }
@@ -127,6 +124,7 @@ fn start(is_loaded: bool) {
     mount(&store, lesson::of_document().map(Rc::new));
     host::attach(&store);
     paste::watch();
+    store.load_for_draft();
     if !linked && !store.query().looped {
         store.with_player(|player| player.clear_stop_time());
     }

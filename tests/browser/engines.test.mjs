@@ -148,3 +148,10 @@ test('a draft is saved beside a link that failed to load', async (fixture) => {
   await page.goBack();
   await page.getByRole('heading', { level: 1, name: 'Which servers are running?' }).waitFor();
 });
+
+test('the repair dialog shows the errors of a text of another protocol', async ({ open, page }) => {
+  await open({ hash: '#/g/raft-first-election' });
+  await page.evaluate(() => globalThis.interleave.open('junk'));
+  await page.getByRole('dialog').getByRole('textbox').fill('interleave 1\nping intervall=1s\n');
+  await page.getByRole('dialog').getByText(/did you mean .?interval/).waitFor();
+});

@@ -24,6 +24,7 @@ pub struct RepairProps {
 pub fn Repair(props: &RepairProps) -> Html {
     let OpenError { text, problems, hint, .. } = &*props.broken;
     let store = use_store();
+    let update = use_force_update();
     let edited = use_state(|| None::<String>);
     {
         // If the corrected text fails too, it arrives as a new error and replaces the edit.
@@ -41,7 +42,8 @@ pub fn Repair(props: &RepairProps) -> Html {
     };
     let oninput = move |event: InputEvent| {
         let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-        loading::prefetch(&text);
+        let update = update.clone();
+        loading::prefetch(&text, move || update.force_update());
         edited.set(Some(text));
     };
     let open = match is_link {

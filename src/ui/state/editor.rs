@@ -127,6 +127,13 @@ impl Editor {
         self.draft.as_ref().filter(|draft| !draft.ran).map(|draft| draft.script.clone())
     }
 
+    /// Parses the draft again. Its protocol may have been loaded after it was typed.
+    pub fn reparse_draft(&mut self) {
+        if let Some(draft) = self.draft.as_mut().filter(|draft| !draft.ran) {
+            draft.script = Rc::new(ParsedScript::read(draft.script.text.clone()));
+        }
+    }
+
     /// Shows a draft, or the run's own text.
     pub fn set_draft(&mut self, script: Option<Rc<ParsedScript>>) {
         let version = self.version + 1;
@@ -142,6 +149,8 @@ pub enum Input {
     Write(Rc<str>, (u32, u32), bool),
     /// Typing has paused since the change of that number.
     Debounced(u32),
+    /// The protocol of the draft has been loaded.
+    Reparse,
     /// Show suggestions for the word at the caret.
     Complete(Rc<str>, (u32, u32)),
     /// Move down the suggestions, or up if negative.

@@ -15,6 +15,8 @@ pub enum FormCommand {
     Fill(usize, Rc<str>),
     /// Choose another random seed.
     Reseed(usize),
+    /// Check the fields again, after a protocol has been loaded.
+    Validate,
     /// Execute the form.
     Submit,
 }

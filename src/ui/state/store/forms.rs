@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use super::{Command, Store};
+use super::{Command, Store, loading};
 use crate::protocols::{self, Entry};
 use crate::scenario::action::parse_action;
 use crate::scenario::units::{
@@ -81,6 +81,9 @@ pub fn perform(store: &Store, change: FormCommand) -> Option<String> {
             let seed = (js_sys::Math::random() * 1e9) as u64;
             fill(store, at, seed.to_string().into());
         }
+        FormCommand::Validate => {
+            validate(store, store.shell(|shell| shell.form.as_deref().cloned())?)
+        }
         FormCommand::Submit => return submit(store),
     }
     None
@@ -90,6 +93,11 @@ fn fill(store: &Store, at: usize, value: Rc<str>) {
     let Some(mut form) = store.shell(|shell| shell.form.as_deref().cloned()) else { return };
     let Some(field) = form.fields.get_mut(at) else { return };
     field.value = value;
+    validate(store, form);
+}
+
+/// Shows the form with its errors.
+fn validate(store: &Store, mut form: FormState) {
     let _ = read(store, &mut form);
     // The user is still editing the form.
     form.errors.retain(|error| error != UNCHANGED);
@@ -190,6 +198,8 @@ fn read_head(store: &Store, form: &mut FormState) -> Option<Command> {
         document = document.with_head(field.place(), value);
     }
     let new = document.to_string();
+    let later = store.clone();
+    loading::prefetch(&new, move || later.send(Command::Form(FormCommand::Validate)));
     let parsed = parse(&new);
     if parsed.scenario.is_some() && new == text {
         form.errors.push(UNCHANGED.to_string());

@@ -32,11 +32,17 @@ pub async fn load_for_text(text: &str) -> bool {
     load_engines(missing_engines(text)).await
 }
 
-/// Starts to load the engines that a text names while it is typed, for errors and suggestions.
-pub fn prefetch(text: &str) {
+/// Loads the missing engines of a text in the background, and then calls `reparse`: errors and
+/// suggestions need the protocol. Does nothing if no engine is missing.
+pub fn prefetch(text: &str, reparse: impl FnOnce() + 'static) {
     let engines = missing_engines(text);
+    if engines.is_empty() {
+        return;
+    }
     spawn_local(async {
-        load_engines(engines).await;
+        if load_engines(engines).await {
+            reparse();
+        }
     });
 }
 

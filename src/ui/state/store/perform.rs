@@ -392,6 +392,7 @@ impl Store {
                 shell.notice = remark.map(|text| Notice::new(text, false));
                 drop(shell);
                 self.update_undo_labels();
+                self.load_for_draft();
                 self.0.hash_at.set(f64::NEG_INFINITY);
                 self.save_hash();
                 Some(format!("Opened: {title}"))

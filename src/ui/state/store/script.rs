@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use super::{Command, Store};
+use super::{Command, Store, loading};
 use crate::ui::hooks::browser;
 use crate::ui::state::editor::{
     Draft, Input, POPUP_LINES, ParsedScript, Popup, SUGGESTION_HEIGHT, TEXT, new_lines,
@@ -48,6 +48,7 @@ impl Store {
                     store.send(Command::Script(Input::Debounced(version)));
                 });
                 drop(shell);
+                self.load_for_draft();
                 self.update_undo_labels();
                 return message;
             }
@@ -92,18 +93,25 @@ impl Store {
                 self.save_hash();
                 return Some(self.position());
             }
+            Input::Reparse => editor.reparse_draft(),
             Input::Debounced(_) => {}
         }
         None
+    }
+
+    /// Loads the protocols that the draft names, and then shows its errors.
+    pub fn load_for_draft(&self) {
+        let Some(draft) = self.0.shell.borrow().script.pending_draft() else { return };
+        let store = self.clone();
+        loading::prefetch(&draft.text, move || store.send(Command::Script(Input::Reparse)));
     }
 
     /// Runs a valid draft up to the present moment. An invalid one changes nothing. Returns what the
     /// live region says.
     pub(super) fn run_draft(&self) -> Option<String> {
         let mut shell = self.0.shell.borrow_mut();
-        // Its protocol may have been loaded after the text was typed.
-        let script = Rc::new(ParsedScript::read(shell.script.pending_draft()?.text.clone()));
-        shell.script.draft = Some(Draft { script: script.clone(), ran: false });
+        shell.script.reparse_draft();
+        let script = shell.script.pending_draft()?;
         if let Some(error) = script.errors.first() {
             let count = script.errors.len();
             let more = if count > 1 { format!("{count} faults. ") } else { String::new() };
