@@ -30,7 +30,7 @@ pub const TRUNK: CargoTool = CargoTool {
     version: "0.21.14",
     // Without TLS: Trunk downloads nothing, and serves only this machine.
     features: &["--no-default-features"],
-    minutes: 5,
+    minutes: 6,
 };
 
 /// Must equal the `wasm-bindgen` in Cargo.lock: the library and the command share a private format.
@@ -40,7 +40,7 @@ pub const WASM_BINDGEN: CargoTool = CargoTool {
     version: "0.2.129",
     // TLS is for its test runner alone.
     features: &["--no-default-features", "--bin", "wasm-bindgen"],
-    minutes: 2,
+    minutes: 3,
 };
 
 /// Moves protocol engines into files of their own.
@@ -67,7 +67,7 @@ pub const NODE_MAJOR_MIN: u32 = 20;
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// How long the first build of the page takes on one core, with all its libraries, in minutes.
-const PAGE_MINUTES: usize = 6;
+const PAGE_MINUTES: usize = 8;
 
 /// Settings that halve the time of `cargo install`. The tools are fast enough without optimization.
 const QUICK_BUILD: [(&str, &str); 3] = [
