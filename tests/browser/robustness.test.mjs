@@ -199,8 +199,9 @@ test('loading an engine times out', async ({ open, app, page, context, expectPro
   await openText(page, PING);
   await notice(app, 'Loading the engine of Ping').waitFor();
   await requested;
-  await page.clock.fastForward(21_000);
-  await notice(app, 'Could not load the engine of Ping').waitFor();
+  // The timeout starts only after the files that the engine shares with others have arrived.
+  const failure = notice(app, 'Could not load the engine of Ping');
+  while (!(await failure.isVisible())) await page.clock.fastForward(21_000);
   await button(app, 'Try again').waitFor();
   await heading(app, 'Electing the first leader').waitFor();
 });
