@@ -21,18 +21,23 @@ export function installClock(settings) {
   });
 
   if (settings.realSlices) return;
-  // The page seeks and searches in slices of about 8 ms, and reads the clock after each event. On a
-  // busy machine, even a single step may be left for the next frame. This clock advances by at most
-  // 4 µs per reading until the running script returns, so a slice always has room for 2,000 events.
+  // The page seeks and searches in slices of about 8 ms, and Yew renders in slices of 16 ms. On a
+  // busy machine, the result of a key may therefore appear after the test has looked for it. These
+  // clocks advance by at most 4 µs per reading until the running script returns, so a slice always
+  // has room for 2,000 events, and for all rendering.
   const READING_MS = 0.004;
-  const realNow = performance.now.bind(performance);
-  let limit;
-  performance.now = () => {
-    const now = realNow();
-    if (limit === undefined) queueMicrotask(() => { limit = undefined; });
-    limit = (limit ?? now) + READING_MS;
-    return Math.min(now, limit);
+  const slowDown = (realNow) => {
+    let limit;
+    return () => {
+      const now = realNow();
+      if (limit === undefined) queueMicrotask(() => { limit = undefined; });
+      limit = (limit ?? now) + READING_MS;
+      return Math.min(now, limit);
+    };
   };
+  performance.now = slowDown(performance.now.bind(performance));
+  const date = slowDown(Date.now);
+  Date.now = () => Math.floor(date());
 }
 
 /** Changes `frameMs` until the page is loaded again. */
