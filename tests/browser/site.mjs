@@ -7,9 +7,11 @@ import {
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { basename, delimiter, extname, join, normalize, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { brotliCompressSync } from 'node:zlib';
 import { chromium } from 'playwright-core';
+import { lag } from './lag.mjs';
 
 export const project = resolve(fileURLToPath(import.meta.url), '../../..');
 export const dist = resolve(process.env.INTERLEAVE_DIST ?? join(project, 'dist'));
@@ -111,9 +113,10 @@ export async function serve({ base = '/', headers = {}, types = {}, directory = 
   }
   const requests = [];
   let sent = 0;
-  const server = createServer((request, response) => {
+  const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url, 'http://server').pathname);
     requests.push(path);
+    if (lag.downloadMs) await sleep(lag.downloadMs);
     // As public static hosts do: in a sandboxed frame the page's own modules come from an opaque
     // origin, and a browser takes them only if the host lets every origin read.
     const common = { 'access-control-allow-origin': '*', 'cache-control': 'no-cache', ...headers };
@@ -166,7 +169,7 @@ function answer(response, status, type, body, headers = {}) {
 
 /** Starts a browser with these additional flags. */
 export function launch(flags = []) {
-  return chromium.launch({ executablePath: browserPath(), args: [...BROWSER_FLAGS, ...flags] });
+  return chromium.launch({ executablePath: browserPath(), args: [...BROWSER_FLAGS, ...flags], slowMo: lag.actionMs });
 }
 
 function browserPath() {

@@ -39,7 +39,8 @@
 //   skip      why the test does not run; it counts as skipped
 //
 // No test may depend on the speed of the machine. Wait for a condition (`waitFor`, `eventually`), not
-// for a time. Open a paused run (`&t=…`) unless the test is about playback.
+// for a time. Open a paused run (`&t=…`) unless the test is about playback. Try a new test with both
+// kinds of lag: see lag.mjs.
 //
 // The fixture:
 //   open({ query, hash, wait })   visits the page and waits until the program has started and the run
@@ -66,6 +67,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { after, test as nodeTest } from 'node:test';
 import { installClock } from './clock.mjs';
+import { delayTimersAndFrames, lag } from './lag.mjs';
 import { dist, FRAME_PATH, launch, project, serve } from './site.mjs';
 
 export { assert, dist, project, serve };
@@ -151,6 +153,7 @@ async function newUser(t, server, options, watch, cleanups) {
   cleanups.push(() => context.close());
   context.setDefaultTimeout(WAIT_MS);
   watch.over(context);
+  if (lag.timerMs) await context.addInitScript(delayTimersAndFrames, lag.timerMs);
   await context.addInitScript(installClock, clock ?? {});
   if (storage === 'blocked') await context.addInitScript(blockStorage);
   const page = await context.newPage();
