@@ -1,14 +1,36 @@
 //! Parts of the program that the page loads when it needs them.
 //!
-//! A function marked `#[wasm_split(NAME, fallible)]` becomes asynchronous. The build moves everything
-//! that only this function reaches into the file `split_NAME.wasm`, and the first call loads it.
+//! A release build moves everything that only the value of a `part!(NAME, …)` reaches into the file
+//! `split_NAME.wasm`. A development build is one file, but its parts must be loaded all the same.
 
 use std::pin::Pin;
 use std::sync::OnceLock;
 
-pub use wasm_split_helpers::{SplitLoaderError, wasm_split};
+use wasm_split_helpers::SplitLoaderError;
 
 type Loading<T> = Pin<Box<dyn Future<Output = Result<T, SplitLoaderError>>>>;
+
+/// Returns a [`Part`], given the name of its file, its type and its value.
+#[cfg(split)]
+macro_rules! part {
+    ($name:ident, $type:ty, $value:expr) => {{
+        use wasm_split_helpers::{SplitLoaderError, wasm_split};
+        #[wasm_split($name, fallible)]
+        fn load() -> Result<$type, SplitLoaderError> {
+            Ok($value)
+        }
+        $crate::on_demand::Part::new(|| Box::pin(load()))
+    }};
+}
+
+#[cfg(not(split))]
+macro_rules! part {
+    ($name:ident, $type:ty, $value:expr) => {
+        $crate::on_demand::Part::new(|| Box::pin(async { Ok::<$type, _>($value) }))
+    };
+}
+
+pub(crate) use part;
 
 /// A value that comes with such a file: a table of functions, or data.
 pub struct Part<T: 'static> {

@@ -4,7 +4,7 @@
 // A browser loads no modules and no files from a disk. So the program's modules become `data:`
 // addresses in an import map, and everything else that the page fetches is in the document, compressed.
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
@@ -15,6 +15,8 @@ const folder = readdirSync(directory).find((name) => name.startsWith('interleave
 const MODULES = { './interleave.js': 'interleave', './__wasm_split.js': 'interleave/parts' };
 const imports = {};
 for (const [file, name] of Object.entries(MODULES)) {
+  // A development build has no loader of parts.
+  if (!existsSync(join(directory, folder, file))) continue;
   let script = read(join(folder, file));
   for (const [path, other] of Object.entries(MODULES)) {
     // In the program's imports the old name stays, because the compiled program refers to it.
@@ -26,7 +28,7 @@ for (const [file, name] of Object.entries(MODULES)) {
 
 const files = {};
 const keep = (name, path) => {
-  files[name] = gzipSync(readFileSync(join(directory, path)), { level: 9 }).toString('base64');
+  files[name] = gzipSync(readFileSync(join(directory, path))).toString('base64');
 };
 for (const file of readdirSync(join(directory, folder))) {
   if (file.endsWith('.wasm')) keep(file, join(folder, file));

@@ -1,16 +1,16 @@
 // Completes the page that Trunk has built. Trunk runs this as its `post_build` hook.
 //
-// Trunk's program is one file. Here the protocol engines, which `src/protocols/listing.rs` marks, get
-// files of their own, and the service worker gets the list of all files.
+// Trunk's program is one file. In a release build the engines, which `src/on_demand.rs` marks, get
+// files of their own here. The service worker gets the list of all files.
 
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const page = process.env.TRUNK_STAGING_DIR;
 const release = process.env.TRUNK_PROFILE === 'release';
 const target = join(process.env.CARGO_TARGET_DIR ?? 'target', 'wasm32-unknown-unknown');
-const compiled = join(target, release ? 'page' : 'page-dev', 'interleave.wasm');
+const compiled = join(target, 'page', 'interleave.wasm');
 
 const run = (program, ...options) =>
   execFileSync(program, options, { stdio: ['ignore', 'inherit', 'pipe'] });
@@ -20,16 +20,17 @@ const edit = (file, change) =>
 // The folder `interleave-HASH` replaces `interleave-HASH.js` and `interleave-HASH_bg.wasm`.
 const name = readdirSync(page).find((file) => file.endsWith('_bg.wasm')).replace('_bg.wasm', '');
 const folder = join(page, name);
-rmSync(`${folder}.js`);
-rmSync(`${folder}_bg.wasm`);
+mkdirSync(folder);
+for (const end of ['.js', '_bg.wasm']) renameSync(folder + end, join(folder, `interleave${end}`));
 edit('index.html', (html) => html.replaceAll(name, `${name}/interleave`));
 
-const main = join(folder, 'interleave.wasm');
-run('wasm-split-cli', compiled, folder, '--out-name=interleave');
-run('wasm-bindgen', main, `--out-dir=${folder}`, '--target=web', '--no-typescript', '--keep-lld-exports');
-rmSync(main);
-
-if (release) run('node', 'xtask/optimize.mjs', folder);
+if (release) {
+  const main = join(folder, 'interleave.wasm');
+  run('wasm-split-cli', compiled, folder, '--out-name=interleave');
+  run('wasm-bindgen', main, `--out-dir=${folder}`, '--target=web', '--no-typescript', '--keep-lld-exports');
+  rmSync(main);
+  run('node', 'xtask/optimize.mjs', folder);
+}
 
 // The worker's list contains neither the document and the worker itself nor files that only other
 // pages load.

@@ -82,12 +82,8 @@ macro_rules! location {
         Location::Included(&const { $entry })
     };
     ($module:ident, $entry:expr) => {{
-        use crate::on_demand::{Part, SplitLoaderError, wasm_split};
-        #[wasm_split($module, fallible)]
-        fn load() -> Result<&'static Entry, SplitLoaderError> {
-            Ok(&const { $entry })
-        }
-        static PART: Part<&Entry> = Part::new(|| Box::pin(load()));
+        use crate::on_demand::{Part, part};
+        static PART: Part<&Entry> = part!($module, &'static Entry, &const { $entry });
         Location::Separate(&PART)
     }};
 }

@@ -358,14 +358,9 @@ pub use on_demand::{all, is_loaded, load};
 #[cfg(target_arch = "wasm32")]
 mod on_demand {
     use super::{FIRST, LIBRARY, LibraryEntry};
-    use crate::on_demand::{Part, SplitLoaderError, wasm_split};
+    use crate::on_demand::{Part, part};
 
-    #[wasm_split(library, fallible)]
-    fn load_library() -> Result<&'static [LibraryEntry], SplitLoaderError> {
-        Ok(LIBRARY)
-    }
-
-    static PART: Part<&[LibraryEntry]> = Part::new(|| Box::pin(load_library()));
+    static PART: Part<&[LibraryEntry]> = part!(library, &'static [LibraryEntry], LIBRARY);
 
     /// Every scenario of the library, in the order in which people should meet them; only the first
     /// one while the others are not loaded.

@@ -48,7 +48,7 @@ pub fn serve(mut arguments: Arguments) -> Result<(), Stop> {
     let release = arguments.flag("--release");
     arguments.finish()?;
     refuse_taken(port)?;
-    let tools = PageTools::provide_while(|| precompile(release))?;
+    let tools = PageTools::provide_while(release, || precompile(release))?;
     // Not `dist/`, so that a page under development is never deployed by mistake.
     let mut trunk = tools.trunk("serve");
     trunk.args(["--dist", "target/serve", "--port", &port.to_string()]);
@@ -63,6 +63,7 @@ pub fn serve(mut arguments: Arguments) -> Result<(), Stop> {
 /// Compiles the page, and the command line that writes its static pages. Installing the tools
 /// leaves processors idle during downloads and linking, and this work fills the gaps.
 fn precompile(release: bool) {
+    run::say("compiling the page");
     let [page, native] = if release { ["page", "release"] } else { ["page-dev", "dev"] };
     let build = ["build", "--locked", "--package", "interleave", "--profile"];
     // Errors in the source are ignored here. Trunk reports them, and waits for a change.

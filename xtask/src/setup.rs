@@ -31,20 +31,24 @@ pub struct PageTools {
 }
 
 impl PageTools {
-    /// Installs the missing tools for building the page.
+    /// Installs the missing tools for a release build.
     pub fn provide() -> Result<Self, Failure> {
-        PageTools::provide_while(|| {})
+        PageTools::provide_while(true, || {})
     }
 
     /// Installs the missing tools, and does `work` meanwhile. `work` may compile for WebAssembly.
-    pub fn provide_while(work: impl FnOnce() + Send) -> Result<Self, Failure> {
+    pub fn provide_while(release: bool, work: impl FnOnce() + Send) -> Result<Self, Failure> {
         node()?;
         wasm_target()?;
         crates()?;
         let mut directories = thread::scope(|scope| {
             scope.spawn(work);
             npm_packages()?;
-            tools::provide(&[WASM_BINDGEN, WASM_SPLIT, TRUNK])
+            tools::provide(if release {
+                &[WASM_BINDGEN, WASM_SPLIT, TRUNK]
+            } else {
+                &[WASM_BINDGEN, TRUNK]
+            })
         })?;
         let rest = env::var_os("PATH").unwrap_or_default();
         directories.extend(env::split_paths(&rest));

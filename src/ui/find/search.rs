@@ -9,7 +9,7 @@ use yew::{Callback, UseStateHandle, hook, use_effect_with, use_mut_ref, use_stat
 
 use super::worker::{self, Answer, Job, Running, Update};
 use crate::explore::counterexample::Tried;
-use crate::on_demand::{Part, SplitLoaderError, wasm_split};
+use crate::on_demand::{Part, part};
 
 /// Code that few visits need, which is therefore in a file of its own.
 #[derive(Clone, Copy)]
@@ -18,12 +18,8 @@ struct Functions {
     serve: fn(DedicatedWorkerGlobalScope),
 }
 
-static FUNCTIONS: Part<Functions> = Part::new(|| Box::pin(load()));
-
-#[wasm_split(counterexample, fallible)]
-fn load() -> Result<Functions, SplitLoaderError> {
-    Ok(Functions { start: worker::start, serve: worker::serve })
-}
+static FUNCTIONS: Part<Functions> =
+    part!(counterexample, Functions, Functions { start: worker::start, serve: worker::serve });
 
 /// Runs the search in a worker.
 pub async fn serve(scope: DedicatedWorkerGlobalScope) {

@@ -12,7 +12,7 @@ use crate::check::Limits;
 use crate::check::turns::{Work, end_turn, turn};
 use crate::exchange::jepsen::judge::{judge, strongest};
 use crate::exchange::jepsen::recording;
-use crate::on_demand::{Part, SplitLoaderError, wasm_split};
+use crate::on_demand::{Part, part};
 use crate::service::Consistency;
 use crate::ui::components::choice::Choice;
 use crate::ui::hooks::browser;
@@ -26,12 +26,8 @@ type Verdict = Result<Vec<String>, String>;
 type Checker = fn(Rc<str>, Option<Consistency>) -> Work<Verdict>;
 
 /// The parser and the checkers, which few visits need.
-static CHECKER: Part<Checker> = Part::new(|| Box::pin(load()));
-
-#[wasm_split(history, fallible)]
-fn load() -> Result<Checker, SplitLoaderError> {
-    Ok(|text, promise| Box::pin(check(text, promise)))
-}
+static CHECKER: Part<Checker> =
+    part!(history, Checker, |text, promise| Box::pin(check(text, promise)));
 
 /// Properties of [`History`].
 #[derive(Properties, PartialEq)]
