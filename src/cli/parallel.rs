@@ -41,6 +41,13 @@ pub fn for_each<T: Sync, R: Send>(
     });
 }
 
+/// Returns the results of `work` for all items, in their order.
+pub fn map<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
+    let mut results = Vec::with_capacity(items.len());
+    for_each(items, work, |result| results.push(result));
+    results
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -48,13 +55,11 @@ mod tests {
     #[test]
     fn results_come_in_the_order_of_the_items() {
         let items: Vec<u64> = (0..100).collect();
-        let mut results = Vec::new();
         let work = |item: &u64| {
             // Earlier items take longer.
             (0..(100 - item) * 1_000).fold(*item, |sum, _| std::hint::black_box(sum))
         };
-        for_each(&items, work, |result| results.push(result));
-        assert_eq!(results, items);
+        assert_eq!(map(&items, work), items);
         for_each(&[], |_: &u64| 0, |_| panic!("there is no item"));
     }
 }

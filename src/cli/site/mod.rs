@@ -17,7 +17,7 @@ mod template;
 use std::fs;
 use std::path::Path;
 
-use super::{Options, Out, Verdict, raster};
+use super::{Options, Out, Verdict, parallel, raster};
 use crate::draw::Theme;
 use crate::lesson::library;
 use crate::protocols::CATALOG;
@@ -32,12 +32,11 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let url = options.url.as_deref().map(|url| url.trim_end_matches('/'));
 
     let mut pages = vec![home::page(&lessons)];
-    pages.extend(lessons.iter().map(lesson::page));
-    for entry in CATALOG {
-        pages.push(system::page(entry, &lessons)?);
-    }
-    for entry in crate::scenario::library::all() {
-        pages.push(scenario::page(entry)?);
+    pages.extend(parallel::map(&lessons, lesson::page));
+    let systems = parallel::map(CATALOG, |entry| system::page(entry, &lessons));
+    let scenarios = parallel::map(crate::scenario::library::all(), scenario::page);
+    for page in systems.into_iter().chain(scenarios) {
+        pages.push(page?);
     }
     pages.extend(manual::pages());
     for page in &pages {
