@@ -141,6 +141,34 @@ impl Presentation {
 pub const WATCH_ONLY: &str = "This page is read-only: the run cannot be changed here.";
 
 impl Command {
+    /// Returns true if the command leaves the run and its position alone, so that the scene need not
+    /// be computed again.
+    pub(super) fn is_ui_only(&self) -> bool {
+        matches!(
+            self,
+            Command::Select(_)
+                | Command::NextMessage
+                | Command::NextLink
+                | Command::Tab(_)
+                | Command::Dialog(_)
+                | Command::Context(_)
+                | Command::Highlight(_)
+                | Command::Dismiss
+                | Command::Notify(..)
+                | Command::OfferRetry(..)
+                | Command::Keys(_)
+                | Command::Announce(_)
+                | Command::Form(_)
+                | Command::OpenLog(..)
+                | Command::EditLog(_)
+                | Command::Resize(..)
+                | Command::Stage(_)
+                | Command::TabStop(_)
+                | Command::Analysis(_)
+                | Command::Diagram(_)
+        ) || matches!(self, Command::Script(input) if input.is_ui_only())
+    }
+
     /// Returns true if the command changes the run, or starts a change. Opening another run does
     /// not count.
     pub(super) fn changes(&self) -> bool {

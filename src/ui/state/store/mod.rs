@@ -276,29 +276,7 @@ impl Store {
             true => command,
             false => Command::Notify(WATCH_ONLY.to_string(), false),
         };
-        let ui_only = matches!(
-            &command,
-            Command::Select(_)
-                | Command::NextMessage
-                | Command::NextLink
-                | Command::Tab(_)
-                | Command::Dialog(_)
-                | Command::Context(_)
-                | Command::Highlight(_)
-                | Command::Dismiss
-                | Command::Notify(..)
-                | Command::OfferRetry(..)
-                | Command::Keys(_)
-                | Command::Announce(_)
-                | Command::Form(_)
-                | Command::OpenLog(..)
-                | Command::EditLog(_)
-                | Command::Resize(..)
-                | Command::Stage(_)
-                | Command::TabStop(_)
-                | Command::Analysis(_)
-                | Command::Diagram(_)
-        ) || matches!(&command, Command::Script(input) if input.is_ui_only());
+        let ui_only = command.is_ui_only();
         // Pointer movements send these commands often, but they rarely affect the page around the
         // stage.
         let often =
@@ -345,7 +323,7 @@ impl Store {
     fn report_failure(&self) -> Option<String> {
         let why = self.0.player.borrow_mut().take_failure()?;
         self.0.shell.borrow_mut().stamp += 1;
-        self.perform_on_shell(Command::Notify(why, false))
+        self.notify(Notice::new(why, false))
     }
 
     fn publish(&self, announcement: Option<String>) {

@@ -6,10 +6,11 @@ use super::{Command, Store, address, forms, stage};
 use crate::sim::action::Action;
 use crate::ui::crash_screen;
 use crate::ui::hooks::browser;
-use crate::ui::state::analysis;
+use crate::ui::state::analysis::{self, Jump};
 use crate::ui::state::arrange::{StageCommand, StageState};
 use crate::ui::state::diagram::LogText;
 use crate::ui::state::panes::{Dialog, Tab};
+use crate::ui::state::player::Player;
 use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::shell::{Notice, Retry, StageOnly};
 use crate::ui::state::source::{self, OpenError, Opened};
@@ -18,98 +19,115 @@ use crate::view::NodeId;
 impl Store {
     /// Executes a command. Returns the announcement for screen readers, if there is one.
     pub(super) fn perform(&self, command: Command) -> Option<String> {
+        let player = || self.0.player.borrow_mut();
+        let shell = || self.0.shell.borrow_mut();
         match command {
-            Command::Toggle => return self.toggle(),
-            Command::Continue if self.0.player.borrow().holds() => {
-                self.0.player.borrow_mut().next_caption();
-                return None;
-            }
-            Command::Continue => return self.toggle(),
+            // Playback.
+            Command::Continue if player().holds() => player().next_caption(),
+            Command::Continue | Command::Toggle => return self.toggle(),
             Command::NextCaption => return self.next_caption(),
-            Command::Pause => self.0.player.borrow_mut().pause(),
+            Command::Speed(speed) => player().set_speed(speed),
+            Command::Narrate => player().set_narrated(true),
+            Command::WaitAtCaptions(waits) => player().wait_at_captions(waits),
+            Command::ShiftSpeed(by) => {
+                player().shift_speed(by);
+                return Some(format!("Speed {}×", player().speed_name()));
+            }
+
+            // The position in the run.
+            Command::Pause => return self.go(Player::pause),
+            Command::Step(count) => return self.go(|player| player.step(count)),
+            Command::Seek(step) => return self.go(|player| player.seek(step)),
+            Command::SeekTime(at) => return self.go(|player| player.seek_time(at)),
+            Command::End => return self.go(|player| player.seek(player.session().head())),
+            Command::SwitchBranch(id) => return self.go(|player| player.switch(id)),
+            Command::Jump(jump, forward) => return self.jump(jump, forward),
             Command::CancelSeek => return Some(self.cancel_seek()),
-            Command::Step(count) => self.0.player.borrow_mut().step(count),
-            Command::Jump(jump, forward) => {
-                let selection = self.0.shell.borrow().selection;
-                let scene = self.0.scene.borrow().clone();
-                let mut player = self.0.player.borrow_mut();
-                if let Err(why) = analysis::jump(&mut player, &scene, selection, jump, forward) {
-                    drop(player);
-                    return self.perform(Command::Notify(why, false));
-                }
-            }
-            Command::Analysis(request) => return self.analysis(request),
-            Command::Diagram(command) => {
-                let mut player = self.0.player.borrow_mut();
-                return self.0.shell.borrow_mut().diagram.apply(command, &mut player);
-            }
-            Command::Seek(step) => self.0.player.borrow_mut().seek(step),
-            Command::SeekTime(at) => self.0.player.borrow_mut().seek_time(at),
-            Command::End => {
-                let head = self.0.player.borrow().session().head();
-                self.0.player.borrow_mut().seek(head);
-            }
-            Command::SwitchBranch(id) => self.0.player.borrow_mut().switch(id),
             Command::SelectLane(lane) => return self.select_lane(lane),
+
+            // Changes of the run.
             Command::Act(action) => return self.act(vec![action]),
             Command::ActAll(actions) => return self.act(actions),
-            Command::Speed(speed) => {
-                self.0.player.borrow_mut().set_speed(speed);
-                return None;
-            }
-            Command::Narrate => {
-                self.0.player.borrow_mut().set_narrated(true);
-                return None;
-            }
-            Command::WaitAtCaptions(waits) => {
-                self.0.player.borrow_mut().wait_at_captions(waits);
-                return None;
-            }
-            Command::ShiftSpeed(by) => {
-                self.0.player.borrow_mut().shift_speed(by);
-                return Some(format!("Speed {}×", self.0.player.borrow().speed_name()));
-            }
             Command::Undo => return Some(self.undo(true)),
             Command::Redo => return Some(self.undo(false)),
             Command::Script(input) => return self.edit_script(input),
+            Command::Form(change) => return forms::perform(self, change),
+
+            // Another run.
             Command::OpenText(text) => {
-                let push_history = self.0.shell.borrow().broken.is_none();
+                let push_history = shell().broken.is_none();
                 return self.open(source::open_text(&text), false, push_history);
             }
             Command::OpenFragment(text) => {
                 return self.open(address::open_fragment(&text), true, false);
             }
-            Command::Rerun(text) => return self.open(forms::rerun(self, &text), false, true),
-            Command::Form(change) => return forms::perform(self, change),
-            Command::OpenLog(title, text) => {
-                let log = LogText { title, text, ..LogText::default() };
-                self.0.shell.borrow_mut().log = Rc::new(log);
-                self.send(Command::Dialog(Some(Dialog::Import)));
-                return None;
-            }
             Command::OpenLibrary(id) => return self.open(source::open_library(&id), true, true),
+            Command::Rerun(text) => return self.open(forms::rerun(self, &text), false, true),
             Command::Present(shown) => return self.present(&shown),
-            Command::Select(_)
-            | Command::NextMessage
-            | Command::NextLink
-            | Command::Tab(_)
-            | Command::Dialog(_)
-            | Command::Context(_)
-            | Command::Highlight(_)
-            | Command::Dismiss
-            | Command::Notify(..)
-            | Command::OfferRetry(..)
-            | Command::Keys(_)
-            | Command::Announce(_)
-            | Command::EditLog(_)
-            | Command::TabStop(_)
-            | Command::Resize(..)
-            | Command::Stage(_) => return self.perform_on_shell(command),
+
+            // Views of the run.
+            Command::Select(what) => self.select(what),
+            Command::NextMessage => return self.select_next_message(),
+            Command::NextLink => return self.select_next_link(),
+            Command::Analysis(request) => return self.analysis(request),
+            Command::Diagram(command) => return shell().diagram.apply(command, &mut player()),
+            Command::Highlight(things) => shell().highlights = Rc::new(things),
+            Command::Stage(change) => return self.arrange(change),
+            Command::Resize(width, height) => shell().lay_out(self.scene().names, width, height),
+            Command::TabStop(node) => {
+                shell().stop = node;
+                return self.arrange(StageCommand::Reveal(node, false));
+            }
+
+            // The page around the run.
+            Command::Tab(tab) => shell().tab = tab,
+            Command::Dialog(dialog) => self.show_dialog(dialog),
+            Command::Context(context) => shell().context = context,
+            Command::Dismiss => shell().notice = None,
+            Command::Notify(text, is_error) => return self.notify(Notice::new(text, is_error)),
+            Command::OfferRetry(text, command) => {
+                let retry = Some(Retry(command));
+                return self.notify(Notice { retry, ..Notice::new(text, true) });
+            }
+            Command::Keys(on) => shell().keys = on,
+            Command::Announce(on) => {
+                shell().announce = on;
+                shell().announcement = "".into();
+            }
+            Command::OpenLog(title, text) => {
+                shell().log = Rc::new(LogText { title, text, ..LogText::default() });
+                self.send(Command::Dialog(Some(Dialog::Import)));
+            }
+            Command::EditLog(log) => shell().log = Rc::new(log),
         }
-        // The arms that do not return have moved or paused the run.
+        None
+    }
+
+    /// Moves or pauses the run, and announces its position.
+    fn go(&self, movement: impl FnOnce(&mut Player)) -> Option<String> {
+        self.with_player(movement);
+        self.after_move()
+    }
+
+    fn jump(&self, jump: Jump, forward: bool) -> Option<String> {
+        let (scene, selection) = (self.scene(), self.0.shell.borrow().selection);
+        match self.with_player(|player| analysis::jump(player, &scene, selection, jump, forward)) {
+            Ok(_) => self.after_move(),
+            Err(why) => self.notify(Notice::new(why, false)),
+        }
+    }
+
+    fn after_move(&self) -> Option<String> {
         self.0.shell.borrow_mut().context = None;
         self.save_hash();
         Some(self.position())
+    }
+
+    /// Shows a notice, and returns its text as the announcement.
+    pub(super) fn notify(&self, notice: Notice) -> Option<String> {
+        let text = notice.text.to_string();
+        self.0.shell.borrow_mut().notice = Some(notice);
+        Some(text)
     }
 
     /// Selects a run. Panels, keys and actions on a single message apply to it from now on.
@@ -191,8 +209,7 @@ impl Store {
             true => "Nothing happens by itself here: deliver a message or fire a timer.",
             false => "Nothing more will happen by itself. Change something, or step back.",
         };
-        self.0.shell.borrow_mut().notice = Some(Notice::new(why, false));
-        Some(why.to_string())
+        self.notify(Notice::new(why, false))
     }
 
     fn next_caption(&self) -> Option<String> {
@@ -209,79 +226,54 @@ impl Store {
         self.toggle()
     }
 
-    /// Executes a command that does not change the run.
-    pub(super) fn perform_on_shell(&self, command: Command) -> Option<String> {
-        let scene = self.0.scene.borrow().clone();
+    fn select(&self, what: Option<Selection>) {
         let mut shell = self.0.shell.borrow_mut();
-        match command {
-            Command::Select(what) => {
-                shell.selection = what;
-                shell.context = None;
-                shell.analysis.why = None;
-                if what.is_some() {
-                    shell.tab = Tab::Inspect;
-                }
-            }
-            Command::NextMessage => {
-                let next = next_message(&scene, shell.selection);
-                let Some(next) = next else { return Some("No message is on its way.".into()) };
-                shell.selection = Some(next);
-                shell.tab = Tab::Inspect;
-                return Some(scene.describe(next));
-            }
-            Command::NextLink => {
-                shell.selection = next_link(&scene, shell.selection);
-                shell.tab = Tab::Inspect;
-                return shell.selection.map(|link| scene.describe(link));
-            }
-            Command::Tab(tab) => shell.tab = tab,
-            Command::Dialog(dialog) => {
-                shell.dialog = dialog;
-                shell.context = None;
-                shell.cancel_tool();
-                if dialog.is_none() {
-                    // The address of a text that did not open is replaced by that of the new run.
-                    let repaired = shell.broken.take().is_some();
-                    // The focus returns to an earlier element, which may send commands.
-                    drop(shell);
-                    browser::close_dialog();
-                    if repaired {
-                        self.save_hash();
-                    }
-                }
-            }
-            Command::Context(context) => shell.context = context,
-            Command::Highlight(things) => shell.highlights = Rc::new(things),
-            Command::Dismiss => shell.notice = None,
-            Command::Notify(text, is_error) => {
-                shell.notice = Some(Notice::new(text.as_str(), is_error));
-                return Some(text);
-            }
-            Command::OfferRetry(text, command) => {
-                let retry = Some(Retry(command));
-                shell.notice = Some(Notice { retry, ..Notice::new(text.as_str(), true) });
-                return Some(text);
-            }
-            Command::Keys(on) => shell.keys = on,
-            Command::Announce(on) => {
-                shell.announce = on;
-                shell.announcement = "".into();
-            }
-            Command::EditLog(log) => shell.log = Rc::new(log),
-            Command::TabStop(node) => {
-                shell.stop = node;
-                drop(shell);
-                return self.perform_on_shell(Command::Stage(StageCommand::Reveal(node, false)));
-            }
-            Command::Resize(width, height) => {
-                shell.lay_out(scene.names, width, height);
-            }
-            Command::Stage(change) => {
-                return stage::arrange(&mut shell, scene.lane, scene.names, change);
-            }
-            _ => debug_assert!(false, "this command belongs to `perform`"),
+        shell.selection = what;
+        shell.context = None;
+        shell.analysis.why = None;
+        if what.is_some() {
+            shell.tab = Tab::Inspect;
         }
-        None
+    }
+
+    fn select_next_message(&self) -> Option<String> {
+        let (scene, mut shell) = (self.scene(), self.0.shell.borrow_mut());
+        let Some(next) = next_message(&scene, shell.selection) else {
+            return Some("No message is on its way.".into());
+        };
+        shell.selection = Some(next);
+        shell.tab = Tab::Inspect;
+        Some(scene.describe(next))
+    }
+
+    fn select_next_link(&self) -> Option<String> {
+        let (scene, mut shell) = (self.scene(), self.0.shell.borrow_mut());
+        shell.selection = next_link(&scene, shell.selection);
+        shell.tab = Tab::Inspect;
+        shell.selection.map(|link| scene.describe(link))
+    }
+
+    fn arrange(&self, change: StageCommand) -> Option<String> {
+        let scene = self.scene();
+        self.shell(|shell| stage::arrange(shell, scene.lane, scene.names, change))
+    }
+
+    /// Opens a dialog, or closes the open one.
+    fn show_dialog(&self, dialog: Option<Dialog>) {
+        let mut shell = self.0.shell.borrow_mut();
+        shell.dialog = dialog;
+        shell.context = None;
+        shell.cancel_tool();
+        if dialog.is_none() {
+            // The address of a text that did not open is replaced by that of the new run.
+            let repaired = shell.broken.take().is_some();
+            // The focus returns to an earlier element, which may send commands.
+            drop(shell);
+            browser::close_dialog();
+            if repaired {
+                self.save_hash();
+            }
+        }
     }
 
     fn act(&self, actions: Vec<Action>) -> Option<String> {
