@@ -15,7 +15,7 @@ pub mod components;
 pub mod expectations;
 pub mod figure;
 pub mod keys;
-pub mod panels;
+pub mod panel_view;
 
 pub mod actions;
 pub mod branches;

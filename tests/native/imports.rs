@@ -19,7 +19,7 @@ const SHARED: [&str; 11] = [
     "hooks",
     "host",
     "keys",
-    "panels",
+    "panel_view",
     "paste",
     "state",
 ];

@@ -7,7 +7,7 @@ use crate::sim::tally::{ROWS, Tally};
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::lanes::titles;
 use crate::ui::hooks::number::Px;
-use crate::ui::panels::PanelView;
+use crate::ui::panel_view::PanelView;
 use crate::ui::state::describe;
 use crate::ui::state::store::{Command, Store, View, use_store};
 use crate::view::{Panel, Time};

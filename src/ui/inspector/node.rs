@@ -6,7 +6,7 @@ use super::{Header, actions, fields, table, was};
 use crate::sim::session::{NodeSnapshot, TimerSnapshot};
 use crate::sim::trace::Event;
 use crate::ui::figure::node_shape;
-use crate::ui::panels::PanelView;
+use crate::ui::panel_view::PanelView;
 use crate::ui::state::analysis::Request;
 use crate::ui::state::choices::choices;
 use crate::ui::state::describe;

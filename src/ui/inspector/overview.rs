@@ -8,7 +8,7 @@ use crate::scenario::Document;
 use crate::sim::session::NodeSnapshot;
 use crate::ui::components::button::SmallButton;
 use crate::ui::figure::role_shape;
-use crate::ui::panels::PanelView;
+use crate::ui::panel_view::PanelView;
 use crate::ui::state::describe;
 use crate::ui::state::form::{FormCommand, Subject};
 use crate::ui::state::panes::Dialog;

@@ -18,7 +18,7 @@ use crate::draw::network::partition;
 use crate::draw::{Point, between};
 use crate::sim::action::{Action, Target};
 use crate::ui::hooks::browser;
-use crate::ui::panels::press;
+use crate::ui::panel_view::press;
 use crate::ui::state::arrange::{NUDGE, PendingCommand, StageCommand, Tool};
 use crate::ui::state::panes::Context;
 use crate::ui::state::scene::Selection;
