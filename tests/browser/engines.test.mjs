@@ -155,3 +155,18 @@ test('the repair dialog shows the errors of a text of another protocol', async (
   await page.getByRole('dialog').getByRole('textbox').fill('interleave 1\nping intervall=1s\n');
   await page.getByRole('dialog').getByText(/did you mean .?interval/).waitFor();
 });
+
+test('an undone action is saved beside a link that failed to load', async (fixture) => {
+  const { open, page } = fixture;
+  await open({ hash: '#/g/raft-first-election&t=1s' });
+  await page.locator('#focus-n1').press('c');
+  await page.locator('#node-n1[data-up=false]').waitFor();
+  const repair = await breakPing(fixture);
+  await page.evaluate(() => { location.hash = '#/g/ping-first'; });
+  await page.getByRole('button', { name: 'Try again' }).waitFor();
+  await page.keyboard.press('Control+z');
+  await page.waitForURL(/raft-first-election/);
+  await repair();
+  await page.goBack();
+  await page.getByRole('heading', { level: 1, name: 'Which servers are running?' }).waitFor();
+});

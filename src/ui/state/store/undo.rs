@@ -81,6 +81,7 @@ impl Store {
             return format!("There is nothing to {}.", if back { "undo" } else { "redo" });
         };
         self.update_undo_labels();
+        self.claim_address();
         self.save_hash();
         let verb = if back { "Undone" } else { "Redone" };
         format!("{verb}: {what}. {}", self.position())
