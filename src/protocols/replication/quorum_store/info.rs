@@ -216,6 +216,6 @@ const NOTES: &[NoteInfo] = &[
         Step,
         "Two servers have found where their copies differ.",
         "{0}, differing ranges: {1}",
-        "{node} and {0} have compared hashes and found {1} ranges of keys that differ.",
+        "{node} and {0} have compared hashes and found differences in {1} of their key ranges.",
     ),
 ];
