@@ -170,3 +170,22 @@ test('an undone action is saved beside a link that failed to load', async (fixtu
   await page.goBack();
   await page.getByRole('heading', { level: 1, name: 'Which servers are running?' }).waitFor();
 });
+
+test('trying a link again keeps the work since its failure in the history', async (fixture) => {
+  const { open, page } = fixture;
+  await open({ hash: '#/g/raft-first-election&t=1s' });
+  const repair = await breakPing(fixture);
+  await page.evaluate(() => { location.hash = '#/g/ping-first'; });
+  const again = page.getByRole('button', { name: 'Try again' });
+  await again.waitFor();
+  await page.getByRole('tab', { name: 'Script' }).click();
+  const draft = 'interleave 1\nraft nodez=3\n';
+  await page.locator('#script-text').fill(draft);
+  await page.waitForFunction((text) => history.state?.[1] === text, draft);
+  await repair();
+  await again.click();
+  await page.waitForURL(/ping-first/);
+  await page.goBack();
+  await page.getByRole('heading', { level: 1, name: 'Electing the first leader' }).waitFor();
+  assert.equal(await page.locator('#script-text').inputValue(), draft);
+});

@@ -59,7 +59,9 @@ impl Store {
                 return self.open(source::open_text(&text), false, push_history);
             }
             Command::OpenFragment(text) => {
-                return self.open(address::open_fragment(&text), true, false);
+                // The address may hold other work, for example from while this link was loading.
+                let push_history = shell().broken.is_none() && text != browser::fragment();
+                return self.open(address::open_fragment(&text), true, push_history);
             }
             Command::OpenLibrary(id) => return self.open(source::open_library(&id), true, true),
             Command::Rerun(text) => return self.open(forms::rerun(self, &text), false, true),
