@@ -1,5 +1,11 @@
 // Makes the page behave the same on fast, slow and busy machines.
 
+/** The delays of the page's time limits, in ms. */
+export const LIMITS = { pattern: 2_000, download: 20_000, longPress: 501 };
+
+/** A slow machine would reach these limits, so only a test of a limit lets it expire. */
+export const DEFAULT_CLOCK = { ignoredTimers: [LIMITS.pattern, LIMITS.download] };
+
 /**
  * Runs in the page before its own scripts. The settings are the option `clock` of a test:
  *
@@ -7,9 +13,14 @@
  *                  accepts; real time by default
  *   holdCaptions   true: playback time stops during the countdown of a caption
  *   realSlices     true: slices of work end by real time, for tests of responsiveness
+ *   ignoredTimers  timers with one of these delays never fire
  */
 export function installClock(settings) {
   globalThis.testClock = settings;
+
+  const { setTimeout } = globalThis;
+  globalThis.setTimeout = (callback, delay, ...rest) =>
+    setTimeout(settings.ignoredTimers.includes(delay) ? () => {} : callback, delay, ...rest);
 
   const requestFrame = requestAnimationFrame;
   let [lastFrame, playbackTime] = [0, 0];
@@ -42,6 +53,10 @@ export function installClock(settings) {
 
 /** Changes `frameMs` until the page is loaded again. */
 export const setFrameMs = (page, ms) => page.evaluate((given) => { testClock.frameMs = given; }, ms);
+
+/** Changes `ignoredTimers`, for timers that are set from now on. */
+export const ignoreTimers = (frame, delays) =>
+  frame.locator('html').evaluate((_, given) => { testClock.ignoredTimers = given; }, delays);
 
 /** Waits until the browser has shown `count` more frames. */
 export const waitForFrames = (page, count) => page.evaluate(async (frames) => {

@@ -191,7 +191,7 @@ const PING = 'interleave 1\ntitle "Ping"\nping nodes=3\nseed 1\nuntil 2s\n';
 const heading = (app, name) => app().getByRole('heading', { level: 1, name });
 const openText = (page, text) => page.evaluate((given) => globalThis.interleave.open(given), text);
 
-test('loading an engine times out', async ({ open, app, page, context, expectProblem }) => {
+test('loading an engine times out', { clock: { ignoredTimers: [] } }, async ({ open, app, page, context, expectProblem }) => {
   expectProblem(/did not arrive/);
   await context.route('**/split_ping.wasm', () => {});
   await openWithStoppedClock({ open, page }, { hash: '#/g/raft-first-election' });

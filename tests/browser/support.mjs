@@ -66,7 +66,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { after, test as nodeTest } from 'node:test';
-import { installClock } from './clock.mjs';
+import { DEFAULT_CLOCK, installClock } from './clock.mjs';
 import { delayTimersAndFrames, lag } from './lag.mjs';
 import { dist, FRAME_PATH, launch, project, serve } from './site.mjs';
 
@@ -154,7 +154,7 @@ async function newUser(t, server, options, watch, cleanups) {
   context.setDefaultTimeout(WAIT_MS);
   watch.over(context);
   if (lag.timerMs) await context.addInitScript(delayTimersAndFrames, lag.timerMs);
-  await context.addInitScript(installClock, clock ?? {});
+  await context.addInitScript(installClock, { ...DEFAULT_CLOCK, ...clock });
   if (storage === 'blocked') await context.addInitScript(blockStorage);
   const page = await context.newPage();
   await avoidSystemPointer(page);

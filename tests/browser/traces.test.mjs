@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text as read } from 'node:stream/consumers';
+import { ignoreTimers, LIMITS } from './clock.mjs';
 import { published } from './site.mjs';
 import { assert, test } from './support.mjs';
 
@@ -85,11 +86,31 @@ test('errors in a log are reported with their lines', async (fixture) => {
 test('a regular expression that takes too long is stopped, and the page keeps working', async (fixture) => {
   const { app } = fixture;
   await dialog(fixture);
+  await ignoreTimers(app(), []);
   await app().getByLabel('The log').fill(`${'a'.repeat(60)}!`);
   await app().getByLabel(EVENT).fill('(?<host>(a+)+)(?<clock>)(?<event>)$');
   await said(app, 'takes too long');
+  await ignoreTimers(app(), [LIMITS.pattern]);
   await app().getByLabel('The log').fill(LOG);
   await app().getByLabel(EVENT).fill('');
+  await said(app, '5 events match');
+});
+
+test('the time limit of a pattern does not include the start of its worker', async (fixture) => {
+  const { app, page } = fixture;
+  await dialog(fixture);
+  await ignoreTimers(app(), []);
+  // The worker gets the log after the limit would have expired.
+  await page.evaluate((limit) => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function late(message) {
+      setTimeout(() => {
+        testClock.ignoredTimers = [limit];
+        postMessage.call(this, message);
+      }, limit + 200);
+    };
+  }, LIMITS.pattern);
+  await app().getByLabel('The log').fill(LOG);
   await said(app, '5 events match');
 });
 

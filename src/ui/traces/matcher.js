@@ -1,6 +1,8 @@
 // Runs in a worker, where an expression may take for ever without stopping the page. Answers with a
 // text: records between U+001E, their fields between U+001F; or what is wrong, behind a `!`.
 onmessage = ({ data: [event, delimiter, text, first, most] }) => {
+  // Starts the page's time limit.
+  postMessage(null);
   const records = [];
   let [line, at, left] = [first, 0, most];
   const lineOf = (to) => {

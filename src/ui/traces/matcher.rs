@@ -14,8 +14,8 @@ use crate::exchange::expression::{Execution, Expression, Found, Source};
 const SCRIPT: &str = include_str!("matcher.js");
 
 /// The error if no worker can be started.
-const BLOCKED: &str = "The browser or the embedding page blocks workers. Without a worker, an \
-                       expression could stop the page, so it is not tried.";
+const BLOCKED: &str = "Cannot read the log, because the browser or the embedding page blocks workers. \
+                       Open the full page, or use `interleave import`.";
 /// A search that takes longer is given up.
 const TIMEOUT_MS: u32 = 2_000;
 
@@ -26,7 +26,7 @@ pub type Answer = Result<Vec<Execution>, String>;
 struct Search {
     worker: Worker,
     _callbacks: [Closure<dyn FnMut(MessageEvent)>; 2],
-    _timeout: Timeout,
+    timeout: Option<Timeout>,
 }
 
 impl Drop for Search {
@@ -54,8 +54,9 @@ pub fn find(source: &Source, expression: &Expression, done: Callback<Answer>) {
     let on_message = {
         let done = done.clone();
         Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
+            let Some(answer) = event.data().as_string() else { return start_timeout(done.clone()) };
             stop();
-            done.emit(read(&event.data().as_string().unwrap_or_default()));
+            done.emit(read(&answer));
         })
     };
     // A page that forbids workers reports it only now.
@@ -76,12 +77,21 @@ pub fn find(source: &Source, expression: &Expression, done: Callback<Answer>) {
         &(MAX_LOG_EVENTS as u32 + 1).into(),
     );
     let _ = worker.post_message(&question);
+    SEARCH.set(Some(Search { worker, _callbacks: [on_message, on_error], timeout: None }));
+}
+
+/// Limits the search from now on. On a slow device, starting the worker may take seconds by itself.
+fn start_timeout(done: Callback<Answer>) {
     let timeout = Timeout::new(TIMEOUT_MS, move || {
         stop();
-        let why = "The expression takes too long. The command line can read such a log.";
+        let why = "The pattern takes too long. Simplify it, or use `interleave import`.";
         done.emit(Err(why.to_string()));
     });
-    SEARCH.set(Some(Search { worker, _callbacks: [on_message, on_error], _timeout: timeout }));
+    SEARCH.with_borrow_mut(|search| {
+        if let Some(search) = search {
+            search.timeout = Some(timeout);
+        }
+    });
 }
 
 fn worker() -> Option<Worker> {
