@@ -105,28 +105,25 @@ test('a row leads to its event, and the event to its row', async ({ open, app, p
   assert.ok(await row.isVisible());
 });
 
-test('a hundred thousand events are searched without a freeze', { clock: { frameMs: 100, realSlices: true } }, async ({ open, app, page }) => {
+test('a hundred thousand events are searched without a freeze', { clock: { realSlices: true } }, async ({ open, app, page }) => {
   await open({ query: 'motion=reduce' });
-  await app().locator('#speed').selectOption('100');
-  await button(app, 'Play').click();
-  await page.waitForFunction(() => Number(document.querySelector('#app').dataset.head) > 100_000,
-    null, { timeout: 100_000 });
-  await button(app, 'Pause').click();
-  const { head } = await state(app);
+  const head = 100_000;
+  await page.evaluate((step) => interleave.seek(step), head);
+  await at(app, head);
   await tab(app, 'Events');
   await app().locator('.events li').nth(6).waitFor();
   const rows = await app().locator('.events li').count();
   assert.ok(rows > 5 && rows < 60, `${rows} of ${head} rows are there`);
-  // The page stays responsive during the search: the test counts timer ticks until it is complete.
+  // A search that froze the page would never show its progress.
   await page.evaluate(() => {
-    globalThis.turns = 0;
-    const turn = () => { globalThis.turns += 1; setTimeout(turn, 0); };
-    turn();
+    new MutationObserver(() => {
+      globalThis.progress ||= document.querySelector('[aria-label="Search progress"]')?.value;
+    }).observe(document.body, { subtree: true, childList: true, attributes: true });
   });
   await app().getByRole('searchbox').fill('timer');
-  await app().locator('.events li').first().waitFor();
-  await app().getByText(new RegExp(`^\\d+ of ${head}$`)).waitFor({ timeout: 60_000 });
-  assert.ok(await page.evaluate(() => globalThis.turns) > 10);
+  await app().getByText(new RegExp(`^\\d+ of ${head}$`)).waitFor();
+  const progress = await page.evaluate(() => globalThis.progress);
+  assert.ok(progress > 0 && progress < head, `${progress} of ${head}`);
   await button(app, 'Previous match').click();
   assert.ok((await state(app)).step < head);
 });

@@ -3,7 +3,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { waitForFrames } from './clock.mjs';
+import { ignoreTimers, LIMITS, waitForFrames } from './clock.mjs';
 import { copyOfPage } from './site.mjs';
 import { assert, eventually, test } from './support.mjs';
 
@@ -137,9 +137,9 @@ test('a swipe scrolls the article, and a long press drags a node',
     const touch = (type, points) => client.send('Input.dispatchTouchEvent', { type, touchPoints: points });
     const [from, swipe] = [await scrolled(page), await center()];
     const move = (part) => touch('touchMove', [{ x: swipe.x, y: swipe.y - 12 * part }]);
-    // Sent together, because a delay between the two would make a long press.
-    await Promise.all([touch('touchStart', [swipe]), move(2)]);
-    for (let part = 3; part <= 10; part += 1) await move(part);
+    await ignoreTimers(frame, [LIMITS.longPress]);
+    await touch('touchStart', [swipe]);
+    for (let part = 2; part <= 10; part += 1) await move(part);
     await touch('touchEnd', []);
     await page.waitForFunction((y) => scrollY > y + 60, from);
     // The article continues to scroll for a while.
@@ -150,6 +150,7 @@ test('a swipe scrolls the article, and a long press drags a node',
     });
 
     const [start, there] = [await center(), await scrolled(page)];
+    await ignoreTimers(frame, []);
     await touch('touchStart', [start]);
     await frame.getByRole('menu').waitFor();
     for (let part = 1; part <= 4; part += 1) {

@@ -72,7 +72,7 @@ for (const [kind, sandbox] of Object.entries(FRAMES)) {
     assert.match(event.text, /\w/);
     assert.ok(event.step > 30 && event.simTimeUs > 0 && /^n\d$/.test(event.node));
     await ask(fixture, { type: 'pause' });
-    await waitForMessage(fixture, 'state', '(s) => s.status === "paused"');
+    await waitForMessage(fixture, 'state', '(s) => s.status === "paused" && s.step > 30');
     const steps = (await received()).filter(({ type }) => type === 'event').map(({ step }) => step);
     assert.deepEqual(steps, steps.map((_, at) => steps[0] + at), 'no event twice, none left out');
     assert.equal(await page.evaluate(() => document.activeElement.tagName), focused);

@@ -238,9 +238,9 @@ for (const colorScheme of ['light', 'dark']) {
 test('in a frame two runs play as one', { sandbox: 'allow-scripts' }, async ({ open, app }) => {
   await open({ query: 'embed=1&speed=0.2', hash: PAIR });
   assert.equal(await app().locator('.lane').count(), 2);
-  await button(app, 'Play').click();
-  await app().locator('#app[data-status=playing]').waitFor();
   const before = (await figures(app, 'messages')).map(Number);
+  assert.equal(before.length, 2);
+  await button(app, 'Play').click();
   await eventually(async () => {
     const after = (await figures(app, 'messages')).map(Number);
     assert.ok(after.every((count, lane) => count > before[lane]));
