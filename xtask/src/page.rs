@@ -14,7 +14,7 @@ pub fn build(mut arguments: Arguments) -> Result<(), Stop> {
     let dev = arguments.flag("--dev");
     let url = arguments.value("--url")?;
     arguments.finish()?;
-    build_dist(&PageTools::provide()?, !dev, url.as_deref())?;
+    build_dist(&PageTools::provide_while(!dev, || {})?, !dev, url.as_deref())?;
     Ok(())
 }
 
