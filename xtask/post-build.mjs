@@ -1,10 +1,10 @@
 // Completes the page that Trunk has built. Trunk runs this as its `post_build` hook.
 //
-// Trunk's program is one file. In a release build the engines, which `src/on_demand.rs` marks, get
+// Trunk's program is one file. In a release build the engines, which `part!` marks, get
 // files of their own here. The service worker gets the list of all files.
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const page = process.env.TRUNK_STAGING_DIR;
@@ -35,9 +35,9 @@ if (release) {
 // The worker's list contains neither the document and the worker itself nor files that only other
 // pages load.
 const OTHERS = ['index.html', 'sw.js', 'embed.js', 'embed.d.ts'];
-const files = readdirSync(page, { recursive: true, withFileTypes: true })
-  .filter((entry) => entry.isFile() && !OTHERS.includes(entry.name))
-  .map((entry) => join(entry.parentPath, entry.name).slice(page.length + 1).replaceAll('\\', '/'));
+const files = readdirSync(page, { recursive: true })
+  .filter((file) => statSync(join(page, file)).isFile() && !OTHERS.includes(file))
+  .map((file) => file.replaceAll('\\', '/'));
 edit('sw.js', (worker) => worker.replace('FILES = []', `FILES = ${JSON.stringify(files.sort())}`));
 
 execFileSync('node', ['xtask/copy.mjs', page], { stdio: 'inherit' });

@@ -2,7 +2,7 @@
 // of its inline scripts for the content security policy of a host.
 // Usage: node xtask/sizes.mjs DIRECTORY
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
 import { isLater } from './later.mjs';
@@ -10,10 +10,9 @@ import { isLater } from './later.mjs';
 const directory = process.argv[2] ?? 'dist';
 const options = { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } };
 
-const rows = readdirSync(directory, { recursive: true, withFileTypes: true })
-  .filter((entry) => entry.isFile())
-  .map((entry) => join(entry.parentPath, entry.name))
-  .filter((path) => !isLater(path))
+const rows = readdirSync(directory, { recursive: true })
+  .map((file) => join(directory, file))
+  .filter((path) => statSync(path).isFile() && !isLater(path))
   .map((path) => {
     const bytes = readFileSync(path);
     return { path, bytes: bytes.length, brotli: brotliCompressSync(bytes, options).length };
