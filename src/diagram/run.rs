@@ -201,8 +201,12 @@ impl Trace for Recorded<'_> {
         let info = self.run.info();
         let title =
             |place: &u32| info.properties.get(*place as usize).map(|property| property.title);
-        let mut captions: Vec<String> =
-            event.broke.iter().filter_map(title).map(|title| format!("broken: {title}")).collect();
+        let mut captions: Vec<String> = event
+            .broke
+            .iter()
+            .filter_map(title)
+            .map(|title| format!("violated: {title}"))
+            .collect();
         let outside = event.node.is_none() || (!is_own(&event) && event.notes.is_empty());
         if outside {
             captions.push(self.describe(number)[0].clone());

@@ -244,7 +244,7 @@ const WORDS: &[(&str, &str)] = &[
     ("by", "at some moment up to this time"),
     ("always", "after every event"),
     ("never", "at no moment"),
-    ("violated", "a property is broken"),
+    ("violated", "a property is violated"),
     ("history", "the answers that clients received"),
     ("recovered", "at the end all faults are over and repaired"),
     ("not", "the opposite"),

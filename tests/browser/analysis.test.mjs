@@ -211,15 +211,15 @@ test('the history shows open calls, faults and the current time', async ({ open,
 test('a violated property shows its first event, its reason and its nodes', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-flaw-vote-not-persisted&t=500ms' });
   await tab(app, 'Properties');
-  const broken = app().locator('[data-state=broken]').first();
-  assert.match(await broken.innerText(), /broken since event \d+[\s\S]*both lead/);
+  const broken = app().locator('[data-state=violated]').first();
+  assert.match(await broken.innerText(), /violated since event \d+[\s\S]*both lead/);
   await broken.hover();
   assert.equal(await app().locator('.stage .node[data-lit]').count(), 2);
   await button(app, 'To the start').click();
   await app().getByRole('button', { name: /^Go to the first violation: event \d+, still to come/ })
     .click();
   const { step } = await state(app);
-  assert.match(await broken.innerText(), new RegExp(`broken since event ${step}`));
+  assert.match(await broken.innerText(), new RegExp(`violated since event ${step}`));
   await broken.getByRole('button', { name: 'Why?' }).click();
   assert.ok(await app().locator('.causes .entry').count() > 1);
 });

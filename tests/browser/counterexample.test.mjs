@@ -33,7 +33,7 @@ test('the search finds the violation of a flaw, and Back leaves its run', async 
   // Twice ten events.
   await page.keyboard.press('Shift+ArrowRight');
   await page.keyboard.press('Shift+ArrowRight');
-  await app().locator('[data-property=election_safety][data-state=broken]').waitFor();
+  await app().locator('[data-property=election_safety][data-state=violated]').waitFor();
   await page.goBack();
   await app().locator('[data-property=election_safety][data-state=holds]').waitFor();
   assert.doesNotMatch(await page.evaluate(() => globalThis.interleave.text()), /^flaw /m);

@@ -15,7 +15,7 @@ const text = (page) => page.evaluate(() => globalThis.interleave.text());
 const dialogClosed = (app) => app().getByRole('dialog').waitFor({ state: 'detached' });
 const select = (app, name) => app().locator(`#focus-${name}`).click({ force: true });
 const doIt = async (app) => {
-  await button(app, 'Do it').click();
+  await button(app, 'Apply').click();
   await dialogClosed(app);
 };
 
@@ -163,12 +163,12 @@ test('interventions work by touch', { viewport: { width: 375, height: 740 }, has
       await app().locator('#focus-n2').tap({ force: true });
       await button(app, 'Pause for…').tap();
       await button(app, 'for: 200ms').tap();
-      await button(app, 'Do it').tap();
+      await button(app, 'Apply').tap();
       await dialogClosed(app);
       await app().locator('#focus-n2').tap({ force: true });
       await button(app, 'Clock…').tap();
       await button(app, 'drift: +10%').tap();
-      await button(app, 'Do it').tap();
+      await button(app, 'Apply').tap();
       await dialogClosed(app);
     });
     assert.match(lines.join('\n'), /^pause n2 for 200ms\nclock n2 drift=\S+$/);
@@ -185,12 +185,12 @@ test('an invalid value shows an error at its field and changes nothing', async (
     await app().getByText(/this drift is too large/).waitFor();
     assert.equal(await field(app, 'drift').getAttribute('aria-invalid'), 'true');
     assert.equal(await field(app, 'offset').getAttribute('aria-invalid'), null);
-    await button(app, 'Do it').click();
+    await button(app, 'Apply').click();
     assert.equal(await app().getByRole('dialog').count(), 1);
     await field(app, 'drift').fill('+0ppm # x');
     await app().getByText('a value must not contain spaces').waitFor();
     await field(app, 'drift').fill('+0ppm');
-    await button(app, 'Do it').click();
+    await button(app, 'Apply').click();
     await app().getByRole('dialog').getByText('Nothing has changed yet.').waitFor();
     await button(app, 'Cancel').click();
     await dialogClosed(app);
@@ -228,7 +228,7 @@ test('new settings keep the actions, comments and position of the run', async (f
   await field(app, 'seed').fill('12');
   await field(app, 'loss').fill('1%');
   await app().getByRole('checkbox', { name: 'quorum_too_small' }).check();
-  await button(app, 'Run with these').click();
+  await button(app, 'Apply settings').click();
   await dialogClosed(app);
   const after = await text(page);
   assert.match(after, /^interleave 1\n# mine\nraft nodes=5 {2}clients=1 election=100ms..500ms {3}# five\nseed 12\nnetwork loss=1%\nflaw quorum_too_small\nat 0.2s crash n2 {2}# early\nat \S+ clock n1 offset=\+7ms\nuntil 3s\n$/);
@@ -240,7 +240,7 @@ test('new settings keep the actions, comments and position of the run', async (f
   await button(app, 'Another seed').click();
   assert.notEqual(await field(app, 'seed').inputValue(), '12');
   await app().getByRole('checkbox', { name: 'quorum_too_small' }).uncheck();
-  await button(app, 'Run with these').click();
+  await button(app, 'Apply settings').click();
   await dialogClosed(app);
   assert.doesNotMatch(await text(page), /flaw|seed 12\n/);
   await sharesExactly(fixture);
@@ -259,12 +259,12 @@ test('invalid settings are rejected with an error at their field', async ({ open
   await field(app, 'nodes').fill('5');
   await field(app, 'heartbeat').fill('soon');
   assert.equal(await field(app, 'heartbeat').getAttribute('aria-invalid'), 'true');
-  await button(app, 'Run with these').click();
+  await button(app, 'Apply settings').click();
   assert.equal(await dialog.count(), 1);
   assert.deepEqual(await axe(), []);
   await field(app, 'heartbeat').fill('');
   await field(app, 'nodes').fill('7');
-  await button(app, 'Run with these').click();
+  await button(app, 'Apply settings').click();
   await dialogClosed(app);
   assert.equal(await app().locator('.stage .node:not(.client)').count(), 7);
 });

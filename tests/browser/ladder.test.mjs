@@ -78,7 +78,7 @@ test('two chosen rungs break agreement', async ({ open, app, axe }) => {
   const chosen = (await rungs(app)).filter(([head]) => head.includes('chosen'));
   assert.deepEqual(chosen.map(([head]) => head), ['1.2: y chosen', '1.1: x chosen']);
   await app().getByRole('tab', { name: 'Properties' }).click();
-  assert.equal(await app().locator('[data-property="agreement"]').getAttribute('data-state'), 'broken');
+  assert.equal(await app().locator('[data-property="agreement"]').getAttribute('data-state'), 'violated');
   assert.deepEqual(await axe(), []);
 });
 

@@ -96,7 +96,7 @@ test('a new leader follows a crash, and all properties hold', async ({ open, app
   await app().locator(`.stage .node.tone-leading:not(.down):not(#node-${first})`).waitFor();
   await app().getByRole('tab', { name: /^Properties/ }).click();
   assert.ok((await app().locator('[data-state=holds]').count()) >= 5);
-  assert.equal(await app().locator('[data-state=broken]').count(), 0);
+  assert.equal(await app().locator('[data-state=violated]').count(), 0);
 });
 
 test('a partition is drawn until it heals', async ({ open, app }) => {
@@ -174,7 +174,7 @@ test('a client writes and is answered', async ({ open, app }) => {
   await elected(app);
   await button(app, 'More actions…').click();
   await app().locator('#ask-op').selectOption('put');
-  await button(app, 'Ask').click();
+  await button(app, 'Send').click();
   await app().getByRole('tab', { name: /^Clients/ }).click();
   await app().locator('tr.done', { hasText: 'put x 1' }).waitFor();
 });

@@ -34,7 +34,7 @@ const says = (app, pattern) => app().locator('#spoken').filter({ hasText: patter
 /** Waits until the whole text runs. After slow typing, a part of it may run first. */
 async function applied(app) {
   await eventually(async () => assert.ok(await text(app).evaluate(({ value }) => value === interleave.text())));
-  await says(app, /The run follows the text/);
+  await says(app, /The script was applied/);
 }
 
 /** Puts the caret after a part of the text, as a click does. */
@@ -84,7 +84,7 @@ test('an error is marked and announced, and its button selects the wrong word', 
   await caretBehind(app, 'at 520ms ');
   await page.keyboard.press('Delete');
   await page.keyboard.press('Delete');
-  await says(app, /The run stays as it was: line \d+.*`ash` is not an action.*did you mean `crash`/);
+  await says(app, /The script was not applied: line \d+.*`ash` is not an action.*did you mean `crash`/);
   const marked = app().locator('.sheet .text-line.t-fault');
   assert.equal(await marked.count(), 1);
   assert.equal(await marked.locator('.tk-wrong').innerText(), 'ash');

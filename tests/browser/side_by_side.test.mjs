@@ -151,7 +151,7 @@ test('a second protocol is added and removed', async ({ open, app, page }) => {
   const alone = await text(page);
   await page.keyboard.press('s');
   await app().getByRole('dialog').getByLabel('protocol', { exact: true }).selectOption('raft');
-  await button(app, 'Run with these').click();
+  await button(app, 'Apply settings').click();
   await app().locator('.lane').nth(1).waitFor();
   assert.match(await text(page), /^beside raft$/m);
   assert.equal((await state(app)).time, 1_000_000);
@@ -160,7 +160,7 @@ test('a second protocol is added and removed', async ({ open, app, page }) => {
   const dialog = app().getByRole('dialog');
   await dialog.getByLabel('election', { exact: true }).nth(1).fill('1s..2s');
   await dialog.getByLabel('commit_old_term', { exact: true }).nth(1).check();
-  await button(app, 'Run with these').click();
+  await button(app, 'Apply settings').click();
   await app().locator('#lane-second').getByText('flaw: commit old term').waitFor();
   const changed = await text(page);
   assert.match(changed, /^beside raft election=1s\.\.2s$/m);
@@ -179,12 +179,12 @@ test('changing the second protocol removes the settings of the previous one', as
   const second = () => dialog.getByLabel('protocol', { exact: true });
   await page.keyboard.press('s');
   await dialog.getByLabel('apply_twice', { exact: true }).nth(1).check();
-  await button(app, 'Run with these').click();
+  await button(app, 'Apply settings').click();
   await app().locator('#lane-second').getByText('flaw: apply twice').waitFor();
   await page.keyboard.press('s');
   await dialog.getByLabel('election', { exact: true }).nth(1).fill('1s..2s');
   await second().selectOption('multi_paxos');
-  await button(app, 'Run with these').click();
+  await button(app, 'Apply settings').click();
   await app().locator('#lane-second').getByText('Multi-Paxos').waitFor();
   const changed = await text(page);
   assert.match(changed, /^beside multi_paxos$/m);
@@ -192,7 +192,7 @@ test('changing the second protocol removes the settings of the previous one', as
   await page.keyboard.press('s');
   await dialog.getByLabel('commit_old_term', { exact: true }).check();
   await second().selectOption('none');
-  await button(app, 'Run with these').click();
+  await button(app, 'Apply settings').click();
   await app().locator('.lane').first().waitFor({ state: 'detached' });
   assert.match(await text(page), /^flaw commit_old_term$/m);
 });

@@ -495,7 +495,7 @@ test('the quorum of a new entry shows until all servers have the entry', DESK,
 test('nodes that violate a property are marked, and the property is named once', DESK, async ({ open, app }) => {
   await open({ hash: '#/g/raft-flaw-vote-not-persisted&t=500ms', query: RING });
   assert.equal(await app().locator('.node.violating').count(), 2);
-  assert.deepEqual(await app().locator('.node .flag').allTextContents(), ['broken: Election safety']);
+  assert.deepEqual(await app().locator('.node .flag').allTextContents(), ['violated: Election safety']);
   assert.match(await halo(app, 'n2').getAttribute('aria-label'), /breaks: Election safety/);
 });
 

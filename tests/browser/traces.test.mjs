@@ -56,7 +56,7 @@ test('a log that is pasted is read as it is typed, and drawn', async (fixture) =
   await app().getByLabel('The log').fill(LOG);
   const text = await said(app, '5 events match');
   assert.match(text, /GoVector/);
-  assert.match(text, /3 hosts: a, b, c\. .* 6 pairs; 4 pairs are concurrent/);
+  assert.match(text, /3 hosts: a, b, c\. 6 pairs of events are causally ordered; 4 pairs are concurrent/);
   assert.match(await app().getByLabel(EVENT).inputValue(), /^\(\?<host>/);
   await button(app, 'Show the diagram').click();
   await app().getByRole('dialog').waitFor({ state: 'detached' });
@@ -177,7 +177,7 @@ test('the browser reads the logs of ShiViz as their index says', async (fixture)
     await app().getByLabel(EVENT).fill(log.regex);
     const text = await said(app, new RegExp(`${log.events} events match[\\s\\S]*concurrent`));
     assert.match(text, new RegExp(`${log.hosts} hosts: `), log.file);
-    assert.match(text, new RegExp(` in ${log.ordered_pairs} pairs; ${log.concurrent_pairs} `), log.file);
+    assert.match(text, new RegExp(` ${log.ordered_pairs} pairs .* ordered; ${log.concurrent_pairs} `), log.file);
   }
 });
 

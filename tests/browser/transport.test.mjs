@@ -114,7 +114,7 @@ test('a button and a key jump to the first violation', async ({ open, app, page 
   await open({ hash: '#/g/raft-first-election&t=1s' });
   assert.equal(await app().getByRole('button', { name: /first violation/ }).count(), 0);
   await page.keyboard.press('!');
-  await app().getByText('No property is broken in the known part of the run.').first().waitFor();
+  await app().getByText('No property is violated in the known part of the run.').first().waitFor();
 });
 
 test('the jump menu works on a phone', {

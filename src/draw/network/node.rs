@@ -287,7 +287,7 @@ impl Node {
                 _ => radius + 30.0,
             };
             for (place, title) in self.breaks_first.iter().enumerate() {
-                let before = if place == 0 { "broken: " } else { "" };
+                let before = if place == 0 { "violated: " } else { "" };
                 let at = Point::new(0.0, first + step * place as f64);
                 let flag = Element::text(at, size, format!("{before}{title}")).bold().middle();
                 out.push(over(flag.fill(Colour::Violated).class("flag")));

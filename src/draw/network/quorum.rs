@@ -32,7 +32,7 @@ pub fn outlines(scene: &Scene, places: &Places) -> (Vec<Element>, Vec<Element>) 
         let broken = scene.verdicts.iter().filter(|verdict| verdict.broken());
         let broken: Vec<&str> = broken.map(|verdict| verdict.property.title).collect();
         if !broken.is_empty() {
-            let line = text::clip(&format!("broken: {}", broken.join(", ")), SIZE, true, room);
+            let line = text::clip(&format!("violated: {}", broken.join(", ")), SIZE, true, room);
             let line = Element::text(at, SIZE, line).bold().fill(Colour::Violated);
             return (Vec::new(), vec![line.stroke(Colour::Paper, 4.0).class("flag")]);
         }
@@ -213,7 +213,7 @@ pub fn notes(scene: &Scene, places: &Places, logs: &Logs) -> Vec<Element> {
         let broken = scene.broken_by(node.id);
         let (text, colour) = match node.view.quorums.first() {
             _ if !broken.is_empty() => {
-                (format!("breaks “{}”", broken.join("”, “")), Colour::Violated)
+                (format!("violates “{}”", broken.join("”, “")), Colour::Violated)
             }
             _ if !node.up => match last {
                 Some(last) if only_copy(scene, logs, last) => {

@@ -28,7 +28,7 @@ pub fn Form(props: &FormProps) -> Html {
             store.send(Command::Form(FormCommand::Submit));
         }
     };
-    let submit = if fields.len() > 4 { "Run with these" } else { "Do it" };
+    let submit = if fields.len() > 4 { "Apply settings" } else { "Apply" };
     let mut group = "";
     let rows = fields.iter().enumerate().map(|(place, field)| {
         let heading = (field.group != group).then_some(field.group);

@@ -95,7 +95,7 @@ pub fn Request(props: &RequestProps) -> Html {
                         </label>
                     }
                 </span>
-                <button type="submit" class="small primary">{"Ask"}</button>
+                <button type="submit" class="small primary">{"Send"}</button>
             </form>
             <p class="doc">{chosen.doc}</p>
         </>

@@ -59,7 +59,7 @@ pub fn Repair(props: &RepairProps) -> Html {
             </ul>
             if props.edit {
                 <p class="doc">{hint.clone()}</p>
-                <label class="sr" for="mend-text">{"The text"}</label>
+                <label class="sr" for="mend-text">{"Scenario text"}</label>
                 <textarea id="mend-text" spellcheck="false" autocomplete="off" wrap="off" rows="12"
                     value={now} {oninput} />
             }

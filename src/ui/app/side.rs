@@ -95,7 +95,7 @@ fn count(tab: Tab, view: &View) -> Html {
         Tab::Properties => match view.verdicts.iter().filter(|verdict| verdict.broken()).count() {
             0 => Html::default(),
             broken => html! {
-                <span class="count bad">{broken}<span class="sr">{" broken"}</span></span>
+                <span class="count bad">{broken}<span class="sr">{" violated"}</span></span>
             },
         },
         Tab::Branches if view.branches.len() > 1 => {

@@ -42,7 +42,7 @@ pub fn LaneHead(props: &LaneHeadProps) -> Html {
                 {&titles(&store)[lane]}
             </button>
             if broken > 0 {
-                <span class="count bad">{broken}<span class="sr">{" broken"}</span></span>
+                <span class="count bad">{broken}<span class="sr">{" violated"}</span></span>
             }
             <dl class="figures">
                 for (name, doc, cost) in BRIEF.map(|row| (ROWS[row].0, ROWS[row].1, &costs[row])) {

@@ -325,7 +325,7 @@ fn tried(tried: Tried) -> String {
         ),
     };
     if runs > 0 {
-        text += &format!("None of {} runs with random faults does.", grouped(runs));
+        text += &format!("None of {} runs with random faults violates a property.", grouped(runs));
     }
     text
 }

@@ -92,7 +92,7 @@ fn property(store: &Store, view: &Scene, verdict: &Verdict) -> Html {
     let (class, word, state) = match (property.kind, &verdict.finding) {
         (PropertyKind::Always, None) => ("holds", "holds", "holds".to_string()),
         (PropertyKind::Always, Some(finding)) => {
-            ("broken", "broken", format!("broken since event {}", finding.step))
+            ("broken", "violated", format!("violated since event {}", finding.step))
         }
         (PropertyKind::Sometimes, Some(finding)) => {
             ("holds", "reached", format!("reached at event {}", finding.step))

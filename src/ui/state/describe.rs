@@ -94,7 +94,7 @@ fn action_sentence(action: &Action, names: NodeNames) -> Option<String> {
 pub fn details_line(event: &Event, info: &Info, names: NodeNames) -> String {
     let broke = event.broke.iter().filter_map(|at| info.properties.get(*at as usize));
     let mut parts: Vec<String> =
-        broke.map(|property| format!("{} broken", property.title)).collect();
+        broke.map(|property| format!("{} violated", property.title)).collect();
     for &place in &event.reached {
         parts.extend(info.properties.get(place as usize).map(|reached| reached.title.to_string()));
     }

@@ -228,8 +228,8 @@ fn summary(drawable: &Drawable) -> String {
     };
     let (ordered, concurrent) = drawable.pairs;
     format!(
-        "{count}: {}. Of two events, one came before the other in {ordered} pairs; {concurrent} \
-         pairs are concurrent.",
+        "{count}: {}. {ordered} pairs of events are causally ordered; {concurrent} pairs are \
+         concurrent.",
         hosts.join(", ")
     )
 }

@@ -70,7 +70,7 @@ pub fn Transport(props: &TransportProps) -> Html {
                 <button type="button" class="alarm" aria-keyshortcuts="!"
                     title="To the first violation (!)" onclick={store.on(Command::Seek(step))}>
                     {icon("flag")}
-                    <span>{"Broken"}</span>
+                    <span>{"Violated"}</span>
                     <span class="sr">
                         {format!(": go to the first violation, at event {step}")}
                     </span>

@@ -25,7 +25,7 @@ impl ConsistentHashing {
         let owner = state.layout.primary(key.hash);
         if owner != Some(state.me) {
             cx.note("redirected", || {
-                let owner = owner.map_or("nobody".into(), Value::Node);
+                let owner = owner.map_or("no server".into(), Value::Node);
                 [key.name.clone().into(), owner, client.into()]
             });
             return cx.reply(client, number, Answer::Redirect(owner));

@@ -100,7 +100,7 @@ pub fn open_fragment(fragment: &str) -> Result<Opened, OpenError> {
 
 fn gone(fragment: &str) -> OpenError {
     OpenError {
-        title: "This scenario is not here",
+        title: "Scenario not found in this browser",
         text: fragment.into(),
         problems: vec![
             "Its text is too long for a link, and this browser does not have it.".into(),

@@ -248,7 +248,7 @@ fn open(store: &Store, subject: Subject) -> Option<FormState> {
                 doc,
                 Kind::Text(OFFSETS),
             );
-            let doc = "How much too fast the clock and its timers run, such as `+200ppm` or `-0.1%`: \
+            let doc = "The drift of the clock and its timers, such as `+200ppm` or `-0.1%`: \
                        at most 50%.";
             let drift = format!("{:+}ppm", snapshot.drift_ppm);
             fields.add("drift", "drift", drift, doc, Kind::Text(DRIFTS));
@@ -289,11 +289,7 @@ fn open(store: &Store, subject: Subject) -> Option<FormState> {
         Subject::Delay(message) => {
             let text = message.text(scene.names);
             fields.add("", "by", "50ms".to_string(), TIME_FORM, Kind::Text(SPANS));
-            (
-                format!("Delay {text}"),
-                "The message takes longer, by this time.",
-                format!("delay {text}"),
-            )
+            (format!("Delay {text}"), "Adds this delay to the message.", format!("delay {text}"))
         }
         Subject::Sides => {
             let doc = "The nodes of each side, with a bar between sides: `n1 n2 | n3 n4 n5`.";

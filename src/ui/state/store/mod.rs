@@ -352,7 +352,7 @@ impl Store {
     fn position(&self) -> String {
         let mut player = self.0.player.borrow_mut();
         if player.seeking() {
-            return "On the way there.".to_string();
+            return "Seeking.".to_string();
         }
         let session = player.session_mut();
         let (step, now) = (session.step_count(), session.now());

@@ -208,8 +208,8 @@ impl Store {
         }
         let manual = self.0.scene.borrow().manual;
         let why = match manual {
-            true => "Nothing happens by itself here: deliver a message or fire a timer.",
-            false => "Nothing more will happen by itself. Change something, or step back.",
+            true => "This run is manual. Deliver a message or fire a timer.",
+            false => "No events are pending. Take an action, or step back.",
         };
         self.notify(Notice::new(why, false))
     }
@@ -241,7 +241,7 @@ impl Store {
     fn select_next_message(&self) -> Option<String> {
         let (scene, mut shell) = (self.scene(), self.0.shell.borrow_mut());
         let Some(next) = next_message(&scene, shell.selection) else {
-            return Some("No message is on its way.".into());
+            return Some("No message is in flight.".into());
         };
         shell.selection = Some(next);
         shell.tab = Tab::Inspect;

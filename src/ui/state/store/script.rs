@@ -114,8 +114,8 @@ impl Store {
         let script = shell.script.pending_draft()?;
         if let Some(error) = script.errors.first() {
             let count = script.errors.len();
-            let more = if count > 1 { format!("{count} faults. ") } else { String::new() };
-            return Some(format!("{more}The run stays as it was: {error}"));
+            let more = if count > 1 { format!("{count} errors. ") } else { String::new() };
+            return Some(format!("{more}The script was not applied: {error}"));
         }
         let ran = Some(Draft { script: script.clone(), ran: true });
         if *script.text == *self.with_player(|player| player.text()) {
@@ -145,7 +145,7 @@ impl Store {
         drop(shell);
         self.update_undo_labels();
         self.save_hash();
-        Some(format!("The run follows the text. {}", self.position()))
+        Some(format!("The script was applied. {}", self.position()))
     }
 
     /// Marks the lines that an intervention has written and scrolls to them. In an invalid draft

@@ -25,7 +25,7 @@ pub fn arrange(
             stage.nodes.moved.clear();
             let (lanes, nodes) = (stage.lanes.clone(), stage.nodes.clone());
             *stage = StageState { lanes, nodes, ..StageState::empty(plan) };
-            let word = plan.map_or("as the scenario has it", Plan::word);
+            let word = plan.map_or("the scenario's default", Plan::word);
             message = Some(format!("Layout: {word}."));
         }
         StageCommand::Move(node, at) => stage.put(node, at, &layout),
