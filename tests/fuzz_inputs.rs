@@ -135,8 +135,8 @@ fn check_link(link: &str) {
 #[test]
 fn hostile_links_and_texts_do_no_harm() {
     let default = if cfg!(debug_assertions) { 25_000 } else { 100_000 };
-    let wish = std::env::var("INTERLEAVE_MUTATIONS").ok();
-    let count: u64 = wish.map_or(default, |wish| wish.parse().expect("a number"));
+    let requested = std::env::var("INTERLEAVE_MUTATIONS").ok();
+    let count: u64 = requested.map_or(default, |requested| requested.parse().expect("a number"));
     let mut rng = Rng::new(0x0bad_5eed);
     let links: Vec<String> = library::all()
         .iter()

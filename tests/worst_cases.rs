@@ -97,7 +97,7 @@ struct Weight {
     sent: usize,
     /// Bytes that it keeps.
     kept: usize,
-    /// Bytes that it has allocated in all: whoever computes much allocates much.
+    /// The total of allocated bytes, a measure of work.
     allocated: usize,
 }
 

@@ -42,7 +42,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     if let Some(word) = options.words.first() {
         return Err(format!("`{word}` is unexpected: `placement` takes no arguments"));
     }
-    let within = |flag, wish: Option<u64>, default, most| match wish.unwrap_or(default) {
+    let within = |flag, requested: Option<u64>, default, most| match requested.unwrap_or(default) {
         number if (2..=most).contains(&number) => Ok(number),
         number => Err(format!("`{flag} {number}`: expected 2 to {most}")),
     };

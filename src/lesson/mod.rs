@@ -26,7 +26,7 @@ pub struct Lesson {
     pub title: String,
     /// The question that leads to it, as a newcomer would ask it.
     pub question: String,
-    /// What it teaches, in the words of the field: `Leader election`.
+    /// Its topic, in the words of the field: `Leader election`.
     pub topic: String,
     /// The protocol that it is about.
     pub about: String,

@@ -315,7 +315,7 @@ impl Fuzz {
     fn params(&mut self, flaw: Option<usize>) -> Params {
         let info = self.info();
         let mut params = Params::defaults(info);
-        let count = |wish: u64, count: Count| (wish as u32).clamp(count.min, count.max);
+        let count = |requested: u64, count: Count| (requested as u32).clamp(count.min, count.max);
         let nodes = match self.below(10) {
             0..=4 => 3,
             5..=7 => 5,

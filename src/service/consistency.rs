@@ -46,7 +46,7 @@ pub struct ConsistencyInfo {
     pub id: &'static str,
     /// In a sentence: `snapshot isolation`.
     pub title: &'static str,
-    /// What it means, in a few words.
+    /// Its meaning, in a few words.
     pub doc: &'static str,
     /// Whether it is a model of transactions, not of single operations.
     pub transactions: bool,

@@ -88,7 +88,7 @@ pub struct OpInfo {
     pub name: &'static str,
     /// Its arguments: `["key", "value"]`.
     pub args: &'static [&'static str],
-    /// What it does, in a sentence.
+    /// Its effect, in a sentence.
     pub doc: &'static str,
 }
 

@@ -64,7 +64,7 @@ pub struct Count {
 pub struct ParamInfo {
     /// The word before the `=`.
     pub name: &'static str,
-    /// What it means, in a sentence.
+    /// Its meaning, in a sentence.
     pub doc: &'static str,
     /// Its form and default.
     pub kind: ParamKind,
@@ -407,7 +407,7 @@ pub struct NoteInfo {
     pub id: &'static str,
     /// How much it matters to a learner.
     pub importance: Importance,
-    /// What it means, in a sentence, for the log and the help.
+    /// Its meaning, in a sentence, for the log and the help.
     pub doc: &'static str,
     /// The details, for experts: `committed up to {0}`.
     pub text: &'static str,

@@ -38,7 +38,7 @@ pub struct Binding {
     pub ctrl: bool,
     /// The keys as the help shows them.
     pub shown: &'static str,
-    /// What it does, for the help.
+    /// Its effect, for the help.
     pub what: &'static str,
     /// What it does.
     pub act: KeyAction,

@@ -15,7 +15,7 @@
 //     await app().getByRole('button', { name: 'Play' }).click();
 //   });
 //
-//   test('it fits a telephone', { viewport: { width: 320, height: 640 } }, async ({ open }) => {…});
+//   test('it fits a phone', { viewport: { width: 320, height: 640 } }, async ({ open }) => {…});
 //
 // Tests run concurrently, also those of one file, so they must not share anything that changes.
 // Every test gets its own server and a fresh browser context. It FAILS automatically if the page
@@ -25,17 +25,17 @@
 //
 // Options of a test (besides those of `newContext` of Playwright, such as `viewport`,
 // `colorScheme`, `reducedMotion`, `forcedColors`, `hasTouch`, `permissions`, `offline`):
-//   base      the path that the page is served below, '/' unless told: '/a/b/'
+//   base      the path that the page is served below, '/' by default: '/a/b/'
 //   sandbox   puts the page into <iframe sandbox="…"> with this value; 'allow-scripts' gives it
 //             an opaque origin, where storage and workers are blocked
 //   storage   'blocked': localStorage, sessionStorage and indexedDB throw at the top level as well
 //   headers   further headers of every answer, such as a Content-Security-Policy
 //   types     other content types by extension, such as `{ '.wasm': 'text/plain' }`
 //   directory   what is served instead of `dist/`: a copy that a test may change (`copyOfPage`)
-//   serviceWorkers   'allow': the page may keep itself for times without a network; 'block' unless told
+//   serviceWorkers   'allow': the page may cache itself for offline use; 'block' by default
 //   clock     how time passes in the page, such as `{ frameMs: 0 }`: see clock.mjs
 //   ownBrowser   true: the test does not share its browser with other tests
-//   timeout   in ms, 300000 unless told
+//   timeout   in ms, 300000 by default
 //   skip      why the test does not run; it counts as skipped
 //
 // No test may depend on the speed of the machine. Wait for a condition (`waitFor`, `eventually`), not

@@ -20,8 +20,8 @@ use interleave::sim::rng::Rng;
 use crate::serial;
 
 fn seeds() -> u64 {
-    let wish = std::env::var("INTERLEAVE_SEEDS").ok();
-    wish.map_or(2_000, |wish| wish.parse().expect("INTERLEAVE_SEEDS is a number"))
+    let requested = std::env::var("INTERLEAVE_SEEDS").ok();
+    requested.map_or(2_000, |requested| requested.parse().expect("INTERLEAVE_SEEDS is a number"))
 }
 
 /// A transaction of a schedule: its statements and their answers.

@@ -20,8 +20,8 @@ use interleave::sim::trace::EventKind;
 use interleave::view::NodeId;
 
 fn seeds() -> u64 {
-    let wish = std::env::var("INTERLEAVE_SEEDS").ok();
-    wish.map_or(300, |wish| wish.parse().expect("INTERLEAVE_SEEDS is a number"))
+    let requested = std::env::var("INTERLEAVE_SEEDS").ok();
+    requested.map_or(300, |requested| requested.parse().expect("INTERLEAVE_SEEDS is a number"))
 }
 
 fn library() -> impl Iterator<Item = (&'static LibraryEntry, Scenario)> {

@@ -50,7 +50,7 @@ fn a_run_ends_with_steps_time_and_digest() {
     assert!(words[5].len() == 16 && u64::from_str_radix(words[5], 16).is_ok(), "{last}");
     let again = interleave_with(&["run", "-", "--trace"], GOOD);
     let traced = out(&again);
-    assert_eq!(traced.lines().last(), Some(last), "whoever watches changes nothing");
+    assert_eq!(traced.lines().last(), Some(last), "tracing does not change the run");
     let steps: usize = words[1].parse().expect("a number");
     assert_eq!(traced.lines().count(), steps + 1);
     assert!(traced.contains("became_leader"));

@@ -37,7 +37,7 @@ pub enum Action {
     Receive(usize),
     Prepare(usize),
     Abort(usize),
-    Obey(usize, Rm),
+    ApplyDecision(usize, Rm),
 }
 
 impl Model for TwoPhase {
@@ -65,7 +65,7 @@ impl Model for TwoPhase {
             }
             for decision in [Rm::Committed, Rm::Aborted] {
                 if state.msgs.contains(&Msg::Decided(decision)) {
-                    actions.push(Action::Obey(rm, decision));
+                    actions.push(Action::ApplyDecision(rm, decision));
                 }
             }
         }
@@ -84,7 +84,7 @@ impl Model for TwoPhase {
                 state.msgs.insert(Msg::Prepared(rm));
             }
             Action::Abort(rm) => state.rms[rm] = Rm::Aborted,
-            Action::Obey(rm, decision) => state.rms[rm] = decision,
+            Action::ApplyDecision(rm, decision) => state.rms[rm] = decision,
         }
         Some(state)
     }

@@ -53,7 +53,7 @@ pub struct Transaction {
     pub ended_at: Option<u64>,
     /// Its outcome.
     pub status: Status,
-    /// What it read and wrote, in order.
+    /// Its reads and writes, in order.
     pub accesses: Vec<Access>,
     /// For each access, the number of its call, counted from 0. In a recorded history, any number
     /// that identifies the place in the recording.

@@ -25,7 +25,7 @@ pub(super) struct Call {
     pub client: usize,
     /// The place of its key.
     pub key: usize,
-    /// What it read, if that is known.
+    /// The value that it read, if known.
     pub read: Option<Value>,
     /// What it read instead, if that was more than one value.
     pub siblings: Vec<Rc<str>>,

@@ -35,7 +35,7 @@ pub struct Frame<'a> {
     pub window: &'a Window,
     /// What is in view.
     pub picture: &'a Picture,
-    /// What is shown of the trace.
+    /// The visible part of the trace.
     pub view: &'a View,
     /// The event whose past and future are highlighted.
     pub focus: Option<&'a Focus>,

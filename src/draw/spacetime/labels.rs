@@ -13,7 +13,7 @@ const ASCENT: f64 = 0.76;
 /// A line of a label.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
-    /// What it says.
+    /// The text of the label.
     pub text: String,
     /// Whether it is set in bold.
     pub bold: bool,

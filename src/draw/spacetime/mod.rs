@@ -35,7 +35,7 @@ const ROLE: f64 = 12.0;
 /// The height of a line below the diagram.
 const FOOT_LINE: f64 = 16.0;
 
-/// What is shown of a trace.
+/// The visible part of a trace.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct View {
     /// The number of the last event that has happened. Later ones are pale.

@@ -29,7 +29,7 @@ use why::Explanation;
 pub struct InspectorProps {
     /// The run.
     pub view: View,
-    /// What is selected.
+    /// The selection.
     pub selection: Option<Selection>,
     /// The event that is explained, instead of the selection.
     pub why: Option<Rc<Why>>,

@@ -33,7 +33,7 @@ pub struct LessonPaneProps {
     pub lesson: Rc<Lesson>,
     /// The run beside it.
     pub view: View,
-    /// What is selected on the stage.
+    /// The selection on the stage.
     pub selection: Option<Selection>,
     /// Called for every task that the reader has done.
     pub onoutcome: Callback<Outcome>,

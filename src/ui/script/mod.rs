@@ -109,7 +109,7 @@ pub fn Script(props: &ScriptProps) -> Html {
     }
 }
 
-/// What is known about a line.
+/// The state of a line.
 struct LineState<'a> {
     /// True for the last line whose time has passed and the first one whose time has not.
     present: bool,

@@ -24,7 +24,7 @@ pub struct ShareProps {
     pub view: View,
     /// Whether files can be opened as well.
     pub edit: bool,
-    /// What is copied.
+    /// The format to copy.
     pub format: UseStateHandle<Format>,
 }
 

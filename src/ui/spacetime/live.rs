@@ -111,7 +111,7 @@ impl LiveDiagram {
         canvas.paint(&elements, self.store.colours());
     }
 
-    /// What is shown of the trace at this moment.
+    /// The visible part of the trace at this moment.
     fn view(&self, state: &DiagramState, player: &mut Player) -> View {
         let plays = player.playing() && state.log.is_none();
         let selected = state.selected.filter(|_| !plays);

@@ -47,7 +47,7 @@ const LONG_PRESS_MS: f64 = 500.0;
 /// Elements on the stage that handle their own clicks.
 const OWN: &str = ".context, .try, .stage-tools, .in-hand";
 
-/// What is being dragged.
+/// The target of a drag.
 #[derive(Clone, Copy, PartialEq)]
 enum Grab {
     Nothing,

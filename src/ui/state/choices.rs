@@ -16,7 +16,7 @@ use crate::view::{MessageName, NodeId};
 pub struct Choice {
     /// The text of the button.
     pub label: String,
-    /// What it does, in a sentence.
+    /// Its effect, in a sentence.
     pub doc: &'static str,
     /// The key, if there is one. It is the same for all kinds of selections.
     pub key: Option<&'static str>,

@@ -77,7 +77,7 @@ pub struct Shell {
     pub stamp: u32,
     /// The parameters of the address.
     pub query: Query,
-    /// What is selected.
+    /// The selection.
     pub selection: Option<Selection>,
     /// The nodes and links that the embedding page has marked.
     pub highlights: Rc<Vec<Highlight>>,

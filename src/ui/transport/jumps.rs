@@ -15,7 +15,7 @@ use crate::ui::state::store::{Command, View, use_store};
 pub struct JumpsProps {
     /// The run.
     pub view: View,
-    /// What is selected.
+    /// The selection.
     pub selection: Option<Selection>,
 }
 

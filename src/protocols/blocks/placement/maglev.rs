@@ -66,9 +66,11 @@ pub struct Maglev {
 impl Maglev {
     /// The table of these servers. Its size must be a prime.
     pub fn new(servers: &[Server], size: u32) -> Maglev {
-        let wishes = servers.iter().map(|server| (Permutation::of(server.id, size), server.weight));
-        let wishes: Vec<(Permutation, u32)> = wishes.collect();
-        let table = populate(size, &wishes).into_iter().map(|place| servers[place as usize].id);
+        let preferences =
+            servers.iter().map(|server| (Permutation::of(server.id, size), server.weight));
+        let preferences: Vec<(Permutation, u32)> = preferences.collect();
+        let table =
+            populate(size, &preferences).into_iter().map(|place| servers[place as usize].id);
         Maglev { table: table.collect(), servers: servers.len() as u32 }
     }
 }

@@ -16,7 +16,7 @@ use crate::view::NodeId;
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     seen: Vec<Seen>,
-    wishes: Vec<Text>,
+    requested: Vec<Text>,
     /// Every proposal that was made or accepted.
     proposals: Chunks<Voted>,
     /// The first value that was chosen, and its lowest ballot.
@@ -81,8 +81,12 @@ impl Monitor {
         seen.begun = begun.max(ballot);
         let news = seen.learned != state.learned;
         seen.learned = state.learned.clone();
-        if let Some(wish) = state.wish.as_ref().filter(|wish| !self.wishes.contains(wish)) {
-            self.wishes.push(wish.clone());
+        if let Some(client_value) = state
+            .client_value
+            .as_ref()
+            .filter(|client_value| !self.requested.contains(client_value))
+        {
+            self.requested.push(client_value.clone());
         }
         if let Some(value) = &state.proposed {
             let proposal = Proposal { ballot: state.ballot, value: value.clone() };
@@ -112,7 +116,7 @@ impl Monitor {
                     format!("{ballot} has the values {} and {value}", other.value)
                 });
             }
-            if !self.wishes.contains(value) {
+            if !self.requested.contains(value) {
                 verdicts.found("validity", &[node], || format!("no client proposed {value}"));
             }
             let highest = self.proposals.last().map_or(*ballot, |last| last.highest.max(*ballot));

@@ -30,8 +30,8 @@ impl Paxos {
         if !state.waiting.contains(&(client, number)) {
             state.waiting.push((client, number));
         }
-        if state.wish.is_none() {
-            state.wish = Some(request.op.0);
+        if state.client_value.is_none() {
+            state.client_value = Some(request.op.0);
         } else {
             cx.note("request_waits", || [client.into()]);
         }
@@ -86,17 +86,17 @@ impl Paxos {
             return;
         }
         let mut adopted = state.highest.as_ref();
-        if self.flaws.accepted_value_ignored && state.wish.is_some() {
+        if self.flaws.accepted_value_ignored && state.client_value.is_some() {
             adopted = None;
         }
-        let value = match (adopted, &state.wish) {
+        let value = match (adopted, &state.client_value) {
             (Some(highest), _) => {
                 let Proposal { ballot: old, value } = highest.clone();
                 cx.note("value_adopted", || [value.clone().into(), old.into(), ballot.into()]);
                 value
             }
-            (None, Some(wish)) => {
-                let value = wish.clone();
+            (None, Some(client_value)) => {
+                let value = client_value.clone();
                 cx.note("value_free", || [value.clone().into(), ballot.into()]);
                 value
             }

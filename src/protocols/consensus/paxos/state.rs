@@ -48,7 +48,7 @@ pub struct State {
     /// Proposer, volatile: its ballot.
     pub ballot: Ballot,
     /// Proposer, volatile: the value that a client asked it to propose.
-    pub wish: Option<Text>,
+    pub client_value: Option<Text>,
     /// Proposer, volatile: the value that it has proposed in its ballot.
     pub proposed: Option<Text>,
     /// Proposer, volatile: the nodes that have promised, a bit for each.
@@ -104,7 +104,7 @@ impl State {
             round: 0,
             phase: Phase::Idle,
             ballot: Ballot::default(),
-            wish: None,
+            client_value: None,
             proposed: None,
             promises: 0,
             highest: None,

@@ -79,7 +79,7 @@ fn fields(state: &State) -> Vec<Field> {
         ),
         durable("round", "highest number tried", Value::Int(i64::from(state.round))),
         field("ballot", "proposal number", number(ballot)),
-        field("wish", "value a client proposed", text(state.wish.as_ref())),
+        field("wish", "value a client proposed", text(state.client_value.as_ref())),
         field("proposed", "value proposed", text(state.proposed.as_ref())),
         field("promises", "responses", Value::Nodes(nodes(state.promises))),
         field("acceptances", "acceptances", Value::Nodes(nodes(state.acceptances(ballot)))),

@@ -64,7 +64,7 @@ impl ConsistentHashing {
             let report = state.peers[*server as usize].report;
             report.is_some_and(|report| report.done && report.number == now.number)
         };
-        if !now.quiet() && now.everybody().iter().all(done) {
+        if !now.quiet() && now.all_servers().iter().all(done) {
             cx.note("settled", || [number.into()]);
             let (owners, next) = (now.next.clone(), now.next.clone());
             let gone = [].into();

@@ -35,7 +35,7 @@ impl Membership {
     }
 
     /// The numbers of all servers that have or get keys.
-    pub fn everybody(&self) -> Vec<u32> {
+    pub fn all_servers(&self) -> Vec<u32> {
         let mut all: Vec<u32> = self.owners.iter().map(|server| server.id).collect();
         all.retain(|server| !self.gone.contains(server));
         all.extend(self.next.iter().map(|server| server.id).filter(|id| !has(&self.owners, *id)));

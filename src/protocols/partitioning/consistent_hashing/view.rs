@@ -459,7 +459,7 @@ fn bars(
     latest: &State,
     names: NodeNames,
 ) -> Panel {
-    let on_ring = latest.layout.membership.everybody();
+    let on_ring = latest.layout.membership.all_servers();
     let shown = |node: &NodeId| counts[node.index()] > 0 || on_ring.contains(&node.0);
     let shown: Vec<NodeId> = names.servers().filter(shown).collect();
     // The mean is rarely a whole number, so all values are in thousandths.

@@ -257,7 +257,7 @@ pub struct Reader {
 #[derive(Clone, Debug, Hash)]
 pub struct State {
     pub me: NodeId,
-    /// What is on disk.
+    /// The durable state.
     pub disk: Rc<Durable>,
     /// The same, including changes that are not yet on disk.
     pub live: Durable,

@@ -57,7 +57,7 @@ pub(super) struct Work<'a> {
     pub me: TransactionId,
     /// The last commit when the statement began.
     pub began: Commit,
-    /// What it has read and written, for the checker.
+    /// Its reads and writes, for the checker.
     pub accesses: Vec<Access>,
     /// Incidents so far.
     pub incidents: &'a mut Vec<Incident>,

@@ -68,11 +68,11 @@ fn propose(paxos: &Paxos, world: &World, node: NodeId, found: &mut Vec<World>) {
         return;
     }
     for missing in [N1, N2, N3] {
-        for wish in ["x", "y"] {
+        for client_value in ["x", "y"] {
             let mut state = paxos.init(node);
             state.phase = Phase::Prepare;
             state.ballot = ballot(1, node);
-            state.wish = Some(Text::from(wish));
+            state.client_value = Some(Text::from(client_value));
             let mut one = world.clone();
             for (from, msg) in world.messages.iter().filter(|(from, _)| *from != missing) {
                 let Msg::Promise { ballot: promised, .. } = msg else { continue };
