@@ -2,12 +2,12 @@
 
 use crate::sim::action::Action;
 use crate::ui::state::analysis::Jump;
-use crate::ui::state::arrange::{StageCommand, ZOOM};
 use crate::ui::state::choices::choices;
-use crate::ui::state::diagram;
 use crate::ui::state::form::{FormCommand, Subject};
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::scene::{Scene, Selection};
+use crate::ui::state::spacetime;
+use crate::ui::state::stage::{StageCommand, ZOOM};
 use crate::ui::state::store::Command;
 
 /// What a key does.
@@ -156,7 +156,7 @@ pub const BINDINGS: &[Binding] = &[
         &["g", "G"],
         "G",
         "Space-time diagram",
-        KeyAction::Send(|| Command::Diagram(diagram::Command::Toggle)),
+        KeyAction::Send(|| Command::Diagram(spacetime::Command::Toggle)),
     ),
     named(
         &[],

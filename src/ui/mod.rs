@@ -52,7 +52,6 @@ use crate::lesson::Lesson;
 use crate::scenario::units::read_time;
 use crate::view::Time;
 use hooks::browser;
-use state::diagram;
 use state::panes::Dialog;
 use state::query::{Controls, Query};
 use state::shell::{Notice, Shell};
@@ -131,7 +130,7 @@ fn start(is_loaded: bool) {
     // The address names the scenario.
     let query = store.query();
     if query.panels.is_some() && query.shows("diagram", false) {
-        store.send(Command::Diagram(diagram::Command::Toggle));
+        store.send(Command::Diagram(state::spacetime::Command::Toggle));
     }
     if plays {
         // The reader has not read the first caption yet.

@@ -19,8 +19,8 @@ use crate::ui::host;
 use crate::ui::keys::{self, KeyAction};
 use crate::ui::stage::{pointer, selected_by};
 use crate::ui::state::analysis;
-use crate::ui::state::arrange::StageCommand;
 use crate::ui::state::scene::Selection;
+use crate::ui::state::stage::StageCommand;
 use crate::ui::state::store::{Command, Model, Store};
 
 /// Listens to the window and the document until the listeners are dropped.

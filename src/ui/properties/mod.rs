@@ -11,7 +11,7 @@ use crate::ui::state::analysis::{Jump, Request};
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::ui::state::{describe, editor};
+use crate::ui::state::{describe, script};
 
 /// Properties of [`PropertyList`].
 #[derive(Properties, PartialEq)]
@@ -196,7 +196,7 @@ fn expected(store: &Store, view: &Scene, expectation: &Expectation) -> Html {
                     }
                     <p class="source">{format!("Line {line} of the script")}</p>
                     if let Some(at) = decided {
-                        <SmallButton onclick={store.on(Command::Script(editor::Input::Seek(at)))}>
+                        <SmallButton onclick={store.on(Command::Script(script::Input::Seek(at)))}>
     {format!("Go to {}", describe::clock(at))}
     </SmallButton>
                     }

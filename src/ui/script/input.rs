@@ -6,7 +6,7 @@ use yew::{Callback, MouseEvent, TargetCast};
 
 use crate::scenario::Diagnostic;
 use crate::ui::hooks::browser;
-use crate::ui::state::editor::{Input, TEXT, scroll_into_view};
+use crate::ui::state::script::{Input, TEXT, scroll_into_view};
 use crate::ui::state::store::{Command, Store};
 use crate::view::Span;
 

@@ -15,7 +15,7 @@ use crate::scenario::Diagnostic;
 use crate::ui::components::button::SmallButton;
 use crate::ui::expectations::{Status, use_expectations};
 use crate::ui::state::describe;
-use crate::ui::state::editor::{Editor, Input, ParsedScript, Popup, TEXT, visible_right_edge};
+use crate::ui::state::script::{Editor, Input, ParsedScript, Popup, TEXT, visible_right_edge};
 use crate::ui::state::store::{Command, Store, View, use_store};
 use crate::view::Time;
 use colours::Line;

@@ -12,7 +12,7 @@ use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent, WheelEven
 use super::live::LiveDiagram;
 use super::text::{self, Direction};
 use crate::draw::{Point, between};
-use crate::ui::state::diagram::Command;
+use crate::ui::state::spacetime::Command;
 use crate::ui::state::store::{self, Store};
 
 /// The factor between two steps of the zoom.

@@ -10,8 +10,8 @@ use crate::draw::spacetime::{Diagram, Lanes, View};
 use crate::draw::{Point, between};
 use crate::ui::components::canvas::Canvas;
 use crate::ui::hooks::browser;
-use crate::ui::state::diagram::{DiagramState, details};
 use crate::ui::state::player::Player;
+use crate::ui::state::spacetime::{DiagramState, details};
 use crate::ui::state::store::Store;
 
 /// A run that has only begun leaves room for this number of events.

@@ -18,9 +18,9 @@ use crate::draw::{between, fixed};
 use crate::ui::components::button::{IconButton, SmallButton};
 use crate::ui::components::icons::icon;
 use crate::ui::hooks::browser;
-use crate::ui::state::diagram::{Command, DiagramState};
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::shell::Shell;
+use crate::ui::state::spacetime::{Command, DiagramState};
 use crate::ui::state::store::{self, Paint, Store, View, use_store};
 
 /// The largest distance of two lanes in the diagram under the stage.

@@ -9,10 +9,10 @@ use yew::prelude::*;
 use crate::draw::fixed;
 use crate::draw::network::Layout;
 use crate::ui::hooks::browser;
-use crate::ui::state::arrange::StageCommand;
 use crate::ui::state::choices::{Choice, choices};
 use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::shell::Shell;
+use crate::ui::state::stage::StageCommand;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// Properties of [`Menu`].

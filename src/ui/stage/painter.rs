@@ -18,9 +18,9 @@ use crate::order::SortedMap;
 use crate::sim::session::{Flight, Loss};
 use crate::ui::components::canvas::Canvas;
 use crate::ui::hooks::browser;
-use crate::ui::state::arrange::{Camera, WHOLE};
 use crate::ui::state::describe;
 use crate::ui::state::scene::{Scene, Selection};
+use crate::ui::state::stage::{Camera, WHOLE};
 use crate::ui::state::store::Store;
 use crate::view::{MessageName, NodeId};
 

@@ -19,9 +19,9 @@ use crate::draw::{Point, between};
 use crate::sim::action::{Action, Target};
 use crate::ui::hooks::browser;
 use crate::ui::panel_view::press;
-use crate::ui::state::arrange::{NUDGE, PendingCommand, StageCommand, Tool};
 use crate::ui::state::panes::Context;
 use crate::ui::state::scene::Selection;
+use crate::ui::state::stage::{NUDGE, PendingCommand, StageCommand, Tool};
 use crate::ui::state::store::{Command, Store};
 use crate::view::NodeId;
 

@@ -9,10 +9,10 @@ use crate::draw::network::Layout;
 use crate::draw::network::partition;
 use crate::sim::info::StagePart;
 use crate::ui::components::icons::icon;
-use crate::ui::state::arrange::{Plan, StageCommand, StageState, Tool, WHOLE, ZOOM, hint};
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::query::Controls;
 use crate::ui::state::shell::Shell;
+use crate::ui::state::stage::{Plan, StageCommand, StageState, Tool, WHOLE, ZOOM, hint};
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// The tools, without the pen if the run is locked.

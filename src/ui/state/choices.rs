@@ -1,10 +1,10 @@
 //! The actions on a node, a link or a message. The inspector's buttons, the menu on the stage and
 //! the keys all use this list, so that they offer the same actions.
 
-use super::arrange::{self, PendingCommand};
 use super::command::Command;
 use super::form::{FormCommand, Subject};
 use super::scene::{LinkPair, Scene, Selection, SharedNode};
+use super::stage::{self, PendingCommand};
 use crate::sim::action::{Action, Delay, Direction, LinkChange, MessageRef, Target};
 use crate::sim::command::example;
 use crate::sim::info::{ArgKind, RoleInfo};
@@ -86,7 +86,7 @@ pub fn choices(scene: &Scene, what: Selection) -> Vec<Choice> {
 
 fn move_to(list: &mut List, node: NodeId) {
     let doc = "Moves the node to another place on the stage. The run does not change.";
-    list.add("Move to…", doc, "J", Command::Stage(arrange::StageCommand::StartMove(node)));
+    list.add("Move to…", doc, "J", Command::Stage(stage::StageCommand::StartMove(node)));
 }
 
 const LOST: &str =
@@ -170,7 +170,7 @@ fn server_commands(list: &mut List, scene: &Scene, node: NodeId) {
         let key = std::mem::take(&mut free);
         match PendingCommand::new(node, command, scene.names) {
             Some(pending) => {
-                let change = Command::Stage(arrange::StageCommand::PickNode(pending));
+                let change = Command::Stage(stage::StageCommand::PickNode(pending));
                 list.add(&label, command.doc, key, change);
             }
             None => list.form(&label, command.doc, key, Subject::Command(node, place)),

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use super::analysis::{self, Jump};
-use super::arrange::StageCommand;
-use super::diagram::{self, LogText};
 use super::panes::{Context, Dialog, Tab};
 use super::scene::Selection;
-use super::{editor, form};
+use super::spacetime::{self, LogText};
+use super::stage::StageCommand;
+use super::{form, script};
 use crate::lesson::Step;
 use crate::sim::action::Action;
 use crate::view::{NodeId, Time};
@@ -70,7 +70,7 @@ pub enum Command {
     /// Redo the last undone change.
     Redo,
     /// Edit the scenario's text.
-    Script(editor::Input),
+    Script(script::Input),
     /// Show a message. True if something went wrong.
     Notify(String, bool),
     /// Report that a command failed, and offer to try it again.
@@ -96,7 +96,7 @@ pub enum Command {
     /// Analyse the run.
     Analysis(analysis::Request),
     /// Change the space-time diagram.
-    Diagram(diagram::Command),
+    Diagram(spacetime::Command),
     /// Open a scenario's text.
     OpenText(String),
     /// Open the fragment of an address.

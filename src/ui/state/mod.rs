@@ -5,10 +5,10 @@ pub mod query;
 pub mod describe;
 pub mod scene;
 
-pub mod arrange;
-pub mod editor;
 pub mod form;
 pub mod panes;
+pub mod script;
+pub mod stage;
 
 pub mod seek;
 pub mod source;
@@ -16,7 +16,7 @@ pub mod source;
 pub mod player;
 
 pub mod analysis;
-pub mod diagram;
+pub mod spacetime;
 
 pub mod command;
 

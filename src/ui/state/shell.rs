@@ -3,16 +3,16 @@
 use std::rc::Rc;
 
 use super::analysis::Analysis;
-use super::arrange::{Plan, StageState, Tool};
 use super::command::{Command, Highlight};
-use super::diagram::{DiagramState, LogText};
-use super::editor::Editor;
 use super::form::FormState;
 use super::panes::{Context, Dialog, Tab};
 use super::query::Query;
 use super::scene::Selection;
+use super::script::Editor;
 use super::seek::Progress;
 use super::source::OpenError;
+use super::spacetime::{DiagramState, LogText};
+use super::stage::{Plan, StageState, Tool};
 use crate::draw::network::Layout;
 use crate::view::{NodeId, NodeNames};
 

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use yew::Callback;
 
-use super::state::diagram::{self, LogText};
+use super::state::spacetime::{self, LogText};
 use super::state::store::{Command, Store};
 use crate::diagram::trace::Log;
 use crate::exchange::expression::Source;
@@ -33,5 +33,5 @@ pub fn show_recorded(store: &Store, recorded: &'static Recorded) {
 /// Closes the dialog and shows a log in the space-time diagram.
 fn show(store: &Store, log: Rc<Log>) {
     store.send(Command::Dialog(None));
-    store.send(Command::Diagram(diagram::Command::Show(Some(log))));
+    store.send(Command::Diagram(spacetime::Command::Show(Some(log))));
 }

@@ -13,10 +13,10 @@ use super::components::button::IconButton;
 use super::components::icons::icon;
 use super::hooks::number;
 use super::state::describe;
-use super::state::diagram;
 use super::state::player::SPEEDS;
 use super::state::scene::Captions;
 use super::state::scene::Selection;
+use super::state::spacetime;
 use super::state::store::{Command, View, use_store};
 
 /// The option of the speed menu that follows the reader.
@@ -81,7 +81,7 @@ pub fn Transport(props: &TransportProps) -> Html {
             if let Some(open) = *diagram {
                 <IconButton icon="lanes" label="Space-time diagram" keys="G" class="opens-diagram"
                     controls="spacetime" expanded={open}
-                    onclick={store.on(Command::Diagram(diagram::Command::Toggle))} />
+                    onclick={store.on(Command::Diagram(spacetime::Command::Toggle))} />
             }
         </div>
     }

@@ -15,9 +15,9 @@ use narrator::Narration;
 use playback::Transition;
 use scene::Pictures;
 
-use super::editor::ParsedScript;
 use super::query::Query;
 use super::scene::SharedNode;
+use super::script::ParsedScript;
 use super::seek::{BATCH_SIZE, Progress, Seek, Slice, Stage};
 use super::source::{Shared, Source};
 use crate::order::SortedMap;

@@ -16,7 +16,7 @@ use wasm_bindgen::JsValue;
 use super::{Store, storage};
 use crate::scenario::link;
 use crate::ui::hooks::browser;
-use crate::ui::state::editor::ParsedScript;
+use crate::ui::state::script::ParsedScript;
 use crate::ui::state::shell::Shell;
 use crate::ui::state::source::{self, OpenError, Opened};
 

@@ -9,9 +9,9 @@ use super::{Command, Store, address};
 use crate::protocols::Listing;
 use crate::scenario::parse::protocols_in;
 use crate::scenario::{library, link};
-use crate::ui::state::editor;
 use crate::ui::state::form::FormCommand;
 use crate::ui::state::panes::Dialog;
+use crate::ui::state::script;
 use crate::ui::state::shell::Notice;
 
 /// Returns the protocols that a text names and whose engines are not loaded.
@@ -137,13 +137,13 @@ impl Store {
             Command::OpenFragment(link) => address::text_of(link),
             Command::Present(shown) => Some(shown.scenario.to_string()),
             Command::OpenLibrary(id) => library::find(id).map(|entry| entry.text.to_string()),
-            Command::Script(editor::Input::Debounced(version))
+            Command::Script(script::Input::Debounced(version))
                 if *version != self.0.shell.borrow().script.version =>
             {
                 None
             }
             // A typed text becomes the run when typing pauses, or before an action.
-            Command::Script(editor::Input::Debounced(_)) | Command::Act(_) | Command::ActAll(_) => {
+            Command::Script(script::Input::Debounced(_)) | Command::Act(_) | Command::ActAll(_) => {
                 self.0.shell.borrow().script.pending_draft().map(|script| script.text.to_string())
             }
             // A field of the form may name a protocol to run beside the first one.

@@ -18,7 +18,6 @@ use yew::{Callback, hook, use_context};
 
 use self::undo::Undo;
 use super::analysis::{self, Analyzer};
-use super::arrange::StageState;
 pub use super::command::{Command, WATCH_ONLY};
 use super::describe;
 use super::panes::Dialog;
@@ -27,6 +26,7 @@ use super::query::Query;
 use super::scene::Scene;
 use super::shell::{Notice, Shell, StageOnly};
 use super::source::Opened;
+use super::stage::StageState;
 use crate::ui::crash_screen;
 use crate::ui::hooks::browser;
 use crate::ui::hooks::frames::Frames;

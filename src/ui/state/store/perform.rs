@@ -7,13 +7,13 @@ use crate::sim::action::Action;
 use crate::ui::crash_screen;
 use crate::ui::hooks::browser;
 use crate::ui::state::analysis::{self, Jump};
-use crate::ui::state::arrange::{StageCommand, StageState};
-use crate::ui::state::diagram::LogText;
 use crate::ui::state::panes::{Dialog, Tab};
 use crate::ui::state::player::Player;
 use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::shell::{Notice, Retry, StageOnly};
 use crate::ui::state::source::{self, OpenError, Opened};
+use crate::ui::state::spacetime::LogText;
+use crate::ui::state::stage::{StageCommand, StageState};
 use crate::view::NodeId;
 
 impl Store {

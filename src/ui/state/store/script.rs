@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use super::{Command, Store, loading};
 use crate::ui::hooks::browser;
-use crate::ui::state::editor::{
+use crate::ui::state::panes::Tab;
+use crate::ui::state::script::{
     Draft, Input, POPUP_LINES, ParsedScript, Popup, SUGGESTION_HEIGHT, TEXT, new_lines,
     scroll_into_view, suggestions_at,
 };
-use crate::ui::state::panes::Tab;
 use crate::ui::state::shell::{Notice, Shell};
 use crate::ui::state::source;
 

@@ -10,11 +10,11 @@ use super::Store;
 use crate::ui::crash_screen;
 use crate::ui::hooks::browser;
 use crate::ui::state::analysis::{Analysis, Analyzer};
-use crate::ui::state::arrange::StageState;
-use crate::ui::state::editor::ParsedScript;
 use crate::ui::state::panes::Tab;
 use crate::ui::state::player::Checkpoint;
+use crate::ui::state::script::ParsedScript;
 use crate::ui::state::shell::{Shell, StageOnly, UndoLabel, UndoLabels};
+use crate::ui::state::stage::StageState;
 
 /// The maximum number of changes that can be undone.
 const DEPTH: usize = 64;
