@@ -66,8 +66,8 @@ pub const NODE_MAJOR_MIN: u32 = 20;
 
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// How long the first build of the page takes on one core, with all its libraries, in minutes.
-const PAGE_MINUTES: usize = 8;
+/// How long the first development build of the page takes on one core, with all its libraries, in minutes.
+const PAGE_MINUTES: usize = 5;
 
 /// Settings that halve the time of `cargo install`. The tools are fast enough without optimization.
 const QUICK_BUILD: [(&str, &str); 3] = [
@@ -96,15 +96,10 @@ pub fn provide(tools: &[CargoTool]) -> Result<Vec<PathBuf>, Failure> {
 fn compile(tools: &[&CargoTool], home: &Path) -> Result<(), Failure> {
     let names: Vec<&str> = tools.iter().map(|tool| tool.program).collect();
     let cores = thread::available_parallelism().map_or(1, usize::from);
-    let minutes = tools.iter().map(|tool| tool.minutes).sum::<usize>().div_ceil(cores);
-    let list = names.join(", ");
-    let mut line =
-        format!("compiling {list}, only this once: about {minutes} min on {cores} cores");
-    if names != [MUTANTS.program] {
-        let more = PAGE_MINUTES.div_ceil(cores);
-        line += &format!("; the first build of the page takes {more} min more");
-    }
-    run::say(&line);
+    let page = if names.contains(&TRUNK.program) { PAGE_MINUTES } else { 0 };
+    let minutes = (tools.iter().map(|tool| tool.minutes).sum::<usize>() + page).div_ceil(cores);
+    let list = names.join(", ") + if page > 0 { " and the page" } else { "" };
+    run::say(&format!("first set-up: compiling {list} takes about {minutes} min on {cores} cores"));
     // The tools have many dependencies in common: a shared directory compiles each only once.
     let shared = home.join("target");
     for tool in tools {
