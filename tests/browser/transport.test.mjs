@@ -105,7 +105,7 @@ for (const hasTouch of [false, true]) {
 
 test('a button and a key jump to the first violation', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-flaw-vote-not-persisted&t=500ms' });
-  await app().getByRole('button', { name: /^Broken.*first violation, at event \d+/ }).click();
+  await app().getByRole('button', { name: /^Violated.*first violation, at event \d+/ }).click();
   const { step } = await state(app);
   assert.ok(step > 0);
   await page.keyboard.press('Home');
