@@ -353,7 +353,7 @@ pub fn suggestions(scene: &Scene) -> Vec<Choice> {
         request(&mut list, scene);
     }
     if !cut && scene.names.servers > 2 {
-        let doc = "A minority of the servers, including the leader, is cut off from the others.";
+        let doc = "Cuts off a minority of the servers, including the one that leads.";
         list.act("Split the network", doc, "", minority(scene, newest.map(|snapshot| snapshot.id)));
     }
     list.0
