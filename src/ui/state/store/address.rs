@@ -162,7 +162,18 @@ fn is_lab() -> bool {
     browser::root_attribute_is("data-place", "lab")
 }
 
+/// Returns true if the page may add entries to the browser's history. A frame shares its history
+/// with the embedding page.
+pub fn owns_history() -> bool {
+    is_lab() && !browser::is_framed()
+}
+
 impl Store {
+    /// Returns true if the repair dialog shows the address. Its result then replaces that address.
+    pub(super) fn is_repairing_address(&self) -> bool {
+        self.0.shell.borrow().broken.is_some() && self.0.error_in_address.get()
+    }
+
     /// Saves the run in the address, and the data that do not fit into it in the history's state.
     /// If the last save was too recent, it is delayed.
     pub(super) fn save_hash(&self) {
@@ -191,11 +202,10 @@ impl Store {
         self.write_address(&self.0.shell.borrow());
     }
 
-    /// Returns true if the address names another run that the page has not opened yet, for example
-    /// just after Back. Saving the current run would overwrite it.
+    /// Returns true if the address names another run or the home page, which is not open yet, for
+    /// example just after Back. Saving the current run would overwrite it.
     fn is_navigating(&self) -> bool {
-        let fragment = browser::fragment();
-        fragment.len() > 1 && fragment != *self.0.known_fragment.borrow()
+        browser::fragment() != *self.0.known_fragment.borrow()
     }
 
     /// Records that the page has handled the current address, and may overwrite it.
@@ -211,7 +221,7 @@ impl Store {
     /// Makes room for a change by the user. If the address names a run that is still loading or has
     /// failed to load, it stays in the history, and the change is saved in a new entry.
     pub(super) fn claim_address(&self) {
-        if is_lab() && self.is_navigating() && !browser::is_framed() {
+        if owns_history() && self.is_navigating() {
             browser::push_address();
         }
         self.accept_address();

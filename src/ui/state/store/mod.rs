@@ -109,6 +109,8 @@ struct Inner {
     hash_waits: Cell<bool>,
     /// The fragment of the address that the page has last written or opened.
     known_fragment: RefCell<String>,
+    /// Whether the last text that did not open came from the address, and not from a file or a dialog.
+    error_in_address: Cell<bool>,
     /// Whether there are actions that the address does not contain yet.
     unsaved: Cell<bool>,
     /// True while the page is hidden.
@@ -154,6 +156,7 @@ impl Store {
         let scene = Rc::new(player.scene(service));
         shell.diagram.follow(&scene);
         let store = Store(Rc::new(Inner {
+            error_in_address: Cell::new(shell.broken.is_some()),
             player: RefCell::new(player),
             shell: RefCell::new(shell),
             analyzer: RefCell::default(),

@@ -55,12 +55,11 @@ impl Store {
 
             // Another run.
             Command::OpenText(text) => {
-                let push_history = shell().broken.is_none();
-                return self.open(source::open_text(&text), false, push_history);
+                return self.open(source::open_text(&text), false, !self.is_repairing_address());
             }
             Command::OpenFragment(text) => {
                 // The address may hold other work, for example from while this link was loading.
-                let push_history = shell().broken.is_none() && text != browser::fragment();
+                let push_history = !self.is_repairing_address() && text != browser::fragment();
                 return self.open(address::open_fragment(&text), true, push_history);
             }
             Command::OpenLibrary(id) => return self.open(source::open_library(&id), true, true),
@@ -350,17 +349,18 @@ impl Store {
             Err(broken) => {
                 let message = broken.problems.first().map(|line| line.to_string());
                 shell.broken = Some(Rc::new(broken));
+                self.0.error_in_address.set(!push_history);
                 shell.dialog = Some(Dialog::Repair);
                 message
             }
             Ok(opened) => {
-                // A frame shares its history with the embedding page, so it adds no entries.
-                if push_history && !browser::is_framed() {
+                if push_history && address::owns_history() {
                     // The browser's Back returns to the previous run.
                     self.write_address(&shell);
                     browser::push_address();
                 }
-                let number = if link { address::own_number() } else { None };
+                let from_address = link && !push_history;
+                let number = if from_address { address::own_number() } else { None };
                 self.0.storage_id.set(number);
                 let draft = shell.script.pending_draft();
                 let mut player = self.0.player.borrow_mut();
@@ -377,7 +377,7 @@ impl Store {
                 )));
                 drop(player);
                 self.0.undo.borrow_mut().remember(&format!("open {title}"), left, draft);
-                shell.script.set_draft(if link { address::draft() } else { None });
+                shell.script.set_draft(if from_address { address::draft() } else { None });
                 shell.dialog = None;
                 shell.broken = None;
                 self.0.resume.set(false);
