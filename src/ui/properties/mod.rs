@@ -52,12 +52,12 @@ fn first_violation(store: &Store, view: &Scene) -> Html {
     let Some(step) = view.violation().filter(|step| *step != view.step) else {
         return Html::default();
     };
-    let when = if step > view.step { "still to come" } else { "past" };
+    let when = if step > view.step { ", still to come" } else { "" };
     html! {
         <p class="row">
             <button type="button" class="small" aria-keyshortcuts="!"
                 onclick={store.on(Command::Jump(Jump::Violation, true))}>
-                {format!("Go to the first violation: event {step}, {when}")}
+                {format!("Go to the first violation: event {step}{when}")}
             </button>
         </p>
     }
