@@ -148,6 +148,9 @@ test('a swipe scrolls the article, and a long press drags a node',
       await waitForFrames(page, 20);
       assert.equal(await scrolled(page), position);
     });
+    // A fast swipe takes the node out of sight.
+    await page.evaluate((y) => scrollTo(0, y), from);
+    await waitForFrames(page, 20);
 
     const [start, there] = [await center(), await scrolled(page)];
     await ignoreTimers(frame, []);

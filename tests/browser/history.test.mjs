@@ -9,7 +9,7 @@ const script = (page) => page.locator('#script-text');
 /** Drops a picture that contains a link onto the page. */
 const dropPicture = (page, link) => page.evaluate((svg) => {
   const dataTransfer = new DataTransfer();
-  dataTransfer.items.add(new File([svg], 'run.svg'));
+  dataTransfer.items.add(new File([svg], 'run.svg', { type: 'image/svg+xml' }));
   document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
 }, `<svg><metadata id="interleave">${link}</metadata></svg>`);
 
