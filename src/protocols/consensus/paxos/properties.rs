@@ -81,12 +81,10 @@ impl Monitor {
         seen.begun = begun.max(ballot);
         let news = seen.learned != state.learned;
         seen.learned = state.learned.clone();
-        if let Some(client_value) = state
-            .client_value
-            .as_ref()
-            .filter(|client_value| !self.requested.contains(client_value))
+        if let Some(value) = &state.client_value
+            && !self.requested.contains(value)
         {
-            self.requested.push(client_value.clone());
+            self.requested.push(value.clone());
         }
         if let Some(value) = &state.proposed {
             let proposal = Proposal { ballot: state.ballot, value: value.clone() };
