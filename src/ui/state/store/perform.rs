@@ -16,6 +16,17 @@ use crate::ui::state::spacetime::LogText;
 use crate::ui::state::stage::{StageCommand, StageState};
 use crate::view::NodeId;
 
+/// What opening a run does to the browser's history.
+#[derive(Clone, Copy, PartialEq)]
+enum History {
+    /// The run gets a new entry.
+    Push,
+    /// The run overwrites the current entry.
+    Replace,
+    /// The run comes from the current entry, with its draft and its stored text.
+    Restore,
+}
+
 impl Store {
     /// Executes a command. Returns the announcement for screen readers, if there is one.
     pub(super) fn perform(&self, command: Command) -> Option<String> {
@@ -54,16 +65,10 @@ impl Store {
             Command::Form(change) => return forms::perform(self, change),
 
             // Another run.
-            Command::OpenText(text) => {
-                return self.open(source::open_text(&text), false, !self.is_repairing_address());
-            }
-            Command::OpenFragment(text) => {
-                // The address may hold other work, for example from while this link was loading.
-                let push_history = !self.is_repairing_address() && text != browser::fragment();
-                return self.open(address::open_fragment(&text), true, push_history);
-            }
-            Command::OpenLibrary(id) => return self.open(source::open_library(&id), true, true),
-            Command::Rerun(text) => return self.open(forms::rerun(self, &text), false, true),
+            Command::OpenText(text) => return self.open_text(&text),
+            Command::OpenFragment(link) => return self.open_link(&link),
+            Command::OpenLibrary(id) => return self.open(source::open_library(&id), History::Push),
+            Command::Rerun(text) => return self.open(forms::rerun(self, &text), History::Push),
             Command::Present(shown) => return self.present(&shown),
 
             // Views of the run.
@@ -329,13 +334,20 @@ impl Store {
         Some(format!("{}{tail}", message.join(", ")))
     }
 
-    fn open(
-        &self,
-        opened: Result<Opened, OpenError>,
-        link: bool,
-        push_history: bool,
-    ) -> Option<String> {
-        if push_history {
+    fn open_text(&self, text: &str) -> Option<String> {
+        let history = if self.is_repairing_address() { History::Replace } else { History::Push };
+        self.open(source::open_text(text), history)
+    }
+
+    fn open_link(&self, link: &str) -> Option<String> {
+        // The address may hold other work, for example from while this link was loading.
+        let is_in_address = self.is_repairing_address() || link == browser::fragment();
+        let history = if is_in_address { History::Restore } else { History::Push };
+        self.open(address::open_fragment(link), history)
+    }
+
+    fn open(&self, opened: Result<Opened, OpenError>, history: History) -> Option<String> {
+        if history == History::Push {
             self.claim_address();
         } else {
             self.accept_address();
@@ -349,17 +361,17 @@ impl Store {
             Err(broken) => {
                 let message = broken.problems.first().map(|line| line.to_string());
                 shell.broken = Some(Rc::new(broken));
-                self.0.error_in_address.set(!push_history);
+                self.0.error_in_address.set(history != History::Push);
                 shell.dialog = Some(Dialog::Repair);
                 message
             }
             Ok(opened) => {
-                if push_history && address::owns_history() {
+                if history == History::Push && address::owns_history() {
                     // The browser's Back returns to the previous run.
                     self.write_address(&shell);
                     browser::push_address();
                 }
-                let from_address = link && !push_history;
+                let from_address = history == History::Restore;
                 let number = if from_address { address::own_number() } else { None };
                 self.0.storage_id.set(number);
                 let draft = shell.script.pending_draft();
@@ -382,8 +394,7 @@ impl Store {
                 shell.broken = None;
                 self.0.resume.set(false);
                 self.adapt_to_run(&mut shell);
-                let remark = opened.remark.filter(|_| link);
-                shell.notice = remark.map(|text| Notice::new(text, false));
+                shell.notice = opened.remark.map(|text| Notice::new(text, false));
                 drop(shell);
                 self.update_undo_labels();
                 self.load_for_draft();
