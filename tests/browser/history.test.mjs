@@ -54,3 +54,9 @@ test('Back returns from the laboratory to the home page', async ({ open, page })
   await page.locator('.hero-text').waitFor();
   assert.equal(new URL(page.url()).hash, '');
 });
+
+test('the run stays in the address after a jump to an element', async ({ open, page }) => {
+  await open({ hash: RAFT });
+  await page.evaluate(() => { location.hash = '#root'; });
+  await eventually(async () => assert.match(await page.evaluate(() => location.hash), /raft-first-election/));
+});

@@ -37,6 +37,8 @@ pub fn listen(store: &Store) -> Vec<EventListener> {
             let fragment = browser::fragment();
             if fragment.len() > 1 {
                 store.send(Command::OpenFragment(fragment));
+            } else if browser::fragment_names_element() {
+                store.restore_address();
             }
         }),
     ];

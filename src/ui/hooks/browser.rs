@@ -77,10 +77,17 @@ pub fn query() -> String {
 
 /// The fragment of the address, with its hash mark. Empty if it names an element of the document.
 pub fn fragment() -> String {
-    let hash = window().and_then(|window| window.location().hash().ok()).unwrap_or_default();
-    let part = hash.strip_prefix('#').filter(|id| !id.is_empty());
-    let names = |id: &str| document()?.get_element_by_id(id);
-    if part.and_then(names).is_some() { String::new() } else { hash }
+    if fragment_names_element() { String::new() } else { hash() }
+}
+
+/// Returns true if the fragment of the address is the id of an element of the document.
+pub fn fragment_names_element() -> bool {
+    let element = |id: &str| document()?.get_element_by_id(id);
+    hash().strip_prefix('#').filter(|id| !id.is_empty()).and_then(element).is_some()
+}
+
+fn hash() -> String {
+    window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
 /// The address.

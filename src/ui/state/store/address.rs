@@ -213,6 +213,12 @@ impl Store {
         self.0.known_fragment.replace(browser::fragment());
     }
 
+    /// Puts the run back into the address, after a jump to an element has replaced it.
+    pub fn restore_address(&self) {
+        self.accept_address();
+        self.save_hash();
+    }
+
     /// Records that the run of the current address has not been opened.
     pub fn protect_address(&self) {
         self.0.known_fragment.take();
