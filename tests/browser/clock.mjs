@@ -1,7 +1,22 @@
 // Makes the page behave the same on fast, slow and busy machines.
 
+import { readFileSync } from 'node:fs';
+
+/** Reads a numeric constant from a source file of the page. */
+function constant(file, name) {
+  const source = readFileSync(new URL(`../../${file}`, import.meta.url), 'utf8');
+  const match = new RegExp(`const ${name}\\b[^=]*= ([\\d_.]+);`).exec(source);
+  if (!match) throw new Error(`${file} has no numeric constant ${name}`);
+  return Number(match[1].replaceAll('_', ''));
+}
+
 /** The delays of the page's time limits, in ms. */
-export const LIMITS = { pattern: 2_000, download: 20_000, longPress: 501 };
+export const LIMITS = {
+  pattern: constant('src/ui/traces/matcher.rs', 'TIMEOUT_MS'),
+  download: constant('index.html', 'TIMEOUT_MS'),
+  // `browser::later` adds a millisecond.
+  longPress: constant('src/ui/stage/pointer.rs', 'LONG_PRESS_MS') + 1,
+};
 
 /** A slow machine would reach these limits, so only a test of a limit lets it expire. */
 export const DEFAULT_CLOCK = { ignoredTimers: [LIMITS.pattern, LIMITS.download] };
