@@ -70,10 +70,13 @@ pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 const PAGE_MINUTES: usize = 5;
 
 /// Settings that halve the time of `cargo install`. The tools are fast enough without optimization.
-const QUICK_BUILD: [(&str, &str); 3] = [
+const QUICK_BUILD: [(&str, &str); 5] = [
     ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0"),
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
-    ("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "256"),
+    ("CARGO_PROFILE_RELEASE_PANIC", "abort"),
+    // Hundreds of crates keep all cores busy, so splitting each of them only adds work.
+    ("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "2"),
+    ("CARGO_PROFILE_RELEASE_BUILD_OVERRIDE_CODEGEN_UNITS", "2"),
 ];
 
 /// Installs the tools that are missing. Returns the directories to put on the PATH.
