@@ -2,7 +2,8 @@
 //!
 //! A tool of the right version on the PATH is used first. Otherwise it is installed once, below the
 //! cargo home, into a directory with the version in its name, so that two checkouts of different age
-//! can use different versions.
+//! can use different versions. It is downloaded if `cargo binstall` or `micromamba` is installed and
+//! has a build of it, and compiled otherwise.
 
 use crate::run::{self, Failure};
 use std::env;
@@ -22,6 +23,8 @@ pub struct CargoTool {
     features: &'static [&'static str],
     /// How long compiling takes on one core, in minutes.
     minutes: usize,
+    /// True if conda-forge has a build of this version, under the name of the crate.
+    on_conda_forge: bool,
 }
 
 pub const TRUNK: CargoTool = CargoTool {
@@ -31,6 +34,7 @@ pub const TRUNK: CargoTool = CargoTool {
     // Without TLS: Trunk downloads nothing, and serves only this machine.
     features: &["--no-default-features"],
     minutes: 6,
+    on_conda_forge: true,
 };
 
 /// Must equal the `wasm-bindgen` in Cargo.lock: the library and the command share a private format.
@@ -41,6 +45,7 @@ pub const WASM_BINDGEN: CargoTool = CargoTool {
     // TLS is for its test runner alone.
     features: &["--no-default-features", "--bin", "wasm-bindgen"],
     minutes: 3,
+    on_conda_forge: false,
 };
 
 /// Moves protocol engines into files of their own.
@@ -50,6 +55,7 @@ pub const WASM_SPLIT: CargoTool = CargoTool {
     version: "0.2.4",
     features: &["--features", "build-binary"],
     minutes: 1,
+    on_conda_forge: false,
 };
 
 /// Mutation testing. The page does not need it.
@@ -59,6 +65,7 @@ pub const MUTANTS: CargoTool = CargoTool {
     version: "27.1.0",
     features: &[],
     minutes: 2,
+    on_conda_forge: false,
 };
 
 /// The first Node.js that playwright-core runs on.
@@ -87,9 +94,7 @@ pub fn provide(tools: &[CargoTool]) -> Result<Vec<PathBuf>, Failure> {
     let absent: Vec<&CargoTool> = tools.iter().filter(absent).collect();
     let mut missing: Vec<&CargoTool> =
         absent.iter().copied().filter(|tool| !tool.is_in(&home)).collect();
-    if !missing.is_empty() && run::answers("cargo", &["binstall", "-V"]) {
-        missing.retain(|tool| !tool.download(&home));
-    }
+    missing.retain(|tool| !tool.download(&home));
     if !missing.is_empty() {
         compile(&missing, &home)?;
     }
@@ -99,7 +104,7 @@ pub fn provide(tools: &[CargoTool]) -> Result<Vec<PathBuf>, Failure> {
 fn compile(tools: &[&CargoTool], home: &Path) -> Result<(), Failure> {
     let names: Vec<&str> = tools.iter().map(|tool| tool.program).collect();
     let cores = thread::available_parallelism().map_or(1, usize::from);
-    let page = if names.contains(&TRUNK.program) { PAGE_MINUTES } else { 0 };
+    let page = if names.contains(&WASM_BINDGEN.program) { PAGE_MINUTES } else { 0 };
     let minutes = (tools.iter().map(|tool| tool.minutes).sum::<usize>() + page).div_ceil(cores);
     let list = names.join(", ") + if page > 0 { " and the page" } else { "" };
     run::say(&format!("first set-up: compiling {list} takes about {minutes} min on {cores} cores"));
@@ -125,13 +130,27 @@ impl CargoTool {
         self.root(home).join("bin").join(file).is_file()
     }
 
-    /// Downloads the program with `cargo binstall`. Returns true if that succeeds.
+    /// Tries to download the program with each installer on this machine. Returns true on success.
     fn download(&self, home: &Path) -> bool {
-        run::say(&format!("downloading {} {}", self.program, self.version));
-        let mut binstall = Command::new("cargo");
-        binstall.args(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
-        binstall.arg(self.root(home)).arg(format!("{}@{}", self.package, self.version));
-        run::run(&mut binstall).is_ok() && self.is_in(home)
+        let root = self.root(home);
+        [self.binstall(&root), self.micromamba(&root)].into_iter().flatten().any(|mut install| {
+            run::say(&format!("downloading {} {}", self.program, self.version));
+            run::run(&mut install).is_ok() && self.is_in(home)
+        })
+    }
+
+    fn binstall(&self, root: &Path) -> Option<Command> {
+        let mut install = Command::new("cargo");
+        install.args(["binstall", "--no-confirm", "--disable-strategies", "compile", "--root"]);
+        install.arg(root).arg(format!("{}@{}", self.package, self.version));
+        run::answers("cargo", &["binstall", "-V"]).then_some(install)
+    }
+
+    fn micromamba(&self, root: &Path) -> Option<Command> {
+        let mut install = Command::new("micromamba");
+        install.args(["create", "--quiet", "--yes", "--override-channels", "-c", "conda-forge"]);
+        install.arg("--prefix").arg(root).arg(format!("{}=={}", self.package, self.version));
+        (self.on_conda_forge && run::answers("micromamba", &["--version"])).then_some(install)
     }
 }
 
