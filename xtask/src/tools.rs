@@ -33,7 +33,7 @@ pub const TRUNK: CargoTool = CargoTool {
     version: "0.21.14",
     // Without TLS: Trunk downloads nothing, and serves only this machine.
     features: &["--no-default-features"],
-    minutes: 6,
+    minutes: 5,
     on_conda_forge: true,
 };
 
@@ -74,7 +74,7 @@ pub const NODE_MAJOR_MIN: u32 = 20;
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// How long the first development build of the page takes on one core, with all its libraries, in minutes.
-const PAGE_MINUTES: usize = 5;
+const PAGE_MINUTES: usize = 8;
 
 /// Settings that halve the time of `cargo install`. The tools are fast enough without optimization.
 const QUICK_BUILD: [(&str, &str); 5] = [
