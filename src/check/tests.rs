@@ -2,6 +2,7 @@
 
 use proptest::prelude::*;
 
+use super::history::{UntypedHistory, ranks};
 use super::{Conflict, Effect, History, Limits, Outcome, Verdict, explain, linearizability};
 use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
 
@@ -293,15 +294,29 @@ fn brute(history: &History<KeyValue>) -> bool {
     any_order_explains(history, &mut Vec::new())
 }
 
-/// The history as if only these answers had come.
+/// The history as if only these answers had come. Events at one position get positions of their own,
+/// because their order depends on the answers, and dropping an answer must not move its call.
 fn only(history: &History<KeyValue>, counts: impl Fn(usize) -> bool) -> History<KeyValue> {
-    let mut relaxed = history.clone();
-    for call in 0..history.calls().len() {
-        if end(history, call).is_some() && !counts(call) {
-            relaxed.close(call, Outcome::Unknown);
-        }
+    let mut relaxed = History::new();
+    for (interval, (called, answered)) in history.calls().iter().zip(ranks(&history.bare())) {
+        let call = relaxed.call(&interval.client, interval.op.clone(), called as u64);
+        let outcome = match (interval.outcome.clone(), answered.filter(|_| counts(call))) {
+            (Outcome::Done { out, .. }, Some(at)) => Outcome::Done { out, at: at as u64 },
+            (Outcome::Done { .. }, None) => Outcome::Unknown,
+            (outcome, _) => outcome,
+        };
+        relaxed.close(call, outcome);
     }
     relaxed
+}
+
+#[test]
+fn a_call_keeps_its_place_when_its_answer_is_left_out_of_a_conflict() {
+    let text = "c1 0-0 put x 1 = ok
+                c2 7-7 append x 0 = ok
+                c3 7-7 get x = 0";
+    assert_eq!(conflict(text).answers, [0, 2]);
+    assert!(brute(&only(&history(text), |call| call == 2)), "the append alone explains the read");
 }
 
 fn operation() -> impl Strategy<Value = KeyValueOp> {
