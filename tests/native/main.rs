@@ -32,6 +32,7 @@ mod quorum_reads;
 mod raft_etcd;
 mod raft_quorum;
 mod recorded_histories;
+mod regressions;
 mod saga;
 mod scenario;
 mod scenario_cli;
