@@ -27,6 +27,9 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         Some(word) => units::read_time(word).map_err(|why| format!("--until {word}: {why}"))?,
         None => scenario.until,
     };
+    for warning in scenario.warnings() {
+        remark(&format!("warning: {warning}"));
+    }
     // The message delays of calls are computed from the trace.
     let traced = options.trace || scenario.beside.is_some();
     let watch = if traced { Watch::ALL } else { Watch::PROPERTIES };

@@ -147,6 +147,7 @@ pub struct Entry {
     parse_op: fn(&[&str]) -> Result<String, OpError>,
     generate_op: fn(&mut dyn FnMut(u32) -> u32) -> String,
     tolerates: fn(&Params) -> Faults,
+    warnings: fn(&Params, Time) -> Vec<String>,
     recovery_time: fn(&Params) -> Time,
 }
 
@@ -170,6 +171,7 @@ impl Entry {
             parse_op: parse_op::<P::Service>,
             generate_op: generate_op::<P::Service>,
             tolerates: P::tolerates,
+            warnings: P::warnings,
             recovery_time: P::recovery_time,
         }
     }
@@ -195,6 +197,11 @@ impl Entry {
     /// The faults under which it keeps its properties with these parameters.
     pub fn tolerates(&self, params: &Params) -> Faults {
         (self.tolerates)(params)
+    }
+
+    /// Describes the settings that cannot work if a message and its answer take up to `round_trip`.
+    pub fn warnings(&self, params: &Params, round_trip: Time) -> Vec<String> {
+        (self.warnings)(params, round_trip)
     }
 
     /// How long the servers take at most to recover, once every fault has ended.

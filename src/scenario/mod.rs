@@ -165,6 +165,21 @@ impl Scenario {
         self.entry.start(self.setup.clone(), watch).map_err(|error| error.message)
     }
 
+    /// Describes the settings that cannot work on the scenario's initial network, one sentence
+    /// each. If two runs are side by side, each sentence starts with the title of its run.
+    pub fn warnings(&self) -> Vec<String> {
+        let own = |lane: &Scenario| {
+            lane.entry.warnings(&lane.setup.params, lane.setup.network.round_trip())
+        };
+        if self.beside.is_none() {
+            return own(self);
+        }
+        let titled = self.lanes().zip(self.lane_titles()).flat_map(|(lane, title)| {
+            own(lane).into_iter().map(move |warning| format!("{title}: {warning}"))
+        });
+        titled.collect()
+    }
+
     /// The combined revision of the protocols, as a link carries it.
     pub fn revision(&self) -> u32 {
         let second = self.beside.as_ref().map_or(0, |beside| beside.entry.info.revision);

@@ -139,6 +139,14 @@ pub trait Protocol: Clone + 'static {
         Faults::Any
     }
 
+    /// Describes the settings that cannot work, one sentence each, such as a heartbeat that is
+    /// slower than its timeout. A message and its answer take up to `round_trip`. The properties
+    /// must hold with such settings too, but the servers need not recover.
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let _ = (params, round_trip);
+        Vec::new()
+    }
+
     /// The maximum time that the servers need to recover after the last fault, if clients send no
     /// new requests.
     fn recovery_time(params: &Params) -> Time {

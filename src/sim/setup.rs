@@ -44,6 +44,17 @@ impl Default for LinkConditions {
     }
 }
 
+impl LinkConditions {
+    /// The time within which a message and its answer arrive. Of delays with a long tail, 95 % are
+    /// at most half as long.
+    pub fn round_trip(self) -> Time {
+        match self.delay {
+            Delay::Uniform { hi, .. } => 2 * hi,
+            Delay::Tail { base, mean } => 2 * (base + 3 * mean),
+        }
+    }
+}
+
 /// How clients behave.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClientRules {

@@ -13,3 +13,4 @@ pub mod placement;
 pub mod quorum;
 pub mod sessions;
 pub mod siblings;
+pub mod warnings;

@@ -65,6 +65,7 @@ use std::rc::Rc;
 use crate::protocols::blocks::ballot::Ballot;
 use crate::protocols::blocks::quorum::majority;
 use crate::protocols::blocks::sessions::Command;
+use crate::protocols::blocks::warnings;
 use crate::service::{KeyValue, KeyValueOp};
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
@@ -329,6 +330,11 @@ impl Protocol for MultiPaxos {
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
         vec![view::logs(servers)]
+    }
+
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let election = params.range(Self::INFO, "election");
+        warnings::of_elections(election, params.duration(Self::INFO, "heartbeat"), round_trip)
     }
 
     /// Allows for some elections without a winner.

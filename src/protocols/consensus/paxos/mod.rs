@@ -46,6 +46,7 @@
 
 use crate::protocols::blocks::ballot::Ballot;
 use crate::protocols::blocks::quorum::majority;
+use crate::protocols::blocks::warnings;
 use crate::service::{Consensus, Propose};
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
@@ -209,6 +210,12 @@ impl Protocol for Paxos {
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
         vec![view::ladder(self, servers)]
+    }
+
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let timeout = ("timeout", params.duration(Self::INFO, "timeout"));
+        let needed = (warnings::ROUND_TRIP, round_trip);
+        Vec::from_iter(warnings::unless_longer(timeout, needed, "proposers give up every ballot"))
     }
 
     fn recovery_time(params: &Params) -> Time {

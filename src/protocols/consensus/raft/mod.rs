@@ -54,6 +54,7 @@
 //! history variables of the checks follow the proof in Ongaro's dissertation (2014), appendix B.
 
 use crate::protocols::blocks::quorum::{Tally, majority, tally};
+use crate::protocols::blocks::warnings;
 use crate::service::{KeyValue, KeyValueOp};
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
@@ -292,6 +293,11 @@ impl Protocol for Raft {
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
         vec![view::logs(servers)]
+    }
+
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let election = params.range(Self::INFO, "election");
+        warnings::of_elections(election, params.duration(Self::INFO, "heartbeat"), round_trip)
     }
 
     /// Allows for some elections without a winner.

@@ -1,0 +1,40 @@
+//! Sentences about settings that cannot work, for [`crate::sim::protocol::Protocol::warnings`].
+
+use crate::view::{Span, Time};
+
+/// The words for the longest time that a message and its answer take.
+pub const ROUND_TRIP: &str = "a round trip on this network";
+
+/// Returns a warning unless the parameter `name`, whose value is `time`, is longer than `needed`.
+/// `what` says in words what takes that long, and `consequence` what goes wrong.
+pub fn unless_longer(
+    (name, time): (&str, Time),
+    (what, needed): (&str, Time),
+    consequence: &str,
+) -> Option<String> {
+    let (shown, limit) = (Span(time), Span(needed));
+    (time <= needed).then(|| {
+        format!("`{name}` ({shown}) should be longer than {what} ({limit}), or {consequence}.")
+    })
+}
+
+/// The warnings for servers that elect a leader after a random `election` timeout without its
+/// `heartbeat`: the timing requirement of the Raft paper (§5.6).
+pub fn of_elections(election: (Time, Time), heartbeat: Time, round_trip: Time) -> Vec<String> {
+    let (shortest, longest) = election;
+    let timeout = ("election", shortest);
+    let silence = ("`heartbeat` plus the delay of a message", heartbeat + round_trip / 2);
+    let is_narrow = longest - shortest < round_trip / 2;
+    let warnings = [
+        unless_longer(timeout, silence, "followers replace a leader that works"),
+        unless_longer(timeout, (ROUND_TRIP, round_trip), "elections end before the votes arrive"),
+        is_narrow.then(|| {
+            format!(
+                "`election` should be a range that is wider than the delay of a message ({}), or \
+                 servers time out together and split the vote.",
+                Span(round_trip / 2)
+            )
+        }),
+    ];
+    warnings.into_iter().flatten().collect()
+}
