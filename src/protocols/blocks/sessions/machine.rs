@@ -1,4 +1,4 @@
-//! Client sessions, for all protocols that replicate the key-value store: a client's request takes
+//! Sessions in a replicated log, for all protocols that replicate the key-value store: a request takes
 //! effect once, even if it is sent several times or several leaders append it to the log.
 //!
 //! The state machine stores the latest applied request of each client with its answer, so that all
@@ -8,7 +8,8 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
+use super::{Session, Status, status};
+use crate::service::{KeyValue, KeyValueOp, Service};
 use crate::sim::chunks::Chunks;
 use crate::sim::protocol::{Answer, Cx, Protocol, Request};
 use crate::view::{NodeId, NodeNames};
@@ -57,17 +58,6 @@ pub struct Machine {
     pub sessions: Vec<Session>,
 }
 
-/// A client's latest request and its answer.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Session {
-    /// The client.
-    pub client: NodeId,
-    /// The serial number of its latest request that was applied.
-    pub number: u64,
-    /// The answer to that request.
-    pub answer: KeyValueOut,
-}
-
 impl Machine {
     /// The session of a client.
     pub fn session(&self, client: NodeId) -> Option<&Session> {
@@ -78,14 +68,12 @@ impl Machine {
     /// took effect. Without `suppress`, which a flaw switches off, it always does.
     pub fn apply(&mut self, request: &Request<KeyValueOp>, suppress: bool) -> bool {
         let (client, number) = (request.client, request.number);
-        let known = self.sessions.iter().position(|session| session.client == client);
-        let repeated = known.is_some_and(|at| number <= self.sessions[at].number);
-        if repeated && suppress {
+        if suppress && status(&self.sessions, &[], client, number) != Status::New {
             return false;
         }
         let answer = self.store.apply(&request.op);
         let session = Session { client, number, answer };
-        match known {
+        match self.sessions.iter().position(|session| session.client == client) {
             Some(at) => self.sessions[at] = session,
             None => self.sessions.push(session),
         }
@@ -136,35 +124,7 @@ pub struct Requests {
     pub appended: Vec<(NodeId, u64)>,
 }
 
-/// The state of a request at the leader.
-enum RequestStatus {
-    /// New: the leader appends it to the log.
-    New,
-    /// In the log but not applied: the leader answers when it is.
-    Appended,
-    /// Applied, with this answer.
-    Applied(KeyValueOut),
-    /// The client has already sent a later request and ignores answers to this one.
-    Overtaken,
-}
-
 impl Requests {
-    fn status(&self, machine: &Machine, client: NodeId, number: u64) -> RequestStatus {
-        if let Some(session) = machine.session(client) {
-            if number == session.number {
-                return RequestStatus::Applied(session.answer.clone());
-            }
-            if number < session.number {
-                return RequestStatus::Overtaken;
-            }
-        }
-        match self.appended.iter().find(|(other, _)| *other == client) {
-            Some((_, latest)) if number == *latest => RequestStatus::Appended,
-            Some((_, latest)) if number < *latest => RequestStatus::Overtaken,
-            _ => RequestStatus::New,
-        }
-    }
-
     /// Returns true if the leader must append a request to the log; it is answered when it is
     /// applied. Known requests are handled here. Without `suppress`, every request is new.
     pub fn admit<P: Protocol<Service = KeyValue>>(
@@ -176,22 +136,22 @@ impl Requests {
     ) -> bool {
         let names = cx.names();
         let status = match suppress {
-            true => self.status(machine, client, number),
-            false => RequestStatus::New,
+            true => status(&machine.sessions, &self.appended, client, number),
+            false => Status::New,
         };
         match status {
-            RequestStatus::New => {
+            Status::New => {
                 self.know(client, number);
                 self.waiting.push((client, number));
                 return true;
             }
-            RequestStatus::Appended => {
+            Status::InProgress => {
                 cx.note("request_pending", || [number.into(), client.into()]);
                 if !self.waiting.contains(&(client, number)) {
                     self.waiting.push((client, number));
                 }
             }
-            RequestStatus::Applied(answer) => {
+            Status::Repeated(answer) => {
                 cx.note("duplicate_request_suppressed", || {
                     let why =
                         format!("request {number} of {} was applied already", names.name(client));
@@ -199,7 +159,7 @@ impl Requests {
                 });
                 cx.reply(client, number, Answer::Done(answer));
             }
-            RequestStatus::Overtaken => {
+            Status::Overtaken => {
                 cx.note("duplicate_request_suppressed", || {
                     let why = format!("{} has gone on from request {number}", names.name(client));
                     [why.into(), client.into()]
