@@ -1,13 +1,16 @@
 //! `interleave fuzz`: runs scenarios with random faults and reports violations.
 
+use std::panic::{self, AssertUnwindSafe};
+
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict, parallel, with_nearest};
+use super::{Options, Out, Verdict, parallel, remark, with_nearest};
 use crate::protocols::{self, CATALOG, Entry};
 use crate::scenario::diagnostic::{one_of, quote, words_of};
-use crate::scenario::fuzz::{Found, Violation};
-use crate::scenario::{Scenario, fuzz, shrink};
+use crate::scenario::fuzz::{Examination, Violation};
+use crate::scenario::{Scenario, fuzz, run, shrink};
 use crate::sim::info::{Info, PropertyKind};
+use crate::sim::session::Watch;
 use crate::view::Span;
 
 /// The number of seeds that run before the results are checked. The report does not depend on the
@@ -38,6 +41,9 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     for entry in entries {
         let campaign = Campaign::run(entry, &options, flaw)?;
         bad |= campaign.counterexample.is_some();
+        for warning in campaign.counterexample.iter().flat_map(|found| &found.warnings) {
+            remark(&format!("{}: warning: {warning}", entry.info.id));
+        }
         match options.json {
             true => reports.push(campaign.to_json()),
             false => campaign.print(out),
@@ -57,12 +63,35 @@ fn find_flaw(info: &Info, word: &str) -> Result<usize, String> {
     })
 }
 
+/// Generates and examines the scenario of a seed. A second run without the checks must be the same.
+fn try_seed(
+    id: &str,
+    seed: u64,
+    generate: impl Fn(u64) -> Scenario,
+) -> Result<Examination, String> {
+    let run_twice = || {
+        let scenario = generate(seed);
+        let examination = fuzz::examine(&scenario)?;
+        let mut again = scenario.start(Watch::RAW)?;
+        let _ = run::advance(&mut *again, scenario.until);
+        match (again.step_count(), again.digest()) {
+            same if same == (examination.found.steps, examination.found.digest) => Ok(examination),
+            _ => Err(format!("seed {seed} of {id} gave two different runs: this is a bug")),
+        }
+    };
+    let panicked = |_| Err(format!("seed {seed} of {id} caused a panic: this is a bug"));
+    panic::catch_unwind(AssertUnwindSafe(run_twice)).unwrap_or_else(panicked)
+}
+
 /// Many seeds of one protocol.
 struct Campaign {
     info: &'static Info,
     seeds: u64,
     /// The number of runs whose clients' history was too large to check.
     undecided: u64,
+    /// The number of runs whose history, and whose recovery, came to a verdict.
+    histories: u64,
+    recoveries: u64,
     events: u64,
     notes_reached: u128,
     reached: u128,
@@ -77,6 +106,7 @@ struct Counterexample {
     at: u64,
     because: String,
     text: String,
+    warnings: Vec<String>,
 }
 
 impl Counterexample {
@@ -90,6 +120,7 @@ impl Counterexample {
             at: violation.at,
             text: fuzz::as_counterexample(&small, &violation).to_text(),
             because: violation.because,
+            warnings: small.warnings(),
         }
     }
 }
@@ -105,37 +136,33 @@ impl Campaign {
             info,
             seeds: 0,
             undecided: 0,
+            histories: 0,
+            recoveries: 0,
             events: 0,
             notes_reached: 0,
             reached: 0,
             counterexample: None,
         };
         let first = options.first.unwrap_or(0);
-        let work = |seed: &u64| {
-            let scenario = fuzz::scenario(entry, *seed, flaw);
-            Ok::<_, String>((*seed, fuzz::judge(&scenario)?, fuzz::judge(&scenario)?))
+        let generate = |seed: u64| match options.long {
+            true => fuzz::long_scenario(entry, seed, flaw),
+            false => fuzz::scenario(entry, seed, flaw),
         };
-        let (mut done, count) = (0, options.seeds.unwrap_or(fuzz::SEEDS));
+        let work = |seed: &u64| try_seed(info.id, *seed, generate);
+        let default = if options.long { fuzz::LONG_SEEDS } else { fuzz::SEEDS };
+        let (mut done, count) = (0, options.seeds.unwrap_or(default));
         while done < count && campaign.counterexample.is_none() {
             let end = count.min(done + AT_ONCE);
             let seeds: Vec<u64> = (done..end).map(|place| first.wrapping_add(place)).collect();
-            let mut results = Vec::with_capacity(seeds.len());
-            parallel::for_each(&seeds, work, |result| results.push(result));
             let mut violations = Vec::new();
-            for result in results {
-                let (seed, found, again) = result?;
-                if found != again {
-                    let id = info.id;
-                    return Err(format!(
-                        "seed {seed} of {id} gave two different runs: this is a bug"
-                    ));
-                }
-                campaign.count(&found);
-                violations.extend(found.violation.map(|violation| (seed, violation)));
+            for (seed, result) in seeds.iter().zip(parallel::map(&seeds, work)) {
+                let examination = result?;
+                campaign.count(&examination);
+                violations.extend(examination.found.violation.map(|violation| (*seed, violation)));
             }
             violations.truncate(MAX_SHRUNK);
             let shrink = |(seed, violation): &(u64, Violation)| {
-                Counterexample::of(&fuzz::scenario(entry, *seed, flaw), violation)
+                Counterexample::of(&generate(*seed), violation)
             };
             parallel::for_each(&violations, shrink, |found| {
                 if campaign.counterexample.as_ref().is_none_or(|best| found.lines < best.lines) {
@@ -147,8 +174,11 @@ impl Campaign {
         Ok(campaign)
     }
 
-    fn count(&mut self, found: &Found) {
+    fn count(&mut self, examination: &Examination) {
+        let found = &examination.found;
         self.seeds += 1;
+        self.histories += u64::from(examination.history_judged);
+        self.recoveries += u64::from(examination.recovery_judged);
         self.undecided += u64::from(found.undecided);
         self.events += found.steps;
         self.notes_reached |= found.notes_reached;
@@ -212,6 +242,8 @@ impl Campaign {
             "protocol": self.info.id,
             "seeds": self.seeds,
             "undecided": self.undecided,
+            "histories_judged": self.histories,
+            "recoveries_judged": self.recoveries,
             "events": self.events,
             "counterexample": found,
             "notes_not_reached": self.missing_notes(),

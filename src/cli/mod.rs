@@ -74,8 +74,9 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "fuzz",
-        usage: "PROTOCOL|all [--seeds N] [--first S] [--flaw F] [--json]",
-        doc: "Injects random faults. Prints a violation as a minimal scenario.",
+        usage: "PROTOCOL|all [--seeds N] [--first S] [--flaw F] [--long] [--json]",
+        doc: "Injects random faults. Prints a violation as a minimal scenario. With `--long`, each run has \
+              1,000 requests or more, and a node is away for most of them.",
         run: fuzz::run,
     },
     Command {
@@ -113,8 +114,9 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "bench",
-        usage: "[PROTOCOL] [--events N] [--json]",
-        doc: "Measures events per second, with and without property checks.",
+        usage: "[PROTOCOL] [--events N] [--growth] [--json]",
+        doc: "Measures events per second, with and without property checks. With `--growth`, compares \
+              the time and memory of 10,000 requests with those of 1,000.",
         run: bench::run,
     },
     Command {
@@ -144,6 +146,8 @@ const FLAGS: &[&str] = &[
     "--seeds",
     "--first",
     "--flaw",
+    "--long",
+    "--growth",
     "--depth",
     "--states",
     "--timeouts",
@@ -205,6 +209,8 @@ struct Options {
     losses: Option<u64>,
     duplicates: Option<u64>,
     progress: bool,
+    long: bool,
+    growth: bool,
     flaw: Option<String>,
     promise: Option<String>,
     service: Option<String>,
@@ -344,6 +350,8 @@ fn read_options(args: Vec<OsString>) -> Result<Option<Options>, String> {
             "json" => options.json = true,
             "trace" => options.trace = true,
             "progress" => options.progress = true,
+            "long" => options.long = true,
+            "growth" => options.growth = true,
             "from" => options.from = Some(text(&mut parser, &flag)?),
             "until" => options.until = Some(text(&mut parser, &flag)?),
             "expression" => options.expression = Some(text(&mut parser, &flag)?),
@@ -455,6 +463,8 @@ impl Options {
             ("--losses", self.losses.is_some()),
             ("--duplicates", self.duplicates.is_some()),
             ("--progress", self.progress),
+            ("--long", self.long),
+            ("--growth", self.growth),
             ("--flaw", self.flaw.is_some()),
             ("--promise", self.promise.is_some()),
             ("--service", self.service.is_some()),

@@ -162,7 +162,7 @@ pub struct GivenError {
 
 impl Entry {
     /// The entry of a protocol.
-    const fn of<P: Protocol>(family: Family) -> Entry {
+    pub const fn of<P: Protocol>(family: Family) -> Entry {
         Entry {
             family,
             info: P::INFO,

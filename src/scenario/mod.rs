@@ -38,9 +38,10 @@ pub use expect::Expect;
 pub use parse::{Parsed, parse, parse_bytes};
 
 use crate::protocols::Entry;
+use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::sim::info::{Info, ParamValue, Params, StagePart};
 use crate::sim::pair::Pair;
-use crate::sim::session::{Session, Setup, Watch};
+use crate::sim::session::{LinkConditions, Session, Setup, Watch};
 use crate::view::{NodeNames, Time};
 
 /// The version of the text that this program reads and writes: the number behind `interleave`.
@@ -168,9 +169,7 @@ impl Scenario {
     /// Describes the settings that cannot work on the scenario's initial network, one sentence
     /// each. If two runs are side by side, each sentence starts with the title of its run.
     pub fn warnings(&self) -> Vec<String> {
-        let own = |lane: &Scenario| {
-            lane.entry.warnings(&lane.setup.params, lane.setup.network.round_trip())
-        };
+        let own = |lane: &Scenario| lane.warnings_on(lane.setup.network);
         if self.beside.is_none() {
             return own(self);
         }
@@ -178,6 +177,18 @@ impl Scenario {
             own(lane).into_iter().map(move |warning| format!("{title}: {warning}"))
         });
         titled.collect()
+    }
+
+    /// Describes the settings of this run alone that cannot work on a network.
+    fn warnings_on(&self, network: LinkConditions) -> Vec<String> {
+        let (Setup { params, clients, .. }, round_trip) = (&self.setup, network.round_trip());
+        let mut warnings = self.entry.warnings(params, round_trip);
+        if params.clients > 0 {
+            let timeout = ("clients timeout", clients.timeout);
+            let consequence = "clients time out before an answer arrives";
+            warnings.extend(unless_longer(timeout, (ROUND_TRIP, round_trip), consequence));
+        }
+        warnings
     }
 
     /// The combined revision of the protocols, as a link carries it.

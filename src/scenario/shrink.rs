@@ -2,17 +2,21 @@
 //! as the run violates the same property.
 
 use super::Scenario;
-use super::fuzz::{Violation, judge};
+use super::fuzz::{Violation, ViolationKind, judge};
 use super::limits::AFTER_LAST;
 use crate::check::turns::{end_turn, finish};
 use crate::order::sort_by_key;
-use crate::sim::action::{Action, MessageRef, Rule, Scheduled, Target};
+use crate::sim::action::{Action, MessageRef, Rule, Target};
 use crate::sim::info::Params;
 use crate::sim::session::LinkConditions;
-use crate::view::{MILLISECOND, NodeId};
+use crate::view::{MILLISECOND, NodeId, Time};
 
 /// How many runs the shrinking of one counterexample may take.
 const MAX_RUNS: u32 = 1_500;
+/// How many events these runs may have together.
+const MAX_EVENTS: u64 = 5_000_000;
+/// With more lines than this, short runs of lines are not tried at every place.
+const MAX_SLIDING: usize = 100;
 /// Runs of lines up to this length are tried at every place.
 const SHORT_RUN: usize = 6;
 /// With more lines than this, there are too many pairs to try.
@@ -25,8 +29,14 @@ pub fn shrink(scenario: &Scenario, violation: &Violation) -> (Scenario, Violatio
 
 /// The same as an async function that yields between runs.
 pub async fn shrink_in_turns(scenario: &Scenario, violation: &Violation) -> (Scenario, Violation) {
-    let mut shrinker = Shrinker { best: scenario.clone(), violation: violation.clone(), runs: 0 };
+    let (best, violation) = (scenario.clone(), violation.clone());
+    let mut shrinker = Shrinker { best, violation, runs: 0, events: 0 };
     shrinker.end_at_violation().await;
+    // The lines of a long scenario can use up all runs.
+    if shrinker.best.setup.script.len() > MAX_SLIDING {
+        shrinker.simpler_setup().await;
+        shrinker.remove_faults().await;
+    }
     loop {
         let before = shrinker.size();
         shrinker.remove_runs(None).await;
@@ -36,7 +46,8 @@ pub async fn shrink_in_turns(scenario: &Scenario, violation: &Violation) -> (Sce
         shrinker.remove_pairs().await;
         shrinker.fewer_nodes().await;
         shrinker.simpler_setup().await;
-        if shrinker.size() >= before || shrinker.runs >= MAX_RUNS {
+        shrinker.end_earlier().await;
+        if shrinker.size() >= before || shrinker.is_spent() {
             break;
         }
     }
@@ -50,6 +61,7 @@ struct Shrinker {
     best: Scenario,
     violation: Violation,
     runs: u32,
+    events: u64,
 }
 
 impl Shrinker {
@@ -57,13 +69,18 @@ impl Shrinker {
         (self.best.setup.script.len(), self.best.setup.params.servers)
     }
 
+    fn is_spent(&self) -> bool {
+        self.runs >= MAX_RUNS || self.events >= MAX_EVENTS
+    }
+
     /// Accepts the candidate if it violates the same property.
     async fn attempt(&mut self, mut candidate: Scenario) -> bool {
-        if self.runs >= MAX_RUNS {
+        if self.is_spent() {
             return false;
         }
         self.runs += 1;
         let Ok(found) = judge(&candidate) else { return false };
+        self.events += found.steps;
         end_turn().await;
         match found.violation {
             Some(violation) if violation.kind == self.violation.kind => {
@@ -88,14 +105,34 @@ impl Shrinker {
         self.attempt_with(|candidate| candidate.until = end).await;
     }
 
+    /// Ends the run soon after its last line. A history is judged only at the end of a run, so the
+    /// time of its violation does not say where to stop.
+    async fn end_earlier(&mut self) {
+        let end = self.last_time() + AFTER_LAST;
+        if matches!(self.violation.kind, ViolationKind::History(_)) && end < self.best.until {
+            self.attempt_with(|candidate| candidate.until = end).await;
+        }
+    }
+
+    /// Removes single lines that are neither requests nor commands.
+    async fn remove_faults(&mut self) {
+        for place in (0..self.best.setup.script.len()).rev() {
+            let action = self.best.setup.script.get(place).map(|line| &line.action);
+            if !matches!(action, None | Some(Action::Request { .. } | Action::Command { .. })) {
+                self.remove(&[place]).await;
+            }
+        }
+    }
+
     /// Removes runs of lines, long ones first (Zeller's ddmin, without its complements): of all lines, or
     /// of one client's requests. Short runs may begin anywhere, so that a whole transaction fits.
     async fn remove_runs(&mut self, client: Option<NodeId>) {
         let mut length = self.places(client).len().div_ceil(2);
         while length > 0 {
-            let (step, least) = if length > SHORT_RUN { (length, 1) } else { (1, length) };
             let mut end = self.places(client).len();
-            while end >= least {
+            let slides = length <= SHORT_RUN && end <= MAX_SLIDING;
+            let (step, least) = if slides { (1, length) } else { (length, 1) };
+            while end >= least && !self.is_spent() {
                 let places = self.places(client);
                 end = end.min(places.len());
                 let start = end.saturating_sub(length);
@@ -217,9 +254,13 @@ impl Shrinker {
     fn round_end(&mut self) {
         let step = 100 * MILLISECOND;
         let end = (self.violation.at.div_ceil(step) * step).max(step);
-        let late = |line: &Scheduled| super::parse::last_time(line);
-        let last = self.best.setup.script.iter().map(late).max().unwrap_or(0);
+        let last = self.last_time();
         self.best.until = if last > end { last + AFTER_LAST } else { end };
+    }
+
+    /// The latest time that a line names.
+    fn last_time(&self) -> Time {
+        self.best.setup.script.iter().map(super::parse::last_time).max().unwrap_or(0)
     }
 }
 

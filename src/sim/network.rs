@@ -126,10 +126,7 @@ impl Network {
     /// Returns true if every link delivers everything within a time.
     pub fn is_fault_free(&self, within: Time) -> bool {
         self.links.iter().all(|link| {
-            let longest = match link.conditions.delay {
-                Delay::Uniform { hi, .. } => hi,
-                Delay::Tail { base, mean } => base + 20 * mean,
-            };
+            let longest = link.conditions.delay.longest();
             !link.cut && !link.held && link.conditions.loss_ppm == 0 && longest <= within
         })
     }
@@ -214,6 +211,14 @@ impl Link {
 }
 
 impl Delay {
+    /// The longest time that a message can take.
+    pub fn longest(self) -> Time {
+        match self {
+            Delay::Uniform { hi, .. } => hi,
+            Delay::Tail { base, mean } => base + 20 * mean,
+        }
+    }
+
     /// Maps 64 random bits to a delay.
     pub fn sample(self, bits: u64) -> Time {
         match self {

@@ -2,6 +2,8 @@
 
 #![expect(clippy::disallowed_types, reason = "a benchmark needs the clock of the host")]
 
+mod growth;
+
 use std::time::Instant;
 
 use serde_json::{Value, json};
@@ -26,17 +28,21 @@ const SEEKS: usize = 2_000;
 
 /// Times steady workloads in each mode, then memory and time travel.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    let entry = match options.words.as_slice() {
-        [] => protocols::find(PROTOCOL).unwrap_or(&CATALOG[0]),
+    let named = match options.words.as_slice() {
+        [] => None,
         _ => {
             let word = options.only("a protocol")?;
             let ids = words_of(CATALOG, |entry| entry.info.id);
-            protocols::find(word).ok_or_else(|| {
+            Some(protocols::find(word).ok_or_else(|| {
                 let message = format!("there is no protocol {}", quote(word));
                 with_nearest(message, word, &ids, &one_of(&ids))
-            })?
+            })?)
         }
     };
+    if options.growth {
+        return growth::run(named.map_or(CATALOG, std::slice::from_ref), &options, out);
+    }
+    let entry = named.or(protocols::find(PROTOCOL)).unwrap_or(&CATALOG[0]);
     let events = options.events.unwrap_or(EVENTS).max(1);
     // This comes first, because the system reports the peak of the whole program.
     let memory = memory(entry)?;
@@ -111,14 +117,16 @@ fn rate(load: &str, mode: &str, events: u64, workload: &mut Workload) -> Value {
 
 /// The rate of the fastest round.
 fn best(things: u64, mut round: impl FnMut()) -> f64 {
-    let rounds = (0..ROUNDS).map(|_| {
-        let (start, worked) = (Instant::now(), processor_seconds());
-        round();
-        let waited = start.elapsed().as_secs_f64();
-        let worked = processor_seconds().zip(worked).map(|(after, before)| after - before);
-        things as f64 / worked.filter(|&seconds| seconds > 0.0).unwrap_or(waited)
-    });
-    rounds.fold(0.0, f64::max)
+    (0..ROUNDS).map(|_| things as f64 / seconds(&mut round)).fold(0.0, f64::max)
+}
+
+/// How long some work takes.
+fn seconds(work: impl FnOnce()) -> f64 {
+    let (start, worked) = (Instant::now(), processor_seconds());
+    work();
+    let waited = start.elapsed().as_secs_f64();
+    let worked = processor_seconds().zip(worked).map(|(after, before)| after - before);
+    worked.filter(|&seconds| seconds > 0.0).unwrap_or(waited)
 }
 
 /// The processor time of this thread, if the system reports it. On a shared machine it is more
