@@ -3,14 +3,16 @@
 //! `INTERLEAVE_SEEDS` sets how many faulty seeds each law tries (300 by default).
 //! `INTERLEAVE_BLESS=1` rewrites the golden traces.
 
+mod checks_can_fail;
+mod fuzzing;
+mod golden;
+
 use std::fs;
 use std::path::Path;
 
-use interleave::check::Limits;
 use interleave::protocols::{CATALOG, Entry};
 use interleave::scenario::library::{self, LibraryEntry};
-use interleave::scenario::run::Runner;
-use interleave::scenario::{Scenario, fuzz, link, parse, run, trace};
+use interleave::scenario::{Scenario, fuzz, link, parse, run};
 use interleave::sim::action::{Action, MessageRef, Target};
 use interleave::sim::command;
 use interleave::sim::info::PropertyKind;
@@ -363,30 +365,6 @@ fn a_run_without_a_clock_replays_from_its_text() {
     }
 }
 
-/// Returns the notable events as text, and the digest of all events.
-fn golden(scenario: &Scenario) -> String {
-    let mut runner = Runner::new(scenario, Watch::ALL).expect("it starts");
-    let mut out = String::new();
-    while runner.step() {
-        let session = runner.session();
-        let (names, info) = (session.names(), session.info());
-        let event = session.event(session.step_count()).expect("a trace is kept");
-        let done = matches!(event.kind, EventKind::Action { .. });
-        let told = !event.notes.is_empty() || !event.reached.is_empty();
-        if done || told || !event.broke.is_empty() {
-            out.push_str(&trace::line(&event, names, info));
-            out.push('\n');
-        }
-    }
-    let report = runner.finish(&Limits::default());
-    out.push_str(&format!("steps {}, digest {:016x}\n", report.steps, report.digest));
-    // Neither of two runs side by side sees the other: one trace comes after the other.
-    if let Some(beside) = &scenario.beside {
-        out.push_str(&format!("beside {}\n{}", beside.entry.info.id, golden(beside)));
-    }
-    out
-}
-
 #[test]
 fn golden_traces_are_unchanged() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden");
@@ -394,7 +372,7 @@ fn golden_traces_are_unchanged() {
     for (entry, scenario) in library() {
         let folder = root.join(scenario.entry.info.id);
         let path = folder.join(format!("{}.txt", entry.id));
-        let new = golden(&scenario);
+        let new = golden::text(&scenario);
         if bless {
             fs::create_dir_all(&folder).expect("the folder");
             fs::write(&path, &new).expect("the file");
