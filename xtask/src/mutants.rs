@@ -1,4 +1,4 @@
-//! `mutants`: mutation testing of the consensus engines. See docs/mutation-testing.md.
+//! `mutants`: mutation testing of the engines. See docs/mutation-testing.md.
 //!
 //! Every mutant needs a build, and a build of the whole crate takes minutes. So this assembles a
 //! workspace in which a copy of each engine is a small crate of its own.
@@ -13,38 +13,49 @@ use std::io;
 use std::path::Path;
 use std::process::Command;
 
-/// The folders of src/protocols/consensus.
-const ENGINES: [&str; 3] = ["raft", "paxos", "multi_paxos"];
+/// The file that lists the engines.
+const CATALOG: &str = "src/protocols/mod.rs";
 
 /// The exit codes of cargo-mutants after a complete run: all caught, some missed, some timed out.
 const COMPLETE: [i32; 3] = [0, 2, 3];
 
+/// The kernel is optimized, because it is compiled only once.
+const WORKSPACE_MANIFEST: &str = r#"
+workspace = { members = MEMBERS, resolver = "3" }
+profile.dev = { debug = false, package.kernel.opt-level = 1 }
+"#;
+
 const KERNEL_MANIFEST: &str = r#"
 package = { name = "kernel", edition = "2024" }
 lib = { path = "lib.rs", test = false, doctest = false }
-dependencies = { libm = "*" }
+
+[dependencies]
+libm = "*"
+md-5 = { version = "*", default-features = false }
+miniz_oxide = { version = "0.9", default-features = false, features = ["with-alloc"] }
+serde = { version = "*", features = ["derive", "rc"] }
+serde_json = "*"
+strsim = "*"
+xxhash-rust = { version = "*", default-features = false, features = ["xxh64"] }
 "#;
 
-/// The modules that engines and their tests use. They are compiled only once.
+/// The layers up to the scenarios, and the checks of a mutant.
 const KERNEL_ROOT: &str = r#"
+extern crate self as interleave;
 #[path = "../../../src"]
 mod source {
     pub mod check;
+    pub mod diagram;
     pub mod order;
+    pub mod protocols;
+    pub mod scenario;
     pub mod service;
     pub mod sim;
     pub mod view;
-    pub mod protocols {
-        pub mod blocks {
-            pub mod ballot;
-            pub mod logs;
-            pub mod quorum;
-            pub mod sessions;
-            pub mod faults;
-        }
-    }
 }
 pub use source::*;
+#[path = "../../../xtask/mutants/checks.rs"]
+pub mod checks;
 "#;
 
 const ENGINE_MANIFEST: &str = r#"
@@ -59,31 +70,71 @@ const ENGINE_ROOT: &str = r#"
 pub use kernel::*;
 #[path = "mod.rs"]
 pub mod ENGINE;
+#[cfg(test)]
+#[path = "../../../src/protocols/blocks/faults.rs"]
+pub mod faults;
 pub mod protocols {
-    pub use kernel::protocols::blocks;
-    pub mod consensus {
+    pub mod blocks {
+        #[cfg(test)]
+        pub use crate::faults;
+        pub use kernel::protocols::blocks::*;
+    }
+    pub mod FOLDER {
         pub use crate::ENGINE;
     }
 }
 #[global_allocator]
 static MEMORY: cap::Cap<std::alloc::System> = cap::Cap::new(std::alloc::System, 256 << 20);
+
+#[test]
+fn scenarios_and_fuzzing() {
+    use kernel::protocols::{Entry, Family};
+    static MUTANT: Entry = Entry::of::<ENGINE::PROTOCOL>(Family::FAMILY);
+    kernel::checks::all(&MUTANT);
+}
 "#;
+
+/// A line of the catalog: `Consensus: consensus::raft::Raft,`.
+#[derive(Debug, PartialEq, Eq)]
+struct Engine<'a> {
+    family: &'a str,
+    folder: &'a str,
+    id: &'a str,
+    protocol: &'a str,
+}
+
+/// Reads the engines from the text of src/protocols/mod.rs.
+fn engines(source: &str) -> Vec<Engine<'_>> {
+    let catalog = source.lines().skip_while(|line| *line != "catalog! {");
+    let engines = catalog.take_while(|line| *line != "}").filter_map(|line| {
+        let (family, path) = line.trim().strip_suffix(',')?.split_once(": ")?;
+        let (folder, path) = path.split_once("::")?;
+        let (id, protocol) = path.split_once("::")?;
+        Some(Engine { family, folder, id, protocol })
+    });
+    engines.collect()
+}
 
 /// Tests the mutants of the named engines, or of all. Fails if a mutant survives.
 pub fn mutants(mut arguments: Arguments) -> Result<(), Stop> {
     let iterate = arguments.flag("--iterate");
     let names = arguments.names();
     arguments.finish()?;
-    if let Some(name) = names.iter().find(|name| !ENGINES.contains(&name.as_str())) {
-        return Err(Stop::Usage(arguments::unknown("engine", name, ENGINES.into_iter())));
+    let source = fs::read_to_string(run::project_root().join(CATALOG))
+        .map_err(|error| Failure::new(format!("{CATALOG}: {error}")))?;
+    let engines = engines(&source);
+    let ids = || engines.iter().map(|engine| engine.id);
+    if let Some(name) = names.iter().find(|name| !ids().any(|id| id == *name)) {
+        return Err(Stop::Usage(arguments::unknown("engine", name, ids())));
     }
+
     let program = tools::provide(&[MUTANTS])?.pop().unwrap_or_default().join(MUTANTS.program);
     let workspace = run::project_root().join("target/mutants");
-    assemble(&workspace).map_err(|error| {
+    assemble(&workspace, &engines).map_err(|error| {
         Failure::new(format!("cannot assemble {}: {error}", workspace.display()))
     })?;
     let mut survivors = String::new();
-    for engine in ENGINES {
+    for engine in ids() {
         if names.is_empty() || names.iter().any(|name| name == engine) {
             survivors += &test_engine(&program, &workspace, engine, iterate)?;
         }
@@ -119,23 +170,41 @@ fn test_engine(
 }
 
 /// Writes the workspace. The project's lock file selects the versions of its dependencies.
-fn assemble(workspace: &Path) -> io::Result<()> {
+fn assemble(workspace: &Path, engines: &[Engine]) -> io::Result<()> {
     let root = run::project_root();
-    let manifest = format!(
-        "workspace = {{ members = {ENGINES:?}, resolver = \"3\" }}\nprofile.dev.debug = false\n"
-    );
+    let members: Vec<&str> = engines.iter().map(|engine| engine.id).collect();
     fs::create_dir_all(workspace.join("kernel"))?;
+    let manifest = WORKSPACE_MANIFEST.replace("MEMBERS", &format!("{members:?}"));
     fs::write(workspace.join("Cargo.toml"), manifest)?;
     fs::copy(root.join("Cargo.lock"), workspace.join("Cargo.lock"))?;
-    fs::write(workspace.join("kernel/Cargo.toml"), KERNEL_MANIFEST)?;
-    fs::write(workspace.join("kernel/lib.rs"), KERNEL_ROOT)?;
-    for engine in ENGINES {
-        let folder = workspace.join(engine);
-        release::copy(&root.join("src/protocols/consensus").join(engine), &folder)?;
-        fs::write(folder.join("Cargo.toml"), ENGINE_MANIFEST.replace("ENGINE", engine))?;
-        fs::write(folder.join("lib.rs"), ENGINE_ROOT.replace("ENGINE", engine))?;
+    update(&workspace.join("kernel/Cargo.toml"), KERNEL_MANIFEST)?;
+    update(&workspace.join("kernel/lib.rs"), KERNEL_ROOT)?;
+
+    for &Engine { family, folder, id, protocol } in engines {
+        let (source, copy) = (root.join("src/protocols").join(folder).join(id), workspace.join(id));
+        if source.is_dir() {
+            release::copy(&source, &copy)?;
+        } else {
+            fs::create_dir_all(&copy)?;
+            fs::copy(source.with_extension("rs"), copy.join("mod.rs"))?;
+        }
+        let names =
+            [("ENGINE", id), ("FOLDER", folder), ("FAMILY", family), ("PROTOCOL", protocol)];
+        let fill = |text: &str| {
+            names.iter().fold(text.to_string(), |text, (place, name)| text.replace(place, name))
+        };
+        fs::write(copy.join("Cargo.toml"), fill(ENGINE_MANIFEST))?;
+        fs::write(copy.join("lib.rs"), fill(ENGINE_ROOT))?;
     }
     Ok(())
+}
+
+/// Writes a file unless it has this text, so that Cargo does not compile it again.
+fn update(path: &Path, text: &str) -> io::Result<()> {
+    match fs::read_to_string(path) {
+        Ok(old) if old == text => Ok(()),
+        _ => fs::write(path, text),
+    }
 }
 
 #[cfg(test)]
@@ -143,11 +212,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_consensus_engine_is_listed() {
-        let file = run::project_root().join("src/protocols/consensus/mod.rs");
-        let text = fs::read_to_string(file).unwrap();
-        for module in text.lines().filter_map(|line| line.strip_prefix("pub mod ")) {
-            assert!(ENGINES.contains(&module.trim_end_matches(';')), "{module}");
+    fn every_line_of_the_catalog_is_an_engine() {
+        let root = run::project_root();
+        let source = fs::read_to_string(root.join(CATALOG)).unwrap();
+        let engines = engines(&source);
+        let raft =
+            Engine { family: "Consensus", folder: "consensus", id: "raft", protocol: "Raft" };
+        assert!(engines.contains(&raft));
+        let library = root.join("src/scenario/library");
+        for engine in &engines {
+            assert!(library.join(engine.folder).is_dir(), "{engine:?}");
+            assert!(root.join("tests/golden").join(engine.id).is_dir(), "{engine:?}");
         }
+        let listed = source.lines().skip_while(|line| *line != "catalog! {").skip(1);
+        assert_eq!(engines.len(), listed.take_while(|line| *line != "}").count());
     }
 }
