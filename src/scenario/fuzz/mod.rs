@@ -22,6 +22,14 @@ use crate::sim::info::Params;
 use crate::sim::session::LinkConditions;
 use generator::Generator;
 
+#[doc(hidden)]
+#[deprecated = "renamed to `Violation`"]
+pub type Breach = Violation;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `ViolationKind`"]
+pub type BreachKind = ViolationKind;
+
 /// The default number of seeds of a campaign: enough for every flaw of every protocol.
 pub const SEEDS: u64 = 3_000;
 
