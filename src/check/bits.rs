@@ -24,14 +24,4 @@ impl Bits {
             self.0[at / 64] &= !bit;
         }
     }
-
-    /// Adds every number of another set.
-    pub fn join(&mut self, other: &Bits) {
-        self.0.iter_mut().zip(&other.0).for_each(|(own, other)| *own |= other);
-    }
-
-    /// Returns true if every number of this set is in the other one.
-    pub fn within(&self, other: &Bits) -> bool {
-        self.0.iter().zip(&other.0).all(|(own, other)| own & !other == 0)
-    }
 }

@@ -356,9 +356,13 @@ pub const TERMS: &[Term] = &[
     .only(&[Family::Replication]),
     term("replication lag", &["lag"], "The time that a write takes from the primary to a replica.")
         .only(&[Family::Replication]),
-    term("read your writes", &[], "The promise that clients see what they have written.")
+    term("read your writes", &[], "The promise that a client reads its own last write, or a newer one.")
         .only(&[Family::Replication]),
     term("monotonic reads", &[], "The promise that a client never reads older data than before.")
+        .only(&[Family::Replication]),
+    term("monotonic writes", &[], "The promise that a reader who sees a write also sees the earlier writes of the same client.")
+        .only(&[Family::Replication]),
+    term("writes follow reads", &[], "The promise that a reader who sees a write also sees what its writer had read.")
         .only(&[Family::Replication]),
     term(
         "linearizable",

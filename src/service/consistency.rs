@@ -11,13 +11,13 @@ pub enum Consistency {
     Causal,
     /// Lipton & Sandberg 1988: each client sees the writes of every other one in their order.
     Pram,
-    /// Terry et al. 1994: clients see what they have written.
+    /// Terry et al. 1994: a client reads its own last write of a key, or a newer one.
     ReadYourWrites,
     /// Terry et al. 1994: a client never reads older data than before.
     MonotonicReads,
-    /// Terry et al. 1994: the writes of a client take effect in their order.
+    /// Terry et al. 1994: a write is seen only after the earlier writes of its client.
     MonotonicWrites,
-    /// Terry et al. 1994: a write comes after what its client had read.
+    /// Terry et al. 1994: a write is seen only after what its client had read.
     WritesFollowReads,
     /// Vogels 2009: once writes have ceased for long enough, all clients read the same.
     Eventual,
@@ -88,7 +88,7 @@ impl Consistency {
             what: Consistency::ReadYourWrites,
             id: "read_your_writes",
             title: "read your writes",
-            doc: "clients see what they have written",
+            doc: "a client reads its own last write, or a newer one",
             transactions: false,
         },
         ConsistencyInfo {
@@ -102,14 +102,14 @@ impl Consistency {
             what: Consistency::MonotonicWrites,
             id: "monotonic_writes",
             title: "monotonic writes",
-            doc: "a client's writes take effect in their order",
+            doc: "a write is seen only after the earlier writes of its client",
             transactions: false,
         },
         ConsistencyInfo {
             what: Consistency::WritesFollowReads,
             id: "writes_follow_reads",
             title: "writes follow reads",
-            doc: "a write comes after what its client had read",
+            doc: "a write is seen only after what its client had read",
             transactions: false,
         },
         ConsistencyInfo {

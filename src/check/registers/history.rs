@@ -1,5 +1,6 @@
 //! A history of reads and writes of keys.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::check::{self, Interval, Outcome};
@@ -12,8 +13,8 @@ pub(super) type Value = Option<Rc<str>>;
 #[derive(Clone, Debug, Default)]
 pub struct History {
     pub(super) calls: Vec<Call>,
-    clients: Vec<Rc<str>>,
-    keys: Vec<Rc<str>>,
+    clients: Names,
+    keys: Names,
     /// True if some call is neither a read nor a write, which the models do not cover.
     pub(super) foreign: bool,
 }
@@ -33,6 +34,10 @@ pub(super) struct Call {
     pub write: Option<Write>,
     /// Its outcome.
     pub end: End,
+    /// The position of the call.
+    pub called_at: u64,
+    /// The position of the answer; `u64::MAX` if there is none.
+    pub answered_at: u64,
     /// True if it was made after a quiet phase: long after the last write and the last fault.
     pub quiet: bool,
 }
@@ -57,6 +62,13 @@ pub(super) enum End {
     Refused,
 }
 
+/// Names, numbered in the order of their first use.
+#[derive(Clone, Debug, Default)]
+struct Names {
+    names: Vec<Rc<str>>,
+    places: BTreeMap<Rc<str>, usize>,
+}
+
 impl Write {
     /// Returns what the key holds after the write.
     pub fn after(&self, before: &Value) -> Value {
@@ -67,20 +79,22 @@ impl Write {
             }
         }
     }
-
-    /// Returns true if a read of that value may have found what this write left behind.
-    pub fn may_leave(&self, value: &Value) -> bool {
-        match self {
-            Write::Set(own) => own == value,
-            Write::Append(text) => value.as_ref().is_some_and(|value| value.ends_with(&**text)),
-        }
-    }
 }
 
 impl Call {
     /// Returns true if the call is known to have happened.
     pub fn done(&self) -> bool {
         self.end == End::Done
+    }
+
+    /// The value that it read, if it was answered and found at most one.
+    pub fn found(&self) -> Option<&Value> {
+        self.read.as_ref().filter(|_| self.done())
+    }
+
+    /// What it wrote or may have written.
+    pub fn written(&self) -> Option<&Write> {
+        self.write.as_ref().filter(|_| self.end != End::Refused)
     }
 
     /// Returns true if both calls read the same value, or the same siblings in any order.
@@ -94,13 +108,13 @@ impl History {
     /// Converts the history of a service, as far as its calls read and write keys.
     pub fn of<S: Service>(calls: &check::History<S>) -> History {
         let mut history = History::default();
-        for Interval { client, op, outcome, .. } in calls.calls() {
-            let (out, end) = match outcome {
-                Outcome::Done { out, .. } => (Some(out), End::Done),
-                Outcome::Unknown => (None, End::Unknown),
-                Outcome::Refused => (None, End::Refused),
+        for Interval { client, op, called_at, outcome } in calls.calls() {
+            let (out, end, answered_at) = match outcome {
+                Outcome::Done { out, at } => (Some(out), End::Done, *at),
+                Outcome::Unknown => (None, End::Unknown, u64::MAX),
+                Outcome::Refused => (None, End::Refused, u64::MAX),
             };
-            history.call(client, &S::statements(op, out), end);
+            history.call(client, &S::statements(op, out), end, (*called_at, answered_at));
         }
         history
     }
@@ -118,7 +132,13 @@ impl History {
         }
     }
 
-    fn call(&mut self, client: &str, statements: &[Statement], end: End) {
+    fn call(
+        &mut self,
+        client: &Rc<str>,
+        statements: &[Statement],
+        end: End,
+        (called_at, answered_at): (u64, u64),
+    ) {
         let (mut key, mut read, mut write) = (None, None, None);
         let mut siblings = Vec::new();
         for statement in statements {
@@ -136,54 +156,52 @@ impl History {
                 Access::Append { key, element } => (key, Some(Write::Append(element.clone()))),
                 Access::Scan { .. } => continue,
             };
-            key = Some(place(&mut self.keys, of));
+            key = Some(self.keys.place(of));
             write = wrote.or(write);
         }
         self.foreign |= key.is_none() && end != End::Refused;
-        let client = place(&mut self.clients, client);
+        let client = self.clients.place(client);
         let key = key.unwrap_or(0);
-        self.calls.push(Call { client, key, read, siblings, write, end, quiet: false });
+        self.calls.push(Call {
+            client,
+            key,
+            read,
+            siblings,
+            write,
+            end,
+            called_at,
+            answered_at,
+            quiet: false,
+        });
     }
 
     /// The number of clients.
     pub(super) fn clients(&self) -> usize {
-        self.clients.len()
+        self.clients.names.len()
     }
 
     /// The name of a client.
     pub(super) fn client(&self, place: usize) -> &str {
-        &self.clients[place]
+        &self.clients.names[place]
     }
 
     /// The number of keys.
     pub(super) fn keys(&self) -> usize {
-        self.keys.len()
+        self.keys.names.len()
     }
 
     /// The name of a call's key.
     pub(super) fn key(&self, call: usize) -> &str {
-        self.keys.get(self.calls[call].key).map_or("", |key| key)
-    }
-
-    /// Returns the calls whose write a call may have read; `None` stands for what the key held before
-    /// any write. The likeliest comes first: the latest that was made before the read.
-    pub(super) fn sources(&self, read: usize) -> Vec<Option<usize>> {
-        let Call { key, read: Some(value), .. } = &self.calls[read] else { return Vec::new() };
-        let fits = |&at: &usize| {
-            let call = &self.calls[at];
-            let leaves = call.write.as_ref().is_some_and(|write| write.may_leave(value));
-            at != read && call.key == *key && call.end != End::Refused && leaves
-        };
-        let earlier = (0..read).rev().filter(fits).map(Some);
-        let first = value.is_none().then_some(None);
-        earlier.chain(first).chain((read..self.calls.len()).filter(fits).map(Some)).collect()
+        self.keys.names.get(self.calls[call].key).map_or("", |key| key)
     }
 }
 
-/// The place of a name in a list, to which it is added if it is new.
-fn place(names: &mut Vec<Rc<str>>, name: &str) -> usize {
-    names.iter().position(|known| **known == *name).unwrap_or_else(|| {
-        names.push(name.into());
-        names.len() - 1
-    })
+impl Names {
+    /// The place of a name, which is added if it is new.
+    fn place(&mut self, name: &Rc<str>) -> usize {
+        *self.places.entry(name.clone()).or_insert_with(|| {
+            self.names.push(name.clone());
+            self.names.len() - 1
+        })
+    }
 }

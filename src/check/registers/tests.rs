@@ -1,6 +1,6 @@
 //! The models against histories that textbooks and papers use to tell them apart.
 
-use super::{History, Report, judge};
+use super::{Finding, History, Report, judge};
 use crate::check::turns::finish;
 use crate::check::{self, Judgement, Limits, Outcome, explain, linearizability};
 use crate::service::{
@@ -12,7 +12,7 @@ use Consistency::{
 };
 
 /// Reads a history in the notation of the textbooks, a line for each process: `P1: W(x)1 R(y)0`. A read
-/// of 0 finds nothing. The first operations of all processes come first, then the second ones, so that
+/// of 0 finds nothing, and `A(x)a` appends. The first operations of all processes come first, then the second ones, so that
 /// every write is made before or while it is read.
 fn history(text: &str) -> check::History<KeyValue> {
     let mut history = check::History::new();
@@ -29,6 +29,7 @@ fn history(text: &str) -> check::History<KeyValue> {
             let (key, value) = rest.split_once(')').expect(op);
             let (op, out) = match kind {
                 "W" => (KeyValueOp::Put(key.into(), value.into()), KeyValueOut::Ok),
+                "A" => (KeyValueOp::Append(key.into(), value.into()), KeyValueOut::Ok),
                 _ => {
                     let found = Some(value.into()).filter(|_| value != "0");
                     (KeyValueOp::Get(key.into()), KeyValueOut::Value(found))
@@ -42,7 +43,7 @@ fn history(text: &str) -> check::History<KeyValue> {
 }
 
 fn report(text: &str) -> Report {
-    finish(Report::new(&History::of(&history(text)), &Limits::default()))
+    finish(Report::new(&History::of(&history(text)), Eventual, &Limits::default()))
 }
 
 /// The models that a history satisfies, apart from eventual consistency.
@@ -149,18 +150,111 @@ fn histories_that_converge_but_are_no_causal_memory_are_refused() {
     }
 }
 
-#[test]
-fn each_session_guarantee_can_fail_alone() {
-    for (text, broken) in [
-        // A user does not see her own comment.
-        ("P1: W(x)1 R(x)0", ReadYourWrites),
-        // A user saw a comment, which is gone when the page is loaded again.
-        ("P1: W(x)1\n P2: R(x)1 R(x)0", MonotonicReads),
-    ] {
-        let expected: Vec<Consistency> =
-            ALL.into_iter().filter(|model| !model.includes(broken)).collect();
-        assert_eq!(models(text), expected, "{text}");
+/// The session guarantees that a history violates.
+fn violated_guarantees(text: &str) -> Vec<Consistency> {
+    let satisfied = models(text);
+    ALL[3..].iter().copied().filter(|model| !satisfied.contains(model)).collect()
+}
+
+/// Asserts that each history violates this guarantee and no other, and every model that implies it.
+fn assert_only_violates(guarantee: Consistency, texts: &[&str]) {
+    for text in texts {
+        assert_eq!(violated_guarantees(text), [guarantee], "{text}");
+        for model in ALL.into_iter().filter(|model| model.includes(guarantee)) {
+            assert_eq!(judgement_of(text, model).kept, Some(false), "{model:?}: {text}");
+        }
     }
+}
+
+#[test]
+fn classic_violations_of_read_your_writes() {
+    assert_only_violates(
+        ReadYourWrites,
+        &[
+            // Terry et al., section 3.1: a user changes her password, and the old one is still valid.
+            "P1: W(password)old W(password)new R(password)old",
+            "P1: W(password)old\n P2: R(password)old W(password)new R(password)old",
+            // Kleppmann, figure 5-3: a user does not see her own comment.
+            "P1: W(comment)1 R(comment)0",
+            "P1: W(x)1 W(y)1 R(z)0 R(x)0",
+            "P1: A(x)a A(x)b R(x)a",
+        ],
+    );
+}
+
+#[test]
+fn classic_violations_of_monotonic_reads() {
+    assert_only_violates(
+        MonotonicReads,
+        &[
+            // Terry et al., section 3.2: a meeting appears in a calendar and disappears again.
+            "P1: W(meeting)1\n P2: R(meeting)1 R(meeting)0",
+            "P1: W(x)1\n P2: W(y)1\n P3: R(x)1 R(y)1 R(x)0",
+            // One of two concurrent writes is the older one, whichever it is.
+            "P1: W(x)1\n P2: W(x)2\n P3: R(x)1 R(x)2 R(x)1",
+            "P1: A(x)a A(x)b\n P2: R(x)ab R(x)a",
+        ],
+    );
+}
+
+#[test]
+fn classic_violations_of_monotonic_writes() {
+    assert_only_violates(
+        MonotonicWrites,
+        &[
+            // Terry et al., section 3.4: an application arrives without the library that it needs.
+            "P1: W(library)2 W(application)2\n P2: R(application)2 R(library)0",
+            "P1: W(library)1 W(library)2 W(application)2\n P2: R(application)2 R(library)1",
+            "P1: A(x)a A(x)b\n P2: R(x)b",
+            "P1: A(x)a A(x)b\n P2: R(x)ba",
+        ],
+    );
+}
+
+#[test]
+fn classic_violations_of_writes_follow_reads() {
+    assert_only_violates(
+        WritesFollowReads,
+        &[
+            // Terry et al., section 3.3: a reply on a bulletin board arrives without its article.
+            "P1: W(article)1\n P2: R(article)1 W(reply)1\n P3: R(reply)1 R(article)0",
+            // The same section: the correction of an entry is replaced by the faulty entry.
+            "P1: W(entry)faulty\n P2: R(entry)faulty W(entry)right\n P3: R(entry)right R(entry)faulty",
+            "P1: W(x)1 W(x)2\n P2: R(x)2 W(y)1\n P3: R(y)1 R(x)1",
+            "P1: W(x)1\n P2: R(x)1 W(y)1\n P3: R(y)1 W(z)1\n P4: R(z)1 R(x)0",
+            "P1: A(x)a\n P2: R(x)a A(x)b\n P3: R(x)ba",
+        ],
+    );
+}
+
+/// The reader goes back in time, and it sees the second version of a file replaced by the first
+/// (Terry et al., section 3.4).
+#[test]
+fn reading_two_writes_of_a_client_in_reverse_violates_two_guarantees() {
+    let text = "P1: W(x)1 W(x)2\n P2: R(x)2 R(x)1";
+    assert_eq!(violated_guarantees(text), [MonotonicReads, MonotonicWrites]);
+}
+
+#[test]
+fn stale_and_concurrent_values_violate_no_guarantee() {
+    for text in [
+        "P1: W(x)1 W(x)2\n P2: R(x)0 R(x)1 R(x)1",
+        "P1: W(x)1 W(y)1\n P2: R(x)0 R(y)1 R(x)1",
+        "P1: W(x)1 R(x)2\n P2: W(x)2",
+        "P1: W(x)1 W(x)2 W(x)1\n P2: R(x)1 R(x)2 R(x)1",
+        "P1: W(x)1 W(y)1\n P2: W(x)2\n P3: R(y)1 R(x)2",
+        // This is not causal, but no single guarantee leads from x to z.
+        "P1: W(x)1 W(y)1\n P2: R(y)1 W(z)1\n P3: R(z)1 R(x)0",
+    ] {
+        assert_eq!(violated_guarantees(text), [], "{text}");
+    }
+}
+
+#[test]
+fn a_stale_read_is_sequential_but_not_linearizable() {
+    let text = "P1: W(x)1\n P2: R(y)0 R(x)0";
+    assert_eq!(judgement_of(text, Consistency::Linearizable).kept, Some(false));
+    assert_eq!(judgement_of(text, Sequential).kept, Some(true));
 }
 
 fn judgement_of(text: &str, promise: Consistency) -> Judgement {
@@ -181,6 +275,7 @@ fn a_violation_lists_the_calls_that_show_it() {
         judgement.explanation,
         [
             "Not monotonic reads: P2 no longer sees what it had read before.",
+            "  P1 put x 1 → ok",
             "  P2 get x → 1",
             "  P2 get x → absent",
             "The strongest models that the answers satisfy, each by itself: read your writes, monotonic \
@@ -205,16 +300,20 @@ fn a_kept_promise_names_the_next_violated_model() {
     assert_eq!(judgement.explanation.len(), 7, "{:?}", judgement.explanation);
 }
 
-/// Two guarantees can hold one at a time and not together: a reader sees two writes of a client in the wrong
-/// order. Reads alone would fit the order 2, 1, and writes alone do not say what was read first.
 #[test]
-fn guarantees_that_hold_each_by_itself_can_fail_together() {
-    let text = "P1: W(x)1 W(x)2\n P2: R(y)0 R(x)2 R(x)1";
-    let found = models(text);
-    assert!(found.contains(&MonotonicReads) && found.contains(&MonotonicWrites), "{found:?}");
-    assert!(!found.contains(&Pram), "{found:?}");
-    let explanation = judgement_of(text, Eventual).explanation;
-    assert_eq!(explanation[2], "Not PRAM: P2 sees writes of one client in the wrong order.");
+fn a_missing_cause_is_shown_with_the_reads_that_lead_to_it() {
+    let text = "P1: W(x)1 W(z)1\n P2: R(z)0 R(x)1 W(y)1\n P3: R(z)0 R(z)0 R(y)1 R(x)0";
+    assert_eq!(
+        judgement_of(text, WritesFollowReads).explanation[..6],
+        [
+            "Not writes follow reads: P3 sees a write, but not after the writes that its writer had read.",
+            "  P1 put x 1 → ok",
+            "  P2 get x → 1",
+            "  P2 put y 1 → ok",
+            "  P3 get y → 1",
+            "  P3 get x → absent",
+        ]
+    );
 }
 
 #[test]
@@ -239,9 +338,10 @@ fn after_a_quiet_phase_all_clients_have_to_read_the_same() {
 }
 
 fn kept(history: &History, model: Consistency) -> Option<bool> {
-    match finish(super::models::judge(history, model, &mut 1_000)) {
-        super::Finding::Satisfied => Some(true),
-        super::Finding::Violated(_) => Some(false),
+    let Report(findings) = finish(Report::new(history, model, &Limits::default()));
+    match findings.into_iter().find(|(judged, _)| *judged == model)?.1 {
+        Finding::Satisfied => Some(true),
+        Finding::Violated(_) => Some(false),
         _ => None,
     }
 }
@@ -266,4 +366,5 @@ fn siblings_are_not_sequential_but_can_converge() {
     };
     assert_eq!(after_reads([&["1", "2"], &["2", "1"]]), [Some(false), None, Some(true)]);
     assert_eq!(after_reads([&["1", "2"], &["2"]]), [Some(false), None, Some(false)]);
+    assert_eq!(after_reads([&["1", "3"], &["1", "3"]]), [Some(false), None, Some(false)]);
 }
