@@ -2,10 +2,11 @@
 
 use std::fmt::Write;
 
-use super::cursor::{Cursor, Part, Read, looks_like_node, node_list, node_words};
+use super::cursor::{Cursor, Part, Read, looks_like_node, node_list, node_words, spelled};
 use super::diagnostic::{Diagnostic, Fault, one_of, quote, words_of};
 use super::lex::{Token, bare_or_quoted, lex};
 use super::limits::{MANUAL_STEP, MAX_DRIFT_PPM};
+pub use super::spelling::VERBS;
 use super::units;
 use crate::protocols::Entry;
 use crate::service::{OpError, RANDOM};
@@ -16,28 +17,6 @@ use crate::sim::command;
 use crate::sim::info::{ArgInfo, ArgKind, Info};
 use crate::sim::session::LinkConditions;
 use crate::view::{MessageName, NodeId, NodeNames, Span};
-
-/// The first words of actions, apart from a client's name.
-pub const VERBS: &[&str] = &[
-    "crash",
-    "restart",
-    "pause",
-    "resume",
-    "partition",
-    "isolate",
-    "cut",
-    "hold",
-    "release",
-    "heal",
-    "link",
-    "network",
-    "drop",
-    "duplicate",
-    "delay",
-    "deliver",
-    "fire",
-    "clock",
-];
 
 /// The kinds of message that every protocol with clients has.
 pub const CLIENT_KINDS: &[&str] = &["Request", "Reply"];
@@ -403,8 +382,8 @@ fn read_kind(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Option<Strin
     }
     cursor.take();
     let kinds = known.kinds();
-    if !token.quoted && kinds.contains(&&*token.text) {
-        return Ok(Some(token.text.to_string()));
+    if let Some(kind) = spelled(&token.text, &kinds).filter(|_| !token.quoted) {
+        return Ok(Some(kind.to_string()));
     }
     Err(cursor.unknown(token, "is not a kind of message of this protocol", &kinds))
 }

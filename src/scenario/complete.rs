@@ -87,7 +87,7 @@ pub fn complete(text: &str, line: u32, column: u32) -> Completion {
 /// Returns where the part of the last word begins that is completed: the value of a setting, the
 /// field of a node, or the whole word.
 fn part_start(before: &str) -> usize {
-    let word = before.rfind([' ', '\t']).map_or(0, |at| at + 1);
+    let word = before.trim_end_matches(|last: char| !last.is_whitespace()).len();
     if let Some(at) = before[word..].rfind('=') {
         return word + at + 1;
     }

@@ -3,7 +3,7 @@
 use std::fmt::Display;
 
 use super::diagnostic::{Diagnostic, Fault, one_of, quote};
-use super::lex::{Lexed, Token};
+use super::lex::{Lexed, Token, is_quote};
 use crate::sim::action::Target;
 use crate::sim::info::Info;
 use crate::view::{NodeId, NodeNames, Time};
@@ -112,7 +112,7 @@ impl<'a> Cursor<'a> {
     /// Takes the next word, which must be one of `words`.
     pub fn choice(&mut self, words: &[&'static str]) -> Read<&'static str> {
         let token = self.word(&one_of(words))?;
-        match words.iter().find(|word| **word == token.text) {
+        match spelled(&token.text, words) {
             Some(word) => Ok(word),
             None => Err(self.unknown(token, "is not known here", words)),
         }
@@ -123,10 +123,10 @@ impl<'a> Cursor<'a> {
         match self.take() {
             Some(token) if token.quoted => Ok(token),
             Some(token) => {
-                let why = if token.text.starts_with(['“', '”', '„', '\'']) {
-                    "text must be in straight double quotes"
-                } else {
-                    "text must be in quotes"
+                let why = match token.text.chars().next() {
+                    Some('\'' | '‘' | '’' | '‚' | '`') => "text must be in double quotes",
+                    Some(first) if is_quote(first) => "this text has no closing quote",
+                    _ => "text must be in quotes",
                 };
                 Err(self.at(token, why).expected(expected))
             }
@@ -307,6 +307,11 @@ impl<'a> From<&'a Token<'a>> for Part<'a> {
     fn from(token: &'a Token<'a>) -> Part<'a> {
         Part { text: &token.text, column: token.column }
     }
+}
+
+/// Returns the known word that differs from `word` at most in its capitals.
+pub(super) fn spelled(word: &str, known: &[&'static str]) -> Option<&'static str> {
+    known.iter().copied().find(|known| known.eq_ignore_ascii_case(word))
 }
 
 /// The words for roles: singular and plural.

@@ -1,13 +1,13 @@
 //! The text as a person wrote it: every line with its spaces, comments and order.
 //!
-//! [`Document::parse`] and `to_string` are inverse up to line ends (`\r\n` becomes `\n`, the last
-//! line ends with one, a byte order mark goes). [`Document::tidy`] is the normal spacing: one
+//! [`Document::parse`] and `to_string` are inverse up to line ends (`\r\n` and `\r` become `\n`,
+//! the last line ends with one, a byte order mark goes). [`Document::tidy`] is the normal spacing: one
 //! space between words, two before a comment. What a person does to a run is written in with
 //! [`Document::with_script`], which leaves everything else as it stands.
 
 use std::fmt;
 
-use super::lex::{lex, quoted};
+use super::lex::lex;
 
 /// A text, line by line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -19,8 +19,8 @@ impl Document {
     /// Splits any text into lines. [`super::parse`] checks whether it is a valid scenario.
     pub fn parse(text: &str) -> Document {
         let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-        let mut lines: Vec<String> =
-            text.split('\n').map(|line| line.trim_end_matches('\r').to_string()).collect();
+        let lines = text.split('\n').flat_map(|line| line.trim_end_matches('\r').split('\r'));
+        let mut lines: Vec<String> = lines.map(str::to_string).collect();
         if lines.last().is_some_and(String::is_empty) {
             lines.pop();
         }
@@ -57,9 +57,9 @@ fn tidy_line(line: &str) -> String {
     if lexed.fault.is_some() {
         return line.to_string();
     }
-    let words = lexed.tokens.iter().map(|token| match token.quoted {
-        true => quoted(&token.text),
-        false => token.text.to_string(),
+    let letters: Vec<char> = line.chars().collect();
+    let words = lexed.tokens.iter().map(|token| {
+        letters[token.column as usize - 1..][..token.length as usize].iter().collect::<String>()
     });
     let words = words.collect::<Vec<_>>().join(" ");
     match lexed.comment {

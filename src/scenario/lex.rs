@@ -1,24 +1,17 @@
-//! The lexer: splits a line into words. It knows no protocol.
+//! The lexer: splits a line into words.
 //!
-//! Spaces separate words. A `#` at the start of a word begins a comment; in `n1#17` it does not. A
-//! text in quotes is one word, in which `\"` and `\\` are escapes.
+//! Spaces of any kind separate words. A `#` at the start of a word begins a comment; in `n1#17` it
+//! does not. A text in quotes is one word, in which `\"` and `\\` are escapes.
+//!
+//! Texts arrive through chats, mail and word processors. So typographic quotes are quotes,
+//! characters without width are skipped outside of quotes, the `>` of a quoted mail is indentation,
+//! and the line of a code fence is a comment.
 
 use std::borrow::Cow;
 
 use super::limits::MAX_STRING;
-
-/// A word or a quoted text, with its place in the line.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Token<'a> {
-    /// Its contents; without the quotes, if it was quoted.
-    pub text: Cow<'a, str>,
-    /// Whether it was quoted.
-    pub quoted: bool,
-    /// Its first character, from 1.
-    pub column: u32,
-    /// How many characters of the line it takes.
-    pub length: u32,
-}
+use super::spelling::respell;
+pub use super::token::Token;
 
 /// A line split into words and a comment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,24 +39,24 @@ pub struct LexFault {
 
 /// Splits a line into words. Accepts any input and takes linear time.
 pub fn lex(line: &str) -> Lexed<'_> {
-    let mut lexer = Lexer { line, rest: line.char_indices().peekable(), column: 1, fault: None };
+    let rest = line.char_indices().peekable();
+    let mut lexer = Lexer { line, rest, column: 1, fault: None, has_open_quote: false };
+    lexer.skip(|letter| is_gap(letter) || letter == '>');
+    let is_fence = ["```", "~~~"].iter().any(|fence| line[lexer.offset()..].starts_with(fence));
+
     let mut tokens: Vec<Token<'_>> = Vec::new();
     let mut comment = None;
-    loop {
-        lexer.skip_spaces();
-        match lexer.peek() {
-            None => break,
-            Some('#') => {
-                comment = Some(line[lexer.offset()..].trim_end());
-                lexer.check_rest();
-                break;
-            }
-            Some('"') => tokens.push(lexer.quoted()),
-            Some(_) => tokens.push(lexer.word()),
+    while let Some(first) = lexer.peek() {
+        if first == '#' || is_fence {
+            comment = Some(line[lexer.offset()..].trim_end());
+            lexer.skip(|_| true);
+        } else {
+            tokens.push(if is_quote(first) { lexer.text(first) } else { lexer.word() });
+            lexer.skip(is_gap);
         }
     }
     let end = tokens.last().map_or(1, |token| token.column + token.length);
-    Lexed { tokens, comment, end, fault: lexer.fault }
+    Lexed { tokens: respell(tokens), comment, end, fault: lexer.fault }
 }
 
 /// Returns true for characters that a page or a terminal interprets instead of showing: control
@@ -103,19 +96,54 @@ pub fn quoted(text: &str) -> String {
 
 /// Writes a word as the lexer reads it, with quotes only if it needs them.
 pub fn bare_or_quoted(word: &str) -> Cow<'_, str> {
-    let needs = word.is_empty() || word.starts_with(['#', '"']) || word.contains(is_space);
+    let begins_otherwise = word.starts_with(|first| first == '#' || is_quote(first));
+    let needs = word.is_empty() || begins_otherwise || word.contains(is_gap);
     if needs { Cow::Owned(quoted(word)) } else { Cow::Borrowed(word) }
 }
 
-fn is_space(letter: char) -> bool {
-    matches!(letter, ' ' | '\t')
+/// Returns true for straight and typographic double quotes.
+pub(super) fn is_quote(letter: char) -> bool {
+    matches!(letter, '"' | '“' | '”' | '„' | '‟' | '«' | '»' | '＂')
 }
 
+/// Returns true for characters that only guide the layout: the soft hyphen, the zero-width space,
+/// joiners and the byte order mark.
+pub(super) fn is_zero_width(letter: char) -> bool {
+    matches!(letter, '\u{ad}' | '\u{180e}' | '\u{200b}'..='\u{200d}' | '\u{2060}' | '\u{feff}')
+}
+
+fn is_space(letter: char) -> bool {
+    letter == '\t' || (letter.is_whitespace() && !letter.is_control())
+}
+
+fn is_gap(letter: char) -> bool {
+    is_space(letter) || is_zero_width(letter)
+}
+
+/// Removes the characters without width from a word. Joiners stay after a letter that is not ASCII,
+/// because they are part of Persian and Indic spelling and of emoji.
+fn without_zero_width(word: &str) -> Cow<'_, str> {
+    if !word.contains(is_zero_width) {
+        return Cow::Borrowed(word);
+    }
+    let mut kept = String::with_capacity(word.len());
+    for letter in word.chars() {
+        let is_joiner = matches!(letter, '\u{200c}' | '\u{200d}');
+        if !is_zero_width(letter) || (is_joiner && kept.ends_with(|last: char| !last.is_ascii())) {
+            kept.push(letter);
+        }
+    }
+    Cow::Owned(kept)
+}
+
+#[derive(Clone)]
 struct Lexer<'a> {
     line: &'a str,
     rest: std::iter::Peekable<std::str::CharIndices<'a>>,
     column: u32,
     fault: Option<LexFault>,
+    /// True once a quote was not closed. The line is then not searched again, to stay linear.
+    has_open_quote: bool,
 }
 
 impl<'a> Lexer<'a> {
@@ -144,63 +172,95 @@ impl<'a> Lexer<'a> {
         self.fault.get_or_insert(LexFault { column, length, message });
     }
 
-    fn skip_spaces(&mut self) {
-        while self.peek().is_some_and(is_space) {
+    fn skip(&mut self, skips: fn(char) -> bool) {
+        while self.peek().is_some_and(skips) {
             self.take();
         }
-    }
-
-    fn check_rest(&mut self) {
-        while self.take().is_some() {}
     }
 
     fn word(&mut self) -> Token<'a> {
         let (start, column) = (self.offset(), self.column);
-        while self.peek().is_some_and(|letter| !is_space(letter)) {
-            self.take();
-        }
+        self.skip(|letter| !is_space(letter));
         let end = self.offset();
         let length = self.column - column;
         if length > MAX_STRING {
             self.blame(column, length, "this word has more than 200 characters");
         }
-        Token { text: Cow::Borrowed(&self.line[start..end]), quoted: false, column, length }
+        Token { text: without_zero_width(&self.line[start..end]), quoted: false, column, length }
     }
 
-    fn quoted(&mut self) -> Token<'a> {
+    /// Reads a text that begins with a quote. Between two straight quotes, typographic ones are
+    /// ordinary characters. A typographic quote that is never closed begins an ordinary word.
+    fn text(&mut self, first: char) -> Token<'a> {
+        let start = self.clone();
+        if first == '"' {
+            if let Some(token) = self.quoted(|letter| letter == '"') {
+                return token;
+            }
+            *self = start.clone();
+        }
+        if !self.has_open_quote
+            && let Some(token) = self.quoted(is_quote)
+        {
+            return token;
+        }
+
+        *self = Lexer { has_open_quote: true, ..start };
+        if first != '"' {
+            return self.word();
+        }
+        let (offset, column) = (self.offset() + 1, self.column);
+        self.skip(|_| true);
+        let length = self.column - column;
+        self.blame(column, length, "this text has no closing `\"`");
+        Token { text: Cow::Borrowed(&self.line[offset..]), quoted: true, column, length }
+    }
+
+    /// Reads up to the closing quote, or returns `None` at the end of the line. Pairs of
+    /// typographic quotes may nest.
+    fn quoted(&mut self, is_quote: fn(char) -> bool) -> Option<Token<'a>> {
         let column = self.column;
-        self.take();
+        let is_straight = self.take() == Some('"');
         let mut text = String::new();
-        let mut closed = false;
-        while let Some(letter) = self.take() {
-            match letter {
-                '"' => {
-                    closed = true;
-                    break;
+        let mut depth = 0;
+        loop {
+            let letter = self.take()?;
+            match (letter, self.peek()) {
+                ('\\', Some(escaped)) if escaped == '\\' || is_quote(escaped) => {
+                    self.take();
+                    text.push(if escaped == '\\' { escaped } else { '"' });
                 }
-                '\\' => match self.peek() {
-                    Some(escaped @ ('"' | '\\')) => {
-                        self.take();
-                        text.push(escaped);
+                ('\\', _) => {
+                    let message = "in quotes, `\\` must be followed by `\"` or `\\`";
+                    self.blame(self.column - 1, 1, message);
+                }
+                (_, next) if is_quote(letter) => {
+                    let opens = !is_straight
+                        && (text.is_empty() || text.ends_with([' ', '(']))
+                        && next.is_some_and(|next| !is_gap(next));
+                    if !opens && depth == 0 {
+                        break;
                     }
-                    _ => {
-                        let message = "in quotes, `\\` must be followed by `\"` or `\\`";
-                        self.blame(self.column - 1, 1, message);
-                    }
-                },
-                letter => text.push(letter),
+                    depth += if opens { 1 } else { -1 };
+                    text.push(letter);
+                }
+                _ => text.push(letter),
             }
         }
+
         let length = self.column - column;
-        if !closed {
-            self.blame(column, length, "this text has no closing `\"`");
-        } else if self.peek().is_some_and(|letter| !is_space(letter)) {
+        self.skip(is_zero_width);
+        if self.peek().is_some_and(|letter| !is_space(letter)) {
             self.blame(self.column, 1, "a space must follow the closing `\"`");
+        }
+        if !is_straight {
+            // French typography puts no-break spaces inside the quotes.
+            text = text.trim_matches(['\u{a0}', '\u{202f}']).to_string();
         }
         if text.chars().count() > MAX_STRING as usize {
             self.blame(column, length, "this text has more than 200 characters");
         }
-        Token { text: Cow::Owned(text), quoted: true, column, length }
+        Some(Token { text: Cow::Owned(text), quoted: true, column, length })
     }
 }
 

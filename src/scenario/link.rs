@@ -5,6 +5,8 @@
 //! line, so that any program can make such a link. `&t=1.2s` says where to stand: after everything
 //! up to that time, or with `&t=1.2s/3` after three events of that microsecond.
 //!
+//! The reader takes a link as mail programs and chats deliver it; `extract.rs` has the details.
+//!
 //! The payload of version 1 is base64url (no padding) over, in this order:
 //!
 //! | bytes | what |
@@ -26,16 +28,25 @@ use miniz_oxide::inflate::core as inflate;
 
 use super::base64url;
 use super::diagnostic::{Diagnostic, nearest, quote, words_of};
+use super::extract::{self, BREAK, Kind, Route};
+use super::lex::lex;
 use super::limits::MAX_TEXT;
 use super::{Document, Scenario, library, parse, units};
+use crate::protocols;
 use crate::view::{Span, Time};
 
 /// The maximum length of a link, in characters.
 pub const MAX_LINK: usize = 16 * 1024;
 
+/// The maximum length of a link with its escapes, its line breaks and the text around it.
+const MAX_DELIVERED: usize = 4 * MAX_LINK;
+
 /// Phrases that scenarios are made of. Part of version 1 for ever: a changed byte breaks every
 /// link that was ever shared.
 pub const DICTIONARY: &str = include_str!("dictionary.txt");
+
+/// The maximum length of the id of a scenario or a lesson.
+const MAX_ID: usize = 100;
 
 const VERSION: &str = "1";
 
@@ -197,32 +208,46 @@ fn put_position(link: &mut String, at: Option<Position>) {
     }
 }
 
-/// Parses a link or its fragment, without parsing the text that it carries.
+/// Parses the first link or fragment in a text, without parsing the scenario that it carries.
 pub fn decode(link: &str) -> Result<Link, LinkError> {
-    if link.len() > MAX_LINK {
+    if link.len() > MAX_DELIVERED {
         return Err(LinkError::TooLarge);
     }
-    let link = link.trim();
-    let start = link.find("#/").ok_or(LinkError::NoLink)?;
-    let mut parts = link[start + 2..].split('&');
-    let target = read_target(parts.next().unwrap_or_default())?;
-    let mut position = None;
-    for part in parts {
-        match part.split_once('=') {
-            Some(("t", time)) if position.is_none() => position = Some(read_position(time)?),
-            Some(("t", _)) => {
-                return Err(LinkError::BadPosition("it is given twice".to_string()));
-            }
-            _ => return Err(LinkError::UnknownPart(part.to_string())),
-        }
+    let Route { kind, rest, nested } = extract::route(link).ok_or(LinkError::NoLink)?;
+    if rest.split(BREAK).map(str::len).sum::<usize>() > MAX_LINK {
+        return Err(LinkError::TooLarge);
     }
-    Ok(Link { target, position })
+    let (target, rest) = read_target(kind, &rest)?;
+    Ok(Link { target, position: read_parameters(rest, nested)? })
+}
+
+/// Returns true if a pasted text or a file holds a link instead of a scenario. The comments and
+/// captions of a scenario may mention links.
+pub fn is_link(text: &str) -> bool {
+    let is_of_scenario = |line: &str| {
+        let words = lex(line).tokens;
+        let is_version = matches!(&words[..], [first, _] if first.text == "interleave");
+        is_version || words.first().is_some_and(|word| protocols::listing(&word.text).is_some())
+    };
+    // A `#/text/` link may itself contain lines of a scenario.
+    let is_text_link = text.split_whitespace().next().is_some_and(|word| word.contains("#/text/"));
+    text.len() <= MAX_DELIVERED
+        && extract::route(text).is_some()
+        && (is_text_link || !text.split(['\n', '\r']).any(is_of_scenario))
 }
 
 /// Returns the id of the library's scenario that a link names.
 pub fn library_id(link: &str) -> Option<String> {
     match decode(link).ok()?.target {
         Target::Library(id) => Some(id),
+        _ => None,
+    }
+}
+
+/// Returns the id of the lesson that a link names.
+pub fn lesson_id(link: &str) -> Option<String> {
+    match decode(link).ok()?.target {
+        Target::Lesson(id) => Some(id),
         _ => None,
     }
 }
@@ -236,7 +261,7 @@ pub fn text_of(link: &str) -> Option<String> {
     }
 }
 
-/// Parses a link and its scenario.
+/// Parses a link and its scenario. A position after the end of the run becomes the end.
 pub fn open(link: &str) -> Result<Opened, LinkError> {
     let Link { target, position } = decode(link)?;
     let mut library = None;
@@ -255,42 +280,106 @@ pub fn open(link: &str) -> Result<Opened, LinkError> {
     let Some(scenario) = parsed.scenario else {
         return Err(LinkError::Invalid { text, diagnostics: parsed.diagnostics });
     };
-    if let Some(Position { at, .. }) = position.filter(|position| position.at > scenario.until) {
-        let end = Span(scenario.until);
-        let why = format!("{} is after the end of the run, which is {end}", Span(at));
-        return Err(LinkError::BadPosition(why));
-    }
+    let end = Position { at: scenario.until, events: None };
+    let position = position.map(|position| if position.at > end.at { end } else { position });
     let made_with = revision.filter(|&revision| revision != scenario.revision());
     Ok(Opened { document: parsed.document, scenario, position, made_with, library })
 }
 
-fn read_target(path: &str) -> Result<Target, LinkError> {
-    let (kind, rest) = path.split_once('/').ok_or(LinkError::NoLink)?;
+/// Reads the target, and returns the text after it.
+fn read_target(kind: Kind, rest: &str) -> Result<(Target, &str), LinkError> {
     match kind {
-        "g" | "lesson" => {
-            let plain = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b"-_".contains(&b);
-            if rest.is_empty() || rest.len() > 100 || !rest.bytes().all(plain) {
-                return Err(LinkError::Garbled("its name contains invalid characters"));
-            }
-            Ok(match kind {
-                "g" => Target::Library(rest.to_string()),
-                _ => Target::Lesson(rest.to_string()),
-            })
+        Kind::Library => {
+            let (id, rest) = read_id(rest, |id| library::find(id).is_some())?;
+            Ok((Target::Library(id), rest))
         }
-        "text" => Ok(Target::Text { text: unescape(rest)?, revision: None }),
-        "s" => {
-            let (version, payload) = rest.split_once('.').ok_or(LinkError::CutOff)?;
+        Kind::Lesson => read_id(rest, |_| false).map(|(id, rest)| (Target::Lesson(id), rest)),
+        Kind::Text => {
+            let (text, rest) = extract::split_text(rest);
+            let mut text = unescape(&text)?;
+            if !rest.starts_with('&') {
+                text.truncate(extract::trim_punctuation(&text).len());
+            }
+            Ok((Target::Text { text, revision: None }, rest))
+        }
+        Kind::Packed => {
+            let (version, rest) = rest.split_once('.').ok_or(LinkError::CutOff)?;
+            let version = version.trim_matches(is_gap);
             let number = !version.is_empty() && version.bytes().all(|b| b.is_ascii_digit());
             match version {
-                VERSION => read_payload(payload),
+                VERSION => {
+                    let (payload, rest) = split_payload(rest)?;
+                    Ok((read_payload(&payload)?, rest))
+                }
                 _ if number && !version.starts_with('0') => {
                     Err(LinkError::NewerVersion(version.to_string()))
                 }
                 _ => Err(LinkError::Garbled("its version is not a number")),
             }
         }
-        _ => Err(LinkError::NoLink),
     }
+}
+
+fn read_id(text: &str, is_known: fn(&str) -> bool) -> Result<(String, &str), LinkError> {
+    let (id, rest) = extract::split_id(text, is_known);
+    if id.is_empty() || id.len() > MAX_ID || rest.starts_with(char::is_alphanumeric) {
+        return Err(LinkError::Garbled("its name contains invalid characters"));
+    }
+    Ok((id, rest))
+}
+
+/// Returns true for what a wrapped line leaves inside a link.
+fn is_gap(letter: char) -> bool {
+    letter.is_whitespace() || letter == '>'
+}
+
+/// Reads the parameters after the target.
+///
+/// Names of one letter belong to this format, and an unknown one is an error. Longer names are
+/// added by trackers and are ignored. So is everything unknown that belongs to another address:
+/// after a `?`, or behind a `nested` link.
+fn read_parameters(rest: &str, nested: bool) -> Result<Option<Position>, LinkError> {
+    let rest = rest.trim_start_matches(is_gap).trim_start_matches('/');
+    if !rest.starts_with(['&', '?']) {
+        return Ok(None);
+    }
+    let parameters = rest.split([' ', '#', '<', '|']).next().unwrap_or_default();
+
+    let (mut position, mut is_foreign) = (None, nested);
+    for (at, sign) in parameters.match_indices(['&', '?']) {
+        is_foreign |= sign == "?";
+        let part = parameters[at + 1..].split(['&', '?']).next().unwrap_or_default();
+        let mut letters = part.trim_start_matches(BREAK).chars();
+        let name = letters.next().filter(char::is_ascii_alphabetic);
+        // A line that is wrapped right after the `=` loses it, like a soft line break.
+        let value = letters.as_str().trim_start_matches(BREAK);
+        let is_time = name == Some('t') && value.starts_with(|first: char| first.is_ascii_digit());
+        let Some(value) = value.strip_prefix('=').or(is_time.then_some(value)) else { continue };
+
+        let read = match name {
+            Some('t') if position.is_none() => read_wrapped_position(value),
+            Some('t') => Err(LinkError::BadPosition("it is given twice".to_string())),
+            _ => Err(LinkError::UnknownPart(part.replace(BREAK, ""))),
+        };
+        match read {
+            Ok(read) => position = Some(read),
+            Err(_) if is_foreign => {}
+            Err(error) => return Err(error),
+        }
+    }
+    Ok(position)
+}
+
+/// Reads a position that may continue on the next line, and that other text may follow.
+fn read_wrapped_position(value: &str) -> Result<Position, LinkError> {
+    let in_position = |letter: char| letter.is_alphanumeric() || ".,/-".contains(letter);
+    let read = |text: &str| {
+        let word = text.split(|letter| !in_position(letter)).next().unwrap_or_default();
+        read_position(word.trim_end_matches(|last: char| !last.is_alphanumeric()))
+    };
+    let mut lines = value.trim_start_matches(BREAK).split(BREAK);
+    let (first, second) = (lines.next().unwrap_or_default(), lines.next().unwrap_or_default());
+    read(&format!("{first}{second}")).or_else(|_| read(first))
 }
 
 fn read_position(word: &str) -> Result<Position, LinkError> {
@@ -301,9 +390,48 @@ fn read_position(word: &str) -> Result<Position, LinkError> {
         }
         None => (word, None),
     };
-    let at = units::read_time(time)
+    let at = units::read_time_unbounded(time)
         .map_err(|why| LinkError::BadPosition(format!("{}: {why}", quote(time))))?;
     Ok(Position { at, events })
+}
+
+/// Splits off the payload, without the gaps in it. Its header says where it ends.
+fn split_payload(text: &str) -> Result<(String, &str), LinkError> {
+    /// The number of characters that hold the longest header.
+    const HEADER: usize = 16;
+
+    let in_payload = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '-' | '_');
+    let letters = text.char_indices().filter(|(_, letter)| !is_gap(*letter));
+    let letters: Vec<(usize, char)> = letters.take_while(|(_, it)| in_payload(*it)).collect();
+    let mut payload: String = letters.iter().map(|(_, letter)| letter).collect();
+
+    let header = &payload[..HEADER.min(payload.len() / 4 * 4)];
+    let length = base64url::decode(header).ok().and_then(|header| declared_length(&header));
+    payload.truncate(length.unwrap_or(payload.len()));
+    let end = payload.len().checked_sub(1).map_or(0, |last| letters[last].0 + 1);
+    let rest = &text[end..];
+
+    if length == Some(payload.len()) {
+        return match rest.starts_with(|next: char| next.is_ascii_alphanumeric()) {
+            true => Err(LinkError::Garbled("it is longer than its declared length")),
+            false => Ok((payload, rest)),
+        };
+    }
+    let mut after = rest.chars();
+    if after.next().is_some_and(|next| next != '&') && after.next().is_some_and(in_payload) {
+        return Err(LinkError::Garbled("it contains an invalid character"));
+    }
+    Ok((payload, rest))
+}
+
+/// Returns the number of characters of a payload that begins with these bytes.
+fn declared_length(header: &[u8]) -> Option<usize> {
+    let mut rest = header;
+    let packed = take_number(&mut rest).ok()? as usize;
+    rest = rest.get(size_of::<u32>()..)?;
+    take_number(&mut rest).ok()?;
+    let bytes = packed.checked_add(header.len() - rest.len())?;
+    Some(bytes.checked_mul(4)?.div_ceil(3))
 }
 
 fn read_payload(payload: &str) -> Result<Target, LinkError> {
@@ -463,7 +591,8 @@ mod tests {
         }
         let newer = link.replace("/s/1.", "/s/2.");
         assert_eq!(decode(&newer), Err(LinkError::NewerVersion("2".to_string())));
-        assert!(matches!(decode(&format!("{link})")), Err(LinkError::Garbled(_))));
+        let (start, end) = link.split_at(link.len() - 8);
+        assert!(matches!(decode(&format!("{start}*{end}")), Err(LinkError::Garbled(_))));
         assert!(matches!(decode(&format!("{link}AAAA")), Err(LinkError::Garbled(_))));
         assert_eq!(decode(&"#/s/1.A".repeat(4_000)), Err(LinkError::TooLarge));
         assert_eq!(decode("https://host/"), Err(LinkError::NoLink));

@@ -14,7 +14,9 @@ pub mod cursor;
 pub mod diagnostic;
 pub mod document;
 mod edit;
+pub mod encoding;
 pub mod expect;
+mod extract;
 pub mod fact;
 pub mod fuzz;
 pub mod glossary;
@@ -29,6 +31,8 @@ pub mod print;
 pub mod revise;
 pub mod run;
 pub mod shrink;
+mod spelling;
+mod token;
 pub mod trace;
 pub mod units;
 

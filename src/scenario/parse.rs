@@ -11,7 +11,7 @@ use super::expect::{Expect, Expectation, Fact, FieldFact, When, read_expectation
 use super::head::{read_client_rules, read_params};
 use super::lex::{Lexed, lex, quoted};
 use super::limits::*;
-use super::{LANES, Say, Scenario, VERSION, units};
+use super::{LANES, Say, Scenario, VERSION, encoding, units};
 use crate::order::{SortedMap, sort_by_key};
 use crate::protocols::{self, Entry, LISTINGS, Listing};
 use crate::sim::action::{Action, Moment, Scheduled, Target};
@@ -52,17 +52,12 @@ pub struct Parsed {
     pub diagnostics: Vec<Diagnostic>,
 }
 
-/// Parses bytes, which may not be valid UTF-8.
+/// Parses the bytes of a file, in UTF-8 or UTF-16.
 pub fn parse_bytes(bytes: &[u8]) -> Parsed {
-    match std::str::from_utf8(bytes) {
-        Ok(text) => parse(text),
+    match encoding::decode(bytes) {
+        Ok(text) => parse(&text),
         Err(error) => {
-            let good = &bytes[..error.valid_up_to()];
-            let line = good.iter().filter(|&&byte| byte == b'\n').count() as u32 + 1;
-            let start = good.iter().rposition(|&byte| byte == b'\n').map_or(0, |at| at + 1);
-            let before = std::str::from_utf8(&good[start..]).unwrap_or_default();
-            let column = before.chars().count() as u32 + 1;
-            let fault = Diagnostic::new(line, column, 1, "this is not UTF-8 text");
+            let fault = Diagnostic::new(error.line, error.column, 1, error.message);
             Parsed { document: Document::default(), scenario: None, diagnostics: vec![*fault] }
         }
     }
@@ -141,6 +136,8 @@ struct Reader {
     paired: bool,
     /// The run for which the lines are parsed: 0 or 1.
     lane: usize,
+    /// True if a setting of the protocol is wrong, so that no run can start.
+    has_wrong_settings: bool,
     /// Header lines that may occur only once, and the line number of each.
     seen: SortedMap<&'static str, u32>,
     title: String,
@@ -225,26 +222,19 @@ impl Reader {
     }
 
     /// Finds and parses the line that names the protocol and the number of nodes. `None` if there
-    /// is no such line; `Some((entry, None))` if it has an error.
+    /// is no such line; `Some((entry, None))` if an error leaves the nodes unknown.
     fn find_protocol(&mut self, lines: &[Lexed<'_>]) -> Option<(&'static Entry, Option<Params>)> {
         let mut found = None;
         for (place, lexed) in lines.iter().enumerate() {
             let Some(token) = lexed.tokens.first().filter(|token| !token.quoted) else { continue };
             let Some(entry) = protocols::find(&token.text) else { continue };
-            let mut cursor = Cursor::new(place as u32 + 1, lexed);
+            let cursor = Cursor::new(place as u32 + 1, lexed);
             if found.is_some() {
                 let fault = cursor.at(token, "there is already a protocol line");
                 self.faults.push(*fault.expected("one protocol"));
                 continue;
             }
-            cursor.take();
-            match read_params(&mut cursor, entry.info, None) {
-                Ok(params) => found = Some((entry, Some(params))),
-                Err(fault) => {
-                    self.faults.push(*fault);
-                    found = Some((entry, None));
-                }
-            }
+            found = Some((entry, self.settings(place as u32 + 1, lexed, entry.info)));
         }
         let suspicious = |lexed: &Lexed<'_>| {
             lexed.tokens.first().is_some_and(|token| !is_known_start(&token.text))
@@ -256,6 +246,30 @@ impl Reader {
             self.faults.push(*fault.expected(protocol_list()));
         }
         found
+    }
+
+    /// Parses the settings of the protocol line. Each wrong setting is reported and left out, so
+    /// that the other settings and lines are checked too. `None` if the nodes are unknown.
+    fn settings(&mut self, line: u32, lexed: &Lexed<'_>, info: &'static Info) -> Option<Params> {
+        let is_count = |name: &str| matches!(name, "nodes" | "clients");
+        let (mut lexed, mut knows_nodes) = (lexed.clone(), true);
+        while self.faults.len() <= MAX_DIAGNOSTICS {
+            let mut cursor = Cursor::new(line, &lexed);
+            cursor.take();
+            let fault = match read_params(&mut cursor, info, None) {
+                Ok(params) => return knows_nodes.then_some(params),
+                Err(fault) => *fault,
+            };
+            let place = lexed.tokens.iter().rposition(|token| token.column <= fault.column);
+            let meant_count = fault.suggestion.as_deref().is_some_and(is_count);
+            self.faults.push(fault);
+
+            let wrong = lexed.tokens.remove(place.filter(|place| *place > 0)?);
+            let name = wrong.text.split_once('=').map(|(name, _)| name);
+            knows_nodes &= !meant_count && !name.is_none_or(is_count);
+            self.has_wrong_settings = true;
+        }
+        None
     }
 
     /// Finds and reads the line of the protocol that runs beside the first.
@@ -305,7 +319,9 @@ impl Reader {
             _ if protocols::find(word).is_some() => Ok(()),
             _ => match known {
                 Some(known) => self.line_of_run(cursor, word, known),
-                None if entry.is_some() || is_known_start(word) => Ok(()),
+                None if is_known_start(word) => Ok(()),
+                // Without a clock, a line may begin with any node or role.
+                None if entry.is_some() && (self.manual || looks_like_node(word)) => Ok(()),
                 None => Err(unknown_start(cursor).offering(self.starts(None))),
             },
         }
@@ -641,7 +657,9 @@ impl Reader {
             given,
             script,
         };
-        self.check_against_run(entry, &setup, lines);
+        if !self.has_wrong_settings {
+            self.check_against_run(entry, &setup, lines);
+        }
         Some(Scenario {
             title: std::mem::take(&mut self.title),
             name: self.name.take().map_or(String::new(), |(_, name)| name),

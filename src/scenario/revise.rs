@@ -157,7 +157,7 @@ impl Document {
     /// Returns the document of a single run, with the same run beside it that has no flaws.
     pub fn beside_flawless(&self) -> Document {
         let lines = self.lines().iter().flat_map(|line| match &*first_word(line) {
-            "flaw" | "expect" => vec![format!("first {}", line.trim_start())],
+            "flaw" | "expect" => vec![format!("first {}", from_word(line, 0))],
             word if protocols::listing(word).is_some() => {
                 let tokens = lex(line).tokens;
                 let own =
@@ -179,7 +179,7 @@ impl Document {
     /// Returns the document with each flaw of both runs split into a line for each run.
     pub fn with_flaws_apart(&self) -> Document {
         let apart = self.lines().iter().flat_map(|line| match first_word(line) == "flaw" {
-            true => LANES.map(|lane| format!("{lane} {}", line.trim_start())).to_vec(),
+            true => LANES.map(|lane| format!("{lane} {}", from_word(line, 0))).to_vec(),
             false => vec![line.clone()],
         });
         Document::from_lines(apart.collect())
@@ -199,8 +199,14 @@ fn is_name(line: &str) -> bool {
 
 /// Returns the rest of a line if its first word is `word`.
 fn behind(line: &str, word: &str) -> Option<String> {
-    let rest = line.trim_start().strip_prefix(word).filter(|_| first_word(line) == word)?;
-    Some(rest.trim_start().to_string())
+    (first_word(line) == word).then(|| from_word(line, 1))
+}
+
+/// Returns a line from its `nth` word on, counted from 0.
+fn from_word(line: &str, nth: usize) -> String {
+    let lexed = lex(line);
+    let column = lexed.tokens.get(nth).map_or(lexed.end, |token| token.column);
+    line.chars().skip(column as usize - 1).skip_while(|letter| letter.is_whitespace()).collect()
 }
 
 /// A line with some characters replaced.

@@ -20,17 +20,20 @@ pub fn read_time(word: &str) -> Result<Time, String> {
     Ok(us)
 }
 
-fn read_time_unbounded(word: &str) -> Result<Time, String> {
+/// Reads a time that may be later than the end of any run.
+pub(super) fn read_time_unbounded(word: &str) -> Result<Time, String> {
+    let word = &with_decimal_point(word)?;
     let wrong = || "this is not a time".to_string();
     let split = word.find(|letter: char| !letter.is_ascii_digit() && letter != '.');
     let (number, unit) = word.split_at(split.ok_or_else(|| match word.parse::<u64>() {
         Ok(_) => "this time has no unit".to_string(),
         Err(_) => wrong(),
     })?);
-    let scale = match unit {
+    let scale = match unit.trim_start().to_ascii_lowercase().as_str() {
         "s" => SECOND,
         "ms" => MILLISECOND,
-        "us" | "µs" => MICROSECOND,
+        // The micro sign and the Greek letter look the same.
+        "us" | "\u{b5}s" | "\u{3bc}s" => MICROSECOND,
         _ if number.is_empty() => return Err(wrong()),
         _ => return Err("this time has an unknown unit".to_string()),
     };
@@ -40,6 +43,28 @@ fn read_time_unbounded(word: &str) -> Result<Time, String> {
         }
         _ => wrong(),
     })
+}
+
+/// Replaces a decimal comma. In `1,500ms` the comma may also separate thousands, so it is refused.
+fn with_decimal_point(word: &str) -> Result<String, String> {
+    let Some((whole, rest)) = word.split_once(',') else { return Ok(word.to_string()) };
+    let decimals = rest.bytes().take_while(u8::is_ascii_digit).count();
+    let is_group = whole.parse::<u32>().is_ok_and(|number| number < 1_000) && decimals == 3;
+    if is_group && !whole.starts_with('0') {
+        return Err(format!("this comma is ambiguous; write `{whole}.{rest}` or `{whole}{rest}`"));
+    }
+    if decimals == 0 {
+        return Err("a comma is not allowed here".to_string());
+    }
+    Ok(format!("{whole}.{rest}"))
+}
+
+/// Splits off a sign, and returns true for a minus. Word processors write a minus as a dash.
+fn split_sign(word: &str) -> (bool, &str) {
+    match word.strip_prefix(['-', '−', '–', '‑']) {
+        Some(rest) => (true, rest),
+        None => (false, word.strip_prefix('+').unwrap_or(word)),
+    }
 }
 
 /// Reads a decimal number and multiplies it by a power of ten, exactly or not at all.
@@ -69,28 +94,21 @@ pub fn show_signed(us: i64) -> String {
 
 /// Reads a time with an optional sign.
 pub fn read_signed(word: &str) -> Result<i64, String> {
-    let (negative, rest) = match word.as_bytes().first() {
-        Some(b'-') => (true, &word[1..]),
-        Some(b'+') => (false, &word[1..]),
-        _ => (false, word),
-    };
+    let (negative, rest) = split_sign(word);
     let us = read_time(rest)? as i64;
     Ok(if negative { -us } else { us })
 }
 
 /// Reads `200ppm` or `0.02%`, with an optional sign.
 pub fn read_ppm_signed(word: &str) -> Result<i32, String> {
-    let (negative, rest) = match word.as_bytes().first() {
-        Some(b'-') => (true, &word[1..]),
-        Some(b'+') => (false, &word[1..]),
-        _ => (false, word),
-    };
+    let (negative, rest) = split_sign(word);
     let ppm = read_share(rest)? as i32;
     Ok(if negative { -ppm } else { ppm })
 }
 
 /// Reads a share of a million: `1%`, `0.5%`, `200ppm`.
 pub fn read_share(word: &str) -> Result<u32, String> {
+    let word = with_decimal_point(word)?;
     let wrong = || "this is not a share".to_string();
     let ppm = if let Some(number) = word.strip_suffix("ppm") {
         read_scaled(number, 1).ok_or_else(wrong)?

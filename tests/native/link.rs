@@ -79,11 +79,19 @@ fn library_links_and_positions_read_back() {
     let found = decode(&link).expect("a link");
     assert_eq!(found.target, Target::Library("raft-figure-8".to_string()));
     assert_eq!(found.position, at);
-    assert!(matches!(open(&link), Err(LinkError::BadPosition(_))), "the run ends at 1 s");
     assert!(open("https://host/a/b/?embed=1&theme=dark#/g/raft-figure-8&t=0.5s").is_ok());
     let lesson = decode("#/lesson/raft-elections").expect("a link").target;
     assert_eq!(lesson, Target::Lesson("raft-elections".to_string()));
     assert!(matches!(open("#/lesson/raft-elections"), Err(LinkError::Lesson(_))));
+}
+
+#[test]
+fn a_time_after_the_end_opens_at_the_end() {
+    let at = library::find("mvcc-write-skew").unwrap().scenario().unwrap().until;
+    for time in ["1s", "1s/3", "99999s"] {
+        let opened = open(&format!("#/g/mvcc-write-skew&t={time}")).expect(time);
+        assert_eq!(opened.position, Some(Position { at, events: None }), "{time}");
+    }
 }
 
 #[test]

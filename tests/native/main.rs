@@ -22,6 +22,7 @@ mod link;
 mod logical_clocks;
 mod membership;
 mod panels;
+mod pasted;
 mod paxos_chosen;
 mod pictures;
 mod placement;
