@@ -4,81 +4,121 @@ use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict, input};
-use crate::scenario::run;
+use super::{Options, Out, Verdict, input, remark};
+use crate::scenario::run::{self, Report};
 
 /// The maximum number of files from folders.
 const MAX_FILES: usize = 10_000;
 
-/// Checks every given scenario, and every `.scenario` file of a given folder.
+/// A scenario to check, or a folder that cannot be searched and the reason.
+type Found = (String, Option<String>);
+
+/// Checks every given scenario, and every `.scenario` file of a given folder. An invalid one does
+/// not stop the others.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     if options.words.is_empty() {
         return Err("a scenario or a folder is missing".to_string());
     }
-    let mut names = Vec::new();
+    let mut found = Vec::new();
     for word in &options.words {
-        let path = Path::new(word);
-        if path.is_dir() {
-            let before = names.len();
-            collect(path, &mut names)?;
-            if names.len() == before {
-                return Err(format!("{word}: there is no `.scenario` file in this folder"));
-            }
-        } else {
-            names.push(word.clone());
-        }
-    }
-    let mut bad = 0;
-    let mut reports: Vec<Value> = Vec::new();
-    for name in &names {
-        let input = input::load(name)?;
-        let report = run::run(&input.scenario)?;
-        let failures = report.failures();
-        bad += u32::from(!failures.is_empty());
-        if options.json {
-            reports.push(json!({
-                "name": name,
-                "passed": failures.is_empty(),
-                "failures": failures,
-                "steps": report.steps,
-                "digest": format!("{:016x}", report.digest),
-            }));
+        if !Path::new(word).is_dir() {
+            found.push((word.clone(), None));
             continue;
         }
-        for failure in &failures {
-            out.line(format!("{name}: {failure}"));
-        }
-        if failures.is_empty() {
-            let beside = report.beside.as_ref().map(|(_, report)| report);
-            let count = report.outcomes.len() + beside.map_or(0, |report| report.outcomes.len());
-            let steps = report.steps + beside.map_or(0, |report| report.steps);
-            out.line(format!("{name}: passed; {count} expectations, {steps} steps"));
+        let before = found.len();
+        collect(Path::new(word), &mut found)?;
+        if found.len() == before {
+            found.push((word.clone(), Some("there is no `.scenario` file in this folder".into())));
         }
     }
+
+    let (mut failed, mut invalid) = (0, 0);
+    let mut reports: Vec<Value> = Vec::new();
+    for (name, why) in &found {
+        let checked = match why {
+            Some(why) => Err(vec![format!("{name}: {why}")]),
+            None => check(name),
+        };
+        match &checked {
+            Ok(report) => failed += usize::from(!report.failures().is_empty()),
+            Err(errors) => {
+                invalid += 1;
+                // Keeps the order of the files where both streams go to one terminal.
+                out.finish()?;
+                errors.iter().for_each(|error| remark(error));
+            }
+        }
+        match (options.json, &checked) {
+            (true, _) => reports.push(as_json(name, &checked)),
+            (false, Ok(report)) => print(name, report, out),
+            (false, Err(_)) => {}
+        }
+    }
+
     if options.json {
         out.json(&Value::Array(reports));
-    } else if names.len() > 1 {
-        out.line(format!("{} scenarios, {bad} with failures", names.len()));
+    } else if found.len() > 1 {
+        let rest = if invalid > 0 { format!(", {invalid} invalid") } else { String::new() };
+        out.line(format!("{} scenarios, {failed} with failures{rest}", found.len()));
     }
-    Ok(if bad == 0 { Verdict::Good } else { Verdict::Bad })
+    Ok(match (invalid, failed) {
+        (0, 0) => Verdict::Good,
+        (0, _) => Verdict::Bad,
+        _ => Verdict::Invalid,
+    })
+}
+
+fn check(name: &str) -> Result<Report, Vec<String>> {
+    let input = input::try_load(name)?;
+    for warning in input.scenario.warnings() {
+        remark(&format!("{name}: warning: {warning}"));
+    }
+    run::run(&input.scenario).map_err(|error| vec![format!("{name}: {error}")])
+}
+
+fn print(name: &str, report: &Report, out: &mut Out) {
+    let failures = report.failures();
+    for failure in &failures {
+        out.line(format!("{name}: {failure}"));
+    }
+    if failures.is_empty() {
+        let beside = report.beside.as_ref().map(|(_, report)| report);
+        let count = report.outcomes.len() + beside.map_or(0, |report| report.outcomes.len());
+        let steps = report.steps + beside.map_or(0, |report| report.steps);
+        out.line(format!("{name}: passed; {count} expectations, {steps} steps"));
+    }
+}
+
+fn as_json(name: &str, checked: &Result<Report, Vec<String>>) -> Value {
+    match checked {
+        Ok(report) => json!({
+            "name": name,
+            "passed": report.failures().is_empty(),
+            "failures": report.failures(),
+            "steps": report.steps,
+            "digest": format!("{:016x}", report.digest),
+        }),
+        Err(errors) => json!({ "name": name, "passed": false, "failures": [], "errors": errors }),
+    }
 }
 
 /// Collects the `.scenario` files of a folder and its subfolders, in order of their names.
-fn collect(folder: &Path, names: &mut Vec<String>) -> Result<(), String> {
-    let wrong = |error: std::io::Error| format!("{}: {error}", folder.display());
-    let mut paths: Vec<PathBuf> = Vec::new();
-    for entry in std::fs::read_dir(folder).map_err(wrong)? {
-        paths.push(entry.map_err(wrong)?.path());
-    }
+fn collect(folder: &Path, found: &mut Vec<Found>) -> Result<(), String> {
+    let entries = std::fs::read_dir(folder);
+    let paths = entries.and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
+    let mut paths: Vec<PathBuf> = paths.unwrap_or_else(|error| {
+        found.push((folder.display().to_string(), Some(error.to_string())));
+        Vec::new()
+    });
     paths.sort();
     for path in paths {
         if path.is_dir() && !path.is_symlink() {
-            collect(&path, names)?;
-        } else if path.extension().is_some_and(|extension| extension == "scenario") {
-            if names.len() >= MAX_FILES {
+            collect(&path, found)?;
+        } else if path.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("scenario")) {
+            if found.len() >= MAX_FILES {
                 return Err(format!("too many scenarios; check at most {MAX_FILES} at once"));
             }
-            names.push(path.to_string_lossy().into_owned());
+            found.push((path.to_string_lossy().into_owned(), None));
         }
     }
     Ok(())

@@ -1,13 +1,23 @@
 //! Loads the scenario that an argument of the command line names.
 
+use std::fmt::Display;
 use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
+use super::remark;
 use crate::exchange::picture;
 use crate::scenario::diagnostic::{nearest, quote, words_of};
 use crate::scenario::limits::MAX_TEXT;
-use crate::scenario::{Scenario, library, link, parse_bytes};
+use crate::scenario::link::{self, LinkError};
+use crate::scenario::{Scenario, encoding, library, parse};
+
+/// The maximum size of a file with a scenario: UTF-16 takes two bytes for each character, and two
+/// for its mark.
+const MAX_FILE: usize = 2 * MAX_TEXT + 2;
+
+/// The endings of pictures that may contain a link.
+const PICTURES: [&str; 3] = [".svg", ".png", ".gif"];
 
 /// The maximum size of a picture.
 const MAX_PICTURE: usize = 16 * 1024 * 1024;
@@ -25,40 +35,56 @@ pub struct Input {
 }
 
 /// Loads a scenario from a file, standard input, the library, a link, or a picture that contains a
-/// link.
+/// link. If its text has several errors, prints all but the last, which it returns.
 pub fn load(word: &str) -> Result<Input, String> {
-    if word.contains("#/") && !Path::new(word).exists() {
-        return load_link(word);
-    }
-    if word != "-" && !Path::new(word).exists() {
-        return load_from_library(word);
-    }
-    if [".svg", ".png"].iter().any(|ending| word.ends_with(ending)) {
-        let link = picture::link_in(&read(word, MAX_PICTURE, "a picture")?);
-        return load_link(
-            &link.ok_or_else(|| format!("{word}: no run is stored in this picture"))?,
-        );
-    }
-    let bytes = read(word, MAX_TEXT, "a scenario")?;
-    let parsed = parse_bytes(&bytes);
-    match (parsed.scenario, parsed.diagnostics.first()) {
-        (Some(scenario), _) => {
-            let text = parsed.document.to_string();
-            Ok(Input { text, scenario, made_with: None, position: None })
-        }
-        (None, first) => {
-            let first = first.map(ToString::to_string).unwrap_or_default();
-            let more = match parsed.diagnostics.len() {
-                0 | 1 => String::new(),
-                count => format!(" (and {} more)", count - 1),
-            };
-            Err(format!("{word}: {first}{more}"))
-        }
-    }
+    try_load(word).map_err(|mut errors| {
+        let last = errors.pop().unwrap_or_default();
+        errors.iter().for_each(|error| remark(error));
+        last
+    })
 }
 
-fn load_link(word: &str) -> Result<Input, String> {
-    let opened = link::open(word).map_err(|error| error.to_string())?;
+/// Like [`load`], but returns all errors.
+pub fn try_load(word: &str) -> Result<Input, Vec<String>> {
+    if word != "-" && !Path::new(word).exists() {
+        return match word.contains("#/") || link::is_link(word) {
+            true => load_link(word),
+            false => load_from_library(word).map_err(|error| vec![error]),
+        };
+    }
+    let named = |error: &dyn Display| format!("{word}: {error}");
+    let from_link = |link: &str| {
+        load_link(link).map_err(|errors| errors.iter().map(|error| named(error)).collect())
+    };
+
+    if PICTURES.iter().any(|ending| word.to_ascii_lowercase().ends_with(ending)) {
+        let bytes = read(word, MAX_PICTURE, "a picture").map_err(|error| vec![error])?;
+        let link = picture::link_in(&bytes);
+        return from_link(&link.ok_or_else(|| vec![named(&"no run is stored in this picture")])?);
+    }
+
+    let bytes = read_start(word, MAX_FILE).map_err(|error| vec![error])?;
+    if bytes.len() > MAX_FILE {
+        return Err(vec![too_large(word, MAX_TEXT, "a scenario")]);
+    }
+    let text = encoding::decode(&bytes).map_err(|error| vec![named(&error)])?;
+    if link::is_link(&text) {
+        return from_link(&text);
+    }
+    let parsed = parse(&text);
+    let Some(scenario) = parsed.scenario else {
+        return Err(parsed.diagnostics.iter().map(|fault| named(fault)).collect());
+    };
+    Ok(Input { text: parsed.document.to_string(), scenario, made_with: None, position: None })
+}
+
+fn load_link(word: &str) -> Result<Input, Vec<String>> {
+    let opened = link::open(word).map_err(|error| match error {
+        LinkError::Invalid { diagnostics, .. } => {
+            diagnostics.iter().map(|fault| format!("the link is invalid at {fault}")).collect()
+        }
+        other => vec![other.to_string()],
+    })?;
     Ok(Input {
         text: opened.document.to_string(),
         scenario: opened.scenario,
@@ -80,22 +106,23 @@ fn load_from_library(word: &str) -> Result<Input, String> {
     Ok(Input { text: entry.text.to_string(), scenario, made_with: None, position: None })
 }
 
-/// Reads a file or standard input, and stops shortly after `most` bytes.
+/// Reads a file or standard input that has at most `most` bytes.
 pub fn read(word: &str, most: usize, what: &str) -> Result<Vec<u8>, String> {
+    let bytes = read_start(word, most)?;
+    if bytes.len() > most { Err(too_large(word, most, what)) } else { Ok(bytes) }
+}
+
+/// Reads a file or standard input, and stops one byte after `most`.
+fn read_start(word: &str, most: usize) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let enough = most as u64 + 1;
     let result = match word {
         "-" => std::io::stdin().lock().take(enough).read_to_end(&mut bytes),
-        path => match File::open(path) {
-            Ok(file) => file.take(enough).read_to_end(&mut bytes),
-            Err(error) => Err(error),
-        },
+        path => File::open(path).and_then(|file| file.take(enough).read_to_end(&mut bytes)),
     };
-    match result {
-        Err(error) => Err(format!("{word}: {error}")),
-        Ok(_) if bytes.len() > most => {
-            Err(format!("{word}: this is too large; {what} has at most {} KiB", most / 1024))
-        }
-        Ok(_) => Ok(bytes),
-    }
+    result.map(|_| bytes).map_err(|error| format!("{word}: {error}"))
+}
+
+fn too_large(word: &str, most: usize, what: &str) -> String {
+    format!("{word}: this is too large; {what} has at most {} KiB", most / 1024)
 }

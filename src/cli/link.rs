@@ -1,10 +1,15 @@
 //! `interleave link` and `interleave open`: convert a text to a link and back.
 
+use std::path::Path;
+
 use serde_json::json;
 
 use super::{Options, Out, Verdict, input, remark};
-use crate::scenario::link::{self, Position};
+use crate::lesson;
+use crate::scenario::diagnostic::{nearest, quote, words_of};
+use crate::scenario::link::{self, Position, Target};
 use crate::scenario::units;
+use crate::view::Span;
 
 /// Packs a scenario into a link.
 pub fn link(options: Options, out: &mut Out) -> Result<Verdict, String> {
@@ -12,6 +17,12 @@ pub fn link(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let at = match &options.at {
         Some(word) => {
             let at = units::read_time(word).map_err(|why| format!("--at {word}: {why}"))?;
+            if at > input.scenario.until {
+                let end = Span(input.scenario.until);
+                return Err(format!(
+                    "--at {word}: this is after the end of the run, which is {end}"
+                ));
+            }
             Some(Position { at, events: None })
         }
         None => input.position,
@@ -26,11 +37,18 @@ pub fn link(options: Options, out: &mut Out) -> Result<Verdict, String> {
     Ok(Verdict::Good)
 }
 
-/// Unpacks the scenario of a link.
+/// Prints the scenario or the lesson that a link leads to.
 pub fn open(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    let opened = link::open(options.only("a link")?).map_err(|error| error.to_string())?;
+    let word = options.only("a link")?;
+    if word != "-" && !Path::new(word).exists() {
+        let link = link::decode(word).map_err(|error| error.to_string())?;
+        if let Target::Lesson(id) = link.target {
+            return open_lesson(&id, &options, out);
+        }
+    }
+    let opened = input::load(word)?;
     let info = opened.scenario.entry.info;
-    let text = opened.document.to_string();
+    let text = opened.text;
     if options.json {
         out.json(&json!({
             "text": text,
@@ -45,5 +63,19 @@ pub fn open(options: Options, out: &mut Out) -> Result<Verdict, String> {
         remark(&opened.scenario.made_with(revision));
     }
     out.text(&text);
+    Ok(Verdict::Good)
+}
+
+fn open_lesson(id: &str, options: &Options, out: &mut Out) -> Result<Verdict, String> {
+    let lessons = lesson::library::TEXTS;
+    let Some((_, text)) = lessons.iter().find(|(known, _)| *known == id) else {
+        let nearest = nearest(id, &words_of(lessons, |(id, _)| id));
+        let hint = nearest.map(|id| format!("; did you mean `{id}`?")).unwrap_or_default();
+        return Err(format!("there is no lesson {}{hint}", quote(id)));
+    };
+    match options.json {
+        true => out.json(&json!({ "lesson": id, "text": text })),
+        false => out.text(text),
+    }
     Ok(Verdict::Good)
 }

@@ -1,7 +1,7 @@
 //! The command line: a file for each command.
 //!
 //! Exit code 0: success; 1: a check failed, with a reason on each line; 2: the input is wrong, with
-//! one line on standard error that says what was expected; 3: undecided.
+//! a line on standard error for each error; 3: undecided.
 
 mod anomalies;
 mod bench;
@@ -102,7 +102,7 @@ const COMMANDS: &[Command] = &[
     Command {
         name: "open",
         usage: "LINK [--json]",
-        doc: "Prints the scenario that a link contains.",
+        doc: "Prints the scenario or the lesson that a link leads to. LINK may also be a file or `-`.",
         run: link::open,
     },
     Command {
@@ -181,6 +181,8 @@ enum Verdict {
     Bad,
     /// Undecided within the limits.
     Undecided,
+    /// Some input is invalid, and its errors have been printed.
+    Invalid,
 }
 
 /// The arguments of a command.
@@ -276,6 +278,7 @@ pub fn main() -> ExitCode {
     match result.and_then(|verdict| written.map(|()| verdict)) {
         Ok(Verdict::Good) => ExitCode::SUCCESS,
         Ok(Verdict::Bad) => ExitCode::FAILURE,
+        Ok(Verdict::Invalid) => ExitCode::from(2),
         Ok(Verdict::Undecided) => ExitCode::from(3),
         Err(message) => {
             remark(&message.replace('\n', " "));

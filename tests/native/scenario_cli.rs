@@ -3,6 +3,7 @@
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
+use interleave::scenario::link::encode_text;
 use serde_json::Value;
 
 fn interleave(args: &[&str]) -> Output {
@@ -166,6 +167,7 @@ fn wrong_input_gets_one_line_with_the_nearest_word() {
         (&["fuzz", "raft", "--seeds", "many"], "is not a whole number"),
         (&["fuzz", "raft", "--seeds", "0"], "needs at least 1"),
         (&["open", "#/s/1.AAAA"], "cut off"),
+        (&["link", "-", "--at", "9s"], "after the end of the run"),
         (&["open", "hello"], "not a link"),
         (&["list", "x"], "is unexpected"),
         (&["bench", "x"], "there is no protocol"),
@@ -184,12 +186,83 @@ fn wrong_texts_are_refused_with_their_line() {
     let line = refused(&["run", "-"], b"interleave 1\nraft\nat 1s crsh n1\n");
     let text = "interleave: -: line 3, column 7: `crsh` is not an action";
     assert!(line.starts_with(text) && line.contains("did you mean `crash`?"), "{line}");
-    let line = refused(&["check", "-"], b"interleave 1\nraft\nx\ny\nz\n");
-    assert!(line.contains("line 3") && line.contains("(and 2 more)"), "{line}");
-    let line = refused(&["check", "-"], b"\xff\xfe");
-    assert!(line.contains("not UTF-8"), "{line}");
+    let line = refused(&["check", "-"], b"title \"Caf\xe9\"");
+    assert!(line.contains("line 1, column 11: this is not UTF-8"), "{line}");
     let line = refused(&["run", "-"], &vec![b'#'; 1 << 20]);
     assert!(line.contains("too large"), "{line}");
+}
+
+fn errors(output: &Output) -> Vec<String> {
+    assert_eq!(output.status.code(), Some(2), "{}", out(output));
+    String::from_utf8_lossy(&output.stderr).lines().map(str::to_string).collect()
+}
+
+fn pasted(name: &str) -> String {
+    format!("{}/tests/pasted/{name}", env!("CARGO_MANIFEST_DIR"))
+}
+
+#[test]
+fn every_command_shows_all_errors_of_a_text_or_a_link() {
+    let file = pasted("three-errors.scenario");
+    let link = encode_text(&std::fs::read_to_string(&file).unwrap(), 1, None).unwrap();
+    for command in ["check", "run", "draw", "link", "open", "explore"] {
+        for input in [&file, &link] {
+            let errors = errors(&interleave(&[command, input]));
+            assert_eq!(errors.len(), 3, "{command}: {errors:?}");
+            for (error, line) in errors.iter().zip(["line 2,", "line 6,", "line 8,"]) {
+                assert!(error.contains(line), "{command}: {error}");
+            }
+        }
+    }
+}
+
+#[test]
+fn check_continues_after_an_invalid_file() {
+    let (folder, a, b) =
+        (pasted("folder"), pasted("folder/a.scenario"), pasted("folder/b.scenario"));
+    for args in [&["check", &folder][..], &["check", &a, &b], &["check", "missing.scenario", &b]] {
+        let output = interleave(args);
+        assert_eq!(errors(&output).len(), 1, "{args:?}");
+        assert!(out(&output).contains("b.scenario: passed"), "{args:?}");
+        assert!(out(&output).ends_with("2 scenarios, 0 with failures, 1 invalid\n"), "{args:?}");
+    }
+    let output = interleave(&["check", &folder, "--json"]);
+    assert!(errors(&output)[0].contains("a.scenario: line 8, column 1"));
+    let report: Value = serde_json::from_slice(&output.stdout).expect("JSON");
+    assert_eq!((&report[0]["passed"], &report[1]["passed"]), (&false.into(), &true.into()));
+    assert!(report[0]["errors"][0].as_str().is_some_and(|error| error.contains("`untl`")));
+}
+
+#[test]
+fn pasted_texts_give_the_run_of_the_clean_text() {
+    let clean = interleave(&["run", &pasted("folder/b.scenario")]);
+    for name in ["invisible-in-key", "nbsp", "fence", "decimal-comma", "cr"] {
+        let file = pasted(&format!("{name}.scenario"));
+        assert_eq!(interleave(&["check", &file]).status.code(), Some(0), "{name}");
+        assert_eq!(out(&interleave(&["run", &file])), out(&clean), "{name}");
+    }
+}
+
+#[test]
+fn pasted_links_open_as_an_argument_as_a_file_and_from_standard_input() {
+    let text = std::fs::read_to_string(pasted("folder/b.scenario")).unwrap();
+    for name in ["punctuation", "wrapped", "encoded"] {
+        let file = pasted(&format!("link-{name}.txt"));
+        let link = std::fs::read_to_string(&file).unwrap();
+        for word in [&link, &file, "-"] {
+            assert_eq!(out(&interleave_with(&["open", word], link.as_bytes())), text, "{name}");
+            let checked = interleave_with(&["check", word], link.as_bytes());
+            assert_eq!(checked.status.code(), Some(0), "{name}");
+        }
+    }
+}
+
+#[test]
+fn open_prints_the_lesson_of_a_link() {
+    let output = interleave(&["open", "(https://example.org/#/lesson/who-is-in-charge)."]);
+    assert_eq!(out(&output), interleave::lesson::library::TEXTS[0].1);
+    let line = refused(&["open", "#/lesson/who-is-in-chrage"], b"");
+    assert!(line.contains("did you mean `who-is-in-charge`?"), "{line}");
 }
 
 #[test]
