@@ -9,6 +9,7 @@ use crate::exchange::MAX_LOG;
 use crate::exchange::expression::is_log;
 use crate::exchange::jepsen::is_history;
 use crate::exchange::picture;
+use crate::scenario::encoding;
 use crate::scenario::limits::MAX_TEXT;
 use crate::ui::components::button::SmallButton;
 use crate::ui::state::panes::Dialog;
@@ -55,8 +56,8 @@ pub fn OpenFile() -> Html {
     }
 }
 
-/// Opens a file that was chosen or dropped onto the page: a scenario, a log, or a picture that leads to
-/// its run.
+/// Opens a file that was chosen or dropped onto the page: a scenario, a link, a log, or a picture
+/// that leads to its run.
 pub fn open_file(store: &Store, file: Option<File>) {
     let Some(file) = file else { return };
     let store = store.clone();
@@ -73,18 +74,24 @@ pub fn open_file(store: &Store, file: Option<File>) {
                 None => Command::Notify(format!("No run is stored in {name}."), true),
             });
         }
-        let text = match size > MAX_LOG as f64 {
+        let buffer = match size > MAX_LOG as f64 {
             true => None,
-            false => JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string()),
+            false => JsFuture::from(file.array_buffer()).await.ok(),
         };
+        let bytes = buffer.map(|buffer| Uint8Array::new(&buffer).to_vec());
+        let text = bytes.as_ref().map(|bytes| encoding::decode_lossy(bytes).into_owned());
+        let undecoded = bytes.as_ref().and_then(|bytes| encoding::decode(bytes).err());
         let refused = match text {
             Some(text) if wants_log || is_log(&text) || is_history(&text) => {
                 return store.send(Command::OpenLog(name.into(), text.into()));
             }
-            Some(text) if text.len() <= MAX_TEXT => return store.send(Command::OpenText(text)),
-            None if size <= MAX_LOG as f64 => "cannot be read.",
-            _ if wants_log => "is too large: a log has at most 4 MiB.",
-            _ => "is too large: a scenario has at most 64 KiB.",
+            Some(text) if text.len() <= MAX_TEXT => match undecoded {
+                None => return store.send(Command::OpenText(text)),
+                Some(error) => format!("cannot be read: {error}."),
+            },
+            None if size <= MAX_LOG as f64 => "cannot be read.".to_string(),
+            _ if wants_log => format!("is too large: a log has at most {} MiB.", MAX_LOG >> 20),
+            _ => format!("is too large: a scenario has at most {} KiB.", MAX_TEXT >> 10),
         };
         store.send(Command::Dialog(None));
         store.send(Command::Notify(format!("{name} {refused}"), true));

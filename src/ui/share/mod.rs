@@ -15,6 +15,7 @@ use super::hooks::browser;
 use super::state::describe;
 use super::state::store::{Store, View, use_store};
 use crate::exchange::mermaid::Diagram;
+use crate::scenario::limits::{MAX_ACTIONS, MAX_TEXT};
 use crate::scenario::link;
 
 /// Properties of [`Share`].
@@ -88,6 +89,13 @@ pub fn Share(props: &ShareProps) -> Html {
                         </details>
                     </>
                 },
+                Err(_) if text.len() > MAX_TEXT => html! {
+                    <p class="faults">{format!(
+                        "This run has no link, and its file will not open: its text has more than {} \
+                         KiB. Undo some actions first.",
+                        MAX_TEXT / 1024
+                    )}</p>
+                },
                 Err(why) => html! {
                     <p class="faults">{format!("This run has no link: {why}. Send it as a file.")}</p>
                 },
@@ -122,9 +130,13 @@ pub fn Share(props: &ShareProps) -> Html {
                     }
                 </div>
                 <p class="doc">
-                    {"Open the file here, drop it onto the page, or run it on the command line. Its \
-                      length is not limited. Logs and events end at this moment. The laboratory is one \
-                      file too: it works from a disk, without a network."}
+                    {format!(
+                        "Open the file here, drop it onto the page, or run it on the command line. A \
+                         scenario has at most {} KiB and {MAX_ACTIONS} actions. Logs and events end at \
+                         this moment. The laboratory is one file too: it works from a disk, without a \
+                         network.",
+                        MAX_TEXT / 1024
+                    )}
                 </p>
             </section>
         </>

@@ -179,7 +179,12 @@ pub fn snippet(
         ),
         Kind::Reveal => html("data-src"),
         Kind::Notebook => format!("%%html\n{}", html("src")),
-        Kind::Block => format!("```interleave\n{}\n```", scenario.trim_end()),
+        Kind::Block => {
+            // A pasted text may still have its own fence, which would end this one.
+            let is_fence = |line: &&str| line.trim_start().starts_with("```");
+            let lines: Vec<&str> = scenario.lines().filter(|line| !is_fence(line)).collect();
+            format!("```interleave\n{}\n```", lines.join("\n").trim_end())
+        }
         Kind::Link | Kind::Mermaid => link.to_string(),
     }
 }

@@ -143,6 +143,8 @@ impl Query {
         let mut given: [Option<String>; PARAMS.len()] = Default::default();
         let mut errors = Vec::new();
         for pair in query.trim_start_matches('?').split('&') {
+            // An address that was copied from HTML has `&amp;` for `&`.
+            let pair = pair.trim_start_matches("amp;").trim_start_matches("amp%3B");
             let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
             let Some(place) = PARAMS.iter().position(|param| param.name == name) else { continue };
             let Param { values, default, kind, .. } = PARAMS[place];

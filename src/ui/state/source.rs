@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::draw::stage::{self, Lane};
+use crate::scenario::diagnostic::quote;
 use crate::scenario::link::{self, LinkError, Position};
 use crate::scenario::narration::{self, Caption};
 use crate::scenario::{Diagnostic, Document, Scenario, library, parse, run};
@@ -241,9 +242,17 @@ fn broken_link(fragment: &str, error: &LinkError) -> OpenError {
         other => OpenError {
             title: TITLE,
             text: fragment.into(),
-            problems: vec![other.to_string().into()],
+            problems: vec![link_problem(other).into()],
             hint: "The link is kept below. You can also paste the text of a scenario there.".into(),
         },
+    }
+}
+
+fn link_problem(error: &LinkError) -> String {
+    match error {
+        // The page of a lesson that exists is opened before this.
+        LinkError::Lesson(id) => format!("the lesson {} is not available here", quote(id)),
+        other => other.to_string(),
     }
 }
 

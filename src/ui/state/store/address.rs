@@ -10,8 +10,9 @@
 //! again, but offers its text.
 
 use gloo_events::EventListener;
-use js_sys::Array;
+use js_sys::{Array, Reflect};
 use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::JsFuture;
 
 use super::{Store, storage};
 use crate::scenario::link;
@@ -96,6 +97,21 @@ pub fn open_fragment(fragment: &str) -> Result<Opened, OpenError> {
         None if is_stored => Err(gone(fragment)),
         None => source::open_fragment(fragment),
     }
+}
+
+/// Returns the address of the page of the lesson that a link names, if this site has that page.
+pub async fn lesson_page(link: &str) -> Option<String> {
+    let page = format!("lessons/{}/", link::lesson_id(link)?);
+    let response = JsFuture::from(browser::window()?.fetch_with_str(&page)).await.ok()?;
+    Reflect::get(&response, &"ok".into()).ok()?.is_truthy().then_some(page)
+}
+
+/// Goes to the page that a link leads to, with the same parameters. If the address holds that link,
+/// the page replaces it: otherwise Back would lead there again.
+pub fn leave_for(page: &str, link: &str) {
+    let Some(location) = browser::window().map(|window| window.location()) else { return };
+    let to = format!("{page}{}", browser::query());
+    let _ = if link == browser::fragment() { location.replace(&to) } else { location.assign(&to) };
 }
 
 fn gone(fragment: &str) -> OpenError {

@@ -47,8 +47,13 @@ pub fn prefetch(text: &str, reparse: impl FnOnce() + 'static) {
 }
 
 /// Loads what a link needs: the library if it names a scenario, and engines. Returns false if
-/// something could not be loaded.
+/// something could not be loaded. A link to a lesson leaves this page.
 pub async fn load_for_link(link: &str) -> bool {
+    if let Some(page) = address::lesson_page(link).await {
+        address::leave_for(&page, link);
+        // The page of the lesson replaces this one, which need not start.
+        return std::future::pending().await;
+    }
     let has_text = !is_in_unloaded_library(link::library_id(link)) || library::load().await;
     has_text && load_for_text(&address::text_of(link).unwrap_or_default()).await
 }
@@ -58,9 +63,27 @@ fn is_in_unloaded_library(id: Option<String>) -> bool {
     !library::is_loaded() && id.is_some_and(|id| library::find(&id).is_none())
 }
 
+/// Opens a link as a link and a scenario as a scenario, wherever it was pasted or dropped.
+fn by_content(command: Command) -> Command {
+    match command {
+        Command::OpenText(text) if link::is_link(&text) => Command::OpenFragment(text),
+        Command::OpenFragment(text) if !link::is_link(&text) && !protocols_in(&text).is_empty() => {
+            Command::OpenText(text)
+        }
+        other => other,
+    }
+}
+
 impl Store {
     /// Executes a command, after loading what it needs.
     pub fn send(&self, command: Command) {
+        let command = by_content(command);
+        if let Command::OpenFragment(link) = &command
+            && link::lesson_id(link).is_some()
+        {
+            return self.open_lesson(link.clone());
+        }
+
         let needs_library = match &command {
             Command::Dialog(Some(Dialog::Library)) => !library::is_loaded(),
             Command::OpenLibrary(id) => is_in_unloaded_library(Some(id.clone())),
@@ -83,6 +106,22 @@ impl Store {
             }
             None => self.execute(command),
         }
+    }
+
+    /// Goes to the page of a lesson, or shows that there is none.
+    fn open_lesson(&self, link: String) {
+        self.save_hash();
+        let (store, load_id) = (self.clone(), self.next_load_id());
+        spawn_local(async move {
+            let page = address::lesson_page(&link).await;
+            if !store.is_latest_load(load_id) {
+                return;
+            }
+            match page {
+                Some(page) => address::leave_for(&page, &link),
+                None => store.execute(Command::OpenFragment(link)),
+            }
+        });
     }
 
     /// Sends a command when `what` is loaded, or offers to try again. Gives it up if something else
