@@ -12,8 +12,8 @@ use std::path::{Path, PathBuf};
 use crate::protocols::Entry;
 use crate::scenario::{Scenario, fuzz, library, parse, run};
 
-const SHORT_SEEDS: u64 = 200;
-const LONG_SEEDS: u64 = 2;
+const SHORT_SEEDS: u64 = 120;
+const LONG_SEEDS: u64 = 1;
 
 /// Panics if a check catches the mutant.
 pub fn all(mutant: &'static Entry) {

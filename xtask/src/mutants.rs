@@ -19,10 +19,9 @@ const CATALOG: &str = "src/protocols/mod.rs";
 /// The exit codes of cargo-mutants after a complete run: all caught, some missed, some timed out.
 const COMPLETE: [i32; 3] = [0, 2, 3];
 
-/// The kernel is optimized, because it is compiled only once.
 const WORKSPACE_MANIFEST: &str = r#"
 workspace = { members = MEMBERS, resolver = "3" }
-profile.dev = { debug = false, package.kernel.opt-level = 1 }
+profile.dev.debug = false
 "#;
 
 const KERNEL_MANIFEST: &str = r#"

@@ -106,6 +106,10 @@ const LONG_RUNS: &[(&str, &[&str])] = &[
         &["run", "--locked", "--release", "--", "fuzz", "all", "--seeds", "10000"],
     ),
     (
+        "64 long runs of every protocol",
+        &["run", "--locked", "--release", "--", "fuzz", "all", "--long", "--seeds", "64"],
+    ),
+    (
         "20,000 histories at every level of isolation",
         &["run", "--locked", "--release", "--", "anomalies", "mvcc", "--seeds", "20000"],
     ),
