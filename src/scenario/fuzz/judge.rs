@@ -4,6 +4,7 @@
 use super::ending::{last_disturbance, longest_delay};
 use crate::check;
 use crate::scenario::expect::{Expectation, HistoryFact};
+use crate::scenario::limits::MAX_TIME;
 use crate::scenario::{Expect, Scenario, run};
 use crate::service::Consistency;
 use crate::sim::info::Info;
@@ -14,6 +15,8 @@ use crate::view::Time;
 const HISTORY_STATES: u64 = 20_000;
 /// How many states it may try for each call of a long history.
 const STATES_PER_CALL: u64 = 200;
+/// From this many actions on, a run counts as long.
+const LONG_SCRIPT: u64 = 500;
 
 /// The result of one seed's run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -86,7 +89,6 @@ pub fn judge(scenario: &Scenario) -> Result<Found, String> {
 pub fn examine(scenario: &Scenario) -> Result<Examination, String> {
     let mut session = scenario.start(Watch::PROPERTIES)?;
     let _ = run::advance(&mut *session, scenario.until);
-    let at_end = |kind, because| Some(Violation { kind, at: scenario.until, because });
     let mut violation = first_violation(&*session);
 
     let (mut undecided, mut history_judged) = (false, false);
@@ -97,16 +99,17 @@ pub fn examine(scenario: &Scenario) -> Result<Examination, String> {
         undecided = judgement.kept.is_none() && !judgement.needs_calls;
         history_judged = calls > 0 && judgement.kept.is_some();
         if judgement.kept == Some(false) {
-            violation = at_end(ViolationKind::History(judgement.promise), judgement.because());
+            let kind = ViolationKind::History(judgement.promise);
+            violation = Some(Violation { kind, at: scenario.until, because: judgement.because() });
         }
     }
 
     let mut recovery_judged = false;
     if violation.is_none() && must_have_recovered(scenario) {
-        let recovery = session.recovery();
+        let (recovery, at) = recovery(scenario, &*session);
         recovery_judged = recovery != Recovery::Pending;
         if let Recovery::Failed(because) = recovery {
-            violation = at_end(ViolationKind::Recovery, because);
+            violation = Some(Violation { kind: ViolationKind::Recovery, at, because });
         }
     }
 
@@ -130,6 +133,21 @@ fn first_violation(session: &dyn Session) -> Option<Violation> {
     let (place, finding) = findings.min_by_key(|(place, finding)| (finding.step, *place))?;
     let kind = ViolationKind::Property(place);
     Some(Violation { kind, at: finding.at, because: finding.because })
+}
+
+/// Returns whether the cluster has recovered, and the time of that verdict.
+///
+/// A protocol's time for recovery cannot depend on how much a node has missed. So after a long run,
+/// the cluster gets one more round trip for each action to catch up.
+fn recovery(scenario: &Scenario, session: &dyn Session) -> (Recovery, Time) {
+    let (recovery, actions) = (session.recovery(), scenario.setup.script.len() as u64);
+    if actions < LONG_SCRIPT || !matches!(recovery, Recovery::Failed(_)) {
+        return (recovery, scenario.until);
+    }
+    let end = MAX_TIME.min(scenario.until + actions * LinkConditions::default().round_trip());
+    let mut session = session.fork();
+    let _ = run::advance(&mut *session, end);
+    (session.recovery(), end)
 }
 
 /// Returns true if the settings work on the default network, on which clusters recover.
