@@ -322,10 +322,16 @@ fn read_target(kind: Kind, rest: &str) -> Result<(Target, &str), LinkError> {
 
 fn read_id(text: &str, is_known: fn(&str) -> bool) -> Result<(String, &str), LinkError> {
     let (id, rest) = extract::split_id(text, is_known);
-    if id.is_empty() || id.len() > MAX_ID || rest.starts_with(char::is_alphanumeric) {
+    if id.is_empty() || id.len() > MAX_ID || rest.starts_with(is_in_word) {
         return Err(LinkError::Garbled("its name contains invalid characters"));
     }
     Ok((id, rest))
+}
+
+/// Returns true for a character that continues a word. Chinese and Japanese text follows a link
+/// without a space.
+fn is_in_word(letter: char) -> bool {
+    letter.is_ascii_alphanumeric() || matches!(letter, '\u{b5}' | '\u{3bc}')
 }
 
 /// Returns true for what a wrapped line leaves inside a link.
@@ -372,10 +378,11 @@ fn read_parameters(rest: &str, nested: bool) -> Result<Option<Position>, LinkErr
 
 /// Reads a position that may continue on the next line, and that other text may follow.
 fn read_wrapped_position(value: &str) -> Result<Position, LinkError> {
-    let in_position = |letter: char| letter.is_alphanumeric() || ".,/-".contains(letter);
+    let in_position = |letter: char| is_in_word(letter) || ".,/-".contains(letter);
     let read = |text: &str| {
         let word = text.split(|letter| !in_position(letter)).next().unwrap_or_default();
-        read_position(word.trim_end_matches(|last: char| !last.is_alphanumeric()))
+        let word = word.split("..").next().unwrap_or_default();
+        read_position(word.trim_end_matches(|last| !is_in_word(last)))
     };
     let mut lines = value.trim_start_matches(BREAK).split(BREAK);
     let (first, second) = (lines.next().unwrap_or_default(), lines.next().unwrap_or_default());

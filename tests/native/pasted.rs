@@ -196,7 +196,16 @@ fn a_link_is_found_in_what_surrounds_it() {
             assert!(is_link(&pasted), "{pasted}");
         }
         if !address.contains("#/text/") {
-            for surrounding in ["'{}'", "`{}`", "_{}_", "<{}|this run>", "{}/", "{}?s=20&t=Xy"] {
+            for surrounding in [
+                "'{}'",
+                "`{}`",
+                "_{}_",
+                "<{}|this run>",
+                "{}/",
+                "{}をご覧",
+                "{}...and",
+                "{}?s=20&t=Xy",
+            ] {
                 let pasted = surrounding.replace("{}", &address);
                 assert_eq!(decode(&pasted).as_ref(), Ok(&link), "{pasted}");
             }
