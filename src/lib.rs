@@ -29,6 +29,8 @@ pub mod draw;
 
 pub mod lesson;
 
+mod aliases;
+
 #[cfg(not(target_arch = "wasm32"))]
 pub mod cli;
 

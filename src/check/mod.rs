@@ -25,5 +25,25 @@ pub use linearizability::{
     Conflict, Effect, Limits, Undecided, Verdict, linearizability, linearizability_in_turns,
 };
 
+#[doc(hidden)]
+#[deprecated = "renamed to `UntypedHistory`"]
+pub use history::UntypedHistory as Account;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `UntypedCall`"]
+pub type Bare = UntypedCall;
+
+mod moved {
+    use super::Judgement;
+    use super::isolation::{History, Report};
+    use crate::service::Consistency;
+
+    #[doc(hidden)]
+    #[deprecated = "use `Judgement::of_transactions`"]
+    pub fn judgement(history: &History, report: &Report, promise: Consistency) -> Judgement {
+        Judgement::of_transactions(history, report, promise)
+    }
+}
+
 #[cfg(test)]
 mod tests;

@@ -30,6 +30,10 @@ use lexopt::{Arg, Parser};
 use crate::scenario::diagnostic::{nearest, one_of, quote, words_of};
 use crate::scenario::lex::visible;
 
+#[doc(hidden)]
+#[deprecated = "moved to `exchange::jepsen`"]
+pub use crate::exchange::jepsen::recording;
+
 /// A command: its name, its arguments, its description and its function.
 struct Command {
     name: &'static str,

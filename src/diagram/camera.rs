@@ -291,3 +291,11 @@ impl Columns {
         }
     }
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `MAX_EVENTS`"]
+pub const MOST: usize = MAX_EVENTS;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `Columns`"]
+pub type Sight = Columns;

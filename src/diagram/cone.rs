@@ -184,3 +184,11 @@ pub fn explain(one: &Reading, other: &Reading, [first, second]: [&str; 2]) -> St
         _ => "concurrent: neither knew of the other".to_string(),
     }
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `Knowledge`"]
+pub type Known = Knowledge;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `explain`"]
+pub use explain as verdict;

@@ -255,3 +255,11 @@ fn leads(window: &Window, focus: &Focus, sent: u64, end: u64) -> Relation {
         _ => Relation::Concurrent,
     }
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `EventMark`"]
+pub type Spot = EventMark;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `Arrow`"]
+pub type Stroke = Arrow;

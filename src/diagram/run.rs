@@ -313,3 +313,7 @@ impl Trace for Recorded<'_> {
         message.collect()
     }
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `Describe`"]
+pub type Tell = Describe;

@@ -188,6 +188,18 @@ pub trait Trace {
     fn in_flight(&mut self) -> Vec<InFlight> {
         Vec::new()
     }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `describe`"]
+    fn words(&mut self, number: u64) -> [String; 2] {
+        self.describe(number)
+    }
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `conditions`"]
+    fn standing(&mut self, number: u64) -> Box<[Condition]> {
+        self.conditions(number)
+    }
 }
 
 /// The log of another system, in memory.
@@ -318,6 +330,14 @@ impl Reading {
         Reading { clock: "Vector time", form: ClockForm::Vector, complete: true, value }
     }
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `Kind`"]
+pub type Sort = Kind;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `Delivery`"]
+pub type Fate = Delivery;
 
 #[cfg(test)]
 mod tests {

@@ -178,3 +178,11 @@ impl Window {
         before.chain(self.authority.iter().copied())
     }
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `NO_HOST`"]
+pub const NOBODY: u32 = NO_HOST;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `EventInfo`"]
+pub type Dot = EventInfo;

@@ -3,12 +3,15 @@
 use crate::service::{OpError, Service, ServiceInfo, workload};
 use crate::sim::info::{Faults, Info, Params};
 use crate::sim::protocol::Protocol;
+use crate::sim::roles::{FormerRole, Role};
 use crate::sim::run::{Kind, Run};
 use crate::sim::session::{ClientRules, Session, Setup, Watch};
 use crate::view::Time;
+pub use aliases::*;
 pub use listing::Listing;
 use listing::{Location, location};
 
+mod aliases;
 pub mod blocks;
 pub mod communication;
 pub mod consensus;
@@ -83,14 +86,14 @@ macro_rules! catalog {
         /// Every protocol. The page does not contain them all, and uses [`LISTINGS`].
         #[cfg(not(target_arch = "wasm32"))]
         pub static CATALOG: &[Entry] = &[$(
-            Entry::of::<$folder::$module::$protocol>(Family::$family),
+            Entry::in_family::<$folder::$module::$protocol>(Family::$family),
         )*];
 
         /// The listing of every protocol, in the order in which the page shows them.
         pub static LISTINGS: &[Listing] = &[$(
             Listing::of::<$folder::$module::$protocol>(
                 Family::$family,
-                location!($module, Entry::of::<$folder::$module::$protocol>(Family::$family)),
+                location!($module, Entry::in_family::<$folder::$module::$protocol>(Family::$family)),
             ),
         )*];
     };
@@ -134,6 +137,11 @@ pub fn find(id: &str) -> Option<&'static Entry> {
     listing(id)?.entry()
 }
 
+/// Returns the roles that a scenario may name: those of `Info::roles`, then the former ones.
+pub(crate) fn roles(info: &Info) -> impl Iterator<Item = Role> + use<> {
+    Role::all(info, find(info.id).map_or(&[], |entry| entry.former_roles))
+}
+
 /// A protocol without its types.
 pub struct Entry {
     /// The family that it belongs to.
@@ -144,6 +152,7 @@ pub struct Entry {
     pub service: &'static ServiceInfo,
     /// Its engine.
     pub kind: Kind,
+    former_roles: &'static [FormerRole],
     parse_op: fn(&[&str]) -> Result<String, OpError>,
     generate_op: fn(&mut dyn FnMut(u32) -> u32) -> String,
     tolerates: fn(&Params) -> Faults,
@@ -161,13 +170,19 @@ pub struct GivenError {
 }
 
 impl Entry {
-    /// The entry of a protocol.
-    pub const fn of<P: Protocol>(family: Family) -> Entry {
+    /// The entry of a protocol outside the catalog, for `scenario::parse_with`. Its family is
+    /// [`Family::Communication`].
+    pub const fn of<P: Protocol>() -> Entry {
+        Entry::in_family::<P>(Family::Communication)
+    }
+
+    const fn in_family<P: Protocol>(family: Family) -> Entry {
         Entry {
             family,
             info: P::INFO,
             service: &<P::Service as Service>::INFO,
             kind: Kind::of::<P>(),
+            former_roles: P::FORMER_ROLES,
             parse_op: parse_op::<P::Service>,
             generate_op: generate_op::<P::Service>,
             tolerates: P::tolerates,

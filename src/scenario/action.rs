@@ -579,3 +579,11 @@ pub fn print_target(target: &Target, names: NodeNames) -> String {
         Target::Role(role) => role.clone(),
     }
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `ActionContext`"]
+pub type Known = ActionContext;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `read_conditions`"]
+pub use read_conditions as read_weather;

@@ -4,6 +4,7 @@ use std::fmt::Display;
 
 use super::diagnostic::{Diagnostic, Fault, one_of, quote};
 use super::lex::{Lexed, Token, is_quote};
+use crate::protocols;
 use crate::sim::action::Target;
 use crate::sim::info::Info;
 use crate::view::{NodeId, NodeNames, Time};
@@ -252,7 +253,7 @@ impl<'a> Cursor<'a> {
             return Ok(Target::All);
         }
         let roles = role_words(info);
-        if roles.contains(&part.text) {
+        if find_role(info, part.text).is_some() {
             return Ok(Target::Role(part.text.to_string()));
         }
         let message = format_args!("there is no node or role {}", quote(part.text));
@@ -312,6 +313,11 @@ impl<'a> From<&'a Token<'a>> for Part<'a> {
 /// Returns the known word that differs from `word` at most in its capitals.
 pub(super) fn spelled(word: &str, known: &[&'static str]) -> Option<&'static str> {
     known.iter().copied().find(|known| known.eq_ignore_ascii_case(word))
+}
+
+/// Returns the index of the current or former role that a word names.
+pub(super) fn find_role(info: &Info, word: &str) -> Option<usize> {
+    protocols::roles(info).position(|role| role.is_named(word))
 }
 
 /// The words for roles: singular and plural.

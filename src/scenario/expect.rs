@@ -1,7 +1,7 @@
 //! Expectations about a run: the `expect` lines.
 
 use super::action::ActionContext;
-use super::cursor::{Cursor, Part, Read, role_words};
+use super::cursor::{Cursor, Part, Read, find_role, role_words};
 use super::diagnostic::{one_of, quote, words_of};
 use super::units;
 use crate::check::isolation::Kind;
@@ -66,7 +66,8 @@ pub enum When {
 /// A statement about a run that is true or false.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
-    /// Every selected node runs and has that role (its index in `Info::roles`).
+    /// Every selected node runs and has that role (its index in `Info::roles`; former roles
+    /// follow them).
     Role(Target, usize),
     /// Every selected node is in that condition.
     Condition(Target, Condition),
@@ -341,7 +342,7 @@ fn read_fact(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Fact> {
 fn read_role(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<usize> {
     let roles = known.info().roles;
     let token = cursor.word("a role")?;
-    let place = roles.iter().position(|role| role.id == token.text || role.plural == token.text);
+    let place = find_role(known.info(), &token.text);
     let ids = || words_of(roles, |role| role.id);
     place.ok_or_else(|| cursor.unknown(token, "is not a role of this protocol", &ids()))
 }
@@ -365,8 +366,7 @@ fn read_log(cursor: &mut Cursor<'_>, target: Target) -> Read<Fact> {
 fn read_count(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Fact> {
     let token = cursor.word("a role, `up`, `down` or `paused`")?;
     let word = &*token.text;
-    let roles = known.info().roles;
-    let role = roles.iter().position(|role| role.id == word || role.plural == word);
+    let role = find_role(known.info(), word);
     let condition = CONDITIONS.iter().find(|(name, _)| *name == word);
     let counted = match (role, condition) {
         (Some(role), _) => Counted::Role(role),

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use super::action::print_target;
 use super::expect::{CallState, Condition, Counted, Fact, FieldFact, Op, as_number};
+use crate::protocols;
 use crate::sim::action::Target;
 use crate::sim::session::{Call, NodeSnapshot, Outcome, Session};
 use crate::view::{NodeId, Panel, Value, show_generation};
@@ -42,14 +43,13 @@ impl<'a> Scene<'a> {
     pub fn judge(&self, fact: &Fact) -> Judged {
         self.looks.set(self.looks.get() + 1);
         match fact {
-            Fact::Role(target, role) => self.each(target, |snapshot| {
-                let wanted = self.session.info().roles[*role].id;
-                match snapshot.up && snapshot.view.role == wanted {
+            Fact::Role(target, role) => {
+                self.each(target, |snapshot| match self.has_role(snapshot, *role) {
                     true => Ok(()),
                     false if !snapshot.up => Err(format!("{} was down", snapshot.name)),
                     false => Err(format!("{} was {}", snapshot.name, snapshot.view.role)),
-                }
-            }),
+                })
+            }
             Fact::Condition(target, condition) => {
                 self.each(target, |snapshot| match is_so(snapshot, *condition) {
                     true => Ok(()),
@@ -97,6 +97,11 @@ impl<'a> Scene<'a> {
         calls.clone()
     }
 
+    fn has_role(&self, node: &NodeSnapshot, role: usize) -> bool {
+        let role = protocols::roles(self.session.info()).nth(role);
+        node.up && role.is_some_and(|role| role.covers(&node.view))
+    }
+
     /// The selected nodes, resolved as for an action.
     fn resolve(&self, target: &Target) -> Vec<Rc<NodeSnapshot>> {
         let servers = self.session.names().servers();
@@ -105,13 +110,13 @@ impl<'a> Scene<'a> {
             Target::All => return servers.map(|node| self.snapshot(node)).collect(),
             Target::Role(word) => word,
         };
-        let roles = self.session.info().roles;
-        let Some(role) = roles.iter().find(|role| role.id == word || role.plural == word) else {
+        let Some(role) = protocols::roles(self.session.info()).find(|role| role.is_named(word))
+        else {
             return Vec::new();
         };
         let snapshots = servers.map(|node| self.snapshot(node));
-        let snapshots = snapshots.filter(|snapshot| snapshot.up && snapshot.view.role == role.id);
-        if word == role.plural {
+        let snapshots = snapshots.filter(|snapshot| snapshot.up && role.covers(&snapshot.view));
+        if word == role.plural() {
             return snapshots.collect();
         }
         snapshots
@@ -156,9 +161,7 @@ impl<'a> Scene<'a> {
         let snapshots = servers.map(|node| self.snapshot(node));
         let counted: Vec<String> = match counted {
             Counted::Role(role) => {
-                let id = self.session.info().roles[role].id;
-                let snapshots =
-                    snapshots.filter(|snapshot| snapshot.up && snapshot.view.role == id);
+                let snapshots = snapshots.filter(|snapshot| self.has_role(snapshot, role));
                 snapshots.map(|snapshot| snapshot.name.clone()).collect()
             }
             Counted::Condition(condition) => {

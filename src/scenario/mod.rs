@@ -39,7 +39,7 @@ pub mod units;
 pub use diagnostic::Diagnostic;
 pub use document::Document;
 pub use expect::Expect;
-pub use parse::{Parsed, parse, parse_bytes};
+pub use parse::{Parsed, parse, parse_bytes, parse_with};
 
 use crate::protocols::Entry;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};

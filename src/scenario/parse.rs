@@ -4,7 +4,7 @@
 //! proportional to the length of the text.
 
 use super::action::{ActionContext, VERBS, action_words, read_action, read_conditions, read_rule};
-use super::cursor::{Cursor, Read, looks_like_node, node_list, role_words};
+use super::cursor::{Cursor, Read, find_role, looks_like_node, node_list};
 use super::diagnostic::{Diagnostic, Fault, one_of, quote, words_of};
 use super::document::Document;
 use super::expect::{Expect, Expectation, Fact, FieldFact, When, read_expectation};
@@ -68,6 +68,11 @@ pub fn parse_bytes(bytes: &[u8]) -> Parsed {
 /// In the page, a text that names a protocol which is not loaded gives neither a scenario nor
 /// errors. The page loads the protocol and parses the text again.
 pub fn parse(text: &str) -> Parsed {
+    parse_with(text, &[])
+}
+
+/// Reads a text whose protocol line may also name one of the caller's `own` protocols.
+pub fn parse_with(text: &str, own: &'static [Entry]) -> Parsed {
     if text.len() > MAX_TEXT {
         let message = format_args!(
             "this text has {} bytes; a scenario has at most {} KiB",
@@ -83,11 +88,11 @@ pub fn parse(text: &str) -> Parsed {
     if lexed.iter().filter_map(protocol_of).any(|listing| listing.entry().is_none()) {
         return Parsed { document, scenario: None, diagnostics: Vec::new() };
     }
-    let mut reader = Reader { paired: lexed.iter().any(is_beside), ..Reader::default() };
+    let mut reader = Reader { paired: lexed.iter().any(is_beside), own, ..Reader::default() };
     let mut scenario = reader.read(&lexed);
     let mut diagnostics = reader.faults;
     if reader.paired {
-        let beside = read_beside(&lexed, &mut diagnostics);
+        let beside = read_beside(&lexed, own, &mut diagnostics);
         if let (Some(scenario), Some(mut beside)) = (&mut scenario, beside) {
             let until = scenario.until.max(beside.until);
             (scenario.until, beside.until) = (until, until);
@@ -103,8 +108,12 @@ pub fn parse(text: &str) -> Parsed {
 
 /// Parses the same lines again for the second protocol. Adds the errors that only this protocol
 /// has, and marks them as such.
-fn read_beside(lines: &[Lexed<'_>], faults: &mut Vec<Diagnostic>) -> Option<Scenario> {
-    let mut reader = Reader { paired: true, lane: 1, ..Reader::default() };
+fn read_beside(
+    lines: &[Lexed<'_>],
+    own: &'static [Entry],
+    faults: &mut Vec<Diagnostic>,
+) -> Option<Scenario> {
+    let mut reader = Reader { paired: true, lane: 1, own, ..Reader::default() };
     let scenario = reader.read(lines);
     for mut fault in reader.faults {
         let known = |other: &Diagnostic| (other.line, other.column) == (fault.line, fault.column);
@@ -132,6 +141,8 @@ fn read_beside(lines: &[Lexed<'_>], faults: &mut Vec<Diagnostic>) -> Option<Scen
 #[derive(Default)]
 struct Reader {
     faults: Vec<Diagnostic>,
+    /// The protocols that are known besides those of the catalog.
+    own: &'static [Entry],
     /// Whether two protocols run side by side.
     paired: bool,
     /// The run for which the lines are parsed: 0 or 1.
@@ -197,6 +208,10 @@ impl Reader {
         self.finish(entry, params, lines)
     }
 
+    fn protocol(&self, id: &str) -> Option<&'static Entry> {
+        self.own.iter().find(|entry| entry.info.id == id).or_else(|| protocols::find(id))
+    }
+
     /// Checks that the first line with any words is `interleave 1`.
     fn check_version(&mut self, lines: &[Lexed<'_>]) {
         let expected = "`interleave 1`";
@@ -227,7 +242,7 @@ impl Reader {
         let mut found = None;
         for (place, lexed) in lines.iter().enumerate() {
             let Some(token) = lexed.tokens.first().filter(|token| !token.quoted) else { continue };
-            let Some(entry) = protocols::find(&token.text) else { continue };
+            let Some(entry) = self.protocol(&token.text) else { continue };
             let cursor = Cursor::new(place as u32 + 1, lexed);
             if found.is_some() {
                 let fault = cursor.at(token, "there is already a protocol line");
@@ -316,7 +331,7 @@ impl Reader {
                 None => Ok(()),
             },
             "network" => self.network(cursor),
-            _ if protocols::find(word).is_some() => Ok(()),
+            _ if self.protocol(word).is_some() => Ok(()),
             _ => match known {
                 Some(known) => self.line_of_run(cursor, word, known),
                 None if is_known_start(word) => Ok(()),
@@ -842,7 +857,7 @@ fn is_action(word: &str, known: ActionContext) -> bool {
     let told = !info.commands.is_empty();
     VERBS.contains(&word)
         || names.find(word).is_some_and(|node| told || names.is_client(node))
-        || (told && (word == "all" || role_words(info).contains(&word)))
+        || (told && (word == "all" || find_role(info, word).is_some()))
 }
 
 fn is_known_start(word: &str) -> bool {

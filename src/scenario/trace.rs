@@ -73,3 +73,7 @@ fn sending(sent: &Sent, names: NodeNames) -> String {
     let lost = sent.lost.map(|why| format!(" ({})", why.text())).unwrap_or_default();
     format!("{name} {} to {to}{lost}", sent.kind)
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `describe_with_effects`"]
+pub use describe_with_effects as tale;

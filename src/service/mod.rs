@@ -135,3 +135,7 @@ pub struct OpError {
     /// What is wrong and what was expected.
     pub message: String,
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `Response`"]
+pub type Told = Response;

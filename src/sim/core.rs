@@ -673,3 +673,15 @@ impl Core {
         }
     }
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `MAX_IN_FLIGHT`"]
+pub const MOST_IN_FLIGHT: usize = MAX_IN_FLIGHT;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `LostFlight`"]
+pub type Casualty = LostFlight;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `SendResult`"]
+pub type Launch = SendResult;

@@ -7,8 +7,9 @@
 use super::action::{Action, Direction, MessageRef, Rule, Target};
 use super::cluster::Cluster;
 use super::command::{self, Command};
-use super::info::{MarkKind, RoleInfo};
+use super::info::MarkKind;
 use super::network::ActiveRule;
+use super::roles::Role;
 use super::session::LossReason;
 use super::world::Record;
 use crate::view::{NodeId, Time};
@@ -110,8 +111,8 @@ fn known_message(cluster: &Cluster, message: &MessageRef) -> ActionResult {
     known_kind(cluster, kind)
 }
 
-fn role(cluster: &Cluster, word: &str) -> Option<&'static RoleInfo> {
-    cluster.world.info.roles.iter().find(|role| role.id == word || role.plural == word)
+fn role(cluster: &Cluster, word: &str) -> Option<Role> {
+    Role::all(cluster.world.info, cluster.engine.former_roles()).find(|role| role.is_named(word))
 }
 
 /// Applies an action. The error says why it has no effect.
@@ -225,8 +226,8 @@ pub fn resolve(cluster: &Cluster, target: &Target) -> Result<Vec<NodeId>, String
                 .servers()
                 .filter(|node| cluster.world.core.up[node.index()])
                 .map(|node| (node, cluster.view(node)))
-                .filter(|(_, view)| view.role == role.id);
-            let found: Vec<NodeId> = match word == role.plural {
+                .filter(|(_, view)| role.covers(view));
+            let found: Vec<NodeId> = match word == role.plural() {
                 true => views.map(|(node, _)| node).collect(),
                 // Of several such nodes, take the one of the latest generation. The others are stale.
                 false => {

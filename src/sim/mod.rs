@@ -6,6 +6,7 @@
 
 pub mod info;
 pub mod protocol;
+pub mod roles;
 pub mod verdict;
 
 pub mod action;
@@ -42,3 +43,6 @@ pub mod tally;
 pub mod tree;
 pub mod untimed;
 mod world;
+
+mod aliases;
+pub use aliases::*;

@@ -13,6 +13,7 @@ use super::core::REPLY;
 pub use super::core::TimerTag;
 use super::info::{Faults, Info, Params};
 use super::rng::Rng;
+use super::roles::FormerRole;
 use super::session::Call;
 use super::verdict::Verdicts;
 use super::world::{Record, World};
@@ -23,6 +24,8 @@ use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time,
 pub trait Protocol: Clone + 'static {
     /// The static description.
     const INFO: &'static Info;
+    /// The roles that earlier releases had, and that stored scenarios may name.
+    const FORMER_ROLES: &'static [FormerRole] = &[];
     /// False if no server can recognize a request that a client repeats at another server. Then a
     /// client gives up after its timeout, and the outcome of the request is unknown.
     const RETRIES: bool = true;

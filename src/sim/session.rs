@@ -192,6 +192,12 @@ pub trait Session {
 
     /// Selects the other run.
     fn switch_lane(&mut self) {}
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `switch_lane`"]
+    fn turn(&mut self) {
+        self.switch_lane();
+    }
 }
 
 /// The state of a node at the current position.
@@ -355,3 +361,19 @@ pub struct Mark {
     /// The kind of mark.
     pub kind: MarkKind,
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `LinkConditions`"]
+pub type Weather = LinkConditions;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `NodeSnapshot`"]
+pub type NodeShot = NodeSnapshot;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `TimerSnapshot`"]
+pub type TimerShot = TimerSnapshot;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `LinkSnapshot`"]
+pub type LinkShot = LinkSnapshot;

@@ -17,6 +17,7 @@ use super::core::TimerTag;
 use super::digest::Digest;
 use super::info::{Info, MarkKind, Params};
 use super::protocol::{Cx, EffectSink, Packet, Protocol, Servers, keep};
+use super::roles::FormerRole;
 use super::setup::{ClientRules, Setup};
 use super::world::{Record, World};
 use crate::service::{Consistency, Service, workload};
@@ -24,6 +25,10 @@ use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
 
 /// Nodes, clients and message contents of a protocol.
 pub trait Engine: Any {
+    /// See [`Protocol::FORMER_ROLES`].
+    fn former_roles(&self) -> &'static [FormerRole] {
+        &[]
+    }
     /// Returns a copy for a keyframe. It shares all states that do not change.
     fn boxed(&self) -> Box<dyn Engine>;
 
@@ -215,6 +220,10 @@ impl<P: Protocol> Shell<P> {
 }
 
 impl<P: Protocol> Engine for Shell<P> {
+    fn former_roles(&self) -> &'static [FormerRole] {
+        P::FORMER_ROLES
+    }
+
     fn boxed(&self) -> Box<dyn Engine> {
         Box::new(self.clone())
     }

@@ -207,3 +207,7 @@ fn outages(calls: &[Call], patience: Time, now: Time) -> Vec<(Time, Time)> {
     }
     merged
 }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `DelayCache`"]
+pub type Ledger = DelayCache;

@@ -27,5 +27,7 @@ pub use report::Report;
 mod brute;
 #[cfg(test)]
 mod repeated;
+pub use super::moved::*;
+
 #[cfg(test)]
 mod tests;

@@ -50,12 +50,14 @@ use crate::protocols::blocks::warnings;
 use crate::service::{Consensus, Propose};
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::roles::FormerRole;
 use crate::sim::verdict::Verdicts;
 use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
 
 pub mod state;
 
 mod acceptor;
+mod former_roles;
 mod info;
 mod properties;
 mod proposer;
@@ -120,6 +122,7 @@ pub enum Msg {
 
 impl Protocol for Paxos {
     const INFO: &'static Info = &info::INFO;
+    const FORMER_ROLES: &'static [FormerRole] = former_roles::FORMER_ROLES;
     type State = State;
     type Msg = Msg;
     type Service = Consensus;

@@ -1,0 +1,21 @@
+//! The roles of release 62808117, which told idle nodes apart by whether they had learned the value.
+
+use crate::sim::roles::FormerRole;
+use crate::view::{NodeView, Value};
+
+pub(super) const FORMER_ROLES: &[FormerRole] = &[
+    FormerRole {
+        id: "knower",
+        plural: "knowers",
+        covers: |node| matches!(node.role, "acceptor" | "learner" | "spare") && has_learned(node),
+    },
+    FormerRole {
+        id: "bystander",
+        plural: "bystanders",
+        covers: |node| matches!(node.role, "learner" | "spare") && !has_learned(node),
+    },
+];
+
+fn has_learned(node: &NodeView) -> bool {
+    node.field("learned").is_some_and(|field| field.value != Value::None)
+}

@@ -1,0 +1,44 @@
+//! The modules of release 62808117 that have other names.
+
+#[doc(hidden)]
+#[deprecated = "renamed to `status`"]
+pub mod standing {
+    pub use crate::sim::status::*;
+
+    pub type Standing = ClusterStatus;
+    pub type Gone = LostMessage;
+}
+
+#[doc(hidden)]
+#[deprecated = "renamed to `navigate`"]
+pub mod trail {
+    use std::task::Poll;
+
+    pub use crate::sim::navigate::{Kind, causes, effects};
+    use crate::sim::navigate::{Search, step_at};
+    use crate::sim::session::Session;
+    use crate::sim::trace::Event;
+    use crate::view::Time;
+
+    /// Returns the step of the next or previous event that fits, among at most `limit` events.
+    pub fn next(
+        session: &mut dyn Session,
+        fits: &dyn Fn(&Event) -> bool,
+        forward: bool,
+        limit: u64,
+    ) -> Option<u64> {
+        match Search::new(session, fits, forward, limit).advance(session, &mut { u64::MAX }) {
+            Poll::Ready(step) => step,
+            Poll::Pending => None,
+        }
+    }
+
+    /// Moves to a time, and stops early after `limit` new events.
+    pub fn seek_time(session: &mut dyn Session, at: Time, limit: u64) {
+        if at < session.now() {
+            let step = step_at(session, at, &mut { u64::MAX });
+            session.seek(step.unwrap_or(0));
+        }
+        session.run_to(at, limit);
+    }
+}
