@@ -6,6 +6,7 @@
 mod atomic_commit;
 mod captions;
 mod client_histories;
+mod compatibility;
 mod completion;
 mod coordinator_crash;
 mod diagram;

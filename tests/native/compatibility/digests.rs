@@ -1,0 +1,109 @@
+//! The run of a frozen link changes only together with the revision of its protocol.
+//!
+//! `tests/links/digests` has a file for each protocol: its revision, then a digest for each link.
+//! `INTERLEAVE_BLESS=1 cargo test --test native compatibility::digests` records a higher revision
+//! and new links. It never records another digest for the same revision.
+
+use std::collections::BTreeMap;
+use std::fs;
+
+use interleave::protocols::CATALOG;
+use interleave::scenario::{link, run};
+use interleave::sim::session::Watch;
+
+use super::{links, none, path};
+
+/// The files of links whose runs are recorded: a library, and runs with random faults.
+const FROZEN: [&str; 2] = ["e288a2b7", "faults"];
+
+/// The runs of one protocol.
+#[derive(Clone, Default, PartialEq)]
+struct Record {
+    revision: u32,
+    /// The digest of each run, by its name.
+    digests: BTreeMap<String, String>,
+}
+
+impl Record {
+    fn parse(text: &str) -> Record {
+        let mut lines = text.lines().map(|line| line.split_once(' ').expect("two words"));
+        let revision = lines.next().map_or(0, |(_, number)| number.parse().expect("a revision"));
+        let digests = lines.map(|(digest, name)| (name.to_string(), digest.to_string())).collect();
+        Record { revision, digests }
+    }
+
+    fn print(&self) -> String {
+        let lines = self.digests.iter().map(|(name, digest)| format!("{digest} {name}\n"));
+        format!("revision {}\n{}", self.revision, lines.collect::<String>())
+    }
+
+    /// Checks that this record may replace an earlier one.
+    fn may_follow(&self, earlier: &Record) -> Result<(), String> {
+        if self.revision < earlier.revision {
+            return Err(format!("its revision is lower than {}", earlier.revision));
+        }
+        for (name, digest) in &earlier.digests {
+            match self.digests.get(name) {
+                None => return Err(format!("the link {name} is gone")),
+                Some(now) if now != digest && self.revision == earlier.revision => {
+                    let next = self.revision + 1;
+                    return Err(format!("{name} runs differently; raise `revision` to {next}"));
+                }
+                Some(_) => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Runs every frozen link. Each of two runs side by side counts for its own protocol.
+fn records() -> BTreeMap<&'static str, Record> {
+    let mut records: BTreeMap<&str, Record> = BTreeMap::new();
+    for file in FROZEN {
+        for (name, link) in links(file) {
+            let opened = link::open(&link).unwrap_or_else(|error| panic!("{name}: {error}"));
+            for (lane, suffix) in opened.scenario.lanes().zip(["", "/second"]) {
+                let mut session = lane.start_alone(Watch::RAW).expect("it starts");
+                run::advance(&mut *session, lane.until).expect("it ends");
+                let record = records.entry(lane.entry.info.id).or_default();
+                record.revision = lane.entry.info.revision;
+                let digest = format!("{:016x}", session.digest());
+                record.digests.insert(format!("{file}/{name}{suffix}"), digest);
+            }
+        }
+    }
+    records
+}
+
+#[test]
+fn a_run_changes_only_with_its_revision() {
+    let blesses = std::env::var_os("INTERLEAVE_BLESS").is_some();
+    let records = records();
+    let mut wrong = Vec::new();
+    for id in CATALOG.iter().map(|entry| entry.info.id) {
+        let Some(now) = records.get(id) else {
+            wrong.push(format!("{id}: add a link of this protocol to tests/links/faults.txt"));
+            continue;
+        };
+        let file = path(&format!("tests/links/digests/{id}.txt"));
+        let recorded = Record::parse(&fs::read_to_string(&file).unwrap_or_default());
+        match now.may_follow(&recorded) {
+            Err(why) => wrong.push(format!("{id}: {why}")),
+            Ok(()) if *now == recorded => {}
+            Ok(()) if blesses => fs::write(&file, now.print()).expect("a writable file"),
+            Ok(()) => wrong.push(format!("{id}: run this test with INTERLEAVE_BLESS=1")),
+        }
+    }
+    none("protocols whose runs differ from their records", &wrong);
+}
+
+#[test]
+fn another_digest_needs_a_higher_revision() {
+    let recorded = Record::parse("revision 2\naaaa first\n");
+    let follows = |text: &str| Record::parse(text).may_follow(&recorded).is_ok();
+    assert!(follows("revision 3\nbbbb first\n"));
+    assert!(follows("revision 2\naaaa first\nbbbb second\n"));
+    assert!(!follows("revision 2\nbbbb first\n"));
+    assert!(!follows("revision 1\naaaa first\n"));
+    assert!(!follows("revision 3\naaaa second\n"));
+}

@@ -1,0 +1,81 @@
+//! Scenarios, pictures and lessons that were stored with a release open whole.
+
+use std::fs;
+
+use interleave::exchange::picture::link_in;
+use interleave::lesson::judge::Condition;
+use interleave::lesson::{self, Answers, Task};
+use interleave::scenario::complete::complete;
+use interleave::scenario::{library, link, parse, run};
+
+use super::{RELEASES, links, none, path, read};
+
+#[test]
+fn the_library_of_every_release_passes_its_checks() {
+    let mut wrong = Vec::new();
+    for (release, count) in RELEASES {
+        let links = links(release);
+        assert_eq!(links.len(), count, "{release}");
+        for (id, link) in links {
+            let opened = link::open(&link).map_err(|error| error.to_string());
+            let report = opened.and_then(|opened| run::run(&opened.scenario));
+            let mut failures = report.map_or_else(|error| vec![error], |report| report.failures());
+            if library::find(&id).is_none() {
+                failures.push("the library has lost this id".to_string());
+            }
+            wrong.extend(failures.iter().map(|failure| format!("{release} {id}: {failure}")));
+        }
+    }
+    none("released scenarios that fail", &wrong);
+}
+
+/// Release 62808117 passes these expectations.
+#[test]
+fn former_roles_select_the_nodes_that_had_them() {
+    let scenario =
+        parse(&read("tests/releases/former-roles.scenario")).scenario.expect("a scenario");
+    assert_eq!(run::run(&scenario).expect("it starts").failures(), [""; 0]);
+}
+
+#[test]
+fn former_roles_are_not_offered() {
+    let line = "at 1s crash ";
+    let offered = complete(&format!("interleave 1\npaxos\n{line}"), 3, line.len() as u32 + 1);
+    let offers = |word: &str| offered.candidates.iter().any(|candidate| candidate.word == word);
+    assert!(offers("learner") && !offers("knower") && !offers("bystanders"));
+}
+
+#[test]
+fn a_picture_opens_its_run_at_its_moment() {
+    for name in ["picture.svg", "picture.png"] {
+        let file = fs::read(path(&format!("tests/releases/{name}"))).expect("the picture");
+        let opened = link::open(&link_in(&file).expect("a link")).expect("it opens");
+        let text = "interleave 1\ntitle \"One write\"\nraft nodes=3 clients=1\n\
+                    at 0.5s c1 put x 1\nuntil 3s\n";
+        assert_eq!(opened.document.to_string(), text, "{name}");
+        assert_eq!(opened.position.map(|position| position.at), Some(1_000_000), "{name}");
+    }
+}
+
+#[test]
+fn a_lesson_file_is_read_with_all_its_steps() {
+    let lesson = lesson::read::read("stored", &read("tests/releases/lesson.md")).expect("a lesson");
+    let mut tasks = String::new();
+    for step in &lesson.steps {
+        assert!(parse(&step.scenario).scenario.is_some(), "{}", step.title);
+        let (letter, conditions) = match &step.task {
+            Task::Read => ('r', Vec::new()),
+            Task::Explore(_) => ('f', Vec::new()),
+            Task::Exercise(exercise) => ('e', vec![exercise.done_when.clone()]),
+            Task::Predict(prediction) => match &prediction.answers {
+                Answers::Choices(all) => ('p', all.iter().map(|it| it.when.clone()).collect()),
+                Answers::Server(_) => ('p', Vec::new()),
+            },
+        };
+        tasks.push(letter);
+        for condition in conditions {
+            Condition::read(&step.scenario, &condition).expect("a condition");
+        }
+    }
+    assert_eq!(tasks, "rprreppefr");
+}

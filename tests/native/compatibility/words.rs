@@ -1,0 +1,142 @@
+//! Every word, id, command, flag and JSON field of a release is still understood.
+
+use std::process::Command;
+
+use interleave::lesson;
+use interleave::protocols;
+use interleave::scenario::lex::lex;
+use interleave::scenario::link::{self, Target};
+use interleave::scenario::parse;
+use interleave::scenario::{action, lex::quoted};
+use serde_json::Value;
+
+use super::{none, path, read};
+
+/// Checks every word of `words.txt`, whose lines are an owner, a kind, and words.
+#[test]
+fn every_released_word_is_understood() {
+    let mut wrong = Vec::new();
+    for line in read("tests/releases/words.txt").lines() {
+        let (owner, rest) = line.split_once(' ').expect("an owner");
+        let (kind, words) = rest.split_once(' ').expect("a kind");
+        let words: Vec<String> = match kind {
+            "picture" => pictures(words),
+            _ => words.split(' ').map(str::to_string).collect(),
+        };
+        let understands = |word: &str| match owner {
+            "all" => is_general_word(kind, word),
+            "page" => is_in_page(kind, word),
+            protocol => is_word_of(protocol, kind, word),
+        };
+        let lost = words.iter().filter(|word| !understands(word));
+        wrong.extend(lost.map(|word| format!("{owner} {kind} {word}")));
+    }
+    none("words that are lost and need an alias", &wrong);
+}
+
+fn pictures(words: &str) -> Vec<String> {
+    let tokens = lex(words).tokens.into_iter();
+    tokens.map(|it| if it.quoted { quoted(&it.text) } else { it.text.to_string() }).collect()
+}
+
+fn parses(lines: &str) -> bool {
+    parse(&format!("interleave 1\n{lines}\n")).scenario.is_some()
+}
+
+fn is_word_of(protocol: &str, kind: &str, word: &str) -> bool {
+    let Some(entry) = protocols::find(protocol) else { return false };
+    let lines = match kind {
+        "setting" => return parses(&format!("{protocol} {word}")),
+        "command" => return entry.info.commands.iter().any(|command| command.id == word),
+        "operation" => return entry.service.ops.iter().any(|op| op.name == word),
+        "clock" => return entry.info.clocks.iter().any(|clock| clock.id == word),
+        "flaw" => format!("flaw {word}"),
+        "role" => format!(
+            "at 1s crash {word}\nexpect never n1 role {word}\nexpect never count {word} = 0"
+        ),
+        "message" => format!("from 1s to 2s drop n1 > all {word}"),
+        "timer" => format!("at 1s fire n1 {word}"),
+        "property" => format!("expect always {word}"),
+        "milestone" | "note" => format!("expect by 1s reached {word}"),
+        "field" => format!("expect never n1.{word} = 0"),
+        "picture" => format!("stage {word}"),
+        _ => panic!("`{kind}` is not a kind of word"),
+    };
+    parses(&format!("{protocol}\n{lines}"))
+}
+
+fn is_general_word(kind: &str, word: &str) -> bool {
+    let of_history = |protocol| parses(&format!("{protocol} clients=1\nexpect history {word}"));
+    match kind {
+        "keyword" => parse::KEYWORDS.contains(&word),
+        "action" => action::VERBS.contains(&word),
+        "model" => of_history("raft") || of_history("mvcc"),
+        "anomaly" => parses(&format!("mvcc clients=1\nexpect history shows {word}")),
+        "lesson" => lesson::library::TEXTS.iter().any(|(id, _)| *id == word),
+        "route" => match link::decode(word).map(|link| link.target) {
+            Ok(Target::Lesson(id)) => is_general_word("lesson", &id),
+            _ => link::open(word).is_ok(),
+        },
+        _ => panic!("`{kind}` is not a kind of word"),
+    }
+}
+
+/// The page is not compiled natively, so this looks for the word in its source. The browser tests
+/// check what the words do.
+fn is_in_page(kind: &str, word: &str) -> bool {
+    let files: &[&str] = match kind {
+        "parameter" => &["state/query.rs"],
+        "message" => &["host/message.rs", "host/mod.rs", "host/requests.rs", "host/updates.rs"],
+        _ => panic!("`{kind}` is not a kind of word"),
+    };
+    files.iter().any(|file| read(&format!("src/ui/{file}")).contains(&quoted(word)))
+}
+
+fn interleave<'a>(args: impl IntoIterator<Item = &'a str>) -> String {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_interleave"));
+    let output = command.args(args).current_dir(path("tests/releases")).output().expect("it runs");
+    String::from_utf8(output.stdout).expect("text")
+}
+
+/// Checks `commands.txt`, whose lines are a command and its flags. A command accepts the flags that
+/// its usage names.
+#[test]
+fn every_released_command_takes_its_flags() {
+    let mut wrong = Vec::new();
+    for line in read("tests/releases/commands.txt").lines() {
+        let mut words = line.split(' ');
+        let command = words.next().expect("a command");
+        for flag in words.chain([command]) {
+            let help = interleave([command, flag, "1", "--help"]);
+            let usage = help.lines().next().unwrap_or_default();
+            if !usage.split([' ', '[', ']', '|']).any(|word| word == flag) {
+                wrong.push(format!("{command} {flag}"));
+            }
+        }
+    }
+    none("commands and flags that are lost", &wrong);
+}
+
+/// Checks `fields.txt`, whose lines are arguments, a colon, and the JSON fields of their output.
+#[test]
+fn every_released_json_field_is_written() {
+    let mut wrong = Vec::new();
+    for line in read("tests/releases/fields.txt").lines() {
+        let (args, fields) = line.split_once(": ").expect("arguments and fields");
+        let output = interleave(args.split(' '));
+        let values = serde_json::Deserializer::from_str(&output).into_iter::<Value>();
+        let values = Value::Array(values.map(|value| value.expect(args)).collect());
+        let lost = fields.split(' ').filter(|field| !has_field(&values, field));
+        wrong.extend(lost.map(|field| format!("{args}: {field}")));
+    }
+    none("JSON fields that are lost", &wrong);
+}
+
+/// Returns true if a value, or an element of a list, has a field such as `events.sent.to`.
+fn has_field(value: &Value, field: &str) -> bool {
+    match (value, field.split_once('.')) {
+        (Value::Array(all), _) => all.iter().any(|value| has_field(value, field)),
+        (_, Some((name, rest))) => value.get(name).is_some_and(|value| has_field(value, rest)),
+        (_, None) => value.get(field).is_some(),
+    }
+}
