@@ -176,7 +176,8 @@ impl Entry {
         Entry::in_family::<P>(Family::Communication)
     }
 
-    const fn in_family<P: Protocol>(family: Family) -> Entry {
+    /// The entry of a protocol of a family.
+    pub const fn in_family<P: Protocol>(family: Family) -> Entry {
         Entry {
             family,
             info: P::INFO,

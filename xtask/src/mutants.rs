@@ -88,7 +88,7 @@ static MEMORY: cap::Cap<std::alloc::System> = cap::Cap::new(std::alloc::System, 
 #[test]
 fn scenarios_and_fuzzing() {
     use kernel::protocols::{Entry, Family};
-    static MUTANT: Entry = Entry::of::<ENGINE::PROTOCOL>(Family::FAMILY);
+    static MUTANT: Entry = Entry::in_family::<ENGINE::PROTOCOL>(Family::FAMILY);
     kernel::checks::all(&MUTANT);
 }
 "#;
