@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::{Options, Out, Verdict, input, parallel, remark};
 use crate::explore::schedules::{Bounds, Schedules};
-use crate::explore::{End, Limits, Search};
+use crate::explore::{End, Gap, Gaps, Limits, Search};
 use crate::scenario::Scenario;
 use crate::sim::info::Faults;
 
@@ -44,7 +44,9 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         parallel::for_each(&search.ranges(count, size), expand, |done| expansions.push(done));
         expansions.into_iter().for_each(|expansion| search.absorb(expansion));
     }
-    let outcome = Outcome::of(&search, bounds, limits, start.elapsed().as_secs_f64());
+    let (seconds, has_clients) =
+        (start.elapsed().as_secs_f64(), input.scenario.names().clients > 0);
+    let outcome = Outcome::of(&search, (bounds, limits), has_clients, seconds);
     match options.json {
         true => out.json(&outcome.to_json()),
         false => outcome.print(out),
@@ -75,6 +77,9 @@ struct Outcome {
     bounds: Bounds,
     limits: Limits,
     end: End,
+    gaps: Gaps,
+    /// True if the scenario has clients, whose history the search does not judge.
+    has_clients: bool,
     generated: u64,
     levels: Vec<u32>,
     seconds: f64,
@@ -90,7 +95,12 @@ struct Found {
 }
 
 impl Outcome {
-    fn of(search: &Search<Schedules>, bounds: Bounds, limits: Limits, seconds: f64) -> Outcome {
+    fn of(
+        search: &Search<Schedules>,
+        (bounds, limits): (Bounds, Limits),
+        has_clients: bool,
+        seconds: f64,
+    ) -> Outcome {
         let model = search.model();
         let end = search.end().unwrap_or(End::States);
         let found = match end {
@@ -110,6 +120,8 @@ impl Outcome {
             bounds,
             limits,
             end,
+            gaps: model.gaps(),
+            has_clients,
             generated: search.generated(),
             levels: search.levels(),
             seconds,
@@ -144,15 +156,28 @@ impl Outcome {
                 out.text(&found.scenario.to_text());
             }
             None => {
-                let covered = match self.end {
-                    End::Depth => format!("no violation within {} steps", self.limits.depth),
-                    End::States => {
-                        "no violation so far; the search has reached `--states`".to_string()
-                    }
-                    _ => "no violation; there are no other states".to_string(),
-                };
-                out.line(format!("{id}: {covered}"));
+                if self.has_clients {
+                    out.line(format!("{id}: checks the properties, not the clients' history"));
+                }
+                out.line(format!("{id}: {}", self.coverage()));
+                self.gaps.iter().for_each(|gap| out.line(format!("{id}: {}", gap.sentence())));
             }
+        }
+    }
+
+    /// Says which runs are known to violate no property.
+    fn coverage(&self) -> String {
+        let depth = self.limits.depth;
+        match (self.end, self.gaps.is_empty()) {
+            (End::States, _) => {
+                "no violation so far; the search has reached `--states`".to_string()
+            }
+            (End::Depth, true) => format!("no violation within {depth} steps"),
+            (End::Depth, false) => {
+                format!("no violation found within {depth} steps, but the search is incomplete")
+            }
+            (_, true) => "no violation; there are no other states".to_string(),
+            (_, false) => "no violation found, but the search is incomplete".to_string(),
         }
     }
 
@@ -168,7 +193,8 @@ impl Outcome {
         json!({
             "protocol": self.id,
             "bounds": describe(&self.bounds),
-            "exhausted": self.end == End::Exhausted,
+            "exhausted": self.end == End::Exhausted && self.gaps.is_empty(),
+            "gaps": self.gaps.iter().map(Gap::id).collect::<Vec<_>>(),
             "states": self.generated,
             "distinct": self.distinct(),
             "levels": self.levels,

@@ -9,6 +9,7 @@ use std::cell::Cell;
 
 use serde::{Deserialize, Serialize};
 
+use super::gaps::Gaps;
 use super::schedules::{Bounds, Schedules};
 use super::search::{End, Limits, Search};
 use crate::check::turns::end_turn;
@@ -42,9 +43,9 @@ pub struct Plan {
 pub struct Tried {
     /// How many different states the search has found.
     pub states: u32,
-    /// The depth up to which the search is complete.
+    /// The depth up to which the search has expanded all its states.
     pub depth: u32,
-    /// True if there are no other states within the bounds.
+    /// True if there are no other states within the bounds: the search has ended without gaps.
     pub exhausted: bool,
     /// How many runs with random faults were tried.
     pub runs: u32,
@@ -78,9 +79,19 @@ pub async fn find(
     plan: Plan,
     tried: &Cell<Tried>,
 ) -> Result<Option<Counterexample>, String> {
+    find_with_gaps(scenario, plan, tried, &Cell::default()).await
+}
+
+/// The same as [`find`], and reports what the search has left out so far.
+pub async fn find_with_gaps(
+    scenario: &Scenario,
+    plan: Plan,
+    tried: &Cell<Tried>,
+    gaps: &Cell<Gaps>,
+) -> Result<Option<Counterexample>, String> {
     let mut found = None;
     if plan.states > 0 {
-        found = search(scenario, plan, tried).await?;
+        found = search(scenario, plan, tried, gaps).await?;
     }
     if found.is_none() {
         found = try_random_faults(scenario, plan.runs, tried).await?;
@@ -91,7 +102,7 @@ pub async fn find(
         text: told.to_text(),
         statement: captions::statement(&violation, scenario.entry.info),
         actions: scenario.setup.script.len(),
-        shortest: scenario.setup.manual,
+        shortest: scenario.setup.manual && gaps.get().is_empty(),
     }))
 }
 
@@ -100,6 +111,7 @@ async fn search(
     scenario: &Scenario,
     plan: Plan,
     tried: &Cell<Tried>,
+    gaps: &Cell<Gaps>,
 ) -> Result<Option<(Scenario, Violation)>, String> {
     let mut smaller = scenario.clone();
     let least = scenario.entry.info.servers.min;
@@ -117,10 +129,12 @@ async fn search(
     while search.advance(AT_ONCE) && memory::used() < memory::SHORT {
         let (states, depth) = (search.distinct(), search.depth());
         tried.set(Tried { states, depth, ..tried.get() });
+        gaps.set(search.model().gaps());
         end_turn().await;
     }
     let (states, depth) = (search.distinct(), search.depth());
-    let exhausted = search.end() == Some(End::Exhausted);
+    gaps.set(search.model().gaps());
+    let exhausted = search.end() == Some(End::Exhausted) && gaps.get().is_empty();
     tried.set(Tried { states, depth, exhausted, ..tried.get() });
     let Some(End::Violated(state, _)) = search.end() else { return Ok(None) };
     let (actions, states) = search.path(state);

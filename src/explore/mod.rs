@@ -3,6 +3,7 @@
 //! [`Search`] works on any [`Model`] of states and actions. [`schedules::Schedules`] makes a model
 //! of a scenario: the protocol engine under every order of deliveries, timeouts, requests and
 //! faults within given bounds. A run that violates a property becomes a scenario without a clock.
+//! [`Gaps`] says which runs within the bounds such a search has left out.
 //!
 //! [`counterexample`] looks for such a scenario by search and by random faults.
 //!
@@ -10,10 +11,13 @@
 //! processors, and the page calls [`Search::advance`] in slices.
 
 pub mod counterexample;
+mod gaps;
 mod model;
 pub mod schedules;
 mod search;
 mod seen;
+mod timing;
 
+pub use gaps::{Gap, Gaps};
 pub use model::{Model, Progress};
 pub use search::{End, Expansion, Limits, Search};

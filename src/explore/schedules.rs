@@ -4,11 +4,16 @@
 //! and after any time, so a lost message needs no action: it never arrives. Losses matter only on links that
 //! keep the order.
 //!
-//! Where a protocol draws random numbers, the search follows one outcome of each draw.
+//! The model tries each order of events at one choice of times, and follows one outcome of each random
+//! choice. [`Schedules::gaps`] says whether a handler has depended on either.
+
+use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
 
+use super::gaps::{Gap, GapRecorder, Gaps};
 use super::model::Model;
+use super::timing;
 use crate::protocols::Entry;
 use crate::scenario::Scenario;
 use crate::scenario::fuzz::{Violation, ViolationKind, as_counterexample};
@@ -29,7 +34,7 @@ const MAX_REQUESTS: usize = 64;
 /// How often each kind of event may happen in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Bounds {
-    /// Timeouts of servers.
+    /// Timeouts of servers, and messages that arrive after a deadline for which no timer runs.
     pub timeouts: u32,
     /// Timeouts of clients, which then ask again.
     pub retries: u32,
@@ -52,6 +57,7 @@ impl Default for Bounds {
 ///
 /// The model uses the protocol with its parameters, flaws and given states, and the requests and commands of
 /// the scenario. Each client asks in the order of the text. The model ignores the times and faults of the text.
+/// Its action [`Action::Delay`] stands for the delivery of a message after that time.
 pub struct Schedules {
     entry: &'static Entry,
     kind: Kind,
@@ -60,14 +66,15 @@ pub struct Schedules {
     requests: Vec<Action>,
     bounds: Bounds,
     progress: bool,
+    gaps: GapRecorder,
 }
 
 /// A state: a cluster, and the events that the bounds still allow.
 pub struct SearchState {
     cluster: Cluster,
-    /// How many actions led to it.
-    depth: u64,
     left: Bounds,
+    /// How long a late message waits; `None` once a timer has been set for as long.
+    lateness: Option<Time>,
     /// The requests that were made, a bit for each.
     requested: u64,
     nodes: u64,
@@ -94,7 +101,8 @@ impl Schedules {
         setup.network = LinkConditions { loss_ppm: 0, duplicate_ppm: 0, ..setup.network };
         Cluster::new(kind, &setup, Watch::PROPERTIES).map_err(|(_, why)| why)?;
         let (entry, stage) = (scenario.entry, scenario.stage.clone());
-        Ok(Schedules { entry, kind, setup, stage, requests, bounds, progress: false })
+        let gaps = GapRecorder::default();
+        Ok(Schedules { entry, kind, setup, stage, requests, bounds, progress: false, gaps })
     }
 
     /// The model that also reports states from which the cluster cannot recover: a call stays without an
@@ -106,6 +114,12 @@ impl Schedules {
     /// The protocol.
     pub fn entry(&self) -> &'static Entry {
         self.entry
+    }
+
+    /// Returns what the states so far leave out. Only a search without gaps covers every run within
+    /// its bounds.
+    pub fn gaps(&self) -> Gaps {
+        self.gaps.gaps()
     }
 
     /// Returns the violation in a state, with its details.
@@ -126,23 +140,23 @@ impl Schedules {
 
     /// Returns a scenario without a clock that follows a path and expects the violation at its end.
     pub fn counterexample(&self, actions: &[Action], states: &[SearchState]) -> Scenario {
-        let readable = actions.iter().zip(states);
-        let readable = readable.map(|(action, state)| untimed::readable(&state.cluster, action));
-        let script = (1..).zip(readable).map(|(place, action)| Scheduled {
-            moment: Moment { at: place * MANUAL_STEP, slot: 0 },
-            action,
+        let line = |(action, SearchState { cluster, .. }): (&Action, &SearchState)| Scheduled {
+            moment: Moment { at: timing::time_of(cluster, action), slot: 0 },
+            action: untimed::readable(cluster, &as_line(action)),
             recorded: false,
-        });
+        };
+        let script: Vec<Scheduled> = actions.iter().zip(states).map(line).collect();
+        let until = script.last().map_or(0, |last| last.moment.at) + MANUAL_STEP;
         let scenario = Scenario {
             title: String::new(),
             name: String::new(),
             entry: self.entry,
-            setup: Setup { script: script.collect(), ..self.setup.clone() },
+            setup: Setup { script, ..self.setup.clone() },
             says: Vec::new(),
             expects: Vec::new(),
             stage: self.stage.clone(),
             poster: None,
-            until: (actions.len() as Time + 1) * MANUAL_STEP,
+            until,
             script_lines: Vec::new(),
             until_line: None,
             beside: None,
@@ -157,14 +171,31 @@ impl Schedules {
     fn unrecovered(&self, state: &SearchState) -> Option<String> {
         match recovery::judge_without_clock(&state.cluster, &self.setup) {
             Recovery::Failed(what) => Some(what),
-            Recovery::Complete | Recovery::Pending => None,
+            Recovery::Complete => None,
+            Recovery::Pending => {
+                self.gaps.record(Gap::Recovery);
+                None
+            }
         }
     }
 
-    fn situation(&self, cluster: Cluster, depth: u64, left: Bounds, requested: u64) -> SearchState {
+    fn situation(
+        &self,
+        cluster: Cluster,
+        (left, requested): (Bounds, u64),
+        mut lateness: Option<Time>,
+    ) -> SearchState {
+        if untimed::depends_on_time(&cluster) {
+            self.gaps.record(Gap::Clocks);
+            lateness = lateness.filter(|lateness| !timing::has_timer_for(&cluster, *lateness));
+        }
+        if untimed::depends_on_chance(&cluster) {
+            self.gaps.record(Gap::Chance);
+        }
+
         let nodes = untimed::nodes_digest(&cluster);
         let messages = untimed::messages(&cluster);
-        SearchState { cluster, depth, left, requested, nodes, messages }
+        SearchState { cluster, left, lateness, requested, nodes, messages }
     }
 
     /// Adds the next request of each idle client, and the next command for each target.
@@ -202,9 +233,13 @@ impl Schedules {
             if before.replace(message.digest) == Some(message.digest) {
                 continue;
             }
-            let name = MessageRef::Named(core.flight(message.slot).name);
+            let flight = core.flight(message.slot);
+            let name = MessageRef::Named(flight.name);
             if untimed::can_arrive(&state.cluster, message.slot) {
                 actions.push(Action::Deliver(name.clone()));
+                if let Some(lateness) = state.lateness_for(flight.to) {
+                    actions.push(Action::Delay(name.clone(), lateness));
+                }
             }
             if state.left.losses > 0 {
                 actions.push(Action::Drop(name.clone()));
@@ -243,6 +278,7 @@ impl Schedules {
             Action::Crash(_) => &mut left.crashes,
             Action::Drop(_) => &mut left.losses,
             Action::Duplicate(_) => &mut left.duplicates,
+            Action::Delay(..) => &mut left.timeouts,
             Action::Fire { target: Target::Node(node), .. } => match names.is_client(*node) {
                 true => &mut left.retries,
                 false => &mut left.timeouts,
@@ -261,7 +297,21 @@ impl Schedules {
     }
 }
 
+/// Returns the action of a scenario that an action of the model stands for.
+fn as_line(action: &Action) -> Cow<'_, Action> {
+    match action {
+        Action::Delay(message, _) => Cow::Owned(Action::Deliver(message.clone())),
+        _ => Cow::Borrowed(action),
+    }
+}
+
 impl SearchState {
+    /// Returns how long a late message to a node waits, if that can make a difference.
+    fn lateness_for(&self, node: NodeId) -> Option<Time> {
+        let matters = self.left.timeouts > 0 && untimed::has_read_clock(&self.cluster, node);
+        self.lateness.filter(|_| matters)
+    }
+
     fn is_idle(&self, client: NodeId) -> bool {
         let servers = self.cluster.world.core.names.servers;
         self.cluster.engine.callers().is_idle((client.0 - servers) as usize)
@@ -282,7 +332,11 @@ impl Model for Schedules {
 
     fn initial(&self) -> Vec<SearchState> {
         let cluster = Cluster::new(self.kind, &self.setup, Watch::PROPERTIES);
-        cluster.map(|cluster| self.situation(cluster, 0, self.bounds, 0)).into_iter().collect()
+        let lateness = timing::longest_duration(&self.setup.params);
+        cluster
+            .map(|cluster| self.situation(cluster, (self.bounds, 0), lateness))
+            .into_iter()
+            .collect()
     }
 
     fn actions(&self, state: &SearchState, actions: &mut Vec<Action>) {
@@ -293,13 +347,12 @@ impl Model for Schedules {
 
     fn next(&self, state: &SearchState, action: &Action) -> Option<SearchState> {
         let mut cluster = state.cluster.clone();
-        let depth = state.depth + 1;
-        untimed::act(&mut cluster, action, depth * MANUAL_STEP).ok()?;
-        let (left, requested) = self.after(state, action);
-        let next = self.situation(cluster, depth, left, requested);
+        let at = timing::time_of(&cluster, action);
+        untimed::act(&mut cluster, &as_line(action), at).ok()?;
+        let next = self.situation(cluster, self.after(state, action), state.lateness);
         // If only the message or the timeout is gone, the search skips the state: fewer events can follow.
         let arrived = match action {
-            Action::Deliver(_) if !self.setup.network.fifo => 1,
+            Action::Deliver(_) | Action::Delay(..) if !self.setup.network.fifo => 1,
             Action::Fire { .. } => 0,
             _ => return Some(next),
         };

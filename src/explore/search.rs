@@ -33,7 +33,7 @@ impl Default for Limits {
 /// Why a search has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// There are no other states.
+    /// The model has no other states.
     Exhausted,
     /// All states up to the limit were expanded, and there are others beyond.
     Depth,

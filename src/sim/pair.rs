@@ -300,6 +300,10 @@ impl Session for Pair {
         self.here().recovery()
     }
 
+    fn is_beyond_repair(&self) -> bool {
+        self.here().is_beyond_repair()
+    }
+
     fn event(&mut self, step: u64) -> Option<Rc<Event>> {
         self.both().0.event(step)
     }

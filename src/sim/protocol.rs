@@ -164,6 +164,13 @@ pub trait Protocol: Clone + 'static {
         None
     }
 
+    /// Returns true if all that [`Protocol::unrecovered`] finds is damage that the algorithm does
+    /// not claim to repair. The run has still not recovered, but fuzzing does not count it as a bug.
+    fn is_beyond_repair(&self, servers: &Servers<'_, Self>) -> bool {
+        let _ = servers;
+        false
+    }
+
     /// Returns true if a client may have to wait for another client without a time limit, such as
     /// for a lock.
     fn may_wait(&self, servers: &Servers<'_, Self>, client: NodeId) -> bool {
@@ -317,8 +324,17 @@ impl<'a, P: Protocol> Cx<'a, P> {
         self.names
     }
 
-    /// The node's own clock, in microseconds. It can have an offset and a drift.
+    /// The node's own clock, in microseconds. It can have an offset and a drift. An exhaustive
+    /// search cannot try every reading, and reports this.
     pub fn clock(&self) -> Time {
+        if let Destination::Cluster(EffectSink { world, .. }) = &self.way {
+            world.clock_readers.update(|readers| readers | 1 << (self.me.0 % 64));
+        }
+        self.clock
+    }
+
+    /// The node's own clock, for pictures. No handler and no property may depend on the value.
+    pub fn clock_for_display(&self) -> Time {
         self.clock
     }
 
@@ -388,8 +404,12 @@ impl<'a, P: Protocol> Cx<'a, P> {
         self.token = Some(token.into());
     }
 
-    /// A random number below `n`, from the node's own stream.
+    /// A random number below `n`, from the node's own stream. An exhaustive search follows only
+    /// this outcome, and reports this.
     pub fn choose(&mut self, n: u32) -> u32 {
+        if let Destination::Cluster(sink) = &mut self.way {
+            sink.world.has_chosen |= n > 1;
+        }
         self.rng().below(u64::from(n)) as u32
     }
 

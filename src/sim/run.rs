@@ -571,6 +571,10 @@ impl Session for Run {
         }
     }
 
+    fn is_beyond_repair(&self) -> bool {
+        self.live.engine.is_beyond_repair(&self.live.world.core.up, self.names())
+    }
+
     fn event(&mut self, step: u64) -> Option<Rc<Event>> {
         if !self.watch.trace || step == 0 || step > self.head {
             return None;

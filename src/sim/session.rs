@@ -156,6 +156,11 @@ pub trait Session {
     /// Whether the cluster has recovered from its faults.
     fn recovery(&self) -> Recovery;
 
+    /// Returns true if the algorithm does not claim to repair what has not recovered.
+    fn is_beyond_repair(&self) -> bool {
+        false
+    }
+
     /// Event number `step`, from 1 to the head. `None` if the run keeps no trace, or if the event
     /// was forgotten and is expensive to compute again: then [`missing`] returns it.
     ///

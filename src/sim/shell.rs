@@ -100,6 +100,9 @@ pub trait Engine: Any {
     /// What has not recovered after that time.
     fn unrecovered(&self, up: &[bool], names: NodeNames) -> Option<String>;
 
+    /// Returns true if the algorithm does not claim to repair what has not recovered.
+    fn is_beyond_repair(&self, up: &[bool], names: NodeNames) -> bool;
+
     /// Returns true if a client may have to wait for another one without a time limit.
     fn may_wait(&self, up: &[bool], names: NodeNames, client: NodeId) -> bool;
 }
@@ -298,6 +301,7 @@ impl<P: Protocol> Engine for Shell<P> {
         let ops = match workload(op).map_err(|error| error.message)? {
             None => vec![<P::Service as Service>::parse(op).map_err(|error| error.message)?],
             Some(count) => {
+                world.has_chosen = true;
                 let rng = &mut world.core.nodes[client.index()].rng;
                 let mut choose = |n: u32| rng.below(u64::from(n)) as u32;
                 (0..count).map(|_| <P::Service as Service>::generate(&mut choose)).collect()
@@ -389,6 +393,10 @@ impl<P: Protocol> Engine for Shell<P> {
 
     fn unrecovered(&self, up: &[bool], names: NodeNames) -> Option<String> {
         self.protocol.unrecovered(&self.servers(up, names))
+    }
+
+    fn is_beyond_repair(&self, up: &[bool], names: NodeNames) -> bool {
+        self.protocol.is_beyond_repair(&self.servers(up, names))
     }
 
     fn may_wait(&self, up: &[bool], names: NodeNames, client: NodeId) -> bool {

@@ -37,13 +37,14 @@ pub fn act(cluster: &mut Cluster, action: &Action, at: Time) -> Result<(), Strin
     Ok(())
 }
 
-/// Returns the digest of the nodes: states, timers, clients and history variables. Times, names of
-/// messages and random numbers are left out.
+/// Returns the digest of the nodes: states, timers, clients, history variables, and whether a
+/// property is violated. Times, names of messages and random numbers are left out.
 pub fn nodes_digest(cluster: &Cluster) -> u64 {
     let mut digest = Digest::default();
     let core = &cluster.world.core;
     cluster.engine.hash(&core.up, &mut digest);
     cluster.engine.hash_history(&mut digest);
+    digest.word(u64::from(cluster.world.verdicts.any_broken()));
     for node in core.names.all() {
         let running = core.timers(node).fold(0, |bits, timer| bits | 1u64 << (timer.tag.0 & 63));
         digest.word(running);
@@ -92,6 +93,28 @@ pub fn timers(cluster: &Cluster, node: NodeId) -> impl Iterator<Item = &'static 
     let world = &cluster.world;
     let client = world.names().is_client(node);
     world.core.timers(node).map(move |timer| world.timer_name(client, timer.tag))
+}
+
+/// Returns when a node's timer of that name is due, if it is running.
+pub fn due_at(cluster: &Cluster, node: NodeId, timer: &str) -> Option<Time> {
+    let world = &cluster.world;
+    let tag = world.timer_of(world.names().is_client(node), timer)?;
+    world.core.timers(node).find(|running| running.tag == tag).map(|running| running.due_at)
+}
+
+/// Returns true if a handler of any server has read its clock.
+pub fn depends_on_time(cluster: &Cluster) -> bool {
+    cluster.world.clock_readers.get() != 0
+}
+
+/// Returns true if a handler of this node has read its clock.
+pub fn has_read_clock(cluster: &Cluster, node: NodeId) -> bool {
+    cluster.world.clock_readers.get() >> (node.0 % 64) & 1 == 1
+}
+
+/// Returns true if a handler or a client has made a random choice.
+pub fn depends_on_chance(cluster: &Cluster) -> bool {
+    cluster.world.has_chosen
 }
 
 /// Refers to the action's message by its link and kind, `n1 > n2 Prepare`, if that selects the same

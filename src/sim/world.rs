@@ -1,6 +1,8 @@
 //! The state of a cluster that does not depend on the protocol: the core, logical clocks, verdicts,
 //! digest and record.
 
+use std::cell::Cell;
+
 use super::causality::Causality;
 use super::core::{CLIENT_TIMERS, Core, NEVER, REPLY, REQUEST, SendResult, TimerTag};
 use super::digest::Digest;
@@ -31,6 +33,10 @@ pub struct World {
     pub digest: Digest,
     /// The servers that crash after the current event because another one switched them off.
     pub switched_off: Vec<NodeId>,
+    /// The servers whose handlers have read their clocks, a bit for each.
+    pub(super) clock_readers: Cell<u64>,
+    /// True once a handler or a client has made a random choice. Lengths of timers do not count.
+    pub(super) has_chosen: bool,
 }
 
 /// The record of one event, if a trace is kept.
@@ -70,6 +76,8 @@ impl World {
             watch,
             digest: Digest::default(),
             switched_off: Vec::new(),
+            clock_readers: Cell::new(0),
+            has_chosen: false,
         }
     }
 

@@ -10,7 +10,7 @@ fn interleave(args: &[&str]) -> Output {
     interleave_with(args, b"")
 }
 
-fn interleave_with(args: &[&str], input: &[u8]) -> Output {
+pub fn interleave_with(args: &[&str], input: &[u8]) -> Output {
     let mut child = Command::new(env!("CARGO_BIN_EXE_interleave"))
         .args(args)
         .stdin(Stdio::piped())
@@ -23,7 +23,7 @@ fn interleave_with(args: &[&str], input: &[u8]) -> Output {
     child.wait_with_output().expect("the program ends")
 }
 
-fn out(output: &Output) -> String {
+pub fn out(output: &Output) -> String {
     String::from_utf8(output.stdout.clone()).expect("text")
 }
 

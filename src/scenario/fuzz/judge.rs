@@ -140,14 +140,19 @@ fn first_violation(session: &dyn Session) -> Option<Violation> {
 /// A protocol's time for recovery cannot depend on how much a node has missed. So after a long run,
 /// the cluster gets one more round trip for each action to catch up.
 fn recovery(scenario: &Scenario, session: &dyn Session) -> (Recovery, Time) {
-    let (recovery, actions) = (session.recovery(), scenario.setup.script.len() as u64);
+    // What the algorithm does not claim to repair is not judged.
+    let verdict = |session: &dyn Session| match session.is_beyond_repair() {
+        true => Recovery::Pending,
+        false => session.recovery(),
+    };
+    let (recovery, actions) = (verdict(session), scenario.setup.script.len() as u64);
     if actions < LONG_SCRIPT || !matches!(recovery, Recovery::Failed(_)) {
         return (recovery, scenario.until);
     }
     let end = MAX_TIME.min(scenario.until + actions * LinkConditions::default().round_trip());
     let mut session = session.fork();
     let _ = run::advance(&mut *session, end);
-    (session.recovery(), end)
+    (verdict(&*session), end)
 }
 
 /// Returns true if the settings work on the default network, on which clusters recover.

@@ -8,6 +8,7 @@ use yew::prelude::*;
 pub use self::search::serve;
 use self::search::{Search, Status, use_search};
 use self::worker::Job;
+use crate::explore::Gaps;
 use crate::explore::counterexample::{Counterexample, Plan, Tried, can_search};
 use crate::explore::schedules::Bounds;
 use crate::scenario::{Document, Scenario, parse};
@@ -276,7 +277,7 @@ fn progress(tried: Tried) -> String {
 
 /// The result of the search.
 fn answer(store: &Store, search: &Search, is_flawed: bool) -> Html {
-    let tried = tried(search.tried());
+    let tried = tried(search.tried(), search.gaps());
     match search.status() {
         Status::Idle | Status::Running => Html::default(),
         Status::Stopped => html! { <p>{format!("Stopped. {tried}")}</p> },
@@ -298,7 +299,7 @@ fn answer(store: &Store, search: &Search, is_flawed: bool) -> Html {
             html! {
                 <>
                     <p><b>{&found.statement}</b></p>
-                    <p>{length(found)}</p>
+                    <p>{length(found, search.tried())}</p>
                     <div class="actions">
                         <SmallButton id="find-watch" primary={true} onclick={watch}>
                             {"Watch this run"}
@@ -311,10 +312,15 @@ fn answer(store: &Store, search: &Search, is_flawed: bool) -> Html {
 }
 
 /// Says which runs violate no property.
-fn tried(tried: Tried) -> String {
+fn tried(tried: Tried, gaps: Gaps) -> String {
     let Tried { states, depth, exhausted, runs, .. } = tried;
     let mut text = match (states, exhausted) {
         (0, _) => String::new(),
+        _ if !gaps.is_empty() => format!(
+            "None of the {} states that the search reached violates a property, but the search is \
+             incomplete. ",
+            grouped(states)
+        ),
         (_, true) => format!(
             "The search reached all {} states within these bounds, and none violates a property. ",
             grouped(states)
@@ -324,18 +330,20 @@ fn tried(tried: Tried) -> String {
             grouped(states)
         ),
     };
+    text.extend(gaps.iter().flat_map(|gap| [gap.sentence(), " "]));
     if runs > 0 {
         text += &format!("None of {} runs with random faults violates a property.", grouped(runs));
     }
     text
 }
 
-fn length(found: &Counterexample) -> String {
+fn length(found: &Counterexample, tried: Tried) -> String {
     let count = found.actions;
     match found.shortest {
         true => format!(
             "It takes {count} steps. No shorter run within these bounds violates a property."
         ),
+        false if tried.runs == 0 => format!("It takes {count} steps."),
         false => format!("It takes {count} requests and faults."),
     }
 }

@@ -8,6 +8,7 @@ use web_sys::DedicatedWorkerGlobalScope;
 use yew::{Callback, UseStateHandle, hook, use_effect_with, use_mut_ref, use_state};
 
 use super::worker::{self, Answer, Job, Running, Update};
+use crate::explore::Gaps;
 use crate::explore::counterexample::Tried;
 use crate::on_demand::{Part, part};
 
@@ -46,7 +47,7 @@ pub enum Status {
 /// The search of a component.
 #[derive(Clone)]
 pub struct Search {
-    state: UseStateHandle<(Status, Tried)>,
+    state: UseStateHandle<(Status, Tried, Gaps)>,
     /// The number of searches so far, and the current one.
     present: Rc<RefCell<(u32, Option<Running>)>>,
 }
@@ -84,9 +85,14 @@ impl Search {
         self.state.1
     }
 
+    /// Returns what the search has left out so far.
+    pub fn gaps(&self) -> Gaps {
+        self.state.2
+    }
+
     /// Starts a search.
     pub fn start(&self, job: Job) {
-        self.state.set((Status::Running, Tried::default()));
+        self.state.set((Status::Running, Tried::default(), Gaps::default()));
         let (number, present, state) =
             (end(&self.present), self.present.clone(), self.state.setter());
         spawn_local(async move {
@@ -96,14 +102,18 @@ impl Search {
             }
             let Some(functions) = FUNCTIONS.get() else {
                 let why = "Could not load the search. Check the connection and try again.";
-                return state.set((Status::Ended(Err(why.to_string())), Tried::default()));
+                return state.set((
+                    Status::Ended(Err(why.to_string())),
+                    Tried::default(),
+                    Gaps::default(),
+                ));
             };
             let own = present.clone();
-            let report = Callback::from(move |Update { tried, answer }| {
+            let report = Callback::from(move |Update { tried, gaps, answer }| {
                 if answer.is_some() {
                     own.borrow_mut().1 = None;
                 }
-                state.set((answer.map_or(Status::Running, Status::Ended), tried));
+                state.set((answer.map_or(Status::Running, Status::Ended), tried, gaps));
             });
             let running = (functions.start)(job, report);
             present.borrow_mut().1 = Some(running);
@@ -113,6 +123,6 @@ impl Search {
     /// Stops the search. Its progress stays visible.
     pub fn stop(&self) {
         end(&self.present);
-        self.state.set((Status::Stopped, self.tried()));
+        self.state.set((Status::Stopped, self.tried(), self.gaps()));
     }
 }

@@ -5,10 +5,12 @@
 //! states being the first. How many states are *generated* depends on the tool, so that is compared only where
 //! an action means one transition in both. `benches/explore` has the models with more than 300,000 states.
 
+mod claims;
 mod commitment;
 mod consensus;
 mod counterexamples;
 mod engines;
+mod laws;
 mod others;
 mod registers;
 mod spec;

@@ -1,0 +1,117 @@
+//! Deadlines are within reach of `interleave explore`, and its answer claims only what it has searched.
+
+use std::cell::Cell;
+
+use interleave::check::turns::finish;
+use interleave::explore::Gap;
+use interleave::explore::counterexample::{Plan, find_with_gaps};
+use interleave::explore::schedules::Bounds;
+use interleave::scenario::parse;
+use serde_json::{Value, json};
+
+use crate::scenario_cli::{interleave_with, out};
+
+fn explore(lines: &str, options: &str) -> String {
+    let args: Vec<&str> = ["explore", "-"].into_iter().chain(options.split_whitespace()).collect();
+    out(&interleave_with(&args, format!("interleave 1\n{lines}\n").as_bytes()))
+}
+
+fn explore_as_json(lines: &str, options: &str) -> Value {
+    serde_json::from_str(&explore(lines, &format!("{options} --json"))).expect("JSON")
+}
+
+/// Asserts that the search violates a property, in a run that `interleave check` accepts.
+#[track_caller]
+fn finds(property: &str, lines: &str, options: &str) {
+    let report = explore_as_json(lines, options);
+    assert_eq!(report["counterexample"]["broken"], property, "{report}");
+    let text = report["counterexample"]["scenario"].as_str().expect("a scenario");
+    let checked = interleave_with(&["check", "-"], text.as_bytes());
+    assert!(checked.status.success(), "{text}{}", out(&checked));
+}
+
+#[test]
+fn a_detector_times_out() {
+    finds("heard_is_trusted", "detectors nodes=2 interval=1s\nflaw never_forgiven", "");
+}
+
+#[test]
+fn a_lease_expires() {
+    let lines = "locks nodes=4 spontaneous=off work=60ms..60ms again=10s\nflaw reads_unfenced\n\
+                 at 0.1s n3 update\nat 0.15s n4 update";
+    finds("no_lost_update", lines, "--timeouts 3 --crashes 0");
+}
+
+#[test]
+fn a_session_expires() {
+    finds(
+        "nodes_end",
+        "coordination nodes=2 session=60s\nflaw nodes_stay",
+        "--timeouts 1 --crashes 0",
+    );
+}
+
+#[test]
+fn a_suspicion_ends() {
+    finds("suspicion_refuted", "swim nodes=2\nflaw no_refutation", "--timeouts 4 --crashes 0");
+}
+
+#[test]
+fn a_key_expires_although_no_timer_runs_for_it() {
+    let lines = "idempotence clients=1 keep=60s\nat 0.1s c1 transfer alice bob 30";
+    finds("paid_once", lines, "--timeouts 1 --crashes 0 --duplicates 1");
+}
+
+#[test]
+fn a_step_that_only_a_property_remembers_is_taken() {
+    let lines = "election nodes=2\nflaw answer_ignored\nat 0.1s n1 elect";
+    finds("answer_respected", lines, "--timeouts 1 --crashes 0");
+}
+
+#[test]
+fn a_search_with_gaps_says_that_it_is_incomplete() {
+    for (lines, gap) in [
+        ("detectors nodes=2", Gap::Clocks),
+        ("gossip nodes=3\nat 0.1s n1 publish", Gap::Chance),
+        ("raft nodes=1 clients=1\nat 0.1s c1 random 1", Gap::Chance),
+    ] {
+        for options in ["--timeouts 1 --crashes 0", "--depth 2"] {
+            let text = explore(lines, options);
+            assert!(text.contains("incomplete") && text.contains(gap.sentence()), "{text}");
+            assert!(
+                !text.contains("no other states") && !text.contains("violation within"),
+                "{text}"
+            );
+            let report = explore_as_json(lines, options);
+            assert_eq!(
+                (&report["exhausted"], &report["gaps"]),
+                (&json!(false), &json!([gap.id()]))
+            );
+        }
+    }
+}
+
+#[test]
+fn random_timers_and_choices_among_one_leave_no_gap() {
+    for lines in ["raft nodes=2 clients=0", "gossip nodes=2\nat 0.1s n1 publish"] {
+        let options = "--timeouts 1 --crashes 0";
+        assert!(explore(lines, options).ends_with("no violation; there are no other states\n"));
+        let report = explore_as_json(lines, options);
+        assert_eq!((&report["exhausted"], &report["gaps"]), (&json!(true), &json!([])));
+    }
+}
+
+#[test]
+fn the_page_claims_neither_all_states_nor_the_shortest_run_despite_gaps() {
+    let look = |flaw: &str| {
+        let scenario = parse(&format!("interleave 1\ndetectors nodes=2\n{flaw}")).scenario;
+        let plan = Plan { states: 40_000, bounds: Bounds::default(), servers: 3, runs: 0 };
+        let (tried, gaps) = (Cell::default(), Cell::default());
+        let found = finish(find_with_gaps(&scenario.expect("a scenario"), plan, &tried, &gaps));
+        assert_eq!(Vec::from_iter(gaps.get().iter()), [Gap::Clocks]);
+        (found.expect("it can be tried"), tried.get())
+    };
+    let (found, tried) = look("");
+    assert!(found.is_none() && !tried.exhausted && tried.states < 40_000, "{tried:?}");
+    assert!(!look("flaw never_forgiven").0.expect("a counterexample").shortest);
+}
