@@ -39,7 +39,7 @@ pub(super) static INFO: Info = Info {
     title: "Locks and fencing",
     summary: "Workers share a lock that expires, and the storage refuses workers with an old token.",
     reference: "Gray and Cheriton, Leases, SOSP 1989; Burrows, Chubby, OSDI 2006; Kleppmann 2016",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 4, min: 3, max: 9 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[
@@ -157,7 +157,7 @@ pub(super) static INFO: Info = Info {
         property(
             "lease_kept",
             "A lease is kept",
-            "The lock service does not forget a running lease in a crash.",
+            "No other worker gets the lock until its holder has given it up or the lease has expired.",
             "Gray and Cheriton 1989, section 2",
             PropertyKind::Always,
         ),

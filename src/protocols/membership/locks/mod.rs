@@ -15,8 +15,9 @@
 //! storage: `Read(token)` and `Write(token, value)`, answered by `Content`, `Written` or `Refused`.
 //!
 //! ## Guarantees
-//! One lease at a time, which survives a crash of the lock service (`lease_kept`), and tokens that
-//! rise (`tokens_rise`). Two workers may *believe* that they have the lock (`two_believe`), but no
+//! No other worker gets the lock while a lease runs, even after a crash of the lock service
+//! (`lease_kept`). Tokens rise (`tokens_rise`).
+//! Two workers may *believe* that they have the lock (`two_believe`), but no
 //! update is lost (`no_lost_update`).
 //!
 //! ## How to break it
@@ -44,10 +45,12 @@ use service::LockService;
 use storage::Storage;
 use worker::Worker;
 
+use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::Nothing;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::recovery::PROMPT;
 use crate::sim::verdict::Verdicts;
 use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
 
@@ -61,6 +64,9 @@ const SERVICE: NodeId = NodeId(0);
 /// The server that holds the file. All others are workers.
 const STORAGE: NodeId = NodeId(1);
 
+/// The time that the recovery allows for the messages of one update.
+const MESSAGES: Time = 20 * PROMPT;
+
 /// The parameters.
 #[derive(Clone, Debug)]
 pub struct Locks {
@@ -68,6 +74,7 @@ pub struct Locks {
     work: (Time, Time),
     again_us: Time,
     rest: Option<(Time, Time)>,
+    recovery_us: Time,
     clock_checked: bool,
     tokens_ignored: bool,
     reads_unfenced: bool,
@@ -122,6 +129,7 @@ impl Protocol for Locks {
             work: params.range(Self::INFO, "work"),
             again_us: params.duration(Self::INFO, "again"),
             rest: params.flag(Self::INFO, "spontaneous").then_some(rest),
+            recovery_us: Self::recovery_time(params),
             clock_checked: params.flag(Self::INFO, "clock_checked"),
             tokens_ignored: flaw("tokens_ignored"),
             reads_unfenced: flaw("reads_unfenced"),
@@ -182,7 +190,10 @@ impl Protocol for Locks {
         match (state, timer) {
             (State::Service(service), _) => self.on_lease_over(service, cx),
             (State::Worker(worker), WORK) => self.on_work_done(worker, cx),
-            (State::Worker(worker), AGAIN) => self.ask(worker, cx),
+            (State::Worker(worker), AGAIN) => {
+                worker.journal.repeats += 1;
+                self.ask(worker, cx);
+            }
             (State::Worker(worker), _) => self.update(worker, cx),
             (State::Storage(_), _) => {}
         }
@@ -232,15 +243,31 @@ impl Protocol for Locks {
         view::picture(servers)
     }
 
-    fn recovery_time(params: &Params) -> Time {
-        let turn = params.duration(Self::INFO, "lease") + params.duration(Self::INFO, "again");
-        Time::from(params.servers) * turn
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let lease = ("lease", params.duration(Self::INFO, "lease"));
+        let (shortest_work, _) = params.range(Self::INFO, "work");
+        let expires = "leases end before their workers can write";
+        let update = ("the shortest `work` plus a round trip", shortest_work + round_trip);
+        let warning = unless_longer(lease, (ROUND_TRIP, round_trip), expires);
+        warning.or_else(|| unless_longer(lease, update, expires)).into_iter().collect()
     }
 
-    /// If workers request the lock spontaneously, one of them has it most of the time.
+    /// Each worker has its turn. The last one may still work when its lease has ended.
+    fn recovery_time(params: &Params) -> Time {
+        let lease = params.duration(Self::INFO, "lease");
+        let turn = (lease + params.duration(Self::INFO, "again")).max(MESSAGES);
+        let (_, longest_work) = params.range(Self::INFO, "work");
+        Time::from(params.servers) * turn + longest_work.saturating_sub(lease)
+    }
+
+    /// If workers request the lock spontaneously, some update is unfinished most of the time. Then
+    /// each update must end within the time of a recovery.
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
         match self.rest {
-            Some(_) => None,
+            Some(_) => servers.leftover("an update that does not end", |state| match state {
+                State::Worker(worker) => worker.journal.repeats * self.again_us >= self.recovery_us,
+                State::Service(_) | State::Storage(_) => false,
+            }),
             None => servers.leftover("an unfinished lock operation", |state| match state {
                 State::Service(service) => service.lease.is_some() || !service.queue.is_empty(),
                 State::Worker(worker) => worker.task != worker::Task::Rests,

@@ -9,10 +9,20 @@ use crate::view::NodeId;
 /// The history of the lock service.
 #[derive(Clone, Default, Hash)]
 pub struct Leases {
-    /// The lease after the service's latest event.
+    /// The latest lease, until its time is over. The service may have forgotten it.
     running: Option<Lease>,
+    /// The token of the service's lease after its latest event.
+    granted: Option<u64>,
     /// The highest token so far.
     token: u64,
+}
+
+/// The token of the lock that a server believes it holds.
+fn token_of(state: &State) -> Option<u64> {
+    match state {
+        State::Worker(worker) => worker.token(),
+        State::Service(_) | State::Storage(_) => None,
+    }
 }
 
 impl Leases {
@@ -25,15 +35,21 @@ impl Leases {
         let name = |node| servers.names.name(node);
         match &*servers.states[node.index()] {
             State::Service(service) => {
-                let before = std::mem::replace(&mut self.running, service.lease);
-                if let (false, Some(lost), None) = (servers.up[node.index()], before, service.lease)
+                let running = self.running.filter(|lease| service.journal.now < lease.until);
+                self.running = service.lease.or(running);
+                let before = std::mem::replace(&mut self.granted, service.lease.map(|it| it.token));
+                let Some(lease) = service.lease.filter(|it| Some(it.token) != before) else {
+                    return;
+                };
+                let is_used =
+                    |old: &Lease| token_of(&servers.states[old.holder.index()]) == Some(old.token);
+                if let Some(old) = running.filter(|old| old.holder != lease.holder && is_used(old))
                 {
-                    verdicts.found("lease_kept", &[node, lost.holder], || {
-                        format!("the lease of {} is forgotten", name(lost.holder))
+                    verdicts.found("lease_kept", &[node, old.holder, lease.holder], || {
+                        let (old, new) = (name(old.holder), name(lease.holder));
+                        format!("{new} gets the lock while the lease of {old} runs")
                     });
                 }
-                let new = |lease: &Lease| before.is_none_or(|old| old.token != lease.token);
-                let Some(lease) = service.lease.filter(new) else { return };
                 if lease.token <= self.token {
                     verdicts.found("tokens_rise", &[node, lease.holder], || {
                         format!("token {} comes after {}", lease.token, self.token)
@@ -57,14 +73,10 @@ impl Leases {
                 }
             }
             State::Worker(worker) => {
-                let holds = |state: &State| match state {
-                    State::Worker(worker) => worker.token(),
-                    _ => None,
-                };
                 let Some(own) = worker.token() else { return };
                 let all = servers.states.iter().zip((0..).map(NodeId));
                 let mut others = all.filter(|(_, other)| *other != node);
-                if let Some((_, other)) = others.find(|(state, _)| holds(state).is_some()) {
+                if let Some((_, other)) = others.find(|(state, _)| token_of(state).is_some()) {
                     verdicts.found("two_believe", &[other, node], || {
                         format!("{} has token {own}, but {} works too", name(node), name(other))
                     });

@@ -1,8 +1,10 @@
 //! The lock service: one lease at a time, each with a higher token.
 
 use std::collections::VecDeque;
+use std::hash::{Hash, Hasher};
 
 use super::{LEASE, Locks, Msg};
+use crate::protocols::blocks::sessions::{Sessions, Status};
 use crate::sim::protocol::Cx;
 use crate::view::{NodeId, Time};
 
@@ -15,6 +17,21 @@ pub struct LockService {
     pub lease: Option<Lease>,
     /// The waiting workers, each with the number of its update.
     pub queue: VecDeque<(NodeId, u64)>,
+    /// The updates that no longer need the lock. If a crash erases them, a late request costs a
+    /// lease that its worker gives back.
+    ended: Sessions<()>,
+    pub journal: Journal,
+}
+
+/// The service's clock at its latest event, for the properties. No handler reads it, so it is not
+/// part of the state's hash.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Journal {
+    pub now: Time,
+}
+
+impl Hash for Journal {
+    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
 /// A lease.
@@ -43,7 +60,7 @@ impl Locks {
         LockService {
             token: if self.tokens_repeat { 0 } else { old.token },
             lease: old.lease.filter(|_| !self.lease_forgotten),
-            queue: VecDeque::new(),
+            ..LockService::default()
         }
     }
 
@@ -54,9 +71,15 @@ impl Locks {
         update: u64,
         cx: &mut Cx<'_, Self>,
     ) {
+        if service.ended.status(from, update) != Status::New {
+            return;
+        }
+        // A worker makes one update at a time.
+        service.ended.finish(from, update.saturating_sub(1), ());
+
         if let Some(lease) = service.lease.filter(|it| (it.holder, it.update) == (from, update)) {
             // The grant was lost.
-            let left = lease.until.saturating_sub(cx.clock());
+            let left = self.left_of(lease, cx.clock());
             return cx.send(from, Msg::Granted(update, lease.token, left));
         }
         if !service.queue.contains(&(from, update)) {
@@ -66,6 +89,11 @@ impl Locks {
         self.grant(service, cx);
     }
 
+    /// Returns how long a lease still runs: no longer than a new one, even if the clock was set back.
+    fn left_of(&self, lease: Lease, now: Time) -> Time {
+        lease.until.saturating_sub(now).min(self.lease_us)
+    }
+
     /// Grants the lock to the next worker, if it is free.
     fn grant(&self, service: &mut LockService, cx: &mut Cx<'_, Self>) {
         if service.lease.is_some() {
@@ -73,6 +101,7 @@ impl Locks {
         }
         let Some((holder, update)) = service.queue.pop_front() else { return };
         service.token += 1;
+        service.journal.now = cx.clock();
         let (token, until) = (service.token, cx.clock() + self.lease_us);
         service.lease = Some(Lease { holder, update, token, until });
         cx.note("granted", || [holder.into(), token.into()]);
@@ -81,8 +110,8 @@ impl Locks {
     }
 
     pub(super) fn on_release(&self, service: &mut LockService, token: u64, cx: &mut Cx<'_, Self>) {
-        if service.lease.is_some_and(|lease| lease.token == token) {
-            service.lease = None;
+        if let Some(lease) = service.lease.take_if(|lease| lease.token == token) {
+            service.ended.finish(lease.holder, lease.update, ());
             cx.cancel_timer(LEASE);
             self.grant(service, cx);
         }
@@ -90,8 +119,11 @@ impl Locks {
 
     pub(super) fn on_lease_over(&self, service: &mut LockService, cx: &mut Cx<'_, Self>) {
         let Some(lease) = service.lease else { return };
-        let left = lease.until.saturating_sub(cx.clock());
+        let now = cx.clock();
+        service.journal.now = now;
+        let left = self.left_of(lease, now);
         if left > 0 {
+            service.lease = Some(Lease { until: now + left, ..lease });
             return cx.set_timer(LEASE, left, left);
         }
         service.lease = None;

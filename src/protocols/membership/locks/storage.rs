@@ -3,6 +3,7 @@
 use std::hash::{Hash, Hasher};
 
 use super::{Locks, Msg};
+use crate::protocols::blocks::sessions::{Sessions, Status};
 use crate::sim::protocol::Cx;
 use crate::view::NodeId;
 
@@ -20,6 +21,8 @@ pub struct Storage {
     pub seen: u64,
     /// The token of the last write.
     pub written: u64,
+    /// The token of each worker's last write, which must not be refused after it was accepted.
+    accepted: Sessions<()>,
     /// The latest writes, for pictures.
     pub journal: Journal,
 }
@@ -44,6 +47,13 @@ impl Hash for Journal {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
+impl Storage {
+    /// Returns true if the worker's last write had this token.
+    fn has_accepted(&self, worker: NodeId, token: u64) -> bool {
+        self.accepted.status(worker, token) == Status::Repeated(())
+    }
+}
+
 impl Locks {
     pub(super) fn on_read(
         &self,
@@ -53,6 +63,10 @@ impl Locks {
         cx: &mut Cx<'_, Self>,
     ) {
         if token < storage.seen && !self.tokens_ignored {
+            if storage.has_accepted(from, token) {
+                // A late copy. The worker would take a refusal for the answer to its write.
+                return;
+            }
             return self.refuse(storage, from, token, cx);
         }
         if !self.reads_unfenced {
@@ -68,7 +82,7 @@ impl Locks {
         (token, value): (u64, u64),
         cx: &mut Cx<'_, Self>,
     ) {
-        if token == storage.written {
+        if token == storage.written || storage.has_accepted(from, token) {
             // The answer was lost.
             return cx.send(from, Msg::Written(token));
         }
@@ -84,6 +98,7 @@ impl Locks {
         }
         storage.seen = storage.seen.max(token);
         storage.written = token;
+        storage.accepted.finish(from, token, ());
         storage.value = value;
         storage.writes += 1;
         cx.note("written", || [from.into(), value.into(), token.into()]);

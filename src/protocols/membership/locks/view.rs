@@ -30,7 +30,7 @@ fn number(value: u64) -> Value {
 }
 
 fn lock_service(service: &LockService) -> NodeView {
-    let LockService { token, lease, queue } = service;
+    let LockService { token, lease, queue, .. } = service;
     NodeView {
         role: "service",
         letter: 'L',

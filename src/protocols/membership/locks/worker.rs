@@ -1,5 +1,7 @@
 //! The workers: each takes the lock, reads the file, works, and writes the file.
 
+use std::hash::{Hash, Hasher};
+
 use super::{AGAIN, Locks, Msg, REST, SERVICE, STORAGE, WORK};
 use crate::sim::protocol::Cx;
 use crate::view::Time;
@@ -15,6 +17,19 @@ pub struct Worker {
     pub until: Time,
     /// Its updates that were written.
     pub done: u64,
+    pub journal: Journal,
+}
+
+/// The history of a worker, for the check of recovery. No handler reads it, so it is not part of
+/// the state's hash.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Journal {
+    /// How often it has repeated a request of its present update.
+    pub repeats: u64,
+}
+
+impl Hash for Journal {
+    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
 /// The current task of a worker. The first number is its token.
@@ -140,6 +155,7 @@ impl Locks {
 
     fn finish(&self, worker: &mut Worker, token: u64, cx: &mut Cx<'_, Self>) {
         worker.task = Task::Rests;
+        worker.journal.repeats = 0;
         cx.cancel_timer(AGAIN);
         cx.note("unlocked", || [token.into()]);
         cx.send(SERVICE, Msg::Release(token));
