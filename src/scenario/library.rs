@@ -341,6 +341,7 @@ const LIBRARY: &[LibraryEntry] = &[
     entry!("membership", "coordination-flaw-exists-ignored"),
     entry!("membership", "coordination-flaw-own-node-unknown"),
     entry!("membership", "coordination-flaw-nodes-stay"),
+    entry!("membership", "coordination-flaw-event-trusted"),
     entry!("communication", "ping-first"),
     entry!("communication", "ping-no-answer"),
     entry!("communication", "ping-flaw-answer-unasked"),

@@ -1,7 +1,5 @@
 //! The clients: each of them waits in a queue to become leader.
 
-use std::hash::{Hash, Hasher};
-
 use super::{AGAIN, Call, Coordination, Ephemeral, Msg, PING, SERVICE, SILENCE};
 use crate::sim::protocol::Cx;
 
@@ -12,13 +10,12 @@ pub struct Client {
     life: u64,
     /// Its session.
     pub session: Option<u64>,
-    /// The number of its latest call.
+    /// The number of its latest call: on stable storage.
     call: u64,
     /// The number of its ephemeral node.
     pub node: u64,
     /// What it is doing.
     pub step: Step,
-    pub journal: Journal,
 }
 
 /// The current step of a client.
@@ -41,28 +38,17 @@ pub enum Step {
     Resigns,
 }
 
-/// The last node that did not exist according to the service, for the properties. No handler reads
-/// this, so it is not part of the state's hash.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Journal {
-    pub gone: u64,
-}
-
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
-}
-
 impl Client {
     /// Returns the state after a crash.
     pub(super) fn crashed(&self) -> Client {
-        Client { life: self.life, ..Client::default() }
+        Client { life: self.life, call: self.call, ..Client::default() }
     }
 }
 
 impl Coordination {
     /// Asks for a new session.
     pub(super) fn connect(&self, client: &mut Client, cx: &mut Cx<'_, Self>) {
-        *client = Client { life: client.life + 1, ..Client::default() };
+        *client = Client { life: client.life + 1, ..client.crashed() };
         cx.cancel_timer(SILENCE);
         cx.set_timer(PING, self.session_us / 4, self.session_us / 4);
         self.send_request(client, cx);
@@ -78,8 +64,17 @@ impl Coordination {
         self.send_request(client, cx);
     }
 
+    /// Handles a request without an answer.
+    pub(super) fn on_no_answer(&self, client: &mut Client, cx: &mut Cx<'_, Self>) {
+        match client.step {
+            // Only `own_node_unknown` stays in this step. The service takes the call for a new one.
+            Step::Creates => self.enter_step(client, Step::Creates, cx),
+            _ => self.send_request(client, cx),
+        }
+    }
+
     /// Sends the request of the current step. A timer repeats it if no answer comes.
-    pub(super) fn send_request(&self, client: &mut Client, cx: &mut Cx<'_, Self>) {
+    fn send_request(&self, client: &mut Client, cx: &mut Cx<'_, Self>) {
         let call = Call { session: client.session.unwrap_or_default(), number: client.call };
         let msg = match client.step {
             Step::Connects => Msg::Connect(client.life),
@@ -156,16 +151,16 @@ impl Coordination {
                 self.enter_step(client, Step::Waits(node), cx);
             }
             // The node was deleted after the list was made.
-            (Msg::Found(_, node, false), Step::Looks(_) | Step::Waits(_)) => {
-                client.journal.gone = node;
-                match self.exists_ignored {
-                    true => self.enter_step(client, Step::Waits(node), cx),
-                    false => self.enter_step(client, Step::Lists, cx),
-                }
-            }
+            (Msg::Found(_, node, false), Step::Looks(_)) => match self.exists_ignored {
+                true => self.enter_step(client, Step::Waits(node), cx),
+                false => self.enter_step(client, Step::Lists, cx),
+            },
             (Msg::Event(_, node), Step::Looks(own) | Step::Waits(own)) if own == node => {
                 cx.note("woken_up", || []);
-                self.enter_step(client, Step::Lists, cx);
+                match self.event_trusted {
+                    true => self.lead(client, cx),
+                    false => self.enter_step(client, Step::Lists, cx),
+                }
             }
             (Msg::Deleted(..), Step::Resigns) => self.enter_step(client, Step::Creates, cx),
             (Msg::Expired(_), step) => {
@@ -195,10 +190,12 @@ impl Coordination {
         };
         match watched {
             Some(node) => self.enter_step(client, Step::Looks(node.number), cx),
-            None => {
-                cx.note("leads", || [own.number.into()]);
-                self.enter_step(client, Step::Leads, cx);
-            }
+            None => self.lead(client, cx),
         }
+    }
+
+    fn lead(&self, client: &mut Client, cx: &mut Cx<'_, Self>) {
+        cx.note("leads", || [client.node.into()]);
+        self.enter_step(client, Step::Leads, cx);
     }
 }

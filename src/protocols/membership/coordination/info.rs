@@ -33,7 +33,7 @@ pub(super) static INFO: Info = Info {
     title: "Coordination service",
     summary: "As in ZooKeeper, clients create numbered nodes, and the client with the first node leads.",
     reference: "Hunt, Konar, Junqueira, Reed, ZooKeeper, USENIX ATC 2010",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 5, min: 2, max: 16 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[
@@ -67,6 +67,12 @@ pub(super) static INFO: Info = Info {
             doc: "The service keeps the nodes of a session that has ended.",
             source: SESSIONS,
             caught_by: &["nodes_end"],
+        },
+        FlawInfo {
+            id: "event_trusted",
+            doc: "A client leads as soon as the node before its own is deleted, without looking at the queue again.",
+            source: RECIPE,
+            caught_by: &["one_leader"],
         },
     ],
     roles: &[
@@ -148,8 +154,8 @@ pub(super) static INFO: Info = Info {
         ),
         property(
             "no_vain_wait",
-            "No client waits for a deleted node",
-            "No client waits for a node after the service has said that it does not exist.",
+            "No client waits in vain",
+            "A waiting client with an open session is told when the node that it waits for is deleted.",
             RECIPE,
             PropertyKind::Always,
         ),

@@ -17,14 +17,16 @@
 //!
 //! ## Guarantees
 //! Among the clients with a running session, at most one leads (`one_leader`). A node is deleted
-//! with its session (`nodes_end`). No client waits for a node that it knows to be deleted
-//! (`no_vain_wait`) or for one of its own (`no_wait_for_itself`). A client that was paused may
-//! still believe that it leads: `two_believe`.
+//! with its session (`nodes_end`). A waiting client is told when its node is deleted
+//! (`no_vain_wait`), and does not wait for a node of its own (`no_wait_for_itself`). A client that
+//! was paused may still believe that it leads: `two_believe`. The service performs a call at most
+//! once, and never after a later call of the same client.
 //!
 //! ## How to break it
 //! `exists_ignored` waits without checking that the watched node still exists. `own_node_unknown`
 //! creates a second node when an answer is lost, and waits for the first. With `nodes_stay`, the
-//! service keeps the nodes of crashed clients.
+//! service keeps the nodes of crashed clients. `event_trusted` leads as soon as the watched node is
+//! deleted, although others may be before it.
 //!
 //! ## What is left out
 //! The service is one server; ZooKeeper replicates it with the protocol Zab. There is one folder of
@@ -45,6 +47,7 @@ use client::{Client, Step};
 pub use properties::Leaders;
 use service::ServiceState;
 
+use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::Nothing;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
@@ -69,6 +72,7 @@ pub struct Coordination {
     exists_ignored: bool,
     own_node_unknown: bool,
     nodes_stay: bool,
+    event_trusted: bool,
 }
 
 /// The state of one server.
@@ -117,7 +121,7 @@ pub enum Msg {
     Exists(Call, u64),
     /// True if the node exists.
     Found(Call, u64, bool),
-    /// Deletes the session's nodes up to that number.
+    /// Deletes the client's node of that number, and any other one that a late `Create` has left.
     Delete(Call, u64),
     /// The nodes are deleted.
     Deleted(Call, u64),
@@ -142,6 +146,7 @@ impl Protocol for Coordination {
             exists_ignored: params.flaw(Self::INFO, "exists_ignored"),
             own_node_unknown: params.flaw(Self::INFO, "own_node_unknown"),
             nodes_stay: params.flaw(Self::INFO, "nodes_stay"),
+            event_trusted: params.flaw(Self::INFO, "event_trusted"),
         }
     }
 
@@ -159,7 +164,7 @@ impl Protocol for Coordination {
         }
     }
 
-    /// The service loses nothing in a crash. A client keeps only the number of its sessions.
+    /// The service loses nothing in a crash. A client keeps only the numbers of its sessions and calls.
     fn on_crash(&self, old: &State, _me: NodeId) -> State {
         match old {
             State::ServiceState(keeper) => State::ServiceState(keeper.clone()),
@@ -179,7 +184,7 @@ impl Protocol for Coordination {
             (State::ServiceState(keeper), _) => self.end_sessions(keeper, cx),
             (State::Client(client), PING) => self.ping(client, cx),
             (State::Client(client), SILENCE) => self.on_silence(client, cx),
-            (State::Client(client), _) => self.send_request(client, cx),
+            (State::Client(client), _) => self.on_no_answer(client, cx),
         }
     }
 
@@ -221,6 +226,16 @@ impl Protocol for Coordination {
         view::picture(servers)
     }
 
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let session = ("session", params.duration(Self::INFO, "session"));
+        // A leader allows 2/3 of a session between two answers, and sends a ping every 1/4.
+        let pings = ("two and a half round trips", round_trip * 5 / 2);
+        let warning =
+            unless_longer(session, (ROUND_TRIP, round_trip), "sessions end before they are used");
+        let too_late = || unless_longer(session, pings, "leaders step down between two pings");
+        warning.or_else(too_late).into_iter().collect()
+    }
+
     fn recovery_time(params: &Params) -> Time {
         let session = params.duration(Self::INFO, "session");
         SECOND + 2 * session + 10 * params.duration(Self::INFO, "again")
@@ -237,7 +252,13 @@ impl Protocol for Coordination {
         }
         let asks =
             |state: &State| !matches!(step(state), None | Some(Step::Leads | Step::Waits(_)));
-        servers.leftover("a question to the service", asks)
+        let State::ServiceState(keeper) = &*servers.states[SERVICE.index()] else { return None };
+        let missed = |state: &State| match step(state) {
+            Some(Step::Waits(node)) => keeper.nodes.iter().all(|known| known.number != node),
+            _ => false,
+        };
+        let question = servers.leftover("a question to the service", asks);
+        question.or_else(|| servers.leftover("a watch on a deleted node", missed))
     }
 
     fn observe(

@@ -1,6 +1,7 @@
 //! The guarantees of the recipe, and the possible error of a paused client.
 
 use super::client::{Client, Step};
+use super::service::Watch;
 use super::{Coordination, SERVICE, State};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
@@ -44,6 +45,16 @@ impl Leaders {
                 format!("{} and {} believe that they lead", name(one), name(other))
             });
         }
+        // An event of the service can remove the watch of any client.
+        for (client, waiter) in clients().filter(|(_, client)| node == SERVICE || node == *client) {
+            let Step::Waits(watched) = client.step else { continue };
+            let is_own = |it: &Watch| it.node == watched && Some(it.session) == client.session;
+            if !keeper.watches.iter().any(is_own) && runs(client) {
+                verdicts.found("no_vain_wait", &[waiter], || {
+                    format!("{} waits for node {watched}, but will never hear of it", name(waiter))
+                });
+            }
+        }
         if let State::ServiceState(_) = &*servers.states[node.index()] {
             let orphan = keeper
                 .nodes
@@ -65,11 +76,6 @@ impl Leaders {
                 }
             }
             Step::Waits(watched) => {
-                if client.journal.gone == watched {
-                    verdicts.found("no_vain_wait", &[node], || {
-                        format!("{} waits for node {watched}, which is gone", name(node))
-                    });
-                }
                 let own = keeper.nodes.iter().find(|it| it.number == watched);
                 if own.is_some_and(|own| Some(own.session) == client.session) {
                     verdicts.found("no_wait_for_itself", &[node], || {

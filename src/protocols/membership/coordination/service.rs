@@ -2,7 +2,8 @@
 
 use std::hash::{Hash, Hasher};
 
-use super::{Coordination, Ephemeral, Msg, SESSION};
+use super::{Call, Coordination, Ephemeral, Msg, SESSION};
+use crate::protocols::blocks::sessions::{Sessions, Status};
 use crate::sim::protocol::Cx;
 use crate::view::{NodeId, Time};
 
@@ -19,6 +20,10 @@ pub struct ServiceState {
     last_session: u64,
     /// The number of the latest node.
     last_node: u64,
+    /// The latest life of each client that has asked for a session.
+    lives: Sessions<()>,
+    /// The latest call of each client that can change a node or a watch, with its answer.
+    calls: Sessions<Msg>,
     pub journal: Journal,
 }
 
@@ -61,6 +66,45 @@ impl Hash for Journal {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
+impl ServiceState {
+    /// Performs a call at most once and never after a later one, as ZooKeeper's FIFO client order
+    /// does. Returns its answer, unless the client no longer waits for it.
+    fn once(
+        &mut self,
+        client: NodeId,
+        call: Call,
+        perform: impl FnOnce(&mut ServiceState) -> Msg,
+    ) -> Option<Msg> {
+        match self.calls.status(client, call.number) {
+            Status::New => {
+                let answer = perform(self);
+                self.calls.finish(client, call.number, answer.clone());
+                Some(answer)
+            }
+            Status::Repeated(answer) => Some(answer),
+            Status::InProgress | Status::Overtaken => None,
+        }
+    }
+
+    /// Creates a node, and returns its number.
+    fn create(&mut self, session: u64) -> u64 {
+        self.last_node += 1;
+        self.nodes.push(Ephemeral { number: self.last_node, session });
+        self.last_node
+    }
+
+    /// Watches a node if it exists, and returns whether it does.
+    fn watch(&mut self, Call { session, number }: Call, node: u64) -> bool {
+        let exists = self.nodes.iter().any(|known| known.number == node);
+        // A client of this recipe watches one node at a time.
+        self.watches.retain(|watch| watch.session != session);
+        if exists {
+            self.watches.push(Watch { session, node, call: number, fired: false });
+        }
+        exists
+    }
+}
+
 impl Coordination {
     /// After a crash of the service, every session gets its full timeout again.
     pub(super) fn service_starts(&self, keeper: &mut ServiceState, cx: &mut Cx<'_, Self>) {
@@ -87,36 +131,29 @@ impl Coordination {
         open.until = until;
         let answer = match msg {
             Msg::Create(call) => {
-                keeper.last_node += 1;
-                let number = keeper.last_node;
-                keeper.nodes.push(Ephemeral { number, session });
-                Msg::Created(call, number)
+                keeper.once(from, call, |keeper| Msg::Created(call, keeper.create(session)))
             }
             Msg::Children(call) => {
                 // The client has received the event, unless the request is older than the watch.
                 let heard = |it: &Watch| it.fired && it.call < call.number;
                 keeper.watches.retain(|it| it.session != session || !heard(it));
-                Msg::Nodes(call, keeper.nodes.clone())
+                Some(Msg::Nodes(call, keeper.nodes.clone()))
             }
             Msg::Exists(call, node) => {
-                let exists = keeper.nodes.iter().any(|known| known.number == node);
-                // A client of this recipe watches one node at a time.
-                keeper.watches.retain(|it| it.session != session || it.node == node);
-                if exists && !keeper.watches.iter().any(|watch| watch.session == session) {
-                    keeper.watches.push(Watch { session, node, call: call.number, fired: false });
-                }
-                Msg::Found(call, node, exists)
+                keeper.once(from, call, |keeper| Msg::Found(call, node, keeper.watch(call, node)))
             }
-            Msg::Delete(call, last) => {
-                self.delete(keeper, |node| node.session == session && node.number <= last, cx);
-                Msg::Deleted(call, last)
-            }
+            Msg::Delete(call, own) => keeper.once(from, call, |keeper| {
+                self.delete(keeper, |node| node.session == session, cx);
+                Msg::Deleted(call, own)
+            }),
             _ => {
                 self.repeat_event(keeper, session, from, cx);
-                Msg::Pong(session)
+                Some(Msg::Pong(session))
             }
         };
-        cx.send(from, answer);
+        if let Some(answer) = answer {
+            cx.send(from, answer);
+        }
         self.wait_for_silence(keeper, cx);
     }
 
@@ -127,6 +164,11 @@ impl Coordination {
         life: u64,
         cx: &mut Cx<'_, Self>,
     ) {
+        if keeper.lives.status(client, life) == Status::Overtaken {
+            return;
+        }
+        keeper.lives.finish(client, life, ());
+
         let until = cx.clock() + self.session_us;
         let known = keeper.sessions.iter().find(|it| (it.client, it.life) == (client, life));
         let id = known.map_or(keeper.last_session + 1, |session| session.id);
@@ -155,7 +197,10 @@ impl Coordination {
     }
 
     /// Sets the timer to the end of the next session.
-    fn wait_for_silence(&self, keeper: &ServiceState, cx: &mut Cx<'_, Self>) {
+    fn wait_for_silence(&self, keeper: &mut ServiceState, cx: &mut Cx<'_, Self>) {
+        // A clock that was set back must not keep a session open for longer than its timeout.
+        let latest = cx.clock() + self.session_us;
+        keeper.sessions.iter_mut().for_each(|session| session.until = session.until.min(latest));
         match keeper.sessions.iter().map(|session| session.until).min() {
             Some(until) => {
                 let left = until.saturating_sub(cx.clock());
