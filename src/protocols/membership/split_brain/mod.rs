@@ -17,7 +17,8 @@
 //!
 //! ## Guarantees
 //! There is one history: no two servers finish different writes at the same place (`one_history`).
-//! A server that has been down copies the other before it counts (`back_in_step`).
+//! A server that has been down copies the other before it counts (`back_in_step`). Servers number
+//! their starts, so that a message from before a restart is not taken for a present one.
 //!
 //! ## How to break it
 //! `no_arbiter` goes on alone after a timeout. `order_not_awaited` orders the power switch to act,
@@ -35,17 +36,21 @@
 
 mod arbiter;
 mod info;
+mod log;
 mod properties;
 mod server;
 mod view;
 
 use arbiter::{Change, Config};
+use log::Log;
 pub use properties::History;
-use server::{Role, Server, Write};
+use server::{Role, Server};
 
+use crate::protocols::blocks::warnings::unless_longer;
 use crate::service::Nothing;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::recovery::PROMPT;
 use crate::sim::verdict::Verdicts;
 use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
 
@@ -113,8 +118,12 @@ pub struct Copy {
     epoch: u32,
     /// True if the active server finishes writes alone.
     alone: bool,
-    log: Vec<Write>,
+    log: Log,
     finished: u64,
+    /// The number of the sender's start.
+    start: u32,
+    /// The latest start of the receiver that it knows of.
+    seen: u32,
 }
 
 /// The state of a server after a restart.
@@ -223,17 +232,29 @@ impl Protocol for SplitBrain {
         view::picture(servers)
     }
 
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let duration = |name| params.duration(Self::INFO, name);
+        let pause = duration("beat").min(duration("write"));
+        let needed = ("the shorter of `beat` and `write` plus a round trip", pause + round_trip);
+        let consequence = "the servers take each other for crashed";
+        unless_longer(("silence", duration("silence")), needed, consequence).into_iter().collect()
+    }
+
     fn recovery_time(params: &Params) -> Time {
-        10 * params.duration(Self::INFO, "silence")
+        let duration = |name| params.duration(Self::INFO, name);
+        10 * duration("silence").max(duration("beat")).max(4 * PROMPT)
     }
 
     /// One server must write, and the other must copy it.
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        let outdated = |state: &State| match state {
-            State::Server(server) => matches!(server.role, Role::Alone | Role::Outdated),
+        let has_role = |state: &State, roles: &[Role]| match state {
+            State::Server(server) => roles.contains(&server.role),
             State::Arbiter(_) => false,
         };
-        servers.leftover("no partner in step", outdated)
+        let apart = |state: &State| has_role(state, &[Role::Alone, Role::Outdated]);
+        let active = servers.states.iter().filter(|state| has_role(state, &[Role::Active])).count();
+        let not_one = || (active != 1).then(|| format!("{active} servers are active"));
+        servers.leftover("no partner in step", apart).or_else(not_one)
     }
 
     fn observe(

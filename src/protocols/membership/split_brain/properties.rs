@@ -1,6 +1,7 @@
 //! The two servers must agree on one history.
 
-use super::server::{Role, Write};
+use super::log::Log;
+use super::server::Role;
 use super::{SplitBrain, State};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
@@ -9,7 +10,10 @@ use crate::view::NodeId;
 /// The writes that some server has finished.
 #[derive(Clone, Default, Hash)]
 pub struct History {
-    finished: Vec<Write>,
+    /// A log that begins with these writes.
+    log: Log,
+    /// Their number.
+    finished: u64,
     /// The role of each server after its latest event.
     roles: [Option<Role>; 2],
 }
@@ -23,18 +27,21 @@ impl History {
     ) {
         let State::Server(server) = &*servers.states[node.index()] else { return };
         let name = |node| servers.names.name(node);
-        for (place, write) in server.log.iter().take(server.finished as usize).enumerate() {
-            match self.finished.get(place) {
-                None => self.finished.push(*write),
-                Some(known) if known != write => {
-                    verdicts.found("one_history", &[known.by, write.by], || {
-                        let (one, other) = (name(known.by), name(write.by));
-                        format!("write {} was made by both {one} and {other}", place + 1)
-                    });
-                    break;
-                }
-                Some(_) => {}
+        let both_finished = |place: &u64| *place < self.finished.min(server.finished);
+        match self.log.first_difference(&server.log).filter(both_finished) {
+            Some(place) => {
+                let logs = [&self.log, &server.log].into_iter();
+                let writers: Vec<NodeId> =
+                    logs.filter_map(|log| Some(log.get(place)?.by)).collect();
+                verdicts.found("one_history", &writers, || {
+                    let (one, other) = (name(writers[0]), name(writers[1]));
+                    format!("write {} was made by both {one} and {other}", place + 1)
+                });
             }
+            None if server.finished > self.finished => {
+                (self.log, self.finished) = (server.log.clone(), server.finished);
+            }
+            None => {}
         }
         let before = self.roles[node.index()].replace(server.role);
         match (before, server.role) {

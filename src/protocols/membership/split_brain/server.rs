@@ -1,12 +1,10 @@
 //! The two servers with files: one is active, the other copies it.
 
 use super::arbiter::{Change, Config};
+use super::log::{Log, Write};
 use super::{ARBITER, Arbiter, BEAT, Copy, Hello, Msg, SILENCE, SplitBrain, WRITE};
 use crate::sim::protocol::Cx;
 use crate::view::NodeId;
-
-/// A server stops writing when its history is this long.
-const LOG_MAX: usize = 400;
 
 /// One of the two servers.
 #[derive(Clone, Debug, Hash)]
@@ -15,7 +13,7 @@ pub struct Server {
     /// The epoch of its configuration: on stable storage.
     pub epoch: u32,
     /// Its history: on stable storage.
-    pub log: Vec<Write>,
+    pub log: Log,
     /// How many of its writes are complete and permanent: on stable storage.
     pub finished: u64,
     /// How many orders it has given to the power switch: on stable storage.
@@ -24,18 +22,13 @@ pub struct Server {
     starts: u32,
     /// The latest start of the other server that it knows of.
     seen: u32,
+    /// The start of the other server whose history it has copied last.
+    copied: u32,
     pub role: Role,
     /// True if it knows that it has every complete write, so that it may continue alone.
     sure: bool,
     /// The change that it has requested from the arbiter.
     pub change: Option<Change>,
-}
-
-/// A write: its epoch and the server that made it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Write {
-    pub epoch: u32,
-    pub by: NodeId,
 }
 
 /// The role of a server.
@@ -56,11 +49,12 @@ impl Server {
         Server {
             me,
             epoch: 1,
-            log: Vec::new(),
+            log: Log::default(),
             finished: 0,
             orders: 0,
             starts: 0,
             seen: 0,
+            copied: 0,
             role: if me == NodeId(0) { Role::Active } else { Role::Standby },
             sure: true,
             change: None,
@@ -77,7 +71,7 @@ impl Server {
     }
 
     fn count(&self) -> u64 {
-        self.log.len() as u64
+        self.log.len()
     }
 }
 
@@ -88,7 +82,7 @@ impl SplitBrain {
             true => (Role::Standby, true),
             false => (Role::Outdated, false),
         };
-        Server { role, sure, seen: 0, change: None, ..old.clone() }
+        Server { role, sure, seen: 0, copied: 0, change: None, ..old.clone() }
     }
 
     pub(super) fn start(&self, server: &mut Server, cx: &mut Cx<'_, Self>) {
@@ -118,22 +112,20 @@ impl SplitBrain {
         if !server.writes() {
             return;
         }
-        if server.log.len() < LOG_MAX {
-            server.log.push(Write { epoch: server.epoch, by: server.me });
-            // While it asks the witness to require the other server again, it must not complete
-            // writes alone.
-            if server.role == Role::Alone && server.change.is_none() {
-                server.finished = server.count();
-            }
-            self.copy(server, cx);
+        server.log.push(Write { epoch: server.epoch, by: server.me });
+        // While it asks the witness to require the other server again, it must not complete
+        // writes alone.
+        if server.role == Role::Alone && server.change.is_none() {
+            server.finished = server.count();
         }
+        self.copy(server, cx);
         cx.set_timer(WRITE, self.write_us, self.write_us);
     }
 
     fn copy(&self, server: &Server, cx: &mut Cx<'_, Self>) {
-        let Server { epoch, finished, .. } = *server;
+        let Server { epoch, finished, starts: start, seen, .. } = *server;
         let (alone, log) = (server.role == Role::Alone, server.log.clone());
-        cx.send(server.other(), Msg::Copy(Copy { epoch, alone, log, finished }));
+        cx.send(server.other(), Msg::Copy(Copy { epoch, alone, log, finished, start, seen }));
     }
 
     /// Resends messages that may have been lost.
@@ -221,22 +213,26 @@ impl SplitBrain {
 
     /// Handles the active server's history.
     pub(super) fn on_copy(&self, server: &mut Server, copy: Copy, cx: &mut Cx<'_, Self>) {
-        let contest = copy.epoch == server.epoch && server.writes() && server.sure;
-        if contest {
-            cx.note("two_active", || [server.other().into()]);
+        let same_epoch = copy.epoch == server.epoch;
+        if same_epoch && server.writes() {
+            return cx.note("two_active", || [server.other().into()]);
         }
-        let older = copy.epoch == server.epoch && copy.log.len() < server.log.len();
-        if copy.epoch < server.epoch || contest || older && server.sure {
+        let is_older = (copy.epoch, copy.log.len()) < (server.epoch, server.count());
+        if is_older || copy.start < server.seen {
             return;
         }
-        let role = if copy.alone { Role::Outdated } else { Role::Standby };
-        if role == Role::Standby && server.role == Role::Outdated {
+        self.meet(server, copy.start, cx);
+
+        // A copy from before this server's restart does not prove that the other server needs it.
+        let is_needed = !copy.alone && (server.sure || copy.seen == server.starts);
+        if is_needed && server.role == Role::Outdated {
             cx.note("back_in_step", || []);
         }
         server.epoch = copy.epoch;
         server.log = copy.log;
-        server.finished = copy.finished;
-        self.give_way(server, role, cx);
+        server.finished = copy.finished.max(if same_epoch { server.finished } else { 0 });
+        server.copied = copy.start;
+        self.give_way(server, if is_needed { Role::Standby } else { Role::Outdated }, cx);
         cx.send(server.other(), Msg::Copied(server.epoch, server.count()));
     }
 
@@ -248,41 +244,60 @@ impl SplitBrain {
         count: u64,
         cx: &mut Cx<'_, Self>,
     ) {
-        if epoch != server.epoch || !server.writes() {
-            return;
-        }
-        server.sure = true;
-        if server.role == Role::Active {
-            server.finished = server.finished.max(count);
-            server.change = None;
-            return self.listen(server, cx);
-        }
-        // The other server has every write, so it can be required again.
-        if count == server.count() && server.change.is_none() {
-            match self.arbiter {
+        match server.role {
+            Role::Active if epoch == server.epoch => {
+                server.sure = true;
+                server.finished = server.finished.max(count);
+                server.change = None;
+                self.listen(server, cx);
+            }
+            // On a slow link, the first answer of a new epoch takes longer than the timeout.
+            Role::Active if epoch + 1 == server.epoch && server.change.is_none() => {
+                self.listen(server, cx);
+            }
+            // The other server is back, so it can be required again. It need not have the latest
+            // writes: it cannot take over before it has a copy of the next epoch, which has them all.
+            Role::Alone if epoch == server.epoch && server.change.is_none() => match self.arbiter {
                 Arbiter::Witness if !self.no_arbiter => {
                     server.change = Some(Change::Both);
                     self.ask(server, cx);
                 }
                 _ => self.lead(server, server.epoch + 1, cx),
-            }
+            },
+            _ => {}
+        }
+    }
+
+    /// Records a start of the other server.
+    fn meet(&self, server: &mut Server, start: u32, cx: &mut Cx<'_, Self>) {
+        let is_new = start > server.seen;
+        server.seen = server.seen.max(start);
+        // The confirmation of an earlier order would not prove that the other server is off.
+        if is_new && self.arbiter == Arbiter::Stonith && server.change.take().is_some() {
+            self.listen(server, cx);
         }
     }
 
     /// The other server has restarted, and may lack writes.
     pub(super) fn on_hello(&self, server: &mut Server, hello: Hello, cx: &mut Cx<'_, Self>) {
-        server.seen = server.seen.max(hello.start);
+        // The other server has restarted again or become active since it sent this.
+        if hello.start < server.seen || hello.start <= server.copied {
+            return;
+        }
+        self.meet(server, hello.start, cx);
         // The witness knows the active server, and an active server sends its history anyway.
         if self.arbiter == Arbiter::Witness || server.writes() {
             return;
+        }
+        if server.role == Role::Standby {
+            return self.lead(server, server.epoch + 1, cx);
         }
         if hello.seen != server.starts {
             // The other server does not know of this start, so its message may be old.
             return self.greet(server, cx);
         }
-        let own = (server.epoch, server.count(), server.other());
-        // If neither server is sure to have every complete write, the one with more writes has them.
-        if server.role == Role::Standby || own > (hello.epoch, hello.count, server.me) {
+        // Neither server is sure to have every complete write. The one with more writes has them.
+        if (server.epoch, server.count(), server.other()) > (hello.epoch, hello.count, server.me) {
             self.lead(server, server.epoch + 1, cx);
         }
     }

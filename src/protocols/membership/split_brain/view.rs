@@ -1,7 +1,8 @@
 //! Converts the two servers, their histories and the third server for display.
 
 use super::arbiter::{Change, Config};
-use super::server::{Role, Server, Write};
+use super::log::{Log, Write};
+use super::server::{Role, Server};
 use super::{Arbiter, Copy, Hello, Msg, SplitBrain, State};
 use crate::sim::protocol::Servers;
 use crate::view::{
@@ -11,6 +12,8 @@ use crate::view::{
 
 /// The number of writes that are compared.
 const WRITES_MAX: u64 = 5;
+/// The number of writes that a server shows: its latest ones.
+const CELLS_MAX: u64 = 400;
 
 fn field(name: &'static str, value: Value, durable: bool) -> Field {
     Field { name, paper: "", value, durable }
@@ -33,7 +36,7 @@ fn one_server(server: &Server, names: NodeNames) -> NodeView {
         Role::Standby => ("standby", 'S', Tone::Following),
         Role::Outdated => ("outdated", 'O', Tone::Suspect),
     };
-    let cell = |(index, write): (u64, &Write)| {
+    let cell = |(index, write): (u64, Write)| {
         let (name, done) = (names.name(write.by), index <= server.finished);
         Cell {
             index,
@@ -57,18 +60,24 @@ fn one_server(server: &Server, names: NodeNames) -> NodeView {
         fields: vec![
             field("epoch", number(server.epoch.into()), true),
             field("alone", Value::Bool(server.role == Role::Alone), false),
-            field("writes", number(server.log.len() as u64), true),
+            field("writes", number(server.log.len()), true),
             field("finished", number(server.finished), true),
             field("request", change, false),
         ],
         panels: vec![Panel::Log {
             title: "history",
-            cells: (1..).zip(&server.log).map(cell).collect(),
+            cells: latest(&server.log).map(cell).collect(),
             marks: Vec::new(),
             durable: true,
         }],
         quorums: Vec::new(),
     }
+}
+
+/// The latest writes of a log, with their indices from 1.
+fn latest(log: &Log) -> impl Iterator<Item = (u64, Write)> {
+    let places = log.len().saturating_sub(CELLS_MAX)..log.len();
+    places.filter_map(|place| Some((place + 1, log.get(place)?)))
 }
 
 fn third(protocol: &SplitBrain, config: &Config, names: NodeNames) -> NodeView {
@@ -110,17 +119,15 @@ pub(super) fn picture(servers: &Servers<'_, SplitBrain>) -> Vec<Panel> {
             State::Arbiter(_) => None,
         })
     };
-    let longest = pair().map(|(_, server, _)| server.log.len() as u64).max().unwrap_or(0);
+    let longest = pair().map(|(_, server, _)| server.log.len()).max().unwrap_or(0);
     let writer = |server: &Server, index: u64| {
-        let write = server.log.get(index.checked_sub(1)? as usize)?;
+        let write = server.log.get(index.checked_sub(1)?)?;
         Some((write.by, write.epoch))
     };
-    let differs = |index: &u64| {
-        let mut writers = pair().filter_map(|(_, server, _)| writer(server, *index));
-        writers.next().is_some_and(|first| writers.any(|other| other != first))
-    };
-    let shortest = pair().map(|(_, server, _)| server.log.len() as u64).min().unwrap_or(0);
-    let first = (1..=longest).find(differs).unwrap_or(shortest + 1);
+    let mut logs = pair().map(|(_, server, _)| &server.log);
+    let difference = logs.next().zip(logs.next()).and_then(|(a, b)| a.first_difference(b));
+    let shortest = pair().map(|(_, server, _)| server.log.len()).min().unwrap_or(0);
+    let first = difference.unwrap_or(shortest) + 1;
     let first = first.min(longest.saturating_sub(WRITES_MAX - 2));
     let first = first.saturating_sub(1).max(1);
     let shown = first..=longest.min(first + WRITES_MAX - 1);
@@ -160,8 +167,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
     let epoch = |epoch: u32| count("epoch", epoch.into());
     let (kind, reply, generation, summary, fields) = match msg {
         Msg::Copy(Copy { epoch: of, log, finished, .. }) => {
-            let fields =
-                vec![epoch(*of), count("writes", log.len() as u64), count("finished", *finished)];
+            let fields = vec![epoch(*of), count("writes", log.len()), count("finished", *finished)];
             ("Copy", false, Some(*of), format!("{} writes", log.len()), fields)
         }
         Msg::Copied(of, writes) => {
