@@ -26,7 +26,7 @@ pub(super) static INFO: Info = Info {
     title: "SWIM",
     summary: "Members of a group probe each other, and spread the news of crashes by gossip.",
     reference: "Das, Gupta, Motivala, SWIM, DSN 2002",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 5, min: 2, max: 64 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[
@@ -118,8 +118,8 @@ pub(super) static INFO: Info = Info {
     properties: &[
         property(
             "others_asked",
-            "Others are asked",
-            "A member whose probe is not answered asks others to probe as well.",
+            "One link is not enough",
+            "A member is not suspected because of a single link, if other members can probe it.",
             "Das et al. 2002, section 3.1",
             PropertyKind::Always,
         ),
@@ -132,8 +132,8 @@ pub(super) static INFO: Info = Info {
         ),
         property(
             "suspicion_refuted",
-            "A suspected member objects",
-            "A member that hears that it is suspected, or thought to be dead, raises its incarnation number.",
+            "A suspected member can object",
+            "A member that hears of a suspicion is not declared dead in its present incarnation.",
             "Das et al. 2002, section 4.2",
             PropertyKind::Always,
         ),

@@ -16,10 +16,11 @@
 //!
 //! ## Guarantees
 //! Every member that crashes is noticed (`crash_known`), within 2n − 1 periods if members are
-//! probed in turn. Others are asked before a suspicion (`others_asked`), a member is suspected before
-//! it is declared dead (`suspected_first`), it contradicts every suspicion that it hears of
+//! probed in turn. One broken link causes no suspicion (`others_asked`), a member is suspected
+//! before it is declared dead (`suspected_first`), it survives a suspicion that it hears of in time
 //! (`suspicion_refuted`), and no older claim replaces a newer one (`newer_claims_only`). False alarms
-//! remain possible: `false_death`.
+//! remain possible: `false_death`. They end when one of two members probes the other. Two members
+//! that consider each other dead never do, so the group does not recover from a long partition.
 //!
 //! ## How to break it
 //! `no_indirect_probes` suspects a member as soon as its own probe fails. `no_suspicion` declares it
@@ -47,9 +48,11 @@ use std::hash::{Hash, Hasher};
 pub use claims::{Claim, Status};
 use claims::{Member, Update};
 pub use properties::Opinions;
+use properties::{are_estranged, false_alarms};
 use timeouts::{Suspicion, Timeouts};
 
 use crate::protocols::blocks::quorum::bit;
+use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::Nothing;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
@@ -63,8 +66,9 @@ const SUSPICION: TimerTag = TimerTag(2);
 
 /// How many claims travel in one message.
 const CLAIMS_MAX: usize = 6;
-/// How many probes for others a member remembers.
-const RELAYS_MAX: usize = 64;
+/// For how many periods a member waits for the answer to a probe for another one. That member gives
+/// up after one period, so the rest is a margin for clocks that drift.
+const RELAY_PERIODS: u8 = 8;
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -99,11 +103,13 @@ pub struct State {
     updates: Vec<Update>,
     /// When the next suspicion ends.
     suspicion_due: Option<Time>,
+    /// The members that have accused it since its last message to them, a bit for each.
+    accusers: u64,
     journal: Journal,
 }
 
-/// The history of a member, for pictures and properties. No handler reads it, so it is not part of
-/// the state's hash.
+/// The history of a member, for pictures and properties. No handler reads it, so only what
+/// the properties remember is part of the state's hash.
 #[derive(Clone, Debug, Default)]
 struct Journal {
     /// True from a suspicion of itself until its next period.
@@ -113,7 +119,9 @@ struct Journal {
 }
 
 impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.accusation.hash(hasher);
+    }
 }
 
 /// A probe of the present period.
@@ -133,6 +141,7 @@ struct Relay {
     number: u64,
     asked_by: NodeId,
     their_number: u64,
+    periods_left: u8,
 }
 
 /// The messages between members.
@@ -181,6 +190,7 @@ impl Protocol for Swim {
             number: 0,
             updates: Vec::new(),
             suspicion_due: None,
+            accusers: 0,
             journal: Journal::default(),
         }
     }
@@ -193,6 +203,9 @@ impl Protocol for Swim {
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
         let (Msg::Ping(_, claims) | Msg::PingReq(_, _, claims) | Msg::Ack(_, claims)) = &msg;
         for claim in claims {
+            if claim.about == state.me && claim.status != Status::Alive {
+                state.accusers |= bit(from);
+            }
             self.learn(state, *claim, cx);
         }
         match msg {
@@ -238,6 +251,37 @@ impl Protocol for Swim {
         view::picture(servers)
     }
 
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let period = ("period", params.duration(Self::INFO, "period"));
+        let consequence = "members suspect others that answer";
+        unless_longer(period, (ROUND_TRIP, round_trip), consequence).into_iter().collect()
+    }
+
+    /// One probe tells a member that it is accused, and a second one brings its objection. This may
+    /// have to happen in both directions.
+    fn recovery_time(params: &Params) -> Time {
+        let rounds_until_probed = match params.choice(Self::INFO, "order") {
+            "in_turn" => 2,
+            // A member is left out of ten rounds with a probability below e⁻¹⁰.
+            _ => 10,
+        };
+        let round = Time::from(params.servers - 1) * params.duration(Self::INFO, "period");
+        4 * rounds_until_probed * round
+    }
+
+    /// Every member must consider every other one alive.
+    fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
+        let is_mutual = |(one, other, _): &_| are_estranged(servers, *one, *other);
+        let (one, other, status) = false_alarms(servers).min_by_key(is_mutual)?;
+        let (one, other) = (servers.names.name(one), servers.names.name(other));
+        Some(format!("{one} still thinks that {other} is {}", status.word()))
+    }
+
+    fn is_beyond_repair(&self, servers: &Servers<'_, Self>) -> bool {
+        let mut alarms = false_alarms(servers).peekable();
+        alarms.peek().is_some() && alarms.all(|(one, other, _)| are_estranged(servers, one, other))
+    }
+
     fn observe(
         &self,
         opinions: &mut Opinions,
@@ -253,6 +297,10 @@ impl Swim {
     /// A protocol period ends, and the next one begins with a probe.
     fn period(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         state.journal.accused = false;
+        state.relays.retain_mut(|relay| {
+            relay.periods_left -= 1;
+            relay.periods_left > 0
+        });
         if let Some(probe) = state.probe.filter(|probe| !probe.answered && probe.asked.is_some()) {
             let incarnation = state.members[probe.target.index()].incarnation;
             let (about, by) = (probe.target, state.me);
@@ -322,11 +370,8 @@ impl Swim {
         cx: &mut Cx<'_, Self>,
     ) {
         state.number += 1;
-        if state.relays.len() == RELAYS_MAX {
-            state.relays.remove(0);
-        }
         let number = state.number;
-        state.relays.push(Relay { number, asked_by, their_number });
+        state.relays.push(Relay { number, asked_by, their_number, periods_left: RELAY_PERIODS });
         let claims = self.claims_for(state, target);
         cx.send(target, Msg::Ping(number, claims));
     }
@@ -402,6 +447,10 @@ impl Swim {
     fn end_suspicions(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         let now = cx.clock();
         for about in cx.others() {
+            // A clock that was set back must not prolong a suspicion by more than its length.
+            if let Some(suspicion) = &mut state.members[about.index()].suspicion {
+                suspicion.since = suspicion.since.min(now);
+            }
             let member = state.members[about.index()];
             let over = |suspicion: Suspicion| self.timeouts.due(&suspicion) <= now;
             if member.suspicion.is_some_and(over) {
@@ -429,7 +478,8 @@ impl Swim {
     }
 
     /// Returns the claims that travel with a message: those that were sent least often. A member
-    /// that is suspected or thought to be dead always hears of it.
+    /// that is suspected or thought to be dead always hears of it, and an accuser always hears the
+    /// objection, even if gossip no longer spreads it.
     fn claims_for(&self, state: &mut State, to: NodeId) -> Vec<Claim> {
         let mut claims = Vec::new();
         let member = state.members[to.index()];
@@ -446,6 +496,15 @@ impl Swim {
         }
         let most = self.timeouts.transmissions;
         state.updates.retain(|update| update.sent < most);
+
+        let (me, incarnation) = (state.me, state.incarnation);
+        // The objection to an old accusation is nothing but a newer incarnation number.
+        let objects = !self.no_refutation && !self.incarnations_ignored;
+        let is_unanswered = objects && state.accusers & bit(to) != 0;
+        if is_unanswered && claims.iter().all(|claim| claim.about != me) {
+            claims.push(Claim { about: me, status: Status::Alive, incarnation, by: me });
+        }
+        state.accusers &= !bit(to);
         claims
     }
 }

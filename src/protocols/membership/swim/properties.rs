@@ -1,6 +1,6 @@
 //! The guarantees of SWIM, and the mistakes that it cannot avoid.
 
-use super::{Status, Swim};
+use super::{Probe, Status, Swim};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
 use crate::view::NodeId;
@@ -11,10 +11,31 @@ pub struct Opinions {
     before: Vec<Vec<Opinion>>,
     /// For each member, the latest incarnation that was declared dead after a suspicion.
     dead: Vec<Option<u32>>,
+    /// For each member, its failed probe if it has asked too few others.
+    lone_probes: Vec<Option<Probe>>,
 }
 
 /// An incarnation, and the state that it is in. Later ones are greater.
 type Opinion = (u32, Status);
+
+/// Returns each member that does not consider another one alive, that other one, and the opinion.
+pub(super) fn false_alarms(
+    servers: &Servers<'_, Swim>,
+) -> impl Iterator<Item = (NodeId, NodeId, Status)> {
+    let opinions = servers.states.iter().flat_map(|state| {
+        let members = (0..).map(NodeId).zip(&state.members);
+        members.map(|(about, member)| (state.me, about, member.status))
+    });
+    opinions.filter(|(_, _, status)| *status != Status::Alive)
+}
+
+/// Returns true if two members consider each other dead, so that neither probes the other.
+pub(super) fn are_estranged(servers: &Servers<'_, Swim>, one: NodeId, other: NodeId) -> bool {
+    [(one, other), (other, one)].into_iter().all(|(member, about)| {
+        let opinion = servers.states[member.index()].members.get(about.index());
+        opinion.is_some_and(|opinion| opinion.status == Status::Dead)
+    })
+}
 
 impl Opinions {
     pub(super) fn observe(
@@ -27,25 +48,17 @@ impl Opinions {
         let name = |node| servers.names.name(node);
         self.before.resize(servers.states.len(), Vec::new());
         self.dead.resize(servers.states.len(), None);
+        self.lone_probes.resize(servers.states.len(), None);
+        let is_lone =
+            |it: &Probe| !it.answered && it.asked.is_some_and(|(asked, wanted)| asked < wanted);
+        let lone_probe =
+            std::mem::replace(&mut self.lone_probes[node.index()], state.probe.filter(is_lone));
         let before = &mut self.before[node.index()];
         if state.members.is_empty() {
             // It has crashed, and has forgotten everything.
             return before.clear();
         }
         before.resize(state.members.len(), (0, Status::Alive));
-        if let Some(accusation) = state.journal.accusation.filter(|it| *it >= state.incarnation) {
-            verdicts.found("suspicion_refuted", &[node], || {
-                format!("{} knows that its incarnation {accusation} is suspected", name(node))
-            });
-        }
-        if let Some(probe) = state.probe
-            && let Some((asked, wanted)) = probe.asked.filter(|(asked, wanted)| asked < wanted)
-        {
-            verdicts.found("others_asked", &[node, probe.target], || {
-                let (node, target) = (name(node), name(probe.target));
-                format!("{node} got no answer from {target} and asked {asked} of {wanted} others")
-            });
-        }
         for ((known, before), about) in state.members.iter().zip(before).zip((0..).map(NodeId)) {
             let now = (known.incarnation, known.status);
             let old = std::mem::replace(before, now);
@@ -53,6 +66,12 @@ impl Opinions {
                 continue;
             }
             let told = || format!("{} thinks that {} is {}", name(node), name(about), now.1.word());
+            let has_ended = |probe: &Probe| state.probe.is_none_or(|it| it.number != probe.number);
+            if lone_probe.filter(has_ended).is_some_and(|probe| probe.target == about) {
+                verdicts.found("others_asked", &[node, about], || {
+                    format!("{}, only because of the link between them", told())
+                });
+            }
             if now < old {
                 verdicts.found("newer_claims_only", &[node, about], told);
             }
@@ -67,6 +86,12 @@ impl Opinions {
                 *dead = (*dead).max(Some(now.0));
             } else if *dead < Some(now.0) {
                 verdicts.found("suspected_first", &[node, about], told);
+            }
+            let accused = &servers.states[about.index()];
+            if accused.incarnation <= now.0 && accused.journal.accusation >= Some(now.0) {
+                verdicts.found("suspicion_refuted", &[about, node], || {
+                    format!("{}, although {} has heard of the suspicion", told(), name(about))
+                });
             }
             if servers.up[about.index()] {
                 verdicts.found("false_death", &[node, about], told);
