@@ -14,7 +14,7 @@ pub(super) static INFO: Info = Info {
     title: "Gossip",
     summary: "News spreads like an epidemic: in each round, every server contacts another one at random.",
     reference: "Demers et al., Epidemic Algorithms for Replicated Database Maintenance, PODC 1987",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 16, min: 2, max: 64 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[

@@ -46,6 +46,7 @@ use crate::service::Nothing;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::recovery::PROMPT;
 use crate::sim::verdict::Verdicts;
 use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
 
@@ -78,9 +79,19 @@ pub struct State {
     known: SortedMap<NodeId, News>,
     /// How many versions of its own news it has published: on stable storage.
     published: u32,
-    /// The news that it spreads as rumours, with the number of servers in a row that knew it already.
-    rumours: SortedMap<NodeId, u64>,
+    /// The news that it spreads as rumours.
+    rumours: SortedMap<NodeId, Interest>,
     journal: Journal,
+}
+
+/// A server's interest in spreading one version of a piece of news.
+#[derive(Clone, Debug, Default, Hash)]
+struct Interest {
+    /// The number of servers in a row that knew it already.
+    met: u64,
+    /// The servers that were told and have not answered. Other feedback is a copy, or is about an
+    /// older version.
+    awaited: SortedMap<NodeId, ()>,
 }
 
 /// The latest news of a server. Later news has a higher version.
@@ -161,7 +172,7 @@ impl Protocol for Gossip {
                 let known = self.learn(state, from, &news, cx);
                 cx.send(from, Msg::Feedback(known));
             }
-            Msg::Feedback(known) => self.on_feedback(state, &known, cx),
+            Msg::Feedback(known) => self.on_feedback(state, from, &known, cx),
         }
     }
 
@@ -200,8 +211,9 @@ impl Protocol for Gossip {
         view::picture(servers)
     }
 
+    /// News travels no faster than messages do, however short the rounds are.
     fn recovery_time(params: &Params) -> Time {
-        30 * params.duration(Self::INFO, "interval")
+        30 * params.duration(Self::INFO, "interval").max(4 * PROMPT)
     }
 
     /// Rumours may die out before every server has received them.
@@ -229,7 +241,7 @@ impl Gossip {
         let (me, servers) = (cx.me().0, cx.servers());
         let partner = NodeId((me + 1 + cx.choose(servers - 1)) % servers);
         let all = || state.known.entries().to_vec();
-        let hot = |(server, _): &(NodeId, u64)| Some((*server, *state.known.get(server)?));
+        let hot = |(server, _): &(NodeId, Interest)| Some((*server, *state.known.get(server)?));
         let msg = match self.style {
             Style::Push => Msg::Push(all()),
             Style::Pull => Msg::Pull(all()),
@@ -241,6 +253,15 @@ impl Gossip {
         {
             return;
         }
+        if let Msg::Rumour(news) = &msg {
+            for (server, _) in news {
+                state
+                    .rumours
+                    .or_insert_with(*server, Interest::default)
+                    .awaited
+                    .insert(partner, ());
+            }
+        }
         state.journal.sent += 1;
         cx.send(partner, msg);
     }
@@ -250,8 +271,8 @@ impl Gossip {
         state.published += 1;
         let news = News { version: state.published, withdrawn };
         state.known.insert(state.me, news);
-        state.rumours.insert(state.me, 0);
-        state.journal.learned(state.me, news, state.me, cx.clock());
+        state.rumours.insert(state.me, Interest::default());
+        state.journal.learned(state.me, news, state.me, cx.clock_for_display());
         match withdrawn {
             true => cx.note("withdrawn", || []),
             false => cx.note("published", || []),
@@ -290,8 +311,8 @@ impl Gossip {
                 continue;
             }
             state.known.insert(server, news);
-            state.rumours.insert(server, 0);
-            state.journal.learned(server, news, from, cx.clock());
+            state.rumours.insert(server, Interest::default());
+            state.journal.learned(server, news, from, cx.clock_for_display());
             match news.withdrawn {
                 true => cx.note("learned_withdrawn", || [server.into(), from.into()]),
                 false => cx.note("learned", || [server.into(), from.into()]),
@@ -318,14 +339,21 @@ impl Gossip {
 
     /// A server that knew a rumour makes it less interesting, and one that did not makes it
     /// interesting again.
-    fn on_feedback(&self, state: &mut State, known: &[(NodeId, bool)], cx: &mut Cx<'_, Self>) {
+    fn on_feedback(
+        &self,
+        state: &mut State,
+        from: NodeId,
+        known: &[(NodeId, bool)],
+        cx: &mut Cx<'_, Self>,
+    ) {
         for (server, known) in known {
-            let Some(met) = state.rumours.get(server) else { continue };
-            let met = if *known { met + 1 } else { 0 };
-            if met < self.lose_interest {
-                state.rumours.insert(*server, met);
+            let Some(mut interest) = state.rumours.remove(server) else { continue };
+            if interest.awaited.remove(&from).is_some() {
+                interest.met = if *known { interest.met + 1 } else { 0 };
+            }
+            if interest.met < self.lose_interest {
+                state.rumours.insert(*server, interest);
             } else {
-                state.rumours.remove(server);
                 cx.note("lost_interest", || [(*server).into()]);
             }
         }
