@@ -29,7 +29,7 @@ pub(super) static INFO: Info = Info {
     title: "Leader election",
     summary: "The running server with the highest number becomes the leader: by the bully algorithm, or in a ring.",
     reference: "Garcia-Molina 1982; Chang and Roberts 1979",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 5, min: 2, max: 16 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[

@@ -20,6 +20,7 @@
 //! answers an election holds one itself (`answer_takes_over`), and a server that gets an answer does
 //! not lead (`answer_respected`). In a ring, the highest number wins (`highest_wins`). That there is only
 //! one leader is *not* guaranteed: bully takes a slow server for a crashed one (`two_leaders`).
+//! When the faults are over, all servers follow the one with the highest number.
 //!
 //! ## How to break it
 //! `answer_ignored`, `answer_only`, `lower_accepted` and `smaller_passed_on` each leave out one
@@ -42,10 +43,12 @@ mod view;
 use std::hash::{Hash, Hasher};
 
 use crate::protocols::blocks::quorum::bit;
+use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::Nothing;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::recovery::PROMPT;
 use crate::sim::verdict::Verdicts;
 use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
 
@@ -102,8 +105,8 @@ pub struct Rank {
     server: NodeId,
 }
 
-/// The history of a server, for pictures and properties. No handler reads it, so it is not part of
-/// the state's hash.
+/// The history of a server, for pictures and properties. No handler reads it, so only what
+/// the properties remember is part of the state's hash.
 #[derive(Clone, Debug, Default)]
 struct Journal {
     /// How many messages of elections it has sent, by their kind.
@@ -117,7 +120,9 @@ struct Journal {
 }
 
 impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.answered.hash(hasher);
+    }
 }
 
 /// The messages between servers.
@@ -256,8 +261,22 @@ impl Protocol for Election {
         view::picture(self, servers)
     }
 
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let param = |name| (name, params.duration(Self::INFO, name));
+        let heartbeat = ("`alive` plus the delay of a message", param("alive").1 + round_trip / 2);
+        let silence =
+            unless_longer(param("silence"), heartbeat, "servers replace a leader that works");
+        let too_early = "servers lead before a higher number can answer";
+        let answer = unless_longer(param("answer"), (ROUND_TRIP, round_trip), too_early);
+        let is_bully = params.choice(Self::INFO, "algorithm") == "bully";
+        silence.into_iter().chain(answer.filter(|_| is_bully)).collect()
+    }
+
+    /// A few timeouts, or a few times round the ring if that takes longer.
     fn recovery_time(params: &Params) -> Time {
-        8 * (params.duration(Self::INFO, "silence") + params.duration(Self::INFO, "answer"))
+        let timeouts =
+            params.duration(Self::INFO, "silence") + params.duration(Self::INFO, "answer");
+        8 * timeouts.max(Time::from(params.servers) * PROMPT)
     }
 
     /// Commands may have removed servers from the ring permanently.
@@ -266,9 +285,13 @@ impl Protocol for Election {
         if self.ring && !servers.states.iter().all(|state| closed(state)) {
             return None;
         }
-        match servers.states.iter().any(|state| state.leads()) {
+        let highest = servers.states.iter().max_by_key(|state| state.rank())?;
+        match highest.leads() {
             true => servers.difference("leaders", |state| state.leader),
-            false => Some("no server leads".to_string()),
+            false => Some(format!(
+                "{} has the highest number, but does not lead",
+                servers.names.name(highest.me)
+            )),
         }
     }
 
