@@ -4,8 +4,8 @@ use std::collections::VecDeque;
 
 use crate::view::Time;
 
-/// Longer gaps count as this long, so that sums stay within 64 bits.
-const GAP_MAX: Time = 60_000_000;
+/// Longer gaps count as this long, so that sums stay within 64 bits: twice the longest interval.
+const GAP_MAX: Time = 120_000_000;
 
 /// φ = 1 in the numbers of this module: a φ of 8 is 8,000.
 pub const PHI: u64 = 1_000;

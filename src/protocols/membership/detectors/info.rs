@@ -26,7 +26,7 @@ pub(super) static INFO: Info = Info {
     title: "Failure detectors",
     summary: "A monitor decides from heartbeats which servers have crashed, and is sometimes wrong.",
     reference: "Hayashibara et al., The φ Accrual Failure Detector, SRDS 2004",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 4, min: 2, max: 9 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[

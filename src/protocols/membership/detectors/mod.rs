@@ -42,9 +42,11 @@ use arrivals::Arrivals;
 use journal::{Journal, News};
 pub use properties::Suspicions;
 
+use crate::protocols::blocks::warnings::unless_longer;
 use crate::service::Nothing;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::recovery::PROMPT;
 use crate::sim::verdict::Verdicts;
 use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time, Value};
 
@@ -195,16 +197,31 @@ impl Protocol for Detectors {
         view::picture(self, servers)
     }
 
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let duration = |name| params.duration(Self::INFO, name);
+        let gap = ("`interval` plus the delay of a message", duration("interval") + round_trip / 2);
+        let consequence = "the monitor suspects servers between two heartbeats";
+        let warning = unless_longer(("timeout", duration("timeout")), gap, consequence);
+        warning.filter(|_| params.choice(Self::INFO, "detector") == "timeout").into_iter().collect()
+    }
+
     fn recovery_time(params: &Params) -> Time {
         SECOND + 4 * params.duration(Self::INFO, "interval")
     }
 
-    /// The monitor must have heard from every server since that server's last start.
+    /// The monitor must have heard from every server since that server's last start, and trust it. A
+    /// detector that allows no more than an ordinary gap between heartbeats keeps making mistakes.
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        let watched = servers.states[0].watched.iter().zip(servers.states).skip(1);
-        let mut silent = watched.filter(|(watched, state)| watched.latest.0 != state.starts);
-        let (_, state) = silent.next()?;
-        Some(format!("no heartbeat of {} has come since its start", servers.names.name(state.me)))
+        let ordinary_gap = self.interval_us + self.interval_us / 4 + PROMPT;
+        let mut watched = servers.states[0].watched.iter().zip(servers.states).skip(1);
+        watched.find_map(|(watched, state)| {
+            let name = servers.names.name(state.me);
+            if watched.latest.0 != state.starts {
+                return Some(format!("no heartbeat of {name} has come since its start"));
+            }
+            let is_wrong = watched.suspected && self.patience(&watched.arrivals) > ordinary_gap;
+            is_wrong.then(|| format!("{name} is still suspected"))
+        })
     }
 
     fn observe(

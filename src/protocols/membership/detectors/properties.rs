@@ -34,10 +34,11 @@ impl Suspicions {
             let name = || servers.names.name(server);
             let silent = || format!("{} has been silent for {}", name(), Span(silence));
             let (suspected, number) = std::mem::replace(before, (watched.suspected, heard.number));
-            if watched.suspected && !suspected && silence < patience {
+            let has_news = number != heard.number;
+            if watched.suspected && !suspected && !has_news && silence < patience {
                 verdicts.found("suspected_after_silence", &[MONITOR, server], silent);
             }
-            if watched.suspected && number != heard.number {
+            if watched.suspected && has_news {
                 verdicts.found("heard_is_trusted", &[MONITOR, server], || {
                     format!("{} is suspected after a new heartbeat", name())
                 });
