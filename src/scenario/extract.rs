@@ -72,7 +72,7 @@ fn first_route(text: &str) -> Option<Route> {
         }
     }
 
-    if rest.matches('=').count() == rest.matches("=3D").count() {
+    if is_quoted_printable(&rest) {
         rest = rest.replace("=3D", "=");
     }
     for _ in 0..MAX_ENCODINGS {
@@ -94,7 +94,7 @@ fn has(text: &str, escape: &str) -> bool {
 /// Leaves one [`BREAK`] between two lines, without the quote marks and indentation of a mail. An
 /// empty line becomes a line with a space, and the soft line breaks of quoted-printable disappear.
 fn unwrap_lines(text: &str) -> String {
-    let (mut joined, is_soft) = (String::with_capacity(text.len()), has_soft_breaks(text));
+    let (mut joined, is_soft) = (String::with_capacity(text.len()), is_quoted_printable(text));
     for line in text.replace("\r\n", "\n").split(['\n', '\r']) {
         let line = line.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '>');
         let line = line.trim_end();
@@ -111,11 +111,13 @@ fn unwrap_lines(text: &str) -> String {
     joined
 }
 
-/// Returns true if a `=` at the end of a line is a soft line break. Quoted-printable writes every
-/// other `=` as `=3D`.
-fn has_soft_breaks(text: &str) -> bool {
-    let mut after_signs = text.split('=').skip(1);
-    after_signs.all(|rest| rest.starts_with(['\r', '\n']) || rest.starts_with("3D"))
+/// Returns true if every `=` of a text can be an escape of quoted-printable or its soft line break.
+fn is_quoted_printable(text: &str) -> bool {
+    let is_digit = |byte: &u8| matches!(byte, b'0'..=b'9' | b'A'..=b'F');
+    text.split('=').skip(1).all(|rest| {
+        let code = rest.as_bytes().first_chunk::<2>();
+        rest.starts_with(['\r', '\n']) || code.is_some_and(|code| code.iter().all(is_digit))
+    })
 }
 
 /// Removes a prefix whose signs may be percent-encoded any number of times.

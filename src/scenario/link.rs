@@ -29,7 +29,7 @@ use miniz_oxide::inflate::core as inflate;
 use super::base64url;
 use super::diagnostic::{Diagnostic, nearest, quote, words_of};
 use super::extract::{self, BREAK, Kind, Route};
-use super::lex::lex;
+use super::lex::{Token, lex};
 use super::limits::MAX_TEXT;
 use super::{Document, Scenario, library, parse, units};
 use crate::protocols;
@@ -226,8 +226,11 @@ pub fn decode(link: &str) -> Result<Link, LinkError> {
 pub fn is_link(text: &str) -> bool {
     let is_of_scenario = |line: &str| {
         let words = lex(line).tokens;
-        let is_version = matches!(&words[..], [first, _] if first.text == "interleave");
-        is_version || words.first().is_some_and(|word| protocols::listing(&word.text).is_some())
+        let Some((first, rest)) = words.split_first() else { return false };
+        let is_setting = |word: &Token<'_>| word.text.contains('=') && !word.text.contains('/');
+        let is_version = first.text == "interleave"
+            && matches!(rest, [number] if number.text.parse::<u64>().is_ok());
+        is_version || (protocols::listing(&first.text).is_some() && rest.iter().all(is_setting))
     };
     // A `#/text/` link may itself contain lines of a scenario.
     let is_text_link = text.split_whitespace().next().is_some_and(|word| word.contains("#/text/"));
