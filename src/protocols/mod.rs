@@ -153,6 +153,8 @@ pub struct Entry {
     /// Its engine.
     pub kind: Kind,
     former_roles: &'static [FormerRole],
+    /// The properties that hold only if clients repeat idempotency keys.
+    pub needs_keys: &'static [&'static str],
     parse_op: fn(&[&str]) -> Result<String, OpError>,
     generate_op: fn(&mut dyn FnMut(u32) -> u32) -> String,
     tolerates: fn(&Params) -> Faults,
@@ -184,6 +186,7 @@ impl Entry {
             service: &<P::Service as Service>::INFO,
             kind: Kind::of::<P>(),
             former_roles: P::FORMER_ROLES,
+            needs_keys: P::NEEDS_KEYS,
             parse_op: parse_op::<P::Service>,
             generate_op: generate_op::<P::Service>,
             tolerates: P::tolerates,

@@ -99,6 +99,12 @@ impl Scenario {
         NodeNames { servers: params.servers, clients: params.clients }
     }
 
+    /// Returns false for a property that the scenario gives up by switching the clients' idempotency
+    /// keys off. Its violation is no failure of a check, and no finding of fuzzing.
+    pub fn promises(&self, property: &crate::sim::info::PropertyInfo) -> bool {
+        self.setup.clients.key || !self.entry.needs_keys.contains(&property.id)
+    }
+
     /// This scenario and the one that runs beside it.
     pub fn lanes(&self) -> impl Iterator<Item = &Scenario> {
         std::iter::once(self).chain(self.beside.as_deref())

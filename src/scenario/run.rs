@@ -19,6 +19,8 @@ pub struct Runner {
     until: Time,
     session: Box<dyn Session>,
     expects: Vec<Pending>,
+    /// For each property, whether the scenario promises it.
+    promised: Vec<bool>,
     looks: u64,
     stopped: Option<&'static str>,
 }
@@ -122,7 +124,9 @@ impl Runner {
         let expects = scenario.expects.iter().cloned();
         let expects = expects.map(|expect| Pending { expect, state: State::Open(None) }).collect();
         let until = scenario.until;
-        let mut runner = Runner { until, session, expects, looks: 0, stopped: None };
+        let properties = scenario.entry.info.properties.iter();
+        let promised = properties.map(|property| scenario.promises(property)).collect();
+        let mut runner = Runner { until, session, expects, promised, looks: 0, stopped: None };
         runner.look();
         Ok(runner)
     }
@@ -290,7 +294,7 @@ impl Runner {
         self.session.judge(promise, limits)
     }
 
-    /// The violated properties that no `expect` line mentions.
+    /// The violated properties that are promised and that no `expect` line mentions.
     fn violations(&self, verdicts: &[Verdict]) -> Vec<String> {
         let spoken_of = |place: usize| {
             self.expects.iter().any(|pending| match pending.expect.what {
@@ -300,7 +304,7 @@ impl Runner {
         };
         let unexpected = verdicts.iter().enumerate().filter(|(place, _)| !spoken_of(*place));
         unexpected
-            .filter(|(_, verdict)| verdict.broken())
+            .filter(|(place, verdict)| verdict.broken() && self.promised[*place])
             .filter_map(|(_, verdict)| {
                 let why = violation(verdict)?;
                 Some(format!("{} is violated, which was not expected; {why}", verdict.property.id))

@@ -31,6 +31,8 @@ pub struct Client {
     next_number: u64,
     current: Option<Attempt>,
     calls: Chunks<CallRecord>,
+    /// The serial number of the first attempt of each call that was started.
+    first_numbers: Chunks<u64>,
     /// The number of calls that were started. The others wait, because calls are sequential.
     begun: u64,
     /// The number of calls that have ended.
@@ -136,6 +138,7 @@ impl Client {
             next_number: 1,
             current: None,
             calls: Chunks::new(),
+            first_numbers: Chunks::new(),
             begun: 0,
             ended: 0,
             answered: 0,
@@ -286,6 +289,11 @@ impl Client {
         self.current.as_ref().map(|current| current.call)
     }
 
+    /// The index of the call that has used a serial number.
+    pub(super) fn call_of(&self, number: u64) -> Option<u64> {
+        self.first_numbers.partition_point(|first| *first <= number).checked_sub(1)
+    }
+
     /// The number of calls that have ended.
     pub fn ended(&self) -> u64 {
         self.ended
@@ -311,6 +319,7 @@ impl Client {
         if call < self.calls.len() {
             self.begun += 1;
             let number = self.next_number;
+            self.first_numbers.push(number);
             let aside = self.calls.get(call).and_then(|call| call.first);
             self.current =
                 Some(Attempt { call, aside, number, first_number: number, redirections: 0 });

@@ -137,6 +137,12 @@ impl<S: Service> Clients<S> {
         Request { client: caller.client.me(), number, op }
     }
 
+    /// The index of the call that a request is an attempt of.
+    pub(super) fn call_of(&self, request: &Request<S::Op>) -> Option<u64> {
+        let caller = self.0.iter().find(|caller| caller.client.me() == request.client)?;
+        caller.client.call_of(request.number)
+    }
+
     /// The part of the clients' state that the digest of a run includes.
     pub fn hash_words(&self) -> impl Iterator<Item = u64> {
         self.0.iter().flat_map(|caller| {

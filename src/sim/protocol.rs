@@ -29,6 +29,9 @@ pub trait Protocol: Clone + 'static {
     /// False if no server can recognize a request that a client repeats at another server. Then a
     /// client gives up after its timeout, and the outcome of the request is unknown.
     const RETRIES: bool = true;
+    /// The properties that clients are promised only if their retries repeat an idempotency key.
+    /// Without keys, a violation is shown like any other, but it is no fault of the protocol.
+    const NEEDS_KEYS: &'static [&'static str] = &[];
     /// The state of one node, both volatile and on stable storage.
     type State: Clone + Hash + 'static;
     /// The messages between servers.
@@ -272,6 +275,8 @@ pub struct Cx<'a, P: Protocol> {
     clock: Time,
     /// The token of the current request, then the token for the answers.
     pub(super) token: Option<Token>,
+    /// The call behind the current request.
+    pub(super) call: Option<u64>,
     way: Destination<'a, P>,
 }
 
@@ -293,14 +298,28 @@ impl<'a, P: Protocol> Cx<'a, P> {
         listening: bool,
         effects: &'a mut Vec<Effect<P>>,
     ) -> Cx<'a, P> {
-        Cx { me, names, clock, token: None, way: Destination::List { rng, listening, effects } }
+        Cx {
+            me,
+            names,
+            clock,
+            token: None,
+            call: None,
+            way: Destination::List { rng, listening, effects },
+        }
     }
 
     /// A context for one event at one node of a cluster.
     pub(super) fn of(me: NodeId, sink: EffectSink<'a, P>) -> Cx<'a, P> {
         let core = &sink.world.core;
         let clock = core.nodes[me.index()].clock.read(core.now);
-        Cx { me, names: core.names, clock, token: None, way: Destination::Cluster(sink) }
+        Cx {
+            me,
+            names: core.names,
+            clock,
+            token: None,
+            call: None,
+            way: Destination::Cluster(sink),
+        }
     }
 
     /// The node that handles the event.
@@ -397,6 +416,12 @@ impl<'a, P: Protocol> Cx<'a, P> {
     /// The token of the request, or an empty slice.
     pub fn token(&self) -> &[u64] {
         self.token.as_deref().unwrap_or_default()
+    }
+
+    /// The index of the client's call that the request is an attempt of; `None` in an adapter. No
+    /// real server knows it, so it is only for properties and pictures.
+    pub fn call(&self) -> Option<u64> {
+        self.call
     }
 
     /// Sends clients a new token with every further answer during this event.

@@ -251,8 +251,10 @@ impl<P: Protocol> Engine for Shell<P> {
                 protocol.on_message(state, from, msg, cx);
             }),
             Some(Packet::Request(request, token)) => {
+                let call = self.clients.call_of(&request);
                 self.handle(world, to, record, |protocol, state, cx| {
                     cx.token = token;
+                    cx.call = call;
                     protocol.on_request(state, request, cx);
                 });
             }

@@ -9,6 +9,8 @@ pub mod clocks;
 pub mod faults;
 pub mod logs;
 pub mod merkle;
+pub mod numbered;
+pub mod payments;
 pub mod placement;
 pub mod quorum;
 pub mod sessions;

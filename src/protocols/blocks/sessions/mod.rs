@@ -9,6 +9,8 @@ mod machine;
 
 pub use machine::{Command, Journal, Machine, Requests, redirect};
 
+use std::cmp::Ordering;
+
 use crate::service::KeyValueOut;
 use crate::view::NodeId;
 
@@ -34,6 +36,18 @@ pub enum Status<A> {
     Repeated(A),
     /// The client has gone on to a later request. This one must have no further effect.
     Overtaken,
+}
+
+impl<A> Status<A> {
+    /// Compares the number of a request with the `latest` one of its client, which has no `answer`
+    /// while it is in progress. For servers that keep both in a record of their own.
+    pub fn of(number: u64, latest: u64, answer: Option<A>) -> Status<A> {
+        match number.cmp(&latest) {
+            Ordering::Greater => Status::New,
+            Ordering::Equal => answer.map_or(Status::InProgress, Status::Repeated),
+            Ordering::Less => Status::Overtaken,
+        }
+    }
 }
 
 /// The sessions of a server's clients, with answers of type `A`.
@@ -71,7 +85,7 @@ impl<A: Clone> Sessions<A> {
 
     /// Records the answer to a request, admitted or not. The answer to a later request stays.
     pub fn finish(&mut self, client: NodeId, number: u64, answer: A) {
-        self.abandon(client, number);
+        self.in_progress.retain(|&(other, later)| other != client || later > number);
         let session = Session { client, number, answer };
         match self.answered.binary_search_by_key(&client, |session| session.client) {
             Ok(at) if self.answered[at].number < number => self.answered[at] = session,
@@ -115,15 +129,12 @@ fn status<A: Clone>(
     client: NodeId,
     number: u64,
 ) -> Status<A> {
-    match answered.iter().find(|session| session.client == client) {
-        Some(session) if number == session.number => Status::Repeated(session.answer.clone()),
-        Some(session) if number < session.number => Status::Overtaken,
-        _ if in_progress.contains(&(client, number)) => Status::InProgress,
-        _ if in_progress.iter().any(|&(other, later)| other == client && later > number) => {
-            Status::Overtaken
-        }
-        _ => Status::New,
+    let session = answered.iter().find(|session| session.client == client);
+    if let Some(session) = session.filter(|session| number <= session.number) {
+        return Status::of(number, session.number, Some(session.answer.clone()));
     }
+    let begun = in_progress.iter().filter(|&&(other, later)| other == client && later >= number);
+    begun.min().map_or(Status::New, |&(_, later)| Status::of(number, later, None))
 }
 
 #[cfg(test)]

@@ -1,0 +1,60 @@
+//! The property `paid_once` of all protocols with a bank: what a user asked for once is paid once.
+
+use super::numbered::Numbered;
+use crate::order::SortedMap;
+use crate::sim::info::{PropertyInfo, PropertyKind};
+use crate::sim::protocol::{Cx, Protocol, Request};
+use crate::sim::verdict::Verdicts;
+use crate::view::{NodeId, NodeNames};
+
+/// The property. It belongs in [`Protocol::NEEDS_KEYS`].
+pub const PAID_ONCE: PropertyInfo = PropertyInfo {
+    id: "paid_once",
+    title: "Paid once",
+    statement: "A request is paid once, however often it is sent.",
+    source: "Helland 2012",
+    kind: PropertyKind::Always,
+};
+
+/// What a user asked for, whatever serial numbers its attempts have. Only properties and pictures
+/// may look at it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct CallId {
+    client: NodeId,
+    index: u64,
+}
+
+impl CallId {
+    /// The call behind the request that is being handled.
+    pub fn of<O, P: Protocol>(request: &Request<O>, cx: &Cx<'_, P>) -> CallId {
+        let index = cx.call().unwrap_or(request.number.saturating_sub(1));
+        CallId { client: request.client, index }
+    }
+}
+
+/// The transaction that has paid for each call.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Payments {
+    by_client: SortedMap<NodeId, Numbered<u64>>,
+    /// The first call that two transactions have paid for.
+    twice: Option<CallId>,
+}
+
+impl Payments {
+    /// Records that a transaction has paid for a call. The same transaction may be recorded again.
+    pub fn record(&mut self, call: CallId, transaction: u64) {
+        let calls = self.by_client.or_insert_with(call.client, Numbered::default);
+        if calls.insert(call.index, transaction).is_some_and(|other| other != transaction) {
+            self.twice.get_or_insert(call);
+        }
+    }
+
+    /// Reports a call that was paid twice, as a violation at `node`.
+    pub fn judge(&self, node: NodeId, names: NodeNames, verdicts: &mut Verdicts) {
+        if let Some(CallId { client, index }) = self.twice {
+            verdicts.found(PAID_ONCE.id, &[node], || {
+                format!("request {} of {} was paid twice", index + 1, names.name(client))
+            });
+        }
+    }
+}
