@@ -1,5 +1,6 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use crate::protocols::blocks::payments::PAID_ONCE;
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::{
     Count, FlawInfo, Info, MarkKind, MessageInfo, NoteInfo, ParamInfo, ParamKind, PropertyInfo,
@@ -13,13 +14,14 @@ pub const INFO: &Info = &Info {
     title: "Idempotence and outbox",
     summary: "A payment that is sent again is paid once, and each paid order is shipped once.",
     reference: "Helland 2012; Richardson 2018",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 2, min: 2, max: 2 },
     clients: Count { default: 1, min: 1, max: 8 },
     params: &[
         ParamInfo {
             name: "keep",
-            doc: "How long the server remembers the key of a request.",
+            doc: "How long the server remembers the key of a request. It keeps the latest key of \
+                  each client longer, because the client may still try again.",
             kind: ParamKind::Duration {
                 default: 3_600 * SECOND,
                 min: MILLISECOND,
@@ -39,7 +41,8 @@ pub const INFO: &Info = &Info {
     flaws: &[
         FlawInfo {
             id: "key_expires_early",
-            doc: "The server forgets keys after 250 ms, while clients may still try again.",
+            doc: "The server forgets every key after `keep` or 250 ms, whichever is shorter, while \
+                  clients may still try again.",
             source: "Stripe API reference: keys can be removed after they are at least 24 hours old",
             caught_by: &["paid_once"],
         },
@@ -95,13 +98,7 @@ pub const INFO: &Info = &Info {
 };
 
 const PROPERTIES: &[PropertyInfo] = &[
-    PropertyInfo {
-        id: "paid_once",
-        title: "Paid once",
-        statement: "A request is paid once, however often it is sent.",
-        source: "Helland 2012",
-        kind: PropertyKind::Always,
-    },
+    PAID_ONCE,
     PropertyInfo {
         id: "nothing_forgotten",
         title: "Nothing forgotten",

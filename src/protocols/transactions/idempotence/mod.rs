@@ -7,7 +7,8 @@
 //!
 //! ## Idea
 //! The client gives each request a key and repeats the key with the request. The server stores the key
-//! and the answer in the same transaction as the payment, and answers a repeated key from there.
+//! and the answer in the same transaction as the payment, and answers a repeated key from there. Keys
+//! expire, except for the latest one of each client, which also marks all earlier ones as used.
 //!
 //! The message to the shipping service is stored in that transaction as well, in an outbox. It is sent
 //! again until the other service has acknowledged it, and that service remembers what it has shipped.
@@ -26,7 +27,8 @@
 //! ## What is left out
 //! - The outbox is read by the database's own server. Production systems use a process of its own, or
 //!   read the database's log.
-//! - The two servers remember their latest 64 payments.
+//! - Keys are serial numbers. With random keys, a server cannot tell an expired key from a new one,
+//!   and has to keep them longer than any client tries.
 //!
 //! ## Reference
 //! Helland 2012, *Idempotence Is Not a Medical Condition*; Stripe API reference, *Idempotent requests*;
@@ -35,7 +37,12 @@
 mod info;
 mod view;
 
+use std::collections::VecDeque;
+
+use crate::protocols::blocks::payments::{CallId, PAID_ONCE, Payments};
+use crate::protocols::blocks::sessions::{Sessions, Status};
 use crate::service::{Account, Bank, BankOp, BankOut};
+use crate::sim::chunks::Chunks;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
@@ -45,8 +52,6 @@ use crate::view::{MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, 
 const PAYMENTS: NodeId = NodeId(0);
 const SHIPPING: NodeId = NodeId(1);
 const RELAY: TimerTag = TimerTag(0);
-/// How many payments the servers remember.
-const MEMORY: usize = 64;
 /// How long keys are kept if they expire too early.
 const TOO_SHORT: Time = 250 * MILLISECOND;
 
@@ -55,6 +60,7 @@ const TOO_SHORT: Time = 250 * MILLISECOND;
 pub struct Idempotence {
     relay_us: Time,
     keep_us: Time,
+    key_expires_early: bool,
     key_in_memory: bool,
     dual_write: bool,
     shipped_again: bool,
@@ -74,6 +80,7 @@ pub enum Msg {
 pub struct Payment {
     number: u64,
     request: (NodeId, u64),
+    call: CallId,
     op: BankOp,
 }
 
@@ -90,9 +97,13 @@ pub struct Key {
 pub struct State {
     me: NodeId,
     balances: Vec<(Account, i64)>,
-    payments: Vec<Payment>,
-    next: u64,
-    keys: Vec<Key>,
+    payments: Chunks<Payment>,
+    /// The payments that are orders, by their numbers.
+    orders: Vec<u64>,
+    /// The keys that have not expired, the oldest first.
+    keys: VecDeque<Key>,
+    /// The latest key of each client, which does not expire.
+    sessions: Sessions<BankOut>,
     /// Orders whose message to the shipping service has not been acknowledged.
     outbox: Vec<u64>,
     /// The shipping service: what it has shipped, and how many books in all.
@@ -106,30 +117,55 @@ impl State {
     fn balance(&self, account: Account) -> i64 {
         self.balances.iter().find(|(own, _)| *own == account).map_or(0, |(_, balance)| *balance)
     }
+
+    /// The answer that is stored with a key, unless the key has expired.
+    fn key(&self, request: (NodeId, u64)) -> Option<BankOut> {
+        self.keys.iter().rev().find(|key| key.request == request).map(|key| key.out)
+    }
 }
 
 impl Idempotence {
+    /// Tells by the keys what a request is.
+    fn status(&self, state: &State, (client, number): (NodeId, u64)) -> Status<BankOut> {
+        let key = || state.key((client, number));
+        match state.sessions.status(client, number) {
+            Status::New => Status::New,
+            _ if self.key_expires_early => key().map_or(Status::New, Status::Repeated),
+            Status::Overtaken => key().map_or(Status::Overtaken, Status::Repeated),
+            latest => latest,
+        }
+    }
+
     /// Performs a payment. Balances, key and message are one transaction of the database.
-    fn pay(&self, state: &mut State, request: (NodeId, u64), op: BankOp, now: Time) -> BankOut {
+    fn pay(&self, state: &mut State, request: Request<BankOp>, cx: &mut Cx<'_, Self>) {
+        let call = CallId::of(&request, cx);
+        let Request { client, number, op } = request;
         let changes = op.changes();
         let short = changes.iter().any(|(account, change)| state.balance(*account) + change < 0);
         let out = if short { BankOut::Declined } else { BankOut::Ok };
-        if !short {
-            for (account, balance) in &mut state.balances {
-                let own = changes.iter().filter(|(changed, _)| changed == account);
-                *balance += own.map(|(_, change)| change).sum::<i64>();
-            }
-            if matches!(op, BankOp::Order(_)) {
-                state.outbox.push(state.next);
-            }
-            if state.payments.len() == MEMORY {
-                state.payments.remove(0);
-            }
-            state.payments.push(Payment { number: state.next, request, op });
-            state.next += 1;
+        state.keys.push_back(Key { request: (client, number), out, since: cx.clock() });
+        state.sessions.finish(client, number, out);
+        if short {
+            cx.note("declined", || [client.into()]);
+            return cx.reply(client, number, Answer::Done(out));
         }
-        state.keys.push(Key { request, out, since: now });
-        out
+
+        for (account, balance) in &mut state.balances {
+            let own = changes.iter().filter(|(changed, _)| changed == account);
+            *balance += own.map(|(_, change)| change).sum::<i64>();
+        }
+        let (paid, is_order) = (state.payments.len() + 1, matches!(op, BankOp::Order(_)));
+        state.payments.push(Payment { number: paid, request: (client, number), call, op });
+        cx.note("paid", || [client.into(), paid.into()]);
+        cx.reply(client, number, Answer::Done(out));
+
+        if is_order {
+            if state.outbox.is_empty() {
+                cx.set_timer(RELAY, self.relay_us, self.relay_us);
+            }
+            state.orders.push(paid);
+            state.outbox.push(paid);
+        }
     }
 
     /// Sends the messages of the outbox, and again until they are acknowledged.
@@ -145,19 +181,20 @@ impl Idempotence {
 
 impl Protocol for Idempotence {
     const INFO: &'static Info = info::INFO;
+    const NEEDS_KEYS: &'static [&'static str] = &[PAID_ONCE.id];
     type State = State;
     type Msg = Msg;
     type Service = Bank;
-    type Monitor = ();
+    type Monitor = Payments;
 
     fn new(params: &Params) -> Idempotence {
         let flaw = |id| params.flaw(info::INFO, id);
+        let (keep_us, key_expires_early) =
+            (params.duration(info::INFO, "keep"), flaw("key_expires_early"));
         Idempotence {
             relay_us: params.duration(info::INFO, "relay"),
-            keep_us: match flaw("key_expires_early") {
-                true => TOO_SHORT,
-                false => params.duration(info::INFO, "keep"),
-            },
+            keep_us: if key_expires_early { keep_us.min(TOO_SHORT) } else { keep_us },
+            key_expires_early,
             key_in_memory: flaw("key_in_memory"),
             dual_write: flaw("dual_write"),
             shipped_again: flaw("shipped_again"),
@@ -172,9 +209,10 @@ impl Protocol for Idempotence {
         State {
             me,
             balances,
-            payments: Vec::new(),
-            next: 1,
-            keys: Vec::new(),
+            payments: Chunks::new(),
+            orders: Vec::new(),
+            keys: VecDeque::new(),
+            sessions: Sessions::default(),
             outbox: Vec::new(),
             shipped: Vec::new(),
             books: 0,
@@ -186,6 +224,7 @@ impl Protocol for Idempotence {
         let mut state = old.clone();
         if self.key_in_memory {
             state.keys.clear();
+            state.sessions = Sessions::default();
         }
         // Without an outbox, the message is a second step that the crash prevents.
         if self.dual_write {
@@ -207,9 +246,6 @@ impl Protocol for Idempotence {
                     cx.note("shipped", || [order.into()]);
                 }
                 if !state.shipped.contains(&order) || self.shipped_again {
-                    if state.shipped.len() == MEMORY {
-                        state.shipped.remove(0);
-                    }
                     state.shipped.push(order);
                     state.books += 1;
                 }
@@ -224,7 +260,7 @@ impl Protocol for Idempotence {
     }
 
     fn on_request(&self, state: &mut State, request: Request<BankOp>, cx: &mut Cx<'_, Self>) {
-        let Request { client, number, op } = request;
+        let Request { client, number, ref op } = request;
         if state.me != PAYMENTS {
             return cx.reply(client, number, Answer::Redirect(Some(PAYMENTS)));
         }
@@ -232,24 +268,19 @@ impl Protocol for Idempotence {
             let sum = op.changes().into_iter().map(|(account, _)| state.balance(account)).sum();
             return cx.reply(client, number, Answer::Done(BankOut::Amount(sum)));
         }
-        let now = cx.clock();
-        state.keys.retain(|key| key.since.saturating_add(self.keep_us) > now);
-        let known = state.keys.iter().find(|key| key.request == (client, number));
-        if let Some(out) = known.map(|key| key.out) {
-            state.recognised += 1;
-            cx.note("request_repeated", || [client.into(), number.into()]);
-            return cx.reply(client, number, Answer::Done(out));
+
+        let expired = |key: &Key| key.since.saturating_add(self.keep_us) <= cx.clock();
+        while state.keys.front().is_some_and(expired) {
+            state.keys.pop_front();
         }
-        let idle = state.outbox.is_empty();
-        let out = self.pay(state, (client, number), op, now);
-        let paid = state.next - 1;
-        match out {
-            BankOut::Declined => cx.note("declined", || [client.into()]),
-            _ => cx.note("paid", || [client.into(), paid.into()]),
-        }
-        cx.reply(client, number, Answer::Done(out));
-        if idle && !state.outbox.is_empty() {
-            cx.set_timer(RELAY, self.relay_us, self.relay_us);
+        match self.status(state, (client, number)) {
+            Status::New => self.pay(state, request, cx),
+            Status::Repeated(out) => {
+                state.recognised += 1;
+                cx.note("request_repeated", || [client.into(), number.into()]);
+                cx.reply(client, number, Answer::Done(out));
+            }
+            Status::InProgress | Status::Overtaken => {}
         }
     }
 
@@ -269,7 +300,7 @@ impl Protocol for Idempotence {
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
-        view::picture(servers)
+        view::picture(self, servers)
     }
 
     fn recovery_time(params: &Params) -> Time {
@@ -277,37 +308,31 @@ impl Protocol for Idempotence {
     }
 
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        servers.leftover("an order that is not shipped", |state| !state.outbox.is_empty())
+        let shipped = &servers.states[SHIPPING.index()].shipped;
+        servers.leftover("an order that is not shipped", |state| {
+            !state.outbox.is_empty() || state.orders.iter().any(|order| !shipped.contains(order))
+        })
     }
 
     fn observe(
         &self,
-        _monitor: &mut (),
+        payments: &mut Payments,
         servers: &Servers<'_, Self>,
         _node: NodeId,
         verdicts: &mut Verdicts,
     ) {
         let (office, shipping) = (&servers.states[0], &servers.states[1]);
-        let payments = &office.payments;
-        let both = &[PAYMENTS, SHIPPING];
-        for (place, payment) in payments.iter().enumerate() {
-            let twice = payments[..place].iter().any(|other| other.request == payment.request);
-            if twice {
-                let (client, number) = payment.request;
-                let client = servers.names.name(client);
-                verdicts.found("paid_once", &[PAYMENTS], || {
-                    format!("request {number} of {client} was paid twice")
-                });
-            }
-            let order = payment.number;
-            let known = office.outbox.contains(&order) || shipping.shipped.contains(&order);
-            if matches!(payment.op, BankOp::Order(_)) && !known {
-                verdicts.found("nothing_forgotten", both, || {
-                    format!("order {order} is paid, and shipping will never hear of it")
-                });
-            }
+        if let Some(payment) = office.payments.last() {
+            payments.record(payment.call, payment.number);
         }
-        if shipping.books > office.next.saturating_sub(1) || has_twice(&shipping.shipped) {
+        payments.judge(PAYMENTS, servers.names, verdicts);
+        let known = |order| office.outbox.contains(order) || shipping.shipped.contains(order);
+        if let Some(order) = office.orders.iter().find(|order| !known(order)) {
+            verdicts.found("nothing_forgotten", &[PAYMENTS, SHIPPING], || {
+                format!("order {order} is paid, and shipping will never hear of it")
+            });
+        }
+        if shipping.books > office.orders.len() as u64 || has_twice(&shipping.shipped) {
             verdicts
                 .found("shipped_once", &[SHIPPING], || "an order was shipped twice".to_string());
         }

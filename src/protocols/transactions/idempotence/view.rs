@@ -2,12 +2,13 @@
 
 use super::{Idempotence, Msg, PAYMENTS, Payment, State};
 use crate::protocols::blocks::accounts::is_shown;
+use crate::protocols::blocks::sessions::Status;
 use crate::service::{Account, BankOp};
 use crate::sim::protocol::Servers;
 use crate::view::{Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value};
 
 /// How many payments the picture shows.
-const PAYMENTS_MAX: usize = 6;
+const PAYMENTS_MAX: u64 = 6;
 
 /// A server.
 pub fn node(state: &State) -> NodeView {
@@ -32,9 +33,9 @@ pub fn node(state: &State) -> NodeView {
         letter: 'P',
         tone: Tone::Leading,
         generation: None,
-        headline: format!("{} paid", state.next - 1),
+        headline: format!("{} paid", state.payments.len()),
         fields: vec![
-            field("paid", "payments", int(state.next - 1)),
+            field("paid", "payments", int(state.payments.len())),
             field("keys", "idempotency keys", int(state.keys.len() as u64)),
             field("outbox", "messages in the outbox", int(state.outbox.len() as u64)),
             field("recognised", "repeated requests", int(state.recognised)),
@@ -45,8 +46,14 @@ pub fn node(state: &State) -> NodeView {
 }
 
 /// The pictures of both servers together.
-pub fn picture(servers: &Servers<'_, Idempotence>) -> Vec<Panel> {
-    vec![payments(servers), balances(&servers.states[0])]
+pub fn picture(protocol: &Idempotence, servers: &Servers<'_, Idempotence>) -> Vec<Panel> {
+    vec![payments(protocol, servers), balances(&servers.states[0])]
+}
+
+/// The payments that the pictures show.
+fn latest(office: &State) -> Vec<&Payment> {
+    let count = office.payments.len();
+    office.payments.range(count.saturating_sub(PAYMENTS_MAX), count).collect()
 }
 
 /// Describes a payment: its number, the payer, and what for.
@@ -63,8 +70,7 @@ fn head(payment: &Payment) -> String {
 
 /// The balances before the latest payments, and after each of them.
 fn balances(office: &State) -> Panel {
-    let first = office.payments.len().saturating_sub(PAYMENTS_MAX);
-    let payments = &office.payments[first..];
+    let payments = latest(office);
     let row = |number: u64, head: String, after: usize, again: bool| {
         // Subtracts the changes of later payments.
         let later = || payments[after..].iter().flat_map(|payment| payment.op.changes());
@@ -78,10 +84,11 @@ fn balances(office: &State) -> Panel {
         let spots = Account::people().enumerate().map(spot).collect();
         MatrixRow { head: Head::new(head), spots, marks: Vec::new() }
     };
-    let before = if first == 0 { "at the start" } else { "before" };
+    let before = if office.payments.len() <= PAYMENTS_MAX { "at the start" } else { "before" };
     let mut rows = vec![row(0, before.to_string(), 0, false)];
     for (place, payment) in payments.iter().enumerate() {
-        let same = |other: &Payment| other.request.0 == payment.request.0 && other.op == payment.op;
+        let same =
+            |other: &&Payment| other.request.0 == payment.request.0 && other.op == payment.op;
         let again = payments[..place].iter().any(same);
         let head = head(payment) + if again { " again" } else { "" };
         rows.push(row(payment.number, head, place + 1, again));
@@ -95,25 +102,25 @@ fn balances(office: &State) -> Panel {
 }
 
 /// The latest payments.
-fn payments(servers: &Servers<'_, Idempotence>) -> Panel {
+fn payments(protocol: &Idempotence, servers: &Servers<'_, Idempotence>) -> Panel {
     let (office, shipping) = (&servers.states[0], &servers.states[1]);
-    let payments = &office.payments;
-    let first = payments.len().saturating_sub(PAYMENTS_MAX);
-    let orders = payments[first..].iter().any(|payment| matches!(payment.op, BankOp::Order(_)));
+    let payments = latest(office);
+    let orders = payments.iter().any(|payment| matches!(payment.op, BankOp::Order(_)));
     let columns: &[&str] =
         if orders { &["asked by", "key", "parcel"] } else { &["asked by", "key"] };
-    let rows = payments.iter().enumerate().skip(first).map(|(place, payment)| {
+    let rows = payments.iter().enumerate().map(|(place, payment)| {
         let number = payment.number;
         let (client, request) = payment.request;
         let spot =
             |column: u64, label: &str, tone| Some(Spot::new(number * 4 + column, label).tone(tone));
-        let twice = payments[..place].iter().any(|other| other.request == payment.request);
+        let twice = office.payments.range(0, number - 1).any(|other| other.call == payment.call);
         let again = if twice { " again" } else { "" };
         let from = format!("{}, request {request}{again}", servers.names.name(client));
         let asked = spot(0, &from, if twice { Tone::Violated } else { Tone::Settled });
         // If the same request was paid again, its key was no longer known.
         let paid_again = payments[place + 1..].iter().any(|it| it.request == payment.request);
-        let kept = !paid_again && office.keys.iter().any(|key| key.request == payment.request);
+        let known = protocol.status(office, payment.request);
+        let kept = !paid_again && matches!(known, Status::Repeated(_));
         let key = match kept {
             true => spot(1, "kept", Tone::Settled),
             false => spot(1, "forgotten", Tone::Suspect),
