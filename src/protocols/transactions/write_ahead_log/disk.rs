@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::protocols::blocks::sessions::Sessions;
 use crate::service::{ACCOUNTS, Account, BankOut, OPENING};
 use crate::view::NodeId;
 
@@ -37,7 +38,7 @@ pub struct Checkpoint {
     /// The pages that are newer in memory than on disk, each with the first record that is missing.
     pub dirty: Vec<(Account, Lsn)>,
     /// The latest answer to each client.
-    pub sessions: Vec<(Request, BankOut)>,
+    pub sessions: Sessions<BankOut>,
 }
 
 /// A transaction that has no outcome in the log.

@@ -1,5 +1,6 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use crate::protocols::blocks::payments::PAID_ONCE;
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::{
     CommandInfo, Count, FlawInfo, Info, MarkKind, NoteInfo, ParamInfo, ParamKind, PropertyInfo,
@@ -19,7 +20,7 @@ pub const INFO: &Info = &Info {
     summary: "A database writes changes to a log before it writes its pages, so that a crash \
               never leaves half of a transaction behind.",
     reference: "Mohan et al. 1992 (ARIES)",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 1, min: 1, max: 1 },
     clients: Count { default: 2, min: 1, max: 8 },
     params: &[
@@ -149,6 +150,7 @@ const PROPERTIES: &[PropertyInfo] = &[
         source: "ARIES, §10.3",
         kind: PropertyKind::Sometimes,
     },
+    PAID_ONCE,
 ];
 
 const NOTES: &[NoteInfo] = &[

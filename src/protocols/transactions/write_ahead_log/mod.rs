@@ -15,7 +15,9 @@
 //!
 //! ## Guarantees
 //! A transfer that was acknowledged survives every crash. A transfer that was not has happened as a
-//! whole or not at all, also if the machine crashes again during recovery.
+//! whole or not at all, also if the machine crashes again during recovery. A request that is sent
+//! again happens once: the last record of a transaction names its request, and a checkpoint holds the
+//! latest answer to each client.
 //!
 //! ## How to break it
 //! Acknowledge before the commit record is on disk, write a page before its log record, trust the end
@@ -37,6 +39,7 @@
 
 mod disk;
 mod info;
+mod promises;
 mod properties;
 mod recovery;
 mod state;
@@ -44,15 +47,18 @@ mod view;
 
 use std::rc::Rc;
 
-use crate::service::{Bank, BankOp, BankOut};
+use crate::protocols::blocks::payments::{CallId, PAID_ONCE};
+use crate::protocols::blocks::sessions::Status;
+use crate::service::{Account, Bank, BankOp, BankOut};
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
+use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time};
 
 use disk::{Checkpoint, Loser, Lsn, Persisted, Record};
-use state::{Active, Mode, PageWrite, Stage, State, Sync};
+use promises::Transfer;
+use state::{Active, Mode, PageWrite, Queued, Stage, State, Sync};
 
 const WORK: TimerTag = TimerTag(0);
 const LOG: TimerTag = TimerTag(1);
@@ -87,41 +93,47 @@ impl WriteAheadLog {
         if state.mode != Mode::Running {
             return;
         }
-        let queue = std::mem::take(&mut state.queue);
-        for (request, op) in queue {
-            let known = state.sessions.iter().find(|((client, _), _)| *client == request.0);
-            if let Some(&((_, last), out)) = known.filter(|((_, last), _)| *last >= request.1) {
-                if last == request.1 {
-                    cx.reply(request.0, request.1, Answer::Done(out));
+        for queued in std::mem::take(&mut state.queue) {
+            let (client, number) = queued.request;
+            match state.sessions.status(client, number) {
+                Status::New => {}
+                Status::Repeated(out) => {
+                    cx.reply(client, number, Answer::Done(out));
+                    continue;
                 }
-                continue;
+                Status::InProgress | Status::Overtaken => continue,
             }
-            if state.is_locked(&op) {
-                state.queue.push((request, op));
-                continue;
+            let is_busy = state.active.iter().any(|active| active.log.request.0 == client);
+            if is_busy || state.is_locked(&queued.op) {
+                state.queue.push(queued);
+            } else {
+                self.begin(state, queued, cx);
             }
+        }
+    }
+
+    /// Begins a transaction, or answers a read.
+    fn begin(&self, state: &mut State, queued: Queued, cx: &mut Cx<'_, Self>) {
+        let Queued { request, call, op } = queued;
+        let (txn, stage) = if op.is_read_only() {
             let balances = op.changes().into_iter().map(|(account, _)| state.balance(account));
-            let sum: i64 = balances.sum();
-            if op.is_read_only() {
-                let (last, out) = (state.last_ending(), BankOut::Amount(sum));
-                if last <= state.disk.end() {
-                    cx.reply(request.0, request.1, Answer::Done(out));
-                } else {
-                    // A crash could still undo what it has read.
-                    let log = Loser { txn: 0, request, first: 0, next: 0 };
-                    state.active.push(Active { log, op, stage: Stage::Ending(last, out) });
-                }
-                continue;
+            let (last, out) = (state.last_ending(), BankOut::Amount(balances.sum()));
+            if last <= state.disk.end() {
+                return cx.reply(request.0, request.1, Answer::Done(out));
             }
+            // A crash could still undo what it has read.
+            (0, Stage::Ending(last, out))
+        } else {
             let txn = state.next;
             state.next += 1;
-            state.promises.open.push((txn, op.clone()));
-            let log = Loser { txn, request, first: 0, next: 0 };
+            state.promises.open.push(Transfer { txn, call, op: op.clone() });
             if !state.active.iter().any(|active| !matches!(active.stage, Stage::Ending(..))) {
                 cx.set_timer(WORK, self.work_us, self.work_us);
             }
-            state.active.push(Active { log, op, stage: Stage::Changing(0) });
-        }
+            (txn, Stage::Changing(0))
+        };
+        let _ = state.sessions.admit(request.0, request.1);
+        state.active.push(Active { log: Loser { txn, request, first: 0, next: 0 }, op, stage });
     }
 
     /// Every transaction makes one step.
@@ -178,7 +190,7 @@ impl WriteAheadLog {
             match stage {
                 Stage::Ending(lsn, out) if lsn <= end || self.acknowledged_early => {
                     state.active.remove(place);
-                    state.remember(log.request, out);
+                    state.sessions.finish(log.request.0, log.request.1, out);
                     cx.reply(log.request.0, log.request.1, Answer::Done(out));
                     if out == BankOut::Ok {
                         state.commits += 1;
@@ -200,8 +212,7 @@ impl WriteAheadLog {
             Stage::Ending(lsn, _) => lsn,
             _ => 0,
         });
-        let page = state.to_write.first().map(|account| state.frames[usize::from(account.0)]);
-        let wanted = ending.chain([state.checkpoint, page.map_or(0, |frame| frame.page.lsn)]);
+        let wanted = ending.chain([state.checkpoint, state.page_copy.map_or(0, |page| page.lsn)]);
         let wanted = wanted.filter(|lsn| *lsn > end);
         let first = match self.group_commit {
             true => wanted.max().map(|_| state.end()),
@@ -239,7 +250,9 @@ impl WriteAheadLog {
                 state.to_write.remove(0);
                 continue;
             }
-            if frame.page.lsn > state.disk.end() && !self.page_before_log {
+            let page = state.page_copy.take().unwrap_or(frame.page);
+            if page.lsn > state.disk.end() && !self.page_before_log {
+                state.page_copy = Some(page);
                 return self.write_log(state, cx);
             }
             state.to_write.remove(0);
@@ -247,7 +260,7 @@ impl WriteAheadLog {
                 Some(left) => left == Persisted::Everything,
                 None => cx.choose(2) == 0,
             };
-            state.page_write = Some(PageWrite { account, page: frame.page, arrives });
+            state.page_write = Some(PageWrite { account, page, arrives });
             cx.set_timer(PAGE, self.disk_us, self.disk_us);
         }
     }
@@ -261,11 +274,13 @@ impl WriteAheadLog {
         self.write_page(state, cx);
     }
 
-    /// Begins to write all changed pages.
+    /// Begins to write all changed pages. Those that are left from the last round go first.
     fn write_pages(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        let changed = crate::service::Account::all();
-        let changed = changed.filter(|it| state.frames[usize::from(it.0)].dirty != 0);
-        state.to_write = changed.collect();
+        for account in Account::all() {
+            if state.frame(account).dirty != 0 && !state.to_write.contains(&account) {
+                state.to_write.push(account);
+            }
+        }
         self.write_page(state, cx);
     }
 
@@ -274,19 +289,18 @@ impl WriteAheadLog {
         if state.mode != Mode::Running || state.checkpoint != 0 {
             return;
         }
-        let mut tables = Checkpoint { sessions: state.sessions.clone(), ..Checkpoint::default() };
+        let mut tables = Checkpoint { sessions: state.sessions.durable(), ..Checkpoint::default() };
         for active in &state.active {
             match active.stage {
                 Stage::Ending(_, out) => {
-                    let request = active.log.request;
-                    tables.sessions.retain(|((client, _), _)| *client != request.0);
-                    tables.sessions.push((request, out));
+                    let (client, number) = active.log.request;
+                    tables.sessions.finish(client, number, out);
                 }
                 _ if active.log.first != 0 => tables.active.push(active.log),
                 _ => {}
             }
         }
-        for account in crate::service::Account::all() {
+        for account in Account::all() {
             let dirty = state.frames[usize::from(account.0)].dirty;
             if dirty != 0 {
                 tables.dirty.push((account, dirty));
@@ -341,6 +355,7 @@ impl WriteAheadLog {
 
 impl Protocol for WriteAheadLog {
     const INFO: &'static Info = info::INFO;
+    const NEEDS_KEYS: &'static [&'static str] = &[PAID_ONCE.id];
     type State = State;
     type Msg = Msg;
     type Service = Bank;
@@ -375,7 +390,7 @@ impl Protocol for WriteAheadLog {
 
     fn on_crash(&self, old: &State, me: NodeId) -> State {
         let mut promises = old.promises.clone();
-        promises.interrupted += u32::from(old.mode != Mode::Running);
+        promises.interrupted |= old.mode != Mode::Running;
         State { next: old.next, ..State::from_disk(me, old.crash(), promises) }
     }
 
@@ -416,11 +431,11 @@ impl Protocol for WriteAheadLog {
     }
 
     fn on_request(&self, state: &mut State, request: Request<BankOp>, cx: &mut Cx<'_, Self>) {
+        let call = CallId::of(&request, cx);
         let Request { client, number, op } = request;
-        let request = (client, number);
-        let waits = state.queue.iter().any(|(waiting, _)| *waiting == request);
-        if !waits && !state.active.iter().any(|active| active.log.request == request) {
-            state.queue.push((request, op));
+        state.queue.retain(|queued| queued.request.0 != client || queued.request.1 >= number);
+        if !state.queue.iter().any(|queued| queued.request.0 == client) {
+            state.queue.push(Queued { request: (client, number), call, op });
             self.admit(state, cx);
         }
     }
@@ -441,9 +456,21 @@ impl Protocol for WriteAheadLog {
         view::picture(self, &servers.states[0])
     }
 
+    /// Recovery repeats the changes since pages were last written, which takes as long as making
+    /// them. Then each client has at most two transactions left.
+    fn recovery_time(params: &Params) -> Time {
+        let duration = |name| params.duration(Self::INFO, name);
+        (2 * duration("writer") + 30 * duration("disk") + 80 * duration("work")).max(2 * SECOND)
+    }
+
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        let runs = |state: &State| state.mode != Mode::Running || !state.active.is_empty();
-        servers.leftover("an unfinished transaction", runs)
+        let runs = |state: &State| {
+            state.mode != Mode::Running || !state.active.is_empty() || !state.queue.is_empty()
+        };
+        let is_wrong = |state: &State| state.wrong_balance().is_some();
+        servers
+            .leftover("an unfinished transaction", runs)
+            .or_else(|| servers.leftover("a balance that the transfers do not explain", is_wrong))
     }
 
     fn observe(
@@ -453,6 +480,6 @@ impl Protocol for WriteAheadLog {
         _node: NodeId,
         verdicts: &mut Verdicts,
     ) {
-        properties::observe(&servers.states[0], verdicts);
+        properties::observe(&servers.states[0], servers.names, verdicts);
     }
 }

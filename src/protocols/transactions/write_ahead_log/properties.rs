@@ -1,18 +1,20 @@
-//! The properties: acknowledged transfers survive, others leave no trace, and the log comes first.
+//! The properties: acknowledged transfers survive, others leave no trace, none happens twice, and the
+//! log comes first.
 
 use super::state::{Mode, State};
 use crate::service::Account;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::view::{NodeId, NodeNames};
 
 /// Checks the properties after an event.
-pub fn observe(state: &State, verdicts: &mut Verdicts) {
+pub fn observe(state: &State, names: NodeNames, verdicts: &mut Verdicts) {
     let node = &[NodeId(0)];
     if let Some(txn) = state.promises.lost {
         verdicts.found("durability", node, || {
             format!("T{txn} was acknowledged, and its commit record is not on disk")
         });
     }
+    state.promises.payments.judge(NodeId(0), names, verdicts);
     let end = state.disk.end();
     let pages = Account::all().map(|account| (account, state.disk.pages[usize::from(account.0)]));
     for (account, page) in pages {
@@ -23,21 +25,18 @@ pub fn observe(state: &State, verdicts: &mut Verdicts) {
             });
         }
     }
-    if state.promises.interrupted > 0 && state.mode == Mode::Running {
+    if state.promises.interrupted && state.mode == Mode::Running {
         verdicts.found("interrupted_recovery", node, || "recovery began again".to_string());
     }
     if state.mode == Mode::Running && state.active.is_empty() {
         if state.commits > 0 {
             verdicts.found("committed", node, || format!("{} transfers", state.commits));
         }
-        for account in Account::all() {
-            let (is, must) =
-                (state.balance(account), state.promises.settled[usize::from(account.0)]);
-            if is != must {
-                verdicts.found("all_or_nothing", node, || {
-                    format!("{} holds {is}, and the transfers leave {must}", account.name())
-                });
-            }
+        if let Some((account, must)) = state.wrong_balance() {
+            verdicts.found("all_or_nothing", node, || {
+                let (name, is) = (account.name(), state.balance(account));
+                format!("{name} holds {is}, and the transfers leave {must}")
+            });
         }
     }
 }

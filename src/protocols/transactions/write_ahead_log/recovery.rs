@@ -133,8 +133,7 @@ fn note_record(tables: &mut Checkpoint, lsn: Lsn, record: &Record) {
                 _ => BankOut::Declined,
             };
             if *request != NO_REQUEST {
-                tables.sessions.retain(|((client, _), _)| *client != request.0);
-                tables.sessions.push((*request, out));
+                tables.sessions.finish(request.0, request.1, out);
             }
         }
         Record::Checkpoint(_) => {}

@@ -1,8 +1,9 @@
 //! The database: its disk, and what it holds in memory.
 
-use std::hash::{Hash, Hasher};
-
 use super::disk::{Disk, Loser, Lsn, Page, Persisted, Record, Request, Txn};
+use super::promises::Promises;
+use crate::protocols::blocks::payments::CallId;
+use crate::protocols::blocks::sessions::Sessions;
 use crate::service::{ACCOUNTS, Account, BankOp, BankOut, OPENING};
 use crate::view::NodeId;
 
@@ -45,6 +46,14 @@ pub struct Active {
     pub stage: Stage,
 }
 
+/// A request that has not begun.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Queued {
+    pub request: Request,
+    pub call: CallId,
+    pub op: BankOp,
+}
+
 /// A write of records to the log on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Sync {
@@ -72,87 +81,27 @@ pub struct State {
     pub tail: Vec<Record>,
     pub frames: [Frame; ACCOUNTS.len()],
     pub active: Vec<Active>,
-    /// Requests that wait for a locked account, or for the end of recovery.
-    pub queue: Vec<(Request, BankOp)>,
+    /// The latest request of each client that waits: for a locked account, for the client's earlier
+    /// transaction, or for the end of recovery.
+    pub queue: Vec<Queued>,
     pub sync: Option<Sync>,
     pub page_write: Option<PageWrite>,
     /// The pages that are still to be written in this round.
     pub to_write: Vec<Account>,
+    /// A copy of the first of them, which waits for its log records. The page itself may change
+    /// faster than the log is written.
+    pub page_copy: Option<Page>,
     /// The checkpoint that is on its way to disk; 0 if there is none.
     pub checkpoint: Lsn,
     /// The transactions that recovery must undo.
     pub losers: Vec<Loser>,
     /// The latest answer to each client.
-    pub sessions: Vec<(Request, BankOut)>,
+    pub sessions: Sessions<BankOut>,
     pub next: Txn,
     /// Counters, for the pictures.
     pub syncs: u64,
     pub commits: u64,
     pub promises: Promises,
-}
-
-/// What clients were promised. Only the properties read it, so it survives every crash and is not
-/// part of a state's hash.
-#[derive(Clone, Debug, Default)]
-pub struct Promises {
-    /// What the accounts must hold, apart from the transfers below.
-    pub settled: [i64; ACCOUNTS.len()],
-    /// Transfers that have not been acknowledged.
-    pub open: Vec<(Txn, BankOp)>,
-    /// Transfers that have been acknowledged and whose commit record may not be on disk.
-    pub acknowledged: Vec<(Txn, Lsn, BankOp)>,
-    /// A transfer that was acknowledged and is lost.
-    pub lost: Option<Txn>,
-    /// How many times a crash interrupted recovery.
-    pub interrupted: u32,
-}
-
-impl Hash for Promises {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
-}
-
-impl Promises {
-    fn add(&mut self, op: &BankOp) {
-        for (account, change) in op.changes() {
-            self.settled[usize::from(account.0)] += change;
-        }
-    }
-
-    /// A client is told that its transfer has happened.
-    pub fn acknowledge(&mut self, txn: Txn, lsn: Lsn) {
-        if let Some(place) = self.open.iter().position(|(open, _)| *open == txn) {
-            let (txn, op) = self.open.remove(place);
-            self.add(&op);
-            self.acknowledged.push((txn, lsn, op));
-        }
-    }
-
-    /// A transfer has been rolled back.
-    pub fn take_back(&mut self, txn: Txn) {
-        self.open.retain(|(open, _)| *open != txn);
-    }
-
-    /// The log is on disk up to a record.
-    pub fn reached(&mut self, end: Lsn) {
-        self.acknowledged.retain(|(_, lsn, _)| *lsn > end);
-    }
-
-    /// After a crash the log says which transfers have happened.
-    pub fn compare(&mut self, committed: &dyn Fn(Txn) -> bool) {
-        for (txn, op) in std::mem::take(&mut self.open) {
-            if committed(txn) {
-                self.add(&op);
-            }
-        }
-        for (txn, _, op) in std::mem::take(&mut self.acknowledged) {
-            if !committed(txn) {
-                self.lost = self.lost.or(Some(txn));
-                for (account, change) in op.changes() {
-                    self.settled[usize::from(account.0)] -= change;
-                }
-            }
-        }
-    }
 }
 
 impl State {
@@ -175,9 +124,10 @@ impl State {
             sync: None,
             page_write: None,
             to_write: Vec::new(),
+            page_copy: None,
             checkpoint: 0,
             losers: Vec::new(),
-            sessions: Vec::new(),
+            sessions: Sessions::default(),
             next: 1,
             syncs: 0,
             commits: 0,
@@ -250,9 +200,9 @@ impl State {
         ending.max().unwrap_or(0)
     }
 
-    /// Remembers the latest answer to a client.
-    pub fn remember(&mut self, request: Request, out: BankOut) {
-        self.sessions.retain(|((client, _), _)| *client != request.0);
-        self.sessions.push((request, out));
+    /// An account whose balance is not what the transfers leave, with that amount. It has a meaning
+    /// only while no transaction is running.
+    pub fn wrong_balance(&self) -> Option<(Account, i64)> {
+        Account::all().zip(self.promises.settled).find(|(it, must)| self.balance(*it) != *must)
     }
 }

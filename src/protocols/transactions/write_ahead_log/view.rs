@@ -55,7 +55,8 @@ pub fn node(state: &State, _names: NodeNames) -> NodeView {
 
 /// The log: what is on disk, and what is only in memory.
 fn log(state: &State) -> Panel {
-    let disk = state.disk.log.iter().map(|sector| match sector {
+    let hidden = state.disk.log.len().saturating_sub(RECORDS_MAX);
+    let disk = state.disk.log[hidden..].iter().map(|sector| match sector {
         Sector::Whole(record) => cell(record, Tone::Settled),
         Sector::Torn(record) => {
             let torn = cell(record, Tone::Violated);
@@ -70,7 +71,7 @@ fn log(state: &State) -> Panel {
         },
     });
     let tail = state.tail.iter().map(|record| cell(record, Tone::Neutral));
-    let cells = disk.chain(tail).zip(state.disk.start..);
+    let cells = disk.chain(tail).zip(state.disk.start + hidden as Lsn..);
     let mut cells: Vec<Cell> = cells.map(|(cell, index)| Cell { index, ..cell }).collect();
     let cells = cells.split_off(cells.len().saturating_sub(RECORDS_MAX));
     let mut marks = vec![PanelMark { index: state.disk.end(), name: "on disk" }];
@@ -122,7 +123,7 @@ pub fn picture(protocol: &WriteAheadLog, state: &State) -> Vec<Panel> {
     let lost = after.promises.lost != state.promises.lost;
     let is_wrong = |account: Account, left: i64| {
         let mut acknowledged =
-            state.promises.acknowledged.iter().flat_map(|(_, _, op)| op.changes());
+            state.promises.acknowledged.iter().flat_map(|(transfer, _)| transfer.op.changes());
         left != after.promises.settled[usize::from(account.0)]
             || lost && acknowledged.any(|(own, _)| own == account)
     };
