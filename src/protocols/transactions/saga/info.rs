@@ -1,5 +1,6 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use crate::protocols::blocks::payments::PAID_ONCE;
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::{
     Count, FlawInfo, Info, MarkKind, MessageInfo, NoteInfo, ParamInfo, ParamKind, PropertyInfo,
@@ -14,7 +15,7 @@ pub const INFO: &Info = &Info {
     summary: "Several services each commit one step of a transaction, and undo their steps if one \
               fails.",
     reference: "Garcia-Molina & Salem 1987",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 4, min: 3, max: 5 },
     clients: Count { default: 1, min: 1, max: 8 },
     params: &[
@@ -100,8 +101,8 @@ const PROPERTIES: &[PropertyInfo] = &[
     PropertyInfo {
         id: "all_or_compensated",
         title: "All or compensated",
-        statement: "When no message waits for an answer, each saga has completed all its steps or \
-                    undone them.",
+        statement: "A saga ends with all its steps done or all of them undone, as its client is \
+                    told.",
         source: "Garcia-Molina & Salem 1987, §2",
         kind: PropertyKind::Always,
     },
@@ -133,6 +134,7 @@ const PROPERTIES: &[PropertyInfo] = &[
         source: "Garcia-Molina & Salem 1987, §1: other transactions see the effects of a partial saga",
         kind: PropertyKind::Sometimes,
     },
+    PAID_ONCE,
 ];
 
 const NOTES: &[NoteInfo] = &[

@@ -28,7 +28,8 @@
 //! ## What is left out
 //! - Save points and forward recovery: a saga that cannot go on always goes back.
 //! - A compensation never fails. If the money has been spent meanwhile, the account is overdrawn.
-//! - Servers remember their latest 64 steps to recognise repeated messages.
+//! - Servers remember every step, to recognise a message however late it comes. Production systems
+//!   delete steps that are older than any message can be.
 //!
 //! ## Reference
 //! Garcia-Molina & Salem 1987, *Sagas*, §2 to §5; Richardson 2018, *Microservices Patterns*, chapter 4.
@@ -43,12 +44,18 @@ mod view;
 use std::rc::Rc;
 
 use crate::protocols::blocks::accounts::home;
-use crate::service::{Bank, BankOp, BankOut, Consistency};
+use crate::protocols::blocks::numbered::Numbered;
+use crate::protocols::blocks::payments::PAID_ONCE;
+use crate::protocols::blocks::sessions::Sessions;
+use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
+use crate::service::{Account, Bank, BankOp, BankOut, Consistency};
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::recovery::PROMPT;
 use crate::sim::verdict::Verdicts;
 use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
 
+use properties::{Monitor, balances};
 use state::{Id, Outgoing, State, Task};
 
 /// The server that takes orders. In an orchestrated saga it also directs the steps.
@@ -119,31 +126,32 @@ impl Saga {
 
     /// Handles the request of a client.
     fn serve(&self, state: &mut State, request: Request<BankOp>, cx: &mut Cx<'_, Self>) {
-        let Request { client, number, op } = request;
-        let place = match op {
+        let Request { client, number, .. } = request;
+        let place = match request.op {
             BankOp::Balance(account) => home(account, self.servers),
             _ => ORCHESTRATOR,
         };
         if place != state.me {
             return cx.reply(client, number, Answer::Redirect(Some(place)));
         }
-        match op {
+        match request.op {
             BankOp::Balance(account) => {
                 let balance = BankOut::Amount(state.balance(account));
                 cx.reply(client, number, Answer::Done(balance));
             }
             BankOp::Audit => self.begin_audit(state, (client, number), cx),
-            _ => self.begin(state, (client, number), op, cx),
+            _ => self.begin(state, request, cx),
         }
     }
 }
 
 impl Protocol for Saga {
     const INFO: &'static Info = info::INFO;
+    const NEEDS_KEYS: &'static [&'static str] = &[PAID_ONCE.id];
     type State = State;
     type Msg = Msg;
     type Service = Bank;
-    type Monitor = ();
+    type Monitor = Monitor;
 
     fn new(params: &Params) -> Saga {
         let flaw = |id| params.flaw(info::INFO, id);
@@ -171,7 +179,9 @@ impl Protocol for Saga {
         let mut state = State { audits: Vec::new(), ..old.clone() };
         if self.log_in_memory && me == ORCHESTRATOR {
             state.outbox.clear();
-            state.sagas.clear();
+            state.sagas = Numbered::default();
+            state.running = 0;
+            state.sessions = Sessions::default();
         }
         state
     }
@@ -224,25 +234,32 @@ impl Protocol for Saga {
         view::picture(servers)
     }
 
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let Saga { choreographed, timeout_us, attempts, .. } = Saga::new(params);
+        let needed = format!("{ROUND_TRIP}, divided by `attempts`");
+        let consequence = "the orchestrator gives up steps before their answers arrive";
+        let warning =
+            unless_longer(("timeout", timeout_us), (&needed, round_trip / attempts), consequence);
+        warning.filter(|_| !choreographed).into_iter().collect()
+    }
+
     fn recovery_time(params: &Params) -> Time {
         let tries = params.count(Self::INFO, "attempts") + 8;
-        tries * params.duration(Self::INFO, "timeout")
+        tries * params.duration(Self::INFO, "timeout").max(2 * PROMPT)
     }
 
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        let runs = |state: &State| {
-            !state.outbox.is_empty() || state.sagas.iter().any(|saga| saga.completed.is_none())
-        };
-        servers.leftover("an unfinished saga", runs)
+        let runs = |state: &State| !state.outbox.is_empty() || state.running > 0;
+        servers.leftover("an unfinished saga", runs).or_else(|| Account::check(&balances(servers)))
     }
 
     fn observe(
         &self,
-        _monitor: &mut (),
+        monitor: &mut Monitor,
         servers: &Servers<'_, Self>,
         node: NodeId,
         verdicts: &mut Verdicts,
     ) {
-        properties::observe(servers, node, verdicts);
+        properties::observe(monitor, servers, node, verdicts);
     }
 }

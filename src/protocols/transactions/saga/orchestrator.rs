@@ -2,32 +2,26 @@
 
 use std::rc::Rc;
 
-use super::state::{Audit, Id, State, Task};
+use super::state::{Audit, Entry, Id, State, Task, Touched};
 use super::{Msg, ORCHESTRATOR, Ordered, RETRY, Saga};
 use crate::protocols::blocks::accounts::home;
+use crate::protocols::blocks::payments::CallId;
+use crate::protocols::blocks::sessions::Status;
 use crate::service::{Account, Bank, BankOp, BankOut, Service};
-use crate::sim::protocol::{Answer, Cx};
+use crate::sim::protocol::{Answer, Cx, Request};
 use crate::view::NodeId;
 
 impl Saga {
     /// A client asks for a saga. If it has asked before, it gets the same answer.
-    pub(super) fn begin(
-        &self,
-        state: &mut State,
-        request: (NodeId, u64),
-        op: BankOp,
-        cx: &mut Cx<'_, Self>,
-    ) {
-        let own = state.sagas.iter().filter(|saga| saga.task.request.0 == request.0);
-        if let Some(saga) = own.max_by_key(|saga| saga.task.request.1)
-            && saga.task.request.1 >= request.1
-        {
-            let completed = saga.completed.filter(|_| saga.task.request == request);
-            if let Some(completed) = completed {
-                self.answer(request, completed, cx);
-            }
-            return;
+    pub(super) fn begin(&self, state: &mut State, request: Request<BankOp>, cx: &mut Cx<'_, Self>) {
+        let call = CallId::of(&request, cx);
+        let Request { client, number, op } = request;
+        match state.sessions.admit(client, number) {
+            Status::New => {}
+            Status::Repeated(out) => return cx.reply(client, number, Answer::Done(out)),
+            Status::InProgress | Status::Overtaken => return,
         }
+
         let mut steps: Vec<NodeId> = Vec::new();
         for (account, _) in op.changes() {
             let server = home(account, self.servers);
@@ -35,16 +29,14 @@ impl Saga {
                 steps.push(server);
             }
         }
-        let task = Rc::new(Task { id: state.next, request, op, steps });
+        let task = Rc::new(Task { id: state.next, request: (client, number), call, op, steps });
         state.next += 1;
         cx.note("begun", || [task.id.into(), Bank::print_op(&task.op).into()]);
-        state.enter(task.clone());
+        state
+            .sagas
+            .insert(task.id, Entry { task: task.clone(), completed: None, compensating: false });
+        state.running += 1;
         self.order(state, task.steps[0], Msg::Do(task, 0), cx);
-    }
-
-    fn answer(&self, (client, number): (NodeId, u64), completed: bool, cx: &mut Cx<'_, Self>) {
-        let out = if completed { BankOut::Ok } else { BankOut::Declined };
-        cx.reply(client, number, Answer::Done(out));
     }
 
     /// A service has answered.
@@ -77,7 +69,7 @@ impl Saga {
     /// Undoes the steps before this one, the latest first.
     fn compensate(&self, state: &mut State, task: Rc<Task>, step: u32, cx: &mut Cx<'_, Self>) {
         let id = task.id;
-        if let Some(saga) = state.sagas.iter_mut().find(|saga| saga.task.id == id)
+        if let Some(saga) = state.sagas.get_mut(id)
             && !saga.compensating
         {
             saga.compensating = true;
@@ -94,17 +86,21 @@ impl Saga {
 
     /// Ends a saga and answers the client.
     pub(super) fn end(&self, state: &mut State, id: Id, completed: bool, cx: &mut Cx<'_, Self>) {
-        let Some(saga) = state.sagas.iter_mut().find(|saga| saga.task.id == id) else { return };
+        let Some(saga) = state.sagas.get_mut(id) else { return };
         if saga.completed.is_some() {
             return;
         }
         saga.completed = Some(completed);
-        let request = saga.task.request;
+        let (client, number) = saga.task.request;
+        state.touched = Touched(Some(saga.task.clone()));
+        state.running -= 1;
         match completed {
             true => cx.note("completed", || [id.into()]),
             false => cx.note("compensated", || [id.into()]),
         }
-        self.answer(request, completed, cx);
+        let out = if completed { BankOut::Ok } else { BankOut::Declined };
+        state.sessions.finish(client, number, out);
+        cx.reply(client, number, Answer::Done(out));
     }
 
     /// Repeats what has not been answered. The orchestrator gives a step up after some attempts. It
@@ -119,8 +115,7 @@ impl Saga {
                 && out.attempts > self.attempts
             {
                 let (task, step) = (task.clone(), *step);
-                let mut sagas = state.sagas.iter_mut();
-                if let Some(saga) = sagas.find(|saga| saga.task.id == task.id) {
+                if let Some(saga) = state.sagas.get_mut(task.id) {
                     saga.compensating = true;
                 }
                 cx.note("gives_up", || [task.id.into(), (step + 1).into()]);
@@ -138,6 +133,17 @@ impl Saga {
         request: (NodeId, u64),
         cx: &mut Cx<'_, Self>,
     ) {
+        if let Some(audit) = state.audits.iter().find(|audit| audit.request.0 == request.0) {
+            match Status::<()>::of(request.1, audit.request.1, None) {
+                Status::New => {}
+                // A question or its answer may be lost.
+                Status::InProgress => {
+                    return audit.missing.iter().for_each(|to| cx.send(*to, Msg::Ask(audit.id)));
+                }
+                Status::Repeated(()) | Status::Overtaken => return,
+            }
+        }
+
         state.audits.retain(|audit| audit.request.0 != request.0);
         let mut missing: Vec<NodeId> = Vec::new();
         for person in Account::people() {

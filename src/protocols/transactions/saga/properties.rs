@@ -1,54 +1,86 @@
-//! The properties: every saga ends as a whole, and money and books are conserved.
+//! The properties: every saga ends as a whole and happens once, and money and books are conserved.
 
-use super::Saga;
-use super::state::{MEMORY, StepOutcome, Task};
+use std::rc::Rc;
+
+use super::state::{Id, StepOutcome, Task};
+use super::{ORCHESTRATOR, Saga};
+use crate::order::SortedMap;
+use crate::protocols::blocks::payments::Payments;
 use crate::service::Account;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
 use crate::view::NodeId;
 
+/// What the properties remember.
+#[derive(Clone, Default, Hash)]
+pub struct Monitor {
+    /// The sagas that have a step, and no end in the orchestrator's log.
+    open: SortedMap<Id, Rc<Task>>,
+    payments: Payments,
+}
+
 /// Checks the properties after an event at `node`.
-pub fn observe(servers: &Servers<'_, Saga>, node: NodeId, verdicts: &mut Verdicts) {
+pub fn observe(
+    monitor: &mut Monitor,
+    servers: &Servers<'_, Saga>,
+    node: NodeId,
+    verdicts: &mut Verdicts,
+) {
     let state = &servers.states[node.index()];
-    for saga in &state.sagas {
-        match saga.completed {
-            Some(true) => verdicts.found("completed", &[node], || format!("T{}", saga.task.id)),
-            Some(false) => verdicts.found("compensated", &[node], || format!("T{}", saga.task.id)),
-            None => {}
+    if let Some(task) = &state.touched.0 {
+        let entry = servers.states[ORCHESTRATOR.index()].sagas.get(task.id);
+        if let Some(completed) = entry.and_then(|entry| entry.completed) {
+            let reached = if completed { "completed" } else { "compensated" };
+            verdicts.found(reached, &[node], || format!("T{}", task.id));
+            monitor.open.remove(&task.id);
+            judge(&mut monitor.payments, servers, task, Some(completed), verdicts);
+        } else {
+            monitor.open.insert(task.id, task.clone());
         }
     }
+
     let whole: i64 = Account::people().map(Account::opening).sum();
     if let Some(sum) = state.audited.filter(|sum| *sum != whole) {
         verdicts.found("seen_in_between", &[node], || format!("an audit found {sum}"));
     }
+
     // While a message is still to be answered, some saga is under way.
     if servers.states.iter().any(|state| !state.outbox.is_empty()) {
         return;
     }
-    let steps = || servers.states.iter().flat_map(|state| &state.steps);
-    let done = |task: &Task| {
-        let done =
-            steps().filter(|step| step.outcome == StepOutcome::Done && step.task.id == task.id);
-        done.count()
-    };
-    // A server that has forgotten a step says nothing about its saga.
-    let forgotten = |task: &Task| {
-        let mut states = task.steps.iter().map(|server| &servers.states[server.index()]);
-        states.any(|state| state.steps.len() == MEMORY && state.steps[0].task.id >= task.id)
-    };
-    let half = steps().map(|step| &step.task).find(|task| {
-        let done = done(task);
-        done != 0 && done != task.steps.len() && !forgotten(task)
-    });
-    if let Some(task) = half {
-        verdicts.found("all_or_compensated", &task.steps, || {
-            format!("T{} has ended after {} of {} steps", task.id, done(task), task.steps.len())
-        });
+    for (_, task) in std::mem::take(&mut monitor.open).entries() {
+        judge(&mut monitor.payments, servers, task, None, verdicts);
     }
-    let balances = servers.states.iter().flat_map(|state| &state.balances);
-    let balances: Vec<(Account, i64)> = balances.copied().collect();
-    if let Some(wrong) = Account::check(&balances) {
+    if let Some(wrong) = Account::check(&balances(servers)) {
         let all: Vec<NodeId> = servers.names.servers().skip(1).collect();
         verdicts.found("money_conserved", &all, || wrong);
+    }
+}
+
+/// The balances of all servers.
+pub fn balances(servers: &Servers<'_, Saga>) -> Vec<(Account, i64)> {
+    servers.states.iter().flat_map(|state| &state.balances).copied().collect()
+}
+
+/// Checks a saga that has ended. `told` is whether its client was told that it has completed, if the
+/// client has an answer.
+fn judge(
+    payments: &mut Payments,
+    servers: &Servers<'_, Saga>,
+    task: &Task,
+    told: Option<bool>,
+    verdicts: &mut Verdicts,
+) {
+    let outcomes = task.steps.iter().map(|server| servers.states[server.index()].outcome(task.id));
+    let done = outcomes.filter(|outcome| *outcome == Some(StepOutcome::Done)).count();
+    let all = task.steps.len();
+    if done != if told.unwrap_or(done > 0) { all } else { 0 } {
+        verdicts.found("all_or_compensated", &task.steps, || {
+            format!("T{} has ended after {done} of {all} steps", task.id)
+        });
+    }
+    if done == all {
+        payments.record(task.call, task.id);
+        payments.judge(ORCHESTRATOR, servers.names, verdicts);
     }
 }

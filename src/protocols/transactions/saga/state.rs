@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use super::Msg;
 use crate::protocols::blocks::accounts::home;
-use crate::service::{Account, BankOp};
+use crate::protocols::blocks::numbered::Numbered;
+use crate::protocols::blocks::payments::CallId;
+use crate::protocols::blocks::sessions::Sessions;
+use crate::service::{ACCOUNTS, Account, BankOp, BankOut};
 use crate::view::NodeId;
-
-/// How many steps and ended sagas a server remembers.
-pub const MEMORY: usize = 64;
 
 /// The number of a saga.
 pub type Id = u64;
@@ -19,6 +19,7 @@ pub type Id = u64;
 pub struct Task {
     pub id: Id,
     pub request: (NodeId, u64),
+    pub call: CallId,
     pub op: BankOp,
     pub steps: Vec<NodeId>,
 }
@@ -53,7 +54,6 @@ impl Hash for StepOutcome {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Step {
     pub task: Rc<Task>,
-    pub step: u32,
     pub outcome: StepOutcome,
 }
 
@@ -85,18 +85,34 @@ pub struct Audit {
     pub sum: i64,
 }
 
+/// The saga that a server has dealt with last. It tells the properties where to look, and is not part
+/// of the state's hash.
+#[derive(Clone, Debug, Default)]
+pub struct Touched(pub Option<Rc<Task>>);
+
+impl Hash for Touched {
+    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
+}
+
 /// One server.
 #[derive(Clone, Debug, Hash)]
 pub struct State {
     pub me: NodeId,
     pub balances: Vec<(Account, i64)>,
-    pub steps: Vec<Step>,
+    /// Its step of each saga. A message about any of them may still be in the network.
+    pub steps: Numbered<Step>,
+    /// For each account, the sum of the changes of the steps that are done.
+    pub explained: [i64; ACCOUNTS.len()],
     pub outbox: Vec<Outgoing>,
-    pub sagas: Vec<Entry>,
+    pub sagas: Numbered<Entry>,
+    /// How many of the sagas have not ended.
+    pub running: u64,
+    pub sessions: Sessions<BankOut>,
     pub audits: Vec<Audit>,
     /// The result of the last audit.
     pub audited: Option<i64>,
     pub next: Id,
+    pub touched: Touched,
 }
 
 impl State {
@@ -105,12 +121,16 @@ impl State {
         State {
             me,
             balances: own.map(|account| (account, account.opening())).collect(),
-            steps: Vec::new(),
+            steps: Numbered::default(),
+            explained: [0; ACCOUNTS.len()],
             outbox: Vec::new(),
-            sagas: Vec::new(),
+            sagas: Numbered::default(),
+            running: 0,
+            sessions: Sessions::default(),
             audits: Vec::new(),
             audited: None,
             next: 1,
+            touched: Touched::default(),
         }
     }
 
@@ -131,21 +151,24 @@ impl State {
         }
     }
 
-    /// Remembers a step. The oldest one is forgotten.
-    pub fn remember(&mut self, task: Rc<Task>, step: u32, outcome: StepOutcome) {
-        if self.steps.len() == MEMORY {
-            self.steps.remove(0);
-        }
-        self.steps.push(Step { task, step, outcome });
+    /// The outcome of its step of a saga.
+    pub fn outcome(&self, id: Id) -> Option<StepOutcome> {
+        self.steps.get(id).map(|step| step.outcome)
     }
 
-    /// Adds a saga to the log, and forgets the oldest one that has ended.
-    pub fn enter(&mut self, task: Rc<Task>) {
-        if self.sagas.len() >= MEMORY
-            && let Some(ended) = self.sagas.iter().position(|saga| saga.completed.is_some())
-        {
-            self.sagas.remove(ended);
+    /// Records the outcome of its step of a saga.
+    pub fn remember(&mut self, task: &Rc<Task>, outcome: StepOutcome, servers: u32) {
+        let done = |outcome| i64::from(outcome == Some(StepOutcome::Done));
+        let sign = done(Some(outcome)) - done(self.outcome(task.id));
+        for (account, change) in task.changes(self.me, servers) {
+            self.explained[usize::from(account.0)] += sign * change;
         }
-        self.sagas.push(Entry { task, completed: None, compensating: false });
+        self.steps.insert(task.id, Step { task: task.clone(), outcome });
+        self.touched = Touched(Some(task.clone()));
+    }
+
+    /// By how much the balance of one of its accounts differs from what the steps explain.
+    pub fn surplus(&self, account: Account) -> i64 {
+        self.balance(account) - account.opening() - self.explained[usize::from(account.0)]
     }
 }

@@ -17,8 +17,7 @@ impl Saga {
         step: u32,
         cx: &mut Cx<'_, Self>,
     ) {
-        let known = state.steps.iter().find(|it| it.task.id == task.id && it.step == step);
-        let known = known.map(|known| known.outcome);
+        let known = state.outcome(task.id);
         let outcome = known.unwrap_or_else(|| {
             let changes = task.changes(state.me, self.servers);
             let short = changes.iter().find(|(own, change)| state.balance(*own) + change < 0);
@@ -26,7 +25,7 @@ impl Saga {
             if outcome == StepOutcome::Done {
                 state.apply(&changes, 1);
             }
-            state.remember(task.clone(), step, outcome);
+            state.remember(&task, outcome, self.servers);
             outcome
         });
         match (known, outcome) {
@@ -55,19 +54,15 @@ impl Saga {
         cx: &mut Cx<'_, Self>,
     ) {
         let changes = task.changes(state.me, self.servers);
-        let known = state.steps.iter_mut().find(|it| it.task.id == task.id && it.step == step);
-        let first = known.as_ref().is_none_or(|known| known.outcome != StepOutcome::Undone);
+        let known = state.outcome(task.id);
+        let first = known != Some(StepOutcome::Undone);
         let undo = match known {
-            Some(known) => {
-                let before = std::mem::replace(&mut known.outcome, StepOutcome::Undone);
-                before == StepOutcome::Done
-                    || before == StepOutcome::Undone && self.compensation_repeated
-            }
-            None => {
-                state.remember(task.clone(), step, StepOutcome::Undone);
-                self.unknown_step_undone
-            }
+            Some(StepOutcome::Done) => true,
+            Some(StepOutcome::Refused(_)) => false,
+            Some(StepOutcome::Undone) => self.compensation_repeated,
+            None => self.unknown_step_undone,
         };
+        state.remember(&task, StepOutcome::Undone, self.servers);
         if undo {
             state.apply(&changes, -1);
             cx.note("step_undone", || [task.id.into(), (step + 1).into()]);

@@ -1,6 +1,6 @@
 //! The panels: the steps of each saga, and the accounts.
 
-use super::state::{Id, MEMORY, State, Step, StepOutcome, Task};
+use super::state::{Id, State, StepOutcome, Task};
 use super::{Msg, ORCHESTRATOR, Ordered, Saga};
 use crate::protocols::blocks::accounts::{Total, is_shown};
 use crate::service::{Account, Bank, Service};
@@ -16,7 +16,7 @@ const SAGAS_MAX: usize = 5;
 pub fn node(state: &State, choreographed: bool) -> NodeView {
     let field = |name, paper, value, durable| Field { name, paper, value, durable };
     let int = |number: usize| Value::Int(number as i64);
-    let running = state.sagas.iter().filter(|saga| saga.completed.is_none()).count();
+    let running = state.running as usize;
     let (role, letter, tone) = match state.me {
         ORCHESTRATOR if choreographed => ("gateway", 'G', Tone::Leading),
         ORCHESTRATOR => ("orchestrator", 'O', Tone::Leading),
@@ -61,10 +61,11 @@ pub fn picture(servers: &Servers<'_, Saga>) -> Vec<Panel> {
 /// The latest sagas, with the outcomes of their steps.
 fn sagas(servers: &Servers<'_, Saga>) -> Panel {
     let log = &servers.states[ORCHESTRATOR.index()].sagas;
-    let logged = |task: &Task| log.iter().find(|saga| saga.task.id == task.id);
+    let logged = |task: &Task| log.get(task.id);
     // The services know their steps even if the log with the sagas is lost.
-    let steps = servers.states.iter().flat_map(|state| &state.steps).map(|step| &*step.task);
-    let mut tasks: Vec<&Task> = log.iter().map(|saga| &*saga.task).chain(steps).collect();
+    let steps = servers.states.iter().flat_map(|state| state.steps.latest().take(SAGAS_MAX));
+    let sagas = log.latest().take(SAGAS_MAX).map(|saga| &*saga.task);
+    let mut tasks: Vec<&Task> = sagas.chain(steps.map(|step| &*step.task)).collect();
     tasks.sort_by_key(|task| task.id);
     tasks.dedup_by_key(|task| task.id);
     let tasks = tasks.split_off(tasks.len().saturating_sub(SAGAS_MAX));
@@ -99,9 +100,8 @@ fn sagas(servers: &Servers<'_, Saga>) -> Panel {
 fn spot(servers: &Servers<'_, Saga>, task: &Task, step: u32, goes_on: bool) -> Option<Spot> {
     let server = *task.steps.get(step as usize)?;
     let state = &servers.states[server.index()];
-    let known = state.steps.iter().position(|it| it.task.id == task.id && it.step == step);
     let changes = task.changes(server, servers.names.servers);
-    let outcome = known.map(|place| state.steps[place].outcome);
+    let outcome = state.outcome(task.id);
     let words = |outcome| {
         // The other changes of a refused step were possible.
         let told = |own: Account| !matches!(outcome, StepOutcome::Refused(short) if short != own);
@@ -114,12 +114,10 @@ fn spot(servers: &Servers<'_, Saga>, task: &Task, step: u32, goes_on: bool) -> O
         None => ("not done".to_string(), Tone::Neutral),
         Some(StepOutcome::Done) => (words(StepOutcome::Done), Tone::Settled),
         Some(refused @ StepOutcome::Refused(_)) => (words(refused), Tone::Suspect),
-        Some(StepOutcome::Undone) => {
-            match known.and_then(|place| undone_wrongly(state, place, servers)) {
-                Some(wrong) => (wrong, Tone::Violated),
-                None => (words(StepOutcome::Undone), Tone::Neutral),
-            }
-        }
+        Some(StepOutcome::Undone) => match undone_wrongly(state, task, servers.names.servers) {
+            Some(wrong) => (wrong, Tone::Violated),
+            None => (words(StepOutcome::Undone), Tone::Neutral),
+        },
     };
     let changes: Vec<String> =
         changes.iter().map(|(own, change)| format!("{} {change:+}", own.name())).collect();
@@ -152,27 +150,15 @@ fn in_words(account: Account, change: i64, outcome: StepOutcome) -> String {
 
 /// Describes a balance that a compensation has changed wrongly. If there were several, the latest
 /// one shows it.
-fn undone_wrongly(state: &State, place: usize, servers: &Servers<'_, Saga>) -> Option<String> {
-    let count = servers.names.servers;
-    let changes = |step: &Step| step.task.changes(state.me, count);
-    changes(&state.steps[place]).into_iter().find_map(|(account, _)| {
-        let mut later =
-            state.steps[place + 1..].iter().filter(|step| step.outcome == StepOutcome::Undone);
-        let again = later.any(|step| changes(step).iter().any(|(own, _)| *own == account));
-        let surplus = surplus(state, account, count);
+fn undone_wrongly(state: &State, task: &Task, servers: u32) -> Option<String> {
+    let changes = |task: &Task| task.changes(state.me, servers);
+    changes(task).into_iter().find_map(|(account, _)| {
+        let later = state.steps.latest().take_while(|step| step.task.id > task.id);
+        let mut later = later.filter(|step| step.outcome == StepOutcome::Undone);
+        let again = later.any(|step| changes(&step.task).iter().any(|(own, _)| *own == account));
+        let surplus = state.surplus(account);
         (surplus != 0 && !again).then(|| too_much(account, surplus))
     })
-}
-
-/// By how much the balance of an account differs from what the steps of its server explain.
-fn surplus(state: &State, account: Account, servers: u32) -> i64 {
-    if state.steps.len() == MEMORY {
-        return 0;
-    }
-    let done = state.steps.iter().filter(|step| step.outcome == StepOutcome::Done);
-    let changes = done.flat_map(|step| step.task.changes(state.me, servers));
-    let explained = changes.filter(|(own, _)| *own == account).map(|(_, change)| change);
-    state.balance(account) - account.opening() - explained.sum::<i64>()
 }
 
 fn too_much(account: Account, surplus: i64) -> String {
@@ -188,8 +174,7 @@ fn too_much(account: Account, surplus: i64) -> String {
 fn accounts(servers: &Servers<'_, Saga>) -> Panel {
     let all = servers.states.iter().flat_map(|state| {
         let balances = state.balances.iter();
-        let count = servers.names.servers;
-        balances.map(move |(own, balance)| (*own, *balance, surplus(state, *own, count) != 0))
+        balances.map(|(own, balance)| (*own, *balance, state.surplus(*own) != 0))
     });
     let mut all: Vec<(Account, i64, bool)> = all.collect();
     all.sort_unstable();
