@@ -14,8 +14,6 @@ use crate::view::{NodeId, Time};
 
 /// How many ballots each round has: one for each server.
 const ROUND: u64 = 16;
-/// For how many transactions an acceptor remembers what it has promised.
-const ACCEPTORS_MAX: usize = 128;
 
 impl AtomicCommit {
     /// Tries to have a decision chosen. If another one has been accepted before, that one is kept.
@@ -27,10 +25,11 @@ impl AtomicCommit {
         cx: &mut Cx<'_, Self>,
     ) {
         let id = task.id;
-        state.proposals.retain(|proposal| proposal.task.id != id);
-        let known = state.live.acceptors.iter().find(|acceptor| acceptor.id == id);
+        let earlier = state.proposals.extract_if(.., |proposal| proposal.task.id == id).last();
+        let outbid = earlier.map_or(0, |proposal| proposal.outbid);
+        let known = state.live.acceptors.get(id);
         let first = state.me == COORDINATOR && known.is_none();
-        let round = known.map_or(0, |acceptor| acceptor.promised / ROUND) + 1;
+        let round = known.map_or(0, |acceptor| acceptor.promised).max(outbid) / ROUND + 1;
         let ballot = if first { 0 } else { round * ROUND + u64::from(state.me.0) };
         let jitter = Time::from(cx.choose(self.timeout_us as u32 + 1));
         state.proposals.push(Proposal {
@@ -39,6 +38,7 @@ impl AtomicCommit {
             commit,
             promised: 0,
             best: None,
+            outbid: 0,
             accepted: first.then_some(0),
             deadline: cx.clock() + self.timeout_us + jitter,
         });
@@ -63,17 +63,10 @@ impl AtomicCommit {
             return None;
         }
         let acceptors = &mut state.live.acceptors;
-        let place = match acceptors.iter().position(|acceptor| acceptor.id == id) {
-            Some(place) => place,
-            None => {
-                if acceptors.len() == ACCEPTORS_MAX {
-                    acceptors.remove(0);
-                }
-                acceptors.push(Acceptor { id, promised: 0, accepted: None });
-                acceptors.len() - 1
-            }
-        };
-        Some(&mut acceptors[place])
+        if acceptors.get(id).is_none() {
+            acceptors.insert(id, Acceptor::default());
+        }
+        acceptors.get_mut(id)
     }
 
     /// A server asks for a promise.
@@ -86,16 +79,20 @@ impl AtomicCommit {
         cx: &mut Cx<'_, Self>,
     ) {
         let Some(acceptor) = self.acceptor(state, from, id, cx) else { return };
-        if ballot <= acceptor.promised {
+        let Acceptor { promised, accepted } = *acceptor;
+        if ballot <= promised {
+            // Ballots rise by one round with each attempt. A server that is further behind is told.
+            if ballot / ROUND + 1 < promised / ROUND {
+                self.send_to(state, from, Msg::Phase1b(id, promised, accepted), cx);
+            }
             return;
         }
         acceptor.promised = ballot;
-        let accepted = acceptor.accepted;
         state.write("promise", id, true);
         self.send_to(state, from, Msg::Phase1b(id, ballot, accepted), cx);
     }
 
-    /// A server promises.
+    /// A server promises, or names the higher ballot that it has promised.
     pub(super) fn on_phase1b(
         &self,
         state: &mut State,
@@ -105,7 +102,10 @@ impl AtomicCommit {
         accepted: Option<(u64, bool)>,
         cx: &mut Cx<'_, Self>,
     ) {
-        let Some(proposal) = proposal(state, id, ballot) else { return };
+        let Some(proposal) = proposal(state, id, ballot) else {
+            let others = state.proposals.iter_mut().filter(|proposal| proposal.task.id == id);
+            return others.for_each(|proposal| proposal.outbid = proposal.outbid.max(ballot));
+        };
         if proposal.accepted.is_some() {
             return;
         }

@@ -5,7 +5,9 @@ use std::rc::Rc;
 use super::state::{Coordinated, Decided, Id, Phase, Reader, State, Task};
 use super::{AtomicCommit, COORDINATOR, Done, Knowledge, Msg, Variant, Vote, decision};
 use crate::protocols::blocks::accounts::home;
+use crate::protocols::blocks::payments::CallId;
 use crate::protocols::blocks::quorum::{bit, nodes};
+use crate::protocols::blocks::sessions::Status;
 use crate::service::{Bank, BankOp, BankOut, Service};
 use crate::sim::protocol::{Answer, Cx, Request};
 use crate::view::{NodeId, Time};
@@ -13,15 +15,15 @@ use crate::view::{NodeId, Time};
 impl AtomicCommit {
     /// Handles the request of a client.
     pub(super) fn serve(&self, state: &mut State, request: Request<BankOp>, cx: &mut Cx<'_, Self>) {
-        let Request { client, number, op } = request;
-        if let BankOp::Balance(account) = op {
+        let Request { client, number, .. } = request;
+        if let BankOp::Balance(account) = request.op {
             let owner = home(account, self.servers);
             if owner != state.me {
                 return cx.reply(client, number, Answer::Redirect(Some(owner)));
             }
-            let reader = Reader { client, number, account };
-            if !state.readers.contains(&reader) {
-                state.readers.push(reader);
+            state.readers.retain(|reader| reader.client != client || reader.number >= number);
+            if !state.readers.iter().any(|reader| reader.client == client) {
+                state.readers.push(Reader { client, number, account });
             }
             return self.serve_readers(state, cx);
         }
@@ -29,23 +31,20 @@ impl AtomicCommit {
         if state.me != COORDINATOR && !any {
             return cx.reply(client, number, Answer::Redirect(Some(COORDINATOR)));
         }
-        let outcomes = state.live.outcomes.iter().rev();
-        let mut known = outcomes.filter(|outcome| outcome.task.request.0 == client);
-        if let Some(outcome) = known.find(|outcome| outcome.task.request.1 >= number) {
-            // The network repeats an old request, which needs no further answer.
-            if outcome.task.request.1 > number {
-                return;
-            }
-            if outcome.answer.is_some() || any && !outcome.commit {
-                return self.answer(outcome.task.request, outcome.answer, cx);
-            }
-        }
-        if !state.led.iter().any(|led| led.task.request == (client, number)) {
-            self.begin(state, (client, number), op, cx);
+        let is_open = state.led.iter().any(|led| led.task.request == (client, number));
+        match state.live.sessions.status(client, number) {
+            Status::Repeated(answer) => self.answer((client, number), answer, cx),
+            _ if is_open => {}
+            Status::New => self.begin(state, request, cx),
+            // An audit by consensus that has ended without a result, as in a crash.
+            Status::InProgress => self.answer((client, number), None, cx),
+            Status::Overtaken => {}
         }
     }
 
-    fn begin(&self, state: &mut State, request: (NodeId, u64), op: BankOp, cx: &mut Cx<'_, Self>) {
+    fn begin(&self, state: &mut State, request: Request<BankOp>, cx: &mut Cx<'_, Self>) {
+        let call = CallId::of(&request, cx);
+        let (request, op) = ((request.client, request.number), request.op);
         // With consensus, several servers may coordinate the same request, as one transaction.
         let id = match self.variant {
             Variant::Consensus => {
@@ -57,7 +56,13 @@ impl AtomicCommit {
         state.next += 1;
         let homes = op.changes().into_iter().map(|(account, _)| home(account, self.servers));
         let peers = homes.fold(0, |peers, home| peers | bit(home));
-        let task = Rc::new(Task { id, request, op, peers });
+        let task = Rc::new(Task { id, request, call, op, peers });
+        if self.variant == Variant::Consensus && task.op.is_read_only() {
+            // A second attempt would have the same id, and could count the votes of this one, although
+            // they have released its locks.
+            let _ = state.live.sessions.admit(request.0, request.1);
+            state.write("start", id, true);
+        }
         cx.note("begun", || [id.into(), Bank::print_op(&task.op).into()]);
         let deadline = cx.clock() + 3 * self.timeout_us;
         state.led.push(Coordinated {
@@ -142,7 +147,9 @@ impl AtomicCommit {
         }
         if led.done == led.task.peers {
             let led = state.led.remove(place);
-            return self.answer(led.task.request, Some(BankOut::Amount(led.sum)), cx);
+            let ((client, number), answer) = (led.task.request, Some(BankOut::Amount(led.sum)));
+            state.live.sessions.finish(client, number, answer);
+            return self.answer((client, number), answer, cx);
         }
         match self.variant {
             Variant::TwoPhase | Variant::PresumedAbort => self.decide(state, place, true, cx),
@@ -197,7 +204,7 @@ impl AtomicCommit {
             _ => two_phase && (commit || self.variant == Variant::TwoPhase),
         };
         let acks = acks && to != 0 && !self.forgotten_early;
-        state.live.end(&task, commit, answer);
+        self.record(state, &task, commit, answer);
         if acks {
             state.live.decided.push(Decided { task: task.clone(), commit, to });
         }
@@ -233,6 +240,21 @@ impl AtomicCommit {
             state.led.retain(|led| led.task.id != id);
             state.write("end", id, false);
             cx.note("forgotten", || [id.into()]);
+        }
+    }
+
+    /// Records how a transaction ended, and the answer to its client if that is final. It reaches the
+    /// disk with the next forced record.
+    pub(super) fn record(
+        &self,
+        state: &mut State,
+        task: &Rc<Task>,
+        commit: bool,
+        answer: Option<BankOut>,
+    ) {
+        state.live.end(task, commit);
+        if answer.is_some() || self.variant == Variant::Consensus {
+            state.live.sessions.finish(task.request.0, task.request.1, answer);
         }
     }
 

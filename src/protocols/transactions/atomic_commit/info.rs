@@ -1,6 +1,7 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
 use super::Variant;
+use crate::protocols::blocks::payments::PAID_ONCE;
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::{
     Count, FlawInfo, Info, MarkKind, MessageInfo, NoteInfo, ParamInfo, ParamKind, PropertyInfo,
@@ -15,7 +16,7 @@ pub const INFO: &Info = &Info {
     summary: "Several servers commit a transaction together or not at all: by two-phase commit, \
               three-phase commit, or consensus.",
     reference: "Gray 1978; Mohan, Lindsay & Obermarck 1986; Bernstein, Hadzilacos & Goodman 1987",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 4, min: 3, max: 5 },
     clients: Count { default: 1, min: 1, max: 8 },
     params: &[
@@ -164,6 +165,7 @@ const PROPERTIES: &[PropertyInfo] = &[
         source: "Bernstein, Hadzilacos & Goodman 1987, §7.5; Gray & Lamport 2006",
         kind: PropertyKind::Sometimes,
     },
+    PAID_ONCE,
 ];
 
 const NOTES: &[NoteInfo] = &[

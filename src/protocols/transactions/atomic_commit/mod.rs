@@ -30,7 +30,7 @@
 //! No two servers decide differently, and a transaction commits only if all participants have voted
 //! yes. So money is conserved. Two-phase commit and commit by consensus promise this under every
 //! fault of the kernel, three-phase commit only if servers crash and nothing else goes wrong.
-//! Clients see a linearizable bank.
+//! Clients see a linearizable bank, in which a request that is sent again takes effect once.
 //!
 //! ## How to break it
 //! Let a participant that has voted yes decide after a timeout, leave its vote or the commit record
@@ -47,8 +47,8 @@
 //! - Consensus: the acceptors are all servers, and each transaction has an instance of its own.
 //!   Gray and Lamport let the participants' votes go to the acceptors directly, which saves two
 //!   message delays.
-//! - Servers remember the latest 64 outcomes. A log is never read again from its beginning: what
-//!   recovery would find there is kept beside it.
+//! - A log is never truncated, and never read again from its beginning: what recovery would find there
+//!   is kept beside it. That includes every outcome, so a server can catch up after any absence.
 //!
 //! ## Reference
 //! Gray 1978, *Notes on Data Base Operating Systems*, §5.8.3.3; Mohan, Lindsay & Obermarck 1986,
@@ -67,6 +67,8 @@ mod view;
 
 use std::rc::Rc;
 
+use crate::protocols::blocks::payments::PAID_ONCE;
+use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::Bank;
 use crate::sim::info::{Faults, Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
@@ -74,7 +76,7 @@ use crate::sim::verdict::Verdicts;
 use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
 
 use properties::Decisions;
-use state::{Id, Phase, Stage, State, Task};
+use state::{Id, Phase, State, Task};
 
 /// The server that coordinates all transactions, except for commit by consensus.
 const COORDINATOR: NodeId = NodeId(0);
@@ -242,8 +244,7 @@ impl AtomicCommit {
     }
 
     fn next_deadline(&self, state: &State) -> Option<Time> {
-        let joined = state.joined.iter().filter(|joined| joined.stage != Stage::Waiting);
-        let joined = joined.map(|joined| joined.deadline);
+        let joined = state.joined.iter().map(|joined| joined.deadline);
         let led = state.led.iter().filter(|led| led.phase != Phase::Proposing);
         let led = led.map(|led| led.deadline);
         let proposals = state.proposals.iter().map(|proposal| proposal.deadline);
@@ -253,6 +254,7 @@ impl AtomicCommit {
 
 impl Protocol for AtomicCommit {
     const INFO: &'static Info = info::INFO;
+    const NEEDS_KEYS: &'static [&'static str] = &[PAID_ONCE.id];
     type State = State;
     type Msg = Msg;
     type Service = Bank;
@@ -277,6 +279,15 @@ impl Protocol for AtomicCommit {
             Variant::ThreePhase => Faults::Crashes,
             _ => Faults::Any,
         }
+    }
+
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let consequence = match Variant::of(params) {
+            Variant::ThreePhase => "servers take each other for crashed and may decide differently",
+            _ => "transactions abort before their votes arrive",
+        };
+        let timeout = ("timeout", params.duration(Self::INFO, "timeout"));
+        unless_longer(timeout, (ROUND_TRIP, round_trip), consequence).into_iter().collect()
     }
 
     fn init(&self, me: NodeId) -> State {

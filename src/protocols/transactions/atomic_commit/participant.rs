@@ -25,12 +25,14 @@ impl AtomicCommit {
             }
             return;
         }
-        let me = state.me;
+        let (me, deadline) = (state.me, self.work_deadline(cx));
         match state.joined.iter_mut().find(|joined| joined.task.id == task.id) {
             // Another server has taken over, or the message was repeated.
             Some(joined) => {
                 joined.coordinator = from;
-                if joined.stage != Stage::Waiting {
+                if joined.stage == Stage::Waiting {
+                    joined.deadline = deadline;
+                } else {
                     let done = Done {
                         sum: sum(&task, me, self.servers, &state.live.balances),
                         visit: joined.visit,
@@ -43,7 +45,7 @@ impl AtomicCommit {
                     task,
                     coordinator: from,
                     stage: Stage::Waiting,
-                    deadline: 0,
+                    deadline,
                     recovered: false,
                     visit: 0,
                     asked: 0,
@@ -52,6 +54,12 @@ impl AtomicCommit {
                 self.grant_locks(state, cx);
             }
         }
+    }
+
+    /// When it gives up work that gets no locks, or no request to vote. The coordinator has given up
+    /// by then.
+    fn work_deadline(&self, cx: &Cx<'_, Self>) -> Time {
+        cx.clock() + 4 * self.timeout_us
     }
 
     /// Gives free accounts to the transactions that have waited longest, which then do their work.
@@ -87,7 +95,7 @@ impl AtomicCommit {
                 continue;
             }
             state.joined[place].stage = Stage::Working;
-            state.joined[place].deadline = cx.clock() + 4 * self.timeout_us;
+            state.joined[place].deadline = self.work_deadline(cx);
             state.joined[place].visit = state.next;
             let sum = sum(&task, state.me, self.servers, &state.live.balances);
             let done = Done { sum, visit: state.next };
@@ -209,7 +217,7 @@ impl AtomicCommit {
         let Joined { task, stage, .. } = state.joined.remove(place);
         let voted = stage >= Stage::Prepared;
         let answer = (commit && !task.op.is_read_only()).then_some(BankOut::Ok);
-        state.live.end(&task, commit, answer);
+        self.record(state, &task, commit, answer);
         if commit {
             for (account, change) in task.changes(state.me, self.servers) {
                 let own = state.live.balances.iter_mut().find(|(own, _)| *own == account);
@@ -227,7 +235,14 @@ impl AtomicCommit {
 
     /// Handles transactions of which it has heard nothing for too long.
     pub(super) fn participant_is_due(&self, state: &mut State, due: Time, cx: &mut Cx<'_, Self>) {
-        let late = |joined: &&Joined| joined.stage != Stage::Waiting && joined.deadline <= due;
+        // Those that wait go first, or each would get the locks in turn and hold them in vain.
+        let waited = |joined: &mut Joined| joined.stage == Stage::Waiting && joined.deadline <= due;
+        let waited: Vec<Joined> = state.joined.extract_if(.., waited).collect();
+        for joined in &waited {
+            cx.note("gave_up", || [joined.task.id.into()]);
+        }
+
+        let late = |joined: &&Joined| joined.deadline <= due;
         let late: Vec<Id> = state.joined.iter().filter(late).map(|it| it.task.id).collect();
         for id in late {
             let Some(place) = state.joined_place(id) else { continue };
@@ -259,6 +274,9 @@ impl AtomicCommit {
                 }
             }
         }
+        if !waited.is_empty() {
+            self.grant_locks(state, cx);
+        }
     }
 
     /// Another server asks how a transaction ended.
@@ -289,7 +307,7 @@ impl AtomicCommit {
             && knows == Knowledge::Outcome(false)
         {
             let joined = state.joined.remove(place);
-            state.live.end(&joined.task, false, None);
+            state.live.end(&joined.task, false);
             state.write("abort", id, true);
             self.grant_locks(state, cx);
         }

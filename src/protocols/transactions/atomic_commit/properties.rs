@@ -1,23 +1,25 @@
-//! The properties: one outcome for all, no commit without all votes, and no money lost.
+//! The properties: one outcome for all, no commit without all votes, no money lost, and no request
+//! paid twice.
 
 use super::state::{Id, Outcome};
 use super::{AtomicCommit, COORDINATOR, Knowledge};
-use crate::order::SortedMap;
+use crate::protocols::blocks::numbered::Numbered;
+use crate::protocols::blocks::payments::Payments;
 use crate::protocols::blocks::quorum::nodes;
 use crate::service::Account;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
 use crate::view::NodeId;
 
-/// How many transactions are remembered.
-const DECISIONS_MAX: usize = 256;
-
 /// The first decision on each transaction, and the server that made it.
 #[derive(Clone, Default, Hash)]
 pub struct Decisions {
-    first: SortedMap<Id, (bool, NodeId)>,
+    first: Numbered<(bool, NodeId)>,
     /// How many outcomes of each server have been looked at.
     seen: Vec<u64>,
+    payments: Payments,
+    /// True once the total was wrong. Finding the cause again would search all outcomes.
+    money_missed: bool,
 }
 
 /// Checks the properties after an event at `node`.
@@ -29,13 +31,11 @@ pub fn observe(
 ) {
     let state = &servers.states[node.index()];
     monitor.seen.resize(servers.states.len(), 0);
-    let ended = state.live.ended;
+    let ended = state.live.ended.len();
     // After a crash, outcomes that were not on disk are gone.
     let seen = monitor.seen[node.index()].min(ended);
     monitor.seen[node.index()] = ended;
-    let new = (ended - seen) as usize;
-    let outcomes = &state.live.outcomes;
-    for outcome in &outcomes[outcomes.len().saturating_sub(new)..] {
+    for outcome in state.live.ended.range(seen, ended).filter_map(|id| state.live.outcome(*id)) {
         judge(monitor, servers, node, outcome, verdicts);
     }
     if state.is_blocked() {
@@ -43,8 +43,8 @@ pub fn observe(
             format!("{} knows no outcome and keeps its locks", servers.names.name(node))
         });
     }
-    if new > 0 || state.joined.is_empty() {
-        count_money(servers, verdicts);
+    if !monitor.money_missed && (ended > seen || state.joined.is_empty()) {
+        count_money(monitor, servers, verdicts);
     }
 }
 
@@ -58,7 +58,7 @@ fn judge(
     let (id, commit) = (outcome.task.id, outcome.commit);
     let name = |node| servers.names.name(node);
     let word = |commit| if commit { "committed" } else { "aborted" };
-    if let Some(&(first, other)) = monitor.first.get(&id) {
+    if let Some(&(first, other)) = monitor.first.get(id) {
         if first != commit {
             verdicts.found("atomicity", &[other, node], || {
                 let (one, two) = (word(first), word(commit));
@@ -67,11 +67,11 @@ fn judge(
         }
         return;
     }
-    let oldest = monitor.first.entries().first().map(|(id, _)| *id);
-    if let Some(oldest) = oldest.filter(|_| monitor.first.entries().len() == DECISIONS_MAX) {
-        monitor.first.remove(&oldest);
-    }
     monitor.first.insert(id, (commit, node));
+    if commit && !outcome.task.op.is_read_only() {
+        monitor.payments.record(outcome.task.call, id);
+        monitor.payments.judge(node, servers.names, verdicts);
+    }
     verdicts.found(if commit { "commit" } else { "abort" }, &[node], || format!("T{id}"));
     if !servers.up[0] && node != NodeId(0) {
         verdicts.found("finished_without_coordinator", &[node], || format!("T{id}"));
@@ -90,13 +90,18 @@ fn judge(
 }
 
 /// Adds up all balances when no transaction is half done.
-fn count_money(servers: &Servers<'_, AtomicCommit>, verdicts: &mut Verdicts) {
+fn count_money(
+    monitor: &mut Decisions,
+    servers: &Servers<'_, AtomicCommit>,
+    verdicts: &mut Verdicts,
+) {
     if servers.states.iter().any(|state| !state.live.prepared.is_empty()) {
         return;
     }
     let balances = servers.states.iter().flat_map(|state| &state.live.balances);
     let balances: Vec<(Account, i64)> = balances.copied().collect();
     let Some(wrong) = Account::check(&balances) else { return };
+    monitor.money_missed = true;
     let name = |node| servers.names.name(node);
     if let Some((id, done, open)) = half_done(servers) {
         verdicts.found("money_conserved", &[COORDINATOR, done, open], || {
@@ -110,7 +115,7 @@ fn count_money(servers: &Servers<'_, AtomicCommit>, verdicts: &mut Verdicts) {
 
 /// A transaction that one participant has committed and another one has not.
 fn half_done(servers: &Servers<'_, AtomicCommit>) -> Option<(Id, NodeId, NodeId)> {
-    let outcomes = servers.states.iter().flat_map(|state| &state.live.outcomes);
+    let outcomes = servers.states.iter().flat_map(|state| state.live.outcomes.latest());
     let mut transfers = outcomes.filter(|outcome| !outcome.task.op.is_read_only());
     transfers.find_map(|outcome| {
         let id = outcome.task.id;

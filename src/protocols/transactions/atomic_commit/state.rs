@@ -4,12 +4,15 @@ use std::rc::Rc;
 
 use super::{Knowledge, Msg};
 use crate::protocols::blocks::accounts::home;
+use crate::protocols::blocks::numbered::Numbered;
+use crate::protocols::blocks::payments::CallId;
 use crate::protocols::blocks::quorum::{bit, nodes};
+use crate::protocols::blocks::sessions::Sessions;
 use crate::service::{Account, BankOp, BankOut};
+use crate::sim::chunks::Chunks;
 use crate::view::{NodeId, Time};
 
-/// How many outcomes and log records a server keeps.
-const OUTCOMES_MAX: usize = 64;
+/// How many log records the picture of a server shows.
 const RECORDS_MAX: usize = 12;
 
 /// The number of a transaction.
@@ -22,6 +25,8 @@ pub struct Task {
     pub id: Id,
     /// The client that asked for it, and the serial number of the request.
     pub request: (NodeId, u64),
+    /// The call behind the request, for the properties.
+    pub call: CallId,
     /// What to do.
     pub op: BankOp,
     /// The servers that hold accounts of it, a bit each.
@@ -47,8 +52,6 @@ impl Task {
 pub struct Outcome {
     pub task: Rc<Task>,
     pub commit: bool,
-    /// The answer to the client; `None` if the transaction was aborted.
-    pub answer: Option<BankOut>,
 }
 
 /// A record of a server's log.
@@ -71,9 +74,8 @@ pub struct Decided {
 }
 
 /// What an acceptor has promised and accepted for a transaction.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Acceptor {
-    pub id: Id,
     pub promised: u64,
     pub accepted: Option<(u64, bool)>,
 }
@@ -88,12 +90,14 @@ pub struct Durable {
     /// Transactions that it has begun to coordinate by three-phase commit.
     pub begun: Vec<Rc<Task>>,
     pub decided: Vec<Decided>,
-    /// The latest outcomes.
-    pub outcomes: Vec<Outcome>,
-    /// How many outcomes there were in all.
-    pub ended: u64,
-    pub acceptors: Vec<Acceptor>,
-    /// The end of the log.
+    /// Every outcome that it has learned. A server that was away may ask for any of them.
+    pub outcomes: Numbered<Outcome>,
+    /// The transactions of these outcomes, in the order in which they ended here.
+    pub ended: Chunks<Id>,
+    /// The final answer to each client's latest request; `None` if consensus has aborted it.
+    pub sessions: Sessions<Option<BankOut>>,
+    pub acceptors: Numbered<Acceptor>,
+    /// The end of the log, for the picture. Recovery reads the tables above.
     pub records: Vec<Record>,
     /// How many records were written, and how many of them were forced to disk at once.
     pub written: u64,
@@ -108,9 +112,10 @@ impl Durable {
             prepared: Vec::new(),
             begun: Vec::new(),
             decided: Vec::new(),
-            outcomes: Vec::new(),
-            ended: 0,
-            acceptors: Vec::new(),
+            outcomes: Numbered::default(),
+            ended: Chunks::new(),
+            sessions: Sessions::default(),
+            acceptors: Numbered::default(),
             records: Vec::new(),
             written: 0,
             forced: 0,
@@ -124,33 +129,25 @@ impl Durable {
     }
 
     pub fn outcome(&self, id: Id) -> Option<&Outcome> {
-        self.outcomes.iter().rev().find(|outcome| outcome.task.id == id)
+        self.outcomes.get(id)
     }
 
     /// What it reports of a transaction that is no longer open here. One that it has never voted
-    /// for cannot commit, unless it is so old that its outcome may have been forgotten.
+    /// for cannot commit.
     pub fn knows(&self, id: Id) -> Knowledge {
-        let full = self.outcomes.len() == OUTCOMES_MAX;
-        match self.outcome(id) {
-            Some(outcome) => Knowledge::Outcome(outcome.commit),
-            None if full && self.outcomes[0].task.id > id => Knowledge::Uncertain,
-            None => Knowledge::Outcome(false),
-        }
+        Knowledge::Outcome(self.outcome(id).is_some_and(|outcome| outcome.commit))
     }
 
     pub fn is_prepared(&self, id: Id) -> bool {
         self.prepared.iter().any(|task| task.id == id)
     }
 
-    /// Records how a transaction ended, and forgets the oldest outcome if there are too many.
-    pub fn end(&mut self, task: &Rc<Task>, commit: bool, answer: Option<BankOut>) {
+    /// Records how a transaction ended.
+    pub fn end(&mut self, task: &Rc<Task>, commit: bool) {
         self.prepared.retain(|prepared| prepared.id != task.id);
         self.begun.retain(|begun| begun.id != task.id);
-        if self.outcomes.len() == OUTCOMES_MAX {
-            self.outcomes.remove(0);
-        }
-        self.outcomes.push(Outcome { task: task.clone(), commit, answer });
-        self.ended += 1;
+        self.outcomes.insert(task.id, Outcome { task: task.clone(), commit });
+        self.ended.push(task.id);
     }
 }
 
@@ -240,6 +237,8 @@ pub struct Proposal {
     /// Phase 1: the servers that have promised, and the decision accepted in the highest ballot.
     pub promised: u64,
     pub best: Option<(u64, bool)>,
+    /// The highest ballot that an acceptor has refused this one for.
+    pub outbid: u64,
     /// Phase 2: the servers that have accepted; `None` in phase 1.
     pub accepted: Option<u64>,
     pub deadline: Time,
@@ -267,6 +266,7 @@ pub struct State {
     pub joined: Vec<Joined>,
     pub led: Vec<Coordinated>,
     pub proposals: Vec<Proposal>,
+    /// The latest read of each client that waits for a lock.
     pub readers: Vec<Reader>,
     /// Messages to itself; empty between events.
     pub inbox: Vec<Msg>,

@@ -178,7 +178,7 @@ impl AtomicCommit {
         };
         // A participant logs the outcome when it ends its own part.
         if led.task.peers & bit(state.me) == 0 {
-            state.live.end(&led.task, commit, answer);
+            self.record(state, &led.task, commit, answer);
             state.write(if commit { "commit" } else { "abort" }, id, true);
         }
         self.answer(led.task.request, answer, cx);

@@ -25,7 +25,8 @@ pub fn node(protocol: &AtomicCommit, state: &State, _names: NodeNames) -> NodeVi
         () if state.is_blocked() => ("blocked", 'B', Tone::Suspect),
         () => ("participant", 'P', Tone::Following),
     };
-    let headline = match (state.led.first(), first, live.outcomes.last()) {
+    let last = live.ended.last().and_then(|id| live.outcome(*id));
+    let headline = match (state.led.first(), first, last) {
         (Some(led), _, _) => format!("T{}: {}", led.task.id, phase(led.phase)),
         (_, Some(joined), _) => format!("T{}: {}", joined.task.id, stage(joined)),
         (_, _, Some(outcome)) => format!("T{}: {}", outcome.task.id, ended(outcome.commit)),
@@ -190,7 +191,8 @@ fn transactions(servers: &Servers<'_, AtomicCommit>) -> Panel {
     for state in servers.states {
         let open = state.joined.iter().map(|joined| &joined.task);
         let open = open.chain(state.led.iter().map(|led| &led.task));
-        for task in open.chain(state.live.outcomes.iter().map(|outcome| &outcome.task)) {
+        let ended = state.live.outcomes.latest().take(TRANSACTIONS_MAX);
+        for task in open.chain(ended.map(|outcome| &outcome.task)) {
             if !tasks.contains(&task) {
                 tasks.push(task);
             }
