@@ -239,6 +239,7 @@ const LIBRARY: &[LibraryEntry] = &[
     entry!("transactions", "mvcc-flaw-second-writer-wins"),
     entry!("transactions", "mvcc-flaw-read-locks-released"),
     entry!("transactions", "mvcc-flaw-write-locks-released"),
+    entry!("transactions", "mvcc-flaw-dirty-writes"),
     entry!("transactions", "mvcc-flaw-no-predicate-locks"),
     entry!("transactions", "mvcc-flaw-ssi-edge-missing"),
     entry!("transactions", "mvcc-flaw-snapshot-at-first-write"),

@@ -1,15 +1,14 @@
 //! Histories of transactions that others recorded or published, with their verdicts.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use interleave::check::Limits;
-use interleave::check::isolation::{Anomaly, History, Kind, Report, judge};
+use interleave::check::isolation::{Anomaly, Kind, judge};
 use interleave::exchange::jepsen::recording;
-use interleave::service::{Access, Consistency, Found, Rows, Statement, TransactionsOp};
+use interleave::service::Consistency;
 use serde_json::{Value, json};
 
-use crate::postgres_schedules::{schedules, statement};
 use crate::published;
 
 /// The names and texts of the files that begin and end like this.
@@ -172,142 +171,4 @@ fn levels_forbid_what_databases_of_that_level_prevent() {
             assert!(reason || level == "read-committed", "{level} {id}");
         }
     }
-}
-
-/// A version of a row, and the session that holds it until it commits. A deleted row has no value.
-struct Row {
-    key: String,
-    value: Option<i64>,
-    version: u64,
-    writer: Option<u64>,
-}
-
-/// The rows as PostgreSQL holds them. A session locks each row that it writes, so the versions of a
-/// row come in the order of the writes.
-struct Table {
-    rows: Vec<Row>,
-    written: u64,
-}
-
-impl Table {
-    fn last(&self, key: &str) -> &Row {
-        self.rows.iter().rfind(|row| row.key == key).expect("a row")
-    }
-
-    /// The last versions of the selected rows: keys, values and numbers.
-    fn select(&self, rows: &Rows) -> Vec<(String, i64, u64)> {
-        let keys: BTreeSet<&String> = self.rows.iter().map(|row| &row.key).collect();
-        let last = keys.into_iter().map(|key| self.last(key));
-        let last = last.filter_map(|row| Some((row.key.clone(), row.value?, row.version)));
-        last.filter(|(key, value, _)| rows.select(key, Some(&value.to_string()))).collect()
-    }
-
-    /// The accesses, or the end, of a statement that did not fail.
-    fn execute(&mut self, session: u64, op: TransactionsOp, result: &Value) -> Vec<Statement> {
-        let found =
-            |value: &Value| Found::Value(value.as_i64().map(|value| value.to_string().into()));
-        match op {
-            TransactionsOp::Begin => Vec::new(),
-            TransactionsOp::Commit => {
-                let own = self.rows.iter_mut().filter(|row| row.writer == Some(session));
-                own.for_each(|row| row.writer = None);
-                vec![Statement::Commit]
-            }
-            TransactionsOp::Abort => {
-                self.rows.retain(|row| row.writer != Some(session));
-                vec![Statement::Abort]
-            }
-            TransactionsOp::Read(Rows::Key(key)) | TransactionsOp::Lock(Rows::Key(key)) => {
-                vec![Statement::Access(Access::Read { key, found: found(&result["value"]) })]
-            }
-            TransactionsOp::Read(Rows::Where(predicate))
-            | TransactionsOp::Lock(Rows::Where(predicate)) => {
-                let rows = result["rows"].as_array().expect("rows").iter();
-                let rows = rows.map(|row| (row[0].as_str().expect("a key").into(), found(&row[1])));
-                vec![Statement::Access(Access::Scan { predicate, rows: rows.collect() })]
-            }
-            TransactionsOp::Insert(key, value) => {
-                vec![self.write(session, &key, value.parse().ok())]
-            }
-            TransactionsOp::Write(rows, value) => {
-                let rows = self.select(&rows).into_iter();
-                rows.map(|(key, ..)| self.write(session, &key, value.parse().ok())).collect()
-            }
-            TransactionsOp::Delete(rows) => {
-                let rows = self.select(&rows).into_iter();
-                rows.map(|(key, ..)| self.write(session, &key, None)).collect()
-            }
-            TransactionsOp::Add(rows, more) => {
-                let rows = self.select(&rows).into_iter();
-                let add = |(key, value, version): (String, i64, u64)| {
-                    let found = Found::Version(version);
-                    let read = Access::Read { key: key.as_str().into(), found };
-                    [Statement::Access(read), self.write(session, &key, Some(value + more))]
-                };
-                rows.flat_map(add).collect()
-            }
-        }
-    }
-
-    fn write(&mut self, session: u64, key: &str, value: Option<i64>) -> Statement {
-        self.written += 1;
-        let (version, writer) = (self.written, Some(session));
-        self.rows.push(Row { key: key.to_string(), value, version, writer });
-        let value = value.map(|value| value.to_string().into());
-        Statement::Access(Access::Write { key: key.into(), value, version: Some(version) })
-    }
-}
-
-/// What PostgreSQL did with a schedule, as a store that numbers its versions would report it. A
-/// session that waited for a row wrote it after the other one had ended.
-fn postgres(schedule: &Value) -> History {
-    let mut history = History::new();
-    let mut steps: Vec<&Value> = schedule["steps"].as_array().expect("steps").iter().collect();
-    steps.sort_by_key(|step| match step["unblocked_after"].as_u64() {
-        Some(after) => (after, 1, step["i"].as_u64()),
-        None => (step["i"].as_u64().expect("a number"), 0, None),
-    });
-    let mut table = Table { rows: Vec::new(), written: 0 };
-    for key in ["x", "y"] {
-        history.given(key, "0");
-        table.rows.push(Row { key: key.to_string(), value: Some(0), version: 0, writer: None });
-    }
-    for (at, step) in steps.into_iter().enumerate() {
-        let session = step["session"].as_u64().expect("a session");
-        let result = &step["result"];
-        let done = match (statement(&step["step"]), result.get("error")) {
-            (op, None) => table.execute(session, op, result),
-            // A commit that fails rolls back. After any other error the session does it itself.
-            (TransactionsOp::Commit, Some(_)) => {
-                table.execute(session, TransactionsOp::Abort, result)
-            }
-            (_, Some(_)) => Vec::new(),
-        };
-        let statements = [Statement::Begin].into_iter().chain(done);
-        history.call(&format!("s{session}"), statements, 2 * at as u64, Some(2 * at as u64 + 1));
-    }
-    for Row { key, .. } in &table.rows {
-        let last = schedule["final"].get(key).and_then(Value::as_i64);
-        assert_eq!(table.last(key).value, last, "{}", schedule["id"]);
-    }
-    history
-}
-
-#[test]
-fn recorded_postgres_histories_satisfy_their_levels() {
-    let schedules = schedules();
-    let mut weaker = 0;
-    for schedule in &schedules {
-        let level = match schedule["level"].as_str() {
-            Some("RC") => Consistency::MonotonicAtomicView,
-            Some("RR") => Consistency::SnapshotIsolation,
-            _ => Consistency::Serializable,
-        };
-        let report: Report = judge(&postgres(schedule), &Limits::default());
-        let allowed = report.allows(level);
-        assert_eq!(allowed, Some(true), "{}: {:#?}", schedule["id"], report.anomalies);
-        weaker += usize::from(report.allows(Consistency::Serializable) == Some(false));
-    }
-    println!("{weaker} schedules are not serializable, and did not promise it");
-    assert!(weaker > 0 || schedules.is_empty(), "some schedule shows why there are levels");
 }

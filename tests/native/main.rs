@@ -28,6 +28,7 @@ mod paxos_chosen;
 mod pictures;
 mod placement;
 mod porcupine_histories;
+mod postgres_histories;
 mod postgres_schedules;
 mod published;
 mod quorum_reads;

@@ -6,6 +6,7 @@
 //! them.
 
 use std::collections::VecDeque;
+use std::path::Path;
 
 use interleave::protocols::transactions::mvcc::level::{Level, Rules};
 use interleave::protocols::transactions::mvcc::store::{
@@ -19,10 +20,11 @@ use serde_json::{Value, json};
 
 use crate::{published, serial};
 
-/// Every recorded schedule.
+/// Every recorded schedule: those of the project, and the published ones.
 pub fn schedules() -> Vec<Value> {
+    let own = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/postgres/schedules.jsonl");
     let mut schedules = Vec::new();
-    for path in published::files("pg15_isolation_schedules_", ".jsonl") {
+    for path in [own].into_iter().chain(published::files("pg15_isolation_schedules_", ".jsonl")) {
         let text = std::fs::read_to_string(path).expect("a text");
         let lines = text.lines().map(|line| serde_json::from_str(line).expect("JSON"));
         schedules.extend(lines.filter(|line: &Value| line.get("steps").is_some()));
@@ -96,7 +98,10 @@ fn play(schedule: &Value, rules: &Rules) -> (Vec<Value>, Value) {
             outcomes[at] = json!({ "result": { "ok": true } });
             continue;
         }
-        assert_eq!(session.waits, None, "{}: a session that waits is asked", schedule["id"]);
+        if session.waits.is_some() {
+            // The step that still waits has no outcome, which is a difference.
+            break;
+        }
         let id = *session.transaction.get_or_insert_with(|| store.begin());
         session.waits = Some(at);
         let ends = matches!(op, TransactionsOp::Commit | TransactionsOp::Abort);
@@ -129,27 +134,40 @@ fn play(schedule: &Value, rules: &Rules) -> (Vec<Value>, Value) {
 
 #[test]
 fn read_committed_and_repeatable_read_answer_as_postgres_did() {
-    let mut compared = 0;
+    let (mut compared, mut differences) = (0, Vec::new());
     for schedule in schedules() {
         let level = match schedule["level"].as_str() {
             Some("RC") => Level::ReadCommitted,
             Some("RR") => Level::Snapshot,
             _ => continue,
         };
-        let (outcomes, last) = play(&schedule, &Rules::of(level));
-        for (step, outcome) in schedule["steps"].as_array().expect("steps").iter().zip(outcomes) {
-            let mut expected = json!({ "result": step["result"] });
-            for name in ["blocked", "unblocked_after"] {
-                if let Some(value) = step.get(name) {
-                    expected[name] = value.clone();
-                }
-            }
-            assert_eq!(outcome, expected, "{} {step}", schedule["id"]);
-        }
-        assert_eq!(last, schedule["final"], "{}", schedule["id"]);
+        differences.extend(difference(&schedule, &Rules::of(level)));
         compared += 1;
     }
+    assert!(
+        differences.is_empty(),
+        "{} of {compared}:\n{}",
+        differences.len(),
+        differences.join("\n")
+    );
     println!("{compared} schedules answered the same");
+}
+
+/// The first step that the engine answers differently, or else a difference in the final rows.
+fn difference(schedule: &Value, rules: &Rules) -> Option<String> {
+    let (outcomes, last) = play(schedule, rules);
+    for (step, outcome) in schedule["steps"].as_array().expect("steps").iter().zip(outcomes) {
+        let mut expected = json!({ "result": step["result"] });
+        for name in ["blocked", "unblocked_after"] {
+            if let Some(value) = step.get(name) {
+                expected[name] = value.clone();
+            }
+        }
+        if outcome != expected {
+            return Some(format!("{} {step}: here {outcome}", schedule["id"]));
+        }
+    }
+    (last != schedule["final"]).then(|| format!("{} leaves {last}", schedule["id"]))
 }
 
 /// PostgreSQL's answer in the form of the service.
@@ -167,6 +185,7 @@ fn response(step: &Value) -> Response {
         return Response::Rows(rows.iter().map(row).collect());
     }
     match result.get("value") {
+        Some(Value::Null) => Response::Value(None),
         Some(value) => Response::Value(Some(text(value))),
         None => Response::Ok,
     }

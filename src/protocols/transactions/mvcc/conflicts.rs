@@ -97,6 +97,14 @@ impl Conflicts {
         }
     }
 
+    /// Records that a transaction comes before another one in every serial order, although the two
+    /// overlap.
+    pub(super) fn precedes(&mut self, first: TransactionId, second: TransactionId) {
+        if let Some(place) = self.records.iter().position(|record| record.id == first) {
+            self.edge(place, second);
+        }
+    }
+
     fn edge(&mut self, reader: usize, writer: TransactionId) {
         let commit = self.records.iter().find(|record| record.id == writer);
         let commit = commit.and_then(|record| record.commit);

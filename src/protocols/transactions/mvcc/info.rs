@@ -15,7 +15,7 @@ pub const INFO: &Info = &Info {
     summary: "A database keeps several versions of each row, so that readers and writers do not wait for \
               each other. The isolation level says what a transaction may see.",
     reference: "Adya 1999; Berenson et al. 1995; Cahill et al. 2008; Ports & Grittner 2012",
-    revision: 2,
+    revision: 3,
     servers: Count { default: 1, min: 1, max: 1 },
     clients: Count { default: 2, min: 1, max: 8 },
     params: &[
@@ -104,6 +104,13 @@ pub const INFO: &Info = &Info {
             doc: "A transaction does not see its own changes.",
             source: "Adya 1999, chapter 3: a transaction observes its own last update",
             caught_by: &["level_kept"],
+        },
+        FlawInfo {
+            id: "dirty_writes",
+            doc: "A transaction keeps no lock after a statement, so another one may overwrite its \
+                  uncommitted changes.",
+            source: "Berenson et al. 1995, §3: every level must prevent dirty writes (P0)",
+            caught_by: &["one_writer", "level_kept"],
         },
     ],
     roles: &[RoleInfo {

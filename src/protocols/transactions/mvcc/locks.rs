@@ -83,8 +83,9 @@ impl Locks {
         true
     }
 
-    /// Lets a transaction wait. If it waits already, it keeps its place.
+    /// Lets a transaction wait. If it waits for the same row already, it keeps its place.
     pub fn wait(&mut self, who: TransactionId, need: Need) {
+        self.waits.retain(|wait| wait.who != who || wait.need.key() == need.key());
         match self.waits.iter_mut().find(|wait| wait.who == who) {
             Some(wait) => wait.need = need,
             None => self.waits.push(Wait { who, need }),
@@ -109,7 +110,8 @@ impl Locks {
                         add(held.by);
                     }
                 }
-                let ahead = self.waits.iter().take_while(|wait| wait.who != me);
+                let ahead =
+                    self.waits.iter().take_while(|wait| wait.who != me || wait.need.key() != key);
                 for wait in ahead.filter(|_| !mine) {
                     if matches!(&wait.need, Need::Row(of, other) if of == key && conflict(*other)) {
                         add(wait.who);

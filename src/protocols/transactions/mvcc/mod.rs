@@ -27,14 +27,15 @@
 //!
 //! ## Guarantees
 //! Committed transactions show no anomaly that their level forbids (`level_kept`). The isolation
-//! checker judges this from statements and answers alone. Versions that a snapshot in use shows are
+//! checker judges this from statements and answers alone: each transaction when it ends, with those
+//! that overlap with it and at least the last 24. The history check covers the whole run. Versions that a snapshot in use shows are
 //! kept (`snapshots_kept`), and a row has one writer at a time (`one_writer`).
 //!
 //! ## How to break it
 //! `vacuum_ignores_snapshots`; `second_writer_wins` (snapshots without the rule of the first
 //! updater or committer); `read_locks_released`, `write_locks_released` and `no_predicate_locks`
 //! (locks released too early, or for rows alone); `ssi_edge_missing`; `snapshot_at_first_write`;
-//! `own_writes_unseen`.
+//! `own_writes_unseen`; `dirty_writes`.
 //!
 //! ## What is left out, and where this differs
 //! - One level for all transactions of a run. Databases let each transaction choose.
@@ -42,9 +43,9 @@
 //!   the same versions.
 //! - Read committed follows PostgreSQL, that is, it has a snapshot for each statement and looks at
 //!   changed rows again (EvalPlanQual). Recorded schedules are answered the same.
-//! - With a snapshot, an `insert` fails if the row was deleted since the snapshot was taken.
-//!   PostgreSQL checks only its index, and inserts the row even if the snapshot still shows the old
-//!   one.
+//! - An `insert` follows PostgreSQL as well: it checks only the index. It may reuse the key of a row
+//!   that was deleted after its snapshot, and its transaction then sees both rows. The checker counts
+//!   them as different rows. With `winner=first_committer`, such an insert fails.
 //! - A predicate lock covers the condition itself (Eswaran et al.), not a range of an index or
 //!   pages, so no transaction waits or fails without need.
 //! - SSI records every read-write conflict, where Cahill's algorithm has two flags per transaction.
@@ -67,6 +68,7 @@
 //! Isolation in PostgreSQL*, VLDB 2012. PostgreSQL 15 documentation, chapters 13 and 25.
 
 use crate::check::isolation::Status;
+use crate::protocols::blocks::sessions;
 use crate::service::{
     Consistency, HAS_FAILED, Response, Rows, Transactions, TransactionsOp, TransactionsOut,
 };
@@ -74,7 +76,7 @@ use crate::sim::command::Command;
 use crate::sim::info::{Info, ParamValue, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
+use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time};
 
 pub mod conflicts;
 pub mod journal;
@@ -84,7 +86,9 @@ pub mod state;
 pub mod store;
 pub mod versions;
 
+mod identities;
 mod info;
+mod inserts;
 mod properties;
 mod statements;
 #[cfg(test)]
@@ -105,6 +109,7 @@ pub struct Mvcc {
     rules: Rules,
     vacuum_us: Time,
     deadlock_us: Time,
+    dirty_writes: bool,
 }
 
 /// There is only one server, so there are no messages between servers.
@@ -145,6 +150,7 @@ impl Protocol for Mvcc {
             },
             vacuum_us: params.duration(Self::INFO, "vacuum"),
             deadlock_us: params.duration(Self::INFO, "deadlock"),
+            dirty_writes: flaw("dirty_writes"),
         }
     }
 
@@ -190,13 +196,14 @@ impl Protocol for Mvcc {
     ) {
         let Request { client, number, op } = request;
         let session = state.session(client);
-        if number <= session.number {
-            // The client sent it again, or the network duplicated it.
-            if let (true, Some(answer)) = (number == session.number, &session.answer) {
-                cx.reply(client, number, Answer::Done(answer.clone()));
+        match sessions::Status::of(number, session.number, session.answer.as_ref()) {
+            sessions::Status::New => {}
+            sessions::Status::Repeated(answer) => {
+                return cx.reply(client, number, Answer::Done(answer.clone()));
             }
-            return;
+            sessions::Status::InProgress | sessions::Status::Overtaken => return,
         }
+
         let given_up = session.number > 0 && session.answer.is_none();
         let missing = given_up || number > session.number + 1;
         session.number = number;
@@ -223,10 +230,21 @@ impl Protocol for Mvcc {
         view::picture(&self.rules, &servers.states[0], servers.names)
     }
 
+    /// The end of one deadlock may lead to the next, among the other clients.
+    fn recovery_time(params: &Params) -> Time {
+        let deadlocks = Time::from(params.clients.saturating_sub(1));
+        (deadlocks * params.duration(Self::INFO, "deadlock") + SECOND / 2).max(2 * SECOND)
+    }
+
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        servers.leftover("the lock of a transaction that has ended", |State { store, .. }| {
-            let runs = |id| store.running.iter().any(|transaction| transaction.id == id);
-            store.locks.held.iter().any(|held| !runs(held.by))
+        let stale = servers.leftover(
+            "the lock of a transaction that has ended",
+            |State { store, .. }| {
+                store.locks.held.iter().any(|held| store.transaction(held.by).is_none())
+            },
+        );
+        stale.or_else(|| {
+            servers.leftover("a deadlock", |state| state.store.locks.circle().is_some())
         })
     }
 
@@ -324,6 +342,9 @@ impl Mvcc {
             state.journal.asked(client, Some(id), &op, cx.clock());
             let mut report = Report::default();
             state.store.execute(&self.rules, id, op, &mut report);
+            if self.dirty_writes {
+                state.store.locks.release(id);
+            }
             return self.deliver(state, report, cx);
         };
         session.failed &= !ends;
@@ -346,7 +367,11 @@ impl Mvcc {
                     if let Some(client) = state.owner(*id) {
                         state.journal.waits(client);
                     }
-                    cx.set_timer(DEADLOCK, self.deadlock_us, self.deadlock_us);
+                    // Further waits must not put off the end of a deadlock that they are no part of.
+                    let locks = &state.store.locks;
+                    if locks.circle().is_none() || locks.circles().any(|it| it.contains(id)) {
+                        cx.set_timer(DEADLOCK, self.deadlock_us, self.deadlock_us);
+                    }
                 }
                 _ => {}
             }

@@ -51,7 +51,7 @@ pub fn observe(
     }
     monitor.judged = state.journal.count;
     overlap(state, node, verdicts);
-    let (history, _) = state.journal.history(usize::MAX, false);
+    let history = state.journal.around_last();
     let report = isolation::judge(&history, &Limits { states: STATES });
     let promise = mvcc.rules.level.promise();
     if report.against(promise).is_some() {

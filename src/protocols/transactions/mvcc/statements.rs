@@ -6,16 +6,19 @@
 
 use std::rc::Rc;
 
-use super::level::Level;
+use super::inserts::shadow;
+use super::level::{Level, Rules};
 use super::locks::{Mode, Need};
 use super::store::{CONCURRENT_UPDATE, Incident, Stop, Store, Work};
 use super::versions::{TransactionId, Version, Visibility, value};
-use crate::service::{Access, DUPLICATE_KEY, Found, Response, Rows, TransactionsOp, sum};
+use crate::order::sort_by_key;
+use crate::service::{Access, Found, Response, Rows, TransactionsOp, sum};
 
 /// A row that a statement is about to change, as it is now.
-struct Target {
-    key: Rc<str>,
+pub(super) struct Target {
+    pub key: Rc<str>,
     number: u64,
+    writer: TransactionId,
     value: Rc<str>,
     found: Found,
 }
@@ -39,7 +42,7 @@ impl Store {
             TransactionsOp::Commit => self.may_commit(work).map(|()| Response::Ok),
             TransactionsOp::Read(rows) => self.read(work, rows),
             TransactionsOp::Lock(rows) => {
-                let targets = self.claim(work, rows)?;
+                let targets = self.claim(work, rows, Store::selected)?;
                 self.conflicts.read(work.me, rows, self.versions.rows());
                 work.accesses.extend(targets.iter().map(Target::read));
                 let found = targets.into_iter().map(|target| (target.key, target.value));
@@ -57,7 +60,7 @@ impl Store {
     }
 
     /// Returns which versions the statement sees. The first statement may take the snapshot.
-    fn visibility(&mut self, work: &Work<'_>, writes: bool) -> Visibility {
+    pub(super) fn visibility(&mut self, work: &Work<'_>, writes: bool) -> Visibility {
         let level = work.rules.level;
         let now = self.versions.commits;
         let me = work.me;
@@ -100,11 +103,22 @@ impl Store {
             visibility = Visibility::Snapshot(snapshot, 0);
         }
         self.report_reads(work, rows, visibility);
-        let selected = self.versions.rows().iter().filter_map(|row| {
-            let value = value(row.seen(visibility))?;
-            rows.select(&row.key, Some(value)).then(|| (row.key.clone(), value.clone()))
-        });
-        Ok(Response::read(rows, selected.collect()))
+        self.read_shadows(work, rows, visibility);
+        let selected = self.selected(work.rules, rows, visibility).into_iter();
+        Ok(Response::read(rows, selected.map(|target| (target.key, target.value)).collect()))
+    }
+
+    /// Records the deleted rows that a read returns beside the transaction's own rows of the same keys.
+    fn read_shadows(&mut self, work: &mut Work<'_>, rows: &Rows, visibility: Visibility) {
+        for row in self.versions.rows() {
+            let shadow = target(&row.key, shadow(work.rules, row, visibility));
+            if let Some(shadow) = shadow.filter(|it| rows.select(&it.key, Some(&it.value)))
+                && let Some(deletion) = row.committed()
+            {
+                work.accesses.push(shadow.read());
+                self.conflicts.precedes(work.me, deletion.writer);
+            }
+        }
     }
 
     /// Tells the checker what a statement has read.
@@ -148,12 +162,19 @@ impl Store {
         Ok(())
     }
 
-    fn acquire(&mut self, me: TransactionId, need: Need) -> Result<(), Stop> {
+    /// Takes a lock, or waits for it.
+    pub(super) fn acquire(&mut self, me: TransactionId, need: Need) -> Result<(), Stop> {
         if self.locks.acquire(me, &need) { Ok(()) } else { Err(Stop::Wait(need)) }
     }
 
-    /// Returns the rows that a statement will change, locked if writers wait for each other.
-    fn claim(&mut self, work: &mut Work<'_>, rows: &Rows) -> Result<Vec<Target>, Stop> {
+    /// Returns the rows that a statement will change, locked if writers wait for each other. With
+    /// snapshots, it locks them in the order in which `select` returns them.
+    fn claim(
+        &mut self,
+        work: &mut Work<'_>,
+        rows: &Rows,
+        select: fn(&Store, &Rules, &Rows, Visibility) -> Vec<Target>,
+    ) -> Result<Vec<Target>, Stop> {
         let rules = work.rules;
         let visibility = self.visibility(work, true);
         let snapshots =
@@ -162,42 +183,50 @@ impl Store {
             self.lock_found(work, rows, Mode::Exclusive)?;
             let now = Visibility::Snapshot(self.versions.commits, work.me);
             self.record_reads(work, rows, now);
-            return Ok(self.selected(rows, now));
+            return Ok(self.selected(rules, rows, now));
         }
         self.record_reads(work, rows, visibility);
         let mut targets = Vec::new();
-        for seen in self.selected(rows, visibility) {
+        for seen in select(self, rules, rows, visibility) {
             if rules.level.keeps_snapshot() {
-                self.check_unchanged(work, &seen.key)?;
+                if seen.writer != work.me || !rules.locks_writes() {
+                    self.check_unchanged(work, &seen.key)?;
+                }
                 if rules.locks_writes() {
                     self.acquire(work.me, Need::Row(seen.key.clone(), Mode::Exclusive))?;
                 }
                 targets.push(seen);
                 continue;
             }
-            self.acquire(work.me, Need::Row(seen.key.clone(), Mode::Exclusive))?;
-            let now = Visibility::Snapshot(self.versions.commits, work.me);
-            let row = self.versions.row(&seen.key);
-            let current = row.and_then(|row| row.seen(now)).cloned();
-            if current.as_ref().map(|version| version.number) == Some(seen.number) {
-                targets.push(seen);
-                continue;
-            }
-            // The row has changed since the statement began, so the condition is checked again on
-            // its current version.
-            work.incidents.push(Incident::LookedAgain(work.me, seen.key.clone()));
-            let found = self.versions.found(&seen.key, now);
-            work.accesses.push(Access::Read { key: seen.key.clone(), found });
-            let Some(target) = target(&seen.key, current.as_ref()) else {
-                // The row was deleted. Transactions that wait for its lock can continue.
-                self.locks.release_row(work.me, &seen.key);
-                continue;
-            };
-            if rows.select(&target.key, Some(&target.value)) {
-                targets.push(target);
-            }
+            targets.extend(self.claim_current(work, rows, seen)?);
         }
         Ok(targets)
+    }
+
+    /// Read committed: locks a row that the statement has seen. If the row has changed since, the
+    /// condition is checked again on its current version.
+    fn claim_current(
+        &mut self,
+        work: &mut Work<'_>,
+        rows: &Rows,
+        seen: Target,
+    ) -> Result<Option<Target>, Stop> {
+        // A row that was inserted under the key of a deleted one is another row.
+        let is_gone = seen.writer != work.me && self.versions.removed_since(&seen.key, work.began);
+        if !is_gone {
+            self.acquire(work.me, Need::Row(seen.key.clone(), Mode::Exclusive))?;
+        }
+        let now = Visibility::Snapshot(self.versions.commits, work.me);
+        let current = self.versions.row(&seen.key).and_then(|row| row.seen(now));
+        if current.is_some_and(|version| version.number == seen.number) {
+            return Ok(Some(seen));
+        }
+
+        work.incidents.push(Incident::LookedAgain(work.me, seen.key.clone()));
+        let found = self.versions.found(&seen.key, now);
+        work.accesses.push(Access::Read { key: seen.key.clone(), found });
+        let current = target(&seen.key, current).filter(|_| !is_gone);
+        Ok(current.filter(|target| rows.select(&target.key, Some(&target.value))))
     }
 
     /// Records what a write depends on: which rows a predicate selects, or that a row is missing. A
@@ -213,19 +242,30 @@ impl Store {
         }
     }
 
-    fn selected(&self, rows: &Rows, visibility: Visibility) -> Vec<Target> {
-        let all = self.versions.rows().iter();
-        let all = all.filter_map(|row| target(&row.key, row.seen(visibility)));
-        all.filter(|target| rows.select(&target.key, Some(&target.value))).collect()
+    /// The rows that a statement sees and selects, in the order of their keys.
+    fn selected(&self, rules: &Rules, rows: &Rows, visibility: Visibility) -> Vec<Target> {
+        let all = self.versions.rows().iter().flat_map(|row| {
+            [shadow(rules, row, visibility), row.seen(visibility)].map(|it| target(&row.key, it))
+        });
+        all.flatten().filter(|target| rows.select(&target.key, Some(&target.value))).collect()
+    }
+
+    /// The same in the order in which a scan of the table meets them: new versions are at its end.
+    pub(super) fn in_table_order(
+        &self,
+        rules: &Rules,
+        rows: &Rows,
+        visibility: Visibility,
+    ) -> Vec<Target> {
+        let mut targets = self.selected(rules, rows, visibility);
+        sort_by_key(&mut targets, |target| [target.number, 0, 0]);
+        targets
     }
 
     /// Fails if the row has changed since the transaction's snapshot: a write would lose that
     /// update.
-    fn check_unchanged(&self, work: &mut Work<'_>, key: &Rc<str>) -> Result<(), Stop> {
-        let mine = self.transaction(work.me).and_then(|transaction| transaction.snapshot);
-        let row = self.versions.row(key);
-        let last = row.and_then(|row| row.committed()).and_then(|version| version.commit);
-        if last <= mine || work.rules.flaws.second_writer_wins {
+    pub(super) fn check_unchanged(&self, work: &mut Work<'_>, key: &Rc<str>) -> Result<(), Stop> {
+        if !self.would_lose_update(work.rules, work.me, key) {
             return Ok(());
         }
         work.incidents.push(Incident::ConcurrentUpdate(work.me, key.clone()));
@@ -240,7 +280,7 @@ impl Store {
         new: impl Fn(&str) -> Result<Option<Rc<str>>, &'static str>,
     ) -> Result<Response, Stop> {
         let mut changes = Vec::new();
-        for target in self.claim(work, rows)? {
+        for target in self.claim(work, rows, Store::in_table_order)? {
             let new = new(&target.value).map_err(Stop::Fail)?;
             self.may_change(work, &target.key, [Some(target.value.clone()), new.clone()])?;
             changes.push((target, new));
@@ -256,7 +296,7 @@ impl Store {
     }
 
     /// Checks that no other transaction has a predicate lock on the old or the new value.
-    fn may_change(
+    pub(super) fn may_change(
         &mut self,
         work: &Work<'_>,
         key: &Rc<str>,
@@ -268,47 +308,19 @@ impl Store {
         self.acquire(work.me, Need::Change(key.clone(), values))
     }
 
-    fn write(
+    /// Adds a version, and returns its number.
+    pub(super) fn write(
         &mut self,
         work: &mut Work<'_>,
         key: &Rc<str>,
         old: Option<Rc<str>>,
         new: Option<Rc<str>>,
-    ) {
+    ) -> u64 {
         let missing = work.rules.flaws.ssi_edge_missing;
         self.conflicts.write(work.me, key, [&old, &new], missing);
-        let version = Some(self.versions.write(work.me, key, new.clone()));
-        work.accesses.push(Access::Write { key: key.clone(), value: new, version });
-    }
-
-    fn insert(
-        &mut self,
-        work: &mut Work<'_>,
-        key: &Rc<str>,
-        new: &Rc<str>,
-    ) -> Result<Response, Stop> {
-        let mut visibility = self.visibility(work, true);
-        // As with a unique index, an insert ignores locks and waits only for a writer of the row.
-        let last = self.versions.row(key).and_then(|row| row.versions.last());
-        let settled = last.filter(|version| version.commit.is_some());
-        if work.rules.locks_writes() && !work.rules.level.locks_reads() && value(settled).is_some()
-        {
-            return Err(Stop::Fail(DUPLICATE_KEY));
-        }
-        if work.rules.locks_writes() {
-            self.acquire(work.me, Need::Row(key.clone(), Mode::Exclusive))?;
-            visibility = Visibility::Snapshot(self.versions.commits, work.me);
-        }
-        let row = self.versions.row(key);
-        if value(row.and_then(|row| row.seen(visibility))).is_some() {
-            return Err(Stop::Fail(DUPLICATE_KEY));
-        }
-        if work.rules.level.keeps_snapshot() {
-            self.check_unchanged(work, key)?;
-        }
-        self.may_change(work, key, [None, Some(new.clone())])?;
-        self.write(work, key, None, Some(new.clone()));
-        Ok(Response::Count(1))
+        let version = self.versions.write(work.me, key, new.clone());
+        work.accesses.push(Access::Write { key: key.clone(), value: new, version: Some(version) });
+        version
     }
 
     /// First committer wins: fails if a row that it wrote has changed since the snapshot.
@@ -327,5 +339,11 @@ impl Store {
 fn target(key: &Rc<str>, version: Option<&Version>) -> Option<Target> {
     let version = version?;
     let value = version.value.clone()?;
-    Some(Target { key: key.clone(), number: version.number, value, found: version.found() })
+    Some(Target {
+        key: key.clone(),
+        number: version.number,
+        writer: version.writer,
+        value,
+        found: version.found(),
+    })
 }

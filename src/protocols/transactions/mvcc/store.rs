@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::conflicts::{Conflicts, Structure};
 use super::level::{Level, Rules, Victim};
-use super::locks::{Locks, Need};
+use super::locks::{Locks, Need, Wait};
 use super::versions::{Commit, TransactionId, Versions};
 use crate::service::{Access, Response, TransactionsOp, TransactionsOut};
 
@@ -160,10 +160,36 @@ impl Store {
 
     /// Continues the statements that no longer have to wait, one after the other.
     fn settle(&mut self, rules: &Rules, report: &mut Report) {
-        while let Some(id) = self.locks.next() {
+        loop {
+            let moot = self.locks.waits.iter().find(|wait| self.is_moot(rules, wait));
+            let Some(id) = moot.map(|wait| wait.who).or_else(|| self.locks.next()) else { return };
             report.incidents.push(Incident::GoesOn(id));
             self.try_execute(rules, id, report);
         }
+    }
+
+    /// Returns true if a statement no longer needs the lock that it waits for, because it is going to
+    /// fail or to skip the row. It does not wait for its turn then.
+    fn is_moot(&self, rules: &Rules, wait: &Wait) -> bool {
+        let key = wait.need.key();
+        let Some(Transaction { snapshot, statement: Some((op, began)), .. }) =
+            self.transaction(wait.who)
+        else {
+            return false;
+        };
+        match (op, snapshot) {
+            (TransactionsOp::Insert(..), _) => self.is_duplicate(rules, key),
+            (_, Some(_)) => self.would_lose_update(rules, wait.who, key),
+            _ => rules.level == Level::ReadCommitted && self.versions.removed_since(key, *began),
+        }
+    }
+
+    /// Returns true if a row has changed since the snapshot of a transaction, so that it must not
+    /// write the row.
+    pub(super) fn would_lose_update(&self, rules: &Rules, id: TransactionId, key: &str) -> bool {
+        let snapshot = self.transaction(id).and_then(|transaction| transaction.snapshot);
+        let last = self.versions.row(key).and_then(|row| row.committed()?.commit);
+        last > snapshot && !rules.flaws.second_writer_wins
     }
 
     /// Tries to execute the statement of a transaction.
@@ -184,6 +210,7 @@ impl Store {
                 }
                 _ => Ok(response),
             });
+        work.accesses.iter_mut().for_each(|access| self.versions.identities.rename(access));
         let accesses: Rc<[Access]> = work.accesses.into();
         match done {
             Ok(response) => {

@@ -7,6 +7,7 @@
 
 use std::rc::Rc;
 
+use super::identities::Identities;
 use crate::order::SortedMap;
 use crate::service::Found;
 
@@ -47,6 +48,10 @@ pub struct Versions {
     written: u64,
     /// The version numbers of deletions that vacuum has removed. Only the checker needs them.
     deleted: SortedMap<Rc<str>, u64>,
+    /// For each key, the last commit that deleted its row, even if it inserted another one.
+    removed: SortedMap<Rc<str>, Commit>,
+    /// The rows that have had the same key. Only the checker needs them.
+    pub(super) identities: Identities,
 }
 
 /// Which versions a transaction sees.
@@ -98,6 +103,11 @@ impl Versions {
     /// The row of a key.
     pub fn row(&self, key: &str) -> Option<&Row> {
         self.place(key).ok().map(|place| &self.rows[place])
+    }
+
+    /// Returns true if the row that a snapshot shows under a key was deleted by a later commit.
+    pub(super) fn removed_since(&self, key: &str, snapshot: Commit) -> bool {
+        self.removed.get(key).is_some_and(|commit| *commit > snapshot)
     }
 
     /// Describes to the checker what a read of the key finds.
@@ -154,6 +164,9 @@ impl Versions {
                 if version.writer == writer && version.commit.is_none() {
                     version.commit = (!later).then_some(self.commits);
                     later = true;
+                    if version.value.is_none() {
+                        self.removed.insert(row.key.clone(), self.commits);
+                    }
                 }
             }
             row.versions.retain(|version| version.writer != writer || version.commit.is_some());
