@@ -339,7 +339,7 @@ impl Mvcc {
                 state.journal.began(id, client, cx.names());
                 id
             });
-            state.journal.asked(client, Some(id), &op, cx.clock());
+            state.journal.asked(client, Some(id), &op, cx.clock_for_display());
             let mut report = Report::default();
             state.store.execute(&self.rules, id, op, &mut report);
             if self.dirty_writes {
@@ -348,7 +348,7 @@ impl Mvcc {
             return self.deliver(state, report, cx);
         };
         session.failed &= !ends;
-        state.journal.asked(client, None, &op, cx.clock());
+        state.journal.asked(client, None, &op, cx.clock_for_display());
         self.answer(state, client, response.into(), cx);
     }
 
@@ -413,7 +413,7 @@ impl Mvcc {
         out: TransactionsOut,
         cx: &mut Cx<'_, Self>,
     ) {
-        state.journal.answered(client, &out.response, cx.clock());
+        state.journal.answered(client, &out.response, cx.clock_for_display());
         let session = state.session(client);
         session.answer = Some(out.clone());
         cx.reply(client, session.number, Answer::Done(out));
