@@ -33,8 +33,8 @@ struct Cause {
     /// The read of the client that started the demand.
     read: Option<usize>,
     /// A write that must come after this one.
-    follower: Option<usize>,
-    /// The read with which the follower's client saw this write.
+    successor: Option<usize>,
+    /// The read with which the successor's client saw this write.
     seen_by: Option<usize>,
 }
 
@@ -125,12 +125,12 @@ impl Guarantee<'_> {
         let mut before = seen.clone();
         for write in self.writes(source) {
             budget.spend(before.len()).await?;
-            for &(follower, earlier_read) in before.values() {
-                if follower == write || !pasts.precedes(write, follower) {
+            for &(successor, earlier_read) in before.values() {
+                if successor == write || !pasts.precedes(write, successor) {
                     continue;
                 }
                 let mut predecessors = Required::new(self);
-                predecessors.add_predecessors(follower, earlier_read);
+                predecessors.add_predecessors(successor, earlier_read);
                 budget.spend(predecessors.steps()).await?;
                 if predecessors.causes.contains_key(&write) {
                     let mut conflict = Conflict::of(read);
@@ -173,20 +173,20 @@ impl<'a> Required<'a> {
     /// Adds the writes that must come before a write that `read` has returned, and theirs in turn.
     fn add_predecessors(&mut self, write: usize, read: usize) {
         let Guarantee { model, history, chains, assignment } = self.guarantee;
-        let mut followers = vec![write];
-        while let Some(follower) = followers.pop() {
-            let cause = Cause { read: Some(read), follower: Some(follower), seen_by: None };
+        let mut successors = vec![write];
+        while let Some(successor) = successors.pop() {
+            let cause = Cause { read: Some(read), successor: Some(successor), seen_by: None };
             // A compare-and-set reads before it writes, so it is one of its own earlier reads.
             let mut next = match model {
-                Consistency::WritesFollowReads => Some(follower),
-                _ => chains.previous[follower],
+                Consistency::WritesFollowReads => Some(successor),
+                _ => chains.previous[successor],
             };
             while let Some(call) = next.filter(|&call| self.visited.insert(call)) {
                 match (model, &assignment[call]) {
                     (Consistency::WritesFollowReads, Some(source)) => {
                         for write in self.guarantee.writes(source) {
                             self.add(write, Cause { seen_by: Some(call), ..cause });
-                            followers.push(write);
+                            successors.push(write);
                         }
                     }
                     (Consistency::MonotonicWrites, _) if history.calls[call].write.is_some() => {
@@ -219,7 +219,7 @@ impl<'a> Required<'a> {
         while let Some(write) = next {
             let cause = self.causes.get(&write).copied().unwrap_or_default();
             conflict.calls.extend([Some(write), cause.read, cause.seen_by].into_iter().flatten());
-            next = cause.follower;
+            next = cause.successor;
         }
     }
 }
