@@ -9,8 +9,11 @@ use std::collections::{BTreeMap, VecDeque};
 
 use crate::view::NodeId;
 
-/// How many messages to one process are resent at a time.
-const AGAIN_MAX: usize = 16;
+/// How many messages are resent at a time to a process that acknowledges nothing.
+const WINDOW: usize = 16;
+/// How many further messages of a backlog are resent for each one that is acknowledged. A process
+/// that was away catches up in a few rounds, and a slow link carries at most this multiple of its load.
+const GROWTH: usize = 8;
 
 /// A message with its number and an acknowledgement.
 #[derive(Clone, Debug, Hash)]
@@ -35,20 +38,16 @@ pub struct Channels<M> {
 #[derive(Clone, Debug, Hash)]
 struct End<M> {
     sent: u64,
-    unacknowledged: VecDeque<Unacknowledged<M>>,
+    /// The last messages that were sent, with their numbers.
+    unacknowledged: VecDeque<(u64, M)>,
+    /// How many of them were sent after the last resending: they may still be in flight.
+    fresh: usize,
+    /// How many messages of a backlog beyond the window were acknowledged since then.
+    progress: usize,
     heard: u64,
     /// Messages that arrived before one with a smaller number; `None` if the message was delivered
     /// nevertheless.
     early: BTreeMap<u64, Option<M>>,
-}
-
-/// A message without an acknowledgement.
-#[derive(Clone, Debug, Hash)]
-struct Unacknowledged<M> {
-    number: u64,
-    body: M,
-    /// True if it was sent after the last resending: it may still be in flight.
-    fresh: bool,
 }
 
 /// The result of receiving a packet.
@@ -64,8 +63,14 @@ pub struct Arrival<M> {
 impl<M: Clone> Channels<M> {
     /// Returns the channels between `processes` processes.
     pub fn new(processes: u32) -> Channels<M> {
-        let end =
-            End { sent: 0, unacknowledged: VecDeque::new(), heard: 0, early: BTreeMap::new() };
+        let end = End {
+            sent: 0,
+            unacknowledged: VecDeque::new(),
+            fresh: 0,
+            progress: 0,
+            heard: 0,
+            early: BTreeMap::new(),
+        };
         Channels { ends: vec![end; processes as usize], timed: false }
     }
 
@@ -73,11 +78,8 @@ impl<M: Clone> Channels<M> {
     pub fn send(&mut self, to: NodeId, body: M) -> Packet<M> {
         let end = &mut self.ends[to.index()];
         end.sent += 1;
-        end.unacknowledged.push_back(Unacknowledged {
-            number: end.sent,
-            body: body.clone(),
-            fresh: true,
-        });
+        end.unacknowledged.push_back((end.sent, body.clone()));
+        end.fresh += 1;
         Packet { number: end.sent, heard: end.heard, body }
     }
 
@@ -105,10 +107,11 @@ impl<M: Clone> Channels<M> {
 
     /// Handles an acknowledgement of all messages up to that number.
     pub fn acknowledged(&mut self, by: NodeId, heard: u64) {
-        let unacknowledged = &mut self.ends[by.index()].unacknowledged;
-        while unacknowledged.front().is_some_and(|first| first.number <= heard) {
-            unacknowledged.pop_front();
-        }
+        let end = &mut self.ends[by.index()];
+        let count = end.unacknowledged.partition_point(|(number, _)| *number <= heard);
+        end.unacknowledged.drain(..count);
+        end.fresh = end.fresh.min(end.unacknowledged.len());
+        end.progress = if end.unacknowledged.len() > WINDOW { end.progress + count } else { 0 };
     }
 
     /// The number up to which every message of a process has arrived, for acknowledgements.
@@ -144,16 +147,11 @@ impl<M: Clone> Channels<M> {
         self.timed = false;
         let mut packets = Vec::new();
         for (place, end) in self.ends.iter_mut().enumerate() {
-            let heard = end.heard;
-            for unacknowledged in end.unacknowledged.iter_mut().take(AGAIN_MAX) {
-                if !std::mem::take(&mut unacknowledged.fresh) {
-                    let packet = Packet {
-                        number: unacknowledged.number,
-                        heard,
-                        body: unacknowledged.body.clone(),
-                    };
-                    packets.push((NodeId(place as u32), packet));
-                }
+            let overdue = end.unacknowledged.len() - std::mem::take(&mut end.fresh);
+            let window = WINDOW + GROWTH * std::mem::take(&mut end.progress);
+            for (number, body) in end.unacknowledged.iter().take(overdue.min(window)) {
+                let packet = Packet { number: *number, heard: end.heard, body: body.clone() };
+                packets.push((NodeId(place as u32), packet));
             }
         }
         packets
@@ -196,6 +194,18 @@ mod tests {
             }
         }
         out
+    }
+
+    #[test]
+    fn a_backlog_is_probed_while_the_receiver_is_away_and_sent_in_few_rounds_when_it_is_back() {
+        let (mut a, mut b) = (Channels::new(2), Channels::new(2));
+        (0..10_000).for_each(|body| drop(a.send(B, body)));
+        assert_eq!([a.again().len(), a.again().len(), a.again().len()], [0, WINDOW, WINDOW]);
+        for _ in 0..4 {
+            a.again().into_iter().for_each(|(_, packet)| drop(b.receive(A, packet, true)));
+            a.acknowledged(B, b.heard(A));
+        }
+        assert_eq!((a.open(), b.heard(A)), (0, 10_000));
     }
 
     #[test]

@@ -7,6 +7,7 @@ pub mod channel;
 pub mod clocks;
 #[cfg(test)]
 pub mod faults;
+pub mod holdback;
 pub mod logs;
 pub mod merkle;
 pub mod numbered;

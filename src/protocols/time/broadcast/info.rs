@@ -10,7 +10,7 @@ pub(super) static INFO: Info = Info {
     title: "Ordered broadcast",
     summary: "Each message goes to all processes. How much do they agree on the order?",
     reference: "Birman, Schiper and Stephenson 1991",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 3, min: 2, max: 9 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: PARAMS,

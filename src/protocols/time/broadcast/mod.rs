@@ -46,6 +46,7 @@ mod info;
 mod properties;
 mod view;
 
+use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
@@ -53,16 +54,21 @@ pub use properties::Record;
 
 use crate::protocols::blocks::channel::{Channels, Packet};
 use crate::protocols::blocks::clocks::vector::Vector;
+use crate::protocols::blocks::holdback::HoldBack;
 use crate::service::Nothing;
 use crate::sim::chunks::Chunks;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, ParamValue, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::recovery::PROMPT;
 use crate::sim::verdict::Verdicts;
 use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time};
 
 const SAY: TimerTag = TimerTag(0);
 const AGAIN: TimerTag = TimerTag(1);
+
+/// After a recovery, a message is delivered within this time, with its causes and its position.
+const DELIVERY_US: Time = 10 * PROMPT;
 
 /// The process that announces the total order.
 const TOKEN_HOLDER: NodeId = NodeId(0);
@@ -125,9 +131,9 @@ pub struct State {
     /// VT(p): how many broadcasts of each process have had their turn here.
     vector: Vector,
     /// Broadcasts that have arrived before their turn.
-    waiting: Vec<(NodeId, Envelope)>,
+    waiting: HoldBack<Envelope>,
     /// Messages whose position in the total order is not known yet.
-    unordered: Vec<(Name, Rc<str>)>,
+    unordered: VecDeque<(Name, Rc<str>)>,
     channels: Channels<Envelope>,
     log: Log,
 }
@@ -191,8 +197,8 @@ impl Protocol for Broadcast {
             me,
             said: 0,
             vector: Vector::new(self.processes),
-            waiting: Vec::new(),
-            unordered: Vec::new(),
+            waiting: HoldBack::new(self.processes),
+            unordered: VecDeque::new(),
             channels: Channels::new(self.processes),
             log: Log::default(),
         }
@@ -259,10 +265,13 @@ impl Protocol for Broadcast {
         SECOND + 8 * params.duration(Self::INFO, "again")
     }
 
-    /// If processes broadcast spontaneously, some message is always in flight.
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        if self.every.is_some() {
-            return None;
+        if let Some((shortest, _)) = self.every {
+            // The latest messages are always on their way.
+            let said: u64 = servers.states.iter().map(|state| state.said).sum();
+            let recent = u64::from(self.processes) * (1 + DELIVERY_US / shortest);
+            let lags = |state: &State| state.log.delivered.len() + recent < said;
+            return servers.leftover("old messages to deliver", lags);
         }
         let waits = |state: &State| !state.waiting.is_empty() || !state.unordered.is_empty();
         let undelivered = servers.leftover("a message that it does not deliver", waits);
@@ -329,19 +338,22 @@ impl Broadcast {
         cx.send(from, Msg::Receipt(state.channels.heard(from)));
         // In the other orders, its vector would show that it is a duplicate.
         let again = again.filter(|_| arrival.repeated && self.order == Order::None);
-        let casts = arrival.bodies.into_iter().chain(again);
-        state.waiting.extend(casts.map(|envelope| (from, envelope)));
-        while let Some(next) = state
+        for envelope in arrival.bodies.into_iter().chain(again) {
+            state.waiting.hold(from, envelope.vector.get(from), envelope);
+        }
+        while let Some((from, envelope)) = state
             .waiting
-            .iter()
-            .position(|(from, envelope)| self.has_its_turn(&state.vector, *from, &envelope.vector))
+            .release(|from, envelope| self.has_its_turn(&state.vector, from, &envelope.vector))
         {
-            let (from, envelope) = state.waiting.remove(next);
             self.on_turn(state, from, envelope, cx);
         }
-        if let Some((_, envelope)) = state.waiting.iter().find(|(sender, _)| *sender == from) {
+        if state.waiting.has_any_from(from) {
             let names = cx.names();
-            cx.note("waits", || [envelope.lacks(&state.vector, from, names).into()]);
+            cx.note("waits", || {
+                let first = state.waiting.by_arrival().find(|(sender, _)| *sender == from);
+                let lacks = first.map(|(_, envelope)| envelope.lacks(&state.vector, from, names));
+                [lacks.unwrap_or_default().into()]
+            });
         }
     }
 
@@ -367,8 +379,8 @@ impl Broadcast {
             Payload::Word(name, word) => self.take_turn(state, name, word, cx),
             Payload::SetOrder(name) => {
                 // Causal order guarantees that the message has arrived before this.
-                if let Some(at) = state.unordered.iter().position(|(other, _)| *other == name) {
-                    let (name, word) = state.unordered.remove(at);
+                let at = state.unordered.iter().position(|(other, _)| *other == name);
+                if let Some((name, word)) = at.and_then(|at| state.unordered.remove(at)) {
                     state.deliver(name, word, cx);
                 }
             }
@@ -382,7 +394,7 @@ impl Broadcast {
             if state.me == TOKEN_HOLDER {
                 self.envelope(state, Payload::SetOrder(name), cx);
             } else if !(self.order_not_awaited && name.sender == state.me) {
-                return state.unordered.push((name, word));
+                return state.unordered.push_back((name, word));
             }
         }
         state.deliver(name, word, cx);

@@ -79,8 +79,8 @@ pub(super) fn node(engine: &Broadcast, state: &State, names: NodeNames) -> NodeV
 
 /// The messages that have arrived but are not delivered, and the reason.
 fn waiting(state: &State, names: NodeNames) -> Vec<(String, String)> {
-    let casts = state.waiting.iter().map(|(from, envelope)| {
-        (envelope.what.show(names), envelope.lacks(&state.vector, *from, names))
+    let casts = state.waiting.by_arrival().map(|(from, envelope)| {
+        (envelope.what.show(names), envelope.lacks(&state.vector, from, names))
     });
     let unordered = state
         .unordered

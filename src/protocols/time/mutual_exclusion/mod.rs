@@ -38,6 +38,7 @@ mod properties;
 mod view;
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 pub use properties::Grants;
 
@@ -213,12 +214,18 @@ impl Protocol for MutualExclusion {
         SECOND + Time::from(params.servers) * turn
     }
 
-    /// If processes request the resource spontaneously, some request is always open.
+    /// If processes request the resource spontaneously, some request is always open. Then the cluster
+    /// has failed to recover if the resource is free and no message is on its way to change that.
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        match self.want {
-            Some(_) => None,
-            None => servers.leftover("a request in its queue", |state| !state.queue.is_empty()),
+        let is_busy = |state: &Rc<State>| {
+            let awaits =
+                |other: &Rc<State>| state.channels.heard(other.me) < other.channels.sent(state.me);
+            state.granted.is_some() || servers.states.iter().any(awaits)
+        };
+        if self.want.is_some() && servers.states.iter().any(is_busy) {
+            return None;
         }
+        servers.leftover("a request in its queue", |state| !state.queue.is_empty())
     }
 
     fn observe(
