@@ -11,7 +11,7 @@ pub(super) static INFO: Info = Info {
     summary: "Each device edits its own copy of a document at any time, and all copies become equal.",
     reference: "Shapiro et al., A comprehensive study of Convergent and Commutative Replicated Data Types, \
                 2011",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 3, min: 2, max: 9 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[
@@ -119,6 +119,13 @@ pub(super) static INFO: Info = Info {
             "An update arrives before one that it follows.",
             "waiting updates: {0}",
             "{node} delays an update, because an earlier one is still missing.",
+        ),
+        NoteInfo::new(
+            "edit_refused",
+            Step,
+            "An edit has no effect: the tag or letter does not exist, or the text is full.",
+            "{0}",
+            "{node} refuses the edit, because {0}.",
         ),
     ],
 };

@@ -30,7 +30,8 @@
 //! twice. `removed_unseen` removes a tag by its name, even if another replica has just added it.
 //!
 //! ## What is left out
-//! Erased letters stay as tombstones for ever. Real products send only the changes since the last
+//! Erased letters stay as tombstones for ever, and a replica refuses new letters once its text has
+//! 400 with them. Real products send only the changes since the last
 //! exchange (delta states), and group letters into runs.
 //!
 //! ## Reference
@@ -51,6 +52,7 @@ pub use properties::Monitor;
 pub use types::{Document, Letter, Stamp, Update};
 
 use crate::protocols::blocks::channel::{Channels, Packet};
+use crate::protocols::blocks::holdback::HoldBack;
 use crate::protocols::blocks::siblings::Seen;
 use crate::service::Nothing;
 use crate::sim::chunks::Chunks;
@@ -58,7 +60,9 @@ use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
-use crate::view::{MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time};
+use crate::view::{
+    MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time, Value,
+};
 
 const SYNC: TimerTag = TimerTag(0);
 const AGAIN: TimerTag = TimerTag(1);
@@ -80,11 +84,12 @@ pub struct Crdt {
 #[derive(Clone, Debug, Hash)]
 pub struct State {
     me: NodeId,
-    document: Document,
+    /// Shared with the copies that are on their way.
+    document: Rc<Document>,
     /// The replica that gets the next copy.
     next_peer: u32,
     /// Updates that have arrived before others on which they depend.
-    waiting: Vec<(NodeId, Change)>,
+    waiting: HoldBack<Change>,
     channels: Channels<Change>,
     journal: Journal,
 }
@@ -136,9 +141,9 @@ impl Protocol for Crdt {
     fn init(&self, me: NodeId) -> State {
         State {
             me,
-            document: Document::new(self.replicas),
+            document: Rc::new(Document::new(self.replicas)),
             next_peer: me.0 + 1,
-            waiting: Vec::new(),
+            waiting: HoldBack::new(self.replicas),
             channels: Channels::new(self.replicas),
             journal: Journal::default(),
         }
@@ -170,7 +175,7 @@ impl Protocol for Crdt {
             let peer = NodeId(state.next_peer % self.replicas);
             state.next_peer = state.next_peer % self.replicas + 1;
             if peer != state.me && state.document.updates.iter().any(|count| *count > 0) {
-                cx.send(peer, Msg::Copy(Rc::new(state.document.clone())));
+                cx.send(peer, Msg::Copy(state.document.clone()));
             }
             return cx.set_timer(SYNC, self.every, self.every);
         }
@@ -181,10 +186,13 @@ impl Protocol for Crdt {
     }
 
     fn on_command(&self, state: &mut State, command: &Command, cx: &mut Cx<'_, Self>) {
-        let Some(update) = state.edit(command) else { return };
+        let update = match state.edit(command) {
+            Ok(update) => update,
+            Err(why) => return cx.note("edit_refused", || [Value::text(why)]),
+        };
         let after = state.document.updates.as_slice().into();
         state.journal.0.push(update.clone());
-        state.document.apply(state.me, &update, self.removed_unseen);
+        Rc::make_mut(&mut state.document).apply(state.me, &update, self.removed_unseen);
         cx.note("edited", || [view::says(&update).into()]);
         if self.operations {
             for to in cx.others() {
@@ -216,11 +224,16 @@ impl Protocol for Crdt {
     }
 
     fn recovery_time(params: &Params) -> Time {
-        SECOND + 4 * Time::from(params.servers) * params.duration(Self::INFO, "every")
+        let copies = 4 * Time::from(params.servers) * params.duration(Self::INFO, "every");
+        match params.choice(Self::INFO, "sync") {
+            "operations" => SECOND + copies.max(8 * AGAIN_US),
+            _ => SECOND + copies,
+        }
     }
 
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        servers.difference("updates", |state| state.document.updates.clone())
+        let updates = servers.difference("updates", |state| state.document.updates.clone());
+        updates.or_else(|| servers.difference("documents", |state| state.document.clone()))
     }
 
     fn observe(
@@ -246,9 +259,13 @@ impl Crdt {
 
     /// Merges a received copy.
     fn on_copy(&self, state: &mut State, from: NodeId, document: &Document, cx: &mut Cx<'_, Self>) {
-        let before = state.document.updates.clone();
-        state.document.merge(document, self.merged_twice);
-        if state.document.updates != before {
+        let mut counts = document.updates.iter().zip(&state.document.updates);
+        let has_news = counts.any(|(theirs, own)| theirs > own);
+        // Merging an old copy has no effect, unless a flaw has broken the data types.
+        if has_news || self.merged_twice || self.removed_unseen {
+            Rc::make_mut(&mut state.document).merge(document, self.merged_twice);
+        }
+        if has_news {
             cx.note("merged", || [from.into()]);
         }
     }
@@ -263,15 +280,16 @@ impl Crdt {
     ) {
         let arrival = state.channels.receive(from, packet, true);
         cx.send(from, Msg::Receipt(state.channels.heard(from)));
-        state.waiting.extend(arrival.bodies.into_iter().map(|change| (from, change)));
-        let follows = |(_, change): &(NodeId, Change), updates: &[u64]| {
+        for change in arrival.bodies {
+            state.waiting.hold(from, change.after[from.index()], change);
+        }
+        let follows = |change: &Change, updates: &[u64]| {
             change.after.iter().zip(updates).all(|(before, known)| before <= known)
         };
-        while let Some(place) =
-            state.waiting.iter().position(|change| follows(change, &state.document.updates))
+        while let Some((from, change)) =
+            state.waiting.release(|_, change| follows(change, &state.document.updates))
         {
-            let (from, change) = state.waiting.remove(place);
-            state.document.apply(from, &change.update, self.removed_unseen);
+            Rc::make_mut(&mut state.document).apply(from, &change.update, self.removed_unseen);
             cx.note("update_applied", || [from.into(), view::says(&change.update).into()]);
         }
         if !state.waiting.is_empty() {
@@ -281,11 +299,11 @@ impl Crdt {
 }
 
 impl State {
-    /// Converts a command to an update; `None` if the command has no effect.
-    fn edit(&self, command: &Command) -> Option<Update> {
+    /// Converts a command to an update; the error says why it has no effect.
+    fn edit(&self, command: &Command) -> Result<Update, &'static str> {
         let document = &self.document;
         let letter = |place: u64| document.letters().nth((place as usize).checked_sub(1)?);
-        Some(match command.id {
+        Ok(match command.id {
             "like" => Update::Like(true),
             "unlike" => Update::Like(false),
             "title" => {
@@ -302,7 +320,7 @@ impl State {
                 let tag = command.word(0);
                 let additions = document.additions(tag);
                 if additions == Seen::default() {
-                    return None;
+                    return Err("it has no such tag");
                 }
                 Update::Untag(additions, tag.clone())
             }
@@ -312,8 +330,8 @@ impl State {
                 let id = document.stamp(self.me);
                 Update::Type(Letter { id, after, letter: command.word(1).clone(), erased: false })
             }
-            "erase" => Update::Erase(letter(command.number(0))?.id),
-            _ => return None,
+            "type" => return Err("its text is full"),
+            _ => Update::Erase(letter(command.number(0)).ok_or("its text is shorter")?.id),
         })
     }
 }

@@ -1,7 +1,8 @@
 //! Replicas with the same updates must be equal, and consistent with these updates.
 
-use std::collections::BTreeSet;
-use std::rc::Rc;
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{Hash, Hasher};
+use std::rc::{Rc, Weak};
 
 use super::{Crdt, Document, Update};
 use crate::protocols::blocks::siblings::Dot;
@@ -15,8 +16,28 @@ use crate::view::NodeId;
 pub struct Monitor {
     /// The updates of each replica.
     updates: Vec<Chunks<Update>>,
-    /// How many updates of each replica every replica had when it was last checked.
-    known: Vec<Vec<u64>>,
+    /// What each replica must contain.
+    expected: Vec<Expected>,
+    checked: Checked,
+}
+
+/// The document of each replica at its last check. A change moves a document away from its weak
+/// reference. This only saves work, so it is not part of the hash.
+#[derive(Clone, Default)]
+struct Checked(Vec<Weak<Document>>);
+
+impl Hash for Checked {
+    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
+}
+
+/// The counter and the set that follow from the updates that a replica has.
+#[derive(Clone, Default, Hash)]
+struct Expected {
+    /// How many updates of each replica are included.
+    known: Vec<u64>,
+    likes: i64,
+    /// The additions that no removal has seen.
+    tags: BTreeMap<Dot, Rc<str>>,
 }
 
 impl Monitor {
@@ -29,17 +50,24 @@ impl Monitor {
         let state = &servers.states[node.index()];
         let count = servers.states.len();
         self.updates.resize(count, Chunks::new());
-        self.known.resize(count, Vec::new());
+        self.expected
+            .resize_with(count, || Expected { known: vec![0; count], ..Expected::default() });
         let made = &mut self.updates[node.index()];
         for update in state.journal.0.range(made.len(), state.journal.0.len()) {
             made.push(update.clone());
         }
+
         let document = &state.document;
+        self.checked.0.resize(count, Weak::new());
+        let before = std::mem::replace(&mut self.checked.0[node.index()], Rc::downgrade(document));
+        if before.as_ptr() == Rc::as_ptr(document) {
+            return;
+        }
+
         let names = servers.names;
-        for other in servers.states.iter().filter(|other| other.me != node) {
-            if other.document.updates != document.updates {
-                continue;
-            }
+        // The others with these updates have been compared with each other.
+        let mut others = servers.states.iter().filter(|other| other.me != node);
+        if let Some(other) = others.find(|other| other.document.updates == document.updates) {
             if other.document != *document {
                 verdicts.found("converged", &[node, other.me], || {
                     let (one, other) = (names.name(node), names.name(other.me));
@@ -49,45 +77,44 @@ impl Monitor {
                 verdicts.found("edits_merged", &[node, other.me], || "equal documents".to_string());
             }
         }
-        if self.known[node.index()] == document.updates {
+        let expected = &mut self.expected[node.index()];
+        if expected.known == document.updates {
             return;
         }
-        self.known[node.index()].clone_from(&document.updates);
-        if let Some(wrong) = self.wrong(document) {
+        expected.include(&self.updates, &document.updates);
+        if let Some(wrong) = expected.difference(document) {
             verdicts.found("as_specified", &[node], || format!("{} has {wrong}", names.name(node)));
         }
     }
+}
 
-    /// Returns the part of a document that does not follow from its updates: the counter must be
-    /// their sum, and a tag is present if no removal has seen some addition of it.
-    fn wrong(&self, document: &Document) -> Option<String> {
-        let updates = || {
-            let all = self.updates.iter().zip(&document.updates);
-            all.flat_map(|(updates, known)| updates.range(0, (*known).min(updates.len())))
-        };
-        let likes = updates().map(|update| match update {
-            Update::Like(more) => {
-                if *more {
-                    1
-                } else {
-                    -1
-                }
+impl Expected {
+    /// Includes the updates of each replica up to its number in `known`. The counter is their sum,
+    /// and a tag is present if no removal has seen some addition of it.
+    fn include(&mut self, updates: &[Chunks<Update>], known: &[u64]) {
+        let ranges = self.known.iter().zip(known);
+        let new = updates.iter().zip(ranges).flat_map(|(all, (from, to))| all.range(*from, *to));
+        for update in new.clone() {
+            match update {
+                Update::Like(more) => self.likes += if *more { 1 } else { -1 },
+                Update::Tag(dot, tag) => drop(self.tags.insert(*dot, tag.clone())),
+                _ => {}
             }
-            _ => 0,
-        });
-        let likes: i64 = likes.sum();
-        if likes != document.likes() {
-            return Some(format!("{} likes instead of {likes}", document.likes()));
         }
-        let removed = |dot: Dot| {
-            updates().any(|update| matches!(update, Update::Untag(seen, _) if seen.has(dot)))
-        };
-        let tags: BTreeSet<Rc<str>> = updates()
-            .filter_map(|update| match update {
-                Update::Tag(dot, tag) if !removed(*dot) => Some(tag.clone()),
-                _ => None,
-            })
-            .collect();
+        for update in new {
+            if let Update::Untag(seen, _) = update {
+                self.tags.retain(|dot, _| !seen.has(*dot));
+            }
+        }
+        self.known = known.to_vec();
+    }
+
+    /// Returns the part of a document that is not as expected.
+    fn difference(&self, document: &Document) -> Option<String> {
+        if self.likes != document.likes() {
+            return Some(format!("{} likes instead of {}", document.likes(), self.likes));
+        }
+        let tags: BTreeSet<Rc<str>> = self.tags.values().cloned().collect();
         let tags: Vec<Rc<str>> = tags.into_iter().collect();
         let found = document.tags();
         (tags != found).then(|| format!("the tags [{}], not [{}]", found.join(" "), tags.join(" ")))

@@ -67,7 +67,8 @@ impl Document {
 
     /// The number of likes.
     pub fn likes(&self) -> i64 {
-        self.likes.iter().map(|(more, less)| *more as i64 - *less as i64).sum()
+        let likes = self.likes.iter().map(|(more, less)| i128::from(*more) - i128::from(*less));
+        likes.sum::<i128>().clamp(i64::MIN.into(), i64::MAX.into()) as i64
     }
 
     /// The tags in order, without duplicates.
@@ -153,6 +154,22 @@ impl Document {
         }
     }
 
+    /// Merges another text in one pass. Where the texts differ, the letter with the greater stamp
+    /// comes first: it is the later one of two siblings, or follows a letter that is.
+    fn merge_text(&mut self, other: &[Letter]) {
+        let mut at = 0;
+        for letter in other {
+            loop {
+                match self.text.get_mut(at) {
+                    Some(own) if own.id == letter.id => break own.erased |= letter.erased,
+                    Some(own) if own.id > letter.id => at += 1,
+                    _ => break self.text.insert(at, letter.clone()),
+                }
+            }
+            at += 1;
+        }
+    }
+
     /// Merges another copy. Merging is associative, commutative and idempotent, so copies may
     /// arrive several times and in any order. With `twice`, duplicate copies count again.
     pub fn merge(&mut self, other: &Document, twice: bool) {
@@ -165,15 +182,7 @@ impl Document {
         self.retitle(other.title.clone());
         self.titles.merge(&other.titles);
         self.tags.merge(&other.tags);
-        // A letter comes after its predecessor in this order, because its number is greater.
-        let mut letters: Vec<&Letter> = other.text.iter().collect();
-        letters.sort_unstable_by_key(|letter| letter.id);
-        for letter in letters {
-            match self.text.iter_mut().find(|known| known.id == letter.id) {
-                Some(known) => known.erased |= letter.erased,
-                None => self.insert(letter.clone()),
-            }
-        }
+        self.merge_text(&other.text);
         self.clock = self.clock.max(other.clock);
         for (own, their) in self.updates.iter_mut().zip(&other.updates) {
             *own = (*own).max(*their);
