@@ -16,6 +16,13 @@ pub enum Edit {
     Nothing,
 }
 
+/// Where an item comes from: its index before some edits, or one of them.
+#[derive(PartialEq)]
+enum Origin<'a> {
+    Old(usize),
+    New(&'a Rc<str>),
+}
+
 impl Edit {
     /// Applies the edit. An index after the end means the end.
     pub fn apply(&self, items: &mut Items) {
@@ -57,6 +64,42 @@ impl Edit {
     }
 }
 
+/// Transforms an ordered edit and a sequence of concurrent ones against each other. Returns the ordered
+/// edit for a list to which the sequence was applied first.
+pub fn transform(mut ordered: Edit, concurrent: &mut [Edit]) -> Edit {
+    for edit in concurrent {
+        (ordered, *edit) = (ordered.after(edit, true), edit.after(&ordered, false));
+    }
+    ordered
+}
+
+/// Returns edits with the same effect as `edits`, which leave a list of `length` items. An item that
+/// they insert and remove again is left out, so the result is no longer than the two lists.
+pub fn shorten(edits: &[Edit], length: usize) -> Vec<Edit> {
+    let count = |is: fn(&Edit) -> bool| edits.iter().filter(|edit| is(edit)).count();
+    let removed = count(|edit| matches!(edit, Edit::Remove(_)));
+    let before = (length + removed).saturating_sub(count(|edit| matches!(edit, Edit::Insert(..))));
+
+    let mut places: Vec<Origin<'_>> = (0..before).map(Origin::Old).collect();
+    for edit in edits {
+        match edit {
+            Edit::Insert(place, item) => {
+                places.insert((*place).min(places.len()), Origin::New(item))
+            }
+            Edit::Remove(place) if *place < places.len() => drop(places.remove(*place)),
+            Edit::Remove(_) | Edit::Nothing => {}
+        }
+    }
+
+    let removals =
+        (0..before).rev().filter(|old| !places.contains(&Origin::Old(*old))).map(Edit::Remove);
+    let new = places.iter().enumerate().filter_map(|(place, origin)| match *origin {
+        Origin::New(item) => Some(Edit::Insert(place, item.clone())),
+        Origin::Old(_) => None,
+    });
+    removals.chain(new).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -84,6 +127,24 @@ mod tests {
             two.apply(&mut right);
             one.after(&two, true).apply(&mut right);
             assert_eq!(left, right, "{items:?}: {one:?} and {two:?}");
+        }
+    }
+
+    #[test]
+    fn shortened_edits_give_the_same_list() {
+        let mut rng = Rng::new(2);
+        for _ in 0..1_000 {
+            let before: Items = (0..rng.below(6)).map(|item| item.to_string().into()).collect();
+            let (mut after, mut edits) = (before.clone(), Vec::new());
+            for step in 0..50 {
+                edits.push(random(&mut rng, &after, &format!("new{step}")));
+                edits[step].apply(&mut after);
+            }
+            let short = shorten(&edits, after.len());
+            assert!(short.len() <= before.len() + after.len());
+            let mut items = before;
+            short.iter().for_each(|edit| edit.apply(&mut items));
+            assert_eq!(items, after);
         }
     }
 

@@ -14,7 +14,7 @@ pub(super) static INFO: Info = Info {
     title: "Several leaders",
     summary: "Several sites accept edits of the same list. Four strategies resolve the conflicts.",
     reference: "Kleppmann, Designing Data-Intensive Applications, 2017, chapter 5",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 2, min: 2, max: 5 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[ParamInfo {
@@ -100,6 +100,13 @@ pub(super) static INFO: Info = Info {
             "Transformation: an edit is adjusted to the edits that were applied before it.",
             "{0}: {1}",
             "{node} adjusts the edit of {0} to its own list: {1}.",
+        ),
+        NoteInfo::new(
+            "edit_refused",
+            Step,
+            "An edit has no effect: the item does not exist, or the list is full.",
+            "{0}",
+            "{node} refuses the edit, because {0}.",
         ),
     ],
 };

@@ -29,7 +29,8 @@
 //!
 //! ## What is left out
 //! The ordering site never changes, so the fourth copy waits for n1 while it is unreachable. Edits
-//! are sent one at a time and never grouped.
+//! are sent one at a time; only a long backlog is shortened and sent together. A site refuses new items
+//! while one of its lists has 40.
 //!
 //! ## Reference
 //! Kleppmann, *Designing Data-Intensive Applications*, 2017, chapter 5, "Multi-Leader Replication". Nichols et
@@ -57,7 +58,9 @@ use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
-use crate::view::{MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time};
+use crate::view::{
+    MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time, Value,
+};
 
 const SYNC: TimerTag = TimerTag(0);
 const AGAIN: TimerTag = TimerTag(1);
@@ -68,6 +71,8 @@ const AGAIN_US: Time = 200 * MILLISECOND;
 const ORDERS: NodeId = NodeId(0);
 /// The maximum number of items in a list.
 const ITEMS_MAX: usize = 40;
+/// More unsent edits than this are a backlog.
+const BACKLOG: usize = 16;
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -107,11 +112,12 @@ pub struct Shared {
     items: Items,
     /// How many ordered edits have been applied.
     known: u64,
-    /// Own edits that have been applied but not ordered. The first one has been sent to the
-    /// ordering site.
+    /// Own edits that have been applied but not ordered.
     open: Vec<Edit>,
+    /// How many of them, from the first on, have been sent to the ordering site.
+    sent: u32,
     /// At the site that orders: every edit, with the site that made it.
-    ordered: Vec<(NodeId, Edit)>,
+    ordered: Chunks<(NodeId, Edit)>,
 }
 
 /// An edit sent to the ordering site, with the number of ordered edits that its site knows, or from
@@ -121,6 +127,8 @@ pub struct Numbered {
     number: u64,
     by: NodeId,
     edit: Edit,
+    /// The edits that follow it in a backlog.
+    backlog: Vec<Edit>,
 }
 
 /// The history, for pictures and properties. No handler reads it, so it is not part of the state's
@@ -221,11 +229,17 @@ impl Protocol for MultiLeader {
 
     /// Applies a user's edit to each copy of the list.
     fn on_command(&self, state: &mut State, command: &Command, cx: &mut Cx<'_, Self>) {
+        let lists = state.all_lists();
+        if command.id != "remove" && lists.iter().any(|items| items.len() >= ITEMS_MAX) {
+            return cx.note("edit_refused", || [Value::text("its list is full")]);
+        }
+        if command.id == "remove" && !lists.iter().any(|items| items.contains(command.word(0))) {
+            return cx.note("edit_refused", || [Value::text("it has no such item")]);
+        }
+
         let change = |items: &Items| -> Option<Edit> {
             match command.id {
-                "add" if items.len() >= ITEMS_MAX => None,
                 "add" => Some(Edit::Insert(items.len(), command.word(0).clone())),
-                "insert" if items.len() >= ITEMS_MAX => None,
                 "insert" => {
                     let place = command.number(0) as usize - 1;
                     Some(Edit::Insert(place.min(items.len()), command.word(1).clone()))
@@ -296,6 +310,12 @@ fn union(siblings: &Siblings<Items>) -> Items {
 }
 
 impl State {
+    /// The list under each strategy, as the next edit finds it.
+    fn all_lists(&self) -> [Items; 4] {
+        let Lists { latest, siblings, merged } = &self.lists;
+        [latest.1.clone(), union(siblings), union(merged), self.shared.items.clone()]
+    }
+
     /// Edits the three lists that sites exchange as a whole.
     fn edit_lists(
         &mut self,
@@ -361,59 +381,73 @@ impl MultiLeader {
     fn edit_shared(&self, state: &mut State, edit: Edit, cx: &mut Cx<'_, Self>) {
         if state.me == ORDERS {
             let number = state.shared.known;
-            return self.order(state, Numbered { number, by: ORDERS, edit }, cx);
+            return self.order(
+                state,
+                Numbered { number, by: ORDERS, edit, backlog: Vec::new() },
+                cx,
+            );
         }
-        edit.apply(&mut state.shared.items);
-        state.shared.open.push(edit);
-        if state.shared.open.len() == 1 {
-            self.propose(state, cx);
+        let Shared { items, open, sent, .. } = &mut state.shared;
+        edit.apply(items);
+        let removes = matches!(edit, Edit::Remove(_));
+        open.push(edit);
+        if removes && open.len() - *sent as usize > BACKLOG {
+            let unsent = open.split_off(*sent as usize);
+            open.extend(edits::shorten(&unsent, items.len()));
         }
+        self.propose(state, cx);
     }
 
-    /// Sends the next edit to the ordering site. Only one is in progress; the others are
-    /// transformed meanwhile.
+    /// Sends the next edit, or a whole backlog, to the ordering site, unless earlier edits are on
+    /// their way. The others are transformed meanwhile.
     fn propose(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        let Some(edit) = state.shared.open.first().cloned() else { return };
-        let numbered = Numbered { number: state.shared.known, by: state.me, edit };
+        let shared = &mut state.shared;
+        let Some((edit, rest)) = shared.open.split_first().filter(|_| shared.sent == 0) else {
+            return;
+        };
+        let backlog = if shared.open.len() > BACKLOG { rest.to_vec() } else { Vec::new() };
+        shared.sent = 1 + backlog.len() as u32;
+        let numbered = Numbered { number: shared.known, by: state.me, edit: edit.clone(), backlog };
         cx.send(ORDERS, Msg::Edit(state.channels.send(ORDERS, numbered)));
     }
 
-    /// Transforms an edit to account for those that its site had not seen, and gives it the next
-    /// number.
+    /// Transforms edits to account for those that their site had not seen, and gives them the next
+    /// numbers.
     fn order(&self, state: &mut State, numbered: Numbered, cx: &mut Cx<'_, Self>) {
-        let Numbered { number, by, mut edit } = numbered;
+        let Numbered { number, by, edit, backlog } = numbered;
+        let mut proposed: Vec<Edit> = [edit].into_iter().chain(backlog).collect();
         let shared = &mut state.shared;
-        for (_, before) in shared.ordered.iter().skip(number as usize) {
-            edit = edit.after(before, false);
+        for (_, before) in shared.ordered.range(number, shared.known) {
+            edits::transform(before.clone(), &mut proposed);
         }
-        edit.apply(&mut shared.items);
-        shared.ordered.push((by, edit.clone()));
-        shared.known += 1;
-        let number = shared.known;
-        cx.note("edit_ordered", || [by.into(), edit.text().into(), number.into()]);
-        for to in cx.others() {
-            let numbered = Numbered { number, by, edit: edit.clone() };
-            cx.send(to, Msg::Edit(state.channels.send(to, numbered)));
+
+        for edit in proposed {
+            edit.apply(&mut shared.items);
+            shared.ordered.push((by, edit.clone()));
+            shared.known += 1;
+            let number = shared.known;
+            cx.note("edit_ordered", || [by.into(), edit.text().into(), number.into()]);
+            for to in cx.others() {
+                let numbered = Numbered { number, by, edit: edit.clone(), backlog: Vec::new() };
+                cx.send(to, Msg::Edit(state.channels.send(to, numbered)));
+            }
         }
     }
 
     /// Handles an ordered edit. An own edit has already been applied. Another one and the open
     /// edits of this site are transformed against each other.
     fn on_ordered(&self, state: &mut State, numbered: Numbered, cx: &mut Cx<'_, Self>) {
-        let Numbered { by, mut edit, .. } = numbered;
+        let Numbered { by, edit, .. } = numbered;
         let shared = &mut state.shared;
         shared.known += 1;
         if by == state.me {
-            if !shared.open.is_empty() {
+            if shared.sent > 0 {
+                shared.sent -= 1;
                 shared.open.remove(0);
             }
             return self.propose(state, cx);
         }
-        for open in &mut shared.open {
-            let adjusted = edit.after(open, true);
-            *open = open.after(&edit, false);
-            edit = adjusted;
-        }
+        let edit = edits::transform(edit, &mut shared.open);
         edit.apply(&mut shared.items);
         cx.note("edit_adjusted", || [by.into(), edit.text().into()]);
     }

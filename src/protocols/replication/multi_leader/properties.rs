@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::MultiLeader;
-use crate::protocols::blocks::siblings::Dot;
+use super::{Items, MultiLeader};
+use crate::protocols::blocks::siblings::{Dot, Siblings};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
 use crate::view::{NodeId, Time};
@@ -18,7 +18,7 @@ pub struct Monitor {
     /// For each list written under last writer wins, the list that it changed.
     built_on: BTreeMap<Stamp, Stamp>,
     /// Removals from the merged list.
-    removed: Vec<(Dot, Rc<str>)>,
+    removed: BTreeMap<Dot, Rc<str>>,
     /// The checked state of each site.
     sites: Vec<Seen>,
 }
@@ -59,10 +59,10 @@ impl Monitor {
             });
         }
         let merged = &state.lists.merged.values;
-        for (dot, item) in self.removed.iter().filter(|_| merged.len() > 1) {
-            // Siblings have not seen each other's writes.
-            let sibling = merged.iter().any(|(other, _)| other == dot);
-            if sibling && merged.iter().any(|(_, items)| items.contains(item)) {
+        // Siblings have not seen each other's writes.
+        let removals = merged.iter().filter_map(|(dot, _)| self.removed.get_key_value(dot));
+        for (dot, item) in removals.filter(|_| merged.len() > 1) {
+            if merged.iter().any(|(_, items)| items.contains(item)) {
                 verdicts.found("removed_returns", &[node], || {
                     format!("{item} was removed at {} and is back", name(dot.0))
                 });
@@ -71,8 +71,13 @@ impl Monitor {
         for other in servers.states.iter().filter(|other| other.me != node) {
             let (one, two) = (&state.shared, &other.shared);
             let settled = one.known == two.known && one.open.is_empty() && two.open.is_empty();
-            let lists = state.lists.siblings.seen == other.lists.siblings.seen
-                && state.lists.siblings != other.lists.siblings;
+            let differ = |own: &Siblings<Items>, theirs: &Siblings<Items>| {
+                own.seen == theirs.seen && own != theirs
+            };
+            let (own, theirs) = (&state.lists, &other.lists);
+            let lists = own.latest.0 == theirs.latest.0 && own.latest != theirs.latest
+                || differ(&own.siblings, &theirs.siblings)
+                || differ(&own.merged, &theirs.merged);
             if settled && one.items != two.items || lists {
                 verdicts.found("converged", &[node, other.me], || {
                     let (one, two) = (one.items.join(" "), two.items.join(" "));

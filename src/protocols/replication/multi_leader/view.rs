@@ -149,7 +149,10 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
             ("Lists", false, latest, fields)
         }
         Msg::Edit(packet) => {
-            let edit = packet.body.edit.text();
+            let edit = match packet.body.backlog.len() {
+                0 => packet.body.edit.text(),
+                more => format!("{} and {more} more", packet.body.edit.text()),
+            };
             let fields = vec![
                 field("edit", "edit", edit.clone().into()),
                 field("by", "site that made it", Value::Node(packet.body.by)),
