@@ -11,7 +11,7 @@ pub(super) static INFO: Info = Info {
     title: "Atomic register (ABD)",
     summary: "Without a leader, servers ask majorities, so that several copies behave like a single one.",
     reference: "Attiya, Bar-Noy and Dolev, Sharing Memory Robustly in Message-Passing Systems, 1995",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 3, min: 1, max: SERVERS_MAX as u32 },
     clients: Count { default: 2, min: 0, max: 8 },
     params: &[],
@@ -98,6 +98,13 @@ pub(super) static INFO: Info = Info {
             "A server stores a newer version.",
             "{0}, version {1}",
             "{node} stores version {1} of {0}.",
+        ),
+        NoteInfo::new(
+            "request_ignored",
+            Step,
+            "A request arrives twice, or after a later one of its client.",
+            "request {1} of {0}",
+            "{node} ignores request {1} of {0}, because it has already seen that request or a later one.",
         ),
     ],
 };

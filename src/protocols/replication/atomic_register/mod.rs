@@ -49,6 +49,7 @@ pub use properties::Monitor;
 use crate::order::SortedMap;
 use crate::protocols::blocks::answers::answers;
 use crate::protocols::blocks::quorum::{bit, majority};
+use crate::protocols::blocks::sessions::{Sessions, Status};
 use crate::service::{MultiValue, MultiValueOp, MultiValueOut};
 use crate::sim::chunks::Chunks;
 use crate::sim::info::{Info, Params};
@@ -87,10 +88,10 @@ pub struct State {
     copies: SortedMap<Rc<str>, Copy>,
     /// Durable: the number of operations it has started, so that it can ignore old answers.
     begun: u64,
-    /// Durable: the number of each client's last request, so that a delayed duplicate does not
-    /// become a second write.
-    heard: SortedMap<NodeId, u64>,
-    /// The operations in progress.
+    /// Durable: the last request of each client, so that a delayed duplicate does not become a
+    /// second write. It is recorded when it begins, because a crash may end it without an answer.
+    sessions: Sessions<()>,
+    /// The operations in progress, at most one for each client.
     running: Vec<Operation>,
     ended: Ended,
 }
@@ -114,7 +115,7 @@ pub struct Operation {
 /// Operations that ended, for the properties. No handler reads them, so they are not part of the
 /// state's hash.
 #[derive(Clone, Debug, Default)]
-pub struct Ended(Chunks<(u64, Version)>);
+pub struct Ended(Chunks<(u64, Rc<str>, Version)>);
 
 impl Hash for Ended {
     fn hash<H: Hasher>(&self, _hasher: &mut H) {}
@@ -154,7 +155,7 @@ impl Protocol for AtomicRegister {
             me,
             copies: SortedMap::default(),
             begun: 0,
-            heard: SortedMap::default(),
+            sessions: Sessions::default(),
             running: Vec::new(),
             ended: Ended::default(),
         }
@@ -189,11 +190,13 @@ impl Protocol for AtomicRegister {
 
     fn on_request(&self, state: &mut State, request: Request<MultiValueOp>, cx: &mut Cx<'_, Self>) {
         let Request { client, number, op } = request;
-        let last = state.heard.or_insert_with(client, || 0);
-        if number <= *last {
-            return;
+        if state.sessions.status(client, number) != Status::New {
+            return cx.note("request_ignored", || [client.into(), number.into()]);
         }
-        *last = number;
+        state.sessions.finish(client, number, ());
+        // The client has given up its earlier operation. Ending it is as safe as a crash.
+        state.running.retain(|operation| operation.client != client);
+
         let (key, write) = match op {
             MultiValueOp::Get(key) => (key, None),
             MultiValueOp::Put(key, value) => (key, Some(Some(value))),
@@ -208,8 +211,11 @@ impl Protocol for AtomicRegister {
             operation.answered = !0;
         }
         operation.send(cx);
+        // A steady stream of requests must not postpone the timer of earlier operations.
+        if state.running.is_empty() {
+            cx.set_timer(AGAIN, AGAIN_US, AGAIN_US);
+        }
         state.running.push(operation);
-        cx.set_timer(AGAIN, AGAIN_US, AGAIN_US);
         self.advance(state, id, cx);
     }
 
@@ -247,9 +253,18 @@ impl Protocol for AtomicRegister {
         Some(answers(calls(), servers.names, &|key| view::values(servers, &key.into())))
     }
 
-    /// Copies of a key may differ until it is read.
+    /// Copies of a key may differ until it is read, but every majority must know the answers that
+    /// clients have got.
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        servers.leftover("an unfinished operation", |state| !state.running.is_empty())
+        let unfinished =
+            servers.leftover("an unfinished operation", |state| !state.running.is_empty());
+        unfinished.or_else(|| {
+            let mut ended = servers.states.iter().flat_map(|state| state.ended.0.iter());
+            let is_safe =
+                |key, version| properties::copies(servers, key, version) >= majority(self.servers);
+            let (_, key, version) = ended.find(|(_, key, version)| !is_safe(key, *version))?;
+            Some(format!("a majority can still miss version {} of {key}", show(*version)))
+        })
     }
 
     fn observe(
@@ -350,8 +365,8 @@ impl State {
 
     /// Ends an operation and answers its client.
     fn end(&mut self, place: usize, cx: &mut Cx<'_, AtomicRegister>) {
-        let Operation { id, client, number, write, copy, .. } = self.running.remove(place);
-        self.ended.0.push((id, copy.version));
+        let Operation { id, client, number, key, write, copy, .. } = self.running.remove(place);
+        self.ended.0.push((id, key, copy.version));
         let out = match write {
             Some(_) => MultiValueOut::Ok,
             None => MultiValueOut::Values(copy.value.into_iter().collect()),

@@ -29,6 +29,12 @@ struct Begun {
     least: Version,
 }
 
+/// The number of servers that have this version of a key, or a later one.
+pub(super) fn copies(servers: &Servers<'_, AtomicRegister>, key: &str, version: Version) -> u32 {
+    let stored = |state: &&Rc<State>| state.copy(key).version >= version;
+    servers.states.iter().filter(stored).count() as u32
+}
+
 impl Monitor {
     pub(super) fn observe(
         &mut self,
@@ -46,7 +52,7 @@ impl Monitor {
         }
         let ended = &state.ended.0;
         let seen = self.seen.insert(node, ended.len()).unwrap_or(0);
-        for &(id, version) in ended.range(seen, ended.len()) {
+        for &(id, _, version) in ended.range(seen, ended.len()) {
             let Some(Begun { key, write, least }) = self.begun.remove(&(node, id)) else {
                 continue;
             };
@@ -57,8 +63,7 @@ impl Monitor {
                     format!("a {what} of {key} got version {version}, but {least} came before it")
                 });
             }
-            let stored = |state: &&Rc<State>| state.copy(&key).version >= version;
-            let count = servers.states.iter().filter(stored).count() as u32;
+            let count = copies(servers, &key, version);
             if count < majority(servers.names.servers) {
                 verdicts.found("majority_stored", &[node], || {
                     let version = show(version);
@@ -70,5 +75,7 @@ impl Monitor {
             let what = if write { "write_done" } else { "read_done" };
             verdicts.found(what, &[node], || format!("version {}", show(version)));
         }
+        let runs = |id: u64| state.running.iter().any(|operation| operation.id == id);
+        self.begun.retain(|&(server, id), _| server != node || runs(id));
     }
 }
