@@ -19,8 +19,32 @@ impl PrimaryReplica {
         match state.role {
             Role::Primary => {}
             Role::Replica if !self.automatic => {}
+            Role::Candidate if state.primary == Some(state.me) => self.take_over_alone(state, cx),
             _ => self.take_over(state, cx),
         }
+    }
+
+    /// Handles the operator's command.
+    pub(super) fn promote(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
+        if state.is_primary() {
+            return;
+        }
+        self.take_over(state, cx);
+        if self.is_pair() {
+            state.primary = Some(state.me);
+        }
+    }
+
+    /// Makes the promoted replica of a pair the primary without the other server. Here n1 uses only odd
+    /// epochs and n2 even ones, so that they never lead the same epoch even if both are promoted.
+    fn take_over_alone(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
+        if state.epoch % 2 == u64::from(state.me.0) {
+            state.epoch += 1;
+        }
+        state.role = Role::Primary;
+        cx.note("promoted_alone", || []);
+        cx.note("became_primary", || [state.epoch.into(), 1_u64.into()]);
+        self.lead(state, cx);
     }
 
     /// Asks the other servers to make this replica the primary.
@@ -45,7 +69,8 @@ impl PrimaryReplica {
         position: Position,
         cx: &mut Cx<'_, Self>,
     ) {
-        if epoch <= state.epoch {
+        let again = self.agreed_twice && epoch == state.epoch && state.role == Role::Replica;
+        if epoch <= state.epoch && !again {
             return cx.send(from, Msg::Outdated { epoch: state.epoch });
         }
         self.follow(state, epoch, cx);

@@ -10,7 +10,7 @@ pub(super) static INFO: Info = Info {
     title: "Primary and replicas",
     summary: "One server accepts all writes, and the others copy them, sooner or later.",
     reference: "Kleppmann, Designing Data-Intensive Applications, 2017, chapter 5",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 3, min: 2, max: 9 },
     clients: Count { default: 2, min: 0, max: 8 },
     params: PARAMS,
@@ -61,7 +61,7 @@ pub(super) static INFO: Info = Info {
     commands: &[CommandInfo {
         id: "promote",
         args: &[],
-        doc: "Makes the server the primary, if a majority agrees.",
+        doc: "Makes the server the primary, if a majority agrees. In a pair, it also takes over if the other server stays silent.",
     }],
     stage: &[
         StagePart::Rows(LogWords { place: "index", settled: "acknowledged: client told" }),
@@ -134,6 +134,12 @@ const FLAWS: &[FlawInfo] = &[
         doc: "A replica stores writes as they arrive, even if an earlier one is missing.",
         source: "Kleppmann 2017, chapter 5: followers apply writes in the order of the leader",
         caught_by: &["same_log"],
+    },
+    FlawInfo {
+        id: "agreed_twice",
+        doc: "A replica agrees to a second candidate for the same epoch.",
+        source: "Kleppmann 2017, chapter 5, Handling Node Outages: two leaders are a split brain",
+        caught_by: &["one_primary", "same_log", "acknowledged_kept"],
     },
 ];
 
@@ -276,9 +282,9 @@ const NOTES: &[NoteInfo] = &[
     NoteInfo::new(
         "became_primary",
         Turn,
-        "A majority has agreed, so the replica is now the primary.",
+        "Enough servers have agreed, so the replica is now the primary.",
         "epoch {0}, with {1} servers",
-        "{node} is the primary of epoch {0}, because a majority agrees.",
+        "{node} is the primary of epoch {0}, because enough servers agree.",
     )
     .marked(MarkKind::Leadership),
     NoteInfo::new(
@@ -322,5 +328,12 @@ const NOTES: &[NoteInfo] = &[
         "An old primary sends its waiting clients elsewhere.",
         "{0} asks elsewhere for its request {1}",
         "{node} is no longer the primary, so {0} has to ask another server.",
+    ),
+    NoteInfo::new(
+        "promoted_alone",
+        Turn,
+        "The other server of a pair stays silent, so the promoted replica takes over without it.",
+        "the other server is silent",
+        "{node} gets no answer from the other server. It takes over alone, because an operator has promoted it.",
     ),
 ];

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::protocols::blocks::sessions::Command;
 use crate::sim::chunks::Chunks;
 
-/// The maximum number of entries in a message.
+/// The maximum number of entries in a message to a replica that may not be listening.
 const BATCH: u64 = 64;
 
 /// A write, with the epoch of the primary that received it.
@@ -73,11 +73,10 @@ impl Log {
     /// The last entry of each epoch: the epoch and the entry's number.
     pub fn ends(&self) -> Rc<[Position]> {
         let mut ends: Vec<Position> = Vec::new();
-        for (entry, number) in self.0.iter().zip(1..) {
-            match ends.last_mut() {
-                Some(last) if last.0 == entry.epoch => last.1 = number,
-                _ => ends.push((entry.epoch, number)),
-            }
+        let mut end = 0;
+        while let Some(epoch) = self.epoch(end + 1) {
+            end = self.0.partition_point(|entry| entry.epoch <= epoch).max(end + 1);
+            ends.push((epoch, end));
         }
         ends.into()
     }

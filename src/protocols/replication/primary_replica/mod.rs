@@ -16,6 +16,10 @@
 //! primaries from then on (*fencing*), and send the writes that the new primary lacks. An old
 //! primary that comes back removes the end of its log that no other server has.
 //!
+//! The replica of a pair has no majority without its primary. If an operator promotes it and the
+//! other server stays silent for `patience`, it takes over alone. Both may then act as primaries
+//! until they hear of each other. Writes that need a confirmation wait for the other server.
+//!
 //! ## Messages
 //! `Ship` and `Confirm` copy the log; `Diverged` reports where two logs differ. `TakeOver` and
 //! `Agree` elect a new primary. `Outdated` tells a server that a later epoch has started.
@@ -29,6 +33,7 @@
 //! ## How to break it
 //! With `no_fencing`, servers still accept the old primary. `lagging_promoted` makes a replica
 //! primary without the writes that it lacks. `applied_out_of_order` stores writes as they arrive.
+//! With `agreed_twice`, two candidates can win the same epoch.
 //! Even without flaws, asynchronous failover loses acknowledged writes, and reads from replicas are
 //! stale.
 //!
@@ -61,12 +66,14 @@ pub use properties::Monitor;
 pub use state::State;
 
 use crate::protocols::blocks::quorum::majority;
+use crate::protocols::blocks::warnings::{self, ROUND_TRIP};
 use crate::service::{Consistency, KeyValue, KeyValueOp};
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::recovery::PROMPT;
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
+use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Span, Time};
 use state::Role;
 
 const HEARTBEAT: TimerTag = TimerTag(0);
@@ -98,6 +105,7 @@ pub struct PrimaryReplica {
     no_fencing: bool,
     lagging_promoted: bool,
     applied_out_of_order: bool,
+    agreed_twice: bool,
 }
 
 /// The messages between servers. Each carries the epoch of its sender, or of the message that it
@@ -181,6 +189,7 @@ impl Protocol for PrimaryReplica {
             no_fencing: flaw("no_fencing"),
             lagging_promoted: flaw("lagging_promoted"),
             applied_out_of_order: flaw("applied_out_of_order"),
+            agreed_twice: flaw("agreed_twice"),
         }
     }
 
@@ -235,9 +244,7 @@ impl Protocol for PrimaryReplica {
     }
 
     fn on_command(&self, state: &mut State, _command: &Command, cx: &mut Cx<'_, Self>) {
-        if !state.is_primary() {
-            self.take_over(state, cx);
-        }
+        self.promote(state, cx);
     }
 
     fn on_request(&self, state: &mut State, request: Request<KeyValueOp>, cx: &mut Cx<'_, Self>) {
@@ -271,20 +278,46 @@ impl Protocol for PrimaryReplica {
         view::picture(servers)
     }
 
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let (shortest, longest) = params.range(Self::INFO, "patience");
+        let (patience, delay) = (("patience", shortest), round_trip / 2);
+        let answers = "candidates give up before the answers arrive";
+        let mut all =
+            Vec::from_iter(warnings::unless_longer(patience, (ROUND_TRIP, round_trip), answers));
+        if params.choice(Self::INFO, "failover") == "automatic" {
+            let heartbeat = params.duration(Self::INFO, "heartbeat");
+            let silence = ("`heartbeat` plus the delay of a message", heartbeat + delay);
+            all.extend(warnings::unless_longer(
+                patience,
+                silence,
+                "replicas replace a primary that works",
+            ));
+            all.extend((longest - shortest < delay).then(|| {
+                format!(
+                    "`patience` should be a range that is wider than the delay of a message ({}), or \
+                     replicas take over together and none gets a majority.",
+                    Span(delay)
+                )
+            }));
+        }
+        all
+    }
+
+    /// The time for a few failovers, or for a few heartbeats and the messages that follow them.
     fn recovery_time(params: &Params) -> Time {
-        6 * params.range(Self::INFO, "patience").1
+        let failovers = 6 * params.range(Self::INFO, "patience").1;
+        failovers.max(4 * params.duration(Self::INFO, "heartbeat") + 100 * PROMPT)
     }
 
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        match self.automatic {
-            true => servers.difference("writes applied", State::version),
-            false => None,
+        match self.needs_operator(servers) {
+            true => None,
+            false => servers.difference("writes applied", State::version),
         }
     }
 
-    /// A client may have to wait until an operator chooses a primary.
-    fn may_wait(&self, _servers: &Servers<'_, Self>, _client: NodeId) -> bool {
-        !self.automatic
+    fn may_wait(&self, servers: &Servers<'_, Self>, _client: NodeId) -> bool {
+        self.needs_operator(servers)
     }
 
     fn observe(
@@ -309,6 +342,17 @@ impl Protocol for PrimaryReplica {
 }
 
 impl PrimaryReplica {
+    /// Returns true if there are only two servers.
+    fn is_pair(&self) -> bool {
+        self.servers == 2
+    }
+
+    /// Returns true if the latest epoch has no primary, and only an operator can change that.
+    fn needs_operator(&self, servers: &Servers<'_, Self>) -> bool {
+        let latest = servers.states.iter().max_by_key(|state| (state.epoch, state.is_primary()));
+        !self.automatic && !latest.is_some_and(|state| state.is_primary())
+    }
+
     /// Returns true if every majority contains a server that has an acknowledged write.
     fn safe(&self) -> bool {
         self.copies > 0 && self.copies + 1 + majority(self.servers) > self.servers

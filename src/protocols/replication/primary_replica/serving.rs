@@ -51,9 +51,12 @@ impl PrimaryReplica {
     fn read(&self, state: &mut State, read: Read, cx: &mut Cx<'_, Self>) {
         if state.version() < read.seen {
             cx.note("read_waits", || [read.client.into(), read.seen.1.into()]);
-            let other = |other: &Read| (other.client, other.number) != (read.client, read.number);
-            state.reads.retain(other);
-            return state.reads.push(read);
+            // A client waits only for its latest request.
+            state.reads.retain(|other| other.client != read.client || other.number > read.number);
+            if state.reads.iter().all(|other| other.client != read.client) {
+                state.reads.push(read);
+            }
+            return;
         }
         cx.note("read_answered", || [read.client.into(), state.applied.into()]);
         let value = state.machine.store.get(&read.key).map(Rc::from);

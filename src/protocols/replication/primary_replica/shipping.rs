@@ -36,10 +36,18 @@ impl PrimaryReplica {
     }
 
     fn ship(state: &mut State, to: NodeId, cx: &mut Cx<'_, Self>) {
-        let peer = &mut state.peers[to.index()];
-        let after = peer.sent.min(state.log.len());
-        let entries = state.log.batch(after);
-        peer.sent = after + entries.len() as u64;
+        let after = state.peers[to.index()].sent.min(state.log.len());
+        Self::ship_entries(state, to, after, state.log.batch(after), cx);
+    }
+
+    fn ship_entries(
+        state: &mut State,
+        to: NodeId,
+        after: u64,
+        entries: Rc<[Entry]>,
+        cx: &mut Cx<'_, Self>,
+    ) {
+        state.peers[to.index()].sent = after + entries.len() as u64;
         let after = (after, state.log.epoch(after).unwrap_or(0));
         cx.send(to, Msg::Ship { epoch: state.epoch, after, entries, applied: state.applied });
     }
@@ -84,7 +92,10 @@ impl PrimaryReplica {
             entries[known as usize..].iter().for_each(|entry| state.log.push(entry.clone()));
             cx.note("writes_copied", || [upto.into()]);
         }
-        self.apply(state, applied.min(upto), cx);
+        // In a pair that waits for confirmations, every server has these entries, and the client's
+        // answer depends on nothing else. A replica that takes over alone must show them.
+        let applied = if self.is_pair() && self.copies > 0 { upto } else { applied.min(upto) };
+        self.apply(state, applied, cx);
         cx.send(from, Msg::Confirm { epoch, upto });
     }
 
@@ -114,9 +125,22 @@ impl PrimaryReplica {
             return;
         }
         let peer = &mut state.peers[from.index()];
+        let advances = upto > peer.confirmed;
         peer.confirmed = peer.confirmed.max(upto);
         peer.sent = peer.sent.max(upto);
+        let (sent, last) = (peer.sent, state.log.len());
         self.acknowledge(state, cx);
+
+        // A replica that is far behind has stored a batch, so it gets all the rest at once.
+        if advances && sent < last {
+            Self::ship_entries(
+                state,
+                from,
+                sent,
+                state.log.range(sent, last).cloned().collect(),
+                cx,
+            );
+        }
     }
 
     /// A replica lacks the previous entry of a message: the primary continues from where the logs

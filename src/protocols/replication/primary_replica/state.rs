@@ -32,7 +32,8 @@ pub struct State {
     pub applied: u64,
     /// Durable: the data.
     pub machine: Rc<Machine>,
-    /// The primary of its epoch, if it knows it.
+    /// The primary of its epoch, if it knows it. The candidate of a pair names itself if an
+    /// operator has promoted it.
     pub primary: Option<NodeId>,
     /// Candidates: the servers that agree, a bit for each.
     pub agreed: u64,
@@ -40,7 +41,7 @@ pub struct State {
     pub peers: Vec<Peer>,
     /// Primaries: the writes that are not answered yet.
     pub requests: Requests,
-    /// Reads that wait until this server's data are recent enough.
+    /// Reads that wait until this server's data are recent enough, at most one for each client.
     pub reads: Vec<Read>,
 }
 
