@@ -114,6 +114,18 @@ const FLAWS: &[FlawInfo] = &[
         source: "Lamport 1978, C1: its events are one sequence, whatever happens between them",
         caught_by: &["clock_condition", "vector_condition", "hybrid_condition"],
     },
+    FlawInfo {
+        id: "physical_time_ignored",
+        doc: "A receiver sets its hybrid clock without looking at its physical clock.",
+        source: "Kulkarni et al. 2014, Figure 5: pt.j in the receive rule",
+        caught_by: &["hybrid_physical"],
+    },
+    FlawInfo {
+        id: "counter_in_time",
+        doc: "A hybrid clock has no separate counter: it counts events by adding to the physical part.",
+        source: "Kulkarni et al. 2014, section 3: the naive algorithm",
+        caught_by: &["hybrid_bounded"],
+    },
 ];
 
 const fn always(

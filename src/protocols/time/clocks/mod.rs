@@ -29,7 +29,8 @@
 //! ## How to break it
 //! `receive_without_max` omits half of Lamport's IR2 (b), `timestamp_not_carried` omits IR2 (a).
 //! `physical_part_only` compares only physical times. `clock_forgotten` loses the clocks in a
-//! crash.
+//! crash. `physical_time_ignored` lets hybrid time fall behind the physical clock, and with
+//! `counter_in_time`, the naive algorithm of Kulkarni et al., it runs ahead of every clock.
 //!
 //! ## What is left out
 //! The papers do not consider crashes. Here the clocks are on stable storage, so a crash only loses
@@ -73,6 +74,8 @@ pub struct Clocks {
     timestamp_not_carried: bool,
     physical_part_only: bool,
     clock_forgotten: bool,
+    physical_time_ignored: bool,
+    counter_in_time: bool,
 }
 
 /// The three clocks of a process, or the three timestamps of an event.
@@ -150,6 +153,8 @@ impl Protocol for Clocks {
             timestamp_not_carried: flaw("timestamp_not_carried"),
             physical_part_only: flaw("physical_part_only"),
             clock_forgotten: flaw("clock_forgotten"),
+            physical_time_ignored: flaw("physical_time_ignored"),
+            counter_in_time: flaw("counter_in_time"),
         }
     }
 
@@ -179,7 +184,8 @@ impl Protocol for Clocks {
         };
         clocks.vector.merge(&msg.stamps.vector);
         clocks.vector.tick(state.me);
-        clocks.hybrid.receive(msg.stamps.hybrid, cx.clock());
+        let physical = if self.physical_time_ignored { 0 } else { cx.clock() };
+        clocks.hybrid.receive(msg.stamps.hybrid, physical);
         self.happened(state, EventKind::Receive(from, msg.event), cx);
     }
 
@@ -263,6 +269,9 @@ impl Clocks {
 
     /// Records an event with the present values of the clocks as its timestamps.
     fn happened(&self, state: &mut State, what: EventKind, cx: &mut Cx<'_, Self>) {
+        if self.counter_in_time {
+            state.clocks.hybrid.l += std::mem::take(&mut state.clocks.hybrid.c);
+        }
         if self.physical_part_only {
             state.clocks.hybrid.c = 0;
         }
