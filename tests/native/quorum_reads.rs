@@ -11,13 +11,17 @@ fn choose(n: u64, k: u64) -> u64 {
     (0..k).fold(1, |product, i| product * n.saturating_sub(i) / (i + 1))
 }
 
-/// Writes and reads in turn. Every write reaches `w` of `n` copies at random and every read asks `r`, and
-/// nothing repairs old copies. Returns how many reads missed the write before them.
+/// Writes and reads in turn. Every write reaches only the first `w` of `n` copies, every read asks `r`
+/// at random, and nothing repairs old copies. Returns how many reads missed the write before them.
 fn missed((n, w, r): (u64, u64, u64), seed: u64) -> u64 {
     let mut text = format!(
-        "interleave 1\nquorum_store nodes=5 clients=1 copies={n} write={w} read={r} ask=enough \
+        "interleave 1\nquorum_store nodes={n} clients=1 copies={n} write={w} read={r} ask=enough \
          conflicts=last_writer_wins read_repair=off anti_entropy=3600s\nseed {seed}\n"
     );
+    // n1 coordinates the requests for x.
+    for server in w + 1..=n {
+        text.push_str(&format!("from 0s to 600s drop n1 > n{server} Store\n"));
+    }
     for write in 0..WRITES {
         text.push_str(&format!("at 0s c1 put x {write}\nat 0s c1 get x\n"));
     }

@@ -43,6 +43,12 @@ impl Seen {
         self.close();
     }
 
+    /// Returns the set without the writes that follow a gap.
+    #[must_use]
+    pub fn without_gaps(&self) -> Seen {
+        Seen { upto: self.upto.clone(), beyond: Vec::new() }
+    }
+
     /// Moves later writes into the counters where they follow without a gap.
     fn close(&mut self) {
         let upto = &mut self.upto;

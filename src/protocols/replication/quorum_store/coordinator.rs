@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use super::{AGAIN, AGAIN_US, Copy, Msg, QuorumStore, State, Written};
-use crate::protocols::blocks::placement::hash;
-use crate::protocols::blocks::siblings::Seen;
+use super::{AGAIN, AGAIN_US, Copy, Event, Msg, QuorumStore, State, Written, context};
+use crate::protocols::blocks::sessions::Status;
+use crate::protocols::blocks::siblings::{Dot, Seen};
 use crate::service::{MultiValueOp, MultiValueOut};
-use crate::sim::protocol::{Answer, Cx, Request};
-use crate::view::{NodeId, Time};
+use crate::sim::protocol::{Answer, Cx, Request, Token};
+use crate::view::NodeId;
 
-/// An operation ends after this many attempts, so that missing copies are not requested for ever.
+/// A server repeats its requests this often. Then it leaves missing copies to anti-entropy.
 const ATTEMPTS: u32 = 8;
 
 /// An operation of a client in progress.
@@ -17,25 +17,38 @@ const ATTEMPTS: u32 = 8;
 pub struct Operation {
     /// The number of its requests.
     pub id: u64,
-    client: NodeId,
-    number: u64,
+    pub client: NodeId,
+    pub number: u64,
     pub key: Rc<str>,
-    pub reads: bool,
+    /// The write; `None` for a read.
+    dot: Option<Dot>,
     /// The value to write, or the copies found so far.
     copy: Copy,
     /// The servers that were asked, each with the server that it replaces, if any.
     asked: Vec<(NodeId, Option<NodeId>)>,
     /// The servers that have answered, with their copies.
     pub answered: Vec<(NodeId, Copy)>,
-    /// The writes that its client has seen, for the token.
-    seen: Seen,
+    /// The contexts of its client.
+    token: Token,
     pub replied: bool,
     attempts: u32,
+    /// True if it began after the timer was set, so that the next timeout is too early for it.
+    fresh: bool,
 }
 
 impl Operation {
+    /// Returns true for a read.
+    pub fn reads(&self) -> bool {
+        self.dot.is_none()
+    }
+
+    /// Returns true while requests are repeated. Later, the operation only waits for slow answers.
+    pub fn is_asking(&self) -> bool {
+        self.attempts <= ATTEMPTS
+    }
+
     fn ask(&self, (to, home): (NodeId, Option<NodeId>), cx: &mut Cx<'_, QuorumStore>) {
-        let msg = match self.reads {
+        let msg = match self.reads() {
             true => Msg::Fetch(self.id, self.key.clone()),
             false => Msg::Store(self.id, self.key.clone(), self.copy.clone(), home),
         };
@@ -44,15 +57,6 @@ impl Operation {
 
     fn has_answered(&self, server: NodeId) -> bool {
         self.answered.iter().any(|(known, _)| *known == server)
-    }
-}
-
-/// Reads a client's token: the hash of the key that it read last, and the writes that it has seen
-/// there.
-fn seen(token: &[u64], key: &str) -> Seen {
-    match token.split_first() {
-        Some((of, words)) if *of == hash(key.as_bytes(), 0) => Seen::from_words(words),
-        _ => Seen::default(),
     }
 }
 
@@ -65,54 +69,61 @@ impl QuorumStore {
         cx: &mut Cx<'_, Self>,
     ) {
         let Request { client, number, op } = request;
-        let key = op.key().clone();
-        let known = |it: &Operation| (it.client, it.number) == (client, number) && !it.replied;
-        if state.running.iter().any(known) {
-            return;
+        if state.sessions.status(client, number) != Status::New && !self.duplicate_accepted {
+            return cx.note("request_ignored", || [client.into(), number.into()]);
         }
+        state.sessions.finish(client, number, ());
+        state.running.retain(|operation| operation.client != client || operation.is_asking());
+        if let Some(number) = context::answered(cx.token()) {
+            state.journal.events.push(Event::Received { client, number });
+        }
+
+        let (key, write) = match op {
+            MultiValueOp::Get(key) => (key, None),
+            MultiValueOp::Put(key, value) => (key, Some(Some(value))),
+            MultiValueOp::Delete(key) => (key, Some(None)),
+        };
         let mut homes = self.homes(&key);
-        if self.enough {
-            let reads = matches!(op, MultiValueOp::Get(_));
-            let needed = if reads { self.read } else { self.write };
-            while homes.len() as u32 > needed {
-                homes.remove(cx.choose(homes.len() as u32) as usize);
-            }
+        while self.enough && write.is_none() && homes.len() as u32 > self.read {
+            homes.remove(cx.choose(homes.len() as u32) as usize);
         }
+        let own = homes.contains(&state.me);
         state.asked += 1;
         let mut operation = Operation {
             id: state.asked,
             client,
             number,
             key: key.clone(),
-            reads: false,
-            copy: Copy::default(),
+            dot: None,
+            copy: if own { state.copy(&key) } else { Copy::default() },
             asked: homes.iter().map(|home| (*home, None)).collect(),
             answered: Vec::new(),
-            seen: seen(cx.token(), &key),
+            token: cx.token().into(),
             replied: false,
             attempts: 0,
-        };
-        let own = homes.contains(&state.me);
-        let write = match op {
-            MultiValueOp::Get(_) => None,
-            MultiValueOp::Put(_, value) => Some(Some(value)),
-            MultiValueOp::Delete(_) => Some(None),
+            fresh: state.running.iter().any(Operation::is_asking),
         };
         match write {
             None => {
-                operation.reads = true;
-                operation.copy = if own { state.copy(&key) } else { Copy::default() };
+                state.journal.events.push(Event::ReadBegun { client, number, key: key.clone() })
             }
-            Some(value) => self.take(state, &mut operation, (value, cx.clock()), own, cx),
+            Some(value) => self.take(state, &mut operation, Written { value, at: cx.clock() }, cx),
         }
         if own {
+            if !operation.reads() {
+                state.copies.insert(key, operation.copy.clone());
+            }
             operation.answered.push((state.me, operation.copy.clone()));
         }
+
         for asked in operation.asked.iter().filter(|(to, _)| *to != state.me) {
             operation.ask(*asked, cx);
         }
+        // A steady stream of requests must not postpone the timer of earlier operations.
+        if !operation.fresh {
+            cx.set_timer(AGAIN, AGAIN_US, AGAIN_US);
+        }
         state.running.push(operation);
-        cx.set_timer(AGAIN, AGAIN_US, AGAIN_US);
         self.count(state, state.running.len() - 1, cx);
     }
 
@@ -121,34 +132,28 @@ impl QuorumStore {
         &self,
         state: &mut State,
         operation: &mut Operation,
-        (value, at): (Option<Rc<str>>, Time),
-        own: bool,
+        written: Written,
         cx: &mut Cx<'_, Self>,
     ) {
-        let key = &operation.key;
+        let (key, copy) = (operation.key.clone(), &mut operation.copy);
         let taken = state.taken.or_insert_with(key.clone(), || 0);
         *taken += 1;
         let dot = (state.me, *taken);
-        let known = state.copy(key);
-        let past = operation.seen.clone();
+        let past = context::get(&operation.token, &key);
         let replaces = match self.siblings {
-            true if self.version_per_server => known.seen.clone(),
+            true if self.version_per_server => copy.seen.clone(),
             true => past.clone(),
             // Only timestamps decide. Otherwise copies with the same writes could differ.
             false => Seen::default(),
         };
-        let mut copy = if own { known } else { Copy::default() };
-        copy.write(dot, Written { value, at }, &replaces);
-        self.resolve(&mut copy);
+        copy.write(dot, written, &replaces);
+        self.resolve(copy);
         if copy.values.len() > 1 {
             cx.note("siblings_left", || [key.clone().into(), (copy.values.len() as u64).into()]);
         }
-        if own {
-            state.copies.insert(key.clone(), copy.clone());
-        }
-        state.journal.taken.push((key.clone(), dot, past));
-        operation.seen.add(dot);
-        operation.copy = copy;
+        operation.dot = Some(dot);
+        let (client, number) = (operation.client, operation.number);
+        state.journal.events.push(Event::Written { client, number, key, dot, past });
     }
 
     pub(super) fn on_stored(
@@ -159,7 +164,7 @@ impl QuorumStore {
         cx: &mut Cx<'_, Self>,
     ) {
         self.handed_over(state, from, id, cx);
-        let Some(place) = state.running.iter().position(|it| it.id == id && !it.reads) else {
+        let Some(place) = state.running.iter().position(|it| it.id == id && !it.reads()) else {
             return;
         };
         let operation = &mut state.running[place];
@@ -177,7 +182,7 @@ impl QuorumStore {
         copy: Copy,
         cx: &mut Cx<'_, Self>,
     ) {
-        let Some(place) = state.running.iter().position(|it| it.id == id && it.reads) else {
+        let Some(place) = state.running.iter().position(|it| it.id == id && it.reads()) else {
             return;
         };
         let operation = &mut state.running[place];
@@ -192,20 +197,25 @@ impl QuorumStore {
     /// Answers the client when enough servers have answered. When all have, repairs old copies.
     fn count(&self, state: &mut State, place: usize, cx: &mut Cx<'_, Self>) {
         let operation = &mut state.running[place];
-        let needed = if operation.reads { self.read } else { self.write };
+        let needed = match operation.reads() {
+            true => self.read,
+            false if self.quorum_not_awaited => 1,
+            false => self.write,
+        };
         let answers = operation.answered.len();
         if !operation.replied && answers as u32 >= needed {
             operation.replied = true;
-            operation.reply(cx);
+            state.journal.events.push(self.reply(operation, cx));
         }
         if answers >= operation.asked.len() {
-            self.end(state, place, cx);
+            let operation = state.running.remove(place);
+            self.repair(state, &operation, cx);
         }
     }
 
-    fn end(&self, state: &mut State, place: usize, cx: &mut Cx<'_, Self>) {
-        let operation = state.running.remove(place);
-        if !operation.reads || !self.read_repair {
+    /// Updates the old copies that a read has found.
+    fn repair(&self, state: &mut State, operation: &Operation, cx: &mut Cx<'_, Self>) {
+        if !operation.reads() || !self.read_repair {
             return;
         }
         let homes = self.homes(&operation.key);
@@ -224,77 +234,106 @@ impl QuorumStore {
         }
     }
 
-    /// Repeats the request to servers that have not answered in time or, in a sloppy quorum, sends
-    /// it to the next servers on the ring instead.
+    /// Handles the timer of all operations that wait for servers.
     pub(super) fn ask_again(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         let mut running = std::mem::take(&mut state.running);
-        for operation in &mut running {
+        let mut exhausted = Vec::new();
+        for operation in running.iter_mut().filter(|operation| operation.is_asking()) {
+            if std::mem::take(&mut operation.fresh) {
+                continue;
+            }
             operation.attempts += 1;
-            let silent: Vec<(NodeId, Option<NodeId>)> = operation
-                .asked
-                .iter()
-                .copied()
-                .filter(|(it, _)| !operation.has_answered(*it))
-                .collect();
-            for (server, home) in silent {
-                if !self.sloppy || operation.replied {
-                    operation.ask((server, home), cx);
-                    continue;
-                }
-                let asked = |it: &NodeId| operation.asked.iter().any(|(known, _)| known == it);
-                let next = self.preferred(&operation.key).into_iter().find(|it| !asked(it));
-                let Some(next) = next else {
-                    operation.ask((server, home), cx);
-                    continue;
-                };
-                let stands_in = (next, Some(home.unwrap_or(server)));
-                operation.asked.push(stands_in);
-                if next != state.me {
-                    operation.ask(stands_in, cx);
-                } else if operation.reads {
-                    let copy = state.copy(&operation.key);
-                    operation.copy.merge(&copy);
-                    operation.answered.push((next, copy));
-                } else {
-                    let (key, copy) = (operation.key.clone(), operation.copy.clone());
-                    self.store(state, &key, &copy, stands_in.1, cx);
-                    operation.answered.push((next, copy));
-                }
+            self.ask_silent(state, operation, cx);
+            if !operation.is_asking() {
+                exhausted.push(operation.id);
             }
         }
         state.running = running;
+
         for place in (0..state.running.len()).rev() {
-            if state.running[place].attempts > ATTEMPTS {
-                self.end(state, place, cx);
-            } else {
-                self.count(state, place, cx);
+            let id = state.running[place].id;
+            self.count(state, place, cx);
+            if exhausted.contains(&id) && state.running.get(place).is_some_and(|it| it.id == id) {
+                self.stop_asking(state, place, cx);
             }
         }
-        if !state.running.is_empty() {
+        if state.running.iter().any(Operation::is_asking) {
             cx.set_timer(AGAIN, AGAIN_US, AGAIN_US);
         }
     }
-}
 
-impl Operation {
-    fn reply(&mut self, cx: &mut Cx<'_, QuorumStore>) {
-        let out = match self.reads {
-            false => MultiValueOut::Ok,
-            true => {
-                self.seen.join(&self.copy.seen);
-                let values =
-                    self.copy.values.iter().filter_map(|(_, written)| written.value.clone());
+    /// Repeats the request to servers that have not answered in time or, in a sloppy quorum, sends
+    /// it to the next servers on the ring instead.
+    fn ask_silent(&self, state: &mut State, operation: &mut Operation, cx: &mut Cx<'_, Self>) {
+        let mut silent = operation.asked.clone();
+        silent.retain(|(server, _)| !operation.has_answered(*server));
+        for (server, home) in silent {
+            let is_new = |it: &NodeId| operation.asked.iter().all(|(known, _)| known != it);
+            let replaces = self.sloppy && !operation.replied;
+            let next = replaces.then(|| self.preferred(&operation.key).into_iter().find(is_new));
+            let Some(next) = next.flatten() else {
+                operation.ask((server, home), cx);
+                continue;
+            };
+
+            let stands_in = (next, Some(home.unwrap_or(server)));
+            operation.asked.push(stands_in);
+            if next != state.me {
+                operation.ask(stands_in, cx);
+            } else if operation.reads() {
+                let copy = state.copy(&operation.key);
+                operation.copy.merge(&copy);
+                self.resolve(&mut operation.copy);
+                operation.answered.push((next, copy));
+            } else {
+                self.store(state, &operation.key, &operation.copy, stands_in.1, cx);
+                operation.answered.push((next, Copy::default()));
+            }
+        }
+    }
+
+    /// Ends an operation after its last attempt. If its client may still wait, slow answers can
+    /// complete it until that client's next request.
+    fn stop_asking(&self, state: &mut State, place: usize, cx: &mut Cx<'_, Self>) {
+        let operation = state.running.remove(place);
+        self.repair(state, &operation, cx);
+        if operation.replied {
+            return;
+        }
+        let Operation { client, number, .. } = operation;
+        cx.note("quorum_missing", || [client.into(), (operation.answered.len() as u64).into()]);
+        if state.sessions.status(client, number) != Status::Overtaken {
+            state.running.insert(place, operation);
+        }
+    }
+
+    /// Answers the client of an operation, and gives it the new context of the key.
+    fn reply(&self, operation: &Operation, cx: &mut Cx<'_, Self>) -> Event {
+        let Operation { client, number, ref key, ref copy, ref token, .. } = *operation;
+        let mut seen = context::get(token, key);
+        let (out, event) = match operation.dot {
+            Some(dot) => {
+                // The copies that know this write also know what it has replaced.
+                seen = seen.without_gaps();
+                seen.add(dot);
+                (MultiValueOut::Ok, Event::Acknowledged { client, number, key: key.clone(), dot })
+            }
+            None => {
+                seen.join(&copy.seen);
+                let values = copy.values.iter().filter_map(|(_, written)| written.value.clone());
                 let mut values: Vec<Rc<str>> = values.collect();
                 values.sort_unstable();
                 values.dedup();
                 if values.len() > 1 {
-                    cx.note("siblings_read", || [self.client.into(), (values.len() as u64).into()]);
+                    cx.note("siblings_read", || [client.into(), (values.len() as u64).into()]);
                 }
-                MultiValueOut::Values(values)
+                let event = Event::Read { client, number, key: key.clone(), copy: copy.clone() };
+                (MultiValueOut::Values(values), event)
             }
         };
-        let key = hash(self.key.as_bytes(), 0);
-        cx.give_token(&[&[key][..], &self.seen.to_words()].concat());
-        cx.reply(self.client, self.number, Answer::Done(out));
+        let others = if self.context_forgotten { &[] } else { &token[..] };
+        cx.give_token(&context::set(others, number, key, &seen));
+        cx.reply(client, number, Answer::Done(out));
+        event
     }
 }

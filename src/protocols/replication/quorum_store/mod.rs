@@ -11,7 +11,7 @@
 //! latest completed write. *N* is capped at the number of servers, and *W* and *R* are capped at *N*.
 //!
 //! - Concurrent writes leave *siblings*. A client reads all of them, and its next write replaces
-//!   them. Or the write with the latest timestamp wins (`conflicts`).
+//!   them: it keeps a *context* for each key, which names the writes that it has seen. Or the write with the latest timestamp wins (`conflicts`).
 //! - *Read repair*: if a read finds old copies, they are updated.
 //! - *Sloppy quorum*: with `sloppy=on`, other servers take the place of those that do not answer.
 //!   They keep a *hint* and hand the write over later.
@@ -23,17 +23,23 @@
 //!
 //! ## Guarantees
 //! After a quiet phase all copies are equal. With siblings, a write disappears only if a later one
-//! had seen it (`no_lost_update`), and a hint stays until its write is handed over (`hint_kept`).
+//! had seen it (`no_lost_update`), and then it does (`no_false_conflict`). A request becomes one write,
+//! however often it arrives (`written_once`). A copy that counted towards *W* is not lost (`hint_kept`).
+//! With strict quorums and *R + W > N*, reads find every acknowledged write (`latest_write_read`).
 //! Reads are not linearizable, not even with R + W > N: one may find a write in progress that the
 //! next one misses. Compare the atomic register.
 //!
 //! ## How to break it
 //! With `version_per_server`, a write replaces what the *server* has seen instead of what the
 //! client has seen: one of two concurrent writes is lost. `hint_forgotten` deletes a hint as soon
-//! as it is sent.
+//! as it is sent. With `context_forgotten`, a client keeps only the context of its last key.
+//! `duplicate_accepted` takes a late copy of a request for a new write, and `quorum_not_awaited`
+//! acknowledges a write that has only one copy. With `counter_forgotten`, a server gives two writes
+//! the same name, and their copies never agree.
 //!
 //! ## What is left out
-//! A client never repeats a request, because another server would take it for a second write.
+//! A client never repeats a request, because another server would take it for a second write. It
+//! always asks the same server about a key, and that server recognizes duplicates from the network.
 //! Servers do not join or leave; the consistent hashing engine shows how keys move then. There is
 //! no gossip about crashed servers: each operation finds out by itself which servers do not answer.
 //! A hash tree always has 4 levels below its root, so it splits the hashed keys into 16 ranges. Real
@@ -43,6 +49,7 @@
 //! DeCandia et al., *Dynamo: Amazon's Highly Available Key-value Store*, SOSP 2007, sections 4.3 to 4.7.
 //! Preguiça et al., *Dotted Version Vectors*, 2010, for siblings.
 
+mod context;
 mod coordinator;
 mod info;
 mod properties;
@@ -60,6 +67,7 @@ use crate::order::SortedMap;
 use crate::protocols::blocks::answers::answers;
 use crate::protocols::blocks::placement::ring::Ring;
 use crate::protocols::blocks::placement::{Placement, Server, hash};
+use crate::protocols::blocks::sessions::Sessions;
 use crate::protocols::blocks::siblings::{Dot, Seen, Siblings};
 use crate::service::{Consistency, MultiValue, MultiValueOp};
 use crate::sim::chunks::Chunks;
@@ -67,7 +75,9 @@ use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::session::Call;
 use crate::sim::verdict::Verdicts;
-use crate::view::{MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time};
+use crate::view::{
+    MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Span, Time,
+};
 use coordinator::Operation;
 
 const AGAIN: TimerTag = TimerTag(0);
@@ -88,12 +98,16 @@ pub struct QuorumStore {
     siblings: bool,
     sloppy: bool,
     read_repair: bool,
-    /// True if servers ask only as many random copies as they need.
+    /// True if a read asks only as many random copies as they need.
     enough: bool,
     sync_us: Time,
     ring: Rc<Ring>,
     version_per_server: bool,
     hint_forgotten: bool,
+    context_forgotten: bool,
+    duplicate_accepted: bool,
+    quorum_not_awaited: bool,
+    counter_forgotten: bool,
 }
 
 /// A written value.
@@ -120,6 +134,9 @@ pub struct State {
     taken: SortedMap<Rc<str>, u64>,
     /// Durable: the number of its requests, so that it can ignore old answers.
     asked: u64,
+    /// Durable: the last request of each client. It is recorded when it begins, because a write may
+    /// take effect before a crash and never be answered.
+    sessions: Sessions<()>,
     running: Vec<Operation>,
     /// The next server for anti-entropy.
     next_peer: u32,
@@ -130,12 +147,26 @@ pub struct State {
 /// hash.
 #[derive(Clone, Debug, Default)]
 pub struct Journal {
-    /// Writes that the server received: the key, the write, and the writes that its client had seen.
-    taken: Chunks<(Rc<str>, Dot, Seen)>,
+    events: Chunks<Event>,
     /// The last comparison: for each level of the tree the nodes that differed.
     compared: Vec<Vec<u32>>,
     /// The other server of that comparison.
     with: Option<NodeId>,
+}
+
+/// A step of a client's request at its coordinator. `number` is that of the request.
+#[derive(Clone, Debug)]
+enum Event {
+    /// The client's token shows that it has received the answer to this earlier request.
+    Received { client: NodeId, number: u64 },
+    /// A read begins.
+    ReadBegun { client: NodeId, number: u64, key: Rc<str> },
+    /// A read is answered from this copy.
+    Read { client: NodeId, number: u64, key: Rc<str>, copy: Copy },
+    /// A write gets its name. `past` is its client's context.
+    Written { client: NodeId, number: u64, key: Rc<str>, dot: Dot, past: Seen },
+    /// A write is answered.
+    Acknowledged { client: NodeId, number: u64, key: Rc<str>, dot: Dot },
 }
 
 impl Hash for Journal {
@@ -189,6 +220,10 @@ impl Protocol for QuorumStore {
             ring: Rc::new(Ring::of(&servers, TOKENS)),
             version_per_server: flaw("version_per_server"),
             hint_forgotten: flaw("hint_forgotten"),
+            context_forgotten: flaw("context_forgotten"),
+            duplicate_accepted: flaw("duplicate_accepted"),
+            quorum_not_awaited: flaw("quorum_not_awaited"),
+            counter_forgotten: flaw("counter_forgotten"),
         }
     }
 
@@ -199,6 +234,7 @@ impl Protocol for QuorumStore {
             hints: Vec::new(),
             taken: SortedMap::default(),
             asked: 0,
+            sessions: Sessions::default(),
             running: Vec::new(),
             next_peer: me.0 + 1,
             journal: Journal::default(),
@@ -211,7 +247,8 @@ impl Protocol for QuorumStore {
 
     /// Everything is on disk except the operations in progress.
     fn on_crash(&self, old: &State, _me: NodeId) -> State {
-        State { running: Vec::new(), ..old.clone() }
+        let taken = if self.counter_forgotten { SortedMap::default() } else { old.taken.clone() };
+        State { taken, running: Vec::new(), ..old.clone() }
     }
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
@@ -274,6 +311,18 @@ impl Protocol for QuorumStore {
         calls: &dyn Fn() -> Vec<Call>,
     ) -> Option<Panel> {
         Some(answers(calls(), servers.names, &|key| view::values(self, servers, &key.into())))
+    }
+
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let too_slow = params.flag(Self::INFO, "sloppy") && round_trip >= AGAIN_US;
+        Vec::from_iter(too_slow.then(|| {
+            format!(
+                "`sloppy` replaces a server after {}, but a round trip on this network takes up to {}, \
+                 so servers stand in for others that work.",
+                Span(AGAIN_US),
+                Span(round_trip)
+            )
+        }))
     }
 
     fn recovery_time(params: &Params) -> Time {

@@ -1,28 +1,77 @@
-//! A write disappears only if a later one had seen it, and a hint only when its write is handed over.
+//! Checks the copies against the requests of clients and the answers that they got.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::{Copy, QuorumStore};
+use super::{Copy, Event, QuorumStore, State};
+use crate::protocols::blocks::clocks::vector::Vector;
 use crate::protocols::blocks::siblings::{Dot, Seen};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
 use crate::view::NodeId;
 
-/// The history of writes.
+/// The history of requests.
 #[derive(Clone, Default, Hash)]
 pub struct Monitor {
-    /// All writes of each key, with the writes that their clients had seen.
-    writes: BTreeMap<Rc<str>, Vec<(Dot, Seen)>>,
+    keys: BTreeMap<Rc<str>, Key>,
+    /// The answers that are not known to have arrived, by client and request: the key, and the writes
+    /// that the answer shows.
+    answers: BTreeMap<(NodeId, u64), (Rc<str>, Vec<Dot>)>,
     servers: Vec<Checked>,
+}
+
+/// The history of a key.
+#[derive(Clone, Default, Hash)]
+struct Key {
+    /// The writes that no later writer had seen.
+    unseen: Vec<Dot>,
+    /// The last acknowledged write of each server. Its copy includes the server's earlier ones.
+    acknowledged: Vector,
+    clients: BTreeMap<NodeId, Writer>,
+}
+
+/// What a client has done with a key.
+#[derive(Clone, Default, Hash)]
+struct Writer {
+    /// The number of its last request that became a write.
+    written: u64,
+    /// The writes in the last answer that it is known to have received.
+    shown: Vec<Dot>,
 }
 
 /// The checked state of a server.
 #[derive(Clone, Default, Hash)]
 struct Checked {
-    taken: u64,
-    copies: BTreeMap<Rc<str>, Copy>,
-    hints: Vec<(NodeId, Rc<str>)>,
+    events: u64,
+    /// The reads in progress, by client and request: what was acknowledged when each began.
+    reads: BTreeMap<(NodeId, u64), Vector>,
+    /// Each hint with the writes that it keeps.
+    hints: Vec<(NodeId, Rc<str>, Vec<Dot>)>,
+}
+
+/// A server after an event.
+struct Check<'a> {
+    engine: &'a QuorumStore,
+    servers: &'a Servers<'a, QuorumStore>,
+    state: &'a State,
+    verdicts: &'a mut Verdicts,
+}
+
+impl Check<'_> {
+    fn name(&self, node: NodeId) -> String {
+        self.servers.names.name(node)
+    }
+
+    /// Reports a finding in a sentence whose subject is the server.
+    fn found(&mut self, property: &str, rest: String) {
+        let (me, names) = (self.state.me, self.servers.names);
+        self.verdicts.found(property, &[me], || format!("{} {rest}", names.name(me)));
+    }
+}
+
+/// Returns true if a copy knows a write and no longer has its value.
+fn has_replaced(copy: &Copy, dot: Dot) -> bool {
+    copy.seen.has(dot) && copy.values.iter().all(|(other, _)| *other != dot)
 }
 
 impl Monitor {
@@ -33,58 +82,149 @@ impl Monitor {
         node: NodeId,
         verdicts: &mut Verdicts,
     ) {
-        let state = &servers.states[node.index()];
+        let state = &*servers.states[node.index()];
+        let check = &mut Check { engine, servers, state, verdicts };
         self.servers.resize(servers.states.len(), Checked::default());
-        let known = &mut self.servers[node.index()];
-        let taken = &state.journal.taken;
-        for (key, dot, past) in taken.range(known.taken, taken.len()) {
-            self.writes.entry(key.clone()).or_default().push((*dot, past.clone()));
+        let events = &state.journal.events;
+        let seen = std::mem::replace(&mut self.servers[node.index()].events, events.len());
+        for event in events.range(seen, events.len()) {
+            self.follow(event, check);
         }
-        known.taken = taken.len();
-        for (home, key) in &known.hints {
-            if state.hints.contains(&(*home, key.clone())) {
-                continue;
-            }
-            let (Some(kept), there) =
-                (known.copies.get(key), servers.states[home.index()].copy(key))
-            else {
-                continue;
-            };
-            if kept.values.iter().any(|(dot, _)| !there.seen.has(*dot)) {
-                let (name, home) = (servers.names.name(node), servers.names.name(*home));
-                verdicts.found("hint_kept", &[node], || {
-                    format!("{name} drops its hint for {home}, which lacks the write of {key}")
-                });
-            }
-            verdicts.found("hint_handed_over", &[node], || format!("a hint for {key}"));
-        }
-        known.hints.clone_from(&state.hints);
-        for (key, copy) in state.copies.entries() {
-            let before = known.copies.get(key);
-            if before == Some(copy) {
-                continue;
-            }
-            if copy.values.len() > 1 {
-                verdicts
-                    .found("siblings_seen", &[node], || format!("{} values", copy.values.len()));
-            }
-            let writes = self.writes.get(key).map_or(&[][..], Vec::as_slice);
-            for (dot, _) in writes {
-                // If a known write has disappeared, another client must have seen it.
-                let gone =
-                    copy.seen.has(*dot) && !copy.values.iter().any(|(other, _)| other == dot);
-                if !gone || writes.iter().any(|(_, past)| past.has(*dot)) {
-                    continue;
+        let runs = |request| state.running.iter().any(|it| (it.client, it.number) == request);
+        self.servers[node.index()].reads.retain(|request, _| runs(*request));
+
+        self.check_hints(check);
+        self.check_copies(check);
+    }
+
+    fn follow(&mut self, event: &Event, check: &mut Check<'_>) {
+        match event {
+            Event::Received { client, number } => {
+                if let Some((key, shown)) = self.answers.remove(&(*client, *number)) {
+                    self.key(&key).clients.entry(*client).or_default().shown = shown;
                 }
-                let property = if engine.siblings { "no_lost_update" } else { "write_dropped" };
-                verdicts.found(property, &[node], || {
-                    let (name, by) = (servers.names.name(node), servers.names.name(dot.0));
+                self.answers.retain(|&(other, earlier), _| other != *client || earlier > *number);
+            }
+            Event::ReadBegun { client, number, key } => {
+                let acknowledged = self.key(key).acknowledged.clone();
+                self.servers[check.state.me.index()]
+                    .reads
+                    .entry((*client, *number))
+                    .or_insert(acknowledged);
+            }
+            Event::Read { client, number, key, copy } => {
+                self.check_read((*client, *number), key, copy, check);
+                let shown = copy.values.iter().map(|(dot, _)| *dot).collect();
+                self.answers.insert((*client, *number), (key.clone(), shown));
+            }
+            Event::Written { client, number, key, dot, past } => {
+                self.check_write((*client, *number), key, (*dot, past), check);
+            }
+            Event::Acknowledged { client, number, key, dot } => {
+                self.key(key).acknowledged.raise(dot.0, dot.1);
+                self.answers.insert((*client, *number), (key.clone(), vec![*dot]));
+            }
+        }
+    }
+
+    fn key(&mut self, key: &Rc<str>) -> &mut Key {
+        self.keys.entry(key.clone()).or_default()
+    }
+
+    /// Checks that a read from overlapping quorums knows every write that was acknowledged before it.
+    fn check_read(
+        &mut self,
+        (client, number): (NodeId, u64),
+        key: &str,
+        copy: &Copy,
+        check: &mut Check<'_>,
+    ) {
+        let reads = &mut self.servers[check.state.me.index()].reads;
+        let acknowledged = reads.remove(&(client, number)).unwrap_or_default();
+        let QuorumStore { read, write, copies, sloppy, .. } = *check.engine;
+        let mut writes = (0..).map(NodeId).zip(acknowledged.0);
+        if read + write > copies && !sloppy && writes.any(|dot| !copy.seen.has(dot)) {
+            let client = check.name(client);
+            check.found(
+                "latest_write_read",
+                format!("answers {client} without an acknowledged write of {key}"),
+            );
+        }
+    }
+
+    /// Checks that a request is a new write, and replaces the values that its client was shown.
+    fn check_write(
+        &mut self,
+        (client, number): (NodeId, u64),
+        key: &Rc<str>,
+        (dot, past): (Dot, &Seen),
+        check: &mut Check<'_>,
+    ) {
+        let history = self.key(key);
+        history.unseen.retain(|earlier| !past.has(*earlier));
+        history.unseen.push(dot);
+
+        let writer = history.clients.entry(client).or_default();
+        if number <= writer.written {
+            let (client, last) = (check.name(client), writer.written);
+            let what = format!(
+                "writes {key} for request {number} of {client}, after it has done so for request {last}"
+            );
+            return check.found("written_once", what);
+        }
+        writer.written = number;
+
+        let copy = check.state.copy(key);
+        if check.engine.siblings && !writer.shown.iter().all(|dot| has_replaced(&copy, *dot)) {
+            let client = check.name(client);
+            let what = format!("keeps a value of {key} that {client} had seen before its write");
+            check.found("no_false_conflict", what);
+        }
+    }
+
+    /// Checks that the writes of each hint that is gone have reached their server.
+    fn check_hints(&mut self, check: &mut Check<'_>) {
+        let state = check.state;
+        let with_writes = |(home, key): &(NodeId, Rc<str>)| {
+            let values = state.copies.get(key).into_iter().flat_map(|copy| &copy.values);
+            (*home, key.clone(), values.map(|(dot, _)| *dot).collect())
+        };
+        let hints = state.hints.iter().map(with_writes).collect();
+        let before = std::mem::replace(&mut self.servers[state.me.index()].hints, hints);
+        for (home, key, writes) in before {
+            if state.hints.contains(&(home, key.clone())) {
+                continue;
+            }
+            let there = check.servers.states[home.index()].copy(&key);
+            if writes.iter().any(|dot| !there.seen.has(*dot)) {
+                let home = check.name(home);
+                check.found(
+                    "hint_kept",
+                    format!("drops its hint for {home}, which lacks the write of {key}"),
+                );
+            }
+            check.verdicts.found("hint_handed_over", &[state.me], || format!("a hint for {key}"));
+        }
+    }
+
+    /// Checks that only writes that a later writer had seen are gone.
+    fn check_copies(&self, check: &mut Check<'_>) {
+        let (me, names) = (check.state.me, check.servers.names);
+        for (key, copy) in check.state.copies.entries() {
+            if copy.values.len() > 1 {
+                check
+                    .verdicts
+                    .found("siblings_seen", &[me], || format!("{} values", copy.values.len()));
+            }
+            let mut unseen = self.keys.get(key).into_iter().flat_map(|key| &key.unseen);
+            if let Some((by, _)) = unseen.find(|dot| has_replaced(copy, **dot)) {
+                let property =
+                    if check.engine.siblings { "no_lost_update" } else { "write_dropped" };
+                check.verdicts.found(property, &[me], || {
+                    let (name, by) = (names.name(me), names.name(*by));
                     format!("{name} has dropped a write of {key} by {by}, which no client had read")
                 });
             }
-            known.copies.insert(key.clone(), copy.clone());
         }
-        let has = |key: &Rc<str>| state.copies.get(key).is_some();
-        known.copies.retain(|key, _| has(key));
     }
 }

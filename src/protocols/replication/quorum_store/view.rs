@@ -33,12 +33,13 @@ fn generation((server, number): Dot) -> u64 {
 /// A server with its current operation.
 pub(super) fn node(engine: &QuorumStore, state: &State) -> NodeView {
     let field = |name, paper, value, durable| Field { name, paper, value, durable };
-    let operation = state.running.iter().find(|operation| !operation.replied);
+    let running = || state.running.iter().filter(|operation| operation.is_asking());
+    let operation = running().find(|operation| !operation.replied);
     let quorum = operation.map(|operation| Quorum {
-        what: format!("{} {}", if operation.reads { "read" } else { "write" }, operation.key),
+        what: format!("{} {}", if operation.reads() { "read" } else { "write" }, operation.key),
         entry: None,
         members: operation.answered.iter().map(|(server, _)| *server).collect(),
-        needed: if operation.reads { engine.read } else { engine.write },
+        needed: if operation.reads() { engine.read } else { engine.write },
         of: engine.copies,
     });
     let rows = state.copies.entries().iter().map(|(key, copy)| (key.to_string(), text(copy)));
@@ -58,7 +59,7 @@ pub(super) fn node(engine: &QuorumStore, state: &State) -> NodeView {
             field("keys", "keys", (state.copies.entries().len() as u64).into(), true),
             field("hints", "servers for which it keeps writes", Value::Nodes(hints), true),
             field("siblings", "most values of a key", (siblings.unwrap_or(0) as u64).into(), true),
-            field("running", "operations in progress", (state.running.len() as u64).into(), false),
+            field("running", "operations in progress", (running().count() as u64).into(), false),
         ],
         panels: vec![Panel::Table { title: "data", rows: rows.collect(), durable: true }],
         quorums: quorum.into_iter().collect(),
