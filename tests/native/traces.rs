@@ -337,6 +337,10 @@ fn export_and_import_preserve_the_causal_order() {
                 let named = named.filter(|(_, count)| *count > 0).collect();
                 wanted.insert((names.name(node), clock[node.index()]), named);
             }
+            if wanted.is_empty() {
+                // With slow timers, a run can end before its first event.
+                continue;
+            }
             let text = log_of(&*run, Window::ALL);
             let logs = import(&text, None).unwrap_or_else(|why| panic!("{what}: {why}"));
             let [mut log] = <[Log; 1]>::try_from(logs).expect("one execution");

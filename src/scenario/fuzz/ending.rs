@@ -89,21 +89,35 @@ pub fn last_disturbance(setup: &Setup) -> Time {
 
 /// How long after [`last_disturbance`] a late message can still arrive; 0 if no message is late.
 pub fn longest_delay(setup: &Setup) -> Time {
-    let last = last_disturbance(setup);
-    let mut on_links = setup.network.delay.longest();
-    let mut added_until = last;
+    let (mut on_links, mut by_actions) = (setup.network.delay.longest(), 0);
+    let mut rules = Vec::new();
     for Scheduled { moment, action, .. } in &setup.script {
         match action {
             Action::Link(.., change) | Action::Network(change) => {
                 on_links = on_links.max(change.delay.map_or(0, |delay| delay.longest()));
             }
-            Action::Delay(_, by) => added_until = added_until.max(moment.at + by),
-            Action::Rule(Rule { until, effect: RuleEffect::Delay(by), .. }) => {
-                added_until = added_until.max(until + by);
+            Action::Delay(_, by) => by_actions += by,
+            Action::Rule(rule @ Rule { effect: RuleEffect::Delay(by), .. }) => {
+                rules.push((moment.at, rule, *by));
             }
             _ => {}
         }
     }
-    let delay = added_until - last + on_links.saturating_sub(PROMPT);
-    delay.next_multiple_of(MILLISECOND)
+
+    // The delays of all rules that match a message add up.
+    let arrivals = rules.iter().map(|&(_, rule, _)| {
+        let active = rules.iter().filter(|(at, other, _)| {
+            let same_link =
+                may_overlap(&rule.from, &other.from) && may_overlap(&rule.to, &other.to);
+            same_link && *at < rule.until && rule.until <= other.until
+        });
+        rule.until + active.map(|(.., by)| by).sum::<Time>()
+    });
+    let by_rules = arrivals.max().unwrap_or(0).saturating_sub(last_disturbance(setup));
+    (by_rules + by_actions + on_links.saturating_sub(PROMPT)).next_multiple_of(MILLISECOND)
+}
+
+/// Returns false if two targets cannot include the same node.
+fn may_overlap(one: &Target, other: &Target) -> bool {
+    one == other || !matches!((one, other), (Target::Node(_), Target::Node(_)))
 }

@@ -168,7 +168,7 @@ impl Generator {
     /// of the span, after hundreds of later requests.
     fn old_copies(&mut self, (from, to): (Time, Time), names: NodeNames) {
         let until = from + REQUEST_TICKS * self.tick;
-        for sender in names.clients().map(Target::Node).chain([Target::All]) {
+        for sender in names.all().map(Target::Node) {
             for effect in [RuleEffect::Duplicate, RuleEffect::Delay(to - from)] {
                 let rule =
                     Rule { until, effect, from: sender.clone(), to: Target::All, kind: None };

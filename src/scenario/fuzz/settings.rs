@@ -11,6 +11,9 @@ use crate::view::{MILLISECOND, Time};
 /// time that a scenario may take.
 const TICKS: (Time, Time) = (5, 400 * MILLISECOND);
 
+/// The most servers of a cluster that is not large.
+const SMALL_CLUSTER: u32 = 9;
+
 /// Rounds down to two significant digits, so that texts stay readable.
 fn rounded(number: u64) -> u64 {
     let unit = 10u64.pow(number.checked_ilog10().unwrap_or(0).saturating_sub(1));
@@ -120,11 +123,15 @@ impl Generator {
         self.any(count.min.into(), count.max.into()) as u32
     }
 
-    /// Draws about half of the counts and flags from their whole ranges.
+    /// Draws about half of the counts and flags from their whole ranges. In a large cluster, counts
+    /// are at most ten times their defaults: the cost of an event can grow with their product.
     fn vary_counts(&mut self, params: &mut Params) {
         for (value, param) in params.values.iter_mut().zip(self.info().params) {
             *value = match param.kind {
                 _ if self.rng.chance(500_000) => *value,
+                ParamKind::Count { default, min, max } if params.servers > SMALL_CLUSTER => {
+                    ParamValue::Count(self.any(min, max.min(10 * default.max(1))))
+                }
                 ParamKind::Count { min, max, .. } => ParamValue::Count(self.any(min, max)),
                 ParamKind::Flag { .. } => ParamValue::Flag(self.rng.chance(500_000)),
                 _ => *value,

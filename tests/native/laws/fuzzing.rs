@@ -116,7 +116,7 @@ fn overtaken_kinds(scenario: &Scenario) -> BTreeSet<&'static str> {
 fn requests_and_replies_arrive_after_later_calls_have_ended() {
     for entry in with_clients() {
         let mut kinds = BTreeSet::new();
-        let found = (0..100).any(|seed| {
+        let found = (0..1_000).any(|seed| {
             kinds.extend(overtaken_kinds(&fuzz::scenario(entry, seed, None)));
             kinds.contains("Request") && kinds.contains("Reply")
         });
@@ -146,7 +146,8 @@ fn long_runs_break_nothing_and_are_judged() {
         let (mut histories, mut recoveries) = (0, 0);
         for seed in 0..4 {
             let scenario = fuzz::long_scenario(entry, seed, None);
-            let read = parse(&scenario.to_text()).scenario.expect("an ordinary text");
+            let parsed = parse(&scenario.to_text());
+            let read = parsed.scenario.unwrap_or_else(|| panic!("{id}: {:?}", parsed.diagnostics));
             assert_eq!(read.setup, scenario.setup, "{id} seed {seed}");
             let is_idle = entry.service.ops.is_empty() && entry.info.commands.is_empty();
             assert!(is_idle || scenario.setup.script.len() >= 1_000, "{id} seed {seed}");

@@ -12,6 +12,7 @@ use std::path::Path;
 
 use interleave::protocols::{CATALOG, Entry};
 use interleave::scenario::library::{self, LibraryEntry};
+use interleave::scenario::limits::MAX_TIME;
 use interleave::scenario::{Scenario, fuzz, link, parse, run};
 use interleave::sim::action::{Action, MessageRef, Target};
 use interleave::sim::command;
@@ -253,7 +254,7 @@ fn fuzzed_scenarios_are_ordinary_texts() {
 fn act_at_random(entry: &'static Entry, seed: u64) {
     let mut rng = Rng::new(seed);
     let mut scenario = fuzz::scenario(entry, seed, None);
-    scenario.until += 2_000_000;
+    scenario.until = MAX_TIME.min(scenario.until + scenario.until / 2);
     let text = scenario.to_text();
     let parsed = parse(&text);
     let scenario = parsed.scenario.expect("a scenario");
