@@ -109,7 +109,7 @@ pub enum Msg {
 impl State {
     fn ask(&mut self, to: NodeId, cx: &mut Cx<'_, Ping>) {
         self.asked += 1;
-        self.journal.asked(self.asked, to, cx.clock());
+        self.journal.asked(self.asked, to, cx.clock_for_display());
         cx.send(to, Msg::Ping(self.asked));
     }
 }
@@ -224,7 +224,7 @@ impl Protocol for Ping {
             Msg::Pong(number) => {
                 state.answered += 1;
                 state.last_answer = Some(number);
-                state.journal.answered(number, cx.clock());
+                state.journal.answered(number, cx.clock_for_display());
                 cx.note("answer", || [number.into()]);
             }
         }

@@ -78,7 +78,7 @@ impl Layout {
 
     /// Returns true if both use the same tables, not only equal ones.
     pub fn shares_tables_with(&self, other: &Layout) -> bool {
-        std::ptr::addr_eq(&raw const *self.owners, &raw const *other.owners)
+        Rc::ptr_eq(&self.owners, &other.owners) && Rc::ptr_eq(&self.next, &other.next)
     }
 
     /// Every server that a write to a key has to reach, the one that serves it first.

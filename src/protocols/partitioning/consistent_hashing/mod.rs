@@ -72,6 +72,7 @@ mod membership;
 mod properties;
 mod serving;
 mod state;
+mod tables;
 mod view;
 
 #[cfg(test)]
@@ -83,6 +84,7 @@ use keys::{Entry, Key, Keys, Version};
 use membership::{Layout, Membership};
 use properties::Past;
 use state::{Intent, Msg, Peer, State};
+use tables::Tables;
 
 use crate::protocols::blocks::placement::ring::{Ring, Token, place};
 use crate::protocols::blocks::placement::{Placement, Scheme, Server};
@@ -91,13 +93,17 @@ use crate::service::{KeyValue, KeyValueOp};
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::recovery::PROMPT;
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
+use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Span, Time};
 
 /// The server that decides on the membership.
 const MANAGER: NodeId = NodeId(0);
 
 const REPORT: TimerTag = TimerTag(0);
+
+/// The time for recovery allows for at least this many keys, because clients create their own.
+const CLIENT_KEYS: u64 = 40;
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -114,6 +120,7 @@ pub struct ConsistentHashing {
     copies_on_one_server: bool,
     tokens_collide: bool,
     any_membership: bool,
+    tables: Tables,
     /// The tables of the initial membership, which all servers share. None with a flaw that misplaces copies.
     first_layout: Option<Layout>,
     /// The initial keys, each with a bit for every server that holds it.
@@ -128,11 +135,18 @@ impl ConsistentHashing {
         Membership { number: 1, owners: servers.clone(), gone: [].into(), next: servers }
     }
 
+    /// True with a flaw in the placement. Then servers share no tables, so that the properties check
+    /// those of each.
+    fn misplaces_copies(&self) -> bool {
+        self.tokens_collide || self.copies_on_one_server
+    }
+
     /// The tables that a server derives from a membership.
     fn layout(&self, me: NodeId, membership: Membership) -> Layout {
-        let table = |servers: &[Server]| match self.tokens_collide && self.scheme == Scheme::Ring {
-            false => self.scheme.place(servers, self.tokens),
-            true => colliding(me, servers, self.tokens),
+        let table = |servers: &Rc<[Server]>| match self.scheme {
+            Scheme::Ring if self.tokens_collide => colliding(me, servers, self.tokens),
+            scheme if self.misplaces_copies() => scheme.place(servers, self.tokens),
+            scheme => self.tables.of(servers, || scheme.place(servers, self.tokens)),
         };
         let owners = table(&membership.owners);
         let next = match membership.quiet() {
@@ -181,6 +195,7 @@ impl Protocol for ConsistentHashing {
             copies_on_one_server: flaw("copies_on_one_server"),
             tokens_collide: flaw("tokens_collide"),
             any_membership: flaw("any_membership"),
+            tables: Tables::default(),
             first_layout: None,
             first_keys: [].into(),
         };
@@ -191,8 +206,7 @@ impl Protocol for ConsistentHashing {
             (key, holders.fold(0, |bits, node| bits | bit(node)))
         };
         store.first_keys = (1..=count("keys")).map(first).collect();
-        let flawed = store.tokens_collide || store.copies_on_one_server;
-        store.first_layout = (!flawed).then_some(layout);
+        store.first_layout = (!store.misplaces_copies()).then_some(layout);
         store
     }
 
@@ -290,15 +304,31 @@ impl Protocol for ConsistentHashing {
         view::picture(self, servers)
     }
 
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let report = params.duration(Self::INFO, "report");
+        let patience = report * params.count(Self::INFO, "missed");
+        let longest_gap = report + round_trip / 2;
+        let warning = (patience <= longest_gap).then(|| {
+            format!(
+                "`missed` times `report` ({}) should be longer than `report` plus the delay of a \
+                 message ({}), or the manager gives up servers that work.",
+                Span(patience),
+                Span(longest_gap)
+            )
+        });
+        Vec::from_iter(warning)
+    }
+
+    /// Allows for three changes of the membership in a row, in each of which all keys move.
     fn recovery_time(params: &Params) -> Time {
-        40 * params.duration(Self::INFO, "report")
+        let count = |name| params.count(Self::INFO, name);
+        let report = params.duration(Self::INFO, "report");
+        let round_trips = count("keys").max(CLIENT_KEYS).div_ceil(count("chunk")) + 3;
+        let change = 2 * report + round_trips * 2 * PROMPT;
+        (40 * report).max(3 * change)
     }
 
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        if self.missed < 2 {
-            // Reports are not exactly periodic, so the manager gives up running servers again and again.
-            return None;
-        }
         let moves = |state: &State| !state.layout.membership.quiet();
         let moving = servers.leftover("a membership under which keys move", moves);
         moving.or_else(|| servers.difference("memberships", State::number))

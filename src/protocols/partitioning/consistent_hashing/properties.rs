@@ -62,7 +62,10 @@ impl Past {
         let twin = |other: &NodeId| {
             *other != node && servers.states[other.index()].number() == state.number()
         };
-        let twin = servers.names.servers().find(twin);
+        // Servers with the same tables agree on every key.
+        let differs =
+            |twin: &NodeId| !state.layout.shares_tables_with(&servers.states[twin.index()].layout);
+        let twin = servers.names.servers().find(twin).filter(differs);
         for (key, version) in self.acknowledged.entries() {
             kept(servers, node, key, *version, verdicts);
             if let Some(twin) = twin {

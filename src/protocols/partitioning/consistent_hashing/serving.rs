@@ -44,7 +44,8 @@ impl ConsistentHashing {
         };
         let version = entry.version;
         state.keys.keep(&key, entry);
-        state.journal.lookup = Some(Lookup { at: cx.clock(), client, key: key.clone() });
+        state.journal.lookup =
+            Some(Lookup { at: cx.clock_for_display(), client, key: key.clone() });
         let others = state.layout.holders(key.hash).into_iter().filter(|&node| node != state.me);
         let missing = others.fold(0, |bits, node| bits | bit(node));
         state.pending.retain(|pending| pending.request.client != client);
