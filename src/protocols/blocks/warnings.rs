@@ -26,12 +26,16 @@ pub fn of_elections(election: (Time, Time), heartbeat: Time, round_trip: Time) -
     let silence = ("`heartbeat` plus the delay of a message", heartbeat + round_trip / 2);
     let is_narrow = longest - shortest < round_trip / 2;
     let warnings = [
-        unless_longer(timeout, silence, "followers replace a leader that works"),
-        unless_longer(timeout, (ROUND_TRIP, round_trip), "elections end before the votes arrive"),
+        unless_longer(timeout, silence, "followers may replace a leader that works"),
+        unless_longer(
+            timeout,
+            (ROUND_TRIP, round_trip),
+            "elections may end before the votes arrive",
+        ),
         is_narrow.then(|| {
             format!(
                 "`election` should be a range that is wider than the delay of a message ({}), or \
-                 servers time out together and split the vote.",
+                 servers may time out together and split the vote.",
                 Span(round_trip / 2)
             )
         }),

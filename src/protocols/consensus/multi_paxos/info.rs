@@ -105,6 +105,12 @@ const FLAWS: &[FlawInfo] = &[
         source: "Ongaro and Ousterhout, §8: a serial number already executed is not executed again",
         caught_by: &["exactly_once"],
     },
+    FlawInfo {
+        id: "proposal_changed",
+        doc: "A leader copies a new put into its open proposal of an older put of that key.",
+        source: "§2.2: different proposals have different numbers",
+        caught_by: &["validity", "one_value_per_ballot"],
+    },
 ];
 
 const ROLES: &[RoleInfo] = &[

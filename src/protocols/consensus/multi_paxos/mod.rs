@@ -33,7 +33,7 @@
 //! ## How to break it
 //! Each flaw removes one rule: `skip_phase_1` (§3), `accepted_value_ignored` (P2c),
 //! `promise_forgotten` (§2.5), `quorum_too_small` (§2.2), `gap_skipped` (§3), `apply_twice`
-//! (exactly-once).
+//! (exactly-once), `proposal_changed` (§2.2).
 //!
 //! ## What is left out, and where this differs from the paper
 //! - Every server has all three roles, as in §2.5 and §3. Changes of the set of servers (§3, last
@@ -111,6 +111,7 @@ struct Flaws {
     quorum_too_small: bool,
     gap_skipped: bool,
     apply_twice: bool,
+    proposal_changed: bool,
 }
 
 /// The messages between servers.
@@ -249,6 +250,7 @@ impl Protocol for MultiPaxos {
                 quorum_too_small: flaw("quorum_too_small"),
                 gap_skipped: flaw("gap_skipped"),
                 apply_twice: flaw("apply_twice"),
+                proposal_changed: flaw("proposal_changed"),
             },
         }
     }

@@ -30,6 +30,9 @@ impl MultiPaxos {
         if !state.requests.admit(&state.machine, (client, number), suppress, cx) {
             return;
         }
+        if self.flaws.proposal_changed {
+            update_open_puts(state, &request.op);
+        }
         let request = Rc::new(request);
         state.intake.count += 1;
         state.intake.last = Some(request.clone());
@@ -175,5 +178,19 @@ impl MultiPaxos {
         }
         self.announce(state, cx);
         cx.set_timer(HEARTBEAT, self.heartbeat_us, self.heartbeat_us);
+    }
+}
+
+/// The flaw `proposal_changed`: if `op` is a put, it replaces the open puts of its key.
+fn update_open_puts(state: &mut State, op: &KeyValueOp) {
+    for open in &mut state.open {
+        if let Command::Client(old) = &mut open.command
+            && let (KeyValueOp::Put(old_key, _), KeyValueOp::Put(key, _)) = (&old.op, op)
+            && old_key == key
+        {
+            Rc::make_mut(old).op = op.clone();
+            let command = open.command.clone();
+            state.accepted.set(open.slot, Proposal { ballot: state.promised, command });
+        }
     }
 }

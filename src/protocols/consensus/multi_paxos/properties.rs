@@ -25,7 +25,8 @@ use crate::view::{NodeId, NodeNames};
 pub struct Monitor {
     seen: Vec<Seen>,
     instances: Chunks<Instance>,
-    calls: Rc<Vec<Call>>,
+    /// The requests by the index of their client and their serial number.
+    calls: Vec<Chunks<Call>>,
     /// The first ballot that was seen to have a leader.
     led: Option<Ballot>,
     reached: Reached,
@@ -65,10 +66,8 @@ struct Tried {
 }
 
 /// A client's request: the operation, if any server has taken it, and the slot in which it took effect.
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug, Default, Hash)]
 struct Call {
-    client: NodeId,
-    number: u64,
     asked: Option<Rc<Request<KeyValueOp>>>,
     effect: Slot,
 }
@@ -353,15 +352,16 @@ impl Monitor {
         self.instances.get_mut(slot.saturating_sub(1)).expect("just made")
     }
 
-    /// The record of a request. It is mostly among the last ones.
+    /// The record of a request.
     fn call(&mut self, client: NodeId, number: u64) -> &mut Call {
-        let calls = Rc::make_mut(&mut self.calls);
-        let known = |call: &Call| (call.client, call.number) == (client, number);
-        let place = calls.iter().rposition(known).unwrap_or_else(|| {
-            calls.push(Call { client, number, asked: None, effect: 0 });
-            calls.len() - 1
-        });
-        &mut calls[place]
+        if self.calls.len() <= client.index() {
+            self.calls.resize_with(client.index() + 1, Chunks::new);
+        }
+        let calls = &mut self.calls[client.index()];
+        while calls.len() <= number {
+            calls.push(Call::default());
+        }
+        calls.get_mut(number).expect("just made")
     }
 }
 

@@ -88,6 +88,12 @@ const FLAWS: &[FlawInfo] = &[
         source: "§2.5: each proposer remembers the highest-numbered proposal it has tried to issue",
         caught_by: &["ballot_new", "one_value_a_ballot", "chosen_for_ever", "agreement"],
     },
+    FlawInfo {
+        id: "value_invented",
+        doc: "A proposer without a value to propose uses the placeholder “empty”.",
+        source: "§2.1: only a value that has been proposed may be chosen",
+        caught_by: &["validity"],
+    },
 ];
 
 const fn role(id: &'static str, plural: &'static str, tone: Tone, doc: &'static str) -> RoleInfo {

@@ -24,7 +24,7 @@
 //!
 //! ## How to break it
 //! Each flaw removes one rule: `promise_forgotten`, `ballot_reused` (§2.5), `accepted_value_ignored`
-//! (§2.2, P2c), `quorum_too_small` (§2.2).
+//! (§2.2, P2c), `quorum_too_small` (§2.2), `value_invented` (§2.1).
 //!
 //! ## What is left out, and where this differs from the paper
 //! - Many decisions (§3) would need an instance for each.
@@ -91,6 +91,7 @@ struct Flaws {
     accepted_value_ignored: bool,
     quorum_too_small: bool,
     ballot_reused: bool,
+    value_invented: bool,
 }
 
 /// The messages between nodes.
@@ -144,6 +145,7 @@ impl Protocol for Paxos {
                 accepted_value_ignored: flaw("accepted_value_ignored"),
                 quorum_too_small: flaw("quorum_too_small"),
                 ballot_reused: flaw("ballot_reused"),
+                value_invented: flaw("value_invented"),
             },
         }
     }
@@ -216,13 +218,24 @@ impl Protocol for Paxos {
     }
 
     fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
-        let timeout = ("timeout", params.duration(Self::INFO, "timeout"));
-        let needed = (warnings::ROUND_TRIP, round_trip);
-        Vec::from_iter(warnings::unless_longer(timeout, needed, "proposers give up every ballot"))
+        let Paxos { proposers, timeout_us, backoff, .. } = Paxos::new(params);
+        let hasty = warnings::unless_longer(
+            ("timeout", timeout_us),
+            (warnings::ROUND_TRIP, round_trip),
+            "proposers may give up every ballot",
+        );
+        let duel = warnings::unless_longer(
+            ("backoff", backoff.1),
+            ("both phases of a ballot", 2 * round_trip),
+            "proposers may keep interrupting each other",
+        );
+        hasty.into_iter().chain(duel.filter(|_| proposers > 1)).collect()
     }
 
+    /// Allows for some ballots that fail, and for a learner to ask every proposer.
     fn recovery_time(params: &Params) -> Time {
-        10 * (params.duration(Self::INFO, "timeout") + params.range(Self::INFO, "ask").1)
+        let Paxos { timeout_us, backoff, ask, .. } = Paxos::new(params);
+        10 * (timeout_us + ask.1.max(backoff.1))
     }
 
     /// If one learner knows the chosen value, all of them must know it.

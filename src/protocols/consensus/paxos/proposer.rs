@@ -8,6 +8,9 @@ use crate::service::Propose;
 use crate::sim::protocol::{Answer, Cx, Request};
 use crate::view::NodeId;
 
+/// The value that the flaw `value_invented` proposes.
+const PLACEHOLDER: &str = "empty";
+
 impl Paxos {
     /// Handles a client's request to propose a value.
     pub(super) fn take_request(
@@ -100,6 +103,7 @@ impl Paxos {
                 cx.note("value_free", || [value.clone().into(), ballot.into()]);
                 value
             }
+            (None, None) if self.flaws.value_invented => PLACEHOLDER.into(),
             (None, None) => {
                 cx.note("nothing_to_propose", || []);
                 state.phase = Phase::Idle;

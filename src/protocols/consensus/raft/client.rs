@@ -27,6 +27,9 @@ impl Raft {
         if !state.requests.admit(&state.machine, (client, number), suppress, cx) {
             return;
         }
+        if self.flaws.entry_overwritten {
+            drop_replaced_put(state, &request.op);
+        }
         let index = state.log.last_index() + 1;
         cx.note("request_appended", || [KeyValue::print_op(&request.op).into(), index.into()]);
         let command = Command::Client(Rc::new(request));
@@ -80,5 +83,18 @@ impl Raft {
         let took_effect = machine.apply(request, !self.flaws.apply_twice);
         state.requests.applied(machine, (request.client, request.number), cx);
         took_effect
+    }
+}
+
+/// The flaw `entry_overwritten`: deletes the last entry if it is not committed, and `op` replaces
+/// the value that it puts.
+fn drop_replaced_put(state: &mut State, op: &KeyValueOp) {
+    let last = state.log.last_index();
+    if let Some(Entry { command: Command::Client(old), .. }) = state.log.get(last)
+        && let (KeyValueOp::Put(old_key, _), KeyValueOp::Put(key, _)) = (&old.op, op)
+        && old_key == key
+        && last > state.commit_index
+    {
+        state.log.truncate_from(last);
     }
 }

@@ -110,6 +110,12 @@ const FLAWS: &[FlawInfo] = &[
                  responds immediately without re-executing the request",
         caught_by: &["exactly_once"],
     },
+    FlawInfo {
+        id: "entry_overwritten",
+        doc: "A leader saves an entry: a new put replaces its last, uncommitted put of that key.",
+        source: "§5.3: a leader never overwrites or deletes entries in its own log",
+        caught_by: &["leader_append_only"],
+    },
 ];
 
 const ROLES: &[RoleInfo] = &[

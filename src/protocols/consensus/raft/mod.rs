@@ -25,8 +25,8 @@
 //!
 //! ## How to break it
 //! Each flaw removes one rule: `commit_old_term` (§5.4.2, Figure 8), `vote_not_persisted` (§5.2,
-//! Figure 2), `vote_without_log_check` (§5.4.1), `quorum_too_small` (§5.2), `no_truncation`
-//! and `previous_term_ignored` (§5.3), `apply_twice` (§8).
+//! Figure 2), `vote_without_log_check` (§5.4.1), `quorum_too_small` (§5.2), `no_truncation`,
+//! `previous_term_ignored` and `entry_overwritten` (§5.3), `apply_twice` (§8).
 //!
 //! ## What is left out, and where this differs from the paper
 //! - Snapshots (§7; they would replace the front of `log.rs`), membership changes (§6; they would
@@ -101,6 +101,7 @@ struct Flaws {
     no_truncation: bool,
     previous_term_ignored: bool,
     apply_twice: bool,
+    entry_overwritten: bool,
 }
 
 /// The messages between servers.
@@ -216,6 +217,7 @@ impl Protocol for Raft {
             no_truncation: flaw("no_truncation"),
             previous_term_ignored: flaw("previous_term_ignored"),
             apply_twice: flaw("apply_twice"),
+            entry_overwritten: flaw("entry_overwritten"),
         };
         Raft {
             servers: params.servers,

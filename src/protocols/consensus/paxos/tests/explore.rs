@@ -136,8 +136,8 @@ fn no_run_chooses_two_values() {
 }
 
 #[test]
-fn with_each_flaw_some_run_does() {
-    for flaw in Paxos::INFO.flaws {
+fn with_each_flaw_against_agreement_some_run_does() {
+    for flaw in Paxos::INFO.flaws.iter().filter(|flaw| flaw.caught_by.contains(&"agreement")) {
         assert!(explore(&[flaw.id]).1, "{} chooses one value only", flaw.id);
     }
 }
