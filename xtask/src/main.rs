@@ -64,7 +64,7 @@ const COMMANDS: &[Command] = &[
     Command {
         name: "mutants",
         usage: "mutants [ENGINE…] [--iterate]",
-        summary: "put small bugs into the consensus engines, and list those that no test catches",
+        summary: "put small bugs into the engines, and list those that no test catches",
         run: mutants::mutants,
     },
     Command {
