@@ -86,6 +86,7 @@ fn try_seed(
 /// Many seeds of one protocol.
 struct Campaign {
     info: &'static Info,
+    long: bool,
     seeds: u64,
     /// The number of runs whose clients' history was too large to check.
     undecided: u64,
@@ -134,6 +135,7 @@ impl Campaign {
         let info = entry.info;
         let mut campaign = Campaign {
             info,
+            long: options.long,
             seeds: 0,
             undecided: 0,
             histories: 0,
@@ -215,6 +217,12 @@ impl Campaign {
              no violation; {} of {notes} notes reached",
             notes - missing.len()
         ));
+        if self.long {
+            let Campaign { histories, recoveries, .. } = self;
+            out.line(format!(
+                "{id}: {histories} client histories and {recoveries} recoveries judged"
+            ));
+        }
         if self.undecided > 0 {
             let undecided = self.undecided;
             out.line(format!("{id}: {undecided} client histories were too complex to check"));

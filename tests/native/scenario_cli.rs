@@ -108,6 +108,24 @@ fn fuzzing_is_quiet_on_success_and_reports_violations() {
 }
 
 #[test]
+fn long_runs_say_what_was_judged() {
+    let long = interleave(&["fuzz", "paxos", "--long", "--seeds", "2"]);
+    assert_eq!(long.status.code(), Some(0), "{}", out(&long));
+    assert!(out(&long).contains("2 client histories and 2 recoveries judged"), "{}", out(&long));
+}
+
+#[test]
+fn warnings_go_to_standard_error_and_fail_nothing() {
+    for command in ["run", "check"] {
+        let output = interleave_with(&[command, "-"], b"interleave 1\nraft heartbeat=400ms\n");
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(output.status.code(), Some(0), "{command}: {error}");
+        assert!(error.contains("warning: `election` (150ms) should be longer"), "{error}");
+        assert!(!out(&output).contains("warning"), "{}", out(&output));
+    }
+}
+
+#[test]
 fn machine_readable_output_is_json() {
     let list: Value =
         serde_json::from_slice(&interleave(&["list", "--json"]).stdout).expect("JSON");

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use interleave::protocols::{CATALOG, Entry, find};
 use interleave::scenario::{Scenario, fuzz, parse};
+use interleave::service::Consistency;
 use interleave::sim::action::Action;
 use interleave::sim::info::{ParamKind, ParamValue, Params};
 use interleave::sim::session::{LinkConditions, Outcome, Watch};
@@ -78,11 +79,14 @@ fn settings_that_cannot_work_have_a_warning() {
         ("raft\nclients timeout=10ms", "`clients timeout`"),
         ("multi_paxos heartbeat=400ms", "`heartbeat`"),
         ("paxos timeout=10ms", "`timeout`"),
+        ("paxos backoff=60ms", "`backoff`"),
         ("consistent_hashing missed=1", "`missed`"),
     ] {
         let warnings = read(lines).warnings();
         assert!(warnings.iter().any(|warning| warning.contains(name)), "{lines}: {warnings:?}");
     }
+    // A single proposer has no rival.
+    assert_eq!(read("paxos backoff=60ms proposers=1").warnings(), [""; 0]);
 }
 
 #[test]
@@ -158,6 +162,14 @@ fn long_runs_break_nothing_and_are_judged() {
             recoveries += u32::from(examination.recovery_judged);
         }
         assert!(recoveries > 0, "{id}: recovery is never judged");
-        assert!(histories > 0 || entry.service.ops.is_empty(), "{id}: no history is judged");
+        assert!(histories > 0 || !has_checker(entry), "{id}: no history is judged");
     }
+}
+
+/// Returns true if a checker can decide the protocol's promise. The models below linearizability
+/// apply only to reads and writes.
+fn has_checker(entry: &'static Entry) -> bool {
+    let promise = fuzz::steady(entry, 0, false).start(Watch::RAW).expect("it starts").promise();
+    let is_weak = promise != Consistency::Linearizable && !promise.info().transactions;
+    entry.service.ops.iter().any(|op| !is_weak || op.name == "get")
 }

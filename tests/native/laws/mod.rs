@@ -252,6 +252,7 @@ fn fuzzed_scenarios_are_ordinary_texts() {
 
 /// Acts on a run as the page does, at random positions, and writes the actions into the document.
 fn act_at_random(entry: &'static Entry, seed: u64) {
+    const MOST_EVENTS: u64 = 10_000;
     let mut rng = Rng::new(seed);
     let mut scenario = fuzz::scenario(entry, seed, None);
     scenario.until = MAX_TIME.min(scenario.until + scenario.until / 2);
@@ -279,14 +280,16 @@ fn act_at_random(entry: &'static Entry, seed: u64) {
         }
     }
     let end = scenario.until.max(session.now());
-    session.run_to(end, 100_000);
+    // With fast timers, an action can cause very many events. Then both runs stop early.
+    let stopped = session.run_to(end, MOST_EVENTS) == MOST_EVENTS;
+    let limit = session.step_count() + u64::from(!stopped);
     let document = parsed.document.with_script(&scenario, &session.setup().script);
     let replayed = parse(&document.to_string());
     let Some(replayed) = replayed.scenario else {
         panic!("seed {seed}: {:?}\n{document}", replayed.diagnostics);
     };
     let mut other = replayed.start(Watch::PROPERTIES).expect("it starts");
-    other.run_to(end, 100_000);
+    other.run_to(end, limit);
     assert_eq!(
         (other.step_count(), other.digest()),
         (session.step_count(), session.digest()),
