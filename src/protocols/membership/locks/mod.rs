@@ -37,6 +37,8 @@ mod info;
 mod properties;
 mod service;
 mod storage;
+#[cfg(test)]
+mod tests;
 mod view;
 mod worker;
 
@@ -45,7 +47,7 @@ use service::LockService;
 use storage::Storage;
 use worker::Worker;
 
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
+use crate::protocols::blocks::warnings::unless_longer;
 use crate::service::Nothing;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
@@ -246,10 +248,10 @@ impl Protocol for Locks {
     fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
         let lease = ("lease", params.duration(Self::INFO, "lease"));
         let (shortest_work, _) = params.range(Self::INFO, "work");
-        let expires = "leases end before their workers can write";
         let update = ("the shortest `work` plus a round trip", shortest_work + round_trip);
-        let warning = unless_longer(lease, (ROUND_TRIP, round_trip), expires);
-        warning.or_else(|| unless_longer(lease, update, expires)).into_iter().collect()
+        unless_longer(lease, update, "leases end before their workers can write")
+            .into_iter()
+            .collect()
     }
 
     /// Each worker has its turn. The last one may still work when its lease has ended.
