@@ -6,13 +6,13 @@ use std::fs;
 use interleave::protocols::membership::detectors::arrivals::{Arrivals, PHI, phi};
 use interleave::protocols::membership::gossip::{self, Gossip};
 use interleave::protocols::membership::swim::timeouts::{duration, suspicion, transmissions};
-use interleave::protocols::membership::swim::{PERIOD, Swim};
+use interleave::protocols::membership::swim::{self, PERIOD, Swim};
 use interleave::scenario::{Scenario, parse};
 use interleave::sim::command;
 use interleave::sim::info::{ParamValue, Params};
 use interleave::sim::protocol::{Cx, Effect, Protocol, TimerTag};
 use interleave::sim::rng::Rng;
-use interleave::sim::session::{Session, Watch};
+use interleave::sim::session::{Recovery, Session, Watch};
 use interleave::view::{MILLISECOND, NodeId, NodeNames, SECOND, Value as Field};
 use serde_json::Value;
 
@@ -219,6 +219,62 @@ fn members_probed_in_turn_wait_for_less_than_two_rounds() {
         longest = longest.max(period - std::mem::replace(&mut last[target.index()], period));
     }
     assert!((16..=2 * 16 - 1).contains(&longest), "{longest} periods");
+}
+
+#[test]
+fn a_member_relays_every_answer_until_its_asker_has_long_given_up() {
+    let (helper, target) = (NodeId(0), NodeId(1));
+    let mut group = Handlers::<Swim>::new(64, &[], 3);
+    let receive = |group: &mut Handlers<Swim>, from, msg| {
+        group.run(helper, |swim, state, cx| swim.on_message(state, from, msg, cx))
+    };
+    // The helper numbers its probes from 1. Each of 62 members asks twice.
+    for asker in (2..64).chain(2..64) {
+        receive(&mut group, NodeId(asker), swim::Msg::PingReq(7, target, Vec::new()));
+    }
+    let relayed = receive(&mut group, target, swim::Msg::Ack(1, Vec::new()));
+    assert!(matches!(relayed[..], [(NodeId(2), swim::Msg::Ack(7, _))]), "{relayed:?}");
+
+    for _ in 0..10 {
+        group.run(helper, |swim, state, cx| swim.on_timer(state, PERIOD, cx));
+    }
+    assert!(receive(&mut group, target, swim::Msg::Ack(2, Vec::new())).is_empty());
+}
+
+#[test]
+fn only_mutual_deaths_are_beyond_the_repair_of_swim() {
+    for (lines, expected) in [
+        ("at 1s partition n1 n2 | n3 n4\nat 5s heal", (false, true)),
+        ("flaw no_refutation\nat 0.5s pause n3 for 700ms", (false, false)),
+        ("at 0.5s pause n3 for 700ms", (true, false)),
+    ] {
+        let scenario = scenario(&format!("interleave 1\nswim nodes=4\n{lines}\nuntil 30s\n"));
+        let mut session = scenario.start(Watch::RAW).expect("it starts");
+        session.run_to(scenario.until, 100_000);
+        let found = (session.recovery() == Recovery::Complete, session.is_beyond_repair());
+        assert_eq!(found, expected, "{lines}");
+    }
+}
+
+#[test]
+fn settings_that_cannot_work_have_a_warning() {
+    for (line, parameter) in [
+        ("detectors interval=300ms", Some("timeout")),
+        ("detectors interval=300ms detector=phi", None),
+        ("swim period=30ms", Some("period")),
+        ("election alive=400ms", Some("silence")),
+        ("election answer=10ms", Some("answer")),
+        ("election answer=10ms algorithm=ring", None),
+        ("locks work=400ms..500ms", Some("lease")),
+        ("coordination session=30ms", Some("session")),
+        ("coordination session=90ms", Some("session")),
+        ("split_brain beat=300ms write=300ms", Some("silence")),
+        ("split_brain beat=300ms", None),
+    ] {
+        let warnings = scenario(&format!("interleave 1\n{line}\n")).warnings();
+        let named = warnings.iter().filter_map(|warning| warning.split('`').nth(1));
+        assert_eq!(Vec::from_iter(named), Vec::from_iter(parameter), "{line}");
+    }
 }
 
 /// Demers et al. 1987, table 1: a rumour among 1,000 sites, with feedback and counters. The share

@@ -58,7 +58,8 @@ fn a_suspicion_ends() {
 
 #[test]
 fn a_key_expires_although_no_timer_runs_for_it() {
-    let lines = "idempotence clients=1 keep=60s\nat 0.1s c1 transfer alice bob 30";
+    let lines =
+        "idempotence clients=1 keep=60s\nflaw key_expires_early\nat 0.1s c1 transfer alice bob 30";
     finds("paid_once", lines, "--timeouts 1 --crashes 0 --duplicates 1");
 }
 
