@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use super::{Options, Out, Verdict, input, raster};
+use super::{Options, Out, Verdict, input, raster, remark};
 use crate::draw::{Drawing, Theme, stage, svg};
 use crate::exchange::picture;
 use crate::scenario::Scenario;
@@ -86,6 +86,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     if let (Some(("gif", path)), Some(from)) = (ending(&options.output), &options.from) {
         let from = units::read_time(from).map_err(|why| format!("--from {from}: {why}"))?;
         let frames = film(&mut *session, scenario, (from, at), figure)?;
+        warn_of_missing_letters(frames.iter().map(|(drawing, _)| drawing));
         return save(path, picture::into_gif(&raster::gif(&frames, theme)?, &link_to(from)));
     }
     advance(&mut *session, at).map_err(|why| format!("the run was ended early: {why}"))?;
@@ -100,12 +101,19 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
             save(path, picture::into_svg(&svg::write(&drawing, theme), &link).into_bytes())
         }
         (_, Some(("png", path))) => {
+            warn_of_missing_letters([&drawing]);
             save(path, picture::into_png(&raster::png(&drawing, theme, 2.0)?, &link))
         }
         (_, Some(("gif", _))) => Err("a .gif needs `--from T`, its start time".to_string()),
         (Some(path), _) => {
             Err(format!("{path}: expected a name that ends with .svg, .png or .gif"))
         }
+    }
+}
+
+fn warn_of_missing_letters<'a>(drawings: impl IntoIterator<Item = &'a Drawing>) {
+    if let Some(warning) = raster::missing_letters(drawings) {
+        remark(&warning);
     }
 }
 

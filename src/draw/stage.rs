@@ -8,7 +8,7 @@ use crate::order::sort_by_key;
 use crate::scenario::Scenario;
 use crate::sim::info::{LogWords, StagePart};
 use crate::sim::session::Session;
-use crate::view::{NodeNames, Panel};
+use crate::view::{NodeNames, Panel, writing};
 
 /// The distance between two pictures.
 const GAP: f64 = 16.0;
@@ -274,11 +274,11 @@ pub fn figure(
 ) -> Drawing {
     let margin = 16.0;
     let size = if width < 600.0 { 14.0 } else { 16.0 };
-    let lines = text::wrap(caption, size, false, width - 2.0 * margin);
+    let lines = text::wrap_anywhere(caption, size, false, width - 2.0 * margin);
     let foot = if lines.is_empty() { 0.0 } else { lines.len() as f64 * size * 1.35 + 20.0 };
     let time = text::seconds(session.now());
     let room = width - 3.0 * margin - text::width(&time, 14.0, false);
-    let mut titles = text::wrap(title, size, true, room);
+    let mut titles = text::wrap_anywhere(title, size, true, room);
     if titles.len() > 2 {
         let rest = titles.split_off(1).join(" ");
         titles.push(text::clip(&rest, size, true, room));
@@ -289,9 +289,9 @@ pub fn figure(
     figure.push(stage.placed(Point::new(0.0, head)));
     // Clips everything to the stage.
     figure.push(Element::rect(Point::default(), width, head).fill(Colour::Paper));
-    for (nth, title) in titles.into_iter().enumerate() {
+    for (nth, line) in titles.into_iter().enumerate() {
         let at = Point::new(margin, 24.0 + 20.0 * nth as f64);
-        figure.push(Element::text(at, size, title).bold());
+        figure.push(line_of(title, line, at, size, room).bold());
     }
     let time = Element::text(Point::new(width - margin, 24.0), 14.0, time).end();
     figure.push(time.fill(Colour::Ink2));
@@ -303,8 +303,16 @@ pub fn figure(
         );
         for (nth, line) in lines.into_iter().enumerate() {
             let y = top + 10.0 + size * (1.0 + 1.35 * nth as f64);
-            figure.push(Element::text(Point::new(margin, y), size, line));
+            figure.push(line_of(caption, line, Point::new(margin, y), size, width - 2.0 * margin));
         }
     }
     figure
+}
+
+/// Returns a line of a paragraph that is `room` wide, aligned as the paragraph's script requires.
+fn line_of(paragraph: &str, line: String, at: Point, size: f64, room: f64) -> Element {
+    match writing::is_right_to_left(paragraph) {
+        true => Element::text(at.moved(room, 0.0), size, text::right_to_left(&line)).end(),
+        false => Element::text(at, size, line),
+    }
 }

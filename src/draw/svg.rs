@@ -71,7 +71,7 @@ fn write_one(out: &mut String, element: &Element, theme: Theme, depth: usize) {
         Shape::Text { at, size, bold, anchor, text } => {
             let (x, y) = (fixed(at.x), fixed(at.y));
             let _ = write!(out, "<text x=\"{x}\" y=\"{y}\" font-size=\"{}\"", fixed(*size));
-            if theme != Theme::Page && text.len() > 3 {
+            if theme != Theme::Page && text.len() > 3 && text::is_exact(text) {
                 // Keeps a fallback font from taking more room.
                 let width = fixed(text::width(text, *size, *bold));
                 let _ = write!(out, " textLength=\"{width}\" lengthAdjust=\"spacingAndGlyphs\"");

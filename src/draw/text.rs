@@ -2,13 +2,18 @@
 //! same on every machine, and a native test can tell whether a text fits.
 
 use super::widths::{REGULAR, SEMIBOLD, SIGNS};
-use crate::view::Time;
+use crate::view::{Time, writing};
 
 /// The font family, with fallbacks that are no wider.
 pub const FAMILY: &str = "Inter, Arial, Helvetica, sans-serif";
 
-/// The width of a character that the typeface does not have.
+/// The estimated width of a character that the typeface does not have.
 const UNKNOWN: u16 = 700;
+/// The width of a Chinese, Japanese or Korean character, which is the same in every font.
+const WIDE: u16 = 1_000;
+
+/// Unicode's marks for the start and the end of a text that runs from right to left.
+const RIGHT_TO_LEFT: (char, char) = ('\u{202b}', '\u{202c}');
 
 /// Returns the width of a line of text in pixels.
 pub fn width(text: &str, size: f64, bold: bool) -> f64 {
@@ -16,7 +21,36 @@ pub fn width(text: &str, size: f64, bold: bool) -> f64 {
     f64::from(sum) * size / 1_000.0
 }
 
+/// Returns true if the typeface has a letter. Viewers draw other letters in a font of their system.
+pub fn has_glyph(letter: char) -> bool {
+    known_advance(letter, false).is_some()
+}
+
+/// Returns true if the [`width`] of a text is exact, and false if it is an estimate.
+pub fn is_exact(text: &str) -> bool {
+    text.chars().all(has_glyph)
+}
+
+/// Marks a line as running from right to left, so that its punctuation, numbers and Latin words
+/// appear in the right places.
+pub fn right_to_left(line: &str) -> String {
+    format!("{}{line}{}", RIGHT_TO_LEFT.0, RIGHT_TO_LEFT.1)
+}
+
+/// Returns true for the characters that [`right_to_left`] adds.
+pub fn is_direction_mark(letter: char) -> bool {
+    letter == RIGHT_TO_LEFT.0 || letter == RIGHT_TO_LEFT.1
+}
+
 fn advance(letter: char, bold: bool) -> u16 {
+    known_advance(letter, bold).unwrap_or_else(|| match letter {
+        _ if writing::is_zero_width(letter) => 0,
+        _ if writing::is_wide(letter) => WIDE,
+        _ => UNKNOWN,
+    })
+}
+
+fn known_advance(letter: char, bold: bool) -> Option<u16> {
     let table = if bold { &SEMIBOLD } else { &REGULAR };
     let known = match (letter as usize).checked_sub(0x20) {
         Some(place) if place < table.len() => table[place],
@@ -26,7 +60,7 @@ fn advance(letter: char, bold: bool) -> u16 {
             Err(_) => 0,
         },
     };
-    if known == 0 { UNKNOWN } else { known }
+    (known > 0).then_some(known)
 }
 
 /// Returns the text, shortened with an ellipsis if it is wider than `room`.
@@ -43,23 +77,14 @@ pub fn clip(text: &str, size: f64, bold: bool, room: f64) -> String {
     format!("{}…", kept.trim_end())
 }
 
-/// Breaks a text at its spaces into lines that are at most `room` wide. A longer word has a line of
-/// its own.
+/// Breaks a text into lines that are at most `room` wide. A longer word has a line of its own.
 pub fn wrap(text: &str, size: f64, bold: bool, room: f64) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        match lines.last_mut() {
-            Some(line)
-                if width(line, size, bold) + width(" ", size, bold) + width(word, size, bold)
-                    <= room =>
-            {
-                line.push(' ');
-                line.push_str(word);
-            }
-            _ => lines.push(word.to_string()),
-        }
-    }
-    lines
+    writing::wrap(text, |line| width(line, size, bold) <= room)
+}
+
+/// Breaks a text into lines that are at most `room` wide, within a word if necessary.
+pub fn wrap_anywhere(text: &str, size: f64, bold: bool, room: f64) -> Vec<String> {
+    writing::wrap_anywhere(text, |line| width(line, size, bold) <= room)
 }
 
 /// A virtual time in seconds: `0.9 s`.
@@ -87,7 +112,8 @@ mod tests {
     #[test]
     fn bold_is_wider_and_unknown_letters_have_a_width() {
         assert!(width("leader", 14.0, true) > width("leader", 14.0, false));
-        assert!(width("日本", 10.0, false) >= 14.0);
+        assert_eq!(width("日本", 10.0, false), 20.0);
+        assert_eq!(width("e\u{301}", 10.0, false), width("e", 10.0, false));
         assert!(width("→ ✓", 10.0, false) > 10.0);
     }
 }

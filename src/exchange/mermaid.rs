@@ -12,13 +12,17 @@ use crate::scenario::narration::Caption;
 use crate::sim::info::Info;
 use crate::sim::session::{Flight, Session};
 use crate::sim::trace::{Event, EventKind};
-use crate::view::{MessageName, NodeId, NodeNames, Span, Time};
+use crate::view::{MessageName, NodeId, NodeNames, Span, Time, writing};
 
 /// The maximum length of a text that Mermaid draws by default (`maxTextSize`).
 pub const MAX_TEXT: usize = 50_000;
 
 /// The maximum length of the final lines.
 const LAST_WORDS: usize = 200;
+
+/// The maximum number of words in a line of a caption, and of columns. A wide character takes two.
+const LINE_WORDS: usize = 9;
+const LINE_COLUMNS: usize = 72;
 
 /// A diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -77,8 +81,11 @@ pub fn draw(
 
 /// Breaks a caption into lines, because Mermaid does not.
 fn wrap(caption: &str) -> Vec<String> {
-    let words: Vec<&str> = caption.split_whitespace().collect();
-    words.chunks(9).map(|line| line.join(" ")).collect()
+    let columns = |letter| 1 + usize::from(writing::is_wide(letter));
+    writing::wrap_anywhere(caption, |line| {
+        line.split(' ').count() <= LINE_WORDS
+            && line.chars().map(columns).sum::<usize>() <= LINE_COLUMNS
+    })
 }
 
 /// One of the runs.
@@ -253,11 +260,36 @@ impl Deliveries {
 fn escape(text: &str) -> String {
     let mut out = String::new();
     for letter in text.chars() {
+        let is_special = match letter {
+            '#' | ';' | '<' | '>' | '&' | '$' => true,
+            // `%%` starts a comment, and `%%{` a directive that configures the diagram.
+            '%' => out.ends_with('%'),
+            // Mermaid reads these beginnings as options of a note.
+            ':' => matches!(out.trim_start(), "" | "wrap" | "nowrap"),
+            _ => false,
+        };
         match letter {
-            '#' | ';' | '<' | '>' | '&' | '$' => out.push_str(&format!("#{};", letter as u32)),
+            letter if is_special => out.push_str(&format!("#{};", letter as u32)),
             letter if letter.is_control() => out.push(' '),
             letter => out.push(letter),
         }
     }
     out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn directives_and_options_stay_text() {
+        assert_eq!(escape("%%{init: {}}%% 10%"), "%#37;{init: {}}%#37; 10%");
+        assert_eq!(escape("%%%{"), "%#37;%{");
+        assert_eq!(escape("wrap: a: b"), "wrap#58; a: b");
+    }
+
+    #[test]
+    fn a_caption_without_spaces_is_broken_into_lines() {
+        assert_eq!(wrap(&"写入成功".repeat(10)), ["写入成功".repeat(9), "写入成功".to_string()]);
+    }
 }

@@ -9,10 +9,8 @@ use std::rc::Rc;
 use super::Say;
 use crate::order::sort_by_key;
 use crate::sim::session::Session;
-use crate::view::Time;
+use crate::view::{Time, writing};
 
-/// The reading time of one word: 200 words a minute.
-const WORD_MS: u32 = 300;
 /// Even a short caption stays for this long, because the reader also looks at the picture.
 const SHORTEST_MS: u32 = 2_000;
 
@@ -41,8 +39,7 @@ const MAX_FLIGHTS: usize = 1_000;
 
 /// Returns how long a reader needs for `text`, in milliseconds.
 pub fn reading_time(text: &str) -> u32 {
-    let words = u32::try_from(text.split_whitespace().count()).unwrap_or(u32::MAX);
-    words.saturating_mul(WORD_MS).max(SHORTEST_MS)
+    writing::reading_ms(text).max(SHORTEST_MS)
 }
 
 /// A caption and the time at which it appears.

@@ -5,6 +5,7 @@
 //! alternative of the picture, and the `expect` lines of scenarios are checked against them.
 
 mod panel;
+pub mod writing;
 
 use std::fmt;
 use std::rc::Rc;

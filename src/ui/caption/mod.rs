@@ -8,6 +8,7 @@ use super::components::explained::Explained;
 use super::state::scene;
 use crate::protocols::Family;
 use crate::scenario::narration;
+use crate::view::writing;
 
 /// The height is reserved for this many of the longest captions, because the one with the most
 /// letters need not have the most lines.
@@ -37,7 +38,10 @@ pub fn Caption(props: &CaptionProps) -> Html {
     longest.sort_by_key(|(_, text)| std::cmp::Reverse(text.len()));
     longest.truncate(LONGEST);
     let text = match caption {
-        Some(caption) if caption.written => html! { <p>{explained(&caption.text)}</p> },
+        Some(caption) if caption.written => {
+            let dir = writing::is_right_to_left(&caption.text).then_some("rtl");
+            html! { <p {dir}>{explained(&caption.text)}</p> }
+        }
         // The last event may need more room than there is: it can be opened.
         Some(caption) => html! { <p class="event" tabindex="0">{explained(&caption.text)}</p> },
         None => {

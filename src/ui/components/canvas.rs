@@ -9,6 +9,9 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement, Path2d};
 use crate::draw::{Anchor, Colour, Drawing, Element, Point, Shape, Theme, between, fixed, text};
 use crate::ui::hooks::browser;
 
+/// A width that no text reaches. A canvas draws nothing if the limit is infinite.
+const ANY_WIDTH: f64 = 1e6;
+
 /// The value of each colour, in the order of [`Colour::ALL`].
 struct Palette(Vec<String>);
 
@@ -192,11 +195,14 @@ fn draw(context: &CanvasRenderingContext2d, element: &Element, palette: &Palette
                 Anchor::Middle => "center",
                 Anchor::End => "right",
             });
+            // A font of the system may need more room than the layout has estimated.
+            let room =
+                if text::is_exact(line) { ANY_WIDTH } else { text::width(line, *size, *bold) };
             if element.stroke.is_some() {
                 context.set_line_join("round");
-                let _ = context.stroke_text(line, at.x, at.y);
+                let _ = context.stroke_text_with_max_width(line, at.x, at.y, room);
             }
-            let _ = context.fill_text(line, at.x, at.y);
+            let _ = context.fill_text_with_max_width(line, at.x, at.y, room);
         }
     }
     element.children.iter().for_each(|child| draw(context, child, palette));

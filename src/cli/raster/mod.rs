@@ -1,29 +1,39 @@
 //! Converts drawings to pixels: PNG for a picture, GIF for an animation.
 
-use std::sync::{Arc, OnceLock};
+mod fonts;
+
+use std::collections::BTreeSet;
 
 use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg::{Options, Tree, fontdb};
+use resvg::usvg::Tree;
 
 use crate::draw::{Drawing, Theme, svg};
 
-/// The typeface of all drawings, so that a picture is the same on every machine.
-fn options() -> &'static Options<'static> {
-    static OPTIONS: OnceLock<Options<'static>> = OnceLock::new();
-    OPTIONS.get_or_init(|| {
-        let mut fonts = fontdb::Database::new();
-        fonts.load_font_data(include_bytes!("../draw/fonts/inter-400.otf").to_vec());
-        fonts.load_font_data(include_bytes!("../draw/fonts/inter-600.otf").to_vec());
-        fonts.set_sans_serif_family("Inter");
-        let (fontdb, font_family) = (Arc::new(fonts), "Inter".to_string());
-        Options { fontdb, font_family, ..Options::default() }
+/// The maximum number of letters that a warning names.
+const LETTERS_NAMED: usize = 12;
+
+/// Returns a warning if no font has some letters of these drawings.
+pub fn missing_letters<'a>(drawings: impl IntoIterator<Item = &'a Drawing>) -> Option<String> {
+    let missing: BTreeSet<char> = drawings.into_iter().flat_map(fonts::missing_letters).collect();
+    let name = |&letter: &char| format!("{letter} (U+{:04X})", u32::from(letter));
+    let mut names: Vec<String> = missing.iter().take(LETTERS_NAMED).map(name).collect();
+    if missing.len() > LETTERS_NAMED {
+        names.push(format!("and {} more", missing.len() - LETTERS_NAMED));
+    }
+    (!missing.is_empty()).then(|| {
+        format!(
+            "the picture lacks letters that no installed font has: {}. Install a font for their \
+             script, such as Noto, or write an .svg file",
+            names.join(", ")
+        )
     })
 }
 
 /// Returns a drawing as pixels, `scale` of them for each unit.
 fn pixels(drawing: &Drawing, theme: Theme, scale: f32) -> Result<Pixmap, String> {
-    let text = svg::write(drawing, theme);
-    let tree = Tree::from_str(&text, options()).map_err(|error| error.to_string())?;
+    let (drawing, options) = fonts::prepare(drawing);
+    let text = svg::write(&drawing, theme);
+    let tree = Tree::from_str(&text, &options).map_err(|error| error.to_string())?;
     let size = tree.size().to_int_size().scale_by(scale).ok_or("the picture is too large")?;
     let mut pixmap = Pixmap::new(size.width(), size.height()).ok_or("the picture is too large")?;
     resvg::render(&tree, Transform::from_scale(scale, scale), &mut pixmap.as_mut());
@@ -77,6 +87,37 @@ mod tests {
         let dark = letters.filter(|(x, y)| pixmap.pixel(*x, *y).is_some_and(|dot| dot.red() < 99));
         assert!(dark.count() > 50, "the typeface draws letters");
         assert!(png(&drawing(20.0), Theme::Dark, 1.0).expect("a file").starts_with(b"\x89PNG"));
+    }
+
+    fn line(text: &str) -> Drawing {
+        let mut drawing = Drawing::new(400.0, 40.0, "a test");
+        drawing.push(Element::text(Point::new(4.0, 28.0), 20.0, text));
+        drawing
+    }
+
+    fn ink(text: &str) -> usize {
+        let pixmap = pixels(&line(text), Theme::Light, 1.0).expect("pixels");
+        pixmap.pixels().iter().filter(|dot| dot.red() < 160).count()
+    }
+
+    /// The result depends on the machine's fonts, but a letter is never blank without a warning.
+    #[test]
+    fn each_script_is_drawn_or_named_in_a_warning() {
+        // The Arabic word has a ligature, so that it has fewer glyphs than letters.
+        let mut drawable = Vec::new();
+        for word in ["Запись", "写入成功", "السلام", "ầử", "שלום", "नेता", "\u{10fffd}"]
+        {
+            match missing_letters([&line(word)]) {
+                Some(warning) => assert!(word.chars().any(|c| warning.contains(c)), "{warning}"),
+                None => drawable.push(word),
+            }
+        }
+        assert!(!drawable.contains(&"\u{10fffd}"), "no font has this private character");
+
+        let alone: Vec<usize> = drawable.iter().map(|word| ink(word)).collect();
+        assert!(alone.iter().all(|&dots| dots > 40), "{drawable:?}: {alone:?}");
+        let (together, sum) = (ink(&drawable.join(" ")), alone.iter().sum::<usize>());
+        assert!(together.abs_diff(sum) <= sum / 10, "{together} dots in one line, {sum} apart");
     }
 
     #[test]
