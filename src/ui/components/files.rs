@@ -14,19 +14,12 @@ use crate::scenario::limits::MAX_TEXT;
 use crate::ui::components::button::SmallButton;
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::store::{Command, Store, use_store};
+use crate::view::writing;
 
 /// Returns a file name for a title: `the-first-vote.scenario`.
 pub fn file_name(title: &str, extension: &str) -> String {
-    let mut name = String::new();
-    for letter in title.chars().take(60) {
-        if letter.is_ascii_alphanumeric() {
-            name.push(letter.to_ascii_lowercase());
-        } else if !name.is_empty() && !name.ends_with('-') {
-            name.push('-');
-        }
-    }
-    let name = name.trim_end_matches('-');
-    format!("{}.{extension}", if name.is_empty() { "run" } else { name })
+    let stem = writing::file_stem(title);
+    format!("{}.{extension}", if stem.is_empty() { "run" } else { &stem })
 }
 
 /// A button that opens a file, with the hidden field that the browser needs for it.
@@ -49,9 +42,9 @@ pub fn OpenFile() -> Html {
     html! {
         <>
             <SmallButton {onclick}>{"Open a file…"}</SmallButton>
+            // No `accept`: iOS disables files whose extension it does not know, such as `.scenario`.
             <input type="file" id="open-file" ref={field} hidden={true} tabindex="-1"
-                aria-hidden="true" {onchange}
-                accept=".scenario,.log,.txt,.edn,.json,.jsonl,.svg,.png,.gif,text/plain" />
+                aria-hidden="true" {onchange} />
         </>
     }
 }
