@@ -48,7 +48,7 @@ pub fn Modal(props: &ModalProps) -> Html {
 fn open(dialog: &HtmlDialogElement) {
     // A dialog that opens by itself in a frame must not take the focus from the embedding page.
     // Then, and where a sandbox forbids modal dialogs, it opens in place.
-    let quiet = browser::is_framed() && !browser::has_focus();
+    let quiet = !browser::may_take_focus();
     if quiet || dialog.show_modal().is_err() {
         dialog.set_open(true);
     }

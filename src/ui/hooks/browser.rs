@@ -184,12 +184,30 @@ pub fn focus(id: &str) {
     }
 }
 
+/// Returns false in a frame that the reader is not using: there the focus belongs to the host page.
+pub fn may_take_focus() -> bool {
+    !is_framed() || has_focus()
+}
+
 /// Gives the focus to an element, in SVG or in HTML.
 pub fn focus_element(element: &Element) {
+    if !may_take_focus() {
+        return;
+    }
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         let _ = element.focus();
     } else if let Some(element) = element.dyn_ref::<web_sys::SvgElement>() {
         let _ = element.focus();
+    }
+}
+
+/// Gives the focus to the element of that id, and scrolls nothing.
+pub fn focus_in_place(id: &str) {
+    let element = element(id).and_then(|element| element.dyn_into::<HtmlElement>().ok());
+    if let Some(element) = element.filter(|_| may_take_focus()) {
+        let options = web_sys::FocusOptions::new();
+        options.set_prevent_scroll(true);
+        let _ = element.focus_with_options(&options);
     }
 }
 
@@ -328,10 +346,9 @@ pub fn close_dialog() {
         let dialog: web_sys::HtmlDialogElement = dialog;
         dialog.close();
     }
-    // A dialog that was open from the start has no element to return the focus to. A user with the
-    // focus elsewhere on an embedding page keeps it there.
+    // A dialog that was open from the start has no element to return the focus to.
     later(0.0, || {
-        if unfocused() && (has_focus() || !is_framed()) {
+        if unfocused() {
             focus("play");
         }
     });

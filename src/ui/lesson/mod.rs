@@ -13,6 +13,7 @@ pub use self::progress::Outcome;
 use self::progress::{Progress, ProgressAction};
 use self::task::TaskView;
 use super::hooks::browser;
+use super::hooks::scroll::{self, Edge};
 use super::state::command::Presentation;
 use super::state::scene::Selection;
 use super::state::store::{Command, Store, View, use_store};
@@ -56,9 +57,9 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
             if first || !summary {
                 store.send(Command::Present(Presentation::of(step)));
             }
-            browser::focus("lesson-step");
+            browser::focus_in_place("lesson-step");
             if let Some(head) = browser::first(".lesson-head").filter(|_| !first) {
-                head.scroll_into_view();
+                scroll::align(&head, Edge::Top);
             }
             bookmark::save(&id, *place, last);
         });

@@ -6,6 +6,7 @@ use super::progress::{Progress, ProgressAction};
 use super::raw;
 use crate::lesson::{Answers, Exercise, Prediction, Suggestion, Task};
 use crate::ui::hooks::browser;
+use crate::ui::hooks::scroll::{self, Edge};
 use crate::ui::state::command::Presentation;
 use crate::ui::state::store::{Command, Store, use_store};
 use crate::view::Time;
@@ -88,7 +89,7 @@ fn Predict(props: &PredictProps) -> Html {
     use_effect_with(decided.is_some(), |decided| {
         if let Some(result) = browser::first(".task [role=status]").filter(|_| *decided) {
             // Scroll to its end, which is above the button for the next step.
-            result.scroll_into_view_with_bool(false);
+            scroll::align(&result, Edge::Bottom);
         }
     });
     let watch = |at| {
