@@ -45,7 +45,7 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "release",
-        usage: "release FOLDER [--url URL]",
+        usage: "release FOLDER [--url URL] [--update]",
         summary: "build the page and publish it in a folder, beside all earlier versions",
         run: release::release,
     },

@@ -12,6 +12,7 @@ use crate::setup::PageTools;
 
 pub fn release(mut arguments: Arguments) -> Result<(), Stop> {
     let url = arguments.value("--url")?;
+    let update = arguments.flag("--update");
     let names = arguments.names();
     let [folder] = names.as_slice() else {
         return Err(Stop::Usage("`release` needs the folder that the host serves".to_owned()));
@@ -20,10 +21,21 @@ pub fn release(mut arguments: Arguments) -> Result<(), Stop> {
     let (root, folder) = (run::project_root(), Path::new(folder));
     let version = version(&fs::read_to_string(root.join("Cargo.toml")).unwrap_or_default())?;
     // Checks this before the build, which takes minutes.
-    refuse_published(folder, &version)?;
+    let is_new = match refuse_published(folder, &version) {
+        Err(refusal) if !update => return Err(refusal.into()),
+        checked => checked.is_ok(),
+    };
+
     build_dist(&PageTools::provide()?, true, url.as_deref())?;
-    publish(&root.join("dist"), folder, &version)?;
-    run::say(&format!("published version {version} in {}", folder.display()));
+    let dist = root.join("dist");
+    if is_new {
+        publish(&dist, folder, &version)?;
+        run::say(&format!("published version {version} in {}", folder.display()));
+    } else {
+        // Without `data-release`, Share offers no versioned address: it would show another build.
+        copy(&dist, folder).map_err(|error| unwritable(folder, &error))?;
+        run::say(&format!("updated {}; version {version} stays as it was", folder.display()));
+    }
     Ok(())
 }
 
@@ -39,7 +51,7 @@ fn refuse_published(folder: &Path, version: &str) -> Result<(), Failure> {
         false => Ok(()),
         true => Err(Failure::new(format!(
             "version {version} has been published, and its figures must stay as they are.\n  \
-             Raise `version` in Cargo.toml first."
+             Raise `version` in Cargo.toml, or replace only the newest page with --update."
         ))),
     }
 }
@@ -47,7 +59,7 @@ fn refuse_published(folder: &Path, version: &str) -> Result<(), Failure> {
 /// Copies the page to the folder, and also to an address that keeps this version.
 fn publish(dist: &Path, folder: &Path, version: &str) -> Result<(), Failure> {
     refuse_published(folder, version)?;
-    let failed = |error| Failure::new(format!("{} cannot be written: {error}", folder.display()));
+    let failed = |error| unwritable(folder, &error);
     copy(dist, folder).map_err(failed)?;
     copy(dist, &folder.join("v").join(version)).map_err(failed)?;
     // The share dialog offers the address that this attribute names.
@@ -55,6 +67,10 @@ fn publish(dist: &Path, folder: &Path, version: &str) -> Result<(), Failure> {
     let text = fs::read_to_string(&document).map_err(failed)?;
     let marked = text.replacen("<html ", &format!("<html data-release=\"v/{version}/\" "), 1);
     fs::write(&document, marked).map_err(failed)
+}
+
+fn unwritable(folder: &Path, error: &std::io::Error) -> Failure {
+    Failure::new(format!("{} cannot be written: {error}", folder.display()))
 }
 
 /// Copies a folder with everything in it.
@@ -95,6 +111,36 @@ mod tests {
         assert_eq!(read("v/1.0.0/lessons/one.html"), "a lesson");
         assert_eq!(read("index.html"), "<html data-release=\"v/1.1.0/\" lang=\"en\">second");
         fs::remove_dir_all(root).unwrap();
+    }
+
+    /// Each deployment starts from a fresh checkout and an empty folder, as the workflow does.
+    #[cfg(unix)]
+    #[test]
+    fn deployments_keep_the_versions_of_earlier_ones() {
+        let root = std::env::temp_dir().join(format!("interleave-pages-{}", std::process::id()));
+        fs::create_dir_all(root.join("dist")).unwrap();
+        let shell = |script: &str| {
+            let mut bash = std::process::Command::new("bash");
+            bash.env("VERSIONS", run::project_root().join(".github/versions"));
+            assert!(bash.args(["-ec", script]).current_dir(&root).status().unwrap().success());
+        };
+        shell(
+            "git init -q origin; git -C origin -c user.name=a -c user.email=a@invalid commit -qm a --allow-empty",
+        );
+
+        for (version, page) in [("1.0.0", "first"), ("1.0.0", "second"), ("1.1.0", "third")] {
+            shell("rm -rf checkout site; git clone -q origin checkout");
+            shell("cd checkout; bash \"$VERSIONS\" fetch ../site");
+            fs::write(root.join("dist/index.html"), page).unwrap();
+            let published = publish(&root.join("dist"), &root.join("site"), version);
+            assert_eq!(published.is_ok(), page != "second");
+            shell("cd checkout; bash \"$VERSIONS\" store ../site");
+        }
+
+        shell("rm -rf site; cd checkout; bash \"$VERSIONS\" fetch ../site");
+        let read = |file: &str| fs::read_to_string(root.join("site").join(file)).unwrap();
+        assert_eq!([read("v/1.0.0/index.html"), read("v/1.1.0/index.html")], ["first", "third"]);
+        fs::remove_dir_all(&root).unwrap();
     }
 
     #[test]
