@@ -1,29 +1,28 @@
-// Prints the size of a first visit, uncompressed and as a browser downloads it (brotli), and the hashes
+// Prints the size of a first visit, uncompressed and as a browser downloads it (gzip), and the hashes
 // of its inline scripts for the content security policy of a host.
 // Usage: node xtask/sizes.mjs DIRECTORY
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { brotliCompressSync, constants } from 'node:zlib';
+import { gzipSync } from 'node:zlib';
 import { isLater } from './later.mjs';
 
 const directory = process.argv[2] ?? 'dist';
-const options = { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } };
 
 const rows = readdirSync(directory, { recursive: true })
   .map((file) => join(directory, file))
   .filter((path) => statSync(path).isFile() && !isLater(path))
   .map((path) => {
     const bytes = readFileSync(path);
-    return { path, bytes: bytes.length, brotli: brotliCompressSync(bytes, options).length };
+    return { path, bytes: bytes.length, gzip: gzipSync(bytes).length };
   })
-  .sort((a, b) => b.brotli - a.brotli);
+  .sort((a, b) => b.gzip - a.gzip);
 
 const sum = (key) => rows.reduce((total, file) => total + file[key], 0);
-rows.push({ path: 'first visit', bytes: sum('bytes'), brotli: sum('brotli') });
-console.log(`${'bytes'.padStart(10)}${'brotli'.padStart(10)}`);
-for (const { path, bytes, brotli } of rows) {
-  console.log(`${String(bytes).padStart(10)}${String(brotli).padStart(10)}  ${path}`);
+rows.push({ path: 'first visit', bytes: sum('bytes'), gzip: sum('gzip') });
+console.log(`${'bytes'.padStart(10)}${'gzip'.padStart(10)}`);
+for (const { path, bytes, gzip } of rows) {
+  console.log(`${String(bytes).padStart(10)}${String(gzip).padStart(10)}  ${path}`);
 }
 
 const page = join(directory, 'index.html');
