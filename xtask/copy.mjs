@@ -68,7 +68,7 @@ const html = read('index.html')
   .replace('<html lang="en"', '<html lang="en" data-place="lab"')
   .replaceAll(/<link rel="stylesheet" href="(?:\.\/)?([^"]+)"\s*\/?>/g, (_, name) => `<style>${style(name)}</style>`)
   .replaceAll(/<link rel="(?:modulepreload|preload)"[^>]*>/g, '')
-  .replace(/import\('[^']+interleave\.js'\)/, "import('interleave')")
+  .replace(/import\(new URL\('[^']+interleave\.js', document\.baseURI\)\.href\)/, "import('interleave')")
   .replace(/'[^']+interleave_bg\.wasm'/, "'interleave_bg.wasm'")
   // A function, because `$&` in the scripts would have a meaning otherwise.
   .replace('<head>', () => `<head>\n${before}`);

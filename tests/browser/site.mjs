@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { basename, delimiter, extname, join, normalize, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { brotliCompressSync } from 'node:zlib';
+import { gzipSync } from 'node:zlib';
 import { chromium } from 'playwright-core';
 import { lag } from './lag.mjs';
 
@@ -103,8 +103,8 @@ const TYPES = {
 };
 
 /**
- * Serves `dist/` below `base`, on a port that the system chooses; with `compress` as public hosts
- * do, each file compressed once. Then `sent()` returns the number of bytes so far.
+ * Serves `dist/` below `base`, on a port that the system chooses; with `compress` by gzip, which
+ * every host has, each file compressed once. Then `sent()` returns the number of bytes so far.
  */
 export async function serve({ base = '/', headers = {}, types = {}, directory = dist, compress } = {}) {
   const packed = new Map();
@@ -126,9 +126,9 @@ export async function serve({ base = '/', headers = {}, types = {}, directory = 
     if (!found) return answer(response, 404, 'text/plain', `nothing at ${path}`, common);
     const type = { ...TYPES, ...types }[extname(found)] ?? 'application/octet-stream';
     if (!compress) return answer(response, 200, type, readFileSync(found), common);
-    if (!packed.has(found)) packed.set(found, brotliCompressSync(readFileSync(found)));
+    if (!packed.has(found)) packed.set(found, gzipSync(readFileSync(found)));
     sent += packed.get(found).length;
-    const encoded = { ...common, 'content-encoding': 'br' };
+    const encoded = { ...common, 'content-encoding': 'gzip' };
     answer(response, 200, type, packed.get(found), encoded);
   });
   await new Promise((done) => server.listen(0, '127.0.0.1', done));
@@ -175,10 +175,13 @@ export function launch(flags = []) {
 function browserPath() {
   const named = process.env.INTERLEAVE_BROWSER;
   if (named) return named;
-  const directories = (process.env.PATH ?? '').split(delimiter);
-  for (const name of BROWSERS) {
-    const found = directories.map((directory) => join(directory, name)).find((path) => existsSync(path));
-    if (found) return found;
-  }
+  const found = onPath(BROWSERS);
+  if (found) return found;
   throw new Error('no Chromium or Chrome on the PATH; INTERLEAVE_BROWSER may name one');
+}
+
+/** Returns the path of the first of these programs that is on the PATH. */
+export function onPath(names) {
+  const directories = (process.env.PATH ?? '').split(delimiter);
+  return names.flatMap((name) => directories.map((directory) => join(directory, name))).find((path) => existsSync(path));
 }

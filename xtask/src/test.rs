@@ -75,6 +75,7 @@ fn run_plan(plan: &Plan) -> Result<(), Stop> {
         }
     }
     if let (Some(browser), Some(tools)) = (browser, tools) {
+        suite.step("lints of the scripts", eslint());
         let mut node = node_tests(&plan.names)?;
         node.env("INTERLEAVE_BROWSER", browser);
         if !plan.build || suite.done("release build", page::build_dist(&tools, true, None)) {
@@ -119,6 +120,13 @@ fn cargo(arguments: &[&str]) -> Command {
     let mut command = Command::new("cargo");
     command.args(arguments).current_dir(run::project_root());
     command
+}
+
+fn eslint() -> Command {
+    let mut node = Command::new("node");
+    node.args(["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]);
+    node.current_dir(run::project_root());
+    node
 }
 
 fn node_tests(names: &[String]) -> Result<Command, Failure> {

@@ -1,0 +1,20 @@
+// ESLint checks every script except those that are older than this check: xtask/unlinted.json.
+
+import { readFileSync } from 'node:fs';
+import js from '@eslint/js';
+import globals from 'globals';
+
+/** @type {string[]} */
+const unlinted = JSON.parse(readFileSync(new URL('xtask/unlinted.json', import.meta.url), 'utf8'));
+
+/** @type {import('eslint').Linter.Config[]} */
+export default [
+  { ignores: ['**/target/', '**/dist/', 'examples/*/', ...unlinted] },
+  js.configs.recommended,
+  { languageOptions: { globals: globals.node } },
+  {
+    // Tests pass functions to the browser, where the page defines `interleave`.
+    files: ['tests/browser/**'],
+    languageOptions: { globals: { ...globals.browser, interleave: 'readonly' } },
+  },
+];

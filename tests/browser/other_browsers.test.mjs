@@ -1,0 +1,172 @@
+// The main paths through the site in Firefox and WebKit. All other files test Chromium.
+
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { BROWSERS } from './drivers.mjs';
+import { FRAME_PATH, library } from './site.mjs';
+import { assert, dist, eventually, test } from './support.mjs';
+
+const LESSONS = readdirSync(join(dist, 'lessons')).sort();
+const STARTED = 'html[data-boot=failed], html[data-boot][data-status]:not([data-status=seeking])';
+
+const exists = (browser, selector) => browser.run((wanted) => document.querySelector(wanted) !== null, selector);
+const waitFor = (browser, selector) => eventually(async () => assert.ok(await exists(browser, selector), selector));
+const textOf = (browser, selector) => browser.run((wanted) => document.querySelector(wanted)?.textContent, selector);
+const waitForText = (browser, selector, pattern) =>
+  eventually(async () => assert.match((await textOf(browser, selector)) ?? '', pattern));
+const stateOf = (browser) => browser.run(() => ({ ...document.getElementById('app').dataset }));
+const styleOf = (browser, selector, property) =>
+  browser.run((wanted, name) => getComputedStyle(document.querySelector(wanted))[name], selector, property);
+
+async function press(browser, selector) {
+  await waitFor(browser, selector);
+  // The browsers scroll a button only to the edge, where the lesson's navigation covers it.
+  await browser.run((wanted) => document.querySelector(wanted).scrollIntoView({ block: 'center' }), selector);
+  await browser.click(selector);
+}
+
+async function started(browser, where) {
+  await waitFor(browser, STARTED);
+  const error = await textOf(browser, '#boot-failed code');
+  assert.ok(await exists(browser, 'html[data-boot=ready]'), `${where}: ${error}`);
+}
+
+async function open(browser, url) {
+  await browser.visit(url);
+  await started(browser, url);
+}
+
+async function plays(browser) {
+  const before = await stateOf(browser);
+  await press(browser, '#play');
+  await eventually(async () => assert.notEqual((await stateOf(browser)).step, before.step));
+}
+
+/** Each check gets the browser under test, and the fixture of Chromium for comparisons. */
+const CHECKS = {
+  async 'the home page starts and lists the lessons'(browser, { server }) {
+    await open(browser, server.root);
+    await waitFor(browser, '.stage .node');
+    const listed = await browser.run(() => [...document.querySelectorAll('[data-lesson]')].map((link) => link.dataset.lesson));
+    assert.deepEqual([...new Set(listed)].sort(), LESSONS);
+  },
+
+  async 'a lesson plays to its end'(browser, { server }) {
+    await open(browser, `${server.root}lessons/who-is-in-charge/`);
+    assert.equal(await styleOf(browser, '#lesson-step dfn', 'textDecorationLine'), 'underline');
+    const { steps } = JSON.parse(await textOf(browser, '#lesson'));
+    for (const [place, { task }] of steps.entries()) {
+      await waitFor(browser, `.lesson-steps li:nth-child(${place + 1}) [aria-current]`);
+      if (task.Predict) {
+        await press(browser, '.predict .choice');
+        await waitForText(browser, '.predict [role=status] strong', /^(Correct|Not quite)/);
+      }
+      if (task.Exercise) {
+        for (let hint = 0; hint < task.Exercise.hints.length; hint += 1) await press(browser, '#lesson-hint');
+        await press(browser, '#lesson-solution');
+        await waitForText(browser, '#lesson-step', /Done\./);
+      }
+      if (place < steps.length - 1) await press(browser, '#lesson-next');
+    }
+    await waitFor(browser, '.lesson-nav a.primary');
+  },
+
+  async 'every lesson starts'(browser, { server }) {
+    for (const id of LESSONS) {
+      await open(browser, `${server.root}lessons/${id}/`);
+      const { steps: [first] } = JSON.parse(await textOf(browser, '#lesson'));
+      // The run is the lesson's only when its engine has arrived.
+      const protocol = first.scenario.split('\n').slice(0, 3).join('\n');
+      await eventually(async () => assert.ok((await browser.run(() => interleave.text())).startsWith(protocol), id));
+      assert.equal(await textOf(browser, '#lesson-step h2'), first.title);
+    }
+  },
+
+  async 'a protocol is loaded on demand'(browser, { server }) {
+    await open(browser, `${server.root}#/g/mvcc-write-skew&t=0s`);
+    assert.match(await browser.run(() => interleave.text()), /^mvcc /m);
+    await plays(browser);
+  },
+
+  async 'a link that Chromium has shared opens the same moment'(browser, { open: openInChromium, page }) {
+    await openInChromium({ hash: '#/g/raft-first-election&t=1s' });
+    await page.getByRole('button', { name: 'Crash the leader' }).click();
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue();
+    const { digest, step } = await page.locator('#app').evaluate(({ dataset }) => ({ ...dataset }));
+    assert.match(link, /#\/s\//);
+    await open(browser, link);
+    const state = await stateOf(browser);
+    assert.deepEqual([state.step, state.digest], [step, digest]);
+  },
+
+  async 'an embed in a sandboxed frame waits, and plays'(browser, { server }) {
+    const src = `${server.root}?embed=1&api=1#/g/paxos-plain&t=0s`;
+    await browser.visit(`${server.origin}${FRAME_PATH}?${new URLSearchParams({ src, sandbox: 'allow-scripts' })}`);
+    await eventually(async () => assert.equal(await browser.run(() => globalThis.received[0]?.type), 'ready'));
+    await browser.enterFrame();
+    await started(browser, src);
+    assert.equal((await stateOf(browser)).status, 'paused');
+    await plays(browser);
+  },
+
+  async 'the single file works from a disk'(browser) {
+    await open(browser, `${pathToFileURL(join(dist, 'interleave.html'))}#/g/mvcc-write-skew&t=0s`);
+    assert.match(await browser.run(() => interleave.text()), /^mvcc /m);
+    await plays(browser);
+  },
+
+  async 'every scenario has the same digest as in Chromium'(browser, { open: openInChromium, page, server }) {
+    const texts = library().map(([, text]) => text);
+    const digests = async (all) => {
+      const found = [];
+      for (const text of all) found.push(await interleave.digest(text));
+      return found;
+    };
+    await openInChromium({ query: 'autoplay=0' });
+    await open(browser, `${server.root}?autoplay=0#/`);
+    const expected = await page.evaluate(digests, texts);
+    for (const digest of expected) assert.match(digest, /^\d+ \d+ [0-9a-f]{16}/);
+    assert.deepEqual(await browser.run(digests, texts), expected);
+  },
+
+  async 'dragging a node moves it and selects no text'(browser, { server }) {
+    await open(browser, `${server.root}#/g/paxos-plain&t=0s`);
+    const centre = (node) => browser.run((id) => {
+      const { x, y, width, height } = document.getElementById(id).getBoundingClientRect();
+      return { x: x + width / 2, y: y + height / 2 };
+    }, `focus-${node}`);
+    await waitFor(browser, '#focus-n1');
+    const [from, to] = [await centre('n1'), await centre('n3')];
+    await browser.drag(from, to);
+    await eventually(async () => assert.notDeepEqual(await centre('n1'), from));
+    assert.equal(await browser.run(() => String(getSelection())), '');
+  },
+
+  async 'an error in the script is underlined'(browser, { server }) {
+    await open(browser, `${server.root}#/g/raft-first-election&t=0s`);
+    await press(browser, '#tab-script');
+    await waitFor(browser, '.editor textarea');
+    await browser.run(() => {
+      const field = document.querySelector('.editor textarea');
+      field.value = `at 1s crsh n1\n${field.value}`;
+      field.dispatchEvent(new InputEvent('input', { bubbles: true }));
+    });
+    await waitFor(browser, '.sheet .tk-wrong');
+    assert.equal(await styleOf(browser, '.sheet .tk-wrong', 'textDecorationLine'), 'underline');
+  },
+};
+
+for (const [name, { missing, start }] of Object.entries(BROWSERS)) {
+  test(name, { skip: missing, base: '/a/b/', timeout: 1_200_000 }, async (fixture) => {
+    const browser = await start();
+    try {
+      for (const [what, check] of Object.entries(CHECKS)) {
+        await fixture.t.test(`${name}: ${what}`, () => check(browser, fixture));
+      }
+    } finally {
+      await browser.close();
+    }
+  });
+}
