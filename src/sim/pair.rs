@@ -182,6 +182,10 @@ impl Session for Pair {
         navigate::step_at(there, at, limit).is_some()
     }
 
+    fn approach(&mut self, step: u64, limit: &mut u64) -> bool {
+        self.both().0.approach(step, limit)
+    }
+
     fn missing(&self) -> Option<u64> {
         self.here().missing()
     }

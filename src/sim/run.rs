@@ -132,6 +132,17 @@ impl Run {
         }
     }
 
+    /// Replays towards `step` from the nearest kept cluster, and keeps the result. The position of
+    /// the run stays.
+    fn replay_aside(&mut self, step: u64, limit: &mut u64) {
+        let start = self.history.cluster(step);
+        let here = (std::mem::replace(&mut self.live, start), self.idled);
+        self.replay(step, limit);
+        let there = std::mem::replace(&mut self.live, here.0);
+        self.idled = here.1;
+        self.history.visit(there.world.core.steps, there);
+    }
+
     /// Returns true if there is memory for another keyframe. May forget older parts of the past for it.
     fn has_room_for_copies(&mut self) -> bool {
         for _ in 0..FORGOTTEN_AT_ONCE {
@@ -378,15 +389,25 @@ impl Session for Run {
             if *limit == 0 {
                 return false;
             }
-            let start = self.history.cluster(first);
-            let here = (std::mem::replace(&mut self.live, start), self.idled);
-            self.replay(first, limit);
-            let there = std::mem::replace(&mut self.live, here.0);
-            self.idled = here.1;
-            self.history.visit(there.world.core.steps, there);
+            self.replay_aside(first, limit);
         }
         self.missing = self.missing.filter(|missing| *missing != step);
         true
+    }
+
+    fn approach(&mut self, step: u64, limit: &mut u64) -> bool {
+        let (step, here) = (step.min(self.head), self.live.world.core.steps);
+        if here == step && !self.idled || self.history.nearest(step) == step {
+            return true;
+        }
+        if *limit == 0 {
+            return false;
+        }
+        if (self.history.nearest(step) + 1..step).contains(&here) && !self.idled {
+            self.history.visit(here, self.live.clone());
+        }
+        self.replay_aside(step, limit);
+        self.history.nearest(step) == step
     }
 
     fn missing(&self) -> Option<u64> {

@@ -58,6 +58,13 @@ pub trait Session {
     /// otherwise the next call continues.
     fn recall(&mut self, step: u64, limit: &mut u64) -> bool;
 
+    /// Computes the state at a known position, so that a seek to it executes no event. After
+    /// [`recall`](Session::recall) alone it may execute hundreds, and a single one can take
+    /// milliseconds. `limit` and the result are as for `recall`.
+    fn approach(&mut self, _step: u64, _limit: &mut u64) -> bool {
+        true
+    }
+
     /// The last requested event that is missing and must be recalled first.
     fn missing(&self) -> Option<u64>;
 

@@ -176,14 +176,15 @@ impl Stage {
         }
         match self {
             Stage::Step(step) => {
-                let there = run.recall(*step, limit);
+                let there = prepare(run, *step, limit);
                 if there {
                     run.seek(*step);
                 }
                 there
             }
             Stage::Back(count) => {
-                let there = run.recall(run.step_count().saturating_sub(*count), limit);
+                let step = run.step_count().saturating_sub(*count);
+                let there = prepare(run, step, limit);
                 if there {
                     run.back(*count);
                 }
@@ -193,6 +194,9 @@ impl Stage {
                 // Known events need not be computed again.
                 if *at < run.now() || run.step_count() < run.head() {
                     let Some(step) = navigate::step_at(run, *at, limit) else { return false };
+                    if !run.approach(step, limit) {
+                        return false;
+                    }
                     run.seek(step);
                 }
                 run.run_to(*at, BATCH_SIZE) < BATCH_SIZE
@@ -210,6 +214,12 @@ impl Stage {
             Stage::Find(..) => false,
         }
     }
+}
+
+/// Prepares a seek to a step and the reading of the events around it. Returns true when both are
+/// quick.
+pub fn prepare(run: &mut dyn Session, step: u64, limit: &mut u64) -> bool {
+    run.approach(step, limit) && run.recall(step, limit)
 }
 
 /// The message for a run that has used up the memory.

@@ -1,6 +1,7 @@
 //! Kernel tests: the effect of each action, and exact replay of the past.
 
 mod actions;
+mod approach;
 mod clients;
 mod commands;
 mod navigate;

@@ -18,7 +18,7 @@ use scene::Pictures;
 use super::query::Query;
 use super::scene::SharedNode;
 use super::script::ParsedScript;
-use super::seek::{BATCH_SIZE, Progress, Seek, Slice, Stage};
+use super::seek::{BATCH_SIZE, Progress, Seek, Slice, Stage, prepare};
 use super::source::{Shared, Source};
 use crate::order::SortedMap;
 use crate::scenario::limits::MAX_TIME;
@@ -296,7 +296,7 @@ impl Player {
             0 => session,
             _ => session.beside_mut().expect("it has asked for something"),
         };
-        while !run.recall(step, &mut { BATCH_SIZE }) {
+        while !prepare(run, step, &mut { BATCH_SIZE }) {
             if slice.over() {
                 return false;
             }

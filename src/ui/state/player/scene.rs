@@ -6,13 +6,14 @@ use super::{MAX_RECOMPUTED, Player, UPDATE_BACKOFF};
 use crate::draw::{self, scene::refresh};
 use crate::scenario::commentary::Commentary;
 use crate::service::ServiceInfo;
-use crate::sim::explain;
 use crate::sim::session::{Mark, NodeSnapshot, Session};
 use crate::sim::tally::Tally;
 use crate::sim::trace::Event;
 use crate::sim::tree::BranchId;
+use crate::sim::{explain, memory};
 use crate::ui::state::describe;
 use crate::ui::state::scene::{BranchRow, Caption, Captions, Scene, SharedNode};
+use crate::ui::state::seek::{BATCH_SIZE, Slice};
 use crate::view::Panel;
 
 /// The digest covers the whole state. For a longer run it would take longer than a frame.
@@ -129,9 +130,12 @@ impl Player {
         let session = self.tree.session_mut();
         let event = session.event(step)?;
         let node = event.node?;
-        if !session.recall(step - 1, &mut 0) {
-            self.wanted = Some(step - 1);
-            return None;
+        let slice = Slice::begin(self.clock);
+        while !session.approach(step - 1, &mut { BATCH_SIZE }) {
+            if slice.over() || memory::used() > memory::SHORT {
+                self.wanted = Some(step - 1);
+                return None;
+            }
         }
         let now = session.now();
         session.seek(step - 1);
