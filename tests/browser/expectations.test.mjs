@@ -69,3 +69,14 @@ test('each of two runs has its own expectations', async ({ open, app }) => {
     assert.equal(await listed(app, 'failed').count(), 0);
   });
 });
+
+test('a setting that cannot work has a warning, until it is corrected', async ({ open, page, axe }) => {
+  const text = (heartbeat) => `interleave 1\nraft heartbeat=${heartbeat}\nuntil 1s\n`;
+  await open({ hash: `#/text/${encodeURIComponent(text('400ms'))}` });
+  const warnings = page.getByRole('note', { name: 'Warnings' });
+  assert.match(await warnings.innerText(), /^Warning: .*heartbeat.*election/);
+  assert.deepEqual(await axe(), []);
+  await page.getByRole('tab', { name: 'Script' }).click();
+  await page.locator('#script-text').fill(text('50ms'));
+  await warnings.waitFor({ state: 'detached' });
+});

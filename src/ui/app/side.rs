@@ -50,7 +50,27 @@ pub fn Side(props: &SideProps) -> Html {
                 aria-labelledby={id(current)}>
                 {panel(&store, current, view, shell)}
             </div>
+            {warnings(&store)}
         </aside>
+    }
+}
+
+/// The settings that cannot work. They are below the panel, so that they do not move the script
+/// while the user edits it.
+fn warnings(store: &Store) -> Html {
+    let warnings = store.with_player(|player| player.source().warnings.clone());
+    let part = |(place, text): (usize, &str)| match place % 2 {
+        0 => html! { {text.to_string()} },
+        _ => html! { <code>{text.to_string()}</code> },
+    };
+    html! {
+        if !warnings.is_empty() {
+            <div class="remark warnings" role="note" aria-label="Warnings" tabindex="0">
+                for warning in &warnings {
+                    <p><b>{"Warning: "}</b>{for warning.split('`').enumerate().map(part)}</p>
+                }
+            </div>
+        }
     }
 }
 

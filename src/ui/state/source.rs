@@ -27,6 +27,8 @@ pub struct Source {
     pub service: &'static ServiceInfo,
     /// The id in the library, if it has one.
     pub id: Option<&'static str>,
+    /// The settings that cannot work, each in a sentence.
+    pub warnings: Vec<String>,
     scenario: Scenario,
     document: Document,
 }
@@ -81,7 +83,8 @@ impl Source {
         let says = narration::captions(&scenario.says).into();
         let until = Some(scenario.until);
         let service = scenario.entry.service;
-        Source { title, says, until, lanes, service, id, scenario, document }
+        let warnings = scenario.warnings();
+        Source { title, says, until, lanes, service, id, warnings, scenario, document }
     }
 
     /// The time of the preview picture.
