@@ -34,7 +34,7 @@ if (release) {
 
 // The worker's list contains neither the document and the worker itself nor files that only other
 // pages load.
-const OTHERS = ['index.html', 'sw.js', 'embed.js', 'embed.d.ts'];
+const OTHERS = ['index.html', '404.html', 'sw.js', 'embed.js', 'embed.d.ts'];
 const files = readdirSync(page, { recursive: true })
   .filter((file) => statSync(join(page, file)).isFile() && !OTHERS.includes(file))
   .map((file) => file.replaceAll('\\', '/'));

@@ -119,3 +119,11 @@ test('a picture of a Chinese scenario has its title as its name, and the whole c
   assert.equal(lines.map(({ text }) => text).join(''), caption);
   assert.ok(lines.every(({ right }) => right <= 960), JSON.stringify(lines));
 });
+
+test('a link whose # became %23 opens through the page for missing files', { base: '/a/b/' },
+  async ({ page, server, expectProblem }) => {
+    expectProblem(/404/);
+    await page.route(/%23/, (route) => route.fulfill({ status: 404, path: join(dist, '404.html') }));
+    await page.goto(`${server.root}%23/g/ping-first&t=1s`, { waitUntil: 'commit' });
+    await page.waitForFunction(() => /^ping /m.test(globalThis.interleave?.text() ?? ''));
+  });

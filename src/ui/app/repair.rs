@@ -5,7 +5,7 @@ use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::scenario::parse;
+use crate::scenario::{link, parse};
 use crate::ui::components::button::SmallButton;
 use crate::ui::state::source::OpenError;
 use crate::ui::state::store::{Command, loading, use_store};
@@ -32,7 +32,7 @@ pub fn Repair(props: &RepairProps) -> Html {
         use_effect_with(props.broken.clone(), move |_| edited.set(None));
     }
     let now = edited.as_deref().unwrap_or(text).to_string();
-    let is_link = now.contains("#/");
+    let is_link = link::is_link(&now);
     let errors: Vec<AttrValue> = match &*edited {
         Some(_) if is_link => Vec::new(),
         Some(text) => {
