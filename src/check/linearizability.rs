@@ -8,6 +8,7 @@
 //!
 //! The question is NP-complete, so the work is bounded and "undecided" is a verdict.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::history::{UntypedCall, UntypedHistory, ranks};
@@ -32,6 +33,8 @@ impl Default for Limits {
 
 /// The part of the remaining work that one attempt to shorten an explanation may use up.
 const SHARES: u64 = 4;
+/// Preparing this many calls for a search costs as much as one configuration.
+const CALLS_PER_STATE: u64 = 4;
 
 /// The verdict on a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -120,19 +123,13 @@ pub async fn linearizability_in_turns(history: &dyn UntypedHistory, limits: &Lim
 /// Returns the calls of each part that happened or may have, the smallest part first.
 fn parts(history: &dyn UntypedHistory, bare: &[UntypedCall]) -> Vec<Vec<usize>> {
     let happened = || (0..bare.len()).filter(|&call| !bare[call].refused);
-    let mut names: Vec<&str> = Vec::new();
-    let mut parts: Vec<Vec<usize>> = Vec::new();
+    let mut parts: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for call in happened() {
         // An operation on the whole service ties its parts together.
         let Some(name) = history.part(call) else { return vec![happened().collect()] };
-        match names.binary_search(&name) {
-            Ok(place) => parts[place].push(call),
-            Err(place) => {
-                names.insert(place, name);
-                parts.insert(place, vec![call]);
-            }
-        }
+        parts.entry(name).or_default().push(call);
     }
+    let mut parts: Vec<Vec<usize>> = parts.into_values().collect();
     sort_by_key(&mut parts, |part| [part.len() as u64, 0, 0]);
     parts
 }
@@ -188,7 +185,11 @@ impl Part<'_> {
         counts: &dyn Fn(usize) -> bool,
         budget: &mut u64,
     ) -> Found {
-        let ops = self.calls.iter().map(|&call| {
+        // A call after the last answer that counts cannot explain any.
+        let counted = self.calls.iter().filter(|&&call| counts(call));
+        let last = counted.filter_map(|&call| self.ranks[call].1).max().unwrap_or(0);
+        let calls = self.calls.iter().filter(|&&call| self.ranks[call].0 < last);
+        let ops = calls.map(|&call| {
             let (called, returned) = self.ranks[call];
             let answered = returned.is_some() && counts(call);
             let (returned, behind) = (returned.unwrap_or(0), Vec::new());
@@ -227,6 +228,8 @@ impl Part<'_> {
         let mut left = work / 2 + budget;
         let mut stretches = vec![(0, bad - 1)];
         while let Some((from, to)) = stretches.pop() {
+            // Preparing a search takes time, too.
+            left = left.saturating_sub(self.calls.len() as u64 / CALLS_PER_STATE);
             let share = left / SHARES;
             if share == 0 {
                 certain = false;

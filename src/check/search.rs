@@ -11,7 +11,10 @@
 //!   earlier one cannot. A call without an answer need not be placed at all.
 //! - Of several calls without an answer that ask the same, the earliest is placed first.
 
-use std::hash::{DefaultHasher, Hash, Hasher};
+use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
+
+use rustc_hash::FxHasher;
 
 use super::bits::Bits;
 use super::turns::end_turn;
@@ -19,6 +22,10 @@ use crate::order::sort_by_key;
 
 /// How many configurations a turn of the search tries.
 const TURN: u32 = 256;
+/// Skipping this many operations costs as much as trying one.
+const SKIPS_PER_TRY: usize = 32;
+/// Storing or comparing this many words of 64 bits costs as much as trying an operation.
+const WORDS_PER_TRY: usize = 8;
 
 /// An operation to be placed.
 pub(super) struct Operation {
@@ -112,6 +119,8 @@ struct Place {
     state: u32,
     /// The first answer that is not explained.
     first: usize,
+    /// The end of the answered operations that are placed.
+    end: usize,
     /// How many operations of unknown outcome were placed since the last answered one.
     row: usize,
 }
@@ -138,6 +147,8 @@ impl<'a> Search<'a> {
                 end_turn().await;
             }
             let candidate = self.plan.candidate(cursor, self.here.first, &self.placed, &self.used);
+            let skipped = self.plan.skipped(cursor, self.here.first, candidate);
+            *budget = budget.saturating_sub((skipped / SKIPS_PER_TRY) as u64);
             let Some(at) = candidate else {
                 let Some(last) = self.stack.pop() else { return Found::None { explained } };
                 self.mark(last.at, false);
@@ -177,12 +188,15 @@ impl<'a> Search<'a> {
         while first < self.plan.answered && self.placed.has(first) {
             first += 1;
         }
-        if !self.seen.admit(state, first, &self.placed, &self.used, budget) {
+        let end = if unknown { before.end } else { before.end.max(at + 1) };
+        // All operations before `first` are placed, and few after it.
+        let placed = self.placed.0.get(first / 64..end.div_ceil(64)).unwrap_or_default();
+        if !self.seen.admit(state, first, placed, &self.used, budget) {
             self.mark(at, false);
             return false;
         }
         self.stack.push(Placed { at, before });
-        self.here = Place { state, first, row };
+        self.here = Place { state, first, end, row };
         true
     }
 
@@ -233,17 +247,18 @@ impl Plan {
             let others = called[answered..].partition_point(|&called| called > deadline);
             reach[first] = (end, answered + others);
         }
-        let question = |op: &Operation| model.question(op.call) as usize;
-        let questions = ops.iter().map(question).max().map_or(0, |last| last + 1);
-        let mut last = vec![None; questions];
+        let mut last = BTreeMap::new();
         let unanswered = ops.iter().enumerate().skip(answered).rev();
         let mut twin: Vec<Option<usize>> =
-            unanswered.map(|(at, op)| last[question(op)].replace(at)).collect();
+            unanswered.map(|(at, op)| last.insert(model.question(op.call), at)).collect();
         twin.reverse();
-        let calls = ops.iter().map(|op| op.call + 1).max().unwrap_or_default();
-        let mut places = vec![None; calls];
-        ops[..answered].iter().enumerate().for_each(|(at, op)| places[op.call] = Some(at));
-        let behind = |op: &Operation| op.behind.iter().filter_map(|&call| places[call]).collect();
+        let mut places = BTreeMap::new();
+        if ops.iter().any(|op| !op.behind.is_empty()) {
+            places.extend(ops[..answered].iter().enumerate().map(|(at, op)| (op.call, at)));
+        }
+        let behind = |op: &Operation| {
+            op.behind.iter().filter_map(|call| places.get(call).copied()).collect()
+        };
         let behind = ops.iter().map(behind).collect();
         Plan { answered, called, reach, twin, returned, behind }
     }
@@ -262,14 +277,23 @@ impl Plan {
         let answered = (cursor..end).find(may);
         answered.or_else(|| (cursor.max(others)..self.called.len()).find(unused))
     }
+
+    /// Returns how many operations [`Plan::candidate`] has passed over to find its result.
+    fn skipped(&self, cursor: usize, first: usize, found: Option<usize>) -> usize {
+        let (end, others) = self.reach[first];
+        let stop = found.unwrap_or(self.called.len());
+        stop.min(end).saturating_sub(cursor) + stop.saturating_sub(cursor.max(others))
+    }
 }
 
 /// The configurations that were searched, or are being searched.
 #[derive(Default)]
 struct Seen {
     places: Places,
-    /// State and answered operations.
-    keys: Vec<Box<[u64]>>,
+    /// State and answered operations, one key after the other.
+    keys: Vec<u64>,
+    /// For each key, its end in `keys`.
+    ends: Vec<usize>,
     /// For each key, the sets of other operations that were used, one after the other. No set
     /// contains another.
     used: Vec<Vec<u64>>,
@@ -282,21 +306,22 @@ impl Seen {
         &mut self,
         state: u32,
         first: usize,
-        placed: &Bits,
+        placed: &[u64],
         used: &Bits,
         budget: &mut u64,
     ) -> bool {
         self.key.clear();
-        self.key.extend([u64::from(state), first as u64]);
-        // All operations before `first` are placed, and few after it.
-        self.key.extend(placed.0.iter().skip(first / 64));
-        while self.key.len() > 2 && self.key.last() == Some(&0) {
-            self.key.pop();
-        }
+        self.key.push(u64::from(state) << 32 | first as u64);
+        self.key.extend(placed);
+        *budget = budget.saturating_sub(((placed.len() + used.0.len()) / WORDS_PER_TRY) as u64);
+
         let hash = hash(&self.key);
-        let Some(known) = self.places.find(hash, |known| *self.keys[known] == *self.key) else {
+        let start = |known: usize| known.checked_sub(1).map_or(0, |before| self.ends[before]);
+        let same = |known: usize| self.keys[start(known)..self.ends[known]] == *self.key;
+        let Some(known) = self.places.find(hash, same) else {
             self.places.add(hash);
-            self.keys.push(self.key.as_slice().into());
+            self.keys.extend(&self.key);
+            self.ends.push(self.keys.len());
             self.used.push(used.0.clone());
             return true;
         };
@@ -305,7 +330,7 @@ impl Seen {
         if width == 0 {
             return false;
         }
-        *budget = budget.saturating_sub((known.len() / width) as u64 / 8);
+        *budget = budget.saturating_sub((known.len() / WORDS_PER_TRY) as u64);
         let within = |a: &[u64], b: &[u64]| a.iter().zip(b).all(|(a, b)| a & !b == 0);
         if known.chunks_exact(width).any(|set| within(set, &used.0)) {
             return false;
@@ -366,7 +391,7 @@ impl Places {
 
 /// The hash for an index. Matches are compared in full, so no verdict depends on this number.
 pub(super) fn hash(value: &impl Hash) -> u64 {
-    let mut hasher = DefaultHasher::new();
+    let mut hasher = FxHasher::default();
     value.hash(&mut hasher);
     hasher.finish()
 }

@@ -189,10 +189,8 @@ impl Anomaly {
             SnapshotIsolation, StrictSerializable,
         };
         let least: &[Consistency] = match self.kind {
-            Kind::G0 | Kind::Duplicate => &[ReadUncommitted],
-            Kind::G1a | Kind::G1b | Kind::G1c | Kind::Unwritten | Kind::IncompatibleOrder => {
-                &[ReadCommitted]
-            }
+            Kind::G0 | Kind::Duplicate | Kind::Unwritten => &[ReadUncommitted],
+            Kind::G1a | Kind::G1b | Kind::G1c | Kind::IncompatibleOrder => &[ReadCommitted],
             Kind::Otv | Kind::Internal => &[MonotonicAtomicView],
             Kind::P4 => &[RepeatableRead, SnapshotIsolation],
             // Repeatable read allows phantoms.

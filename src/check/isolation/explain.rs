@@ -30,8 +30,8 @@ pub fn explain(history: &History, report: &Report, level: Consistency) -> Vec<St
         }
         (None, None) => {
             return vec![format!(
-                "Undecided: found no violation of {title} so far, but the reads of {count} are \
-                 ambiguous, and there are too many possibilities to try."
+                "Undecided: found no violation of {title} so far, but the values of {count} leave \
+                 too many possibilities to try."
             )];
         }
         (None, Some(_)) => &report.anomalies,
@@ -104,8 +104,25 @@ fn conclusion(anomaly: &Anomaly) -> Option<&'static str> {
     }
 }
 
-/// A transaction with what it did.
+/// Says for some transactions what each did, after its name: `T1 read x = 1, committed`.
+pub fn describe(history: &History, transactions: &[usize]) -> Vec<String> {
+    if transactions.is_empty() {
+        return Vec::new();
+    }
+    let versions = Versions::new(history);
+    let describe = |&one: &usize| format!("{} {}", history.name(one), deeds(&versions, one));
+    transactions.iter().map(describe).collect()
+}
+
+/// A transaction with its session and what it did.
 fn line(versions: &Versions<'_>, transaction: usize) -> String {
+    let (history, deeds) = (versions.history, deeds(versions, transaction));
+    let session = &history.transactions()[transaction].session;
+    format!("  {} of {session} {deeds}", history.name(transaction))
+}
+
+/// The accesses of a transaction, and its outcome.
+fn deeds(versions: &Versions<'_>, transaction: usize) -> String {
     let whole = &versions.history.transactions()[transaction];
     let mut did = Vec::new();
     for (at, access) in whole.accesses.iter().enumerate().take(ACCESSES_MAX) {
@@ -135,7 +152,7 @@ fn line(versions: &Versions<'_>, transaction: usize) -> String {
         }
         .to_string(),
     );
-    format!("  {} of {} {}", versions.history.name(transaction), whole.session, did.join(", "))
+    did.join(", ")
 }
 
 /// Why one transaction has to come after another.

@@ -1,5 +1,8 @@
 //! The serialization graph and the cycles in it.
 
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
+
 use super::anomaly::{Dependency, Kind};
 use crate::check::turns::end_turn;
 use crate::order::sort_by_key;
@@ -20,11 +23,12 @@ pub(super) struct Arrow {
 }
 
 /// Transactions, and the arrows between them.
-#[derive(Default)]
 pub(super) struct Graph {
     pub arrows: Vec<Arrow>,
     /// For each transaction the arrows that leave it.
     out: Vec<Vec<usize>>,
+    /// The maximum number of arrows.
+    room: usize,
 }
 
 /// The number of states of a walk: whether the last arrow was an antidependency, times whether the
@@ -36,7 +40,17 @@ const MET: usize = 2;
 impl Graph {
     /// A graph without arrows.
     pub fn new(transactions: usize) -> Graph {
-        Graph { arrows: Vec::new(), out: vec![Vec::new(); transactions] }
+        Graph::with_room(transactions, usize::MAX)
+    }
+
+    /// A graph that is full when it has that many arrows.
+    pub fn with_room(transactions: usize, room: usize) -> Graph {
+        Graph { arrows: Vec::new(), out: vec![Vec::new(); transactions], room }
+    }
+
+    /// Returns true if no more arrows should be added. The graph then proves only violations.
+    pub fn is_full(&self) -> bool {
+        self.arrows.len() >= self.room
     }
 
     /// Adds an arrow, unless the same was added lately, as when a transaction reads a key twice.
@@ -59,17 +73,17 @@ impl Graph {
         self.arrows.iter().filter(|arrow| counts(arrow)).for_each(|arrow| before[arrow.to] += 1);
         // The earliest free transaction comes next, so that unordered transactions stay in the
         // order of the recording as far as possible.
-        let mut free: Vec<usize> = (0..before.len()).rev().filter(|&t| before[t] == 0).collect();
+        let mut free: BinaryHeap<_> =
+            (0..before.len()).filter(|&t| before[t] == 0).map(Reverse).collect();
         let mut order = Vec::new();
-        while let Some(next) = free.pop() {
+        while let Some(Reverse(next)) = free.pop() {
             order.push(next);
             for &arrow in &self.out[next] {
                 let arrow = &self.arrows[arrow];
                 if counts(arrow) {
                     before[arrow.to] -= 1;
                     if before[arrow.to] == 0 {
-                        let place = free.partition_point(|&other| other > arrow.to);
-                        free.insert(place, arrow.to);
+                        free.push(Reverse(arrow.to));
                     }
                 }
             }

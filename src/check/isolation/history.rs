@@ -1,5 +1,6 @@
 //! The history of transactions: what each read and wrote, and how it ended.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::anomaly::Anomaly;
@@ -35,7 +36,9 @@ use crate::service::{Access, Statement};
 #[derive(Clone, Debug, Default)]
 pub struct History {
     transactions: Vec<Transaction>,
-    given: Vec<(Rc<str>, Rc<str>)>,
+    given: BTreeMap<Rc<str>, Rc<str>>,
+    /// The initial value of all other keys, if that is known.
+    pub(super) others_given: Option<Option<Rc<str>>>,
     /// The open transaction of each session, by its place.
     open: Vec<(Rc<str>, usize)>,
     names: Vec<(usize, Rc<str>)>,
@@ -79,9 +82,15 @@ impl History {
         History::default()
     }
 
-    /// Sets the initial value of a key, its version 0. Without it, the key is absent.
+    /// Sets the initial value of a key, its version 0.
     pub fn given(&mut self, key: &str, value: &str) {
-        self.given.push((key.into(), value.into()));
+        self.given.entry(key.into()).or_insert_with(|| value.into());
+    }
+
+    /// Sets the initial value of all other keys; `None` if they are absent. Without this, a value
+    /// that is read but never written counts as the initial value of its key.
+    pub fn given_all(&mut self, value: Option<&str>) {
+        self.others_given = Some(value.map(Rc::from));
     }
 
     /// Adds a complete transaction and returns its place. The order of adding does not matter.
@@ -151,8 +160,7 @@ impl History {
 
     /// The initial value of a key.
     pub fn value_given(&self, key: &str) -> Option<&str> {
-        let found = self.given.iter().find(|(known, _)| **known == *key);
-        found.map(|(_, value)| &**value)
+        self.given.get(key).map(|value| &**value)
     }
 
     /// Returns the calls with which the transactions of an anomaly accessed its keys.

@@ -4,12 +4,15 @@ use super::anomaly::{Anomaly, Dependency, Edge, Kind};
 use super::explain::{explain_arrow, explain_fault};
 use super::graph::{Arrow, Graph};
 use super::history::History;
+use super::ordering::{Outcome, Rule};
+use super::polygraph;
 use super::reads::{Read, Reads, draw};
+use super::real_time::{draw_time, moments};
 use super::report::Report;
-use super::serial::{Rule, Serial};
+use super::serial::Serial;
 use super::versions::{Seen, Versions};
 use crate::check::Limits;
-use crate::check::turns::finish;
+use crate::check::turns::{end_turn, finish};
 use crate::order::sort_by_key;
 use crate::service::{Access, Consistency};
 
@@ -25,28 +28,44 @@ const CYCLES: [Kind; 8] = [
     Kind::RealTime,
 ];
 
-/// Levels for which the checker searches an order of the transactions, with the rule for the order,
-/// and the anomaly and its explanation if there is none.
-const SEARCHES: [(Consistency, Rule, Kind, &str); 3] = [
-    (
-        Consistency::StrictSerializable,
-        Rule::StrictSerializable,
-        Kind::RealTime,
-        "No order that explains their reads agrees with real time.",
-    ),
-    (
-        Consistency::Serializable,
-        Rule::Serializable,
-        Kind::Unserializable,
-        "Their reads contradict each other in every possible order.",
-    ),
-    (
-        Consistency::SnapshotIsolation,
-        Rule::Snapshots,
-        Kind::NoSnapshots,
-        "No snapshots explain their reads, in any order.",
-    ),
+/// A level for which the checker searches an order of the transactions.
+struct Search {
+    level: Consistency,
+    rule: Rule,
+    /// The anomaly if there is no order, and its explanation.
+    kind: Kind,
+    explanation: &'static str,
+}
+
+/// The searches, from the strongest level to the weakest.
+const SEARCHES: [Search; 3] = [
+    Search {
+        level: Consistency::StrictSerializable,
+        rule: Rule::StrictSerializable,
+        kind: Kind::RealTime,
+        explanation: "No order that explains their reads agrees with real time.",
+    },
+    Search {
+        level: Consistency::Serializable,
+        rule: Rule::Serializable,
+        kind: Kind::Unserializable,
+        explanation: "Their reads contradict each other in every possible order.",
+    },
+    Search {
+        level: Consistency::SnapshotIsolation,
+        rule: Rule::Snapshots,
+        kind: Kind::NoSnapshots,
+        explanation: "No snapshots explain their reads, in any order.",
+    },
 ];
+
+/// A search for a stronger level than the one in question gets this fraction of the budget.
+const STRONGER_DIVISOR: u64 = 4;
+
+/// The graph has room for this many arrows, and some more for each transaction and access. Only
+/// histories with hundreds of clients, or thousands of unordered writes of one key, need more.
+const ARROWS_MIN: usize = 1 << 20;
+const ARROWS_PER_ACCESS: usize = 16;
 
 /// The isolation levels, from weak to strong.
 fn levels() -> impl Iterator<Item = Consistency> {
@@ -60,40 +79,113 @@ pub fn judge(history: &History, limits: &Limits) -> Report {
 
 /// The same, done in turns.
 pub async fn judge_in_turns(history: &History, limits: &Limits) -> Report {
-    let versions = Versions::new(history);
-    let reads = Reads::new(&versions);
-    let mut graph = Graph::new(history.transactions().len());
-    draw(&versions, &reads, &mut graph);
-    draw_time(&versions, &mut graph);
-    let (steady, anomalies, budget) = (Vec::new(), Vec::new(), limits.states);
-    let mut judge = Judge { versions, reads, graph, steady, anomalies, budget };
-    judge.faults();
-    judge.vanishings();
-    judge.scans();
-    judge.cycles().await;
-    let (order, undecided) = judge.settle().await;
-    let mut anomalies = judge.anomalies;
-    sort_by_key(&mut anomalies, |anomaly| {
-        [anomaly.transactions.len() as u64, anomaly.edges.len() as u64, anomaly.kind as u64]
-    });
-    let explained = anomalies.iter().all(|anomaly| anomaly.kind == Kind::RealTime);
-    let committed = judge.versions.committed;
-    let mut order = order.filter(|_| explained);
-    order.iter_mut().for_each(|order| order.retain(|&transaction| committed[transaction]));
-    Report { anomalies, order, committed, undecided }
+    let mut checker = Checker::new(history, limits).await;
+    let mut budget = limits.states;
+    for search in &SEARCHES {
+        checker.search(search, &mut budget).await;
+        if budget == 0 {
+            break;
+        }
+    }
+    checker.report()
 }
 
-struct Judge<'a> {
+/// The check of a history, for callers that need one level before the others.
+pub struct Checker<'a> {
     versions: Versions<'a>,
     reads: Reads,
+    moments: Vec<(usize, usize)>,
     graph: Graph,
+    /// Whether the graph had room for all dependencies, and for the arrows of real time as well.
+    has_dependencies: bool,
+    has_real_time: bool,
     /// Write dependencies that follow unless a transaction was seen and then vanished.
     steady: Vec<Arrow>,
     anomalies: Vec<Anomaly>,
-    budget: u64,
+    /// Levels that allow the history, unless they forbid one of the anomalies.
+    allowed: Vec<Consistency>,
+    /// A serial order that explains all reads.
+    order: Option<Vec<usize>>,
+    /// For each search, the largest budget that it has had.
+    tried: [u64; SEARCHES.len()],
 }
 
-impl Judge<'_> {
+impl<'a> Checker<'a> {
+    /// Finds the anomalies that single reads and the known dependencies show. If the history
+    /// determines the order of all versions, that decides every level.
+    pub async fn new(history: &'a History, limits: &Limits) -> Checker<'a> {
+        let versions = Versions::new(history);
+        end_turn().await;
+        let (reads, moments) = (Reads::new(&versions), moments(history));
+        end_turn().await;
+
+        let size: usize = history.transactions().iter().map(|t| 1 + t.accesses.len()).sum();
+        let mut graph = Graph::with_room(moments.len(), ARROWS_MIN + ARROWS_PER_ACCESS * size);
+        draw(&versions, &reads, &mut graph);
+        let has_dependencies = !graph.is_full();
+        draw_time(&versions, &moments, &mut graph);
+        end_turn().await;
+
+        let mut checker = Checker {
+            versions,
+            reads,
+            moments,
+            has_dependencies,
+            has_real_time: !graph.is_full(),
+            graph,
+            steady: Vec::new(),
+            anomalies: Vec::new(),
+            allowed: Vec::new(),
+            order: None,
+            tried: [0; SEARCHES.len()],
+        };
+        checker.faults();
+        checker.vanishings();
+        checker.scans();
+        checker.cycles(limits.states).await;
+        checker.settle();
+        checker
+    }
+
+    /// Searches for an order of the transactions, if that is needed to decide a level. Stronger
+    /// levels are tried briefly first, because they leave fewer orders.
+    pub async fn decide(&mut self, level: Consistency, limits: &Limits) {
+        let stronger = SEARCHES.iter().take_while(|search| search.level.includes(level)).count();
+        for (place, search) in SEARCHES.iter().enumerate().take(stronger) {
+            let mut budget =
+                limits.states / if place + 1 < stronger { STRONGER_DIVISOR } else { 1 };
+            if !self.is_decided(level) && budget > self.tried[place] {
+                self.tried[place] = budget;
+                self.search(search, &mut budget).await;
+            }
+        }
+    }
+
+    /// Tries to decide the remaining levels, each within the limits.
+    pub async fn decide_all(&mut self, limits: &Limits) {
+        for search in &SEARCHES {
+            self.decide(search.level, limits).await;
+        }
+    }
+
+    /// Returns what is known so far.
+    pub fn report(&self) -> Report {
+        let mut anomalies = self.anomalies.clone();
+        sort_by_key(&mut anomalies, |anomaly| {
+            [anomaly.transactions.len() as u64, anomaly.edges.len() as u64, anomaly.kind as u64]
+        });
+        let explained = anomalies.iter().all(|anomaly| anomaly.kind == Kind::RealTime);
+        let committed = self.versions.committed.clone();
+        let mut order = self.order.clone().filter(|_| explained);
+        order.iter_mut().for_each(|order| order.retain(|&transaction| committed[transaction]));
+        let undecided = levels().filter(|&level| !self.is_decided(level)).collect();
+        Report { anomalies, order, committed, undecided }
+    }
+
+    fn is_decided(&self, level: Consistency) -> bool {
+        self.violates(level) || self.allowed.iter().any(|allowed| allowed.includes(level))
+    }
+
     fn has(&self, kind: Kind) -> bool {
         self.anomalies.iter().any(|anomaly| anomaly.kind == kind)
     }
@@ -167,11 +259,11 @@ impl Judge<'_> {
 
     /// Finds cycles: of each kind the smallest within the budget, and one for each level that
     /// forbids some cycle but has no anomaly yet.
-    async fn cycles(&mut self) {
+    async fn cycles(&mut self, budget: u64) {
         if self.graph.order(true).is_some() {
             return;
         }
-        let share = self.budget / CYCLES.len() as u64;
+        let share = budget / CYCLES.len() as u64;
         for kind in CYCLES {
             let needless = match kind {
                 // Smaller cycles have already shown this.
@@ -232,51 +324,45 @@ impl Judge<'_> {
         self.anomalies.push(Anomaly { kind, transactions, edges, explanation });
     }
 
-    /// Returns an order of the transactions, and the undecided levels.
+    /// Records the levels that the graph alone allows.
     ///
     /// If the version order of some key is unknown, or the writer of a value that was read, the
-    /// graph is incomplete. Then the checker searches for an order that explains all reads.
-    async fn settle(&mut self) -> (Option<Vec<usize>>, Vec<Consistency>) {
-        let timely = self.graph.order(true);
+    /// graph is incomplete, and the strong levels need a search.
+    fn settle(&mut self) {
+        if !self.reads.unclear.is_empty() || !self.has_dependencies {
+            return;
+        }
+        let timely = self.graph.order(true).filter(|_| self.has_real_time);
         let level = match timely {
             Some(_) => Consistency::StrictSerializable,
             None => Consistency::Serializable,
         };
-        let mut order = timely.or_else(|| self.graph.order(false));
-        let clear = self.reads.unclear.is_empty();
-        let keys = &self.versions.keys;
-        if clear && keys.iter().all(|key| key.order.is_some()) {
-            return (order, Vec::new());
+        let order = timely.or_else(|| self.graph.order(false));
+
+        let unordered = || self.versions.keys.iter().filter(|key| key.order.is_none());
+        if unordered().next().is_none() {
+            self.allowed.push(level);
+            self.order = order;
+            return;
         }
-        let registers = keys.iter().any(|key| !key.list && key.order.is_none());
-        let lists = self.reads.unclear.iter().any(|read| keys[read.key].list);
-        let mut allowed = Vec::new();
-        if clear {
-            // Some order of the transactions explains every version, and no read is ahead of it.
-            allowed.push(Consistency::ReadCommitted);
-            if self.is_steady() {
-                allowed.push(Consistency::MonotonicAtomicView);
-            }
+        // Elements of lists that were never read are placed in the order of their transactions.
+        if order.is_some() && unordered().all(|key| key.list) {
+            self.allowed.push(level);
+            self.order = order;
         }
-        if !clear || registers {
-            order = None;
-        } else if order.is_some() {
-            // Elements that were never read are placed in the order of their transactions.
-            allowed.push(level);
+        // Some order of the transactions explains every version, and no read is ahead of it.
+        self.allowed.push(Consistency::ReadCommitted);
+        if self.is_steady() {
+            self.allowed.push(Consistency::MonotonicAtomicView);
         }
-        let scan = |access: &Access| matches!(access, Access::Scan { .. });
-        if !lists && !self.versions.accesses().any(|(_, _, access)| scan(access)) {
-            order = self.search(&mut allowed).await.or(order);
-        }
-        let known = |level: Consistency| allowed.iter().any(|allowed| allowed.includes(level));
-        let undecided = levels().filter(|&level| !known(level) && !self.violates(level));
-        (order, undecided.collect())
     }
 
     /// Whether some order of the versions has no transaction that was seen and then vanished.
     fn is_steady(&mut self) -> bool {
         let mut graph = Graph::new(self.versions.committed.len());
-        self.graph.arrows.iter().chain(&self.steady).for_each(|&arrow| graph.add(arrow));
+        let counts = |arrow: &&Arrow| arrow.dependency != Dependency::RealTime;
+        let known = self.graph.arrows.iter().filter(counts);
+        known.chain(&self.steady).for_each(|&arrow| graph.add(arrow));
         let Some(cycle) = graph.forbidden(Consistency::ReadCommitted) else { return true };
         if !self.violates(Consistency::MonotonicAtomicView) {
             let arrows: Vec<Arrow> = cycle.iter().map(|&arrow| graph.arrows[arrow]).collect();
@@ -285,38 +371,44 @@ impl Judge<'_> {
         false
     }
 
-    /// Searches for an order for each level, from the strongest on, until one explains the history
-    /// or the work runs out. Returns the order if it is serial.
-    async fn search(&mut self, allowed: &mut Vec<Consistency>) -> Option<Vec<usize>> {
-        let moments = moments(self.versions.history);
-        for (level, rule, kind, explanation) in SEARCHES {
-            if allowed.iter().any(|allowed| allowed.includes(level)) {
-                return None;
-            }
-            if self.violates(level) {
-                continue;
-            }
-            let mut serial = Serial::new(&self.versions, &self.reads, &moments, rule);
-            match serial.order(&self.graph, &mut self.budget).await {
-                Err(()) => return None,
-                Ok(Some(order)) => {
-                    allowed.push(level);
-                    if rule == Rule::Snapshots {
-                        return None;
-                    }
+    /// Searches for an order that explains all reads at a level that is still undecided.
+    async fn search(&mut self, search: &Search, budget: &mut u64) {
+        let Checker { versions, reads, graph, moments, .. } = &*self;
+        let is_scan = |(_, _, access)| matches!(access, &Access::Scan { .. });
+        let unclear_list = reads.unclear.iter().any(|read| versions.keys[read.key].list);
+        if self.is_decided(search.level) || unclear_list || versions.accesses().any(is_scan) {
+            return;
+        }
+
+        let has_arrows = match search.rule {
+            Rule::StrictSerializable => self.has_real_time,
+            Rule::Serializable | Rule::Snapshots => self.has_dependencies,
+        };
+        let outcome = match reads.unclear.is_empty() && has_arrows {
+            true => polygraph::search((versions, reads, graph), moments, search.rule, budget).await,
+            false => Serial::new(versions, reads, moments, search.rule).decide(graph, budget).await,
+        };
+        match outcome {
+            Outcome::Stopped => {}
+            Outcome::Order(order) => {
+                self.allowed.push(search.level);
+                if search.rule != Rule::Snapshots {
                     order
                         .iter()
                         .for_each(|&transaction| self.versions.committed[transaction] = true);
-                    return Some(order);
-                }
-                Ok(None) => {
-                    let transactions = serial.contradicting(self.budget / 8).await;
-                    let (edges, explanation) = (Vec::new(), vec![explanation.to_string()]);
-                    self.anomalies.push(Anomaly { kind, transactions, edges, explanation });
+                    self.order = Some(order);
                 }
             }
+            Outcome::Contradiction(transactions) => {
+                let (edges, explanation) = (Vec::new(), vec![search.explanation.to_string()]);
+                self.anomalies.push(Anomaly {
+                    kind: search.kind,
+                    transactions,
+                    edges,
+                    explanation,
+                });
+            }
         }
-        None
     }
 }
 
@@ -368,54 +460,4 @@ fn torn(
         arrow(Dependency::PredicateAnti, old, seen),
         arrow(Dependency::PredicateRead, new, order[changed]),
     ])
-}
-
-/// When each transaction began and ended, as ranks without ties. At the same position, an end comes
-/// before a beginning.
-fn moments(history: &History) -> Vec<(usize, usize)> {
-    let transactions = history.transactions();
-    let mut events = Vec::with_capacity(2 * transactions.len());
-    for (place, transaction) in transactions.iter().enumerate() {
-        let began = transaction.began_at;
-        let ended = transaction.ended_at.unwrap_or(u64::MAX);
-        // At one position: ends, then transactions that begin and end there, then other beginnings.
-        let instant = ended <= began;
-        events.push(([began, if instant { 1 } else { 2 }, 2 * place as u64], place, false));
-        let end = if instant { [began, 1] } else { [ended, 0] };
-        events.push(([end[0], end[1], 2 * place as u64 + 1], place, true));
-    }
-    sort_by_key(&mut events, |(key, _, _)| *key);
-    let mut moments = vec![(0, 0); transactions.len()];
-    for (rank, (_, place, end)) in events.into_iter().enumerate() {
-        match end {
-            true => moments[place].1 = rank,
-            false => moments[place].0 = rank,
-        }
-    }
-    moments
-}
-
-/// Adds an arrow from each transaction to those that began after its end, without arrows that
-/// follow from others.
-fn draw_time(versions: &Versions<'_>, graph: &mut Graph) {
-    let moments = moments(versions.history);
-    let committed = &versions.committed;
-    let mut begun: Vec<usize> = (0..moments.len()).filter(|&t| committed[t]).collect();
-    sort_by_key(&mut begun, |&transaction| [moments[transaction].0 as u64, 0, 0]);
-    for &from in &begun {
-        if versions.history.transactions()[from].ended_at.is_none() {
-            continue;
-        }
-        let end = moments[from].1;
-        let later = begun.partition_point(|&other| moments[other].0 < end);
-        let mut until = usize::MAX;
-        for &to in &begun[later..] {
-            if moments[to].0 > until {
-                break;
-            }
-            until = until.min(moments[to].1);
-            let dependency = Dependency::RealTime;
-            graph.add(Arrow { from, to, dependency, key: 0, versions: (0, 0), access: 0 });
-        }
-    }
 }

@@ -6,21 +6,26 @@
 //! the versions that were read; the graph; the anomalies; the judgement; its explanation.
 
 mod anomaly;
+mod arrays;
 mod dependencies;
 mod explain;
 mod graph;
 mod history;
 mod judge;
+mod ordering;
+mod polygraph;
 mod reads;
+mod real_time;
 mod report;
 mod serial;
+mod topological;
 mod versions;
 
 pub use anomaly::{Anomaly, Dependency, Edge, Kind};
 pub use dependencies::dependencies;
-pub use explain::explain;
+pub use explain::{describe, explain};
 pub use history::{History, Status, Transaction};
-pub use judge::{judge, judge_in_turns};
+pub use judge::{Checker, judge, judge_in_turns};
 pub use report::Report;
 
 #[cfg(test)]
@@ -31,3 +36,5 @@ pub use super::moved::*;
 
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod unique;

@@ -222,6 +222,9 @@ pub(super) fn draw(versions: &Versions<'_>, reads: &Reads, graph: &mut Graph) {
         }
     }
     for &Read { transaction, access, key, version } in &reads.all {
+        if graph.is_full() {
+            return;
+        }
         if let Some(from) = versions.writer(version) {
             let (to, dependency) = (transaction, Dependency::Read);
             graph.add(Arrow { from, to, dependency, key, versions: (version, version), access });

@@ -18,6 +18,13 @@ pub struct Report {
 }
 
 impl Report {
+    /// The report of a check that has decided no level.
+    pub fn undecided() -> Report {
+        let levels = Consistency::ALL.iter().filter(|info| info.transactions);
+        let undecided = levels.map(|info| info.what).collect();
+        Report { anomalies: Vec::new(), order: None, committed: Vec::new(), undecided }
+    }
+
     /// Returns an anomaly that the level forbids.
     pub fn against(&self, level: Consistency) -> Option<&Anomaly> {
         self.anomalies.iter().find(|anomaly| anomaly.forbidden_by(level))

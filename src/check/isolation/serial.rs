@@ -1,5 +1,4 @@
-//! The search for an order of transactions, where values do not determine which writes were read or
-//! in which order the versions of a key came.
+//! The search for an order of transactions, where values do not determine which writes were read.
 //!
 //! This problem is as hard as linearizability (Papadimitriou, *The serializability of concurrent
 //! database updates*, JACM 1979), and the search is the same: each transaction is one operation on
@@ -7,22 +6,13 @@
 //! them, no other transaction that writes the same keys may take its snapshot or commit.
 
 use super::anomaly::Dependency;
+use super::arrays::Arrays;
 use super::graph::Graph;
 use super::history::Status;
+use super::ordering::{Outcome, Rule};
 use super::reads::Reads;
 use super::versions::Versions;
 use crate::check::search::{Found, Model, Operation, Places, hash, search};
-
-/// The rule that an order has to follow.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Rule {
-    /// Transactions run one after the other, in the order of real time.
-    StrictSerializable,
-    /// Transactions run one after the other.
-    Serializable,
-    /// Each transaction reads from a snapshot.
-    Snapshots,
-}
 
 /// What transactions read and wrote.
 pub(super) struct Serial<'a> {
@@ -34,6 +24,7 @@ pub(super) struct Serial<'a> {
     moments: &'a [(usize, usize)],
     /// The states reached so far.
     states: Vec<State>,
+    arrays: Arrays,
     places: Places,
 }
 
@@ -47,8 +38,8 @@ struct Effect {
 
 #[derive(Clone, PartialEq, Eq, Hash)]
 struct State {
-    /// The version of each key.
-    versions: Vec<usize>,
+    /// The id of an array with the version of each key, in which 0 stands for the initial one.
+    versions: u32,
     /// Transactions that have taken a snapshot and will write.
     open: Vec<usize>,
 }
@@ -79,19 +70,15 @@ impl<'a> Serial<'a> {
                 effect.left.push((version.key, versions.alike(at)));
             }
         }
-        let start = versions.keys.iter().map(|key| versions.alike(key.first)).collect();
-        let start = State { versions: start, open: Vec::new() };
+        let arrays = Arrays::new(versions.keys.len());
+        let start = State { versions: Arrays::ZEROS, open: Vec::new() };
         let mut places = Places::default();
         places.add(hash(&start));
-        Serial { versions, rule, effects, moments, states: vec![start], places }
+        Serial { versions, rule, effects, moments, states: vec![start], arrays, places }
     }
 
     /// Searches for an order that explains all reads. `graph` contains the known dependencies.
-    pub async fn order(
-        &mut self,
-        graph: &Graph,
-        budget: &mut u64,
-    ) -> Result<Option<Vec<usize>>, ()> {
+    pub async fn decide(&mut self, graph: &Graph, budget: &mut u64) -> Outcome {
         let mut behind = vec![Vec::new(); 2 * self.effects.len()];
         let arrows = graph.arrows.iter();
         for arrow in arrows.filter(|arrow| arrow.dependency != Dependency::RealTime) {
@@ -101,16 +88,29 @@ impl<'a> Serial<'a> {
             };
             behind[to].push(from);
         }
-        self.search(&|_| true, behind, budget).await
+
+        // With many keys a state takes more memory, so it costs more.
+        let cost = u64::from(self.arrays.levels());
+        let mut states = *budget / cost;
+        let found = self.search(&|_| true, behind, &mut states).await;
+        *budget = states * cost;
+        match found {
+            Ok(Some(order)) => Outcome::Order(order),
+            Ok(None) => Outcome::Contradiction(self.contradicting(states / 8).await),
+            Err(()) => Outcome::Stopped,
+        }
     }
 
     /// Returns transactions whose reads no order explains, regardless of the other reads. A
     /// transaction is irrelevant if no order exists without it either. Most are, so long stretches
     /// are tried first.
-    pub async fn contradicting(&mut self, mut budget: u64) -> Vec<usize> {
+    async fn contradicting(&mut self, mut budget: u64) -> Vec<usize> {
         let mut counts = self.versions.committed.clone();
         let mut stretches = vec![(0, counts.len())];
         while let Some((from, to)) = stretches.pop() {
+            // Preparing a search takes time, too.
+            let Some(left) = budget.checked_sub(counts.len() as u64 / 4) else { break };
+            budget = left;
             let before = counts[from..to].to_vec();
             counts[from..to].fill(false);
             let mut share = budget / 4;
@@ -171,12 +171,12 @@ impl<'a> Serial<'a> {
     }
 
     /// Returns the state after a step, or `None` if the step is impossible there.
-    fn step(&self, state: &State, step: usize, reads_count: bool) -> Option<State> {
+    fn step(&mut self, state: &State, step: usize, reads_count: bool) -> Option<State> {
         let transaction = step / 2;
         let effect = self.effects[transaction].as_ref()?;
         let snapshot = self.snapshot(transaction);
         if step == snapshot {
-            let fits = |&(key, version): &(usize, usize)| state.versions[key] == version;
+            let fits = |&(key, version): &(usize, usize)| self.version(state, key) == version;
             if reads_count && !effect.read.iter().all(fits) {
                 return None;
             }
@@ -199,12 +199,21 @@ impl<'a> Serial<'a> {
         for &(key, version) in &effect.left {
             // Lists keep the order of their elements.
             let rank = |version: usize| self.versions.all[version].rank;
-            if self.versions.keys[key].list && rank(state.versions[key]) > rank(version) {
+            if self.versions.keys[key].list && rank(self.version(state, key)) > rank(version) {
                 return None;
             }
-            next.versions[key] = version;
+            let stored = if version == self.versions.keys[key].first { 0 } else { version as u32 };
+            next.versions = self.arrays.set(next.versions, key, stored);
         }
         Some(next)
+    }
+
+    /// The version of a key in a state.
+    fn version(&self, state: &State, key: usize) -> usize {
+        match self.arrays.get(state.versions, key) {
+            0 => self.versions.keys[key].first,
+            version => version as usize,
+        }
     }
 }
 
@@ -219,9 +228,9 @@ impl Model for Serial<'_> {
     }
 
     fn after(&mut self, state: u32, call: usize, answered: bool) -> Option<u32> {
-        let here = &self.states[state as usize];
-        let next = self.step(here, call, answered)?;
-        if next == *here {
+        let here = self.states[state as usize].clone();
+        let next = self.step(&here, call, answered)?;
+        if next == here {
             return Some(state);
         }
         let hash = hash(&next);

@@ -261,7 +261,7 @@ fn a_transaction_without_an_end_counts_if_it_was_seen() {
 fn a_write_without_an_answer_may_be_the_one_that_was_read() {
     let read = |number| Access::Read { key: "x".into(), found: Found::Version(number) };
     let write = |version| Access::Write { key: "x".into(), value: Some("1".into()), version };
-    for (answered, levels) in [(false, vec![StrictSerializable]), (true, vec![ReadUncommitted])] {
+    for (answered, levels) in [(false, vec![StrictSerializable]), (true, Vec::new())] {
         let mut history = History::new();
         let answer = answered.then_some(2);
         history.call("c1", [Statement::Access(write(answer))], 0, answer);

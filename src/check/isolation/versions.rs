@@ -5,12 +5,16 @@
 //! value that only one write has identifies that write; and a transaction that reads a version and
 //! then writes the same key makes a later version.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::history::{History, Status};
 use crate::check::search::hash;
-use crate::order::{SortedMap, sort_by_key};
+use crate::order::sort_by_key;
 use crate::service::{Access, Found, Predicate};
+
+/// The maximum number of versions that one question about their order visits.
+const REACH: usize = 256;
 
 /// A version of a key.
 pub(super) struct Version {
@@ -52,7 +56,7 @@ pub(super) struct Versions<'a> {
     pub committed: Vec<bool>,
     pub keys: Vec<Key>,
     pub all: Vec<Version>,
-    names: SortedMap<Rc<str>, usize>,
+    names: BTreeMap<Rc<str>, usize>,
     numbered: Vec<bool>,
     /// The version that each access made, if it made one.
     made: Vec<Vec<Option<usize>>>,
@@ -78,13 +82,16 @@ impl<'a> Versions<'a> {
             committed: status(Status::Committed).collect(),
             keys: Vec::new(),
             all: Vec::new(),
-            names: SortedMap::default(),
+            names: BTreeMap::default(),
             numbered: Vec::new(),
             made: Vec::new(),
         };
         versions.collect();
         versions.index();
-        versions.guess_first();
+        match &history.others_given {
+            Some(value) => versions.set_first(value.as_ref()),
+            None => versions.guess_first(),
+        }
         versions.find_committed();
         let longest = versions.longest_lists();
         let pairs = versions.read_then_written();
@@ -93,7 +100,7 @@ impl<'a> Versions<'a> {
             match (versions.keys[key].list, versions.numbered[key]) {
                 (true, _) => versions.order_list(key, longest),
                 (_, true) => versions.order_numbers(key),
-                _ => versions.order_values(key, &pairs),
+                _ => versions.order_values(key, &pairs[key]),
             }
         }
         versions
@@ -137,18 +144,15 @@ impl<'a> Versions<'a> {
         if let (Some(a), Some(b)) = (self.all[a].rank, self.all[b].rank) {
             return a < b;
         }
-        let mut reached = vec![a];
-        let mut place = 0;
-        while let Some(&at) = reached.get(place) {
-            place += 1;
-            for &next in &self.all[at].next {
-                if next == b {
-                    return true;
-                }
-                if !reached.contains(&next) {
-                    reached.push(next);
-                }
+        if self.all[a].by.is_none() && self.all[b].kept {
+            return a != b;
+        }
+        let (mut reached, mut open) = (BTreeSet::from([a]), vec![a]);
+        while let Some(at) = open.pop().filter(|_| reached.len() <= REACH) {
+            if self.all[at].next.contains(&b) {
+                return true;
             }
+            open.extend(self.all[at].next.iter().take(REACH).filter(|&&next| reached.insert(next)));
         }
         false
     }
@@ -333,6 +337,14 @@ impl<'a> Versions<'a> {
         }
     }
 
+    /// Sets the initial value of the keys that have none of their own. Lists start empty.
+    fn set_first(&mut self, value: Option<&Rc<str>>) {
+        for key in self.keys.iter().filter(|key| !key.list) {
+            let first = &mut self.all[key.first].value;
+            *first = first.take().or(value.cloned());
+        }
+    }
+
     /// Takes a value that was read but never written as the initial value of its key, unless
     /// another one is known or the key was absent.
     fn guess_first(&mut self) {
@@ -367,15 +379,15 @@ impl<'a> Versions<'a> {
     fn valued(&self, key: usize, value: Option<&Rc<str>>) -> Seen {
         let same = |version: &usize| self.all[*version].value.as_ref() == value;
         let first = Some(self.keys[key].first).filter(|first| !self.keys[key].list && same(first));
-        let made: Vec<usize> = match self.numbered[key] {
-            // Here the tags are version numbers, which do not help to find values.
-            true => self.keys[key].tags.iter().map(|(_, version)| *version).filter(same).collect(),
-            false => self.tagged(key, hash(&value)).filter(same).collect(),
-        };
-        match (first, &*made) {
-            (Some(only), []) => Seen::Version(only),
-            (None, [only]) => Seen::Version(*only),
-            (None, []) => Seen::Unwritten,
+        let mut numbered = self.keys[key].tags.iter().map(|(_, version)| *version);
+        let mut hashed = self.tagged(key, hash(&value));
+        // Version numbers do not help to find values.
+        let made: &mut dyn Iterator<Item = usize> =
+            if self.numbered[key] { &mut numbered } else { &mut hashed };
+        let mut found = first.into_iter().chain(made.filter(same));
+        match (found.next(), found.next()) {
+            (Some(only), None) => Seen::Version(only),
+            (None, _) => Seen::Unwritten,
             _ => Seen::Unknown,
         }
     }
@@ -383,6 +395,9 @@ impl<'a> Versions<'a> {
     /// A transaction of unknown outcome has committed if a committed transaction read its writes.
     fn find_committed(&mut self) {
         let transactions = self.history.transactions();
+        if transactions.iter().all(|transaction| transaction.status != Status::Unknown) {
+            return;
+        }
         let mut to_do: Vec<usize> =
             (0..transactions.len()).filter(|&t| self.committed[t]).collect();
         while let Some(reader) = to_do.pop() {
@@ -425,7 +440,7 @@ impl<'a> Versions<'a> {
     /// Marks the versions that are in the version order.
     fn keep(&mut self, key: usize) {
         let list = self.keys[key].list;
-        let mut last: SortedMap<usize, usize> = SortedMap::default();
+        let mut last: BTreeMap<usize, usize> = BTreeMap::default();
         for version in self.made_of(key) {
             let Some(writer) = self.writer(version) else { continue };
             if !self.committed[writer] {
@@ -490,9 +505,10 @@ impl<'a> Versions<'a> {
         }
     }
 
-    /// Returns pairs of versions: a transaction read the first and later wrote the second.
-    fn read_then_written(&self) -> Vec<(usize, usize)> {
-        let mut pairs = Vec::new();
+    /// Returns for each key pairs of versions: a transaction read the first and later wrote the
+    /// second. Lists show their order without these.
+    fn read_then_written(&self) -> Vec<Vec<(usize, usize)>> {
+        let mut pairs = vec![Vec::new(); self.keys.len()];
         let mut read: Vec<usize> = Vec::new();
         let mut reader = usize::MAX;
         for (transaction, at, access) in self.accesses() {
@@ -503,8 +519,9 @@ impl<'a> Versions<'a> {
                 Some(made) => {
                     let key = self.all[made].key;
                     let before = read.iter().filter(|&&version| self.all[version].key == key);
-                    pairs.extend(before.map(|&version| (version, made)));
+                    pairs[key].extend(before.map(|&version| (version, made)));
                 }
+                None if matches!(access, Access::Read { found: Found::List(_), .. }) => {}
                 None => read.extend(self.versions_seen(access)),
             }
         }
@@ -517,13 +534,15 @@ impl<'a> Versions<'a> {
         let mut roots = self.made_of(key);
         roots.retain(|&version| self.all[version].kept);
         let kept = 1 + roots.len();
+        let mut successors = BTreeSet::new();
         for &(before, after) in pairs {
             let (old, new) = (&self.all[before], &self.all[after]);
-            if new.key == key && old.kept && new.kept && before != after {
+            if old.kept && new.kept && before != after {
                 self.all[before].next.push(after);
-                roots.retain(|&root| root != after);
+                successors.insert(after);
             }
         }
+        roots.retain(|root| !successors.contains(root));
         self.all[first].next.extend(roots);
         // A chain without branches is a complete order.
         let mut all = vec![first];

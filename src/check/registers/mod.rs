@@ -85,41 +85,104 @@ pub async fn judge(
         // Linearizability includes all other models.
         return Judgement { promise, ..linearizability };
     }
-    let linearizable = promise == Consistency::Linearizable;
     if history.foreign {
-        if linearizable {
-            return linearizability;
-        }
-        let explanation =
-            vec![format!("Undecided: {} applies only to reads and writes.", promise.info().title)];
-        return Judgement { kept: None, explanation, ..Judgement::of_nothing(promise) };
+        return match promise {
+            Consistency::Linearizable => linearizability,
+            _ => inapplicable(promise),
+        };
     }
     let report = Report::new(history, promise, limits).await;
-    let mut judgement = match linearizable {
-        true => linearizability,
-        false => report.judgement(untyped, history, promise),
+    let is_refuted = linearizability.kept == Some(false);
+    let mut judgement = match promise {
+        Consistency::Linearizable => linearizability,
+        _ => report.judgement(untyped, history, promise),
     };
-    judgement.explanation.push(report.strongest());
-    if let Some((model, conflict)) = report.next().filter(|_| judgement.kept != Some(false)) {
-        judgement.explanation.extend(explain(untyped, history, model, conflict));
-    }
+    judgement.explanation.extend(report.summary(untyped, history, is_refuted, judgement.kept));
     judgement
 }
 
-impl Report {
-    /// Judges the promise with all the work that the limits allow, and the other models with a part.
-    async fn new(history: &History, promise: Consistency, limits: &Limits) -> Report {
-        let all = Consistency::ALL.iter().filter(|info| !info.transactions).skip(1);
-        let mut report = Report(all.map(|info| (info.what, Finding::Undecided)).collect());
-        let models = Models::new(history, &mut Budget::for_promise(limits)).await;
+/// The judgement on a history with calls that are neither reads nor writes.
+pub fn inapplicable(promise: Consistency) -> Judgement {
+    let explanation =
+        vec![format!("Undecided: {} applies only to reads and writes.", promise.info().title)];
+    Judgement { kept: None, explanation, ..Judgement::of_nothing(promise) }
+}
 
+/// The check of a history, for callers that need one model before the others.
+pub struct Checker<'a> {
+    untyped: &'a dyn UntypedHistory,
+    history: &'a History,
+    models: Models<'a>,
+    report: Report,
+}
+
+impl<'a> Checker<'a> {
+    /// Prepares the check. Returns `None` if some call is neither a read nor a write.
+    pub async fn new(
+        untyped: &'a dyn UntypedHistory,
+        history: &'a History,
+        limits: &Limits,
+    ) -> Option<Checker<'a>> {
+        if history.foreign {
+            return None;
+        }
+        let models = Models::new(history, &mut Budget::for_promise(limits)).await;
+        Some(Checker { untyped, history, models, report: Report::open() })
+    }
+
+    /// Judges one model that is weaker than linearizability.
+    pub async fn decide(&mut self, promise: Consistency, limits: &Limits) -> Judgement {
+        let finding = self.models.judge(promise, &mut Budget::for_promise(limits)).await;
+        let is_undecided = finding == Finding::Undecided;
+        if let Some(entry) = self.report.0.iter_mut().find(|(model, _)| *model == promise) {
+            entry.1 = finding;
+        }
+        if is_undecided {
+            // The verdict on another model may imply this one.
+            self.report.complete(&self.models, Consistency::Linearizable, limits).await;
+        }
+        self.report.judgement(self.untyped, self.history, promise)
+    }
+
+    /// Judges the remaining models with a part of the limits, and says which of them hold.
+    /// `is_refuted` is true if the history is not linearizable, and `kept` is the verdict on the
+    /// promise.
+    pub async fn remarks(
+        &mut self,
+        is_refuted: bool,
+        kept: Option<bool>,
+        limits: &Limits,
+    ) -> Vec<String> {
+        self.report.complete(&self.models, Consistency::Linearizable, limits).await;
+        self.report.summary(self.untyped, self.history, is_refuted, kept)
+    }
+}
+
+impl Report {
+    /// The report in which every model is undecided.
+    fn open() -> Report {
+        let all = Consistency::ALL.iter().filter(|info| !info.transactions).skip(1);
+        Report(all.map(|info| (info.what, Finding::Undecided)).collect())
+    }
+
+    /// Judges all models.
+    async fn new(history: &History, promise: Consistency, limits: &Limits) -> Report {
+        let models = Models::new(history, &mut Budget::for_promise(limits)).await;
+        let mut report = Report::open();
+        report.complete(&models, promise, limits).await;
+        report
+    }
+
+    /// Judges the undecided models: the promise with all the work that the limits allow, and the
+    /// others with a part.
+    async fn complete(&mut self, models: &Models<'_>, promise: Consistency, limits: &Limits) {
         // A sequential order settles all weaker models at once, and a violation of a weak model all
         // stronger ones.
-        let mut order: Vec<usize> = (0..report.0.len()).rev().collect();
+        let mut order: Vec<usize> = (0..self.0.len()).rev().collect();
         order.rotate_right(1);
         for place in order {
-            let model = report.0[place].0;
-            let finding = match report.implied(model) {
+            let (model, Finding::Undecided) = self.0[place] else { continue };
+            let finding = match self.implied(model) {
                 Some(Finding::Satisfied) => Finding::Satisfied,
                 _ if model == promise => {
                     models.judge(model, &mut Budget::for_promise(limits)).await
@@ -127,17 +190,16 @@ impl Report {
                 Some(finding) => finding,
                 None => models.judge(model, &mut Budget::for_remark(limits)).await,
             };
-            report.0[place].1 = finding;
+            self.0[place].1 = finding;
         }
 
-        for place in 0..report.0.len() {
-            if let (model, Finding::Undecided) = report.0[place]
-                && let Some(finding) = report.implied(model)
+        for place in 0..self.0.len() {
+            if let (model, Finding::Undecided) = self.0[place]
+                && let Some(finding) = self.implied(model)
             {
-                report.0[place].1 = finding;
+                self.0[place].1 = finding;
             }
         }
-        report
     }
 
     /// Returns what the findings for other models prove about this one.
@@ -185,8 +247,8 @@ impl Report {
     }
 
     /// The strongest models that the history satisfies, in a sentence. There may be no single view that keeps
-    /// the orders of them all.
-    fn strongest(&self) -> String {
+    /// the orders of them all. `is_refuted` is true if the history is not linearizable.
+    fn strongest(&self, is_refuted: bool) -> String {
         let strongest = |model: &Consistency| {
             !self.satisfied().any(|other| other != *model && other.includes(*model))
         };
@@ -194,7 +256,15 @@ impl Report {
         let titles: Vec<&str> = strongest.iter().map(|model| model.info().title).collect();
         let orders = strongest.iter().filter(|model| **model != Consistency::Eventual).count();
         let each = if orders > 1 { ", each by itself" } else { "" };
+
+        let undecided = self.undecided(is_refuted).join(", ");
         match titles.split_last() {
+            None if !undecided.is_empty() => {
+                format!("None of the weaker models is known to hold. Undecided: {undecided}.")
+            }
+            Some(_) if !undecided.is_empty() => {
+                format!("The answers satisfy{each}: {}. Undecided: {undecided}.", titles.join(", "))
+            }
             None => "None of the weaker models is known to hold.".to_string(),
             Some((only, [])) => format!("The strongest model that the answers satisfy: {only}."),
             Some((last, others)) => {
@@ -202,6 +272,35 @@ impl Report {
                 format!("The strongest models that the answers satisfy{each}: {others} and {last}.")
             }
         }
+    }
+
+    /// Says which models hold and, unless the promise is broken, why the next one does not.
+    fn summary(
+        &self,
+        untyped: &dyn UntypedHistory,
+        history: &History,
+        is_refuted: bool,
+        kept: Option<bool>,
+    ) -> Vec<String> {
+        let mut lines = vec![self.strongest(is_refuted)];
+        if let Some((model, conflict)) = self.next().filter(|_| kept != Some(false)) {
+            lines.extend(explain(untyped, history, model, conflict));
+        }
+        lines
+    }
+
+    /// The titles of the models that may hold as well, from strong to weak.
+    fn undecided(&self, is_refuted: bool) -> Vec<&'static str> {
+        let is_refuted = is_refuted || self.next().is_some();
+        let open = self.0.iter().filter(|(model, finding)| match finding {
+            Finding::Undecided => true,
+            // More work would not decide these, so they matter only as stronger models.
+            Finding::Open(_) => self.satisfied().any(|weaker| model.includes(weaker)),
+            Finding::Satisfied | Finding::Violated(_) => false,
+        });
+        let linearizable = (!is_refuted).then_some(Consistency::Linearizable);
+        let all = linearizable.into_iter().chain(open.map(|(model, _)| *model));
+        all.map(|model| model.info().title).collect()
     }
 
     /// The weakest model that the history violates, and the calls that show it.
