@@ -1,64 +1,191 @@
-//! `interleave import`: reads and checks a log with vector clocks.
+//! `interleave import`: reads and checks logs with vector clocks.
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::{Options, Out, Verdict, input, remark};
 use crate::diagram::trace::{Log, Trace};
 use crate::exchange::expression::{Execution, Expression, FORMATS, Source};
-use crate::exchange::{MAX_LOG, matcher, read};
+use crate::exchange::read::{self, Fault};
+use crate::exchange::{LogLimits, matcher};
+use crate::scenario::encoding::decode_lossy;
+
+/// The maximum size of all files together.
+const MAX_BYTES: usize = 128 << 20;
+/// The command line draws nothing, so it takes larger logs than the page.
+const LIMITS: LogLimits = LogLimits { events: 500_000, hosts: 256, clock_entries: 32_000_000 };
+/// The maximum number of characters of a line that a remark quotes.
+const QUOTED_MAX: usize = 60;
+
+/// The files of one log, read as if each followed the previous one.
+#[derive(Default)]
+struct Files<'a> {
+    /// Each file with the number of lines before it.
+    starts: Vec<(&'a str, u32)>,
+    lines: u32,
+    bytes: usize,
+    /// The expression of the first file.
+    expression: Option<String>,
+    executions: Vec<Execution>,
+    /// The number of lines that belong to no event.
+    skipped: usize,
+}
 
 /// Reads a log and prints its contents or its errors, one line each.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    let word = options.only("a log")?;
-    let text = input::read(word, MAX_LOG, "a log")?;
-    let text = String::from_utf8(text).map_err(|error| {
-        let at = error.utf8_error().valid_up_to();
-        format!("{word}: this is not UTF-8 text, from byte {at} on")
-    })?;
-    if text.trim().is_empty() {
-        return Err(format!("{word}: the log is empty"));
+    if options.words.is_empty() {
+        return Err("a log is missing".to_string());
     }
-    let source = Source::new(&text);
-    let given = options.expression.as_ref().map(|event| Expression {
-        event: event.clone(),
-        delimiter: options.delimiter.clone().unwrap_or_default(),
-    });
-    let expression = given.or(source.expression.clone()).ok_or_else(|| {
-        let known: Vec<&str> = FORMATS.iter().map(|format| format.title).collect();
-        format!(
-            "{word}: the log is not in a known format ({}); describe an event with \
-             `--expression`, as in ShiViz: '{}'",
-            known.join("; "),
-            FORMATS[0].event
-        )
-    })?;
-    let executions = matcher::find(&source, &expression).map_err(|why| format!("{word}: {why}"))?;
-    let unread = source.unread(&executions, !expression.delimiter.is_empty());
-    if let Some((line, text)) = unread {
-        let text: String = text.chars().take(60).collect();
-        remark(&format!("line {line} belongs to no event, and is left out: {text}"));
+    let mut files = Files::default();
+    for word in &options.words {
+        files.add(word, &options)?;
     }
-    if executions.is_empty() {
-        return Err(format!("{word}: the expression matches no event: {}", expression.event));
+    if let Some(fault) = files.executions.iter().find_map(|one| read::exceeded(one, &LIMITS)) {
+        return Err(files.describe(&fault));
     }
-    let mut verdict = Verdict::Good;
-    let mut values = Vec::new();
-    for execution in &executions {
-        match read::read(&execution.label, execution) {
+
+    let (mut values, mut errors) = (Vec::new(), Vec::new());
+    for execution in &files.executions {
+        match read::read_within(&execution.label, execution, &LIMITS, &|line| files.place(line)) {
             Ok(log) if options.json => values.push(as_json(execution, log, options.trace)),
             Ok(log) => print(execution, log, options.trace, out),
             Err(faults) => {
-                verdict = Verdict::Bad;
                 for fault in faults {
-                    out.line(fault.to_string());
+                    let (file, line) = files.locate(fault.line);
+                    errors.push(json!({ "file": file, "line": line, "message": fault.message }));
+                    if !options.json {
+                        out.line(files.describe(&fault));
+                    }
                 }
             }
         }
     }
-    if options.json && matches!(verdict, Verdict::Good) {
-        out.json(&json!({ "expression": expression.event, "executions": values }));
+
+    let verdict = if errors.is_empty() { Verdict::Good } else { Verdict::Bad };
+    if options.json {
+        out.json(&json!({
+            "expression": files.expression,
+            "executions": values,
+            "errors": errors,
+            "skipped_lines": files.skipped,
+        }));
     }
     Ok(verdict)
+}
+
+impl<'a> Files<'a> {
+    /// Reads a file, and adds each of its executions to that of the earlier files.
+    fn add(&mut self, word: &'a str, options: &Options) -> Result<(), String> {
+        let named = |why: String| format!("{word}: {why}");
+        let bytes = input::read(word, MAX_BYTES, "a log")?;
+        self.bytes += bytes.len();
+        if self.bytes > MAX_BYTES {
+            return Err(named(format!(
+                "the files have more than {} MiB together",
+                MAX_BYTES >> 20
+            )));
+        }
+        let source = Source::new(&decode_lossy(&bytes));
+        drop(bytes);
+        if source.text.trim().is_empty() {
+            if options.words.len() == 1 {
+                return Err(named("the log is empty".to_string()));
+            }
+            // A process may end before its first event.
+            remark(&named("the file is empty".to_string()));
+            return Ok(());
+        }
+
+        let expression = expression(&source, options).map_err(named)?;
+        let count = |all: &[Execution]| all.iter().map(|one| one.events.len()).sum::<usize>();
+        let room = LIMITS.events - count(&self.executions);
+        let mut found = matcher::find_at_most(&source, &expression, room + 1).map_err(named)?;
+        if count(&found) > room {
+            return Err(named(format!("too many events; a log has at most {}", LIMITS.events)));
+        }
+        if found.is_empty() {
+            return Err(named(format!("the expression matches no event: {}", expression.event)));
+        }
+        let file = if options.words.len() > 1 { format!("{word}: ") } else { String::new() };
+        self.skipped += report_unread(&file, &source, &expression, &found)?;
+
+        for event in found.iter_mut().flat_map(|execution| &mut execution.events) {
+            (event.line, event.last_line) = (event.line + self.lines, event.last_line + self.lines);
+        }
+        self.starts.push((word, self.lines));
+        self.lines += source.skipped + source.text.lines().count() as u32;
+        self.expression.get_or_insert(expression.event);
+        self.merge(found).map_err(named)
+    }
+
+    /// Joins executions by their places: each process names them by its own clock.
+    fn merge(&mut self, found: Vec<Execution>) -> Result<(), String> {
+        match (self.executions.len(), found.len()) {
+            (0, _) => self.executions = found,
+            (known, new) if known == new => {
+                let pairs = self.executions.iter_mut().zip(found);
+                pairs.for_each(|(known, new)| known.events.extend(new.events));
+            }
+            (known, new) => {
+                let first = self.starts[0].0;
+                return Err(format!(
+                    "the number of executions is {new} here, but {known} in {first}"
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the file of a line, and its number there.
+    fn locate(&self, line: u32) -> (&str, u32) {
+        let start = self.starts.iter().rfind(|(_, before)| *before < line);
+        start.map_or(("", line), |(file, before)| (file, line - before))
+    }
+
+    fn place(&self, line: u32) -> String {
+        match (self.starts.len(), self.locate(line)) {
+            (1, (_, line)) => format!("line {line}"),
+            (_, (file, line)) => format!("line {line} of {file}"),
+        }
+    }
+
+    fn describe(&self, fault: &Fault) -> String {
+        format!("{}: {}", self.place(fault.line), fault.message)
+    }
+}
+
+/// Returns the expression of the options, completed by that of the log.
+fn expression(source: &Source, options: &Options) -> Result<Expression, String> {
+    let given = options.expression.clone();
+    let given = given.map(|event| Expression { event, delimiter: String::new() });
+    let Some(Expression { event, delimiter }) = given.or(source.expression.clone()) else {
+        let known: Vec<&str> = FORMATS.iter().map(|format| format.title).collect();
+        return Err(format!(
+            "the log is not in a known format ({}); describe an event with `--expression`, as in \
+             ShiViz: '{}'",
+            known.join("; "),
+            FORMATS[0].event
+        ));
+    };
+    Ok(Expression { event, delimiter: options.delimiter.clone().unwrap_or(delimiter) })
+}
+
+/// Remarks on the lines that belong to no event, and returns their number.
+fn report_unread(
+    file: &str,
+    source: &Source,
+    expression: &Expression,
+    found: &[Execution],
+) -> Result<usize, String> {
+    let is_delimiter = matcher::delimiter(expression)?;
+    let mut unread = source.unread_lines(found).filter(|(_, text)| !is_delimiter(text));
+    let Some((line, text)) = unread.next() else { return Ok(0) };
+    let text: String = text.chars().take(QUOTED_MAX).collect();
+    remark(&format!("{file}line {line} belongs to no event, and is left out: {text}"));
+    let more = unread.count();
+    if more > 0 {
+        remark(&format!("{file}{} lines are left out in all", 1 + more));
+    }
+    Ok(1 + more)
 }
 
 fn print(execution: &Execution, mut log: Log, trace: bool, out: &mut Out) {
@@ -84,7 +211,7 @@ fn print(execution: &Execution, mut log: Log, trace: bool, out: &mut Out) {
     ));
 }
 
-fn as_json(execution: &Execution, mut log: Log, trace: bool) -> serde_json::Value {
+fn as_json(execution: &Execution, mut log: Log, trace: bool) -> Value {
     let hosts = log.hosts();
     let names: Vec<&str> = hosts.iter().map(|host| &*host.name).collect();
     let (ordered, concurrent) = read::pairs(&mut log);

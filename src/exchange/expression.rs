@@ -6,9 +6,12 @@
 //! in one log, and name them by a group `trace`.
 //!
 //! The command line matches with a linear-time engine (`matcher`), the page with the browser's.
-//! Both return [`Execution`]s; everything else is here.
+//! Both return [`Execution`]s; everything else is here. A recognized format needs neither (`layout`).
+
+use std::ops::Range;
 
 use super::clock;
+use super::layout::{self, Layout, Text, is_delimiter};
 
 /// An expression with the delimiter of executions, which may be empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -67,6 +70,10 @@ pub fn add_detail(more: &mut String, name: &str, value: &str) {
     }
 }
 
+#[doc(hidden)]
+#[deprecated = "renamed to `add_detail`"]
+pub use add_detail as add_particular;
+
 /// A log format that the program recognizes.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Format {
@@ -95,6 +102,16 @@ pub const FORMATS: [Format; 6] = [
     },
 ];
 
+/// The layout of each of the [`FORMATS`].
+const LAYOUTS: [Layout; FORMATS.len()] = [
+    Layout { text: Text::Below, is_timed: false },
+    Layout { text: Text::Above, is_timed: false },
+    Layout { text: Text::Beside, is_timed: false },
+    Layout { text: Text::Below, is_timed: true },
+    Layout { text: Text::Above, is_timed: true },
+    Layout { text: Text::Beside, is_timed: true },
+];
+
 /// The delimiter that GoVector writes.
 pub const DELIMITER: &str = r"^=== (?<trace>.*) ===$";
 
@@ -115,19 +132,24 @@ pub struct Source {
 impl Source {
     /// Splits a log and recognizes its format.
     pub fn new(text: &str) -> Source {
-        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
         let mut lines = text.splitn(3, '\n');
         let (first, second) = (lines.next().unwrap_or_default(), lines.next().unwrap_or_default());
         let expression =
             Expression { event: first.trim().to_string(), delimiter: second.trim().to_string() };
         if expression.fault().is_none() {
-            let text = lines.next().unwrap_or_default().to_string();
+            let text = lines.next().unwrap_or_default();
+            // In these formats a clock ends its line, and a space after it would hide the event.
+            let is_known = FORMATS[..2].iter().any(|format| format.event == expression.event);
+            let text = if is_known { without_trailing_spaces(text) } else { text.to_string() };
             return Source { expression: Some(expression), format: None, text, skipped: 2 };
         }
-        let format = recognise(&text);
+        let layout = layout::recognise(&text);
+        let place = LAYOUTS.iter().position(|known| Some(*known) == layout);
+        let format = place.map(|place| &FORMATS[place]);
         let expression = format.map(|format| Expression {
             event: format.event.to_string(),
-            delimiter: match text.lines().any(parts) {
+            delimiter: match text.lines().any(is_delimiter) {
                 true => DELIMITER.to_string(),
                 false => String::new(),
             },
@@ -135,71 +157,96 @@ impl Source {
         Source { expression, format: format.map(|format| format.title), text, skipped: 0 }
     }
 
+    /// Returns the executions, with at most `most` events in all. Returns `None` if the expression is
+    /// not that of the recognized format, so that it has to be matched.
+    pub fn executions(&self, expression: &Expression, most: usize) -> Option<Vec<Execution>> {
+        let layout = self.layout(expression)?;
+        let is_delimited = match expression.delimiter.as_str() {
+            "" => false,
+            DELIMITER => true,
+            _ => return None,
+        };
+        let mut parts = vec![(String::new(), 0..self.text.len())];
+        let mut start = 0;
+        for line in self.text.split_inclusive('\n').filter(|_| is_delimited) {
+            let end = start + line.len();
+            if let Some((_, last)) = parts.last_mut().filter(|_| is_delimiter(line)) {
+                last.end = start;
+                let line = line.trim_end();
+                let label = &line["=== ".len()..line.len() - " ===".len()];
+                parts.push((label.to_string(), end..self.text.len()));
+            }
+            start = end;
+        }
+        Some(self.laid_out(layout, parts, most))
+    }
+
+    /// The layout of the recognized format, if the expression is still that format's.
+    pub(super) fn layout(&self, expression: &Expression) -> Option<Layout> {
+        let is_used = |it: &Format| Some(it.title) == self.format && it.event == expression.event;
+        FORMATS.iter().position(is_used).map(|place| LAYOUTS[place])
+    }
+
+    /// Reads an execution from each part of the text that has events.
+    pub(super) fn laid_out(
+        &self,
+        layout: Layout,
+        parts: Vec<(String, Range<usize>)>,
+        mut most: usize,
+    ) -> Vec<Execution> {
+        let mut executions = Vec::new();
+        let (mut first, mut counted) = (self.skipped + 1, 0);
+        for (label, part) in parts {
+            first += self.text[counted..part.start].matches('\n').count() as u32;
+            counted = part.start;
+            let entries = layout.entries(&self.text[part], most);
+            most -= entries.len();
+            let events = entries.into_iter().map(|entry| Found {
+                line: first + entry.lines.0 as u32,
+                last_line: first + entry.lines.1 as u32,
+                host: entry.host.to_string(),
+                clock: entry.clock.to_string(),
+                event: entry.text.to_string(),
+                timestamp: entry.time.to_string(),
+                more: String::new(),
+            });
+            executions.push(Execution { label, events: events.collect() });
+        }
+        executions.retain(|execution| !execution.events.is_empty());
+        executions
+    }
+
     /// The first line that belongs to no event and is neither empty nor a comment (`#`).
     pub fn unread(&self, executions: &[Execution], delimited: bool) -> Option<(u32, &str)> {
+        self.unread_lines(executions).find(|(_, text)| !(delimited && is_delimiter(text)))
+    }
+
+    /// All such lines, delimiters included.
+    pub fn unread_lines(&self, executions: &[Execution]) -> impl Iterator<Item = (u32, &str)> {
         let mut events = executions.iter().flat_map(|execution| &execution.events).peekable();
-        for (line, text) in (self.skipped + 1..).zip(self.text.lines()) {
+        (self.skipped + 1..).zip(self.text.lines()).filter(move |&(line, text)| {
             while events.next_if(|event| event.last_line < line).is_some() {}
-            let read = events.peek().is_some_and(|event| event.line <= line);
-            let remark = text.trim().is_empty() || text.starts_with('#');
-            let between = delimited && parts(text);
-            if !(read || remark || between) {
-                return Some((line, text));
-            }
-        }
-        None
-    }
-}
-
-/// Returns true if a text is a log: one of its first lines contains a vector clock.
-pub fn is_log(text: &str) -> bool {
-    text.lines().take(50).any(|line| {
-        let inside = line.split_once('{').and_then(|(_, rest)| rest.split_once('}'));
-        inside.is_some_and(|(inside, _)| {
-            clock::read(&format!("{{{inside}}}")).is_ok_and(|clock| !clock.is_empty())
+            let is_read = events.peek().is_some_and(|event| event.line <= line);
+            !(is_read || text.trim().is_empty() || text.starts_with('#'))
         })
-    })
-}
-
-/// Returns true for a line that separates two executions.
-fn parts(line: &str) -> bool {
-    line.len() > 8 && line.starts_with("=== ") && line.ends_with(" ===")
-}
-
-/// Recognizes the format of a log by its first lines.
-fn recognise(text: &str) -> Option<&'static Format> {
-    let mut before: Option<&str> = None;
-    for line in text.lines().filter(|line| !line.trim().is_empty() && !parts(line)).take(20) {
-        let form = match (stamped(line), before) {
-            (Some((timed, true)), None) => Some((0, timed)),
-            (Some((_, true)), Some(before)) => Some((1, before.starts_with(timed_line))),
-            (Some((timed, false)), _) => Some((2, timed)),
-            _ => None,
-        };
-        if let Some((form, timed)) = form {
-            return FORMATS.get(form + if timed { 3 } else { 0 });
-        }
-        before = Some(line);
     }
-    None
 }
 
-fn timed_line(letter: char) -> bool {
-    letter.is_ascii_digit()
+fn without_trailing_spaces(text: &str) -> String {
+    text.lines().flat_map(|line| [line.trim_end(), "\n"]).collect()
 }
 
-/// Checks whether a line begins with a host and its clock. If so, returns whether a time precedes
-/// them, and whether nothing follows them.
-fn stamped(line: &str) -> Option<(bool, bool)> {
-    let (head, rest) = line.split_once(" {")?;
-    let timed = head.split_once(' ');
-    let all_digits = |word: &str| !word.is_empty() && word.bytes().all(|b| b.is_ascii_digit());
-    if timed.is_some_and(|(time, host)| !all_digits(time) || host.contains(' ')) {
-        return None;
-    }
-    let end = rest.find('}')?;
-    clock::read(&format!("{{{}}}", &rest[..end])).ok()?;
-    Some((timed.is_some(), rest[end + 1..].trim().is_empty()))
+/// Returns true if a text is a log: one of its lines contains a vector clock.
+pub fn is_log(text: &str) -> bool {
+    // A scenario may have one in a caption.
+    let is_scenario = text.lines().any(|line| line.starts_with("interleave 1"));
+    !is_scenario
+        && text.lines().any(|line| {
+            let inside = line.split_once('{').and_then(|(_, rest)| rest.split_once('}'));
+            inside.is_some_and(|(inside, _)| {
+                clock::read(&format!("{{{inside}}}")).is_ok_and(|clock| !clock.is_empty())
+            })
+        })
 }
 
 #[cfg(test)]

@@ -10,9 +10,22 @@ use regex::{Captures, Regex, RegexBuilder};
 
 use super::MAX_LOG_EVENTS;
 use super::expression::{Execution, Expression, Found, Source, add_detail};
+use super::layout::is_delimiter;
 
 /// Returns the executions of a log. The error says what is wrong with the expression.
 pub fn find(source: &Source, expression: &Expression) -> Result<Vec<Execution>, String> {
+    find_at_most(source, expression, MAX_LOG_EVENTS + 1)
+}
+
+/// Like [`find`], but stops after `most` events.
+pub fn find_at_most(
+    source: &Source,
+    expression: &Expression,
+    most: usize,
+) -> Result<Vec<Execution>, String> {
+    if let Some(executions) = source.executions(expression, most) {
+        return Ok(executions);
+    }
     let event = compile(&expression.event)?;
     if let Some(fault) = expression.fault() {
         return Err(fault);
@@ -30,8 +43,12 @@ pub fn find(source: &Source, expression: &Expression) -> Result<Vec<Execution>, 
             parts.push((label.to_string(), whole.end..text.len()));
         }
     }
+    if let Some(layout) = source.layout(expression) {
+        return Ok(source.laid_out(layout, parts, most));
+    }
+
     let mut lines = Lines { text, line: source.skipped + 1, at: 0 };
-    let mut room = MAX_LOG_EVENTS + 1;
+    let mut room = most;
     let mut executions = Vec::new();
     for (label, part) in parts {
         let hits = event.captures_iter(&text[part.clone()]).take(room);
@@ -43,6 +60,13 @@ pub fn find(source: &Source, expression: &Expression) -> Result<Vec<Execution>, 
         }
     }
     Ok(executions)
+}
+
+/// Returns a test for the lines that separate executions.
+pub fn delimiter(expression: &Expression) -> Result<impl Fn(&str) -> bool, String> {
+    let pattern = Some(&expression.delimiter).filter(|pattern| !pattern.is_empty());
+    let pattern = pattern.map(|pattern| compile(pattern)).transpose()?;
+    Ok(move |line: &str| pattern.as_ref().is_some_and(|it| it.is_match(line) || is_delimiter(line)))
 }
 
 fn found(hit: &Captures<'_>, names: &[&str], start: usize, lines: &mut Lines<'_>) -> Found {

@@ -8,6 +8,7 @@
 
 pub mod clock;
 pub mod expression;
+mod layout;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod matcher;
 
@@ -22,14 +23,37 @@ pub mod json_lines;
 pub mod mermaid;
 pub mod shiviz;
 
-/// The maximum size of a log, in bytes.
+/// The maximum size of a client history in the page, in bytes.
+pub const MAX_HISTORY: usize = 16 * 1024 * 1024;
+
+/// The maximum size of a log in the page, in bytes.
 pub const MAX_LOG: usize = 4 * 1024 * 1024;
 
-/// The maximum number of events that are read from a log.
+/// The maximum number of events of a log in the page.
 pub const MAX_LOG_EVENTS: usize = 20_000;
 
-/// The maximum number of hosts in a log.
+/// The maximum number of hosts of a log in the page.
 pub const MAX_LOG_HOSTS: usize = 64;
 
 /// The maximum number of errors that are reported for a log.
 pub const MAX_FAULTS: usize = 20;
+
+/// The maximum size of an execution.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LogLimits {
+    /// The number of events.
+    pub events: usize,
+    /// The number of hosts.
+    pub hosts: usize,
+    /// The number of events times the number of hosts.
+    pub clock_entries: usize,
+}
+
+impl LogLimits {
+    /// What the page can draw.
+    pub const PAGE: LogLimits = LogLimits {
+        events: MAX_LOG_EVENTS,
+        hosts: MAX_LOG_HOSTS,
+        clock_entries: MAX_LOG_EVENTS * MAX_LOG_HOSTS,
+    };
+}

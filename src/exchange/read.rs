@@ -4,11 +4,12 @@
 //! exchange of messages (Mattern 1989, section 4). So the happened-before relation follows from the
 //! clocks, and it has no cycles.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use super::clock;
 use super::expression::{Execution, Found};
-use super::{MAX_FAULTS, MAX_LOG_EVENTS, MAX_LOG_HOSTS};
+use super::{LogLimits, MAX_FAULTS};
 use crate::diagram::trace::{Host, Line, Log, Trace};
 use crate::order::sort_by_key;
 use crate::scenario::lex::visible;
@@ -59,6 +60,10 @@ struct Event<'a> {
 /// Events with their hosts.
 struct Events<'a> {
     hosts: Vec<&'a str>,
+    /// The place of each host in `hosts`.
+    places: BTreeMap<&'a str, usize>,
+    /// Names a line in a message.
+    place: &'a dyn Fn(u32) -> String,
     all: Vec<Event<'a>>,
     /// The events of each host in their order, as indices into `all`.
     lanes: Vec<Vec<usize>>,
@@ -66,8 +71,21 @@ struct Events<'a> {
 
 /// Converts one execution. The events are put in an order that an observer could have seen.
 pub fn read(title: &str, execution: &Execution) -> Result<Log, Vec<Fault>> {
+    read_within(title, execution, &LogLimits::PAGE, &|line| format!("line {line}"))
+}
+
+/// Like [`read`], with other limits. `place` names the other lines that a message refers to.
+pub fn read_within(
+    title: &str,
+    execution: &Execution,
+    limits: &LogLimits,
+    place: &dyn Fn(u32) -> String,
+) -> Result<Log, Vec<Fault>> {
+    if let Some(fault) = exceeded(execution, limits) {
+        return Err(vec![fault]);
+    }
     let mut faults = Faults::default();
-    let mut events = gather(&execution.events, &mut faults);
+    let mut events = gather(&execution.events, place, &mut faults);
     faults.settle()?;
     events.count_through(&mut faults);
     faults.settle()?;
@@ -76,6 +94,25 @@ pub fn read(title: &str, execution: &Execution) -> Result<Log, Vec<Fault>> {
     events.agree(&mut faults);
     faults.settle()?;
     Ok(events.log(title))
+}
+
+/// Returns the first event that exceeds a limit. That says nothing about the log's consistency.
+pub fn exceeded(execution: &Execution, limits: &LogLimits) -> Option<Fault> {
+    let mut hosts = BTreeSet::new();
+    (1..).zip(&execution.events).find_map(|(count, event)| {
+        hosts.insert(&event.host);
+        let message = if hosts.len() > limits.hosts {
+            format!("too many hosts; a log has at most {}", limits.hosts)
+        } else if count > limits.events {
+            format!("too many events; a log has at most {}", limits.events)
+        } else if count * hosts.len() > limits.clock_entries {
+            let (hosts, most) = (hosts.len(), limits.clock_entries / hosts.len());
+            format!("too many events; a log of {hosts} hosts has at most {most}")
+        } else {
+            return None;
+        };
+        Some(Fault { line: event.line, message })
+    })
 }
 
 /// Counts the pairs of events of which one happened before the other, and the concurrent pairs.
@@ -91,22 +128,14 @@ pub fn pairs(log: &mut Log) -> (u64, u64) {
 }
 
 /// Parses the clocks and collects the hosts.
-fn gather<'a>(found: &'a [Found], faults: &mut Faults) -> Events<'a> {
-    let mut hosts: Vec<&str> = Vec::new();
-    for event in found {
-        if !hosts.contains(&event.host.as_str()) {
-            hosts.push(&event.host);
-        }
-        if hosts.len() > MAX_LOG_HOSTS {
-            let message = format!("too many hosts; a log has at most {MAX_LOG_HOSTS}");
-            faults.add(event.line, message);
-            break;
-        }
-    }
-    if let Some(event) = found.get(MAX_LOG_EVENTS) {
-        let message = format!("too many events; a log has at most {MAX_LOG_EVENTS}");
-        faults.add(event.line, message);
-    }
+fn gather<'a>(
+    found: &'a [Found],
+    place: &'a dyn Fn(u32) -> String,
+    faults: &mut Faults,
+) -> Events<'a> {
+    let mut seen = BTreeSet::new();
+    let hosts = found.iter().map(|event| event.host.as_str());
+    let mut hosts: Vec<&str> = hosts.filter(|host| seen.insert(*host)).collect();
     // `n1` to `n5` are in this order, whichever wrote first.
     let first = hosts.clone();
     sort_by_key(&mut hosts, |host| {
@@ -114,10 +143,9 @@ fn gather<'a>(found: &'a [Found], faults: &mut Faults) -> Events<'a> {
         let place = first.iter().position(|other| stem(other) == name).unwrap_or(0);
         [place as u64, host[name.len()..].parse().unwrap_or(0), 0]
     });
-    let mut events = Events { all: Vec::new(), lanes: vec![Vec::new(); hosts.len()], hosts };
-    if !faults.0.is_empty() {
-        return events;
-    }
+    let places = hosts.iter().copied().zip(0..).collect();
+    let lanes = vec![Vec::new(); hosts.len()];
+    let mut events = Events { hosts, places, place, all: Vec::new(), lanes };
     for event in found {
         match events.clock(event) {
             Ok((host, clock)) => {
@@ -143,8 +171,8 @@ impl<'a> Events<'a> {
         let written = written.map_err(|why| format!("the clock of `{name}` is invalid: {why}"))?;
         let mut clock = vec![0; self.hosts.len()];
         for (host, count) in &written {
-            match self.hosts.iter().position(|known| known == host) {
-                Some(place) => clock[place] = *count,
+            match self.places.get(host.as_str()) {
+                Some(&place) => clock[place] = *count,
                 None if *count == 0 => {}
                 None => {
                     let message = format!(
@@ -154,7 +182,7 @@ impl<'a> Events<'a> {
                 }
             }
         }
-        let own = self.hosts.iter().position(|known| known == name);
+        let own = self.places.get(name.as_str()).copied();
         match own.filter(|&own| clock[own] > 0) {
             Some(own) => Ok((own, clock.into())),
             None => Err(format!("the clock of `{name}` has no entry of its own")),
@@ -163,6 +191,10 @@ impl<'a> Events<'a> {
 
     fn line(&self, event: usize) -> u32 {
         self.all[event].found.line
+    }
+
+    fn place(&self, event: usize) -> String {
+        (self.place)(self.line(event))
     }
 
     /// Each host must count its own events 1, 2, 3 … without a gap.
@@ -185,13 +217,13 @@ impl<'a> Events<'a> {
                             }
                             Some(before) if own == last => format!(
                                 "`{name}` gives this event the number {own}, like the event on \
-                                 line {}",
-                                self.line(before)
+                                 {}",
+                                self.place(before)
                             ),
                             Some(before) => format!(
                                 "`{name}` gives this event the number {own}; {expected}, after \
-                                 line {}",
-                                self.line(before)
+                                 {}",
+                                self.place(before)
                             ),
                         },
                     );
@@ -212,10 +244,10 @@ impl<'a> Events<'a> {
                     let last = before.map_or(0, |before| self.all[before].clock[other]);
                     let (whose, there) = (self.hosts[other], self.lanes[other].len());
                     if count < last {
-                        let before = before.map_or(0, |before| self.line(before));
+                        let before = before.map(|before| self.place(before)).unwrap_or_default();
                         let message = format!(
                             "the clock of `{name}` goes back: it knows {count} events of \
-                             `{whose}`, and on line {before} it knew {last}"
+                             `{whose}`, and on {before} it knew {last}"
                         );
                         faults.add(self.line(event), message);
                     } else if count as usize > there {
@@ -247,18 +279,18 @@ impl<'a> Events<'a> {
                 let (whose, there) = (self.hosts[other], &self.all[heard].clock);
                 if there[*host] >= clock[*host] {
                     let message = format!(
-                        "`{name}` knows of the event of `{whose}` on line {}, which knows of this \
+                        "`{name}` knows of the event of `{whose}` on {}, which knows of this \
                          one: each would be before the other",
-                        self.line(heard)
+                        self.place(heard)
                     );
                     faults.add(self.line(event), message);
                 } else if let Some(third) =
                     (0..clock.len()).find(|&third| there[third] > clock[third])
                 {
                     let message = format!(
-                        "`{name}` knows of the event of `{whose}` on line {}, which knew {} events \
+                        "`{name}` knows of the event of `{whose}` on {}, which knew {} events \
                          of `{}`; expected at least as many here, not {}",
-                        self.line(heard),
+                        self.place(heard),
                         there[third],
                         self.hosts[third],
                         clock[third]

@@ -343,6 +343,10 @@ fn export_and_import_preserve_the_causal_order() {
             }
             let text = log_of(&*run, Window::ALL);
             let logs = import(&text, None).unwrap_or_else(|why| panic!("{what}: {why}"));
+            if wanted.is_empty() && logs.is_empty() {
+                // With some settings, no node does anything by itself.
+                continue;
+            }
             let [mut log] = <[Log; 1]>::try_from(logs).expect("one execution");
             assert!(log.timed, "{what}");
             let came = known(&mut log);

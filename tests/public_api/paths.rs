@@ -97,7 +97,7 @@ fn modules_keep_their_items() {
             json_lines matcher mermaid picture read recorded shiviz walk }
         exchange::clock { read write }
         exchange::expression { DELIMITER Execution Expression FORMATS Format Found Source add_detail
-            is_log }
+            add_particular is_log }
         exchange::jepsen { edn is_history judge recording }
         exchange::jepsen::edn { Edn Reader }
         exchange::jepsen::edn::Edn { List Map Nil Word }

@@ -48,6 +48,9 @@ pub fn stop() {
 /// Splits a log into events. A search that still runs is stopped.
 pub fn find(source: &Source, expression: &Expression, done: Callback<Answer>) {
     stop();
+    if let Some(executions) = source.executions(expression, MAX_LOG_EVENTS + 1) {
+        return done.emit(Ok(executions));
+    }
     let Some(worker) = worker() else {
         return done.emit(Err(BLOCKED.to_string()));
     };
