@@ -199,7 +199,11 @@ test('the dialog for logs is accessible', async (fixture) => {
 test('a dropped client history is checked', async ({ open, app, page, axe }) => {
   await open({ hash: '#/g/ping-first' });
   await drop(page, 'history.txt', '0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read nil\n');
-  await said(app, /^Not linearizable/);
+  assert.match(await said(app, /^Not linearizable/), /Read 4 events, ignored 0\./);
+  const bars = app().getByRole('group', { name: 'Timeline of the contradicting calls' }).getByRole('listitem');
+  assert.deepEqual(await bars.allInnerTexts(), ['put register 1 → ok', 'get register → absent']);
+  const [write, read] = [await bars.first().boundingBox(), await bars.last().boundingBox()];
+  assert.ok(write.y + write.height < read.y && write.x + write.width < read.x, 'a later call in another lane');
   assert.deepEqual(await axe(), []);
   await app().getByLabel('The store promises').selectOption({ label: 'sequential' });
   await said(app, /^As promised: sequential/);
@@ -212,4 +216,27 @@ test('a dropped client history is checked', async ({ open, app, page, axe }) => 
 
   await drop(page, 'history.edn', '{:type :invoke :f :read :process 0}\n{:type :ok :f :read :process 1}');
   await said(app, /line 2: p1 has an answer/);
+});
+
+test('a history has initial values, and either meaning of a failed cas', async ({ open, app, page }) => {
+  await open({ hash: '#/g/ping-first' });
+  await drop(page, 'history.txt', '0 :invoke :read nil\n0 :ok :read 6\n1 :invoke :cas [6 7]\n1 :fail :cas [6 7]\n');
+  await said(app, /^Not linearizable/);
+  await app().getByLabel('Initial values').fill('6');
+  await said(app, /^Linearizable/);
+  await app().getByLabel('A failed cas found another value').check();
+  await said(app, /^Not linearizable[^]*mismatch/);
+});
+
+test('a history of several megabytes shows only the calls that contradict each other', async ({ open, app, page }) => {
+  await open({ hash: '#/g/ping-first' });
+  const call = (process, value) => ['invoke', 'ok'].map((type) => `{:process ${process} :type :${type} :f :txn :value ${value}}\n`).join('');
+  const correct = Array.from({ length: 40_000 }, (_, key) => call(key % 5, `[[:append ${key} 1] [:r ${key} [1]]]`));
+  const skew = call(7, '[[:r :a nil] [:append :b 4]]') + call(8, '[[:r :b nil] [:append :a 9]]');
+  await drop(page, 'history.edn', correct.join('') + skew);
+  await said(app, /^Not serializable[^]*Read 80004 events/);
+  assert.deepEqual(await app().locator('.chart.recorded .bar').allInnerTexts(), [
+    'T40001 found a empty, appended 4 to b, committed',
+    'T40002 found b empty, appended 9 to a, committed',
+  ]);
 });

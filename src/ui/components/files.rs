@@ -5,10 +5,10 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::exchange::MAX_LOG;
 use crate::exchange::expression::is_log;
 use crate::exchange::jepsen::is_history;
 use crate::exchange::picture;
+use crate::exchange::{MAX_HISTORY, MAX_LOG};
 use crate::scenario::encoding;
 use crate::scenario::limits::MAX_TEXT;
 use crate::ui::components::button::SmallButton;
@@ -67,24 +67,30 @@ pub fn open_file(store: &Store, file: Option<File>) {
                 None => Command::Notify(format!("No run is stored in {name}."), true),
             });
         }
-        let buffer = match size > MAX_LOG as f64 {
+        let buffer = match size > MAX_HISTORY as f64 {
             true => None,
             false => JsFuture::from(file.array_buffer()).await.ok(),
         };
         let bytes = buffer.map(|buffer| Uint8Array::new(&buffer).to_vec());
         let text = bytes.as_ref().map(|bytes| encoding::decode_lossy(bytes).into_owned());
         let undecoded = bytes.as_ref().and_then(|bytes| encoding::decode(bytes).err());
+        let is_small_log = |text: &str| text.len() <= MAX_LOG && (wants_log || is_log(text));
         let refused = match text {
-            Some(text) if wants_log || is_log(&text) || is_history(&text) => {
+            Some(text) if is_small_log(&text) || is_history(&text) => {
                 return store.send(Command::OpenLog(name.into(), text.into()));
             }
             Some(text) if text.len() <= MAX_TEXT => match undecoded {
                 None => return store.send(Command::OpenText(text)),
                 Some(error) => format!("cannot be read: {error}."),
             },
-            None if size <= MAX_LOG as f64 => "cannot be read.".to_string(),
-            _ if wants_log => format!("is too large: a log has at most {} MiB.", MAX_LOG >> 20),
-            _ => format!("is too large: a scenario has at most {} KiB.", MAX_TEXT >> 10),
+            None if size <= MAX_HISTORY as f64 => "cannot be read.".to_string(),
+            _ => format!(
+                "is too large: a scenario has at most {} KiB, a log at most {} MiB, and a client \
+                 history at most {} MiB. The command line takes larger logs and histories.",
+                MAX_TEXT >> 10,
+                MAX_LOG >> 20,
+                MAX_HISTORY >> 20
+            ),
         };
         store.send(Command::Dialog(None));
         store.send(Command::Notify(format!("{name} {refused}"), true));

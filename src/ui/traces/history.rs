@@ -8,12 +8,14 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
+use super::timeline::timeline;
 use crate::check::Limits;
 use crate::check::turns::{Work, end_turn, turn};
-use crate::exchange::jepsen::judge::{judge, strongest};
-use crate::exchange::jepsen::recording;
+use crate::exchange::jepsen::judge::{Promised, Question, ShownCall, decide, summary};
+use crate::exchange::jepsen::recording::{self, Counts, Reading};
 use crate::on_demand::{Part, part};
 use crate::service::Consistency;
+use crate::sim::memory;
 use crate::ui::components::choice::Choice;
 use crate::ui::hooks::browser;
 use crate::ui::state::seek::Slice;
@@ -21,13 +23,38 @@ use crate::ui::state::seek::Slice;
 /// The check starts when typing has paused for this long, in milliseconds.
 const PAUSE_MS: u32 = 250;
 
-/// A headline and its details, or why the text cannot be checked.
-type Verdict = Result<Vec<String>, String>;
-type Checker = fn(Rc<str>, Option<Consistency>) -> Work<Verdict>;
+/// The memory that the page may have in use during a check.
+const MEMORY: usize = memory::BUDGET * 3 / 2;
+
+/// What the reader has said about a history.
+#[derive(Clone, Default, PartialEq)]
+struct Settings {
+    /// The place of the promise among the choices; 0 for the default.
+    promise: usize,
+    /// Initial values, separated by spaces.
+    initial: String,
+    failed_cas_mismatches: bool,
+}
+
+/// What is known about a history so far.
+#[derive(Clone, Default)]
+struct Verdict {
+    /// A headline and its details.
+    lines: Vec<String>,
+    /// The calls that contradict each other.
+    calls: Vec<ShownCall>,
+    /// True while the other models are being checked.
+    is_partial: bool,
+}
+
+/// Takes each verdict, or the reason why the text cannot be checked.
+type Show = Callback<Result<Verdict, String>>;
+type Checker = fn(Rc<str>, Settings, Show) -> Work<()>;
 
 /// The parser and the checkers, which few visits need.
-static CHECKER: Part<Checker> =
-    part!(history, Checker, |text, promise| Box::pin(check(text, promise)));
+static CHECKER: Part<Checker> = part!(history, Checker, |text, settings, show| {
+    Box::pin(async move { show.emit(check(&text, &settings, &show).await) })
+});
 
 /// Properties of [`History`].
 #[derive(Properties, PartialEq)]
@@ -36,54 +63,83 @@ pub struct HistoryProps {
     pub text: Rc<str>,
 }
 
-/// The choice of a consistency model, and the verdict. Removing it stops the check.
+/// The settings of the check, and the verdict. Removing it stops the check.
 #[component]
 pub fn History(props: &HistoryProps) -> Html {
-    let chosen = use_state(|| 0_usize);
-    let promise = chosen.checked_sub(1).map(|place| Consistency::ALL[place].what);
-    let verdict = use_verdict(props.text.clone(), promise);
+    let settings = use_state(Settings::default);
+    let verdict = use_verdict(props.text.clone(), (*settings).clone());
     let mut words = vec!["linearizable or serializable"];
     words.extend(Consistency::ALL.iter().map(|model| model.title));
+
+    let onchoose = {
+        let settings = settings.clone();
+        move |promise| settings.set(Settings { promise, ..(*settings).clone() })
+    };
+    let oninput = {
+        let settings = settings.clone();
+        move |event: InputEvent| {
+            settings.set(Settings { initial: browser::event_value(&event), ..(*settings).clone() });
+        }
+    };
+    let onchange = {
+        let settings = settings.clone();
+        let failed_cas_mismatches = !settings.failed_cas_mismatches;
+        move |_| settings.set(Settings { failed_cas_mismatches, ..(*settings).clone() })
+    };
     html! {
         <>
             <div class="ask">
-                <Choice id="history-promise" label="The store promises" {words} chosen={*chosen}
-                    onchoose={let chosen = chosen.setter(); move |to| chosen.set(to)} />
+                <Choice id="history-promise" label="The store promises" {words}
+                    chosen={settings.promise} {onchoose} />
+                <label>
+                    {"Initial values"}
+                    <input type="text" id="history-initial" spellcheck="false" autocomplete="off"
+                        placeholder="nil, or 0, or x=5 y=7" value={settings.initial.clone()} {oninput} />
+                </label>
             </div>
+            <label class="check">
+                <input type="checkbox" checked={settings.failed_cas_mismatches} {onchange} />
+                {"A failed cas found another value, as in Porcupine"}
+            </label>
             <div role="status" class="found">
                 {match verdict {
                     None => html! { <p><progress aria-label="Progress" />{" Checking the history…"}</p> },
                     Some(Err(why)) => html! { <p class="faults">{why}</p> },
-                    Some(Ok(lines)) => html! {
-                        <>
-                            <p><b>{lines.first().cloned()}</b></p>
-                            if lines.len() > 1 {
-                                <pre tabindex="0">{lines[1..].join("\n")}</pre>
-                            }
-                        </>
-                    },
+                    Some(Ok(verdict)) => show(&verdict),
                 }}
             </div>
         </>
     }
 }
 
-/// Checks the text whenever it or the promise has changed. Returns `None` while the check runs.
+fn show(Verdict { lines, calls, is_partial }: &Verdict) -> Html {
+    html! {
+        <>
+            <p><b>{lines.first().cloned()}</b></p>
+            if !calls.is_empty() {
+                {timeline(calls)}
+            }
+            if lines.len() > 1 {
+                <pre tabindex="0">{lines[1..].join("\n")}</pre>
+            }
+            if *is_partial {
+                <p><progress aria-label="Progress" />{" Checking the other models…"}</p>
+            }
+        </>
+    }
+}
+
+/// Checks the text whenever it or a setting has changed. Returns `None` until the promise is decided.
 #[hook]
-fn use_verdict(text: Rc<str>, promise: Option<Consistency>) -> Option<Verdict> {
+fn use_verdict(text: Rc<str>, settings: Settings) -> Option<Result<Verdict, String>> {
     let verdict = use_state(|| None);
     let setter = verdict.setter();
-    use_effect_with((text, promise), move |(text, promise)| {
+    use_effect_with((text, settings), move |(text, settings)| {
         setter.set(None);
         let stopped = Rc::new(Cell::new(false));
-        let work = check_in_slices(text.clone(), *promise, stopped.clone());
-        let start = Timeout::new(PAUSE_MS, move || {
-            spawn_local(async move {
-                if let Some(verdict) = work.await {
-                    setter.set(Some(verdict));
-                }
-            });
-        });
+        let show = Callback::from(move |verdict| setter.set(Some(verdict)));
+        let work = check_in_slices(text.clone(), settings.clone(), show, stopped.clone());
+        let start = Timeout::new(PAUSE_MS, move || spawn_local(work));
         move || {
             drop(start);
             stopped.set(true);
@@ -92,45 +148,71 @@ fn use_verdict(text: Rc<str>, promise: Option<Consistency>) -> Option<Verdict> {
     (*verdict).clone()
 }
 
-/// Lets the page react between slices of the check. Returns `None` if it was stopped.
-async fn check_in_slices(
-    text: Rc<str>,
-    promise: Option<Consistency>,
-    stopped: Rc<Cell<bool>>,
-) -> Option<Verdict> {
+/// Lets the page react between slices of the check, until it ends or is stopped.
+async fn check_in_slices(text: Rc<str>, settings: Settings, show: Show, stopped: Rc<Cell<bool>>) {
     CHECKER.load().await;
     let Some(checker) = CHECKER.get() else {
-        return Some(Err("Could not load the checker. Check the connection and try again.".into()));
+        let why = "Could not load the checker. Check the connection and try again.";
+        return show.emit(Err(why.to_string()));
     };
-    let mut work = checker(text, promise);
+    let latest = Rc::new(Cell::new(None));
+    let keep = {
+        let (latest, show) = (latest.clone(), show.clone());
+        Callback::from(move |verdict: Result<Verdict, String>| {
+            latest.set(verdict.clone().ok());
+            show.emit(verdict);
+        })
+    };
+
+    let mut work = checker(text, settings, keep);
     while !stopped.get() {
         let slice = Slice::begin(browser::now_ms);
         while !slice.over() {
-            if let Poll::Ready(verdict) = turn(work.as_mut()) {
-                return Some(verdict);
+            if turn(work.as_mut()) == Poll::Ready(()) {
+                return;
+            }
+            if memory::used() > MEMORY {
+                let mut lines = latest.take().map_or(Vec::new(), |verdict| verdict.lines);
+                let what =
+                    if lines.is_empty() { "Undecided" } else { "Other models were not checked" };
+                lines.push(format!(
+                    "{what}: the page has too little memory. Use `interleave history`."
+                ));
+                return show.emit(Ok(Verdict { lines, ..Verdict::default() }));
             }
         }
         browser::pause().await;
     }
-    None
 }
 
-/// Explains a single history in full, and each of several in one line.
-async fn check(text: Rc<str>, promise: Option<Consistency>) -> Verdict {
-    let recordings = recording::read(&text)?;
+/// Explains a single history in full, and each of several in one line. `show` gets the verdict on
+/// the promise of a single history before the result.
+async fn check(text: &str, settings: &Settings, show: &Show) -> Result<Verdict, String> {
+    let promise = settings.promise.checked_sub(1).map(|place| Consistency::ALL[place].what);
+    let question = Question { promise, service: None, limits: Limits::default(), runner: None };
+    let failed_cas_mismatches = settings.failed_cas_mismatches;
+    let mut reading = Reading { failed_cas_mismatches, ..Reading::default() };
+    settings.initial.split_whitespace().for_each(|word| reading.add_initial(word));
+
+    let recordings = recording::read_in_turns(text).await?;
+    let is_alone = recordings.len() == 1;
     let mut lines = vec![format!("{} histories", recordings.len())];
-    for (number, recording) in (1..).zip(&recordings) {
+    let mut total = Counts::default();
+    for (number, recording) in (1..).zip(recordings) {
         end_turn().await;
-        let (judgement, report) = judge(recording, promise, None, Limits::default())?.await;
-        if recordings.len() == 1 {
-            return Ok(judgement
-                .explanation
-                .into_iter()
-                .chain(report.as_ref().map(strongest))
-                .collect());
+        let recording = recording.with_reading(reading.clone());
+        let (Promised { judgement, calls, .. }, rest) = decide(&recording, &question)?.await;
+        total = total + recording.counts();
+        if is_alone {
+            let lines = judgement.explanation.into_iter().chain([summary(total)]).collect();
+            let mut verdict = Verdict { lines, calls, is_partial: true };
+            show.emit(Ok(verdict.clone()));
+            verdict.lines.extend(rest.await.remarks);
+            return Ok(Verdict { is_partial: false, ..verdict });
         }
-        let name = recording.name.clone().unwrap_or_else(|| format!("history {number}"));
+        let name = recording.name.unwrap_or_else(|| format!("history {number}"));
         lines.push(format!("{name}: {}", judgement.title()));
     }
-    Ok(lines)
+    lines.push(summary(total));
+    Ok(Verdict { lines, ..Verdict::default() })
 }

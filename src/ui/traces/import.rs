@@ -17,6 +17,10 @@ use crate::ui::state::store::{Command, use_store};
 
 /// The log is read when typing has paused for this long, in milliseconds.
 const PAUSE_MS: u32 = 250;
+/// A text field with more bytes than this would take the browser seconds to lay out.
+const EDITABLE_MAX: usize = 256 * 1024;
+/// The number of bytes that are shown of such a history.
+const EXCERPT: usize = 4 * 1024;
 
 /// The result of parsing a log.
 #[derive(Clone)]
@@ -39,8 +43,11 @@ pub struct ImportProps {
 pub fn Import(props: &ImportProps) -> Html {
     let ImportProps { log } = props;
     let store = use_store();
-    let known = use_memo(log.text.clone(), |text| Source::new(text));
     let history = use_memo(log.text.clone(), |text| is_history(text));
+    let known = use_memo(log.text.clone(), |text| Source::new(if *history { "" } else { text }));
+    let is_excerpt = *history && log.text.len() > EDITABLE_MAX;
+    let shown =
+        if is_excerpt { &log.text[..log.text.floor_char_boundary(EXCERPT)] } else { &log.text };
     let (expression, format) = expression(log, &known);
     let outcome = use_outcome(log, &known, &expression);
     // The execution that is shown.
@@ -99,9 +106,13 @@ pub fn Import(props: &ImportProps) -> Html {
                   The file stays on this machine."}
             </p>
             <label class="sr" for="log-text">{"The log"}</label>
-            <textarea id="log-text" spellcheck="false" autocomplete="off" wrap="off" rows="10"
+            <textarea id="log-text" spellcheck="false" autocomplete="off" wrap="off"
+                rows={if *history { "4" } else { "10" }}
                 placeholder="Paste a log here, or drop its file onto the page."
-                value={log.text.to_string()} oninput={on_text} />
+                value={shown.to_string()} readonly={is_excerpt} oninput={on_text} />
+            if is_excerpt {
+                <p class="doc">{"This is the start of a long history. All of it is checked."}</p>
+            }
             if *history {
                 <History text={log.text.clone()} />
             } else {

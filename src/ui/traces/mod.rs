@@ -4,6 +4,7 @@ mod history;
 pub mod import;
 mod matcher;
 mod parse;
+mod timeline;
 
 use std::rc::Rc;
 
