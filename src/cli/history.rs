@@ -1,59 +1,79 @@
 //! `interleave history`: checks recorded histories against a consistency model.
 
+use std::rc::Rc;
+use std::sync::Arc;
+use std::time::Duration;
+
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict, input, with_nearest};
-use crate::check::isolation::{Anomaly, Report};
-use crate::check::turns::finish;
+use super::watch::Watch;
+use super::{Options, Out, Verdict, input, parallel, with_nearest};
+use crate::check::isolation::{Anomaly, Kind, Report};
 use crate::check::{Judgement, Limits};
-use crate::exchange::jepsen::judge::{Judge, SERVICES, judge, strongest};
-use crate::exchange::jepsen::recording::{self, Recording};
+use crate::exchange::jepsen::judge::{
+    Judge, KeyCheck, Others, Promised, Question, Runner, SERVICES, decide, summary,
+};
+use crate::exchange::jepsen::recording::{self, Counts, Reading, Recording};
 use crate::scenario::diagnostic::{one_of, quote, words_of};
+use crate::scenario::encoding::decode_lossy;
+use crate::scenario::units;
 use crate::service::Consistency;
 
-/// Recordings may be longer than simulated histories: this takes some seconds at worst.
+/// Recordings may be longer than simulated histories: this takes some seconds for each key at worst.
 const LIMITS: Limits = Limits { states: 20_000_000 };
 /// The maximum size of a file.
 const MAX_BYTES: usize = 256 << 20;
+/// The memory for a file and its calls, and the memory for these together with the check.
+const READING_MEMORY: usize = 1 << 30;
+const CHECKING_MEMORY: usize = 3 << 29;
 
 /// Checks every history of a file.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let file = options.only("a recorded history, or `-` for standard input")?;
-    let service = read_service(options.service.as_deref())?;
-    let promise = read_promise(options.promise.as_deref())?;
-    let bytes = input::read(file, MAX_BYTES, "a recording")?;
-    let text = String::from_utf8(bytes).map_err(|_| format!("{file}: this is not UTF-8 text"))?;
-    let wrong = |error: String| format!("{file}: {error}");
-    let recordings = recording::read(&text).map_err(wrong)?;
-    let alone = recordings.len() == 1;
-    let (mut bad, mut undecided) = (0, 0);
-    let mut reports = Vec::new();
-    for recording in &recordings {
-        let work = judge(recording, promise, service, LIMITS).map_err(wrong)?;
-        let (judgement, report) = finish(work);
-        bad += usize::from(judgement.kept == Some(false));
-        undecided += usize::from(judgement.kept.is_none());
-        if options.json {
-            reports.push(to_json(recording, &judgement, report.as_ref()));
-            continue;
-        }
+    let watch = Arc::new(Watch::new(read_timeout(options.timeout.as_deref())?));
+    let question = Question {
+        promise: read_promise(options.promise.as_deref())?,
+        service: read_service(options.service.as_deref())?.map(|judge| judge.info),
+        limits: LIMITS,
+        runner: Some(on_all_processors(watch.clone())),
+    };
+    let reading = read_reading(&options)?;
+    let named = |error: String| format!("{file}: {error}");
+    let recordings = read(file, &watch)?;
+
+    watch.limit_memory(CHECKING_MEMORY);
+    let (count, is_alone) = (recordings.len(), recordings.len() == 1);
+    let (mut verdicts, mut reports, mut total) = (Vec::new(), Vec::new(), Counts::default());
+    for recording in recordings {
+        let recording = recording.with_reading(reading.clone());
         let name = recording.name.as_deref().unwrap_or(file);
-        if !alone {
-            let why =
-                judgement.explanation.first().filter(|_| judgement.kept != Some(true)).cloned();
-            out.line(format!("{name}: {}", why.unwrap_or_else(|| judgement.title())));
-            continue;
-        }
-        judgement.explanation.iter().for_each(|line| out.line(line));
-        if let Some(report) = report {
-            out.line(strongest(&report));
+        let show = |promised: &Promised| {
+            match (options.json, is_alone) {
+                (true, _) => {}
+                (false, true) => print(&recording, promised, &reading, out),
+                (false, false) => out.line(format!("{name}: {}", headline(&promised.judgement))),
+            }
+            out.flush();
+            options.json || is_alone
+        };
+        let (promised, others) = check(&recording, &question, &watch, show).map_err(named)?;
+
+        verdicts.push(promised.judgement.kept);
+        total = total + recording.counts();
+        match options.json {
+            true => reports.push(to_json(&recording, promised, others)),
+            false => others.remarks.iter().for_each(|line| out.line(line)),
         }
     }
+
+    let with = |kept| verdicts.iter().filter(|verdict| **verdict == kept).count();
+    let (bad, undecided) = (with(Some(false)), with(None));
     if options.json {
         out.json(&Value::Array(reports));
-    } else if !alone {
+    } else if !is_alone {
         let open = if undecided > 0 { format!(", {undecided} undecided") } else { String::new() };
-        out.line(format!("{} histories, {bad} not as promised{open}", recordings.len()));
+        out.line(summary(total));
+        out.line(format!("{count} histories, {bad} not as promised{open}"));
     }
     Ok(match (bad, undecided) {
         (0, 0) => Verdict::Good,
@@ -62,9 +82,112 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     })
 }
 
+fn read(file: &str, watch: &Watch) -> Result<Vec<Recording>, String> {
+    let bytes = input::read(file, MAX_BYTES, "a recording")?;
+    watch.limit_memory(READING_MEMORY);
+    watch.describe(|| "Reading the history".to_string());
+    let read = watch.finish(recording::read_in_turns(&decode_lossy(&bytes)));
+    let read = read.unwrap_or_else(|limit| Err(format!("cannot read all of it: {limit}")));
+    read.map_err(|error| format!("{file}: {error}"))
+}
+
+/// Checks one history. `show` gets the verdict on the promise as soon as it is known, and returns
+/// whether the other models are wanted.
+fn check(
+    recording: &Recording,
+    question: &Question,
+    watch: &Watch,
+    show: impl FnOnce(&Promised) -> bool,
+) -> Result<(Promised, Others), String> {
+    let promise = question.promise_for(recording)?;
+    watch.take_limit();
+    watch.describe(|| format!("Checking {}", promise.info().title));
+    let (mut promised, rest) = match watch.finish(decide(recording, question)?) {
+        Ok((promised, rest)) => (promised, Some(rest)),
+        Err(_) => {
+            let explanation = vec!["Undecided: the check was stopped.".to_string()];
+            let judgement = Judgement { kept: None, explanation, ..Judgement::of_nothing(promise) };
+            (Promised { judgement, calls: Vec::new(), report: None }, None)
+        }
+    };
+    if let (None, Some(limit)) = (promised.judgement.kept, watch.take_limit()) {
+        promised.judgement.explanation.push(format!("The check ended early: {limit}."));
+    }
+    watch.erase();
+    let wants_others = show(&promised);
+    let Some(rest) = rest.filter(|_| wants_others) else {
+        return Ok((promised, Others::default()));
+    };
+
+    watch.describe(|| "Checking the other models".to_string());
+    let others = watch.finish(rest).unwrap_or_else(|limit| Others {
+        remarks: vec![format!("Other models were not checked: {limit}.")],
+        report: None,
+    });
+    watch.erase();
+    Ok((promised, others))
+}
+
+fn on_all_processors(watch: Arc<Watch>) -> Rc<Runner> {
+    Rc::new(move |count: usize, check: &KeyCheck<'_>| {
+        let keys: Vec<usize> = (0..count).collect();
+        let mut verdicts = Vec::with_capacity(count);
+        let work = |&key: &usize| watch.finish(check(key)).ok().flatten();
+        parallel::for_each(&keys, work, |verdict| {
+            verdicts.push(verdict);
+            watch.describe(|| format!("Checked {} of {count} keys", verdicts.len()));
+        });
+        verdicts
+    })
+}
+
+fn print(recording: &Recording, promised: &Promised, reading: &Reading, out: &mut Out) {
+    let Promised { judgement, report, .. } = promised;
+    judgement.explanation.iter().for_each(|line| out.line(line));
+    let against = report.as_ref().and_then(|report| report.against(judgement.promise));
+    if against.is_some_and(|found| found.kind == Kind::Unwritten) && reading.initial.is_none() {
+        out.line("Keys start as nil. If they had a value before the test, give it with --initial.");
+    }
+    out.line(summary(recording.counts()));
+}
+
+/// The verdict in one line.
+fn headline(judgement: &Judgement) -> String {
+    let why = judgement.explanation.first().filter(|_| judgement.kept != Some(true));
+    why.cloned().unwrap_or_else(|| judgement.title())
+}
+
+fn read_reading(options: &Options) -> Result<Reading, String> {
+    let failed_cas_mismatches = match options.failed_cas.as_deref() {
+        None | Some("no-effect") => false,
+        Some("mismatch") => true,
+        Some(word) => {
+            let expected = "expected `no-effect` or `mismatch`";
+            return Err(format!("{} is not a meaning of a failed cas; {expected}", quote(word)));
+        }
+    };
+    let mut reading = Reading { failed_cas_mismatches, ..Reading::default() };
+    options.initial.iter().for_each(|word| reading.add_initial(word));
+    Ok(reading)
+}
+
+/// Reads a time such as `90s`. A number alone means seconds.
+fn read_timeout(word: Option<&str>) -> Result<Option<Duration>, String> {
+    let Some(word) = word else { return Ok(None) };
+    let time = if word.parse::<f64>().is_ok() { format!("{word}s") } else { word.to_string() };
+    match units::read_time(&time) {
+        Ok(0) => Err("`--timeout` needs a time above zero".to_string()),
+        Ok(microseconds) => Ok(Some(Duration::from_micros(microseconds))),
+        Err(why) => Err(format!("--timeout {word}: {why}")),
+    }
+}
+
 fn read_promise(word: Option<&str>) -> Result<Option<Consistency>, String> {
     let Some(word) = word else { return Ok(None) };
-    if let Some(info) = Consistency::ALL.iter().find(|info| info.id == word) {
+    // Elle and Maelstrom write `:snapshot-isolation`, and have a second name for the strongest level.
+    let id = word.trim_start_matches(':').to_lowercase().replace(['-', ' '], "_");
+    let id = if id == "strong_serializable" { "strict_serializable" } else { &id };
+    if let Some(info) = Consistency::ALL.iter().find(|info| info.id == id) {
         return Ok(Some(info.what));
     }
     let ids = words_of(Consistency::ALL, |info| info.id);
@@ -74,21 +197,34 @@ fn read_promise(word: Option<&str>) -> Result<Option<Consistency>, String> {
 
 fn read_service(word: Option<&str>) -> Result<Option<&'static Judge>, String> {
     let Some(word) = word else { return Ok(None) };
-    let found = SERVICES.iter().find(|judge| judge.info.id == word);
+    let found = SERVICES.iter().find(|judge| judge.info.id == word.replace('-', "_"));
     let ids = words_of(SERVICES, |judge| judge.info.id);
     let message = || format!("there is no service {}", quote(word));
     found.map(Some).ok_or_else(|| with_nearest(message(), word, &ids, &one_of(&ids)))
 }
 
-fn to_json(recording: &Recording, judgement: &Judgement, report: Option<&Report>) -> Value {
+fn to_json(recording: &Recording, promised: Promised, others: Others) -> Value {
+    let Promised { judgement, report, .. } = promised;
+    let mut told = judgement.explanation;
+    if others.report.is_none() {
+        told.extend(others.remarks);
+    }
+    let counts = recording.counts();
     let mut value = json!({
         "name": recording.name,
         "promise": judgement.promise.info().id,
         "kept": judgement.kept,
-        "told": judgement.explanation,
+        "told": told,
+        "events_read": counts.read,
+        "events_ignored": counts.ignored,
+        "lines_skipped": counts.ignored_lines,
+        "sorted_by_time": counts.out_of_order.is_some(),
     });
-    if let Some(report) = report {
+
+    if judgement.promise.info().transactions {
+        let report = others.report.or(report).unwrap_or_else(Report::undecided);
         value["levels"] = words_of(&report.levels(), |level| level.info().id).into();
+        value["undecided"] = words_of(&report.undecided, |level| level.info().id).into();
         value["anomalies"] = report.anomalies.iter().map(anomaly_to_json).collect();
     }
     value

@@ -124,5 +124,7 @@ fn read_start(word: &str, most: usize) -> Result<Vec<u8>, String> {
 }
 
 fn too_large(word: &str, most: usize, what: &str) -> String {
-    format!("{word}: this is too large; {what} has at most {} KiB", most / 1024)
+    let size =
+        if most >= 1 << 20 { format!("{} MiB", most >> 20) } else { format!("{} KiB", most >> 10) };
+    format!("{word}: this is too large; {what} has at most {size}")
 }

@@ -20,6 +20,7 @@ mod placement;
 mod raster;
 mod run;
 mod site;
+mod watch;
 
 use std::ffi::OsString;
 use std::io::Write;
@@ -66,8 +67,9 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "import",
-        usage: "LOG [--expression E] [--delimiter D] [--trace] [--json]",
-        doc: "Reads a log with vector clocks, in ShiViz or GoVector format, and checks it.",
+        usage: "LOG… [--expression E] [--delimiter D] [--trace] [--json]",
+        doc: "Reads a log with vector clocks, in ShiViz or GoVector format, and checks it. The \
+              log may have a file for each process.",
         run: import::run,
     },
     Command {
@@ -111,7 +113,8 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "history",
-        usage: "FILE [--promise LEVEL] [--service SERVICE] [--json]",
+        usage: "FILE [--promise LEVEL] [--initial [KEY=]VALUE]… [--failed-cas no-effect|mismatch] \
+                [--service SERVICE] [--timeout T] [--json]",
         doc: "Checks histories recorded by Jepsen, Elle or Porcupine against an isolation level \
               or a consistency model.",
         run: history::run,
@@ -164,6 +167,9 @@ const FLAGS: &[&str] = &[
     "--events",
     "--promise",
     "--service",
+    "--initial",
+    "--failed-cas",
+    "--timeout",
     "--keys",
     "--servers",
     "--width",
@@ -220,6 +226,9 @@ struct Options {
     flaw: Option<String>,
     promise: Option<String>,
     service: Option<String>,
+    initial: Vec<String>,
+    failed_cas: Option<String>,
+    timeout: Option<String>,
     url: Option<String>,
     width: Option<u64>,
     height: Option<u64>,
@@ -233,6 +242,8 @@ struct Options {
 struct Out {
     to: std::io::BufWriter<std::io::StdoutLock<'static>>,
     failure: Option<std::io::Error>,
+    /// True if anything was written.
+    is_used: bool,
 }
 
 impl Out {
@@ -249,6 +260,7 @@ impl Out {
     }
 
     fn note(&mut self, done: std::io::Result<()>) {
+        self.is_used = true;
         if let Err(error) = done
             && error.kind() != std::io::ErrorKind::BrokenPipe
         {
@@ -256,10 +268,17 @@ impl Out {
         }
     }
 
+    /// Shows what was written so far.
+    fn flush(&mut self) {
+        if self.is_used {
+            let done = self.to.flush();
+            self.note(done);
+        }
+    }
+
     /// Flushes the output. The error says why some of it could not be written.
     fn finish(&mut self) -> Result<(), String> {
-        let done = self.to.flush();
-        self.note(done);
+        self.flush();
         match &self.failure {
             Some(error) => Err(format!("standard output: {error}")),
             None => Ok(()),
@@ -276,7 +295,7 @@ impl Out {
 /// The command line as a program.
 pub fn main() -> ExitCode {
     let to = std::io::BufWriter::new(std::io::stdout().lock());
-    let mut out = Out { to, failure: None };
+    let mut out = Out { to, failure: None, is_used: false };
     let result = dispatch(std::env::args_os().skip(1).collect(), &mut out);
     let written = out.finish();
     match result.and_then(|verdict| written.map(|()| verdict)) {
@@ -323,7 +342,12 @@ fn dispatch(mut args: Vec<OsString>, out: &mut Out) -> Result<Verdict, String> {
         return Ok(Verdict::Good);
     };
     options.check(command)?;
-    (command.run)(options, out)
+    let wants_json = options.json;
+    (command.run)(options, out).inspect_err(|message| {
+        if wants_json && !out.is_used {
+            out.json(&serde_json::json!({ "error": message }));
+        }
+    })
 }
 
 fn help(out: &mut Out) {
@@ -367,6 +391,9 @@ fn read_options(args: Vec<OsString>) -> Result<Option<Options>, String> {
             "flaw" => options.flaw = Some(text(&mut parser, &flag)?),
             "promise" => options.promise = Some(text(&mut parser, &flag)?),
             "service" => options.service = Some(text(&mut parser, &flag)?),
+            "initial" => options.initial.push(text(&mut parser, &flag)?),
+            "failed-cas" => options.failed_cas = Some(text(&mut parser, &flag)?),
+            "timeout" => options.timeout = Some(text(&mut parser, &flag)?),
             "url" => options.url = Some(text(&mut parser, &flag)?),
             "seeds" => options.seeds = Some(some(&mut parser, &flag)?),
             "first" => options.first = Some(number(&mut parser, &flag)?),
@@ -475,6 +502,9 @@ impl Options {
             ("--flaw", self.flaw.is_some()),
             ("--promise", self.promise.is_some()),
             ("--service", self.service.is_some()),
+            ("--initial", !self.initial.is_empty()),
+            ("--failed-cas", self.failed_cas.is_some()),
+            ("--timeout", self.timeout.is_some()),
             ("--url", self.url.is_some()),
             ("--width", self.width.is_some()),
             ("--height", self.height.is_some()),
@@ -482,7 +512,9 @@ impl Options {
             ("--only", self.only.is_some()),
             ("--output", self.output.is_some()),
         ];
-        let stray = given.iter().find(|(flag, given)| *given && !command.usage.contains(flag));
+        let is_own =
+            |flag: &str| command.usage.split([' ', '[', ']', '|']).any(|word| word == flag);
+        let stray = given.iter().find(|(flag, given)| *given && !is_own(flag));
         match stray {
             None => Ok(()),
             Some((flag, _)) => {

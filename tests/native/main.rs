@@ -22,6 +22,7 @@ mod lessons;
 mod link;
 mod logical_clocks;
 mod membership;
+mod other_tools;
 mod panels;
 mod pasted;
 mod paxos_chosen;

@@ -4,8 +4,10 @@
 
 use std::collections::BTreeMap;
 
+use interleave::check::turns::finish;
 use interleave::check::{Limits, Outcome, Verdict, explain, linearizability};
-use interleave::exchange::jepsen::recording;
+use interleave::exchange::jepsen::judge::judge;
+use interleave::exchange::jepsen::recording::{self, Reading};
 use interleave::service::KeyValue;
 
 use crate::published;
@@ -42,7 +44,14 @@ fn judge_all(folder: &str) {
     for (file, case) in wanted {
         let text = std::fs::read_to_string(folder.join(&file)).expect("a file");
         let recordings = recording::read(&text).expect(&file);
-        let history = recordings[0].calls::<KeyValue>().expect(&file);
+        let linearizable = case["linearizable"].as_bool().expect("a verdict");
+        // Jepsen's reading of a failed `cas` demands less, but gives the same verdicts on these.
+        let (judgement, _) = finish(judge(&recordings[0], None, None, LIMITS).expect(&file));
+        assert_eq!(judgement.kept, Some(linearizable), "{file}: {:?}", judgement.explanation);
+
+        let porcupine = Reading { failed_cas_mismatches: true, ..Reading::default() };
+        let history =
+            recordings[0].clone().with_reading(porcupine).calls::<KeyValue>().expect(&file);
         if let Some(ops) = case["ops"].as_u64() {
             let calls = history.calls();
             assert_eq!(calls.len() as u64, ops, "{file}: operations");
@@ -52,7 +61,6 @@ fn judge_all(folder: &str) {
         }
         let verdict = linearizability(&history, &LIMITS);
         let text = explain(&history, &verdict, |line| format!("line {line}")).join("\n");
-        let linearizable = case["linearizable"].as_bool().expect("a verdict");
         match &verdict {
             Verdict::Linearizable(_) => assert!(linearizable, "{file}: {text}"),
             Verdict::NotLinearizable(conflict) => {

@@ -310,8 +310,7 @@ fn values_that_would_be_misread_are_refused() {
         (":read nil", ":read [7 8 9]", "a number, a text or nil"),
         (":read [5 nil]", ":read [9 nil]", "the key of its read"),
         (":write 1", ":read 7", "differs from the call of line 1"),
-        (":cas [5 [nil 1]]", ":cas [5 [nil 1]]", "from or to nil"),
-        (":write 1", ":write 1\n0 :invoke :read 1", "has a key"),
+        (":write 1", ":write 1\n0 :invoke :read [1 nil]", "has a key"),
     ] {
         let error = verdict(&format!("0 :invoke {call}\n0 :ok {end}\n")).expect_err(call);
         assert!(error.starts_with("line ") && error.contains(why), "{error}");

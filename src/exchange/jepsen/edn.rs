@@ -1,9 +1,9 @@
-//! Parser for EDN, the notation of Clojure, and for JSON, which is similar.
+//! EDN and JSON without the types of scalars, for outside programs. Histories need the types, and
+//! are read by the parser underneath.
 
 use std::rc::Rc;
 
-/// The maximum nesting depth of lists and maps.
-const DEPTH_MAX: usize = 64;
+use super::syntax::{Parser, Value};
 
 /// A value. Strings, keywords, symbols and numbers are all words, because tools differ in which of
 /// them they write.
@@ -49,161 +49,48 @@ impl Edn {
 }
 
 /// A parser that returns one value after the other.
-pub struct Reader<'a> {
-    text: &'a str,
-    at: usize,
-    /// A position and its line, from which lines are counted on.
-    counted: (usize, usize),
-}
+pub struct Reader<'a>(Parser<'a>);
 
 impl<'a> Reader<'a> {
     /// Creates a parser for a text whose first line has this number.
     pub fn new(text: &'a str, line: usize) -> Reader<'a> {
-        Reader { text, at: 0, counted: (line, 0) }
+        Reader(Parser::new(text, line))
     }
 
     /// The rest of the text.
     pub fn rest(&self) -> &'a str {
-        &self.text[self.at..]
+        self.0.rest()
     }
 
     /// The line at which the rest begins.
     pub fn line(&mut self) -> usize {
-        let (line, from) = self.counted;
-        let line = line + self.text[from..self.at].matches('\n').count();
-        self.counted = (line, self.at);
-        line
+        self.0.line()
     }
 
     /// Skips space, commas and comments, then any of `letters` with space around them.
     pub fn skip(&mut self, letters: &[char]) {
-        loop {
-            let space = |c: char| c.is_whitespace() || c == ',' || letters.contains(&c);
-            self.at = self.text.len() - self.rest().trim_start_matches(space).len();
-            if !self.rest().starts_with(';') {
-                return;
-            }
-            self.at += self.rest().find('\n').unwrap_or(self.rest().len());
+        self.0.skip_space();
+        while let Some(letter) = self.rest().chars().next().filter(|it| letters.contains(it)) {
+            self.0.advance(letter.len_utf8());
+            self.0.skip_space();
         }
     }
 
     /// Reads a value. The error says where the text cannot be read.
     pub fn value(&mut self) -> Result<Edn, String> {
-        self.value_at(0)
+        let value = self.0.value()?;
+        untyped(&value).ok_or_else(|| self.0.fault("a key is not a word"))
     }
+}
 
-    fn value_at(&mut self, depth: usize) -> Result<Edn, String> {
-        self.skip(&[]);
-        if depth > DEPTH_MAX {
-            return Err(self.fault("too many brackets are open"));
-        }
-        let letter = self.rest().chars().next();
-        match letter {
-            None => Err(self.fault("a value is missing")),
-            Some('"') => Ok(Edn::Word(self.string()?.into())),
-            Some('[') => Ok(Edn::List(self.items(']', depth)?)),
-            Some('(') => Ok(Edn::List(self.items(')', depth)?)),
-            Some('{') => self.map(depth),
-            // `##Inf` and `##NaN` are numbers.
-            Some('#') if !self.rest().starts_with("##") => self.tagged(depth),
-            Some(')' | ']' | '}') => Err(self.fault("a value is missing")),
-            Some(letter) => {
-                // A keyword is represented by its name.
-                self.at += usize::from(letter == ':');
-                let word = self.symbol();
-                match word {
-                    "" => Err(self.fault("a value is missing")),
-                    "nil" | "null" if letter != ':' => Ok(Edn::Nil),
-                    word => Ok(Edn::Word(word.into())),
-                }
-            }
-        }
-    }
-
-    fn symbol(&mut self) -> &'a str {
-        let rest = self.rest();
-        let ends = |c: char| c.is_whitespace() || ",;\"()[]{}".contains(c);
-        let word = &rest[..rest.find(ends).unwrap_or(rest.len())];
-        self.at += word.len();
-        word
-    }
-
-    /// The values up to a closing bracket.
-    fn items(&mut self, close: char, depth: usize) -> Result<Vec<Edn>, String> {
-        self.at += 1;
-        let mut items = Vec::new();
-        loop {
-            self.skip(&[]);
-            if self.rest().starts_with(close) {
-                self.at += 1;
-                return Ok(items);
-            }
-            items.push(self.value_at(depth + 1)?);
-        }
-    }
-
-    fn map(&mut self, depth: usize) -> Result<Edn, String> {
-        self.at += 1;
-        let mut entries = Vec::new();
-        loop {
-            self.skip(&[]);
-            if self.rest().starts_with('}') {
-                self.at += 1;
-                return Ok(Edn::Map(entries));
-            }
-            let quoted = self.rest().starts_with('"');
-            let Edn::Word(key) = self.value_at(depth + 1)? else {
-                return Err(self.fault("a key is not a word"));
-            };
-            // JSON has a colon between key and value, and its keys have quotes.
-            self.skip(&[]);
-            self.at += usize::from(quoted && self.rest().starts_with(':'));
-            entries.push((key, self.value_at(depth + 1)?));
-        }
-    }
-
-    /// `#{a set}`, `#_ignored`, or a value with a tag, which says nothing that is needed here.
-    fn tagged(&mut self, depth: usize) -> Result<Edn, String> {
-        self.at += 1;
-        if self.rest().starts_with('{') {
-            return Ok(Edn::List(self.items('}', depth)?));
-        }
-        if self.rest().starts_with('_') {
-            self.at += 1;
-            self.value_at(depth + 1)?;
-        } else {
-            self.symbol();
-        }
-        self.value_at(depth + 1)
-    }
-
-    fn string(&mut self) -> Result<String, String> {
-        let start = self.at;
-        let mut letters = self.rest()[1..].char_indices();
-        while let Some((at, letter)) = letters.next() {
-            match letter {
-                '\\' => {
-                    letters.next();
-                }
-                '"' => {
-                    let end = start + 1 + at + 1;
-                    // A string of EDN is one of JSON.
-                    let word = serde_json::from_str(&self.text[start..end]);
-                    let word = word.map_err(|_| self.fault("a text in quotes cannot be read"))?;
-                    self.at = end;
-                    return Ok(word);
-                }
-                _ => {}
-            }
-        }
-        Err(self.fault("a quote is not closed"))
-    }
-
-    fn fault(&mut self, what: &str) -> String {
-        let line = self.line();
-        let column = self.text[..self.at].chars().rev().take_while(|&c| c != '\n').count() + 1;
-        format!("line {line}, column {column}: {what}")
-    }
+fn untyped(value: &Value<'_>) -> Option<Edn> {
+    let entry = |(key, value): &(Value<'_>, Value<'_>)| Some((key.word()?.into(), untyped(value)?));
+    Some(match value {
+        Value::Nil => Edn::Nil,
+        Value::Word(_, word) => Edn::Word((**word).into()),
+        Value::List(items) => Edn::List(items.iter().map(untyped).collect::<Option<_>>()?),
+        Value::Map(entries) => Edn::Map(entries.iter().map(entry).collect::<Option<_>>()?),
+    })
 }
 
 #[cfg(test)]
@@ -223,22 +110,6 @@ mod tests {
         assert_eq!(read("#{1 #_2 :x}"), read("(1 x)"));
         assert_eq!(read("{:a nil :b :nil}"), read("{\"a\":null,\"b\":\"nil\"}"));
         assert_eq!(read("\"\\u00e9\\n\"").unwrap().word().map(|word| &**word), Some("é\n"));
-    }
-
-    #[test]
-    fn syntax_errors_have_a_position() {
-        for (text, why) in [
-            ("", "line 1, column 1: a value is missing"),
-            ("[1\n 2", "line 2, column 3: a value is missing"),
-            ("[1}", "line 1, column 3: a value is missing"),
-            ("{[1] 2}", "a key is not a word"),
-            ("{\"a\":}", "line 1, column 6: a value is missing"),
-            ("\"abc", "line 1, column 1: a quote is not closed"),
-            ("\"\\q\"", "a text in quotes cannot be read"),
-            (&"[".repeat(100_000), "too many brackets"),
-        ] {
-            let said = read(text).unwrap_err();
-            assert!(said.contains(why), "{said}");
-        }
+        assert!(read("{[1] 2}").unwrap_err().contains("a key is not a word"));
     }
 }

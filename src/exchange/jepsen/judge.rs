@@ -1,96 +1,336 @@
-//! Checks whether a recorded history satisfies a consistency model.
+//! Checks whether a recorded history satisfies a consistency model: first the promised one, and then
+//! the others, with a small budget of their own.
 
-use super::recording::Recording;
-use super::service::Answers;
+use std::cell::Cell;
+use std::rc::Rc;
+
+use super::keys::{self, event};
+pub use super::keys::{KeyCheck, KeyVerdict, Runner};
+use super::operations::Function;
+use super::recording::{Counts, Operations, Recording};
 use crate::check::isolation::{self, Report};
-use crate::check::turns::Work;
-use crate::check::{Judgement, Limits, explain, linearizability_in_turns, registers};
+use crate::check::turns::{Work, end_turn, turn};
+use crate::check::{
+    History, Judgement, Limits, UntypedHistory, Verdict, explain, linearizability_in_turns,
+    registers,
+};
 use crate::scenario::diagnostic::words_of;
-use crate::service::{Consensus, Consistency, KeyValue, ServiceInfo};
+use crate::service::{Consensus, Consistency, KeyValue, Service, ServiceInfo};
+
+/// The most states for each of the models that were not promised, apart from those for each call.
+const OTHERS_STATES: u64 = 250_000;
+/// A search through all transactions gets this many states for each of them, beyond the limits.
+const STATES_PER_TRANSACTION: u64 = 256;
+/// A model of reads and writes takes more memory for each state, so it gets this fraction of them.
+const WEAK_DIVISOR: u64 = 4;
+/// The maximum number of calls that [`Promised::calls`] contains.
+const SHOWN_MAX: usize = 12;
 
 /// A service whose histories can be checked.
 #[derive(Debug)]
 pub struct Judge {
     /// The service.
     pub info: &'static ServiceInfo,
-    judge: fn(&Recording, Consistency, Limits) -> Result<Work<Judgement>, String>,
 }
 
 /// All such services, the most common first.
-pub const SERVICES: &[Judge] = &[judge_of::<KeyValue>(), judge_of::<Consensus>()];
+pub const SERVICES: &[Judge] = &[Judge { info: &KeyValue::INFO }, Judge { info: &Consensus::INFO }];
 
-const fn judge_of<S: Answers>() -> Judge {
-    Judge { info: &S::INFO, judge: judge_calls::<S> }
+/// What to check, and how.
+#[derive(Clone)]
+pub struct Question {
+    /// The model; by default serializable for transactions, and linearizable for other calls.
+    pub promise: Option<Consistency>,
+    /// The service of single operations; by default the one that has these operations.
+    pub service: Option<&'static ServiceInfo>,
+    /// The work for the promise, for each key if the keys are independent.
+    pub limits: Limits,
+    /// Checks independent keys. Without it, they take turns in the work of [`decide`].
+    pub runner: Option<Rc<Runner>>,
+}
+
+impl Question {
+    /// Returns the model that a recording is checked against. The error says why it does not apply.
+    pub fn promise_for(&self, recording: &Recording) -> Result<Consistency, String> {
+        let transactions = self.service.is_none() && recording.of_transactions();
+        let usual = match transactions {
+            true => Consistency::Serializable,
+            false => Consistency::Linearizable,
+        };
+        let promise = self.promise.unwrap_or(usual);
+        if promise.info().transactions != transactions {
+            let (title, other) = (promise.info().title, if transactions { "" } else { " no" });
+            return Err(format!(
+                "{title} does not apply to this history, which has{other} transactions; the default \
+             is {}",
+                usual.info().title
+            ));
+        }
+        Ok(promise)
+    }
+}
+
+/// The verdict on the promise.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Promised {
+    /// Whether it was kept, and why.
+    pub judgement: Judgement,
+    /// The calls that contradict each other, or the last ones of them if they are many.
+    pub calls: Vec<ShownCall>,
+    /// What is known about the isolation levels, if the calls are transactions.
+    pub report: Option<Report>,
+}
+
+/// A call as a timeline shows it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ShownCall {
+    /// The name of its process.
+    pub client: String,
+    /// What it asked and what it was answered.
+    pub text: String,
+    /// The number of its event; 0 if only its answer was recorded.
+    pub called_at: u64,
+    /// The number of the event that ends it, unless its outcome is unknown.
+    pub ended_at: Option<u64>,
+}
+
+/// The verdicts on the models that were not promised.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Others {
+    /// Which of them hold, in sentences.
+    pub remarks: Vec<String>,
+    /// The report on all isolation levels, if the calls are transactions.
+    pub report: Option<Report>,
 }
 
 /// Checks transactions against an isolation level, and other calls against a model of single
-/// operations. The default service is the first one that has these operations; the default model is
-/// the strongest common one. The error names the line that cannot be parsed.
+/// operations. The work ends as soon as the promise is decided, and returns the work for the other
+/// models with its verdict. The error names the line that cannot be read.
+pub fn decide(
+    recording: &Recording,
+    question: &Question,
+) -> Result<Work<(Promised, Work<Others>)>, String> {
+    // The checkers borrow their history, so both parts are one piece of work that is interrupted.
+    let announced = Rc::new(Cell::new(None));
+    let mut work = examine(recording, question, announced.clone())?;
+    Ok(Box::pin(async move {
+        loop {
+            let _ = turn(work.as_mut());
+            match announced.take() {
+                Some(promised) => return (promised, work),
+                None => end_turn().await,
+            }
+        }
+    }))
+}
+
+/// Like [`decide`], with all results at the end. The explanation of single operations includes the
+/// remarks on the other models.
 pub fn judge(
     recording: &Recording,
     promise: Option<Consistency>,
     service: Option<&Judge>,
     limits: Limits,
 ) -> Result<Work<(Judgement, Option<Report>)>, String> {
-    let transactions = service.is_none() && recording.of_transactions();
-    let usual = match transactions {
-        true => Consistency::Serializable,
-        false => Consistency::Linearizable,
-    };
-    let promise = promise.unwrap_or(usual);
-    if promise.info().transactions != transactions {
-        let (title, other) = (promise.info().title, if transactions { "" } else { " no" });
-        return Err(format!(
-            "{title} does not apply to this history, which has{other} transactions; the default \
-             is {}",
-            usual.info().title
-        ));
-    }
-    if transactions {
-        let history = recording.transactions()?;
-        return Ok(Box::pin(async move {
-            let report = isolation::judge_in_turns(&history, &limits).await;
-            (Judgement::of_transactions(&history, &report, promise), Some(report))
-        }));
-    }
-    let judge = |service: &Judge| (service.judge)(recording, promise, limits);
-    let judgement = match service {
-        Some(service) => judge(service),
-        None => {
-            let mut judgements = SERVICES.iter().map(judge);
-            let first = judgements.next().unwrap_or_else(|| Err("there is no service".to_string()));
-            first.or_else(|why| judgements.find(Result::is_ok).unwrap_or(Err(why)))
-        }
-    };
-    let judgement = judgement?;
-    Ok(Box::pin(async move { (judgement.await, None) }))
-}
-
-fn judge_calls<S: Answers>(
-    recording: &Recording,
-    promise: Consistency,
-    limits: Limits,
-) -> Result<Work<Judgement>, String> {
-    let history = recording.calls::<S>()?;
+    let question = Question { promise, service: service.map(|it| it.info), limits, runner: None };
+    let work = decide(recording, &question)?;
     Ok(Box::pin(async move {
-        let verdict = linearizability_in_turns(&history, &limits).await;
-        let told = explain(&history, &verdict, |event| format!("event {event}"));
-        let judgement = Judgement::of_operations(verdict, told);
-        let registers = registers::History::of(&history);
-        registers::judge(&history, &registers, promise, judgement, &limits).await
+        let (Promised { mut judgement, .. }, rest) = work.await;
+        let Others { remarks, report } = rest.await;
+        if report.is_none() {
+            judgement.explanation.extend(remarks);
+        }
+        (judgement, report)
     }))
 }
 
-/// The strongest levels that the history satisfies, in a sentence.
+/// Returns the work for all models. It puts the verdict on the promise into `announced` and ends a
+/// turn before it goes on with the others.
+fn examine(
+    recording: &Recording,
+    question: &Question,
+    announced: Rc<Cell<Option<Promised>>>,
+) -> Result<Work<Others>, String> {
+    let promise = question.promise_for(recording)?;
+    recording.check_reading()?;
+    let limits = question.limits;
+    let examination = Examination { recording: recording.clone(), promise, limits, announced };
+    if promise.info().transactions {
+        let history = recording.transactions()?;
+        return Ok(examination.start(|it| Box::pin(it.transactions(history))));
+    }
+    let operations = recording.operations()?;
+    let proposes = operations.all.first().is_some_and(|first| first.function == Function::Propose);
+    if question.service.map_or(proposes, |service| service.id == Consensus::INFO.id) {
+        let history = recording.calls::<Consensus>()?;
+        return Ok(examination.start(|it| Box::pin(it.single_object(history))));
+    }
+    let history = operations.registers(0..operations.all.len())?;
+    let runner = question.runner.clone();
+    Ok(examination.start(|it| Box::pin(it.key_value(operations, history, runner))))
+}
+
+struct Examination {
+    recording: Recording,
+    promise: Consistency,
+    limits: Limits,
+    announced: Rc<Cell<Option<Promised>>>,
+}
+
+impl Examination {
+    /// Returns the work of a check, unless the history has nothing to check.
+    fn start(self, check: impl FnOnce(Examination) -> Work<Others>) -> Work<Others> {
+        if self.recording.has_success() {
+            return check(self);
+        }
+        let explanation =
+            vec!["Undecided: no call succeeded, so there is nothing to check.".into()];
+        let empty = Judgement::of_nothing(self.promise);
+        let judgement = Judgement { kept: None, needs_calls: true, explanation, ..empty };
+        Box::pin(async move {
+            self.announce(Promised { judgement, calls: Vec::new(), report: None }).await;
+            Others::default()
+        })
+    }
+
+    async fn transactions(self, history: isolation::History) -> Others {
+        let more = STATES_PER_TRANSACTION * history.transactions().len() as u64;
+        let limits = Limits { states: self.limits.states + more };
+        let others = Limits { states: self.limits.states.min(OTHERS_STATES) + more };
+
+        let mut checker = isolation::Checker::new(&history, &limits).await;
+        checker.decide(self.promise, &limits).await;
+        let report = checker.report();
+        let judgement = Judgement::of_transactions(&history, &report, self.promise);
+        let involved = report.against(self.promise).map_or(&[][..], |found| &found.transactions);
+        let texts = isolation::describe(&history, last_few(involved));
+        let calls = self.shown(last_few(involved), texts);
+        self.announce(Promised { judgement, calls, report: Some(report) }).await;
+
+        checker.decide_all(&others).await;
+        let report = checker.report();
+        Others { remarks: vec![strongest(&report)], report: Some(report) }
+    }
+
+    async fn single_object(self, history: History<Consensus>) -> Others {
+        let verdict = linearizability_in_turns(&history, &self.limits).await;
+        let explanation = explain(&history, &verdict, event);
+        let judgement = match Judgement::of_operations(verdict, explanation) {
+            known if self.promise == known.promise || known.kept == Some(true) => known,
+            _ => registers::inapplicable(self.promise),
+        };
+        self.announce_operations(&history, judgement).await;
+        Others::default()
+    }
+
+    async fn key_value(
+        self,
+        operations: Operations,
+        history: History<impl Service>,
+        runner: Option<Rc<Runner>>,
+    ) -> Others {
+        let is_strongest = self.promise == Consistency::Linearizable;
+        let others = Limits { states: self.limits.states.min(OTHERS_STATES) };
+        // Linearizability implies every other model, and is often the quickest to prove.
+        let limits = if is_strongest { self.limits } else { others };
+        let mut linearizable = keys::judge(&operations, limits, runner.as_deref()).await;
+        if linearizable.kept == Some(true) {
+            let verdict = Verdict::Linearizable(std::mem::take(&mut linearizable.order));
+            let explanation = explain(&history, &verdict, event);
+            self.announce_operations(&history, Judgement::of_operations(verdict, explanation))
+                .await;
+            return Others::default();
+        }
+
+        let is_refuted = linearizable.kept == Some(false);
+        if is_strongest {
+            let kept = linearizable.kept;
+            self.announce_operations(&history, linearizable).await;
+            let accesses = registers::History::of(&history);
+            let checker = registers::Checker::new(&history, &accesses, &others).await;
+            let Some(mut checker) = checker else { return Others::default() };
+            return Others {
+                remarks: checker.remarks(is_refuted, kept, &others).await,
+                report: None,
+            };
+        }
+
+        let limits = Limits { states: self.limits.states / WEAK_DIVISOR };
+        let accesses = registers::History::of(&history);
+        let Some(mut checker) = registers::Checker::new(&history, &accesses, &limits).await else {
+            let judgement = registers::inapplicable(self.promise);
+            self.announce_operations(&history, judgement).await;
+            return Others::default();
+        };
+        let judgement = checker.decide(self.promise, &limits).await;
+        let kept = judgement.kept;
+        self.announce_operations(&history, judgement).await;
+        Others { remarks: checker.remarks(is_refuted, kept, &others).await, report: None }
+    }
+
+    async fn announce_operations(self, history: &dyn UntypedHistory, judgement: Judgement) {
+        let against = last_few(&judgement.against);
+        let texts = against.iter().map(|&call| {
+            let client = self.recording.interval(call).0;
+            history.line(call)[client.len()..].trim_start().to_string()
+        });
+        let calls = self.shown(against, texts);
+        let judgement = Judgement { promise: self.promise, ..judgement };
+        self.announce(Promised { judgement, calls, report: None }).await;
+    }
+
+    /// Passes on the verdict, and ends the turn so that the caller can show it.
+    async fn announce(self, promised: Promised) {
+        self.announced.set(Some(promised));
+        end_turn().await;
+    }
+
+    fn shown(&self, calls: &[usize], texts: impl IntoIterator<Item = String>) -> Vec<ShownCall> {
+        let shown = |(&call, text)| {
+            let (client, called_at, ended_at) = self.recording.interval(call);
+            ShownCall { client: client.to_string(), text, called_at, ended_at }
+        };
+        calls.iter().zip(texts).map(shown).collect()
+    }
+}
+
+fn last_few(calls: &[usize]) -> &[usize] {
+    &calls[calls.len().saturating_sub(SHOWN_MAX)..]
+}
+
+/// The strongest levels that the history satisfies, in a sentence. They are called the strongest only
+/// if all others are refuted.
 pub fn strongest(report: &Report) -> String {
     let levels = report.levels();
-    let titles = words_of(&levels, |level| level.info().title);
-    match (&*titles, report.undecided.first()) {
-        ([], Some(weakest)) => {
-            let title = weakest.info().title;
-            format!("No level is known to allow this; whether {title} does is undecided.")
-        }
-        ([], None) => "No isolation level allows this.".to_string(),
-        (titles, _) => format!("The strongest level that allows this: {}.", titles.join(", and ")),
+    let allowed = words_of(&levels, |level| level.info().title).join(", and ");
+    let undecided = words_of(&report.undecided, |level| level.info().title).join(", ");
+    match (allowed.is_empty(), undecided.is_empty()) {
+        (true, true) => "No isolation level allows this.".to_string(),
+        (true, false) => format!("No level is known to allow this. Undecided: {undecided}."),
+        (false, true) => format!("The strongest level that allows this: {allowed}."),
+        (false, false) => format!("Known to allow this: {allowed}. Undecided: {undecided}."),
     }
+}
+
+/// Says how many events were read and how many ignored.
+pub fn summary(counts: Counts) -> String {
+    let counted = |count: usize, what: &str| match count {
+        1 => format!("1 {what}"),
+        _ => format!("{count} {what}s"),
+    };
+    let mut text = format!("Read {}, ignored {}", counted(counts.read, "event"), counts.ignored);
+    if counts.ignored > 0 {
+        text.push_str(" of the nemesis or other processes that are no clients");
+    }
+    if counts.ignored_lines > 0 {
+        text.push_str(&format!(", and skipped {}", counted(counts.ignored_lines, "other line")));
+    }
+    text.push('.');
+    if let Some(line) = counts.out_of_order {
+        text.push_str(&format!(
+            " The file is not in order of time (line {line}), so its events are judged and \
+             numbered by their times."
+        ));
+    }
+    text
 }

@@ -1,16 +1,38 @@
 //! Client histories as Jepsen, Elle, elle-cli and Porcupine write them.
 //!
-//! `docs/client-histories.md` describes the formats. In reading order: values; events, combined
-//! into calls; calls as transactions or as operations of a service; the check.
+//! `docs/client-histories.md` describes the formats. In reading order: the syntax; the values; the
+//! formats of files; events, combined into calls; calls as transactions or as operations; the check.
 
-pub mod edn;
-pub mod judge;
+mod syntax;
+
+mod values;
+
+mod formats;
+
+mod events;
+
 pub mod recording;
-mod service;
 
-/// Returns true if a text is a client history: it contains an event of a call.
+mod operations;
+mod register;
+mod service;
+mod transactions;
+
+pub mod judge;
+mod keys;
+
+#[doc(hidden)]
+pub mod edn;
+
+use super::expression::Source;
+
+/// Returns true if a text is a client history: it contains an event of a client.
 pub fn is_history(text: &str) -> bool {
     // A scenario may use the word in a caption, and a log in a name such as `Server::invoke`.
     let is_scenario = text.lines().any(|line| line.starts_with("interleave "));
-    !is_scenario && [" :invoke", "\t:invoke", "\"invoke\""].iter().any(|word| text.contains(word))
+    // Elle also takes histories that consist of answers.
+    let calls = [" :invoke", "\t:invoke", "\"invoke\""];
+    let answers = [":type :ok", "\t:ok\t:", "\"type\":\"ok\"", "\"type\": \"ok\""];
+    let has = |marks: &[&str]| marks.iter().any(|mark| text.contains(mark));
+    !is_scenario && (has(&calls) || has(&answers) && Source::new(text).expression.is_none())
 }

@@ -1,348 +1,214 @@
-//! Parses the text of a history and combines its events into calls.
+//! A recorded history, and its calls in the forms that the checkers take.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::borrow::Cow;
 use std::rc::Rc;
+use std::sync::Arc;
 
-use super::edn::{Edn, Reader};
-use super::service::{Answers, REGISTER, Request, answer, words};
-use crate::check::isolation::{self, Status, Transaction};
-use crate::check::{History, Outcome};
+pub use super::events::Counts;
+use super::events::{Calls, Kind};
+use super::operations::{self, Function, Operation, REGISTER};
+pub use super::register::Reading;
+use super::register::{Change, Register, RegisterOp};
+use super::service::Answers;
+use super::values::{Speller, Word};
+use super::{formats, transactions};
+use crate::check::turns::finish;
+use crate::check::{History, Outcome, isolation};
 use crate::scenario::diagnostic::quote;
-use crate::service::{Access, Found};
 
-/// The types of events, and what they mean for a call.
-const TYPES: [(&str, Option<Ending>); 4] = [
-    ("invoke", None),
-    ("ok", Some(Ending::Ok)),
-    ("fail", Some(Ending::Fail)),
-    ("info", Some(Ending::Info)),
-];
-
-/// A recorded history.
-#[derive(Debug)]
+/// A recorded history. Clones share the calls.
+#[derive(Clone, Debug)]
 pub struct Recording {
     /// Its name, if it has one.
     pub name: Option<String>,
-    calls: Vec<Call>,
-}
-
-/// A call and its outcome. Positions are indices of events.
-#[derive(Debug)]
-struct Call {
-    process: String,
-    asked: Request,
-    called_at: u64,
-    line: usize,
-    end: Option<End>,
-}
-
-#[derive(Debug)]
-struct End {
-    kind: Ending,
-    value: Edn,
-    /// True if the event gives a reason why the call did not succeed.
-    error: bool,
-    at: u64,
-    line: usize,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Ending {
-    Ok,
-    Fail,
-    Info,
+    calls: Arc<Calls>,
+    reading: Reading,
 }
 
 /// Parses all histories of a text. The error names the line.
 pub fn read(text: &str) -> Result<Vec<Recording>, String> {
-    let text = text.trim_start_matches('\u{feff}');
-    let mut whole = Vec::new();
-    let mut events = Events::default();
-    let mut reader = Reader::new(text, 1);
-    // The events may stand in one list.
-    reader.skip(&['[', '(', ']', ')']);
-    if reader.rest().starts_with(['{', '#']) {
-        while !reader.rest().is_empty() {
-            let line = reader.line();
-            let value = reader.value()?;
-            if let Some(history) = value.get("history") {
-                let history = history.list();
-                let history = history.ok_or(format!("line {line}: `history` is not a list"))?;
-                let mut events = Events::default();
-                history.iter().try_for_each(|event| events.event(event, line))?;
-                let name = value.get("id").and_then(Edn::word).map(ToString::to_string);
-                whole.push(Recording { name, calls: events.calls });
-            } else if value.get("type").is_some() || value.get("meta").is_none() {
-                events.event(&value, line)?;
-            }
-            reader.skip(&['[', '(', ']', ')']);
-        }
-    } else {
-        for (number, line) in (1..).zip(text.lines()) {
-            events.line(line, number)?;
-        }
-    }
-    if !events.calls.is_empty() {
-        whole.push(Recording { name: None, calls: events.calls });
-    }
-    if whole.is_empty() { Err("the history contains no events".to_string()) } else { Ok(whole) }
+    finish(read_in_turns(text))
 }
 
-/// Matches the ends of calls with their beginnings.
-#[derive(Default)]
-struct Events {
-    calls: Vec<Call>,
-    /// The open call of each process.
-    open: BTreeMap<String, usize>,
-    count: u64,
-}
-
-impl Events {
-    /// Adds an event given as a map: `{:type :invoke, :process 0, :f :read, :value nil}`.
-    fn event(&mut self, event: &Edn, line: usize) -> Result<(), String> {
-        let field = |name: &str| {
-            let word = event.get(name).and_then(Edn::word);
-            word.ok_or_else(|| format!("line {line}: an event lacks its `{name}`"))
-        };
-        let process = field("process")?;
-        let value = event.get("value").cloned().unwrap_or(Edn::Nil);
-        let request = Request {
-            function: event.get("f").and_then(Edn::word).cloned(),
-            key: event.get("key").cloned(),
-            value,
-        };
-        let error = event.get("error").is_some_and(|error| *error != Edn::Nil);
-        self.add(process, field("type")?, request, error, line)
+/// The same, done in turns.
+pub async fn read_in_turns(text: &str) -> Result<Vec<Recording>, String> {
+    let text = with_line_feeds(text.trim_start_matches('\u{feff}'));
+    let mut recordings = Vec::new();
+    for (name, events) in formats::read(&text).await? {
+        let calls = Arc::new(events.finish()?);
+        recordings.push(Recording { name, calls, reading: Reading::default() });
     }
-
-    /// Adds an event given as columns: process, type, function, value, error. Other lines of a log
-    /// are ignored.
-    fn line(&mut self, text: &str, line: usize) -> Result<(), String> {
-        let words: Vec<&str> = text.split_whitespace().collect();
-        let kind = words.iter().position(|word| {
-            let name = word.strip_prefix(':').unwrap_or_default();
-            TYPES.iter().any(|(known, _)| *known == name)
-        });
-        let Some((before, [kind, function, ..])) =
-            kind.and_then(|kind| words.split_at_checked(kind))
-        else {
-            // An event that cannot be parsed is an error, so that the check does not miss it.
-            return match words.first().is_some_and(|word| word.parse::<u64>().is_ok()) {
-                true => Err(format!(
-                    "line {line}: this is not an event; expected `0 :invoke :read nil`"
-                )),
-                false => Ok(()),
-            };
-        };
-        let Some(process) = before.last() else { return Ok(()) };
-        let process = process.trim_start_matches(':');
-        if process != "nemesis" && process.parse::<u64>().is_err() {
-            return Ok(());
-        }
-        // The value may have spaces that matter.
-        let after = [*kind, *function]
-            .iter()
-            .try_fold(text, |rest, word| rest.split_once(word).map(|(_, rest)| rest));
-        let mut reader = Reader::new(after.unwrap_or_default(), line);
-        let mut value = Edn::Nil;
-        let mut error = false;
-        reader.skip(&[]);
-        if !reader.rest().is_empty() {
-            // A failed call may have the reason instead of the value.
-            error = reader.rest().starts_with(':');
-            value = match *kind {
-                ":invoke" | ":ok" => reader.value()?,
-                _ => reader.value().unwrap_or(Edn::Nil),
-            };
-            reader.skip(&[]);
-            error |= !reader.rest().is_empty();
-        }
-        let function = Some(function.trim_start_matches(':').into());
-        let request = Request { function, key: None, value };
-        self.add(process, kind.trim_start_matches(':'), request, error, line)
-    }
-
-    fn add(
-        &mut self,
-        process: &str,
-        kind: &str,
-        asked: Request,
-        error: bool,
-        line: usize,
-    ) -> Result<(), String> {
-        self.count += 1;
-        let at = self.count;
-        // The nemesis injects faults and sends no requests.
-        if process == "nemesis" {
-            return Ok(());
-        }
-        let process = match process.parse::<u64>() {
-            Ok(_) => format!("p{process}"),
-            Err(_) => process.to_string(),
-        };
-        let Some((_, kind)) = TYPES.iter().find(|(known, _)| *known == kind) else {
-            let message = format!("line {line}: {} is not a type of event", quote(kind));
-            return Err(format!("{message}; expected `invoke`, `ok`, `fail` or `info`"));
-        };
-        let Some(kind) = *kind else {
-            if let Some(&open) = self.open.get(&process) {
-                let open = self.calls[open].line;
-                return Err(format!(
-                    "line {line}: {process} calls before its call of line {open} has ended"
-                ));
-            }
-            self.open.insert(process.clone(), self.calls.len());
-            self.calls.push(Call { process, asked, called_at: at, line, end: None });
-            return Ok(());
-        };
-        let Some(call) = self.open.remove(&process) else {
-            return Err(format!("line {line}: {process} has an answer without a call"));
-        };
-        let called = &self.calls[call];
-        if differ(&called.asked.function, &asked.function) || differ(&called.asked.key, &asked.key)
-        {
-            let other = called.line;
-            return Err(format!(
-                "line {line}: the function or the key differs from the call of line {other}"
-            ));
-        }
-        self.calls[call].end = Some(End { kind, value: asked.value, error, at, line });
-        Ok(())
+    match recordings.iter().all(|recording| recording.calls.all.is_empty()) {
+        true => Err("the history contains no events".to_string()),
+        false => Ok(recordings),
     }
 }
 
-/// Returns true if both events have a field, with different values.
-fn differ<T: PartialEq>(call: &Option<T>, end: &Option<T>) -> bool {
-    call.is_some() && end.is_some() && call != end
+/// Turns carriage returns that end a line by themselves into line feeds.
+fn with_line_feeds(text: &str) -> Cow<'_, str> {
+    let is_alone = |(at, _): (usize, &str)| !text[at + 1..].starts_with(['\n', '\r']);
+    match text.match_indices('\r').any(is_alone) {
+        true => text.replace("\r\n", "\n").replace('\r', "\n").into(),
+        false => text.into(),
+    }
 }
 
 impl Recording {
+    /// Returns the same calls with initial values, or with another meaning of failures.
+    pub fn with_reading(self, reading: Reading) -> Recording {
+        Recording { reading, ..self }
+    }
+
+    /// Returns an error if an initial value is for a key that the history does not have.
+    pub(super) fn check_reading(&self) -> Result<(), String> {
+        let is_known = |key: &&String| **key == *REGISTER || self.calls.words.has_spelling(key);
+        match self.reading.initial_by_key.keys().find(|key| !is_known(key)) {
+            Some(key) => Err(format!("{} has an initial value, but is not a key here", quote(key))),
+            None => Ok(()),
+        }
+    }
+
+    /// How many events were read, and how many ignored.
+    pub fn counts(&self) -> Counts {
+        self.calls.counts
+    }
+
+    /// The number of calls.
+    pub fn call_count(&self) -> usize {
+        self.calls.all.len()
+    }
+
+    /// Returns true if some call is known to have taken effect.
+    pub fn has_success(&self) -> bool {
+        self.calls.all.iter().any(|call| call.ok().is_some())
+    }
+
+    /// The process of a call, its event, and the event that ends it unless its outcome is unknown.
+    pub(super) fn interval(&self, call: usize) -> (&str, u64, Option<u64>) {
+        let call = &self.calls.all[call];
+        let end = call.end.as_ref().filter(|end| end.kind != Kind::Info);
+        (&self.calls.processes[call.process as usize], call.at.into(), end.map(|end| end.at.into()))
+    }
+
     /// Returns true if its calls are transactions, false if they are operations of a service.
     pub fn of_transactions(&self) -> bool {
-        self.calls.iter().any(|call| {
-            let steps = call.asked.value.list().unwrap_or_default();
-            steps.iter().any(|step| access(step, false).is_some())
-                || call.asked.function.as_deref() == Some("txn")
-                || call.asked.function.is_none() && call.asked.value.list().is_some()
-        })
+        transactions::are_transactions(&self.calls)
     }
 
     /// Returns its transactions. The error names the line.
     pub fn transactions(&self) -> Result<isolation::History, String> {
-        let mut history = isolation::History::new();
-        let mut appended = BTreeSet::new();
-        for (place, call) in self.calls.iter().enumerate() {
-            let ended = call.end.as_ref().filter(|end| end.kind == Ending::Ok);
-            let (value, line) = match ended {
-                Some(end) => (&end.value, end.line),
-                None => (&call.asked.value, call.line),
-            };
-            let steps = value.list().ok_or(format!("line {line}: a value is not a list"))?;
-            let mut accesses = Vec::new();
-            for (at, step) in steps.iter().enumerate() {
-                let access = access(step, ended.is_some())
-                    .ok_or_else(|| format!("line {line}: {}", wrong_access(at)))?;
-                if let Access::Append { key, element } = &access
-                    && !appended.insert((key.clone(), element.clone()))
-                {
-                    return Err(format!(
-                        "line {line}: {element} is appended to {key} a second time, so that \
-                         its writer is ambiguous"
-                    ));
-                }
-                accesses.push(access);
-            }
-            let kind = call.end.as_ref().map(|end| end.kind);
-            history.add(Transaction {
-                session: call.process.as_str().into(),
-                began_at: call.called_at,
-                ended_at: ended.map(|end| end.at),
-                status: match kind {
-                    Some(Ending::Ok) => Status::Committed,
-                    Some(Ending::Fail) => Status::Aborted,
-                    Some(Ending::Info) | None => Status::Unknown,
-                },
-                calls: vec![place; accesses.len()],
-                accesses,
-                last_call: place,
-            });
-        }
-        Ok(history)
+        transactions::history(&self.calls, &self.reading)
     }
 
-    /// Returns its calls as operations of a service. The error names the line.
+    /// Returns its calls as operations of a service, in which every key starts as nil. The error
+    /// names the line.
     pub fn calls<S: Answers>(&self) -> Result<History<S>, String> {
-        let asked = self.calls.iter().map(|call| {
-            words(&call.asked, S::INFO.ops).map_err(|why| format!("line {}: {why}", call.line))
-        });
-        let asked: Vec<Vec<Rc<str>>> = asked.collect::<Result<_, _>>()?;
-        let has_key = |words: &Vec<Rc<str>>| words.get(1).is_some_and(|key| **key != *REGISTER);
-        if let Some(odd) = asked.iter().position(|words| has_key(words) != has_key(&asked[0])) {
-            let (line, first) = (self.calls[odd].line, self.calls[0].line);
-            return Err(format!(
-                "line {line}: only one of this call and that of line {first} has a key; \
-                 a read of a single register is `:invoke :read nil`"
-            ));
-        }
-        // Some stores return an empty text for a key that was never written.
-        let empty = asked.iter().flatten().any(|word| word.is_empty());
-        let mut history = History::new();
-        for (call, words) in self.calls.iter().zip(asked) {
-            let words: Vec<&str> = words.iter().map(|word| &**word).collect();
-            let op = S::parse(&words);
-            let op = op.map_err(|error| format!("line {}: {}", call.line, error.message))?;
-            let place = history.call(&call.process, op.clone(), call.called_at);
-            let Some(end) = &call.end else { continue };
-            let out = match end.kind {
-                Ending::Ok => {
-                    let answer = answer(&words, &end.value);
-                    let answer = answer.map_err(|why| format!("line {}: {why}", end.line))?;
-                    let answer = answer.word().filter(|word| empty || !word.is_empty());
-                    let out = S::answer(&op, answer, call.asked.function.is_none());
-                    Some(out.ok_or(format!("line {}: an answer is missing", end.line))?)
+        let operations = self.operations()?;
+        operations.history(0..self.call_count(), |operation, texts| {
+            let Operation { function, key, arguments, .. } = *operation;
+            let name = match (function, arguments) {
+                (Function::Put, [None, _]) => "delete",
+                (Function::Cas, [None, _] | [_, None]) => {
+                    return Err("this service has no `cas` from or to nil".to_string());
                 }
-                Ending::Fail if !end.error => S::failure(&op),
-                _ => None,
+                _ => function.name(),
             };
-            history.close(
-                place,
-                match (out, end.kind) {
-                    (Some(out), _) => Outcome::Done { out, at: end.at },
-                    (None, Ending::Fail) => Outcome::Refused,
-                    (None, _) => Outcome::Unknown,
-                },
-            );
-        }
-        Ok(history)
+            let key = (function != Function::Propose).then(|| texts.key(key));
+            let values = arguments.into_iter().flatten().map(|word| texts.value(word));
+            let rest: Vec<Rc<str>> = key.into_iter().chain(values).collect();
+            let words: Vec<&str> = [name].into_iter().chain(rest.iter().map(|it| &**it)).collect();
+            S::parse(&words).map_err(|error| error.message)
+        })
+    }
+
+    /// Returns its calls as single operations. The error names the line.
+    pub(super) fn operations(&self) -> Result<Operations, String> {
+        let all = operations::read(&self.calls)?;
+        let has_appends = all.iter().any(|operation| operation.function == Function::Append);
+        Ok(Operations { recording: self.clone(), all, has_appends })
     }
 }
 
-fn wrong_access(at: usize) -> String {
-    format!(
-        "part {} is none of [\"append\",key,value], [\"w\",key,value], [\"r\",key,found], \
-         with numbers or texts as values",
-        at + 1
-    )
+/// The operations of a recording, by the places of their calls. Threads can share them.
+pub(super) struct Operations {
+    recording: Recording,
+    pub all: Vec<Operation>,
+    has_appends: bool,
 }
 
-/// Parses one operation of a transaction. The value of a read is known only if the call was answered.
-fn access(step: &Edn, answered: bool) -> Option<Access> {
-    let [kind, key, value] = step.list()? else { return None };
-    let key = key.word()?.clone();
-    Some(match &**kind.word()? {
-        "append" => Access::Append { key, element: value.word()?.clone() },
-        "w" => Access::Write { key, value: value.scalar()?, version: None },
-        "r" => {
-            let words = |list: &[Edn]| {
-                list.iter().map(|item| item.word().cloned()).collect::<Option<Vec<_>>>()
+/// The keys and values of operations as texts.
+struct Texts<'a> {
+    speller: Speller<'a>,
+    register: Rc<str>,
+    /// True if values are joined, which makes all of them texts.
+    are_joined: bool,
+}
+
+impl Texts<'_> {
+    fn key(&mut self, key: Option<Word>) -> Rc<str> {
+        key.map_or_else(|| self.register.clone(), |key| self.speller.spell(key))
+    }
+
+    fn value(&mut self, word: Word) -> Rc<str> {
+        if self.are_joined { self.speller.letters(word).into() } else { self.speller.spell(word) }
+    }
+}
+
+impl Operations {
+    /// Returns some of the calls as operations on keys. The error names the line.
+    pub fn registers(
+        &self,
+        calls: impl IntoIterator<Item = usize>,
+    ) -> Result<History<Register>, String> {
+        self.history(calls, |operation, texts| {
+            let key = texts.key(operation.key);
+            let [first, second] = operation.arguments.map(|word| word.map(|it| texts.value(it)));
+            let change = match operation.function {
+                Function::Get => Change::Get,
+                Function::Put | Function::Delete => Change::Put(first),
+                Function::Append => Change::Append(first.unwrap_or_default()),
+                Function::Cas => Change::Cas { old: first, new: second },
+                Function::Propose => {
+                    return Err("`propose` is not an operation of a key-value store".to_string());
+                }
             };
-            let found = match value {
-                _ if !answered => Found::Unknown,
-                Edn::List(list) => Found::List(words(list)?),
-                value => Found::Value(value.scalar()?),
+            let initial = self.recording.reading.initial_of(&key).map(Rc::from);
+            Ok(RegisterOp { key, initial, change })
+        })
+    }
+
+    fn history<S: Answers>(
+        &self,
+        places: impl IntoIterator<Item = usize>,
+        convert: impl Fn(&Operation, &mut Texts<'_>) -> Result<S::Op, String>,
+    ) -> Result<History<S>, String> {
+        let Recording { calls, reading, .. } = &self.recording;
+        let speller = Speller::new(&calls.words);
+        let mut texts = Texts { speller, register: REGISTER.into(), are_joined: self.has_appends };
+
+        let mut history = History::new();
+        for place in places {
+            let (call, operation) = (&calls.all[place], &self.all[place]);
+            let op = convert(operation, &mut texts);
+            let op = op.map_err(|why| format!("line {}: {why}", call.line))?;
+            let outcome = match &call.end {
+                Some(end) if end.kind == Kind::Ok => {
+                    let answer = operation.answer.map(|word| texts.value(word));
+                    let out = S::answer(&op, answer.as_ref(), call.is_printed);
+                    let out =
+                        out.ok_or_else(|| format!("line {}: an answer is missing", end.line))?;
+                    Outcome::Done { out, at: end.at.into() }
+                }
+                Some(end) if end.kind == Kind::Fail => {
+                    let tells = reading.failed_cas_mismatches && operations::failed_plainly(call);
+                    let out = S::failure(&op).filter(|_| tells);
+                    out.map_or(Outcome::Refused, |out| Outcome::Done { out, at: end.at.into() })
+                }
+                _ => Outcome::Unknown,
             };
-            Access::Read { key, found }
+            let place = history.call(&calls.processes[call.process as usize], op, call.at.into());
+            history.close(place, outcome);
         }
-        _ => return None,
-    })
+        Ok(history)
+    }
 }
