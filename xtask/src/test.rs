@@ -75,7 +75,9 @@ fn run_plan(plan: &Plan) -> Result<(), Stop> {
         }
     }
     if let (Some(browser), Some(tools)) = (browser, tools) {
-        suite.step("lints of the scripts", eslint());
+        for (name, arguments) in SCRIPT_CHECKS {
+            suite.step(name, node(arguments));
+        }
         let mut node = node_tests(&plan.names)?;
         node.env("INTERLEAVE_BROWSER", browser);
         if !plan.build || suite.done("release build", page::build_dist(&tools, true, None)) {
@@ -92,6 +94,11 @@ const LINTS: &[(&str, &[&str])] = &[
         "lints of the page",
         &["clippy", "--locked", "--target", tools::WASM_TARGET, "--", "-D", "warnings"],
     ),
+];
+
+const SCRIPT_CHECKS: &[(&str, &[&str])] = &[
+    ("lints of the scripts", &["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]),
+    ("types of the scripts", &["node_modules/typescript/bin/tsc", "--project", "jsconfig.json"]),
 ];
 
 const NATIVE_TESTS: &[&str] = &["test", "--locked", "--workspace", "--no-fail-fast"];
@@ -122,11 +129,10 @@ fn cargo(arguments: &[&str]) -> Command {
     command
 }
 
-fn eslint() -> Command {
-    let mut node = Command::new("node");
-    node.args(["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]);
-    node.current_dir(run::project_root());
-    node
+fn node(arguments: &[&str]) -> Command {
+    let mut command = Command::new("node");
+    command.args(arguments).current_dir(run::project_root());
+    command
 }
 
 fn node_tests(names: &[String]) -> Result<Command, Failure> {
