@@ -16,9 +16,11 @@ const REQUESTS: u64 = 1_000;
 const FACTOR: u64 = 10;
 /// The long run may cost this many times as much.
 const MAX_RATIO: f64 = 15.0;
-/// Each time is the best of this many measurements, unless they take longer than [`SECONDS`].
-const ROUNDS: u32 = 5;
-const SECONDS: f64 = 2.0;
+/// Each time is the best of this many measurements.
+const ROUNDS: u32 = 3;
+/// A measurement repeats a run for at least this many seconds, because the system counts processor
+/// time in steps of some milliseconds.
+const SHORTEST_ROUND: f64 = 0.05;
 /// The number of events between two readings of the memory in use.
 const AT_ONCE: u64 = 64;
 
@@ -40,8 +42,8 @@ pub fn run(entries: &'static [Entry], options: &Options, out: &mut Out) -> Resul
     }
     let (mut rows, mut verdict) = (Vec::new(), Verdict::Good);
     for (entry, (load, absence)) in entries.iter().flat_map(|entry| LOADS.map(|it| (entry, it))) {
-        let short = measure(&fuzz::steady(entry, REQUESTS, absence), FACTOR)?;
-        let long = measure(&fuzz::steady(entry, FACTOR * REQUESTS, absence), 1)?;
+        let short = measure(&fuzz::steady(entry, REQUESTS, absence))?;
+        let long = measure(&fuzz::steady(entry, FACTOR * REQUESTS, absence))?;
         let time = long.seconds / short.seconds;
         let memory = long.peak_bytes as f64 / short.peak_bytes.max(1) as f64;
         let too_fast = (time.max(memory) > MAX_RATIO).then_some("it grows too fast");
@@ -76,16 +78,17 @@ pub fn run(entries: &'static [Entry], options: &Options, out: &mut Out) -> Resul
     Ok(verdict)
 }
 
-/// The cost of one run. Each measurement repeats it, so that short and long runs are timed over
-/// similar spans.
-fn measure(scenario: &Scenario, repeats: u64) -> Result<Cost, String> {
-    let (mut best, mut spent, mut result) = (f64::INFINITY, 0.0, Ok((0, None)));
-    for _ in 0..ROUNDS {
+/// The cost of one run.
+fn measure(scenario: &Scenario) -> Result<Cost, String> {
+    let (mut best, mut result) = (f64::INFINITY, Ok((0, None)));
+    let (mut repeats, mut rounds) = (1, 0);
+    while rounds < ROUNDS {
         let taken = seconds(|| (0..repeats).for_each(|_| result = run_once(scenario)));
-        best = best.min(taken / repeats as f64);
-        spent += taken;
-        if spent > SECONDS {
-            break;
+        if taken < SHORTEST_ROUND {
+            repeats *= 2;
+        } else {
+            best = best.min(taken / f64::from(repeats));
+            rounds += 1;
         }
     }
     result.map(|(peak_bytes, stopped)| Cost { seconds: best, peak_bytes, stopped })
