@@ -34,3 +34,11 @@ fn slots_still_look_chosen_after_a_crash() {
     assert_eq!(lab.state.learned.get(1), None);
     assert_eq!(lab.state.recalled.0.get(1), Some(&proposal("1.1", "put x 1")));
 }
+
+#[test]
+fn slow_network_gets_warnings() {
+    // By default, the election timeout is 150 to 300 ms, and a heartbeat comes every 50 ms.
+    let warnings = |ms: Time| MultiPaxos::warnings(&Params::defaults(MultiPaxos::INFO), ms * 1_000);
+    let counts = [149, 150, 199, 200, 300, 302].map(|round_trip| warnings(round_trip).len());
+    assert_eq!(counts, [0, 1, 1, 2, 2, 3]);
+}

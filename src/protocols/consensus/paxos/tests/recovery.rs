@@ -54,3 +54,10 @@ fn the_picture_keeps_the_last_24_ballots_of_a_crashed_acceptor() {
     let expected: Vec<_> = (7..=30).map(|round| (ballot(round, N1), None)).collect();
     assert_eq!(*paxos.on_crash(&state, N3).journal.0, expected);
 }
+
+#[test]
+fn back_off_must_outlast_both_phases_of_a_rival() {
+    // The default back-off is at most 200 ms, as is the timeout.
+    let warnings = |ms| Paxos::warnings(&Params::defaults(Paxos::INFO), ms * MILLISECOND);
+    assert_eq!([99, 100, 199, 200].map(|round_trip| warnings(round_trip).len()), [0, 1, 1, 2]);
+}
