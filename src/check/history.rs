@@ -1,10 +1,11 @@
 //! The history of clients: calls as intervals between request and answer.
 
+use std::hash::Hash;
 use std::rc::Rc;
 
 use super::search::{Model, Places, hash};
 use crate::order::sort_by_key;
-use crate::service::Service;
+use crate::service::{Access, Service, Statement};
 
 /// All calls of clients, in the order in which they were recorded.
 ///
@@ -163,7 +164,9 @@ impl<S: Service> UntypedHistory for History<S> {
 /// The states reached so far, each with a number, and the calls between them.
 struct States<'a, S: Service> {
     calls: &'a [Interval<S>],
+    /// For each call, a number for its operation, and one for that together with its answer.
     questions: Vec<u32>,
+    exchanges: Vec<u32>,
     all: Vec<S>,
     places: Places,
 }
@@ -171,26 +174,47 @@ struct States<'a, S: Service> {
 impl<'a, S: Service> States<'a, S> {
     /// Starts with the initial state.
     fn new(calls: &'a [Interval<S>]) -> States<'a, S> {
-        let mut firsts: Vec<&S::Op> = Vec::new();
-        let mut places = Places::default();
-        let question = |Interval { op, .. }: &'a Interval<S>| {
-            let hash = hash(op);
-            places.find(hash, |known| firsts[known] == op).unwrap_or_else(|| {
-                firsts.push(op);
-                places.add(hash)
-            })
+        let answer = |call: &'a Interval<S>| match &call.outcome {
+            Outcome::Done { out, .. } => Some(out),
+            Outcome::Unknown | Outcome::Refused => None,
         };
-        let questions = calls.iter().map(question).collect();
+        let questions = numbers(calls.iter().map(|call| &call.op));
+        let exchanges = numbers(questions.iter().zip(calls.iter().map(answer)));
         let start = S::default();
         let mut places = Places::default();
         places.add(hash(&start));
-        States { calls, questions, all: vec![start], places }
+        States { calls, questions, exchanges, all: vec![start], places }
     }
+}
+
+/// Returns a number for each value, the same for equal ones.
+fn numbers<T: Hash + Eq>(values: impl Iterator<Item = T>) -> Vec<u32> {
+    let (mut firsts, mut places) = (Vec::new(), Places::default());
+    let number = |value: T| {
+        let hash = hash(&value);
+        places.find(hash, |known| firsts[known] == value).unwrap_or_else(|| {
+            firsts.push(value);
+            places.add(hash)
+        })
+    };
+    values.map(number).collect()
 }
 
 impl<S: Service> Model for States<'_, S> {
     fn question(&self, call: usize) -> u32 {
         self.questions[call]
+    }
+
+    fn exchange(&self, call: usize) -> Option<u32> {
+        Some(self.exchanges[call])
+    }
+
+    fn only_reads(&self, call: usize) -> bool {
+        let Interval { op, outcome: Outcome::Done { out, .. }, .. } = &self.calls[call] else {
+            return false;
+        };
+        let statements = S::statements(op, Some(out));
+        matches!(*statements, [Statement::Access(Access::Read { .. })])
     }
 
     fn after(&mut self, state: u32, call: usize, answered: bool) -> Option<u32> {

@@ -2,7 +2,7 @@
 //!
 //! A configuration is the set of operations placed so far and the state that they lead to. The next
 //! operation may be any that was called before the first unexplained answer, if the service would
-//! give its answer. Three things keep the search small:
+//! give its answer. Five things keep the search small:
 //!
 //! - Answered operations are numbered in the order of their answers, so "explained so far" is a
 //!   number, and the set beyond it is only as wide as the clients are concurrent.
@@ -10,6 +10,9 @@
 //!   only in having used up more operations of unknown outcome, because it can do nothing that the
 //!   earlier one cannot. A call without an answer need not be placed at all.
 //! - Of several calls without an answer that ask the same, the earliest is placed first.
+//! - So is, of several calls with the same operation and answer, the one that was answered first.
+//! - A read whose answer fits is placed at once, without trying anything else in its place. It
+//!   changes nothing, so it cannot be of more use later.
 
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
@@ -45,6 +48,17 @@ pub(super) struct Operation {
 pub trait Model {
     /// Returns a number that is equal for calls with the same operation.
     fn question(&self, call: usize) -> u32;
+
+    /// Returns a number that is equal for calls with the same operation and the same answer, if such
+    /// calls can take each other's place.
+    fn exchange(&self, _call: usize) -> Option<u32> {
+        None
+    }
+
+    /// Returns true if a call, with its answer, changes no state.
+    fn only_reads(&self, _call: usize) -> bool {
+        false
+    }
 
     /// Returns the number of the state after a call in a state (0 is the initial state), or `None`
     /// if its answer counts and would be different.
@@ -141,31 +155,59 @@ impl<'a> Search<'a> {
 
     async fn run(&mut self, model: &mut dyn Model, ops: &[Operation], budget: &mut u64) -> Found {
         let (mut cursor, mut explained, mut tried) = (0, 0, 0u32);
+        let mut is_new = true;
         while self.here.first < self.plan.answered {
             tried = tried.wrapping_add(1);
             if tried.is_multiple_of(TURN) {
                 end_turn().await;
             }
+            if std::mem::take(&mut is_new)
+                && let Some(read) = self.fitting_read(model, ops, budget)
+            {
+                is_new = self.place(model, read, &ops[read], budget);
+                cursor = if is_new { self.here.first } else { ops.len() };
+                explained = explained.max(self.here.first);
+                continue;
+            }
+
             let candidate = self.plan.candidate(cursor, self.here.first, &self.placed, &self.used);
             let skipped = self.plan.skipped(cursor, self.here.first, candidate);
             *budget = budget.saturating_sub((skipped / SKIPS_PER_TRY) as u64);
             let Some(at) = candidate else {
                 let Some(last) = self.stack.pop() else { return Found::None { explained } };
                 self.mark(last.at, false);
-                (self.here, cursor) = (last.before, last.at + 1);
+                let was_forced = self.plan.reads.get(last.at) == Some(&true);
+                (self.here, cursor) =
+                    (last.before, if was_forced { ops.len() } else { last.at + 1 });
                 continue;
             };
             if *budget == 0 {
                 return Found::Stopped { explained };
             }
             *budget -= 1;
-            match self.place(model, at, &ops[at], budget) {
-                true => cursor = self.here.first,
-                false => cursor = at + 1,
-            }
+            is_new = self.place(model, at, &ops[at], budget);
+            cursor = if is_new { self.here.first } else { at + 1 };
             explained = explained.max(self.here.first);
         }
         Found::Order(self.stack.iter().map(|placed| ops[placed.at].call).collect())
+    }
+
+    /// Returns a read that may come next and whose answer fits the state.
+    fn fitting_read(
+        &self,
+        model: &mut dyn Model,
+        ops: &[Operation],
+        budget: &mut u64,
+    ) -> Option<usize> {
+        let Place { state, first, .. } = self.here;
+        let (end, _) = self.plan.reach[first];
+        let is_read =
+            |at: &usize| self.plan.reads[*at] && self.plan.may_place(*at, first, &self.placed);
+        let found = (first..end)
+            .filter(is_read)
+            .find(|&at| model.after(state, ops[at].call, true).is_some());
+        *budget = budget.saturating_sub(((found.unwrap_or(end) - first) / SKIPS_PER_TRY) as u64);
+        found
     }
 
     /// Places an operation, if its answer fits and the new configuration is new to the search.
@@ -225,6 +267,10 @@ struct Plan {
     reach: Vec<(usize, usize)>,
     /// For each operation without an answer, the previous call that asks the same.
     twin: Vec<Option<usize>>,
+    /// For each answered operation, the previous one that can take its place.
+    alike: Vec<Option<usize>>,
+    /// For each answered operation, whether it only reads.
+    reads: Vec<bool>,
     /// The rank of each answer.
     returned: Vec<usize>,
     /// For each operation, the answered ones that have to be placed before it.
@@ -252,6 +298,12 @@ impl Plan {
         let mut twin: Vec<Option<usize>> =
             unanswered.map(|(at, op)| last.insert(model.question(op.call), at)).collect();
         twin.reverse();
+
+        let mut last = BTreeMap::new();
+        let alike = |(at, op): (usize, &Operation)| last.insert(model.exchange(op.call)?, at);
+        let alike = ops[..answered].iter().enumerate().map(alike).collect();
+        let reads = ops[..answered].iter().map(|op| model.only_reads(op.call)).collect();
+
         let mut places = BTreeMap::new();
         if ops.iter().any(|op| !op.behind.is_empty()) {
             places.extend(ops[..answered].iter().enumerate().map(|(at, op)| (op.call, at)));
@@ -260,22 +312,36 @@ impl Plan {
             op.behind.iter().filter_map(|call| places.get(call).copied()).collect()
         };
         let behind = ops.iter().map(behind).collect();
-        Plan { answered, called, reach, twin, returned, behind }
+        Plan { answered, called, reach, twin, alike, reads, returned, behind }
     }
 
     /// Returns the next operation from `cursor` on that may be placed while `first` is the first
-    /// unexplained answer. Operations without an answer are the last resort.
+    /// unexplained answer, apart from answered reads. Operations without an answer are the last resort.
     fn candidate(&self, cursor: usize, first: usize, placed: &Bits, used: &Bits) -> Option<usize> {
         let (end, others) = self.reach[first];
-        let ready = |at: usize| self.behind[at].iter().all(|&before| placed.has(before));
-        let may =
-            |at: &usize| !placed.has(*at) && self.called[*at] < self.returned[first] && ready(*at);
+        let ready = |at: usize| self.is_ready(at, placed);
+        let may = |&at: &usize| {
+            let earlier = std::iter::successors(self.alike[at], |&other| self.alike[other]);
+            let mut earlier = earlier.take_while(|&other| other >= first);
+            !self.reads[at]
+                && self.may_place(at, first, placed)
+                && !earlier.any(|other| self.may_place(other, first, placed))
+        };
         let unused = |at: &usize| {
             let free = |at: usize| !used.has(at - self.answered);
             free(*at) && ready(*at) && self.twin[at - self.answered].is_none_or(|twin| !free(twin))
         };
         let answered = (cursor..end).find(may);
         answered.or_else(|| (cursor.max(others)..self.called.len()).find(unused))
+    }
+
+    /// Returns true if an answered operation is not placed, and may be before the answer `first`.
+    fn may_place(&self, at: usize, first: usize, placed: &Bits) -> bool {
+        !placed.has(at) && self.called[at] < self.returned[first] && self.is_ready(at, placed)
+    }
+
+    fn is_ready(&self, at: usize, placed: &Bits) -> bool {
+        self.behind[at].iter().all(|&before| placed.has(before))
     }
 
     /// Returns how many operations [`Plan::candidate`] has passed over to find its result.

@@ -141,6 +141,7 @@ fn each_key_has_a_budget_of_its_own() {
 fn one_register_may_have_many_calls() {
     let text = keys((50_000, 5), u64::MAX);
     capped(400, "history -", &text).is(0, &["Linearizable: 50000 operations"]);
+    run("history -", keys((2_000, 30), u64::MAX)).is(0, &["Linearizable: 2000 operations"]);
 }
 
 #[test]
