@@ -24,18 +24,13 @@ workspace = { members = MEMBERS, resolver = "3" }
 profile.dev.debug = false
 "#;
 
+/// This manifest and that of an engine are continued by the project's own dependencies.
 const KERNEL_MANIFEST: &str = r#"
 package = { name = "kernel", edition = "2024" }
 lib = { path = "lib.rs", test = false, doctest = false }
 
 [dependencies]
-libm = "*"
 md-5 = { version = "*", default-features = false }
-miniz_oxide = { version = "0.9", default-features = false, features = ["with-alloc"] }
-serde = { version = "*", features = ["derive", "rc"] }
-serde_json = "*"
-strsim = "*"
-xxhash-rust = { version = "*", default-features = false, features = ["xxh64"] }
 "#;
 
 /// The layers up to the scenarios, and the checks of a mutant.
@@ -60,7 +55,9 @@ pub mod checks;
 const ENGINE_MANIFEST: &str = r#"
 package = { name = "ENGINE", edition = "2024", autotests = false }
 lib = { path = "lib.rs", doctest = false }
-dependencies = { cap = "*", kernel = { path = "../kernel" } }
+
+[dependencies]
+kernel = { path = "../kernel" }
 "#;
 
 /// Gives every module the same path as in the real crate. The memory limit stops mutants that
@@ -172,11 +169,12 @@ fn test_engine(
 fn assemble(workspace: &Path, engines: &[Engine]) -> io::Result<()> {
     let root = run::project_root();
     let members: Vec<&str> = engines.iter().map(|engine| engine.id).collect();
+    let dependencies = dependencies(&fs::read_to_string(root.join("Cargo.toml"))?);
     fs::create_dir_all(workspace.join("kernel"))?;
     let manifest = WORKSPACE_MANIFEST.replace("MEMBERS", &format!("{members:?}"));
     fs::write(workspace.join("Cargo.toml"), manifest)?;
     fs::copy(root.join("Cargo.lock"), workspace.join("Cargo.lock"))?;
-    update(&workspace.join("kernel/Cargo.toml"), KERNEL_MANIFEST)?;
+    update(&workspace.join("kernel/Cargo.toml"), &format!("{KERNEL_MANIFEST}{dependencies}"))?;
     update(&workspace.join("kernel/lib.rs"), KERNEL_ROOT)?;
 
     for &Engine { family, folder, id, protocol } in engines {
@@ -192,10 +190,16 @@ fn assemble(workspace: &Path, engines: &[Engine]) -> io::Result<()> {
         let fill = |text: &str| {
             names.iter().fold(text.to_string(), |text, (place, name)| text.replace(place, name))
         };
-        fs::write(copy.join("Cargo.toml"), fill(ENGINE_MANIFEST))?;
+        fs::write(copy.join("Cargo.toml"), fill(ENGINE_MANIFEST) + &dependencies)?;
         fs::write(copy.join("lib.rs"), fill(ENGINE_ROOT))?;
     }
     Ok(())
+}
+
+/// The lines of a manifest's dependencies for all targets.
+fn dependencies(manifest: &str) -> String {
+    let section = manifest.lines().skip_while(|line| *line != "[dependencies]").skip(1);
+    section.take_while(|line| !line.starts_with('[')).flat_map(|line| [line, "\n"]).collect()
 }
 
 /// Writes a file unless it has this text, so that Cargo does not compile it again.
@@ -209,6 +213,12 @@ fn update(path: &Path, text: &str) -> io::Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn dependencies_end_at_the_next_section() {
+        let manifest = "[package]\n[dependencies]\na = \"1\"\n[dev-dependencies]\nb = \"2\"\n";
+        assert_eq!(dependencies(manifest), "a = \"1\"\n");
+    }
 
     #[test]
     fn every_line_of_the_catalog_is_an_engine() {
