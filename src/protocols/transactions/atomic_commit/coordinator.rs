@@ -12,6 +12,10 @@ use crate::service::{Bank, BankOp, BankOut, Service};
 use crate::sim::protocol::{Answer, Cx, Request};
 use crate::view::{NodeId, Time};
 
+/// With this many proposals that wait for a majority, a server sends new requests elsewhere. Clients
+/// that give up their requests could start any number, and each is repeated until it is chosen.
+const PROPOSALS_MAX: usize = 256;
+
 impl AtomicCommit {
     /// Handles the request of a client.
     pub(super) fn serve(&self, state: &mut State, request: Request<BankOp>, cx: &mut Cx<'_, Self>) {
@@ -35,6 +39,9 @@ impl AtomicCommit {
         match state.live.sessions.status(client, number) {
             Status::Repeated(answer) => self.answer((client, number), answer, cx),
             _ if is_open => {}
+            Status::New if state.proposals.len() >= PROPOSALS_MAX => {
+                cx.reply(client, number, Answer::Redirect(None));
+            }
             Status::New => self.begin(state, request, cx),
             // An audit by consensus that has ended without a result, as in a crash.
             Status::InProgress => self.answer((client, number), None, cx),

@@ -28,6 +28,7 @@
 //! ## What is left out
 //! - Save points and forward recovery: a saga that cannot go on always goes back.
 //! - A compensation never fails. If the money has been spent meanwhile, the account is overdrawn.
+//! - With 256 sagas running, the first server refuses further ones.
 //! - Servers remember every step, to recognise a message however late it comes. Production systems
 //!   delete steps that are older than any message can be.
 //!

@@ -11,6 +11,10 @@ use crate::service::{Account, Bank, BankOp, BankOut, Service};
 use crate::sim::protocol::{Answer, Cx, Request};
 use crate::view::NodeId;
 
+/// How many sagas may run at once. Clients that give up their requests can start any number while a
+/// service is away, and the messages of each are repeated until it is back.
+const RUNNING_MAX: u64 = 256;
+
 impl Saga {
     /// A client asks for a saga. If it has asked before, it gets the same answer.
     pub(super) fn begin(&self, state: &mut State, request: Request<BankOp>, cx: &mut Cx<'_, Self>) {
@@ -18,8 +22,13 @@ impl Saga {
         let Request { client, number, op } = request;
         match state.sessions.admit(client, number) {
             Status::New => {}
-            Status::Repeated(out) => return cx.reply(client, number, Answer::Done(out)),
+            Status::Repeated(answer) => return cx.reply(client, number, answer),
             Status::InProgress | Status::Overtaken => return,
+        }
+        if state.running == RUNNING_MAX {
+            let refusal = Answer::Refused("too many sagas are running");
+            state.sessions.finish(client, number, refusal.clone());
+            return cx.reply(client, number, refusal);
         }
 
         let mut steps: Vec<NodeId> = Vec::new();
@@ -99,7 +108,7 @@ impl Saga {
             false => cx.note("compensated", || [id.into()]),
         }
         let out = if completed { BankOut::Ok } else { BankOut::Declined };
-        state.sessions.finish(client, number, out);
+        state.sessions.finish(client, number, Answer::Done(out));
         cx.reply(client, number, Answer::Done(out));
     }
 

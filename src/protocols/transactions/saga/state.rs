@@ -9,6 +9,7 @@ use crate::protocols::blocks::numbered::Numbered;
 use crate::protocols::blocks::payments::CallId;
 use crate::protocols::blocks::sessions::Sessions;
 use crate::service::{ACCOUNTS, Account, BankOp, BankOut};
+use crate::sim::protocol::Answer;
 use crate::view::NodeId;
 
 /// The number of a saga.
@@ -107,7 +108,7 @@ pub struct State {
     pub sagas: Numbered<Entry>,
     /// How many of the sagas have not ended.
     pub running: u64,
-    pub sessions: Sessions<BankOut>,
+    pub sessions: Sessions<Answer<BankOut>>,
     pub audits: Vec<Audit>,
     /// The result of the last audit.
     pub audited: Option<i64>,
