@@ -62,6 +62,8 @@ mod info;
 mod participant;
 mod properties;
 mod state;
+#[cfg(test)]
+mod tests;
 mod three_phase;
 mod view;
 

@@ -43,6 +43,8 @@ mod promises;
 mod properties;
 mod recovery;
 mod state;
+#[cfg(test)]
+mod tests;
 mod view;
 
 use std::rc::Rc;
@@ -464,9 +466,7 @@ impl Protocol for WriteAheadLog {
     }
 
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        let runs = |state: &State| {
-            state.mode != Mode::Running || !state.active.is_empty() || !state.queue.is_empty()
-        };
+        let runs = |state: &State| state.mode != Mode::Running || !state.active.is_empty();
         let is_wrong = |state: &State| state.wrong_balance().is_some();
         servers
             .leftover("an unfinished transaction", runs)

@@ -93,7 +93,6 @@ impl WriteAheadLog {
                 state.apply(account, -change, lsn);
                 loser.next = before;
             }
-            Some(Record::Undo { next, .. }) => loser.next = next,
             _ => loser.next = 0,
         }
         loser.next != 0
