@@ -105,9 +105,11 @@ impl QuorumStore {
         };
         match write {
             None => {
-                state.journal.events.push(Event::ReadBegun { client, number, key: key.clone() })
+                state.journal.events.push(Event::ReadBegun { client, number, key: key.clone() });
             }
-            Some(value) => self.take(state, &mut operation, Written { value, at: cx.clock() }, cx),
+            Some(value) => {
+                self.take(state, &mut operation, Written { value, at: cx.clock(), by: client }, cx)
+            }
         }
         if own {
             if !operation.reads() {
@@ -127,7 +129,7 @@ impl QuorumStore {
         self.count(state, state.running.len() - 1, cx);
     }
 
-    /// Gives a write its number. It replaces the writes that its client has seen.
+    /// Gives a write its number. It replaces the writes that its client has seen or made.
     fn take(
         &self,
         state: &mut State,
@@ -139,7 +141,13 @@ impl QuorumStore {
         let taken = state.taken.or_insert_with(key.clone(), || 0);
         *taken += 1;
         let dot = (state.me, *taken);
-        let past = context::get(&operation.token, &key);
+
+        // A context lacks the client's writes that timed out. They would pile up during a partition.
+        let mut past = context::get(&operation.token, &key);
+        if !self.context_forgotten {
+            let own = copy.values.iter().filter(|(_, earlier)| earlier.by == written.by);
+            own.for_each(|(dot, _)| past.add(*dot));
+        }
         let replaces = match self.siblings {
             true if self.version_per_server => copy.seen.clone(),
             true => past.clone(),

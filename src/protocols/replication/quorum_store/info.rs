@@ -157,7 +157,7 @@ const PROPERTIES: &[PropertyInfo] = &[
     property(
         "no_lost_update",
         "No lost update",
-        "If siblings are kept, only a write whose client has read a value can replace it.",
+        "If siblings are kept, only a write whose client has read or written a value can replace it.",
         "Preguiça et al. 2010, section 2",
         PropertyKind::Always,
     ),

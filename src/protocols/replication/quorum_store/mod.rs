@@ -39,7 +39,8 @@
 //!
 //! ## What is left out
 //! A client never repeats a request, because another server would take it for a second write. It
-//! always asks the same server about a key, and that server recognizes duplicates from the network.
+//! always asks the same server about a key, and that server recognizes duplicates from the network. It also
+//! lets a write replace the earlier ones of its client that timed out, which Dynamo keeps as siblings.
 //! Servers do not join or leave; the consistent hashing engine shows how keys move then. There is
 //! no gossip about crashed servers: each operation finds out by itself which servers do not answer.
 //! A hash tree always has 4 levels below its root, so it splits the hashed keys into 16 ranges. Real
@@ -117,6 +118,8 @@ pub struct Written {
     value: Option<Rc<str>>,
     /// The clock of the server that received the write.
     at: Time,
+    /// The client.
+    by: NodeId,
 }
 
 /// A copy of a key.

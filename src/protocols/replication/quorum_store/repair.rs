@@ -11,13 +11,10 @@ use crate::view::NodeId;
 /// The levels of the hash trees below their root.
 pub const DEPTH: u32 = 4;
 
-/// Requests that hand over hints have numbers from here on.
-const HANDOVER: u64 = 1 << 48;
-
 /// The number of the request that hands over a copy. It changes with the copy, so that the hint
 /// stays until the latest copy has been handed over.
 fn handover(key: &str, copy: &Copy) -> u64 {
-    HANDOVER | (hash(key.as_bytes(), 0) ^ digest(copy)) >> 16
+    hash(key.as_bytes(), digest(copy))
 }
 
 /// A hash of a copy's values and known writes.
@@ -55,9 +52,8 @@ impl QuorumStore {
         id: u64,
         cx: &mut Cx<'_, Self>,
     ) {
-        let fits = |(of, key): &&(NodeId, Rc<str>)| {
-            *of == home && id >= HANDOVER && handover(key, &state.copy(key)) == id
-        };
+        let fits =
+            |(of, key): &&(NodeId, Rc<str>)| *of == home && handover(key, &state.copy(key)) == id;
         if let Some((_, key)) = state.hints.iter().find(fits).cloned() {
             cx.note("handed_over", || [home.into(), key.clone().into()]);
             self.drop_hint(state, home, &key);
@@ -104,9 +100,6 @@ impl QuorumStore {
     ) {
         let tree = self.tree(state, from);
         let differing = tree.differing(level, hashes);
-        if level == 0 {
-            state.journal.compared.clear();
-        }
         state.journal.with = Some(from);
         state.journal.compared.truncate(level as usize);
         state.journal.compared.resize(level as usize, Vec::new());

@@ -1,13 +1,15 @@
 //! Tests of quorums with and without overlap.
 
-use super::QuorumStore;
+use super::{Copy, Msg, QuorumStore, SYNC, State, Written};
 use crate::protocols::blocks::faults::{at, broken, request, setup};
+use crate::protocols::blocks::siblings::Seen;
 use crate::sim::action::{Action, Target};
 use crate::sim::info::{ParamValue, Params};
-use crate::sim::protocol::Protocol;
+use crate::sim::protocol::{Cx, Effect, Protocol};
+use crate::sim::rng::Rng;
 use crate::sim::run::Run;
 use crate::sim::session::{Outcome, Session, Setup, Watch};
-use crate::view::{MILLISECOND, NodeId, SECOND, Time};
+use crate::view::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
 
 fn set(params: &mut Params, name: &str, value: ParamValue) {
     let place = QuorumStore::INFO.params.iter().position(|param| param.name == name);
@@ -67,4 +69,69 @@ fn concurrent_writes_are_read_together_and_replaced_by_the_next() {
     let run = run(setup, 5 * SECOND);
     assert_eq!(answers(&run), ["ok", "ok", "3 | 4", "ok", "5"]);
     assert_eq!(broken(&run), [""; 0]);
+}
+
+/// Runs a handler at a server, and returns the receivers and numbers of its `Store` messages.
+fn stores(
+    state: &mut State,
+    handler: impl FnOnce(&mut State, &mut Cx<'_, QuorumStore>),
+) -> Vec<(NodeId, u64)> {
+    let (mut rng, mut effects) = (Rng::new(1), Vec::new());
+    let (me, names) = (state.me, NodeNames { servers: 5, clients: 1 });
+    handler(state, &mut Cx::new(me, names, 0, &mut rng, false, &mut effects));
+    let stores = effects.into_iter().filter_map(|effect| match effect {
+        Effect::Send(to, Msg::Store(id, ..)) => Some((to, id)),
+        _ => None,
+    });
+    stores.collect()
+}
+
+#[test]
+fn a_stand_in_keeps_its_copy_until_each_server_has_confirmed_the_latest_one() {
+    let engine = QuorumStore::new(&Params::defaults(QuorumStore::INFO));
+    let [coordinator, first, second, outsider, _] = engine.preferred("x")[..] else {
+        panic!("5 servers")
+    };
+    let write = |number, home| {
+        let mut copy = Copy::default();
+        let written = Written { value: Some("1".into()), at: 0, by: NodeId(5) };
+        copy.write((coordinator, number), written, &Seen::default());
+        Msg::Store(number, "x".into(), copy, Some(home))
+    };
+    let receive = |state: &mut State, from, msg| {
+        stores(state, |state, cx| engine.on_message(state, from, msg, cx));
+        (state.hints.len(), state.copies.get("x").is_some())
+    };
+    let sync = |state: &mut State| stores(state, |state, cx| engine.on_timer(state, SYNC, cx));
+
+    // A server that the key belongs to keeps its copy in any case.
+    for (me, keeps) in [(outsider, false), (coordinator, true)] {
+        let state = &mut engine.init(me);
+        receive(state, coordinator, write(1, first));
+        let outdated = sync(state)[0].1;
+        receive(state, coordinator, write(2, second));
+        assert_eq!(receive(state, first, Msg::Stored(outdated)), (2, true));
+
+        let latest = sync(state)[0].1;
+        assert_eq!(receive(state, second, Msg::Stored(latest)), (1, true));
+        assert_eq!(state.hints[0].0, first);
+        assert_eq!(receive(state, first, Msg::Stored(latest)), (0, keeps));
+    }
+}
+
+#[test]
+fn only_a_sloppy_quorum_on_a_slow_network_gets_a_warning() {
+    let mut params = Params::defaults(QuorumStore::INFO);
+    assert_eq!(QuorumStore::warnings(&params, SECOND), [""; 0]);
+    set(&mut params, "sloppy", ParamValue::Flag(true));
+    assert_eq!(QuorumStore::warnings(&params, 99 * MILLISECOND), [""; 0]);
+    let warnings = QuorumStore::warnings(&params, 100 * MILLISECOND);
+    assert!(matches!(&warnings[..], [it] if it.contains("after 100ms")), "{warnings:?}");
+}
+
+#[test]
+fn recovery_allows_each_server_to_compare_with_every_other_one_twice() {
+    let mut params = Params::defaults(QuorumStore::INFO);
+    set(&mut params, "anti_entropy", ParamValue::Duration(60 * SECOND));
+    assert!(QuorumStore::recovery_time(&params) >= 2 * 5 * 60 * SECOND);
 }
