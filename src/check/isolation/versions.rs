@@ -8,6 +8,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use rustc_hash::FxHashMap;
+
 use super::history::{History, Status};
 use crate::check::search::hash;
 use crate::order::sort_by_key;
@@ -56,7 +58,7 @@ pub(super) struct Versions<'a> {
     pub committed: Vec<bool>,
     pub keys: Vec<Key>,
     pub all: Vec<Version>,
-    names: BTreeMap<Rc<str>, usize>,
+    names: FxHashMap<Rc<str>, usize>,
     numbered: Vec<bool>,
     /// The version that each access made, if it made one.
     made: Vec<Vec<Option<usize>>>,
@@ -82,7 +84,7 @@ impl<'a> Versions<'a> {
             committed: status(Status::Committed).collect(),
             keys: Vec::new(),
             all: Vec::new(),
-            names: BTreeMap::default(),
+            names: FxHashMap::default(),
             numbered: Vec::new(),
             made: Vec::new(),
         };

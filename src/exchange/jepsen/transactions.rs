@@ -1,7 +1,8 @@
 //! Calls as transactions: lists of reads, writes and appends.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
+
+use rustc_hash::FxHashSet;
 
 use super::events::{Call, Calls, Kind};
 use super::register::Reading;
@@ -33,7 +34,7 @@ pub(super) fn history(calls: &Calls, reading: &Reading) -> Result<History, Strin
     reading.initial_by_key.iter().for_each(|(key, value)| history.given(key, value));
 
     let sessions: Vec<Rc<str>> = calls.processes.iter().map(|name| name.as_str().into()).collect();
-    let (mut speller, mut appended) = (Speller::new(&calls.words), BTreeSet::new());
+    let (mut speller, mut appended) = (Speller::new(&calls.words), FxHashSet::default());
     for (place, call) in calls.all.iter().enumerate() {
         let accesses = accesses(call, &mut speller)?;
         for access in &accesses {

@@ -1,12 +1,13 @@
 //! The values of a recording. Each scalar is stored once, and threads can share them all.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
+
+use rustc_hash::FxHashMap;
 
 use super::syntax::{Sort, Value};
 
 /// A scalar, by its number in [`Words`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Word(u32);
 
 /// A field of an event.
@@ -49,7 +50,7 @@ impl Datum {
 pub(super) struct Words {
     words: Vec<(Sort, Box<str>)>,
     /// The words with the same letters, one for each [`Sort`].
-    by_letters: BTreeMap<Box<str>, [Option<Word>; 3]>,
+    by_letters: FxHashMap<Box<str>, [Option<Word>; 3]>,
 }
 
 impl Words {
@@ -102,13 +103,13 @@ impl Words {
 /// Turns words into the texts that the checkers compare, each of them once.
 pub(super) struct Speller<'a> {
     words: &'a Words,
-    spelled: BTreeMap<Word, Rc<str>>,
+    spelled: FxHashMap<Word, Rc<str>>,
 }
 
 impl<'a> Speller<'a> {
     /// Starts without any text.
     pub fn new(words: &'a Words) -> Speller<'a> {
-        Speller { words, spelled: BTreeMap::new() }
+        Speller { words, spelled: FxHashMap::default() }
     }
 
     /// Returns [`Words::spell`] of a word.
