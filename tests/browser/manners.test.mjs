@@ -98,6 +98,11 @@ test('a browser without light-dark() names the versions that work, and keeps the
     await page.goto(server.root + LESSON);
     assert.match(await page.getByRole('alert').innerText(), /too old.*Chrome or Edge 123, Firefox 121, Safari 17\.5/s);
     assert.ok(await page.locator('.lesson-text').isVisible());
+    const colours = await page.locator('#boot-old').evaluate((card) => {
+      const { color, backgroundColor } = getComputedStyle(card);
+      return [color, backgroundColor];
+    });
+    assert.deepEqual(colours, ['rgb(26, 28, 31)', 'rgb(255, 255, 255)'], 'dark text on white');
     assert.equal(await page.evaluate(() => typeof globalThis.interleave), 'undefined', 'the program has not started');
   });
 
