@@ -8,8 +8,8 @@ use crate::exchange::jepsen::judge::ShownCall;
 use crate::ui::components::icons::icon;
 use crate::ui::hooks::number::Px;
 
-/// The distance between two events, in pixels.
-const ROW: usize = 40;
+/// The distance between two events, in pixels: room for three lines of a transaction.
+const ROW: usize = 56;
 /// The room above the first event and below the last one, in pixels.
 const MARGIN: usize = 12;
 
