@@ -199,7 +199,9 @@ mod tests {
     #[test]
     fn a_backlog_is_probed_while_the_receiver_is_away_and_sent_in_few_rounds_when_it_is_back() {
         let (mut a, mut b) = (Channels::new(2), Channels::new(2));
-        (0..10_000).for_each(|body| drop(a.send(B, body)));
+        for body in 0..10_000 {
+            a.send(B, body);
+        }
         assert_eq!([a.again().len(), a.again().len(), a.again().len()], [0, WINDOW, WINDOW]);
         for _ in 0..4 {
             a.again().into_iter().for_each(|(_, packet)| drop(b.receive(A, packet, true)));
