@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::lab::*;
 use crate::protocols::consensus::paxos::*;
+use crate::sim::info::ParamValue;
 use crate::view::MILLISECOND;
 
 #[test]
@@ -60,4 +61,12 @@ fn back_off_must_outlast_both_phases_of_a_rival() {
     // The default back-off is at most 200 ms, as is the timeout.
     let warnings = |ms| Paxos::warnings(&Params::defaults(Paxos::INFO), ms * MILLISECOND);
     assert_eq!([99, 100, 199, 200].map(|round_trip| warnings(round_trip).len()), [0, 1, 1, 2]);
+}
+
+#[test]
+fn single_proposer_needs_no_back_off() {
+    let mut params = Params::defaults(Paxos::INFO);
+    let proposers = Paxos::INFO.params.iter().position(|param| param.name == "proposers");
+    params.values[proposers.expect("declared")] = ParamValue::Count(1);
+    assert_eq!(Paxos::warnings(&params, 100 * MILLISECOND), [""; 0]);
 }
