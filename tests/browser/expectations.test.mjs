@@ -74,7 +74,7 @@ test('a setting that cannot work has a warning, until it is corrected', async ({
   const text = (heartbeat) => `interleave 1\nraft heartbeat=${heartbeat}\nuntil 1s\n`;
   await open({ hash: `#/text/${encodeURIComponent(text('400ms'))}` });
   const warnings = page.getByRole('note', { name: 'Warnings' });
-  assert.match(await warnings.innerText(), /^Warning: .*heartbeat.*election/);
+  assert.match(await warnings.innerText(), /^Warning: election \(150ms\) should be longer than heartbeat/);
   assert.deepEqual(await axe(), []);
   await page.getByRole('tab', { name: 'Script' }).click();
   await page.locator('#script-text').fill(text('50ms'));

@@ -157,7 +157,7 @@ test('five megabytes that are pasted into any field are refused at once', async 
   }
 });
 
-test('a log needs a worker, and a page that forbids workers says so',
+test('an expression of the user needs a worker, and a page that forbids workers says so',
   { headers: { 'Content-Security-Policy': "worker-src 'none'" } },
   async ({ open, app, expectProblem }) => {
     expectProblem(/worker/i);
@@ -165,6 +165,8 @@ test('a log needs a worker, and a page that forbids workers says so',
     await button(app, 'Scenarios').click();
     await button(app, 'Open a log…').click();
     await app().getByLabel('The log').fill('a {"a":1}\nasks\n');
+    await app().getByText(/One event matches/).waitFor();
+    await app().getByLabel('Event pattern (RegExp)').fill('(?<host>a) (?<clock>.*)\\n(?<event>.*)');
     await app().getByText(/blocks workers/).waitFor();
   });
 
