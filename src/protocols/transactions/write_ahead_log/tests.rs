@@ -176,6 +176,8 @@ fn recovery_or_a_running_transaction_is_not_recovered() {
 fn the_time_for_recovery_grows_with_work_disk_and_writer() {
     let mut params = Params::defaults(WriteAheadLog::INFO);
     assert_eq!(WriteAheadLog::recovery_time(&params), 2 * SECOND);
+    params.values[0] = ParamValue::Duration(MILLISECOND);
+    assert_eq!(WriteAheadLog::recovery_time(&params), 2 * SECOND);
     let slow = [100 * MILLISECOND, SECOND, 10 * SECOND].map(ParamValue::Duration);
     params.values[..3].copy_from_slice(&slow);
     assert_eq!(WriteAheadLog::recovery_time(&params), (8 + 30 + 20) * SECOND);

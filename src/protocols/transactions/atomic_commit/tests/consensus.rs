@@ -2,6 +2,7 @@
 
 use super::super::Msg;
 use super::lab::*;
+use crate::view::MILLISECOND;
 
 #[test]
 fn an_acceptor_names_its_promise_only_to_a_server_that_is_two_rounds_behind() {
@@ -45,4 +46,19 @@ fn a_vote_of_no_needs_no_record() {
     let mut lab = Lab::new("consensus", N2);
     assert_eq!(lab.get(N1, Msg::Prepare(1, 1)), ["n1 Vote T1: no"]);
     assert_eq!(lab.state.live.written, 0);
+}
+
+#[test]
+fn a_proposal_is_replaced_by_its_retry_after_one_to_two_timeouts() {
+    let mut lab = Lab::voted("consensus", TRANSFER);
+    assert!((200 * MILLISECOND..=400 * MILLISECOND).contains(&lab.state.armed.expect("a timer")));
+    lab.time_out();
+    let ballots: Vec<u64> = lab.state.proposals.iter().map(|proposal| proposal.ballot).collect();
+    assert_eq!(ballots, [16]);
+}
+
+#[test]
+fn participants_take_over_one_timeout_after_each_other() {
+    let armed = [N2, N3, N4].map(|me| Lab::prepared("consensus", me, ORDER).state.armed);
+    assert_eq!(armed, [400, 600, 800].map(|ms| Some(ms * MILLISECOND)));
 }

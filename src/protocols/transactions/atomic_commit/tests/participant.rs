@@ -86,3 +86,12 @@ fn the_other_participants_exclude_the_server_itself() {
     assert_eq!(task(1, ORDER).others(N3), [N2, N4]);
     assert_eq!(task(1, TRANSFER).others(N1), [N2, N3]);
 }
+
+#[test]
+fn the_first_of_two_that_wait_gets_the_lock() {
+    let mut lab = Lab::new("two_phase", N2);
+    for id in 1..=3 {
+        lab.work(id, TRANSFER);
+    }
+    assert_eq!(lab.get(N1, Msg::Abort(1)), ["n1 Worked T2: done", "n1 Ack T1"]);
+}

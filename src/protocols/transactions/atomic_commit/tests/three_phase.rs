@@ -113,3 +113,12 @@ fn the_client_of_an_audit_is_not_told_ok() {
     lab.time_out();
     assert_eq!(lab.time_out(), COMMITS[..3]);
 }
+
+#[test]
+fn it_waits_for_no_participant_but_the_uncertain_ones() {
+    let mut lab = polling(false);
+    for (from, knows) in [(N3, PreCommitted), (N1, Recovered), (N4, Uncertain)] {
+        lab.get(from, Msg::Report(1, knows));
+    }
+    assert_eq!(lab.get(N4, Msg::PreCommitted(1)), COMMITS);
+}
