@@ -1,9 +1,9 @@
 //! Random requests of clients, and random commands to servers.
 
+use super::ending;
 use super::generator::{Generator, names};
 use crate::protocols::Entry;
 use crate::scenario::Scenario;
-use crate::scenario::limits::MAX_TIME;
 use crate::service::Consistency;
 use crate::sim::action::{Action, Moment, Scheduled, Target};
 use crate::sim::command;
@@ -100,7 +100,7 @@ impl Generator {
             let reads = reads.map(|action| Scheduled { moment, action, recorded: false });
             scenario.setup.script.extend(reads);
         }
-        let patience = scenario.setup.clients.patience(names.servers);
-        scenario.until = MAX_TIME.min(scenario.until + patience);
+        // Recovery is judged only after the last answer, so another quiet phase follows.
+        ending::await_recovery(scenario);
     }
 }
