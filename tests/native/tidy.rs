@@ -259,7 +259,7 @@ fn names_are_unique_and_in_snake_case() {
 
 #[test]
 fn the_documentation_names_only_source_files_that_exist() {
-    let sources = ["src", "tests", "xtask/src"].map(|folder| files(folder, "rs")).concat();
+    let sources = ["src", "tests", "xtask"].map(|folder| files(folder, "rs")).concat();
     let mut found = Vec::new();
     for page in files("docs", "md") {
         let text = read(&page);
