@@ -39,6 +39,9 @@ pub struct History {
     given: BTreeMap<Rc<str>, Rc<str>>,
     /// The initial value of all other keys, if that is known.
     pub(super) others_given: Option<Option<Rc<str>>>,
+    /// True if a call without an answer may have made versions that no access names, as an update
+    /// by a predicate does.
+    pub(super) has_unreported: bool,
     /// The open transaction of each session, by its place.
     open: Vec<(Rc<str>, usize)>,
     names: Vec<(usize, Rc<str>)>,
@@ -115,7 +118,10 @@ impl History {
         self.calls += 1;
         // Accesses outside of a transaction form one of their own.
         let mut alone = None;
-        for statement in statements {
+        let mut statements = statements.into_iter().peekable();
+        while let Some(statement) = statements.next() {
+            let names_nothing = statement == Statement::Begin && statements.peek().is_none();
+            self.has_unreported |= names_nothing && answered_at.is_none();
             if let Some(place) = self.place(session) {
                 self.transactions[place].last_call = call;
             }

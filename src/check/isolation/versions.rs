@@ -300,7 +300,7 @@ impl<'a> Versions<'a> {
         self.names.insert(name.clone(), key);
         let value = self.history.value_given(name).map(Rc::from);
         let first = self.make(key, None, value);
-        let (name, list, order, hidden) = (name.clone(), false, None, false);
+        let (name, list, order, hidden) = (name.clone(), false, None, self.history.has_unreported);
         self.keys.push(Key { name, list, first, order, tags: Vec::new(), hidden });
         self.numbered.push(false);
         key
