@@ -230,9 +230,10 @@ impl Protocol for Mvcc {
         view::picture(&self.rules, &servers.states[0], servers.names)
     }
 
-    /// The end of one deadlock may lead to the next, among the other clients.
+    /// The end of one deadlock may lead to the next, among the other clients. Until the last one,
+    /// the next transaction of each victim may join another.
     fn recovery_time(params: &Params) -> Time {
-        let deadlocks = Time::from(params.clients.saturating_sub(1));
+        let deadlocks = (2 * Time::from(params.clients)).saturating_sub(3);
         (deadlocks * params.duration(Self::INFO, "deadlock") + SECOND / 2).max(2 * SECOND)
     }
 
