@@ -210,7 +210,9 @@ impl Protocol for MutualExclusion {
     }
 
     fn recovery_time(params: &Params) -> Time {
-        let turn = params.range(Self::INFO, "hold").1 + 2 * params.duration(Self::INFO, "again");
+        let hold = params.range(Self::INFO, "hold").1;
+        // A clock that is 5 % slow holds the resource for almost a sixteenth longer.
+        let turn = hold + hold / 16 + 2 * params.duration(Self::INFO, "again");
         SECOND + Time::from(params.servers) * turn
     }
 
