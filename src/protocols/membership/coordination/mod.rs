@@ -17,7 +17,7 @@
 //!
 //! ## Guarantees
 //! Among the clients with a running session, at most one leads (`one_leader`). A node is deleted
-//! with its session (`nodes_end`). A waiting client is told when its node is deleted
+//! with its session (`nodes_end`). The service notifies a waiting client of the deletion
 //! (`no_vain_wait`), and does not wait for a node of its own (`no_wait_for_itself`). A client that
 //! was paused may still believe that it leads: `two_believe`. The service performs a call at most
 //! once, and never after a later call of the same client.

@@ -81,7 +81,7 @@ impl AtomicCommit {
         let Some(acceptor) = self.acceptor(state, from, id, cx) else { return };
         let Acceptor { promised, accepted } = *acceptor;
         if ballot <= promised {
-            // Ballots rise by one round with each attempt. A server that is further behind is told.
+            // Ballots rise by one round with each attempt. Answer a server that lags by more.
             if ballot / ROUND + 1 < promised / ROUND {
                 self.send_to(state, from, Msg::Phase1b(id, promised, accepted), cx);
             }

@@ -31,7 +31,7 @@ pub struct Promises {
 }
 
 impl Promises {
-    /// A client is told that its transfer has happened.
+    /// Records that the database has confirmed a transfer to its client.
     pub fn acknowledge(&mut self, txn: Txn, lsn: Lsn) {
         if let Some(place) = self.open.iter().position(|open| open.txn == txn) {
             let transfer = self.open.remove(place);
