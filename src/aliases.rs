@@ -15,7 +15,8 @@ use crate::sim::core::{Core, SendResult};
 use crate::sim::protocol::{Cx, Protocol};
 use crate::sim::status::Condition;
 use crate::sim::tree::Tree;
-use crate::view::{NodeId, Panel, Time};
+use crate::types::{NodeId, Time};
+use crate::view::Panel;
 
 /// Defines hidden, deprecated items of types.
 macro_rules! renamed {

@@ -4,6 +4,8 @@
 
 pub mod order;
 
+pub mod types;
+
 #[cfg(target_arch = "wasm32")]
 pub mod on_demand;
 
@@ -20,6 +22,10 @@ pub mod diagram;
 pub mod protocols;
 
 pub mod scenario;
+
+pub mod fuzz;
+
+pub mod narration;
 
 pub mod explore;
 

@@ -4,7 +4,6 @@ use std::hash::Hash;
 use std::rc::Rc;
 
 use super::search::{Model, Places, hash};
-use crate::order::sort_by_key;
 use crate::service::{Access, Service, Statement};
 
 /// All calls of clients, in the order in which they were recorded.
@@ -257,7 +256,7 @@ pub(super) fn ranks(calls: &[UntypedCall]) -> Vec<(usize, Option<usize>)> {
             None => events.push((began, 2, call, false)),
         }
     }
-    sort_by_key(&mut events, |&(at, kind, call, end)| [at, kind, 2 * call as u64 + u64::from(end)]);
+    events.sort_by_key(|&(at, kind, call, end)| (at, kind, 2 * call as u64 + u64::from(end)));
     let mut ranks = vec![(0, None); calls.len()];
     for (rank, (_, _, call, end)) in events.into_iter().enumerate() {
         if end {

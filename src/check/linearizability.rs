@@ -14,7 +14,6 @@ use std::rc::Rc;
 use super::history::{UntypedCall, UntypedHistory, ranks};
 use super::search::{Found, Model, Operation, search};
 use super::turns::finish;
-use crate::order::sort_by_key;
 
 /// Limits on the work of a check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -130,7 +129,7 @@ fn parts(history: &dyn UntypedHistory, bare: &[UntypedCall]) -> Vec<Vec<usize>> 
         parts.entry(name).or_default().push(call);
     }
     let mut parts: Vec<Vec<usize>> = parts.into_values().collect();
-    sort_by_key(&mut parts, |part| [part.len() as u64, 0, 0]);
+    parts.sort_by_key(|part| part.len());
     parts
 }
 
@@ -149,7 +148,7 @@ fn merge(
             effects.push((latest.0, part, place, Effect { call, at: latest.1 }));
         }
     }
-    sort_by_key(&mut effects, |&(rank, part, place, _)| [rank as u64, part as u64, place as u64]);
+    effects.sort_by_key(|&(rank, part, place, _)| (rank, part, place));
     effects.into_iter().map(|(_, _, _, effect)| effect).collect()
 }
 
@@ -172,9 +171,7 @@ impl Part<'_> {
     fn answers(&self) -> Vec<usize> {
         let answered = |call: &usize| self.ranks[*call].1.is_some();
         let mut answers: Vec<usize> = self.calls.iter().copied().filter(answered).collect();
-        sort_by_key(&mut answers, |&call| {
-            [self.ranks[call].1.map_or(0, |rank| 1 + rank as u64), 0, 0]
-        });
+        answers.sort_by_key(|&call| self.ranks[call].1.map_or(0, |rank| 1 + rank as u64));
         answers
     }
 

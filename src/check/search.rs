@@ -21,7 +21,6 @@ use rustc_hash::FxHasher;
 
 use super::bits::Bits;
 use super::turns::end_turn;
-use crate::order::sort_by_key;
 
 /// How many configurations a turn of the search tries.
 const TURN: u32 = 256;
@@ -91,10 +90,10 @@ pub(super) async fn search(
     mut ops: Vec<Operation>,
     budget: &mut u64,
 ) -> Found {
-    sort_by_key(&mut ops, |op| match op.answered {
-        true => [0, op.returned as u64, 0],
+    ops.sort_by_key(|op| match op.answered {
+        true => (0, op.returned as u64),
         // The latest first: usually, a call takes effect soon or never.
-        false => [1, u64::MAX - op.called as u64, 0],
+        false => (1, u64::MAX - op.called as u64),
     });
     let plan = Plan::new(model, &ops);
     for row in [1, 2, 4] {

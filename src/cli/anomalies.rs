@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use super::{Options, Out, Verdict, parallel, with_nearest};
+use crate::fuzz::anomalies::{self, SEEDS, Table};
 use crate::protocols::{self, CATALOG, Entry};
-use crate::scenario::anomalies::{self, SEEDS, Table};
 use crate::scenario::diagnostic::{one_of, quote, words_of};
 
 /// Runs every level of a protocol and prints the table.

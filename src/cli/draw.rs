@@ -5,15 +5,15 @@ use std::fs;
 use super::{Options, Out, Verdict, input, raster, remark};
 use crate::draw::{Drawing, Theme, stage, svg};
 use crate::exchange::picture;
+use crate::narration::pacing::{self, Narrator, Progress, reading_time};
 use crate::scenario::Scenario;
 use crate::scenario::diagnostic::{one_of, quote};
 use crate::scenario::limits::MAX_EVENTS;
 use crate::scenario::link::{self, Position};
-use crate::scenario::narration::{self, Narrator, Progress, reading_time};
 use crate::scenario::run::advance;
 use crate::scenario::units;
 use crate::sim::session::{Session, Watch};
-use crate::view::{Span, Time};
+use crate::types::{Span, Time};
 
 /// The default size of a picture, which is that of the usual embed.
 const SIZE: (u64, u64) = (720, 480);
@@ -141,7 +141,7 @@ fn film(
     (from, to): (Time, Time),
     figure: impl Fn(&mut dyn Session) -> Drawing,
 ) -> Result<Vec<(Drawing, u16)>, String> {
-    let captions = narration::captions(&scenario.says);
+    let captions = pacing::captions(&scenario.says);
     let mut narrator = Narrator::default();
     let frame = (f64::from(FRAME_MS), MAX_EVENTS);
     advance(session, from).map_err(|why| format!("the run was ended early: {why}"))?;

@@ -3,10 +3,11 @@
 use super::{Options, Out, Verdict, input, remark};
 use crate::exchange::walk::Window;
 use crate::exchange::{json_lines, mermaid, shiviz};
+use crate::narration::pacing;
 use crate::scenario::run::advance;
-use crate::scenario::{narration, units};
+use crate::scenario::units;
 use crate::sim::session::{Session, Watch};
-use crate::view::{Span, Time};
+use crate::types::{Span, Time};
 
 /// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,7 +58,7 @@ pub fn run(options: &Options, format: Format, out: &mut Out) -> Result<Verdict, 
         Format::Shiviz => shiviz::write(&named, window, &mut |line| out.line(line)),
         Format::JsonLines => json_lines::write(&named, window, &mut |line| out.line(line)),
         Format::Mermaid => {
-            let captions = narration::captions(&scenario.says);
+            let captions = pacing::captions(&scenario.says);
             let diagram = mermaid::draw(&scenario.title, &captions, &named, window);
             out.text(&diagram.text);
             if let Some(at) = diagram.cut_at {

@@ -5,13 +5,15 @@ use std::panic::{self, AssertUnwindSafe};
 use serde_json::{Value, json};
 
 use super::{Options, Out, Verdict, parallel, remark, with_nearest};
+use crate::fuzz;
+use crate::fuzz::shrink;
+use crate::fuzz::{Examination, Violation};
 use crate::protocols::{self, CATALOG, Entry};
 use crate::scenario::diagnostic::{one_of, quote, words_of};
-use crate::scenario::fuzz::{Examination, Violation};
-use crate::scenario::{Scenario, fuzz, run, shrink};
+use crate::scenario::{Scenario, run};
 use crate::sim::info::{Info, PropertyKind};
 use crate::sim::session::Watch;
-use crate::view::Span;
+use crate::types::Span;
 
 /// The number of seeds that run before the results are checked. The report does not depend on the
 /// number of processors.

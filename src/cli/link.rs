@@ -9,7 +9,7 @@ use crate::lesson;
 use crate::scenario::diagnostic::{nearest, quote, words_of};
 use crate::scenario::link::{self, Position, Target};
 use crate::scenario::units;
-use crate::view::Span;
+use crate::types::Span;
 
 /// Packs a scenario into a link.
 pub fn link(options: Options, out: &mut Out) -> Result<Verdict, String> {

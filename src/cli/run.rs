@@ -10,7 +10,7 @@ use crate::sim::pair::Pair;
 use crate::sim::session::{Session, Watch};
 use crate::sim::tally::{ROWS, Tally};
 use crate::sim::verdict::Finding;
-use crate::view::{Span, Time};
+use crate::types::{Span, Time};
 
 /// Runs a scenario and prints what happens. For two protocols side by side, the events of both are
 /// in order of time, and a comparison of their costs follows at the end.

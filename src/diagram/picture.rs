@@ -5,7 +5,6 @@ use super::camera::Columns;
 use super::cone::{Focus, Relation};
 use super::trace::{Delivery, Kind};
 use super::window::{EventInfo, Window};
-use crate::order::sort_by_key;
 use crate::sim::info::{Importance, MarkKind};
 
 /// Rough limits for the events and the messages that are drawn.
@@ -218,7 +217,7 @@ impl Picture {
             down.map(move |(host, _)| (number, host, None))
         });
         let mut changes: Vec<(u64, u32, Option<bool>)> = changes.chain(crashes).collect();
-        sort_by_key(&mut changes, |&(number, ..)| [number, 0, 0]);
+        changes.sort_by_key(|&(number, ..)| number);
         let ends = (0..window.hosts() as u32).map(|host| (u64::MAX, host, Some(false)));
         for (number, host, gained) in changes.into_iter().chain(ends) {
             let Some(since) = since.get_mut(host as usize) else { continue };

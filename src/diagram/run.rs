@@ -7,7 +7,8 @@ use crate::sim::navigate;
 use crate::sim::session::Session;
 use crate::sim::status::Condition;
 use crate::sim::trace::{Event, EventKind, Note};
-use crate::view::{NodeId, NodeNames, Tone};
+use crate::types::{NodeId, NodeNames};
+use crate::view::Tone;
 
 /// Describes an event: a line, and details.
 pub type Describe = fn(&Event, &Info, NodeNames) -> [String; 2];

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::sim::info::{ClockForm, Importance, MarkKind};
 use crate::sim::status::Condition;
-use crate::view::Time;
+use crate::types::Time;
 
 /// A process with a lane of its own: a node, a client.
 #[derive(Clone, Debug, PartialEq, Eq)]

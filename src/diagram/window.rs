@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use super::trace::{Kind, Message, Trace};
 use crate::sim::info::{Importance, MarkKind};
 use crate::sim::status::Condition;
-use crate::view::Time;
+use crate::types::Time;
 
 /// The host of events that concern the whole system.
 pub const NO_HOST: u32 = u32::MAX;

@@ -4,7 +4,8 @@ use std::borrow::Cow;
 
 use super::colour::Colour;
 use super::point::Point;
-use crate::view::{MessageName, NodeId, Tone};
+use crate::types::{MessageName, NodeId};
+use crate::view::Tone;
 
 /// A picture of a single moment.
 #[derive(Clone, Debug, PartialEq)]

@@ -11,7 +11,8 @@ use crate::sim::info::{Info, StagePart};
 use crate::sim::session::{Call, Flight, LinkSnapshot, Loss, NodeSnapshot, Session};
 use crate::sim::status;
 use crate::sim::verdict::Verdict;
-use crate::view::{Cell, NodeId, NodeNames, Panel, Time};
+use crate::types::{NodeId, NodeNames, Time};
+use crate::view::{Cell, Panel};
 
 /// A scene holds at most this many messages.
 pub const FLIGHTS_MAX: usize = 1_000;

@@ -4,11 +4,11 @@ use super::network::layout::{Arrangement, Layout, Places, Plan};
 use super::scene::Scene;
 use super::{Area, Colour, Drawing, Element, Point, between, network, panels, spacetime, text};
 use crate::diagram::run::Recorded;
-use crate::order::sort_by_key;
 use crate::scenario::Scenario;
 use crate::sim::info::{LogWords, StagePart};
 use crate::sim::session::Session;
-use crate::view::{NodeNames, Panel, writing};
+use crate::types::NodeNames;
+use crate::view::{Panel, writing};
 
 /// The distance between two pictures.
 const GAP: f64 = 16.0;
@@ -46,9 +46,7 @@ pub fn lanes(scenario: &Scenario, session: &dyn Session) -> Vec<Lane> {
         let mut parts = parts(scenario, run);
         if pair {
             // Numbers are the easiest to compare.
-            sort_by_key(&mut parts, |part| {
-                [u64::from(!matches!(part, StagePart::Counts(_))), 0, 0]
-            });
+            parts.sort_by_key(|part| [u64::from(!matches!(part, StagePart::Counts(_))), 0, 0]);
         }
         Lane { name, parts }
     };

@@ -7,7 +7,7 @@ use crate::scenario::action::print_action;
 use crate::scenario::trace;
 use crate::sim::session::Session;
 use crate::sim::trace::{Event, EventKind};
-use crate::view::{MessageName, NodeId, NodeNames};
+use crate::types::{MessageName, NodeId, NodeNames};
 
 /// Writes the events of the runs, one run after the other.
 pub fn write(runs: &[(&str, &dyn Session)], window: Window, line: &mut dyn FnMut(&str)) {

@@ -6,13 +6,13 @@
 //! end.
 
 use super::walk::{Step, Walk, Window};
-use crate::order::sort_by_key;
+use crate::narration::pacing::Caption;
 use crate::scenario::action::print_action;
-use crate::scenario::narration::Caption;
 use crate::sim::info::Info;
 use crate::sim::session::{Flight, Session};
 use crate::sim::trace::{Event, EventKind};
-use crate::view::{MessageName, NodeId, NodeNames, Span, Time, writing};
+use crate::types::{MessageName, NodeId, NodeNames, Span, Time};
+use crate::view::writing;
 
 /// The maximum length of a text that Mermaid draws by default (`maxTextSize`).
 pub const MAX_TEXT: usize = 50_000;
@@ -66,7 +66,7 @@ pub fn draw(
         let remarks = captions.iter().filter(|(at, _)| span.contains(at) && *at <= run.now());
         drawn.extend(remarks.map(|(at, caption)| (*at, lane.note(None, &wrap(caption)))));
     }
-    sort_by_key(&mut drawn, |(at, _)| [*at, 0, 0]);
+    drawn.sort_by_key(|(at, _)| *at);
     for (at, line) in drawn {
         if text.len() + line.len() > MAX_TEXT - LAST_WORDS {
             let first = Lane { names: runs[0].1.names(), place: 0 };
@@ -231,9 +231,7 @@ impl Deliveries {
             _ => None,
         });
         let mut arrived: Vec<MessageName> = arrived.collect();
-        sort_by_key(&mut arrived, |name| {
-            [u64::from(name.from.0), u64::from(name.number), u64::from(name.copy)]
-        });
+        arrived.sort_by_key(|name| (name.from.0, name.number, name.copy));
         run.seek(last);
         let first = steps.first().map_or(0, |step| step.event.step);
         let flying = run.flights().into_iter().filter(|flight| flight.sent_step >= first);

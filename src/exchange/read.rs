@@ -11,7 +11,6 @@ use super::clock;
 use super::expression::{Execution, Found};
 use super::{LogLimits, MAX_FAULTS};
 use crate::diagram::trace::{Host, Line, Log, Trace};
-use crate::order::sort_by_key;
 use crate::scenario::lex::visible;
 
 /// An error in a log, and its line.
@@ -45,7 +44,7 @@ impl Faults {
         if self.0.is_empty() {
             return Ok(());
         }
-        sort_by_key(&mut self.0, |fault| [u64::from(fault.line), 0, 0]);
+        self.0.sort_by_key(|fault| fault.line);
         Err(std::mem::take(&mut self.0))
     }
 }
@@ -138,10 +137,10 @@ fn gather<'a>(
     let mut hosts: Vec<&str> = hosts.filter(|host| seen.insert(*host)).collect();
     // `n1` to `n5` are in this order, whichever wrote first.
     let first = hosts.clone();
-    sort_by_key(&mut hosts, |host| {
+    hosts.sort_by_key(|host| {
         let name = stem(host);
         let place = first.iter().position(|other| stem(other) == name).unwrap_or(0);
-        [place as u64, host[name.len()..].parse().unwrap_or(0), 0]
+        (place, host[name.len()..].parse().unwrap_or(0))
     });
     let places = hosts.iter().copied().zip(0..).collect();
     let lanes = vec![Vec::new(); hosts.len()];
@@ -201,7 +200,7 @@ impl<'a> Events<'a> {
     fn count_through(&mut self, faults: &mut Faults) {
         for host in 0..self.hosts.len() {
             let mut lane = std::mem::take(&mut self.lanes[host]);
-            sort_by_key(&mut lane, |&event| [u64::from(self.all[event].clock[host]), 0, 0]);
+            lane.sort_by_key(|&event| self.all[event].clock[host]);
             let name = self.hosts[host];
             let mut before: Option<usize> = None;
             for &event in &lane {
@@ -343,9 +342,9 @@ impl<'a> Events<'a> {
 
     fn ordered(&self, key: impl Fn(usize) -> [u64; 2]) -> Vec<usize> {
         let mut order: Vec<usize> = (0..self.all.len()).collect();
-        sort_by_key(&mut order, |&event| {
+        order.sort_by_key(|&event| {
             let [first, second] = key(event);
-            [first, second, u64::from(self.line(event))]
+            (first, second, self.line(event))
         });
         order
     }

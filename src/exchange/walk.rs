@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use crate::sim::session::Session;
 use crate::sim::trace::{Event, EventKind};
-use crate::view::{NodeId, Time};
+use crate::types::{NodeId, Time};
 
 /// A time window that includes both ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

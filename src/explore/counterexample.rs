@@ -13,12 +13,13 @@ use super::gaps::Gaps;
 use super::schedules::{Bounds, Schedules};
 use super::search::{End, Limits, Search};
 use crate::check::turns::end_turn;
-use crate::scenario::fuzz::{Violation, as_counterexample, judge, scenario_with};
-use crate::scenario::shrink::{shrink_in_turns, without_server};
-use crate::scenario::{Scenario, captions};
+use crate::fuzz::shrink::{shrink_in_turns, without_server};
+use crate::fuzz::{Violation, as_counterexample, judge, scenario_with};
+use crate::narration::captions;
+use crate::scenario::Scenario;
 use crate::sim::info::Faults;
 use crate::sim::memory;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// How many states are expanded before the task yields.
 const AT_ONCE: u32 = 8;

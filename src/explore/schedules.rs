@@ -14,9 +14,9 @@ use serde::{Deserialize, Serialize};
 use super::gaps::{Gap, GapRecorder, Gaps};
 use super::model::Model;
 use super::timing;
+use crate::fuzz::{Violation, ViolationKind, as_counterexample};
 use crate::protocols::Entry;
 use crate::scenario::Scenario;
-use crate::scenario::fuzz::{Violation, ViolationKind, as_counterexample};
 use crate::scenario::limits::MANUAL_STEP;
 use crate::sim::action::{Action, MessageRef, Moment, Scheduled, Target};
 use crate::sim::cluster::Cluster;
@@ -26,7 +26,7 @@ use crate::sim::recovery;
 use crate::sim::run::Kind;
 use crate::sim::session::{LinkConditions, Recovery, Setup, Watch};
 use crate::sim::untimed::{self, InFlight};
-use crate::view::{NodeId, Time};
+use crate::types::{NodeId, Time};
 
 /// The maximum number of requests and commands in a search: a state has a bit for each.
 const MAX_REQUESTS: usize = 64;

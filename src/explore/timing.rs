@@ -10,7 +10,7 @@ use crate::sim::action::{Action, Target};
 use crate::sim::cluster::Cluster;
 use crate::sim::info::{ParamValue, Params};
 use crate::sim::untimed;
-use crate::view::Time;
+use crate::types::Time;
 
 /// No action waits beyond this time, so that the rest of the run still fits into a scenario.
 const LATEST: Time = MAX_TIME - (MAX_ACTIONS as Time + 1) * MANUAL_STEP;

@@ -3,8 +3,8 @@
 use maud::{Markup, html};
 use pulldown_cmark::Event;
 
+use crate::narration::glossary::{self, Term};
 use crate::protocols::Family;
-use crate::scenario::glossary::{self, Term};
 
 /// Returns a text in which each glossary term shows its definition on hover, tap or keyboard focus.
 /// `site.css` displays the tooltip.

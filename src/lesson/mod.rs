@@ -15,7 +15,7 @@ pub mod read;
 
 use serde::{Deserialize, Serialize};
 
-use crate::view::Time;
+use crate::types::Time;
 
 /// A lesson.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -12,7 +12,7 @@ use super::definitions::explain;
 use super::{Answers, Choice, Exercise, Lesson, Next, Prediction, Step, Suggestion, Task};
 use crate::protocols::{self, Family};
 use crate::scenario::units::read_time;
-use crate::view::Time;
+use crate::types::Time;
 
 /// Returns the lesson that a file holds. The error names the line, and what was expected there.
 pub fn read(id: &str, text: &str) -> Result<Lesson, String> {

@@ -1,12 +1,13 @@
 //! The protocols, by family. Each is one folder or file and one line in `catalog!`.
 
 use crate::service::{OpError, Service, ServiceInfo, workload};
-use crate::sim::info::{Faults, Info, Params};
+use crate::sim::info::{Faults, Info, Knob, Params};
 use crate::sim::protocol::Protocol;
 use crate::sim::roles::{FormerRole, Role};
+use crate::sim::rules::RuleGroup;
 use crate::sim::run::{Kind, Run};
 use crate::sim::session::{ClientRules, Session, Setup, Watch};
-use crate::view::Time;
+use crate::types::Time;
 pub use aliases::*;
 pub use listing::Listing;
 use listing::{Location, location};
@@ -152,6 +153,10 @@ pub struct Entry {
     pub service: &'static ServiceInfo,
     /// Its engine.
     pub kind: Kind,
+    /// Its algorithm in plain steps.
+    pub rules: &'static [RuleGroup],
+    /// The parameters that readers change beside the stage.
+    pub knobs: &'static [Knob],
     former_roles: &'static [FormerRole],
     /// The properties that hold only if clients repeat idempotency keys.
     pub needs_keys: &'static [&'static str],
@@ -185,6 +190,8 @@ impl Entry {
             info: P::INFO,
             service: &<P::Service as Service>::INFO,
             kind: Kind::of::<P>(),
+            rules: P::RULES,
+            knobs: P::KNOBS,
             former_roles: P::FORMER_ROLES,
             needs_keys: P::NEEDS_KEYS,
             parse_op: parse_op::<P::Service>,

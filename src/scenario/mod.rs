@@ -1,52 +1,38 @@
 //! The scenario format: the text that users edit, links carry and tests run.
 //!
-//! `docs/scenario-format.md` describes the text. In reading order: the limits; from characters to
-//! words; from words to what they mean; the document that keeps everything a person wrote.
+//! `docs/scenario-format.md` describes the text. Other layers import the modules of the folders from
+//! here: `scenario::lex`, `scenario::run`.
 
-pub mod action;
-pub mod anomalies;
-mod base64url;
-pub mod bench;
-pub mod captions;
-pub mod commentary;
-pub mod complete;
-pub mod cursor;
-pub mod diagnostic;
-pub mod document;
-mod edit;
-pub mod encoding;
-pub mod expect;
-mod extract;
-pub mod fact;
-pub mod fuzz;
-pub mod glossary;
-mod head;
-pub mod lex;
-pub mod library;
 pub mod limits;
-pub mod link;
-pub mod narration;
-pub mod parse;
-pub mod print;
-pub mod revise;
-pub mod run;
-pub mod shrink;
-mod spelling;
-mod token;
-pub mod trace;
-pub mod units;
 
-pub use diagnostic::Diagnostic;
-pub use document::Document;
-pub use expect::Expect;
-pub use parse::{Parsed, parse, parse_bytes, parse_with};
+mod syntax;
+pub use syntax::{
+    action, cursor, diagnostic, document, encoding, expect, lex, parse, print, units,
+};
+
+mod editing;
+pub use editing::{complete, revise};
+
+mod running;
+pub use running::{fact, run, trace};
+
+pub mod library;
+pub mod link;
+
+mod aliases;
+pub use aliases::*;
+
+pub use syntax::diagnostic::Diagnostic;
+pub use syntax::document::Document;
+pub use syntax::expect::Expect;
+pub use syntax::parse::{Parsed, parse, parse_bytes, parse_with};
 
 use crate::protocols::Entry;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::sim::info::{Info, ParamValue, Params, StagePart};
 use crate::sim::pair::Pair;
 use crate::sim::session::{LinkConditions, Session, Setup, Watch};
-use crate::view::{NodeNames, Time};
+use crate::types::{NodeNames, Time};
 
 /// The version of the text that this program reads and writes: the number behind `interleave`.
 pub const VERSION: u64 = 1;
@@ -190,7 +176,7 @@ impl Scenario {
     }
 
     /// Describes the settings of this run alone that cannot work on a network.
-    fn warnings_on(&self, network: LinkConditions) -> Vec<String> {
+    pub(crate) fn warnings_on(&self, network: LinkConditions) -> Vec<String> {
         let (Setup { params, clients, .. }, round_trip) = (&self.setup, network.round_trip());
         let mut warnings = self.entry.warnings(params, round_trip);
         if params.clients > 0 {

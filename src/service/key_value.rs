@@ -1,14 +1,14 @@
 //! A key-value store with compare-and-set and append.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::{Access, Consistency, Found, OpError, OpInfo, Service, ServiceInfo, Statement};
-use crate::order::SortedMap;
 
 /// The store. Keys and values are short texts without spaces.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct KeyValue {
-    values: SortedMap<Rc<str>, Rc<str>>,
+    values: BTreeMap<Rc<str>, Rc<str>>,
 }
 
 /// An operation on the store.
@@ -140,7 +140,7 @@ impl Service for KeyValue {
     }
 
     fn rows(&self) -> Vec<(String, String)> {
-        let rows = self.values.entries().iter();
+        let rows = self.values.iter();
         rows.map(|(key, value)| (key.to_string(), value.to_string())).collect()
     }
 

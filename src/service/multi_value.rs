@@ -1,14 +1,14 @@
 //! Registers for stores that accept concurrent writes: a read may find several values.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::{Access, Consistency, Found, OpError, OpInfo, Service, ServiceInfo, Statement};
-use crate::order::SortedMap;
 
 /// The registers. Without concurrent writes, each has at most one value.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct MultiValue {
-    values: SortedMap<Rc<str>, Rc<str>>,
+    values: BTreeMap<Rc<str>, Rc<str>>,
 }
 
 /// An operation on a register.
@@ -100,7 +100,7 @@ impl Service for MultiValue {
     }
 
     fn rows(&self) -> Vec<(String, String)> {
-        let rows = self.values.entries().iter();
+        let rows = self.values.iter();
         rows.map(|(key, value)| (key.to_string(), value.to_string())).collect()
     }
 

@@ -5,20 +5,20 @@
 //! judges from [`Service::statements`]. [`Service::apply`] defines the answers without concurrent
 //! clients: every serial order of transactions is a sequence of such calls.
 
+use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::{
     Access, Consistency, Found, OpError, OpInfo, Predicate, Service, ServiceInfo, Statement,
 };
-use crate::order::SortedMap;
 
 /// The rows, if clients run one after the other.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Transactions {
-    rows: SortedMap<Rc<str>, Rc<str>>,
+    rows: BTreeMap<Rc<str>, Rc<str>>,
     /// The rows when the open transaction began.
-    before: Option<SortedMap<Rc<str>, Rc<str>>>,
+    before: Option<BTreeMap<Rc<str>, Rc<str>>>,
     /// Whether the open transaction has failed.
     failed: bool,
 }
@@ -152,7 +152,7 @@ impl Default for Transactions {
 impl Transactions {
     /// The store with these rows.
     pub fn with<'a>(rows: impl IntoIterator<Item = (&'a str, &'a str)>) -> Transactions {
-        let mut map = SortedMap::default();
+        let mut map = BTreeMap::default();
         for (key, value) in rows {
             map.insert(key.into(), value.into());
         }
@@ -169,8 +169,9 @@ impl Transactions {
     }
 
     fn selected(&self, rows: &Rows) -> Vec<(Rc<str>, Rc<str>)> {
-        let all = self.rows.entries().iter();
-        all.filter(|(key, value)| rows.select(key, Some(value))).cloned().collect()
+        let all = self.rows.iter();
+        let selected = all.filter(|(key, value)| rows.select(key, Some(value)));
+        selected.map(|(key, value)| (key.clone(), value.clone())).collect()
     }
 
     fn change(
@@ -324,7 +325,7 @@ impl Service for Transactions {
     }
 
     fn rows(&self) -> Vec<(String, String)> {
-        let rows = self.rows.entries().iter();
+        let rows = self.rows.iter();
         rows.map(|(key, value)| (key.to_string(), value.to_string())).collect()
     }
 

@@ -3,7 +3,7 @@
 #[doc(hidden)]
 #[deprecated = "renamed to `status`"]
 pub mod standing {
-    pub use crate::sim::status::*;
+    pub use crate::sim::machine::status::*;
 
     pub type Standing = ClusterStatus;
     pub type Gone = LostMessage;
@@ -14,11 +14,11 @@ pub mod standing {
 pub mod trail {
     use std::task::Poll;
 
-    pub use crate::sim::navigate::{Kind, causes, effects};
-    use crate::sim::navigate::{Search, step_at};
-    use crate::sim::session::Session;
-    use crate::sim::trace::Event;
-    use crate::view::Time;
+    pub use crate::sim::analysis::navigate::{Kind, causes, effects};
+    use crate::sim::analysis::navigate::{Search, step_at};
+    use crate::sim::contract::session::Session;
+    use crate::sim::machine::trace::Event;
+    use crate::types::Time;
 
     /// Returns the step of the next or previous event that fits, among at most `limit` events.
     pub fn next(

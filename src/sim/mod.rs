@@ -1,48 +1,30 @@
 //! The kernel: a deterministic simulation of nodes, links and clients.
 //!
-//! It does not depend on any protocol or front end. In reading order: the description of a protocol
-//! and its interface to the kernel; the actions on a run and its observable state; the core; the
-//! run with its past.
+//! It does not depend on any protocol or front end. The folders are in reading order, and each uses
+//! only those above it. Other layers import their modules from here: `sim::protocol`, `sim::run`.
 
-pub mod info;
-pub mod protocol;
-pub mod roles;
-pub mod verdict;
+mod basics;
+pub use basics::{chunks, digest, rng};
 
-pub mod action;
-pub mod command;
-pub mod session;
-mod setup;
-pub mod status;
-pub mod trace;
+mod description;
+pub use description::{action, command, info, roles, verdict};
 
-pub mod explain;
+mod machine;
+pub use machine::{core, status, trace};
 
-pub mod chunks;
-pub mod digest;
-pub mod rng;
+mod contract;
+pub use contract::{declare, protocol, rules, session, testing};
 
-mod causality;
-mod client;
 mod clients;
-mod clock;
-pub mod cluster;
-pub mod core;
-mod history;
-mod intervene;
-mod judge;
-pub mod memory;
-pub mod navigate;
-mod network;
-pub mod pair;
-mod queue;
-pub mod recovery;
-pub mod run;
-mod shell;
-pub mod tally;
-pub mod tree;
-pub mod untimed;
-mod world;
+
+mod engine;
+pub use engine::{cluster, recovery, untimed};
+
+mod analysis;
+pub use analysis::{explain, navigate, tally};
+
+mod timeline;
+pub use timeline::{memory, pair, run, tree};
 
 mod aliases;
 pub use aliases::*;

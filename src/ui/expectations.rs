@@ -10,13 +10,12 @@ use std::rc::Rc;
 use yew::{hook, use_effect_with, use_state};
 
 use crate::check::Limits;
-use crate::order::sort_by_key;
 use crate::scenario::run::{Outcome, Position, Runner};
 use crate::scenario::{LANES, Scenario, parse};
 use crate::sim::session::Watch;
+use crate::types::Time;
 use crate::ui::hooks::browser;
 use crate::ui::state::scene::Scene;
-use crate::view::Time;
 
 /// The length of one slice of the run, and of the pause after it, in milliseconds.
 const SLICE_MS: f64 = 5.0;
@@ -84,7 +83,7 @@ impl Status {
 impl Expectation {
     /// Groups the outcomes of `runs` runs by their lines.
     fn of_lines(mut outcomes: Vec<LaneOutcome>, runs: usize) -> Vec<Expectation> {
-        sort_by_key(&mut outcomes, |(lane, outcome)| [outcome.line.into(), *lane as u64, 0]);
+        outcomes.sort_by_key(|(lane, outcome)| (outcome.line, *lane));
         let lines = outcomes.chunk_by(|(_, one), (_, next)| one.line == next.line);
         let expectation = |outcomes: &[LaneOutcome]| {
             let (lane, Outcome { line, text, .. }) = &outcomes[0];

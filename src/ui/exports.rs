@@ -7,7 +7,7 @@ use wasm_bindgen_futures::future_to_promise;
 use super::hooks::browser;
 use super::state::source;
 use super::state::store::{Command, Store, loading};
-use crate::scenario::bench::{Workload, bare_loop};
+use crate::fuzz::bench::{Workload, bare_loop};
 
 /// The number of events in a benchmark between two readings of the clock.
 const CHUNK: u64 = 20_000;

@@ -6,7 +6,8 @@ use yew::{Html, Properties, component, html};
 use crate::draw::network::node;
 use crate::draw::{Anchor, Colour, Drawing, Element, Shape, Subject, fixed};
 use crate::sim::session::NodeSnapshot;
-use crate::view::{NodeNames, Tone};
+use crate::types::NodeNames;
+use crate::view::Tone;
 
 /// Properties of [`Figure`].
 #[derive(Properties, PartialEq)]

@@ -50,7 +50,7 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::lesson::Lesson;
 use crate::scenario::units::read_time;
-use crate::view::Time;
+use crate::types::Time;
 use hooks::browser;
 use state::panes::Dialog;
 use state::query::{Controls, Query};

@@ -53,6 +53,8 @@ impl Program {
                     folders.push(path);
                 } else if path.extension().is_some_and(|extension| extension == "rs")
                     && path.file_name().is_some_and(|name| name != "tests.rs")
+                    // Only other crates use these released paths.
+                    && !path.ends_with("scenario/aliases.rs")
                 {
                     let place = path.strip_prefix(&root).expect("a path below src");
                     let text = fs::read_to_string(&path).expect("a readable file");

@@ -7,8 +7,9 @@ use std::path::{Path, PathBuf};
 use interleave::protocols::CATALOG;
 
 /// The layers in order; each may use only those before it. The two last stand side by side.
-const LAYERS: [&str; 15] = [
+const LAYERS: [&str; 18] = [
     "order",
+    "types",
     "on_demand",
     "view",
     "service",
@@ -17,6 +18,8 @@ const LAYERS: [&str; 15] = [
     "diagram",
     "protocols",
     "scenario",
+    "fuzz",
+    "narration",
     "explore",
     "exchange",
     "draw",
@@ -78,7 +81,9 @@ fn a_layer_uses_only_those_to_its_left() {
     let mut wrong = Vec::new();
     let mut checked = 0;
     for (place, layer) in LAYERS.iter().enumerate() {
-        for path in files(&format!("src/{layer}"), "rs") {
+        // Released paths lead to wherever their items are.
+        let is_code = |path: &PathBuf| !path.ends_with("scenario/aliases.rs");
+        for path in files(&format!("src/{layer}"), "rs").into_iter().filter(is_code) {
             checked += 1;
             for (number, line) in read(&path).lines().enumerate() {
                 for used in code(line).split("crate::").skip(1) {

@@ -843,8 +843,8 @@ fn types_keep_their_methods() {
         sim::navigate::Kind { fits of }
         sim::navigate::Search { advance next }
         sim::pair::Pair { new }
-        sim::protocol::Cx<Ping> { broadcast cancel_timer choose clock give_token me names new others
-            reply send servers set_timer stamp switch_off token }
+        sim::protocol::Cx<Ping> { broadcast choose clock give_token me names new others
+            reply send servers stamp switch_off token }
         sim::rng::Rng { below between chance new next_u64 stream }
         sim::run::Run { of }
         sim::session::ClientRules { of patience }
@@ -870,3 +870,9 @@ fn types_keep_their_methods() {
         view::Value { show }
     }
 }
+
+/// Timers are set and cancelled by their tags too.
+const _: fn(&mut sim::protocol::Cx<Ping>, sim::protocol::TimerTag) = |cx, tag| {
+    cx.set_timer(tag, 1, 2);
+    cx.cancel_timer(tag);
+};

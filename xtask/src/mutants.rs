@@ -40,11 +40,14 @@ extern crate self as interleave;
 mod source {
     pub mod check;
     pub mod diagram;
+    pub mod fuzz;
+    pub mod narration;
     pub mod order;
     pub mod protocols;
     pub mod scenario;
     pub mod service;
     pub mod sim;
+    pub mod types;
     pub mod view;
 }
 pub use source::*;

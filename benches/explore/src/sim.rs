@@ -1,6 +1,6 @@
 //! What the search needs of the kernel.
 
-#[path = "../../../src/sim/digest.rs"]
+#[path = "../../../src/sim/basics/digest.rs"]
 pub mod digest;
-#[path = "../../../src/sim/rng.rs"]
+#[path = "../../../src/sim/basics/rng.rs"]
 pub mod rng;

@@ -6,7 +6,6 @@ use super::history::{History, Status};
 use super::reads::Fault;
 use super::report::Report;
 use super::versions::{Seen, Versions};
-use crate::order::sort_by_key;
 use crate::service::{Access, Consistency, Found};
 
 /// How many transactions of an order are written out.
@@ -72,7 +71,7 @@ fn particulars(history: &History, anomaly: &Anomaly, lines: &mut Vec<String>) {
     lines.extend(conclusion(anomaly).map(str::to_string));
     let versions = Versions::new(history);
     let mut involved = anomaly.transactions.clone();
-    sort_by_key(&mut involved, |&transaction| [transaction as u64, 0, 0]);
+    involved.sort_unstable();
     let involved = involved.into_iter().take(LINES_MAX);
     lines.extend(involved.map(|transaction| line(&versions, transaction)));
 }
@@ -80,7 +79,7 @@ fn particulars(history: &History, anomaly: &Anomaly, lines: &mut Vec<String>) {
 /// `write skew (G2-item) of T1 and T2`.
 fn headline(history: &History, anomaly: &Anomaly) -> String {
     let mut involved = anomaly.transactions.clone();
-    sort_by_key(&mut involved, |&transaction| [transaction as u64, 0, 0]);
+    involved.sort_unstable();
     let names: Vec<String> = involved.iter().take(6).map(|&t| history.name(t)).collect();
     let who = match names.split_last() {
         Some((last, [])) => last.clone(),

@@ -5,7 +5,6 @@ use std::collections::BinaryHeap;
 
 use super::anomaly::{Dependency, Kind};
 use crate::check::turns::end_turn;
-use crate::order::sort_by_key;
 use crate::service::Consistency;
 
 /// One transaction has to come after another.
@@ -98,9 +97,7 @@ impl Graph {
         let mut starts: Vec<usize> = (0..self.arrows.len()).collect();
         starts.retain(|&start| core[start] && begins(kind, &self.arrows[start]));
         // Cycles through rows before those through predicates: more levels forbid them.
-        sort_by_key(&mut starts, |&start| {
-            [u64::from(self.arrows[start].dependency == Dependency::PredicateAnti), 0, 0]
-        });
+        starts.sort_by_key(|&start| self.arrows[start].dependency == Dependency::PredicateAnti);
         let mut best: Option<Vec<usize>> = None;
         let mut walk = Walk::new(self.out.len());
         for start in starts {

@@ -13,7 +13,6 @@ use super::serial::Serial;
 use super::versions::{Seen, Versions};
 use crate::check::Limits;
 use crate::check::turns::{end_turn, finish};
-use crate::order::sort_by_key;
 use crate::service::{Access, Consistency};
 
 /// The kinds of cycles, in the order of the search.
@@ -171,8 +170,8 @@ impl<'a> Checker<'a> {
     /// Returns what is known so far.
     pub fn report(&self) -> Report {
         let mut anomalies = self.anomalies.clone();
-        sort_by_key(&mut anomalies, |anomaly| {
-            [anomaly.transactions.len() as u64, anomaly.edges.len() as u64, anomaly.kind as u64]
+        anomalies.sort_by_key(|anomaly| {
+            (anomaly.transactions.len(), anomaly.edges.len(), anomaly.kind as u8)
         });
         let explained = anomalies.iter().all(|anomaly| anomaly.kind == Kind::RealTime);
         let committed = self.versions.committed.clone();

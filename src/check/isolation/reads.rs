@@ -1,11 +1,11 @@
 //! Single reads: what is wrong with them, and which dependencies they show.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::anomaly::{Dependency, Kind};
 use super::graph::{Arrow, Graph};
 use super::versions::{Seen, Versions};
-use crate::order::SortedMap;
 use crate::service::{Access, Found, Predicate};
 
 /// A read of an initial version, or of a version that another transaction wrote.
@@ -42,15 +42,15 @@ impl Reads {
     /// Examines every read.
     pub fn new(versions: &Versions<'_>) -> Reads {
         let mut reads = Reads::default();
-        let mut own: SortedMap<usize, Vec<usize>> = SortedMap::default();
+        let mut own: BTreeMap<usize, Vec<usize>> = BTreeMap::default();
         let mut reader = usize::MAX;
         for (transaction, access, what) in versions.accesses() {
             if transaction != reader {
-                (reader, own) = (transaction, SortedMap::default());
+                (reader, own) = (transaction, BTreeMap::default());
             }
             let at = (transaction, access);
             if let Some(version) = versions.made(at) {
-                own.or_insert_with(versions.all[version].key, Vec::new).push(version);
+                own.entry(versions.all[version].key).or_default().push(version);
             }
             let mut one = |name: &Rc<str>, found: &Found| {
                 let key = versions.key(name);
@@ -80,7 +80,7 @@ impl Reads {
         versions: &Versions<'_>,
         at: (usize, usize),
         (predicate, rows): (&Predicate, &[(Rc<str>, Found)]),
-        own: &SortedMap<usize, Vec<usize>>,
+        own: &BTreeMap<usize, Vec<usize>>,
     ) {
         let selects = |version: usize| versions.selects(predicate, Seen::Version(version));
         for key in 0..versions.keys.len() {

@@ -4,7 +4,6 @@ use super::anomaly::Dependency;
 use super::graph::{Arrow, Graph};
 use super::history::History;
 use super::versions::Versions;
-use crate::order::sort_by_key;
 
 /// When each transaction began and ended, as ranks without ties. At the same position, an end comes
 /// before a beginning.
@@ -20,7 +19,7 @@ pub(super) fn moments(history: &History) -> Vec<(usize, usize)> {
         let end = if instant { [began, 1] } else { [ended, 0] };
         events.push(([end[0], end[1], 2 * place as u64 + 1], place, true));
     }
-    sort_by_key(&mut events, |(key, _, _)| *key);
+    events.sort_by_key(|(key, _, _)| *key);
     let mut moments = vec![(0, 0); transactions.len()];
     for (rank, (_, place, end)) in events.into_iter().enumerate() {
         match end {
@@ -36,7 +35,7 @@ pub(super) fn moments(history: &History) -> Vec<(usize, usize)> {
 pub(super) fn draw_time(versions: &Versions<'_>, moments: &[(usize, usize)], graph: &mut Graph) {
     let committed = &versions.committed;
     let mut begun: Vec<usize> = (0..moments.len()).filter(|&t| committed[t]).collect();
-    sort_by_key(&mut begun, |&transaction| [moments[transaction].0 as u64, 0, 0]);
+    begun.sort_by_key(|&transaction| moments[transaction].0);
     for &from in &begun {
         if graph.is_full() {
             return;

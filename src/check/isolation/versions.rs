@@ -12,7 +12,6 @@ use rustc_hash::FxHashMap;
 
 use super::history::{History, Status};
 use crate::check::search::hash;
-use crate::order::sort_by_key;
 use crate::service::{Access, Found, Predicate};
 
 /// The maximum number of versions that one question about their order visits.
@@ -335,7 +334,7 @@ impl<'a> Versions<'a> {
             }
         }
         for key in &mut self.keys {
-            sort_by_key(&mut key.tags, |&(tag, version)| [tag, version as u64, 0]);
+            key.tags.sort_by_key(|&(tag, version)| (tag, version));
         }
     }
 
@@ -562,7 +561,7 @@ impl<'a> Versions<'a> {
     /// The versions of a key that transactions wrote, in the order of the recording.
     fn made_of(&self, key: usize) -> Vec<usize> {
         let mut versions: Vec<usize> = self.keys[key].tags.iter().map(|tag| tag.1).collect();
-        sort_by_key(&mut versions, |&version| [version as u64, 0, 0]);
+        versions.sort_unstable();
         versions
     }
 

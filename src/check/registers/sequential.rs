@@ -14,7 +14,6 @@ use super::history::{History, Value};
 use super::sources::{Assignment, Sources, returned};
 use super::views;
 use crate::check::search::hash;
-use crate::order::sort_by_key;
 
 /// The first pass places an unanswered write only for a read among this many next calls of a client.
 const LOOKAHEAD: usize = 4;
@@ -197,7 +196,7 @@ impl<'a> Search<'a> {
         let writes = self.heads().filter(|&call| calls[call].write.is_some());
         let writes = writes.filter(|&write| !self.in_real_time || is_likely(write));
         let mut writes: Vec<usize> = writes.filter(|&write| self.may_come_next(write)).collect();
-        sort_by_key(&mut writes, |&write| [!calls[write].answered_at, 0, 0]);
+        writes.sort_by_key(|&write| std::cmp::Reverse(calls[write].answered_at));
         writes
     }
 

@@ -8,7 +8,6 @@ use super::chains::Chains;
 use super::finding::Conflict;
 use super::graph::{Graph, Reason};
 use super::history::{History, Write};
-use crate::order::sort_by_key;
 
 /// How many writes are tried for each byte of a value, and for each source that is asked for.
 const TRIES: usize = 64;
@@ -265,10 +264,10 @@ impl<'a> Sources<'a> {
             |write: usize| calls.get(write).is_some_and(|it| it.client == calls[read].client);
         writes.retain(|&(write, _)| write < read || !is_own(write));
         let deadline = calls[next].answered_at.min(calls[read].answered_at);
-        sort_by_key(&mut writes, |&(write, _)| match calls.get(write) {
-            Some(call) if call.called_at < deadline => [2, write as u64, 0],
-            None => [1, 0, 0],
-            Some(_) => [0, !(write as u64), 0],
+        writes.sort_by_key(|&(write, _)| match calls.get(write) {
+            Some(call) if call.called_at < deadline => (2, write),
+            None => (1, 0),
+            Some(_) => (0, usize::MAX - write),
         });
         writes
     }

@@ -4,9 +4,10 @@ use serde_json::{Value, json};
 
 use super::seconds;
 use crate::cli::{Options, Out, Verdict};
+use crate::fuzz;
 use crate::protocols::Entry;
+use crate::scenario::Scenario;
 use crate::scenario::run::check_limits;
-use crate::scenario::{Scenario, fuzz};
 use crate::sim::memory;
 use crate::sim::session::Watch;
 

@@ -9,12 +9,12 @@ use std::time::Instant;
 use serde_json::{Value, json};
 
 use super::{Options, Out, Verdict, with_nearest};
+use crate::fuzz::bench::{LOADS, MODES, PROTOCOL, Workload, bare_loop};
 use crate::protocols::{self, CATALOG, Entry};
-use crate::scenario::bench::{LOADS, MODES, PROTOCOL, Workload, bare_loop};
 use crate::scenario::diagnostic::{one_of, quote, words_of};
 use crate::sim::rng::{Rng, Stream};
 use crate::sim::session::Watch;
-use crate::view::Time;
+use crate::types::Time;
 
 /// The default number of events.
 const EVENTS: u64 = 500_000;

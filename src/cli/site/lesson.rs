@@ -9,7 +9,7 @@ use super::scenario::drawn;
 use crate::draw::Drawing;
 use crate::lesson::{Answers, Lesson, Task};
 use crate::scenario::{Scenario, parse};
-use crate::view::Time;
+use crate::types::Time;
 
 /// Returns the address of the page, from the root of the site.
 pub fn address(lesson: &Lesson) -> String {

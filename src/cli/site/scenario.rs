@@ -11,7 +11,7 @@ use crate::lesson::definitions::explained;
 use crate::scenario::Scenario;
 use crate::scenario::library::LibraryEntry;
 use crate::sim::session::{Session, Watch};
-use crate::view::Time;
+use crate::types::Time;
 
 /// Returns the address of the page, from the root of the site.
 pub fn address(entry: &LibraryEntry) -> String {

@@ -5,8 +5,8 @@ use serde::Serialize;
 use super::pages::system_address;
 use super::{lesson, scenario};
 use crate::lesson::{Lesson, Task};
+use crate::narration::glossary;
 use crate::protocols::CATALOG;
-use crate::scenario::glossary;
 use crate::scenario::library;
 
 /// An entry of the index. `home.js` ranks matches: the title counts most, then the words that

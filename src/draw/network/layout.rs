@@ -8,7 +8,7 @@ use std::rc::Rc;
 use crate::draw::{Area, Point, between};
 use crate::sim::info::StagePart;
 use crate::sim::session::Session;
-use crate::view::{NodeId, NodeNames};
+use crate::types::{NodeId, NodeNames};
 
 /// A way to lay out a cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -5,7 +5,7 @@ use super::layout::Layout;
 use super::partition;
 use crate::draw::scene::{LinkPair, Scene};
 use crate::draw::{Colour, Element, Point};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// A link with everything that its picture depends on. Equal links look the same.
 #[derive(Clone, PartialEq)]

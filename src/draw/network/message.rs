@@ -2,14 +2,14 @@
 //! colour of its generation; and its position on the way.
 
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 
 use super::layout::{Layout, Places};
 use crate::draw::scene::Scene;
 use crate::draw::{Colour, Element, Point, between, fixed, text};
-use crate::order::SortedMap;
 use crate::sim::info::Info;
 use crate::sim::session::{Flight, Loss};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// One letter for each kind of message of a protocol, unlike the others of the same form.
 #[derive(Clone, Debug, PartialEq)]
@@ -68,12 +68,12 @@ pub fn picture(flight: &Flight, letter: char, reach: f64) -> Element {
 
 /// Counts messages that wait at the same place, so that they stand beside each other.
 #[derive(Default)]
-pub struct Waiting(RefCell<SortedMap<(NodeId, NodeId), u32>>);
+pub struct Waiting(RefCell<BTreeMap<(NodeId, NodeId), u32>>);
 
 impl Waiting {
     fn next(&self, from: NodeId, to: NodeId) -> f64 {
         let mut counts = self.0.borrow_mut();
-        let count = counts.or_insert_with((from, to), || 0);
+        let count = counts.entry((from, to)).or_default();
         *count += 1;
         f64::from((*count - 1).min(12))
     }

@@ -10,7 +10,8 @@ use crate::draw::scene::{Scene, SharedNode};
 use crate::draw::{Anchor, Colour, Element, Point, between, fixed, text};
 use crate::sim::info::StagePart;
 use crate::sim::session::{Call, NodeSnapshot, Outcome, TimerSnapshot};
-use crate::view::{NodeId, NodeView, Quorum, Tone, Value, show_generation};
+use crate::types::NodeId;
+use crate::view::{NodeView, Quorum, Tone, Value, show_generation};
 
 /// A node with everything that its picture depends on. Equal nodes look the same.
 #[derive(Clone, PartialEq)]

@@ -5,7 +5,8 @@
 use super::layout::Places;
 use crate::draw::scene::Scene;
 use crate::draw::{Colour, Element, Point};
-use crate::view::{NodeId, NodeNames, Value};
+use crate::types::{NodeId, NodeNames};
+use crate::view::Value;
 
 /// The side of each node; none for a client that reaches more than one of them.
 pub type Sides = Vec<Option<u32>>;

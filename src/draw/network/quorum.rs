@@ -10,7 +10,8 @@ use super::node::circle;
 use super::partition::push_point;
 use crate::draw::scene::{Scene, SharedNode};
 use crate::draw::{Area, Colour, Element, Point, text};
-use crate::view::{Cell, NodeId, Quorum};
+use crate::types::NodeId;
+use crate::view::{Cell, Quorum};
 
 /// The distance of an outline from a node.
 const AWAY: f64 = 25.0;

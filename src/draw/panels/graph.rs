@@ -6,7 +6,6 @@
 use super::notes::Notes;
 use super::{Room, boxes};
 use crate::draw::{Colour, Drawing, Element, Point, between, text};
-use crate::order::sort_by_key;
 use crate::view::{GraphEdge, Spot, Tone};
 
 /// With this many arrows or more, labels are short.
@@ -276,7 +275,7 @@ fn places(nodes: &[Spot], size: f64, (width, height): (f64, f64)) -> Vec<Option<
     };
     let mut order: Vec<usize> = (0..nodes.len()).collect();
     let matters = |tone| matches!(tone, Tone::Violated | Tone::Suspect);
-    sort_by_key(&mut order, |at| [u64::from(!matters(nodes[*at].tone)), 0, 0]);
+    order.sort_by_key(|at| !matters(nodes[*at].tone));
     let mut count = nodes.len();
     loop {
         let mut shown = order[..count].to_vec();

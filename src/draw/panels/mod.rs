@@ -19,7 +19,8 @@ mod tree;
 
 use super::network::layout::Columns;
 use super::{Area, Colour, Drawing, Element, Point, Subject, between, text};
-use crate::view::{Count, NodeNames, Panel, Pointer};
+use crate::types::NodeNames;
+use crate::view::{Count, Panel, Pointer};
 
 /// The smallest font size.
 const SMALLEST: f64 = 11.0;

@@ -5,7 +5,6 @@ use std::fmt::Write;
 use super::notes::Notes;
 use super::{Room, SMALLEST, covered};
 use crate::draw::{Area, Colour, Drawing, Element, Point, between, text};
-use crate::order::sort_by_key;
 use crate::view::{Axis, Form, Level, Series, Tone};
 
 /// Up to this many bars show their numbers above them.
@@ -168,7 +167,7 @@ fn numbers<'a>(
 /// Draws levels with their names at the right, moved apart where levels are close.
 fn thresholds(levels: &[Level], field: &Field, size: f64, drawing: &mut Drawing) {
     let mut order: Vec<&Level> = levels.iter().collect();
-    sort_by_key(&mut order, |level| [(level.at as u64) ^ 1 << 63, 0, 0]);
+    order.sort_by_key(|level| level.at);
     let mut free = f64::INFINITY;
     for level in order {
         let (y, colour) = (field.y(level.at), colour(None, level.tone));

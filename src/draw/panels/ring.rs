@@ -245,7 +245,7 @@ fn names(
         arcs.push((length, before.wrapping_add(length / 2), &token.spot));
         before = token.at;
     }
-    crate::order::sort_by_key(&mut arcs, |(length, ..)| [u64::from(u32::MAX - length), 0, 0]);
+    arcs.sort_by_key(|(length, ..)| std::cmp::Reverse(*length));
     let (mut taken, mut named): (Vec<Area>, Vec<&str>) = Default::default();
     let times = if owners.len() <= TWICE_MAX { 2 } else { 1 };
     for (_, at, spot) in arcs {

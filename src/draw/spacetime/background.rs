@@ -8,7 +8,7 @@ use crate::diagram::trace::Trace;
 use crate::diagram::window::NO_HOST;
 use crate::draw::text::seconds;
 use crate::draw::{Anchor, Colour, Element, Subject, between, text};
-use crate::view::{MILLISECOND, SECOND, Time};
+use crate::types::{MILLISECOND, SECOND, Time};
 
 /// The smallest distance of two times in the margin.
 const TIMES_APART: f64 = 72.0;

@@ -24,7 +24,7 @@ use crate::diagram::trace::Trace;
 use crate::diagram::window::Window;
 use crate::sim::info::Info;
 use crate::sim::trace::{Event, EventKind};
-use crate::view::{NodeNames, Time};
+use crate::types::{NodeNames, Time};
 
 /// The hit radius of a click or tap, in pixels.
 const REACH: f64 = 14.0;

@@ -5,7 +5,7 @@ use crate::diagram::cone::{Focus, Relation};
 use crate::diagram::trace::Trace;
 use crate::sim::action::{Action, Delay, Direction, Target};
 use crate::sim::info::ClockForm;
-use crate::view::{NodeNames, Span};
+use crate::types::{NodeNames, Span};
 
 /// Returns the explanation of a diagram: how the compared events are related, or what the colours
 /// mean; and how to read the timestamps.

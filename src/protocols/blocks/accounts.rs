@@ -1,7 +1,8 @@
 //! Distributes the bank's accounts over several servers.
 
 use crate::service::Account;
-use crate::view::{NodeId, Tone};
+use crate::types::NodeId;
+use crate::view::Tone;
 
 /// The server of each account, as an index among those with accounts. An order uses the stock, the
 /// customer's account and the shipping department, which are on different servers.

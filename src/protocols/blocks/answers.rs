@@ -1,9 +1,9 @@
 //! The picture of what clients of replicated registers see: their latest calls, and the copies behind
 //! the answers.
 
-use crate::order::sort_by_key;
 use crate::sim::session::{Call, Outcome};
-use crate::view::{Head, MatrixRow, NodeId, NodeNames, Panel, Pointer, Spot, Tone};
+use crate::types::{NodeId, NodeNames};
+use crate::view::{Head, MatrixRow, Panel, Pointer, Spot, Tone};
 
 /// The number of calls that are shown. This many fit on a phone, even with two runs side by side.
 const CALLS_MAX: usize = 3;
@@ -20,13 +20,13 @@ pub fn answers(
     copies: &dyn Fn(&str) -> Vec<(NodeId, String)>,
 ) -> Panel {
     calls.retain(|call| call.attempts > 0);
-    sort_by_key(&mut calls, |call| {
+    calls.sort_by_key(|call| {
         // In the order of their start, a slow write would seem to precede reads that rightly miss it.
         let end = match call.outcome {
             Outcome::Open => u64::MAX,
             Outcome::Done { at, .. } | Outcome::Refused { at, .. } | Outcome::Unknown { at } => at,
         };
-        [end, call.called_step, u64::from(call.client.0)]
+        (end, call.called_step, call.client)
     });
     let row = |head, spot| MatrixRow { head, spots: vec![Some(spot)], marks: Vec::new() };
     let mut rows = Vec::new();

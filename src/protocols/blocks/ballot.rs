@@ -2,7 +2,8 @@
 
 use std::fmt;
 
-use crate::view::{NodeId, Value, dotted};
+use crate::types::NodeId;
+use crate::view::{Value, dotted};
 
 /// The highest round that the parser accepts.
 const ROUND_MAX: u32 = 1_000_000;

@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// How many messages are resent at a time to a process that acknowledges nothing.
 const WINDOW: usize = 16;

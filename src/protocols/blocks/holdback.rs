@@ -2,8 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::order::sort_by_key;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// Waiting messages, by their sender and their number there.
 ///
@@ -62,7 +61,7 @@ impl<M> HoldBack<M> {
         let senders = (0..).map(NodeId).zip(&self.senders);
         let all = senders.flat_map(|(sender, it)| it.values().map(move |held| (sender, held)));
         let mut all: Vec<_> = all.collect();
-        sort_by_key(&mut all, |(_, (arrival, _))| [*arrival, 0, 0]);
+        all.sort_by_key(|(_, (arrival, _))| *arrival);
         all.into_iter().map(|(sender, (_, message))| (sender, message))
     }
 }

@@ -1,9 +1,7 @@
 //! A panel with replicated logs side by side, for all protocols with logs.
 
-use crate::view::{
-    Cell, Head, MatrixRow, NodeId, NodeNames, Panel, PanelMark, Pointer, Spot, Tone,
-    show_generation,
-};
+use crate::types::{NodeId, NodeNames};
+use crate::view::{Cell, Head, MatrixRow, Panel, PanelMark, Pointer, Spot, Tone, show_generation};
 
 /// The maximum number of columns. The panel shows the end of the longest log.
 const COLUMNS_MAX: u64 = 40;

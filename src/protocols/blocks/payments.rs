@@ -5,7 +5,7 @@ use crate::order::SortedMap;
 use crate::sim::info::{PropertyInfo, PropertyKind};
 use crate::sim::protocol::{Cx, Protocol, Request};
 use crate::sim::verdict::Verdicts;
-use crate::view::{NodeId, NodeNames};
+use crate::types::{NodeId, NodeNames};
 
 /// The property. It belongs in [`Protocol::NEEDS_KEYS`].
 pub const PAID_ONCE: PropertyInfo = PropertyInfo {

@@ -1,6 +1,6 @@
 //! Sentences about settings that cannot work, for [`crate::sim::protocol::Protocol::warnings`].
 
-use crate::view::{Span, Time};
+use crate::types::{Span, Time};
 
 /// The words for the longest time that a message and its answer take.
 pub const ROUND_TRIP: &str = "a round trip on this network";

@@ -21,19 +21,21 @@
 //! ## Reference
 //! The form follows ICMP Echo, RFC 792, page 14.
 
-use std::hash::{Hash, Hasher};
-
 use crate::service::Nothing;
 use crate::sim::command::Command;
+use crate::sim::declare::Unhashed;
 use crate::sim::info::*;
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::rules::{Rule, RuleGroup, Trigger};
 use crate::sim::verdict::Verdicts;
+use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
 use crate::view::{
-    Axis, ChainRow, Field, Form, Head, MILLISECOND, MessageView, NodeId, NodeNames, NodeView,
-    Panel, Pointer, SECOND, Series, Spot, Time, Tone, Unit, Value,
+    Arrangement, Axis, Card, ChainRow, Chip, Field, Form, Head, Icon, MessageView, NodeView, Panel,
+    Pointer, Series, Spot, Tone, Unit, Value,
 };
 
-const INTERVAL: TimerTag = TimerTag(0);
+/// The server that asks by itself.
+const ASKER: NodeId = NodeId(0);
 
 /// How many questions the asker remembers, to be shown.
 const SHOWN_MAX: usize = 48;
@@ -58,8 +60,8 @@ pub struct State {
 }
 
 /// The latest pings, for display. No handler reads them, so they are not part of the state's hash.
-#[derive(Clone, Debug, Default)]
-pub struct Journal(Vec<Question>);
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Journal(Unhashed<Vec<Question>>);
 
 /// A question that was asked.
 #[derive(Clone, Copy, Debug)]
@@ -68,10 +70,6 @@ struct Question {
     to: NodeId,
     asked_at: Time,
     took: Option<Time>,
-}
-
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
 impl Journal {
@@ -97,13 +95,22 @@ pub struct Asked {
     most: u64,
 }
 
-/// The messages between nodes.
-#[derive(Clone, Debug, Hash)]
-pub enum Msg {
-    /// Are you there?
-    Ping(u64),
-    /// I am.
-    Pong(u64),
+crate::messages! {
+    /// The messages between nodes.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Msg {
+        /// Are you there?
+        Ping(u64),
+        /// I am.
+        Pong(u64) as reply,
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// The next question is due.
+        Interval = "interval",
+    }
 }
 
 impl State {
@@ -123,15 +130,12 @@ impl Protocol for Ping {
         revision: 1,
         servers: Count { default: 3, min: 2, max: 64 },
         clients: Count { default: 0, min: 0, max: 0 },
-        params: &[ParamInfo {
-            name: "interval",
-            doc: "How long n1 waits between two questions.",
-            kind: ParamKind::Duration {
-                default: 100 * MILLISECOND,
-                min: MILLISECOND,
-                max: 60 * SECOND,
-            },
-        }],
+        params: &[ParamInfo::duration(
+            "interval",
+            100 * MILLISECOND,
+            MILLISECOND..=60 * SECOND,
+            "How long n1 waits between two questions.",
+        )],
         flaws: &[FlawInfo {
             id: "answer_unasked",
             doc: "A node answers with the next number instead of the one it was asked.",
@@ -139,24 +143,16 @@ impl Protocol for Ping {
             caught_by: &["no_answer_unasked"],
         }],
         roles: &[
-            RoleInfo {
-                id: "asker",
-                plural: "askers",
-                tone: Tone::Leading,
-                doc: "Asks the others whether they are running.",
-            },
-            RoleInfo {
-                id: "answerer",
-                plural: "answerers",
-                tone: Tone::Following,
-                doc: "Answers questions.",
-            },
+            RoleInfo::new(
+                "asker",
+                "askers",
+                Tone::Leading,
+                "Asks the others whether they are running.",
+            ),
+            RoleInfo::new("answerer", "answerers", Tone::Following, "Answers questions."),
         ],
-        messages: &[
-            MessageInfo { id: "Ping", reply: false, doc: "Are you there?" },
-            MessageInfo { id: "Pong", reply: true, doc: "I am." },
-        ],
-        timers: &[TimerInfo { id: "interval", doc: "The next question is due." }],
+        messages: Msg::INFOS,
+        timers: Timer::INFOS,
         commands: &[CommandInfo {
             id: "ask",
             args: &[ArgInfo { name: "whom", kind: ArgKind::Other }],
@@ -169,20 +165,18 @@ impl Protocol for Ping {
         ],
         clocks: &[],
         properties: &[
-            PropertyInfo {
-                id: "no_answer_unasked",
-                title: "No answer unasked",
-                statement: "Every answer carries the number of a question that was asked.",
-                source: "RFC 792",
-                kind: PropertyKind::Always,
-            },
-            PropertyInfo {
-                id: "answered",
-                title: "Answered",
-                statement: "Some question is answered.",
-                source: "RFC 792",
-                kind: PropertyKind::Sometimes,
-            },
+            PropertyInfo::always(
+                "no_answer_unasked",
+                "No answer unasked",
+                "Every answer carries the number of a question that was asked.",
+                "RFC 792",
+            ),
+            PropertyInfo::sometimes(
+                "answered",
+                "Answered",
+                "Some question is answered.",
+                "RFC 792",
+            ),
         ],
         authority: None,
         notes: &[NoteInfo::new(
@@ -193,6 +187,31 @@ impl Protocol for Ping {
             "{node} gets the answer to question {0}.",
         )],
     };
+    const RULES: &'static [RuleGroup] = &[
+        RuleGroup {
+            when: "When a question is due",
+            source: "RFC 792, Echo",
+            on: &[Trigger::Timer(Timer::Interval.id()), Trigger::Command("ask")],
+            rules: &[Rule::sends("Ask the next server, with a new number.", "Ping")],
+        },
+        RuleGroup {
+            when: "When a question arrives",
+            source: "RFC 792, Echo Reply",
+            on: &[Trigger::Message("Ping")],
+            rules: &[Rule::sends("Answer with the same number.", "Pong").flaws(&["answer_unasked"])],
+        },
+        RuleGroup {
+            when: "When an answer arrives",
+            source: "RFC 792, Echo Reply",
+            on: &[Trigger::Message("Pong")],
+            rules: &[Rule::noted("Match it to its question by the number.", &["answer"])],
+        },
+    ];
+    const KNOBS: &'static [Knob] = &[Knob {
+        param: "interval",
+        label: "Time between questions",
+        stops: &["10ms", "30ms", "100ms", "300ms", "1s"],
+    }];
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -210,8 +229,8 @@ impl Protocol for Ping {
     }
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        if state.me == NodeId(0) {
-            cx.set_timer(INTERVAL, self.interval_us, self.interval_us);
+        if state.me == ASKER {
+            cx.set_timer(Timer::Interval, self.interval_us, self.interval_us);
         }
     }
 
@@ -230,11 +249,15 @@ impl Protocol for Ping {
         }
     }
 
-    fn on_timer(&self, state: &mut State, _timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        let others: Vec<NodeId> = cx.others().collect();
-        let to = others[(state.asked % others.len() as u64) as usize];
-        state.ask(to, cx);
-        cx.set_timer(INTERVAL, self.interval_us, self.interval_us);
+    fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
+        match Timer::from(timer) {
+            Timer::Interval => {
+                let others: Vec<NodeId> = cx.others().collect();
+                let to = others[(state.asked % others.len() as u64) as usize];
+                state.ask(to, cx);
+                cx.set_timer(Timer::Interval, self.interval_us, self.interval_us);
+            }
+        }
     }
 
     fn on_command(&self, state: &mut State, command: &Command, cx: &mut Cx<'_, Self>) {
@@ -242,10 +265,7 @@ impl Protocol for Ping {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Ping(_) => 0,
-            Msg::Pong(_) => 1,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -281,19 +301,44 @@ impl Protocol for Ping {
     }
 
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
-        let (kind, reply, number) = match *msg {
-            Msg::Ping(number) => ("Ping", false, number),
-            Msg::Pong(number) => ("Pong", true, number),
+        let (Msg::Ping(number) | Msg::Pong(number)) = *msg;
+        let field = Field {
+            name: "number",
+            paper: "Sequence Number",
+            value: number.into(),
+            durable: false,
         };
-        let value = Value::Int(number as i64);
-        MessageView {
-            kind,
-            reply,
-            refusal: false,
-            generation: None,
-            summary: format!("number {number}"),
-            fields: vec![Field { name: "number", paper: "Sequence Number", value, durable: false }],
+        msg.info().view(format!("number {number}"), vec![field])
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        match msg {
+            Msg::Ping(number) => format!("are you there? #{number}"),
+            Msg::Pong(number) => format!("I am here: #{number}"),
         }
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        if node != ASKER {
+            let questions = &servers.states[ASKER.index()].journal.0;
+            let card = Card::new(Icon::Server, "answers", Tone::Following);
+            return match questions.iter().rfind(|question| question.to == node) {
+                None => card.text("not asked yet", Tone::Neutral),
+                Some(Question { took: None, .. }) => card.value(Chip::tentative("no answer yet")),
+                Some(Question { took: Some(us), .. }) => {
+                    let took = Unit::Time.show(*us as i64);
+                    card.value(Chip::new(format!("answered in {took}"), Tone::Settled))
+                }
+            };
+        }
+        let State { asked, answered, .. } = *servers.states[node.index()];
+        Card::new(Icon::Watcher, "asks", Tone::Leading)
+            .text(format!("{answered} of {asked} answered"), Tone::Neutral)
+            .timer(Timer::Interval.id())
+    }
+
+    fn arrangement(&self, names: NodeNames) -> Arrangement {
+        Arrangement::star(ASKER, names)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -320,7 +365,7 @@ impl Protocol for Ping {
             verdicts.found("answered", &[node], || format!("question {number}"));
             if number > monitor.most {
                 verdicts.found("no_answer_unasked", &[node], || {
-                    format!("answer {number} came after {} questions", monitor.most)
+                    format!("answer {number} arrived, but no question has that number")
                 });
             }
         }

@@ -4,11 +4,11 @@ use yew::prelude::*;
 
 use super::close_and;
 use crate::sim::action::{Action, Direction, Target};
+use crate::types::{NodeId, NodeNames};
 use crate::ui::components::button::SmallButton;
 use crate::ui::state::form::{FormCommand, Subject};
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::store::{Command, use_store};
-use crate::view::{NodeId, NodeNames};
 
 /// Properties of [`Partition`].
 #[derive(Properties, PartialEq)]

@@ -4,8 +4,8 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::sim::action::Action;
+use crate::types::NodeId;
 use crate::ui::state::store::{Command, View, use_store};
-use crate::view::NodeId;
 
 /// The initial values of an operation's fields.
 const EXAMPLES: [&str; 2] = ["x", "1"];

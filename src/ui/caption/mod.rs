@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use super::components::explained::Explained;
 use super::state::scene;
+use crate::narration::pacing;
 use crate::protocols::Family;
-use crate::scenario::narration;
 use crate::view::writing;
 
 /// The height is reserved for this many of the longest captions, because the one with the most
@@ -24,7 +24,7 @@ pub struct CaptionProps {
     /// Whether anything has happened yet.
     pub begun: bool,
     /// Every caption of the scenario.
-    pub all: Rc<Vec<narration::Caption>>,
+    pub all: Rc<Vec<pacing::Caption>>,
     /// The family of the protocol, whose terms are explained.
     pub family: Family,
 }
@@ -34,7 +34,7 @@ pub struct CaptionProps {
 pub fn Caption(props: &CaptionProps) -> Html {
     let CaptionProps { caption, playing, begun, all, family } = props;
     let explained = |text: &Rc<str>| html! { <Explained text={text.clone()} family={*family} /> };
-    let mut longest: Vec<&narration::Caption> = all.iter().collect();
+    let mut longest: Vec<&pacing::Caption> = all.iter().collect();
     longest.sort_by_key(|(_, text)| std::cmp::Reverse(text.len()));
     longest.truncate(LONGEST);
     let text = match caption {

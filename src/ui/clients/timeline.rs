@@ -8,13 +8,13 @@ use yew::prelude::*;
 use super::{Finding, describe_call, end, result};
 use crate::sim::info::MarkKind;
 use crate::sim::session::{Call, Outcome};
+use crate::types::{NodeId, Time};
 use crate::ui::components::icons::icon;
 use crate::ui::hooks::number::Px;
 use crate::ui::state::analysis::{CheckedHistory, Request};
 use crate::ui::state::describe;
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store};
-use crate::view::{NodeId, Time};
 
 /// The least and the greatest distance between two moments, in pixels.
 const GAP: (f64, f64) = (24.0, 72.0);

@@ -4,13 +4,14 @@ use yew::prelude::*;
 
 use crate::scenario::Document;
 use crate::sim::tally::{ROWS, Tally};
+use crate::types::Time;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::lanes::titles;
 use crate::ui::hooks::number::Px;
 use crate::ui::panel_view::PanelView;
 use crate::ui::state::describe;
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::view::{Panel, Time};
+use crate::view::Panel;
 
 /// The least width of an outage on the time line, in percent.
 const LEAST_WIDTH: f64 = 0.4;

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::narration::glossary;
 use crate::protocols::Family;
-use crate::scenario::glossary;
 
 /// Properties of [`Explained`].
 #[derive(Properties, PartialEq)]

@@ -4,10 +4,10 @@ use web_sys::{Event, HtmlInputElement, HtmlSelectElement, InputEvent, KeyboardEv
 use yew::TargetCast;
 
 use crate::sim::navigate::Kind;
+use crate::types::NodeId;
 use crate::ui::state::analysis::{Filter, Request};
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store};
-use crate::view::NodeId;
 
 fn change(store: &Store, change: impl FnOnce(&mut Filter)) {
     let mut filter = store.shell(|shell| shell.analysis.filter.clone());

@@ -14,13 +14,13 @@ use yew::prelude::*;
 use crate::sim::info::Info;
 use crate::sim::navigate::Kind;
 use crate::sim::trace::{self, EventKind};
+use crate::types::NodeNames;
 use crate::ui::components::button::SmallButton;
 use crate::ui::hooks::number::Px;
 use crate::ui::state::analysis::{Filter, Request};
 use crate::ui::state::describe;
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::view::NodeNames;
 use filter::FilterBar;
 
 /// The height of a row, as in the style sheet.

@@ -11,13 +11,13 @@ use super::updates::{Watched, broken, state_of};
 use crate::lesson::judge::Condition;
 use crate::scenario::limits::{MAX_TEXT, MAX_TIME};
 use crate::scenario::link::MAX_LINK;
+use crate::types::{NodeId, NodeNames};
 use crate::ui::hooks::browser;
 use crate::ui::state::command::{Highlight, WATCH_ONLY};
 use crate::ui::state::query::{self, Kind, SPEED};
 use crate::ui::state::scene::Selection;
 use crate::ui::state::source;
 use crate::ui::state::store::Command;
-use crate::view::{NodeId, NodeNames};
 
 /// The topics of a subscription, which is a set of bits in this order.
 const TOPICS: [&str; 3] = ["state", "event", "check"];

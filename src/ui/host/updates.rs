@@ -9,12 +9,12 @@ use web_sys::HtmlElement;
 use super::Host;
 use super::message::post_to;
 use crate::lesson::judge::Condition;
+use crate::types::NodeNames;
 use crate::ui::hooks::browser;
 use crate::ui::hooks::number::between;
 use crate::ui::state::describe;
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::Store;
-use crate::view::NodeNames;
 
 /// The capabilities that `ready` lists. These words are stable within a version.
 const CAPS: [&str; 17] = [

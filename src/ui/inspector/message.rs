@@ -4,12 +4,12 @@ use yew::prelude::*;
 
 use super::{Header, actions, fields, node_button, table};
 use crate::sim::session::Flight;
+use crate::types::MessageName;
 use crate::ui::state::analysis::Request;
 use crate::ui::state::choices::choices;
 use crate::ui::state::describe;
 use crate::ui::state::scene::Selection;
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::view::MessageName;
 
 /// Properties of [`MessageDetails`].
 #[derive(Properties, PartialEq)]

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use super::{Header, actions, fields, table, was};
 use crate::sim::session::{NodeSnapshot, TimerSnapshot};
 use crate::sim::trace::Event;
+use crate::types::NodeId;
 use crate::ui::figure::node_shape;
 use crate::ui::panel_view::PanelView;
 use crate::ui::state::analysis::Request;
@@ -12,7 +13,6 @@ use crate::ui::state::choices::choices;
 use crate::ui::state::describe;
 use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::view::NodeId;
 
 /// Properties of [`NodeDetails`].
 #[derive(Properties, PartialEq)]

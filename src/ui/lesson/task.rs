@@ -5,11 +5,11 @@ use yew::prelude::*;
 use super::progress::{Progress, ProgressAction};
 use super::raw;
 use crate::lesson::{Answers, Exercise, Prediction, Suggestion, Task};
+use crate::types::Time;
 use crate::ui::hooks::browser;
 use crate::ui::hooks::scroll::{self, Edge};
 use crate::ui::state::command::Presentation;
 use crate::ui::state::store::{Command, Store, use_store};
-use crate::view::Time;
 
 /// Properties of [`TaskView`].
 #[derive(Properties, PartialEq)]

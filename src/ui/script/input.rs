@@ -5,10 +5,10 @@ use web_sys::{HtmlDocument, HtmlTextAreaElement, InputEvent, KeyboardEvent};
 use yew::{Callback, MouseEvent, TargetCast};
 
 use crate::scenario::Diagnostic;
+use crate::types::Span;
 use crate::ui::hooks::browser;
 use crate::ui::state::script::{Input, TEXT, scroll_into_view};
 use crate::ui::state::store::{Command, Store};
-use crate::view::Span;
 
 fn area() -> Option<HtmlTextAreaElement> {
     browser::element(TEXT)?.dyn_into().ok()

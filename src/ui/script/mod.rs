@@ -12,12 +12,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::scenario::Diagnostic;
+use crate::types::Time;
 use crate::ui::components::button::SmallButton;
 use crate::ui::expectations::{Status, use_expectations};
 use crate::ui::state::describe;
 use crate::ui::state::script::{Editor, Input, ParsedScript, Popup, TEXT, visible_right_edge};
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::view::Time;
 use colours::Line;
 
 /// The maximum number of coloured lines, because typing must stay fast in longer texts.

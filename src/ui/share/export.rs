@@ -5,11 +5,11 @@ use crate::exchange::mermaid::{self, Diagram};
 use crate::exchange::walk::{Window, lanes};
 use crate::exchange::{json_lines, picture, shiviz};
 use crate::sim::session::Session;
+use crate::types::Time;
 use crate::ui::components::canvas::Canvas;
 use crate::ui::components::files::file_name;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::Store;
-use crate::view::Time;
 
 /// Calls `write` with the run up to the current moment, or with both of two runs, and their titles.
 fn with_lanes<T>(store: &Store, write: impl FnOnce(&[(&str, &dyn Session)]) -> T) -> T {

@@ -1,7 +1,7 @@
 //! The markup for a run in another page: a link or a frame.
 
+use crate::types::{MILLISECOND, SECOND, Span, Time};
 use crate::ui::components::files::file_name;
-use crate::view::{MILLISECOND, SECOND, Span, Time};
 
 /// What can be copied.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -26,6 +26,7 @@ use crate::draw::network::{
 };
 use crate::draw::{Area, Element, fixed, stage};
 use crate::sim::info::StagePart;
+use crate::types::{MessageName, NodeNames};
 use crate::ui::figure::render;
 use crate::ui::state::command::Highlight;
 use crate::ui::state::describe;
@@ -33,7 +34,7 @@ use crate::ui::state::scene::Selection;
 use crate::ui::state::shell::Shell;
 use crate::ui::state::stage::{StageState, Tool};
 use crate::ui::state::store::{Command, Paint, Store, View, use_store};
-use crate::view::{MessageName, NodeNames, Panel};
+use crate::view::Panel;
 
 /// Properties of [`Stage`].
 #[derive(Properties, PartialEq)]

@@ -5,6 +5,7 @@
 //! of the scene and the displayed virtual time. So the picture of a paused run does not depend on
 //! how it got there, and it is the same as in a file.
 
+use std::collections::BTreeMap;
 use std::f64::consts::{FRAC_PI_2, TAU};
 
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -14,15 +15,14 @@ use crate::draw::network::layout::{REACH, point_on};
 use crate::draw::network::message::{self, Letters, Waiting, place, travelled};
 use crate::draw::network::node::timer;
 use crate::draw::{Colour, Element, Point};
-use crate::order::SortedMap;
 use crate::sim::session::{Flight, Loss};
+use crate::types::{MessageName, NodeId};
 use crate::ui::components::canvas::Canvas;
 use crate::ui::hooks::browser;
 use crate::ui::state::describe;
 use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::stage::{Camera, WHOLE};
 use crate::ui::state::store::Store;
-use crate::view::{MessageName, NodeId};
 
 /// How long a lost message fades, in milliseconds at the speed of the run.
 const FADE_MS: f64 = 700.0;
@@ -40,7 +40,7 @@ pub struct Painter {
     canvas: Option<Canvas>,
     layout: Option<Layout>,
     sprites: Vec<(Sprite, HtmlCanvasElement)>,
-    ways: SortedMap<(NodeId, NodeId), [Point; 3]>,
+    ways: BTreeMap<(NodeId, NodeId), [Point; 3]>,
     letters: Option<(usize, Letters)>,
     /// Pixels of the screen for each of the page.
     scale: f64,
@@ -193,7 +193,7 @@ impl Painter {
                 None => place(layout, scene, flight, shown, &waiting),
                 Some(due) => {
                     let ends = (flight.name.from, flight.to);
-                    let way = self.ways.or_insert_with(ends, || layout.way(ends.0, ends.1));
+                    let way = self.ways.entry(ends).or_insert_with(|| layout.way(ends.0, ends.1));
                     point_on(way, travelled(flight.sent_at, due, shown))
                 }
             };

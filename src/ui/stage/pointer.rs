@@ -17,13 +17,13 @@ use super::selected_by;
 use crate::draw::network::partition;
 use crate::draw::{Point, between};
 use crate::sim::action::{Action, Target};
+use crate::types::NodeId;
 use crate::ui::hooks::browser;
 use crate::ui::panel_view::press;
 use crate::ui::state::panes::Context;
 use crate::ui::state::scene::Selection;
 use crate::ui::state::stage::{NUDGE, PendingCommand, StageCommand, Tool};
 use crate::ui::state::store::{Command, Store};
-use crate::view::NodeId;
 
 /// The events that the stage handles.
 const EVENTS: &[&str] = &[

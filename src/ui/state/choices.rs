@@ -9,7 +9,7 @@ use crate::sim::action::{Action, Delay, Direction, LinkChange, MessageRef, Targe
 use crate::sim::command::example;
 use crate::sim::info::{ArgKind, RoleInfo};
 use crate::sim::session::LinkSnapshot;
-use crate::view::{MessageName, NodeId};
+use crate::types::{MessageName, NodeId};
 
 /// An action that the user can choose.
 #[derive(Clone, Debug)]

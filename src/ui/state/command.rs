@@ -10,7 +10,7 @@ use super::stage::StageCommand;
 use super::{form, script};
 use crate::lesson::Step;
 use crate::sim::action::Action;
-use crate::view::{NodeId, Time};
+use crate::types::{NodeId, Time};
 
 /// A command of the user.
 #[derive(Clone, Debug)]

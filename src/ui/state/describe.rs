@@ -8,7 +8,8 @@ use crate::sim::info::Info;
 use crate::sim::navigate::Kind;
 use crate::sim::session::LossReason;
 use crate::sim::trace::{Event, EventKind};
-use crate::view::{NodeNames, Quorum, Time, Value};
+use crate::types::{NodeNames, Time};
+use crate::view::{Quorum, Value};
 
 /// Formats a virtual time with a fixed number of digits: `1.234 s`.
 pub fn clock(at: Time) -> String {

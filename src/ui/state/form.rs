@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::scenario::revise::HeadPlace;
 use crate::sim::action::Direction;
-use crate::view::{MessageName, NodeId};
+use crate::types::{MessageName, NodeId};
 
 /// A change of a form.
 #[derive(Clone, Debug)]

@@ -6,13 +6,13 @@ use std::rc::Rc;
 
 use crate::draw::scene;
 pub use crate::draw::scene::{LinkPair, SharedNode};
-use crate::scenario::narration;
+use crate::narration::pacing;
 use crate::service::ServiceInfo;
 use crate::sim::info::MarkKind;
 use crate::sim::session::{Mark, NodeSnapshot};
 use crate::sim::trace::Event;
 use crate::sim::tree::BranchId;
-use crate::view::{MessageName, NodeId};
+use crate::types::{MessageName, NodeId};
 
 /// A run at one position, with further data for the page. Components compare it by pointer.
 #[derive(Clone)]
@@ -80,7 +80,7 @@ pub struct Caption {
 #[derive(Clone, Default, PartialEq)]
 pub struct Captions {
     /// All of them.
-    pub all: Rc<Vec<narration::Caption>>,
+    pub all: Rc<Vec<pacing::Caption>>,
     /// The number of captions up to the user's first intervention.
     pub count: usize,
     /// The number of captions that have appeared.

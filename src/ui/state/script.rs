@@ -11,8 +11,8 @@ use crate::scenario::lex::lex;
 use crate::scenario::limits::MAX_TEXT;
 use crate::scenario::units::{read_moment, read_time};
 use crate::scenario::{Diagnostic, parse};
+use crate::types::Time;
 use crate::ui::hooks::browser;
-use crate::view::Time;
 
 /// The height of a line, as in the style sheet.
 const LINE: i32 = 24;

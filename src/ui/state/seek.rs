@@ -9,7 +9,7 @@ use crate::scenario::link::Position;
 use crate::sim::memory;
 use crate::sim::navigate::{self, Search};
 use crate::sim::session::Session;
-use crate::view::Time;
+use crate::types::Time;
 
 /// How long a slice takes, in milliseconds. A frame has 16.
 const SLICE_MS: f64 = 8.0;

@@ -14,7 +14,7 @@ use super::source::OpenError;
 use super::spacetime::{DiagramState, LogText};
 use super::stage::{Plan, StageState, Tool};
 use crate::draw::network::Layout;
-use crate::view::{NodeId, NodeNames};
+use crate::types::{NodeId, NodeNames};
 
 /// A short message to the user.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,15 +3,15 @@
 use std::rc::Rc;
 
 use crate::draw::stage::{self, Lane};
+use crate::narration::pacing::{self, Caption};
 use crate::scenario::diagnostic::quote;
 use crate::scenario::link::{self, LinkError, Position};
-use crate::scenario::narration::{self, Caption};
 use crate::scenario::{Diagnostic, Document, Scenario, library, parse, run};
 use crate::service::ServiceInfo;
 use crate::sim::action::Action;
 use crate::sim::session::{Session, Watch};
 use crate::sim::tree::Tree;
-use crate::view::{NodeNames, Span, Time};
+use crate::types::{NodeNames, Span, Time};
 
 /// The scenario of a run.
 pub struct Source {
@@ -80,7 +80,7 @@ impl Source {
             "" => scenario.entry.info.title.into(),
             title => title.into(),
         };
-        let says = narration::captions(&scenario.says).into();
+        let says = pacing::captions(&scenario.says).into();
         let until = Some(scenario.until);
         let service = scenario.entry.service;
         let warnings = scenario.warnings();

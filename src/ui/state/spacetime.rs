@@ -14,7 +14,7 @@ use crate::draw::spacetime;
 use crate::exchange::expression::Expression;
 use crate::sim::info::Info;
 use crate::sim::trace::{Event, EventKind};
-use crate::view::NodeNames;
+use crate::types::NodeNames;
 
 /// The reader's choices.
 #[derive(Clone, Default)]

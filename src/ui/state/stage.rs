@@ -11,7 +11,7 @@ use crate::draw::{Point, between, fixed};
 use crate::sim::action::{Action, Target};
 use crate::sim::info::{ArgKind, CommandInfo, StagePart};
 use crate::sim::session::Session;
-use crate::view::{NodeId, NodeNames};
+use crate::types::{NodeId, NodeNames};
 
 /// The camera: a point of the layout appears at `k` times its coordinates, shifted by `x` and `y`.
 #[derive(Clone, Copy, Debug, PartialEq)]

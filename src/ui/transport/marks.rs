@@ -7,12 +7,12 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::sim::info::MarkKind;
+use crate::types::Time;
 use crate::ui::hooks::number::{Px, between};
 use crate::ui::state::analysis::{Jump, marks};
 use crate::ui::state::describe;
 use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store, View, use_store};
-use crate::view::Time;
 
 /// More marks than this are thinned out, because they could not be told apart.
 const MAX_MARKS: usize = 160;

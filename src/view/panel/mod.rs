@@ -5,9 +5,11 @@
 
 mod text;
 
+use std::collections::BTreeMap;
+
 pub use self::text::ring_lines;
-use super::{NodeId, PanelMark, Span, Tone};
-use crate::order::SortedMap;
+use super::{PanelMark, Tone};
+use crate::types::{NodeId, Span};
 
 /// A picture of one node or of the whole cluster.
 ///
@@ -566,7 +568,7 @@ pub struct RingOwner<'a> {
 /// Returns the owners of a ring, in order of their generation.
 #[inline(never)]
 pub fn ring_owners(places: &[RingPlace]) -> Vec<RingOwner<'_>> {
-    let mut owners: SortedMap<Option<u64>, RingOwner<'_>> = SortedMap::default();
+    let mut owners: BTreeMap<Option<u64>, RingOwner<'_>> = BTreeMap::default();
     let mut before = places.iter().rfind(|place| place.token).map_or(0, |last| last.at);
     for place in places {
         let Spot { generation, label, of, .. } = &place.spot;
@@ -579,7 +581,7 @@ pub fn ring_owners(places: &[RingPlace]) -> Vec<RingOwner<'_>> {
             keys: 0,
             moving: 0,
         };
-        let owner = owners.or_insert_with(*generation, new);
+        let owner = owners.entry(*generation).or_insert_with(new);
         if !place.token {
             owner.keys += 1;
             owner.moving += u32::from(place.spot.tone == Tone::Trying);
@@ -592,5 +594,5 @@ pub fn ring_owners(places: &[RingPlace]) -> Vec<RingOwner<'_>> {
         owner.arcs += u64::from(place.at.wrapping_sub(before));
         before = place.at;
     }
-    owners.entries().iter().map(|(_, owner)| owner.clone()).collect()
+    owners.into_values().collect()
 }

@@ -191,7 +191,8 @@ fn series_line(x: &Axis, y: &Axis, series: &Series) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::view::{Form, Level, NodeId};
+    use crate::types::NodeId;
+    use crate::view::{Form, Level};
 
     fn spots(labels: &[&str]) -> Vec<Spot> {
         labels.iter().enumerate().map(|(id, label)| Spot::new(id as u64, *label)).collect()

@@ -8,7 +8,6 @@
 //! servers that already have one (section 4.3).
 
 use super::{Placement, Server, count_servers, hash};
-use crate::order::sort_by_key;
 
 /// A position of a server on the circle of 2³².
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -30,7 +29,7 @@ impl Ring {
     /// Creates a circle with these tokens. If two have the same position, the one of the server
     /// with the lower number comes first, so that the result does not depend on their order.
     pub fn new(mut tokens: Vec<Token>) -> Ring {
-        sort_by_key(&mut tokens, |token| [token.at.into(), token.server.into(), 0]);
+        tokens.sort_by_key(|token| (token.at, token.server));
         let servers = count_servers(tokens.iter().map(|token| token.server));
         Ring { tokens, servers }
     }

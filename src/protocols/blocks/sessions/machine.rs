@@ -12,7 +12,7 @@ use super::{Session, Status, status};
 use crate::service::{KeyValue, KeyValueOp, Service};
 use crate::sim::chunks::Chunks;
 use crate::sim::protocol::{Answer, Cx, Protocol, Request};
-use crate::view::{NodeId, NodeNames};
+use crate::types::{NodeId, NodeNames};
 
 /// The command of a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

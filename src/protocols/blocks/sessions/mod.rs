@@ -12,7 +12,7 @@ pub use machine::{Command, Journal, Machine, Requests, redirect};
 use std::cmp::Ordering;
 
 use crate::service::KeyValueOut;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// A client's latest request and its answer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -7,7 +7,7 @@ use super::state::State;
 use super::{Chosen, Heartbeat, Learn, Msg, MultiPaxos};
 use crate::protocols::blocks::sessions::Command;
 use crate::sim::protocol::Cx;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 impl MultiPaxos {
     /// The leader sends a heartbeat with the last slot up to which everything is chosen.

@@ -10,7 +10,7 @@ use crate::protocols::blocks::ballot::Ballot;
 use crate::protocols::blocks::quorum::bit;
 use crate::protocols::blocks::sessions::Command;
 use crate::sim::protocol::Cx;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 impl MultiPaxos {
     /// Resets the election timeout to a random length, so that candidates rarely compete.

@@ -10,7 +10,7 @@ use crate::protocols::blocks::quorum::bit;
 use crate::protocols::blocks::sessions::{Command, redirect};
 use crate::service::KeyValueOp;
 use crate::sim::protocol::{Cx, Request};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 impl MultiPaxos {
     /// Handles a client's request. The leader proposes the command in the next slot; other servers

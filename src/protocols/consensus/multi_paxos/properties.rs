@@ -18,7 +18,7 @@ use crate::service::KeyValueOp;
 use crate::sim::chunks::Chunks;
 use crate::sim::protocol::{Request, Servers};
 use crate::sim::verdict::Verdicts;
-use crate::view::{NodeId, NodeNames};
+use crate::types::{NodeId, NodeNames};
 
 /// The history variables of the properties. Copies share their common parts.
 #[derive(Clone, Debug, Default, Hash)]

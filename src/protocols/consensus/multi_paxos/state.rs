@@ -8,7 +8,7 @@ use crate::protocols::blocks::ballot::Ballot;
 use crate::protocols::blocks::sessions::{Command, Journal, Machine, Requests};
 use crate::service::KeyValueOp;
 use crate::sim::protocol::Request;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The role of a server. Every server is also an acceptor and a learner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -10,9 +10,10 @@ use crate::protocols::blocks::logs::{LogRow, aligned};
 use crate::protocols::blocks::quorum::{bit, majority, nodes};
 use crate::service::Service;
 use crate::sim::protocol::{Protocol, Servers};
+use crate::types::{NodeId, NodeNames};
 use crate::view::{
-    Cell, Field, Head, MatrixRow, MessageView, NodeId, NodeNames, NodeView, Panel, PanelMark,
-    Quorum, Spot, Tone, Value,
+    Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, PanelMark, Quorum, Spot, Tone,
+    Value,
 };
 
 /// The maximum number of cells that are shown of a log: its last ones.

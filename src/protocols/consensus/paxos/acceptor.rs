@@ -4,7 +4,7 @@ use super::state::{Phase, Proposal, State, ballot_of};
 use super::{ASK, Msg, Paxos, RETRY};
 use crate::protocols::blocks::ballot::Ballot;
 use crate::sim::protocol::{Answer, Cx};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 impl Paxos {
     /// Phase 1 (b): if the ballot is higher than that of any prepare request to which the acceptor

@@ -10,7 +10,7 @@ use crate::protocols::blocks::quorum::{bit, majority, nodes};
 use crate::sim::chunks::Chunks;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The history variables of the properties.
 #[derive(Clone, Debug, Default, Hash)]

@@ -6,7 +6,7 @@ use crate::protocols::blocks::ballot::Ballot;
 use crate::protocols::blocks::quorum::bit;
 use crate::service::Propose;
 use crate::sim::protocol::{Answer, Cx, Request};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The value that the flaw `value_invented` proposes.
 const PLACEHOLDER: &str = "empty";

@@ -4,7 +4,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use crate::protocols::blocks::ballot::Ballot;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// A proposed value.
 pub type Text = Rc<str>;

@@ -5,9 +5,9 @@ use super::{Msg, Paxos};
 use crate::protocols::blocks::ballot::Ballot;
 use crate::protocols::blocks::quorum::{majority, nodes};
 use crate::sim::protocol::Servers;
+use crate::types::NodeId;
 use crate::view::{
-    Field, Head, MatrixRow, MessageView, NodeId, NodeView, Panel, Pointer, Quorum, Spot, Tone,
-    Value,
+    Field, Head, MatrixRow, MessageView, NodeView, Panel, Pointer, Quorum, Spot, Tone, Value,
 };
 
 /// The maximum number of rungs that are shown: the newest ones.

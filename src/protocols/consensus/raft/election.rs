@@ -5,7 +5,7 @@ use super::state::{Peer, Role, State};
 use super::{AppendEntries, ELECTION, HEARTBEAT, Msg, Raft, RequestVote, RequestVoteReply};
 use crate::protocols::blocks::quorum::{Tally, bit};
 use crate::sim::protocol::Cx;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 impl Raft {
     /// Resets the election timeout to a random length, so that votes rarely split.

@@ -1,7 +1,8 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
 use crate::sim::info::*;
-use crate::view::{MILLISECOND, SECOND, Tone};
+use crate::types::{MILLISECOND, SECOND};
+use crate::view::Tone;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {

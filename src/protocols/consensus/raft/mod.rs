@@ -59,7 +59,8 @@ use crate::service::{KeyValue, KeyValueOp};
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
+use crate::types::{NodeId, NodeNames, Time};
+use crate::view::{MessageView, NodeView, Panel};
 
 pub mod log;
 pub mod state;

@@ -18,7 +18,7 @@ use crate::protocols::blocks::quorum::{bit, majority};
 use crate::sim::chunks::Chunks;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::{NodeId, NodeNames};
+use crate::types::{NodeId, NodeNames};
 
 /// At most this many conflicting committed entries are kept. A single one is already a violation.
 const BESIDES_MAX: usize = 1_000;

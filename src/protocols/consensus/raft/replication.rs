@@ -5,7 +5,7 @@ use super::state::{Role, State};
 use super::{AppendEntries, AppendEntriesReply, AppendOutcome, HEARTBEAT, Msg, Raft};
 use crate::protocols::blocks::quorum::replicated_index;
 use crate::sim::protocol::Cx;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 impl Raft {
     /// Leaders: sends a heartbeat.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::log::{Entry, Index, Log, Term};
 use crate::protocols::blocks::sessions::{Journal, Machine, Requests};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The role of a server (§5.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -5,7 +5,7 @@ use super::service::Watch;
 use super::{Coordination, SERVICE, State};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The history of leaders.
 #[derive(Clone, Default, Hash)]

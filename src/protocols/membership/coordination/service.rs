@@ -5,7 +5,7 @@ use std::hash::{Hash, Hasher};
 use super::{Call, Coordination, Ephemeral, Msg, SESSION};
 use crate::protocols::blocks::sessions::{Sessions, Status};
 use crate::sim::protocol::Cx;
-use crate::view::{NodeId, Time};
+use crate::types::{NodeId, Time};
 
 /// The state of the service, all of it on stable storage.
 #[derive(Clone, Debug, Default, Hash)]

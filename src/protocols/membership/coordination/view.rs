@@ -4,9 +4,9 @@ use super::client::{Client, Step};
 use super::service::ServiceState;
 use super::{Coordination, Msg, SERVICE, State};
 use crate::sim::protocol::Servers;
+use crate::types::{NodeId, NodeNames};
 use crate::view::{
-    Count, Field, GraphEdge, MessageView, NodeId, NodeNames, NodeView, Panel, Pointer, Spot, Tone,
-    Value,
+    Count, Field, GraphEdge, MessageView, NodeView, Panel, Pointer, Spot, Tone, Value,
 };
 
 fn field(name: &'static str, value: Value, durable: bool) -> Field {

@@ -48,7 +48,8 @@ use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time, Value};
+use crate::types::{NodeId, NodeNames, SECOND, Time};
+use crate::view::{MessageView, NodeView, Panel, Value};
 
 const BEAT: TimerTag = TimerTag(0);
 const SILENCE: TimerTag = TimerTag(1);

@@ -3,7 +3,7 @@
 use super::{Detectors, MONITOR};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::{NodeId, Span};
+use crate::types::{NodeId, Span};
 
 /// The monitor's suspicions after its latest event.
 #[derive(Clone, Default, Hash)]

@@ -3,11 +3,11 @@
 use super::arrivals::{PHI, phi};
 use super::journal::News;
 use super::{Detectors, Heartbeat, MONITOR, State};
-use crate::order::{SortedMap, sort_by_key};
+use crate::order::SortedMap;
 use crate::sim::protocol::Servers;
+use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
 use crate::view::{
-    Axis, Field, Form, Level, MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, SECOND,
-    Series, Time, Tone, Unit, Value,
+    Axis, Field, Form, Level, MessageView, NodeView, Panel, Series, Tone, Unit, Value,
 };
 
 /// The time that the plot of suspicions covers.
@@ -142,7 +142,7 @@ fn suspicion(protocol: &Detectors, servers: &Servers<'_, Detectors>) -> Panel {
                 points.push((at as i64, level(heard, at - heard.at)));
             }
         }
-        sort_by_key(&mut points, |(at, _): &(i64, i64)| [*at as u64, 0, 0]);
+        points.sort_by_key(|(at, _): &(i64, i64)| *at);
         let mut label = names.name(node);
         if !servers.up[node.index()] {
             label.push_str(" crashed,");
@@ -160,7 +160,7 @@ fn suspicion(protocol: &Detectors, servers: &Servers<'_, Detectors>) -> Panel {
     });
     let mut series: Vec<Series> = series.collect();
     if !suspected.is_empty() {
-        sort_by_key(&mut suspected, |(at, _): &(i64, i64)| [*at as u64, 0, 0]);
+        suspected.sort_by_key(|(at, _): &(i64, i64)| *at);
         series.push(Series {
             label: "n1 begins to suspect".to_string(),
             form: Form::Points,

@@ -3,7 +3,7 @@
 use super::{Election, Phase};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 pub(super) fn observe(servers: &Servers<'_, Election>, node: NodeId, verdicts: &mut Verdicts) {
     let state = &servers.states[node.index()];

@@ -3,8 +3,9 @@
 use super::{Election, Msg, Phase, Rank, State};
 use crate::protocols::blocks::quorum::nodes;
 use crate::sim::protocol::Servers;
+use crate::types::NodeNames;
 use crate::view::{
-    Count, Field, GraphEdge, MessageView, NodeNames, NodeView, Panel, Pointer, Spot, Tone, Value,
+    Count, Field, GraphEdge, MessageView, NodeView, Panel, Pointer, Spot, Tone, Value,
 };
 
 /// The kinds of message whose number the papers give: what an election costs, and its announcement.

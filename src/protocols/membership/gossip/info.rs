@@ -2,7 +2,8 @@
 
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
-use crate::view::{MILLISECOND, SECOND, Tone};
+use crate::types::{MILLISECOND, SECOND};
+use crate::view::Tone;
 
 const fn message(id: &'static str, reply: bool, doc: &'static str) -> MessageInfo {
     MessageInfo { id, reply, doc }

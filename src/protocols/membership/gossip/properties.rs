@@ -4,7 +4,7 @@ use super::{Gossip, News, Style};
 use crate::order::SortedMap;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The news that each server has known.
 #[derive(Clone, Default, Hash)]

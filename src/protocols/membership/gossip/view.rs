@@ -2,9 +2,9 @@
 
 use super::{Gossip, Msg, News, State, Style};
 use crate::sim::protocol::Servers;
+use crate::types::{NodeId, NodeNames, Time};
 use crate::view::{
-    Axis, Count, Field, Form, Level, MessageView, NodeId, NodeNames, NodeView, Panel, Series, Time,
-    Tone, Unit, Value,
+    Axis, Count, Field, Form, Level, MessageView, NodeView, Panel, Series, Tone, Unit, Value,
 };
 
 pub(super) fn node(protocol: &Gossip, state: &State, names: NodeNames) -> NodeView {

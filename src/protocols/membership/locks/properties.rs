@@ -4,7 +4,7 @@ use super::service::Lease;
 use super::{Locks, State};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The history of the lock service.
 #[derive(Clone, Default, Hash)]

@@ -6,7 +6,7 @@ use std::hash::{Hash, Hasher};
 use super::{LEASE, Locks, Msg};
 use crate::protocols::blocks::sessions::{Sessions, Status};
 use crate::sim::protocol::Cx;
-use crate::view::{NodeId, Time};
+use crate::types::{NodeId, Time};
 
 /// The state of the lock service.
 #[derive(Clone, Debug, Default, Hash)]

@@ -5,7 +5,7 @@ use std::hash::{Hash, Hasher};
 use super::{Locks, Msg};
 use crate::protocols::blocks::sessions::{Sessions, Status};
 use crate::sim::protocol::Cx;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// How many requests are kept for display.
 const SHOWN_MAX: usize = 64;

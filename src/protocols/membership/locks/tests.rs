@@ -3,7 +3,7 @@
 use super::*;
 use crate::sim::info::ParamValue;
 use crate::sim::rng::Rng;
-use crate::view::MILLISECOND;
+use crate::types::MILLISECOND;
 
 const ROUND_TRIP_US: Time = 2 * PROMPT;
 

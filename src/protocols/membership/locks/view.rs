@@ -5,9 +5,9 @@ use super::storage::{Entry, Storage};
 use super::worker::{Task, Worker};
 use super::{Locks, Msg, STORAGE, State};
 use crate::sim::protocol::Servers;
+use crate::types::NodeNames;
 use crate::view::{
-    Cell, ChainRow, Field, Head, MessageView, NodeNames, NodeView, Panel, Pointer, Spot, Tone,
-    Value,
+    Cell, ChainRow, Field, Head, MessageView, NodeView, Panel, Pointer, Spot, Tone, Value,
 };
 
 /// How many writes are shown on the stage.

@@ -4,7 +4,7 @@ use std::hash::{Hash, Hasher};
 
 use super::{AGAIN, Locks, Msg, REST, SERVICE, STORAGE, WORK};
 use crate::sim::protocol::Cx;
-use crate::view::Time;
+use crate::types::Time;
 
 /// The state of a worker.
 #[derive(Clone, Debug, Default, Hash)]

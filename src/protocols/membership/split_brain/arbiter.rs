@@ -3,7 +3,7 @@
 
 use super::{Msg, SplitBrain};
 use crate::sim::protocol::Cx;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The configuration: which servers must store a write. The witness keeps it on stable storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -2,7 +2,8 @@
 
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
-use crate::view::{MILLISECOND, SECOND, Time, Tone};
+use crate::types::{MILLISECOND, SECOND, Time};
+use crate::view::Tone;
 
 const fn duration(name: &'static str, default: Time, doc: &'static str) -> ParamInfo {
     let default = default * MILLISECOND;

@@ -5,7 +5,7 @@ use super::server::Role;
 use super::{SplitBrain, State};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The writes that some server has finished.
 #[derive(Clone, Default, Hash)]

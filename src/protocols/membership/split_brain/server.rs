@@ -4,7 +4,7 @@ use super::arbiter::{Change, Config};
 use super::log::{Log, Write};
 use super::{ARBITER, Arbiter, BEAT, Copy, Hello, Msg, SILENCE, SplitBrain, WRITE};
 use crate::sim::protocol::Cx;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// One of the two servers.
 #[derive(Clone, Debug, Hash)]

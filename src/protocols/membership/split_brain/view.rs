@@ -5,10 +5,8 @@ use super::log::{Log, Write};
 use super::server::{Role, Server};
 use super::{Arbiter, Copy, Hello, Msg, SplitBrain, State};
 use crate::sim::protocol::Servers;
-use crate::view::{
-    Cell, Field, Head, MatrixRow, MessageView, NodeId, NodeNames, NodeView, Panel, Spot, Tone,
-    Value,
-};
+use crate::types::{NodeId, NodeNames};
+use crate::view::{Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value};
 
 /// The number of writes that are compared.
 const WRITES_MAX: u64 = 5;

@@ -57,7 +57,8 @@ use crate::service::Nothing;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
+use crate::types::{NodeId, NodeNames, Time};
+use crate::view::{MessageView, NodeView, Panel};
 
 /// The timer of the protocol period.
 pub const PERIOD: TimerTag = TimerTag(0);
@@ -487,7 +488,7 @@ impl Swim {
             let (status, incarnation) = (member.status, member.incarnation);
             claims.push(Claim { about: to, status, incarnation, by: state.me });
         }
-        crate::order::sort_by_key(&mut state.updates, |update| [update.sent, 0, 0]);
+        state.updates.sort_by_key(|update| update.sent);
         for update in &mut state.updates {
             if claims.len() < CLAIMS_MAX && update.claim.about != to {
                 update.sent += 1;

@@ -3,7 +3,7 @@
 use super::{Probe, Status, Swim};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// Each member's opinions after its latest event.
 #[derive(Clone, Default, Hash)]

@@ -2,7 +2,7 @@
 //! group's size, as in Memberlist.
 
 use crate::protocols::blocks::quorum::bit;
-use crate::view::{MILLISECOND, NodeId, Time};
+use crate::types::{MILLISECOND, NodeId, Time};
 
 /// The ratio of the longest suspicion timeout to the shortest.
 const LONGEST: u64 = 6;

@@ -2,10 +2,8 @@
 
 use super::{Claim, Msg, State, Status, Swim};
 use crate::sim::protocol::Servers;
-use crate::view::{
-    Count, Field, Head, MatrixRow, MessageView, NodeId, NodeNames, NodeView, Panel, Spot, Tone,
-    Value,
-};
+use crate::types::{NodeId, NodeNames};
+use crate::view::{Count, Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value};
 
 /// The largest group of which each opinion is shown.
 const MEMBERS_MAX: u32 = 12;

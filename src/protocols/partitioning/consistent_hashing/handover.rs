@@ -6,7 +6,7 @@ use super::keys::{Entry, Key};
 use super::membership::Membership;
 use super::state::{Msg, Outbox, State};
 use super::{ConsistentHashing, Cx};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 impl ConsistentHashing {
     /// A membership arrives. The server adopts it if its number is higher than that of its own.

@@ -3,7 +3,8 @@
 use crate::protocols::blocks::placement::Scheme;
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
-use crate::view::{MILLISECOND, SECOND, Tone};
+use crate::types::{MILLISECOND, SECOND};
+use crate::view::Tone;
 
 const fn count(name: &'static str, doc: &'static str, values: (u64, u64, u64)) -> ParamInfo {
     let (default, min, max) = values;

@@ -6,7 +6,8 @@ use super::membership::{Membership, has};
 use super::state::{Msg, Peer, Report, State};
 use super::{ConsistentHashing, Cx, MANAGER};
 use crate::protocols::blocks::placement::Server;
-use crate::view::{NodeId, Value};
+use crate::types::NodeId;
+use crate::view::Value;
 
 impl ConsistentHashing {
     /// Reports the state of this server to the manager.

@@ -5,7 +5,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use crate::protocols::blocks::placement::{Placement, Server};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The membership as the manager decided it. Each has a number, and a higher one replaces a lower.
 ///

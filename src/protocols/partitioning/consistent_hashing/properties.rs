@@ -9,7 +9,7 @@ use super::{ConsistentHashing, MANAGER};
 use crate::order::SortedMap;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// What the properties remember.
 #[derive(Clone, Default, Hash)]

@@ -7,7 +7,8 @@ use super::{ConsistentHashing, Cx, Request};
 use crate::protocols::blocks::quorum::{bit, nodes};
 use crate::service::{KeyValue, KeyValueOp, Service};
 use crate::sim::protocol::Answer;
-use crate::view::{NodeId, Value};
+use crate::types::NodeId;
+use crate::view::Value;
 
 use super::keys::{Entry, Version};
 use super::state::Lookup;

@@ -8,7 +8,7 @@ use super::membership::{Layout, Membership};
 use crate::service::{KeyValueOp, KeyValueOut};
 use crate::sim::chunks::Chunks;
 use crate::sim::protocol::Request;
-use crate::view::{NodeId, Time};
+use crate::types::{NodeId, Time};
 
 /// The state of a server.
 #[derive(Clone, Debug, Hash)]

@@ -7,7 +7,6 @@ use super::keys::{Entry, Key};
 use super::membership::{Membership, has};
 use super::state::{Lookup, Msg, State};
 use super::{ConsistentHashing, MANAGER, Servers};
-use crate::order::sort_by_key;
 use crate::protocols::blocks::placement::ring::{Ring, position};
 use crate::protocols::blocks::placement::{Scheme, Server};
 use crate::protocols::blocks::quorum::{bit, nodes};
@@ -216,7 +215,7 @@ fn keys<'a>(latest: &State, servers: &'a Servers<'_, ConsistentHashing>) -> Vec<
         let own = held.filter(|key| latest.layout.primary(key.hash) == Some(node));
         keys.extend(own.map(|key| (key, node)));
     }
-    sort_by_key(&mut keys, |(key, _)| [key.hash, 0, 0]);
+    keys.sort_by_key(|(key, _)| key.hash);
     keys
 }
 
@@ -287,7 +286,7 @@ fn ring(
         let at = position(key.hash);
         places.push(RingPlace { at, token: false, spot: spot.of(Pointer::Node(*node)) });
     }
-    sort_by_key(&mut places, |place| [place.at.into(), u64::from(!place.token), place.spot.id]);
+    places.sort_by_key(|place| (place.at, !place.token, place.spot.id));
     // The path of the latest request: from its key to the next token of the server that performed
     // it.
     let served =

@@ -56,7 +56,8 @@ use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::session::Call;
 use crate::sim::verdict::Verdicts;
-use crate::view::{MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, Time};
+use crate::types::{MILLISECOND, NodeId, NodeNames, Time};
+use crate::view::{MessageView, NodeView, Panel};
 
 const AGAIN: TimerTag = TimerTag(0);
 /// After this time, a server repeats its messages to those that have not answered.

@@ -7,7 +7,7 @@ use super::{AtomicRegister, State, Version, show};
 use crate::protocols::blocks::quorum::majority;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The history of operations.
 #[derive(Clone, Default, Hash)]

@@ -6,7 +6,7 @@ use crate::sim::action::{Action, Target};
 use crate::sim::protocol::Protocol;
 use crate::sim::run::Run;
 use crate::sim::session::{Outcome, Session, Setup, Watch};
-use crate::view::{MILLISECOND, NodeId, SECOND, Time};
+use crate::types::{MILLISECOND, NodeId, SECOND, Time};
 
 fn answers(setup: Setup, until: Time) -> Vec<Option<String>> {
     let mut run = Run::new::<AtomicRegister>(setup, Watch::PROPERTIES).expect("a good setup");

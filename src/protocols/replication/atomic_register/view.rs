@@ -5,9 +5,10 @@ use std::rc::Rc;
 use super::{AtomicRegister, Copy, Msg, State, Version, show};
 use crate::protocols::blocks::quorum::{majority, nodes};
 use crate::sim::protocol::Servers;
+use crate::types::{NodeId, NodeNames};
 use crate::view::{
-    Field, Head, MatrixRow, MessageView, NodeId, NodeNames, NodeView, Panel, Pointer, Quorum, Spot,
-    Tone, Value, dotted,
+    Field, Head, MatrixRow, MessageView, NodeView, Panel, Pointer, Quorum, Spot, Tone, Value,
+    dotted,
 };
 
 /// The maximum number of keys in the picture of all copies.

@@ -60,9 +60,8 @@ use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
-use crate::view::{
-    MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time, Value,
-};
+use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use crate::view::{MessageView, NodeView, Panel, Value};
 
 const SYNC: TimerTag = TimerTag(0);
 const AGAIN: TimerTag = TimerTag(1);

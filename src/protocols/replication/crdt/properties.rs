@@ -9,7 +9,7 @@ use crate::protocols::blocks::siblings::Dot;
 use crate::sim::chunks::Chunks;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The history of updates.
 #[derive(Clone, Default, Hash)]

@@ -2,7 +2,7 @@
 
 use super::types::{Document, Letter, Update};
 use crate::sim::rng::Rng;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 const REPLICAS: u32 = 3;
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::protocols::blocks::siblings::{Dot, Seen, Siblings};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The name of a letter, and the timestamp of a title: a number above all that the replica has seen, then
 /// the replica.

@@ -2,7 +2,8 @@
 
 use crate::sim::info::Importance::{Step, Turn};
 use crate::sim::info::*;
-use crate::view::{MILLISECOND, SECOND, Tone};
+use crate::types::{MILLISECOND, SECOND};
+use crate::view::Tone;
 
 const fn item() -> ArgInfo {
     ArgInfo { name: "item", kind: ArgKind::Word }

@@ -7,7 +7,7 @@ use super::{Items, MultiLeader};
 use crate::protocols::blocks::siblings::{Dot, Siblings};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::{NodeId, Time};
+use crate::types::{NodeId, Time};
 
 /// The time and site of a list's last write.
 type Stamp = (Time, u32);

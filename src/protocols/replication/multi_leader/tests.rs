@@ -6,7 +6,8 @@ use crate::sim::action::{Action, Scheduled, Target};
 use crate::sim::protocol::Protocol;
 use crate::sim::run::Run;
 use crate::sim::session::{Session, Watch};
-use crate::view::{MILLISECOND, NodeId, Panel, SECOND, Time};
+use crate::types::{MILLISECOND, NodeId, SECOND, Time};
+use crate::view::Panel;
 
 fn edit(time: Time, site: u32, words: &str) -> Scheduled {
     let words = words.split(' ').map(str::to_string).collect();

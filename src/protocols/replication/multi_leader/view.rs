@@ -6,8 +6,9 @@ use std::rc::Rc;
 use super::{Items, Msg, MultiLeader, State, union};
 use crate::protocols::blocks::siblings::Siblings;
 use crate::sim::protocol::Servers;
+use crate::types::NodeNames;
 use crate::view::{
-    Field, Head, MatrixRow, MessageView, NodeNames, NodeView, Panel, Pointer, Spot, Tone, Value,
+    Field, Head, MatrixRow, MessageView, NodeView, Panel, Pointer, Spot, Tone, Value,
 };
 
 /// The strategies, as rows of the picture.

@@ -5,7 +5,7 @@ use super::state::{Role, State};
 use super::{HEARTBEAT, Msg, PATIENCE, PrimaryReplica};
 use crate::protocols::blocks::quorum::{bit, majority};
 use crate::sim::protocol::Cx;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 impl PrimaryReplica {
     /// Starts the timeout after which a replica takes over. With manual failover there is none.

@@ -73,7 +73,8 @@ use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Span, Time};
+use crate::types::{NodeId, NodeNames, Span, Time};
+use crate::view::{MessageView, NodeView, Panel};
 use state::Role;
 
 const HEARTBEAT: TimerTag = TimerTag(0);

@@ -7,7 +7,7 @@ use crate::protocols::blocks::sessions::Command;
 use crate::sim::chunks::Chunks;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The history of the logs.
 #[derive(Clone, Default, Hash)]

@@ -8,7 +8,7 @@ use super::{PrimaryReplica, Reads};
 use crate::protocols::blocks::sessions::{Command, redirect};
 use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
 use crate::sim::protocol::{Answer, Cx, Request};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 impl PrimaryReplica {
     /// The server to which a client sends an operation first: for a read, one that the parameter

@@ -8,7 +8,7 @@ use super::{HEARTBEAT, Msg, PrimaryReplica};
 use crate::protocols::blocks::quorum::replicated_index;
 use crate::protocols::blocks::sessions::Command;
 use crate::sim::protocol::Cx;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 impl PrimaryReplica {
     /// Starts the epoch of a new primary with a no-op.

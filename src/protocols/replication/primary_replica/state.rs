@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::log::{Log, Position};
 use crate::protocols::blocks::sessions::{Machine, Requests};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The role of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -12,7 +12,7 @@ use crate::sim::rng::Rng;
 use crate::sim::run::Run;
 use crate::sim::session::{Outcome, Session, Setup, Watch};
 use crate::sim::verdict::Verdicts;
-use crate::view::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
 
 const NAMES: NodeNames = NodeNames { servers: 3, clients: 1 };
 const N1: NodeId = NodeId(0);

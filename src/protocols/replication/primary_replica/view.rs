@@ -9,9 +9,10 @@ use crate::protocols::blocks::logs::{LogRow, aligned};
 use crate::protocols::blocks::quorum::{majority, nodes};
 use crate::service::Service;
 use crate::sim::protocol::Servers;
+use crate::types::{NodeId, NodeNames};
 use crate::view::{
-    Cell, Field, Head, MatrixRow, MessageView, NodeId, NodeNames, NodeView, Panel, PanelMark,
-    Pointer, Quorum, Spot, Tone, Value,
+    Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, PanelMark, Pointer, Quorum, Spot,
+    Tone, Value,
 };
 
 /// The maximum number of cells that are shown of a log: its last ones.

@@ -7,7 +7,7 @@ use crate::protocols::blocks::sessions::Status;
 use crate::protocols::blocks::siblings::{Dot, Seen};
 use crate::service::{MultiValueOp, MultiValueOut};
 use crate::sim::protocol::{Answer, Cx, Request, Token};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// A server repeats its requests this often. Then it leaves missing copies to anti-entropy.
 const ATTEMPTS: u32 = 8;

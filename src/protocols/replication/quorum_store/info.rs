@@ -3,7 +3,8 @@
 use crate::protocols::blocks::quorum::SERVERS_MAX;
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
-use crate::view::{MILLISECOND, SECOND, Tone};
+use crate::types::{MILLISECOND, SECOND};
+use crate::view::Tone;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {

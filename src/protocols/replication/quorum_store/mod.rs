@@ -76,9 +76,8 @@ use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::session::Call;
 use crate::sim::verdict::Verdicts;
-use crate::view::{
-    MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Span, Time,
-};
+use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Span, Time};
+use crate::view::{MessageView, NodeView, Panel};
 use coordinator::Operation;
 
 const AGAIN: TimerTag = TimerTag(0);

@@ -8,7 +8,7 @@ use crate::protocols::blocks::clocks::vector::Vector;
 use crate::protocols::blocks::siblings::{Dot, Seen};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The history of requests.
 #[derive(Clone, Default, Hash)]

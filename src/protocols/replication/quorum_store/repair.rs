@@ -6,7 +6,7 @@ use super::{Copy, Hashes, Msg, QuorumStore, SYNC, State};
 use crate::protocols::blocks::merkle::{Tree, leaf};
 use crate::protocols::blocks::placement::hash;
 use crate::sim::protocol::Cx;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The levels of the hash trees below their root.
 pub const DEPTH: u32 = 4;

@@ -9,7 +9,7 @@ use crate::sim::protocol::{Cx, Effect, Protocol};
 use crate::sim::rng::Rng;
 use crate::sim::run::Run;
 use crate::sim::session::{Outcome, Session, Setup, Watch};
-use crate::view::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
 
 fn set(params: &mut Params, name: &str, value: ParamValue) {
     let place = QuorumStore::INFO.params.iter().position(|param| param.name == name);

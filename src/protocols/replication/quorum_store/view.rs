@@ -8,9 +8,10 @@ use crate::protocols::blocks::merkle::leaf;
 use crate::protocols::blocks::placement::hash;
 use crate::protocols::blocks::siblings::Dot;
 use crate::sim::protocol::Servers;
+use crate::types::{NodeId, NodeNames};
 use crate::view::{
-    Field, Head, MatrixRow, MessageView, NodeId, NodeNames, NodeView, Panel, Pointer, Quorum, Spot,
-    Tone, TreeNode, Value, dotted,
+    Field, Head, MatrixRow, MessageView, NodeView, Panel, Pointer, Quorum, Spot, Tone, TreeNode,
+    Value, dotted,
 };
 
 /// The maximum number of keys in the picture of all copies.

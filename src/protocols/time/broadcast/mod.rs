@@ -62,7 +62,8 @@ use crate::sim::info::{Info, ParamValue, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time};
+use crate::types::{NodeId, NodeNames, SECOND, Time};
+use crate::view::{MessageView, NodeView, Panel};
 
 const SAY: TimerTag = TimerTag(0);
 const AGAIN: TimerTag = TimerTag(1);

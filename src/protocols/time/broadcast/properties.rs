@@ -10,7 +10,7 @@ use crate::protocols::blocks::clocks::vector::Vector;
 use crate::sim::chunks::Chunks;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::{NodeId, NodeNames};
+use crate::types::{NodeId, NodeNames};
 
 /// The history of broadcasts and deliveries.
 #[derive(Clone, Default, Hash)]

@@ -2,9 +2,9 @@
 
 use super::{Broadcast, Msg, Name, Order, Payload, State, TOKEN_HOLDER};
 use crate::sim::protocol::Servers;
+use crate::types::NodeNames;
 use crate::view::{
-    Cell, Field, Head, MatrixRow, MessageView, NodeNames, NodeView, Panel, Spot, Tone, Value,
-    dotted,
+    Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value, dotted,
 };
 
 /// The maximum number of deliveries that are shown for a process: the last ones.
@@ -181,7 +181,8 @@ fn matrix(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::view::{NodeId, show_generation};
+    use crate::types::NodeId;
+    use crate::view::show_generation;
 
     #[test]
     fn a_message_is_named_by_its_number_and_its_sender() {

@@ -58,7 +58,8 @@ use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time, Value};
+use crate::types::{NodeId, NodeNames, Time};
+use crate::view::{MessageView, NodeView, Panel, Value};
 
 const ACT: TimerTag = TimerTag(0);
 

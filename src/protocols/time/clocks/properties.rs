@@ -10,7 +10,7 @@ use crate::protocols::blocks::clocks::vector::Vector;
 use crate::sim::chunks::Chunks;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::{NodeId, NodeNames, Span, Time};
+use crate::types::{NodeId, NodeNames, Span, Time};
 
 /// Every event so far, by process.
 #[derive(Clone, Default, Hash)]

@@ -3,13 +3,10 @@
 use std::cmp::Ordering;
 
 use super::{Clocks, Message, StampedEvent, Stamps, State};
-use crate::order::sort_by_key;
 use crate::protocols::blocks::clocks::lamport::Timestamp;
 use crate::sim::protocol::Servers;
-use crate::view::{
-    Cell, Field, Head, MatrixRow, MessageView, NodeId, NodeNames, NodeView, Panel, Spot, Tone,
-    Value,
-};
+use crate::types::{NodeId, NodeNames};
+use crate::view::{Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value};
 
 /// The length of the list of the last events.
 const LISTED: usize = 12;
@@ -87,7 +84,7 @@ fn last_events(servers: &Servers<'_, Clocks>) -> Panel {
             own.map(|event| (Timestamp { time: event.stamps.lamport.0, process: state.me }, event)),
         );
     }
-    sort_by_key(&mut events, |(at, _)| [at.time, u64::from(at.process.0), 0]);
+    events.sort_by_key(|(at, _)| (at.time, at.process.0));
     events.drain(..events.len().saturating_sub(LISTED));
     let row = |(at, event): &(Timestamp, &StampedEvent)| {
         let Stamps { vector, hybrid, .. } = &event.stamps;

@@ -2,7 +2,8 @@
 
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
-use crate::view::{MILLISECOND, SECOND, Time, Tone};
+use crate::types::{MILLISECOND, SECOND, Time};
+use crate::view::Tone;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {

@@ -49,7 +49,8 @@ use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time};
+use crate::types::{NodeId, NodeNames, SECOND, Time};
+use crate::view::{MessageView, NodeView, Panel};
 
 const WANT: TimerTag = TimerTag(0);
 const HOLD: TimerTag = TimerTag(1);

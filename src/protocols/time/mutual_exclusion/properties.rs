@@ -10,7 +10,7 @@ use crate::protocols::blocks::clocks::lamport::Timestamp;
 use crate::protocols::blocks::clocks::vector::Vector;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::{NodeId, NodeNames};
+use crate::types::{NodeId, NodeNames};
 
 /// The history of requests and grants.
 #[derive(Clone, Default, Hash)]

@@ -3,9 +3,9 @@
 use super::{MessageKind, Msg, MutualExclusion, State};
 use crate::protocols::blocks::clocks::lamport::Timestamp;
 use crate::sim::protocol::Servers;
+use crate::types::NodeNames;
 use crate::view::{
-    Cell, Field, Head, MatrixRow, MessageView, NodeNames, NodeView, Panel, Quorum, Spot, Tone,
-    Value, dotted,
+    Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, Quorum, Spot, Tone, Value, dotted,
 };
 
 /// A process. The generation of a request is its position in the total order: `5.2` is the request
@@ -132,7 +132,8 @@ pub(super) fn picture(servers: &Servers<'_, MutualExclusion>) -> Vec<Panel> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::view::{NodeId, show_generation};
+    use crate::types::NodeId;
+    use crate::view::show_generation;
 
     #[test]
     fn a_request_is_named_by_its_place_in_the_total_order() {

@@ -10,7 +10,7 @@ use super::{AtomicCommit, COORDINATOR, Msg, decision};
 use crate::protocols::blocks::quorum::{bit, majority, nodes};
 use crate::service::BankOut;
 use crate::sim::protocol::Cx;
-use crate::view::{NodeId, Time};
+use crate::types::{NodeId, Time};
 
 /// How many ballots each round has: one for each server.
 const ROUND: u64 = 16;

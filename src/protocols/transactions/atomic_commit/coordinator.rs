@@ -10,7 +10,7 @@ use crate::protocols::blocks::quorum::{bit, nodes};
 use crate::protocols::blocks::sessions::Status;
 use crate::service::{Bank, BankOp, BankOut, Service};
 use crate::sim::protocol::{Answer, Cx, Request};
-use crate::view::{NodeId, Time};
+use crate::types::{NodeId, Time};
 
 /// With this many proposals that wait for a majority, a server sends new requests elsewhere. Clients
 /// that give up their requests could start any number, and each is repeated until it is chosen.

@@ -75,7 +75,8 @@ use crate::service::Bank;
 use crate::sim::info::{Faults, Info, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
+use crate::types::{NodeId, NodeNames, Time};
+use crate::view::{MessageView, NodeView, Panel};
 
 use properties::Decisions;
 use state::{Id, Phase, State, Task};

@@ -7,7 +7,7 @@ use super::{AtomicCommit, COORDINATOR, Done, Knowledge, Msg, Variant, Vote, deci
 use crate::protocols::blocks::quorum::{bit, nodes};
 use crate::service::{Account, BankOut};
 use crate::sim::protocol::{Answer, Cx};
-use crate::view::{NodeId, Time};
+use crate::types::{NodeId, Time};
 
 impl AtomicCommit {
     /// A coordinator describes a transaction.

@@ -9,7 +9,7 @@ use crate::protocols::blocks::quorum::nodes;
 use crate::service::Account;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The first decision on each transaction, and the server that made it.
 #[derive(Clone, Default, Hash)]

@@ -10,7 +10,7 @@ use crate::protocols::blocks::quorum::{bit, nodes};
 use crate::protocols::blocks::sessions::Sessions;
 use crate::service::{Account, BankOp, BankOut};
 use crate::sim::chunks::Chunks;
-use crate::view::{NodeId, Time};
+use crate::types::{NodeId, Time};
 
 /// How many log records the picture of a server shows.
 const RECORDS_MAX: usize = 12;

@@ -10,7 +10,7 @@ use super::{AtomicCommit, COORDINATOR, Knowledge, Msg, decision};
 use crate::protocols::blocks::quorum::{bit, nodes};
 use crate::service::BankOut;
 use crate::sim::protocol::Cx;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 impl AtomicCommit {
     /// All have voted yes.

@@ -6,9 +6,9 @@ use super::{AtomicCommit, COORDINATOR, Knowledge, Msg, Vote};
 use crate::protocols::blocks::accounts::{Total, home, is_shown};
 use crate::service::{Account, Bank, Service};
 use crate::sim::protocol::Servers;
+use crate::types::{NodeId, NodeNames};
 use crate::view::{
-    Cell, Field, Head, MatrixRow, MessageView, NodeId, NodeNames, NodeView, Panel, Pointer, Spot,
-    Tone, Value,
+    Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, Pointer, Spot, Tone, Value,
 };
 
 /// How many transactions the picture shows.

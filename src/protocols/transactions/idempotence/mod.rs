@@ -46,7 +46,8 @@ use crate::sim::chunks::Chunks;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
-use crate::view::{MILLISECOND, MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time};
+use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use crate::view::{MessageView, NodeView, Panel};
 
 /// The server that takes payments, and the one that ships.
 const PAYMENTS: NodeId = NodeId(0);

@@ -7,7 +7,7 @@ use super::state::State;
 use super::versions::{TransactionId, Versions, Visibility};
 use crate::check::{Limits, isolation};
 use crate::sim::verdict::Verdicts;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// How much work the checker may spend on one judgement.
 const STATES: u64 = 4_000;

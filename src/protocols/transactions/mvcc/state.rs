@@ -5,7 +5,7 @@ use super::store::Store;
 use super::versions::TransactionId;
 use crate::check::isolation::Status;
 use crate::service::{Response, Service, Transactions, TransactionsOut};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The answer to a statement that waited when the store crashed.
 const CRASHED: &str = "the store has crashed";

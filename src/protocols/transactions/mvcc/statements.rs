@@ -11,7 +11,6 @@ use super::level::{Level, Rules};
 use super::locks::{Mode, Need};
 use super::store::{CONCURRENT_UPDATE, Incident, Stop, Store, Work};
 use super::versions::{TransactionId, Version, Visibility, value};
-use crate::order::sort_by_key;
 use crate::service::{Access, Found, Response, Rows, TransactionsOp, sum};
 
 /// A row that a statement is about to change, as it is now.
@@ -258,7 +257,7 @@ impl Store {
         visibility: Visibility,
     ) -> Vec<Target> {
         let mut targets = self.selected(rules, rows, visibility);
-        sort_by_key(&mut targets, |target| [target.number, 0, 0]);
+        targets.sort_by_key(|target| target.number);
         targets
     }
 

@@ -6,7 +6,7 @@ use crate::service::{Service, Transactions};
 use crate::sim::info::Params;
 use crate::sim::protocol::{Answer, Cx, Effect, Protocol, Request};
 use crate::sim::rng::Rng;
-use crate::view::{NodeId, NodeNames};
+use crate::types::{NodeId, NodeNames};
 
 const NAMES: NodeNames = NodeNames { servers: 1, clients: 3 };
 

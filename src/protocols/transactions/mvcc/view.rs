@@ -10,9 +10,9 @@ use super::versions::{Commit, Row, TransactionId, Version, value};
 use crate::check::Limits;
 use crate::check::isolation::{self, Anomaly, Dependency, Edge, Status};
 use crate::service::{Access, Response, Service, Transactions};
+use crate::types::{MILLISECOND, NodeId, NodeNames, Span};
 use crate::view::{
-    Field, GraphEdge, Head, MILLISECOND, MatrixRow, NodeId, NodeNames, NodeView, Panel, PanelMark,
-    Pointer, Span, Spot, Tone, Value,
+    Field, GraphEdge, Head, MatrixRow, NodeView, Panel, PanelMark, Pointer, Spot, Tone, Value,
 };
 
 /// How many ended transactions the dependency graph shows.

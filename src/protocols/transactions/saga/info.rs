@@ -6,7 +6,8 @@ use crate::sim::info::{
     Count, FlawInfo, Info, MarkKind, MessageInfo, NoteInfo, ParamInfo, ParamKind, PropertyInfo,
     PropertyKind, RoleInfo, StagePart, TimerInfo,
 };
-use crate::view::{MILLISECOND, SECOND, Tone};
+use crate::types::{MILLISECOND, SECOND};
+use crate::view::Tone;
 
 /// The tables.
 pub const INFO: &Info = &Info {

@@ -54,7 +54,8 @@ use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, Time};
+use crate::types::{NodeId, NodeNames, Time};
+use crate::view::{MessageView, NodeView, Panel};
 
 use properties::{Monitor, balances};
 use state::{Id, Outgoing, State, Task};

@@ -9,7 +9,7 @@ use crate::protocols::blocks::payments::CallId;
 use crate::protocols::blocks::sessions::Status;
 use crate::service::{Account, Bank, BankOp, BankOut, Service};
 use crate::sim::protocol::{Answer, Cx, Request};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// How many sagas may run at once. Clients that give up their requests can start any number while a
 /// service is away, and the messages of each are repeated until it is back.

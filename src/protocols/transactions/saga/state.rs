@@ -10,7 +10,7 @@ use crate::protocols::blocks::payments::CallId;
 use crate::protocols::blocks::sessions::Sessions;
 use crate::service::{ACCOUNTS, Account, BankOp, BankOut};
 use crate::sim::protocol::Answer;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The number of a saga.
 pub type Id = u64;

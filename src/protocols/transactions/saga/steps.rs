@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::state::{State, StepOutcome, Task};
 use super::{Msg, ORCHESTRATOR, Saga};
 use crate::sim::protocol::Cx;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 impl Saga {
     /// Performs a step. If it was performed before, only the answer is repeated.

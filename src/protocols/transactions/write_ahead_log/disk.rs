@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::protocols::blocks::sessions::Sessions;
 use crate::service::{ACCOUNTS, Account, BankOut, OPENING};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// The place of a record in the log, from 1 (ARIES: log sequence number, LSN).
 pub type Lsn = u64;

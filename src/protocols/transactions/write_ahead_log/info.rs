@@ -6,7 +6,8 @@ use crate::sim::info::{
     CommandInfo, Count, FlawInfo, Info, MarkKind, NoteInfo, ParamInfo, ParamKind, PropertyInfo,
     PropertyKind, RoleInfo, StagePart, TimerInfo,
 };
-use crate::view::{MILLISECOND, SECOND, Time, Tone};
+use crate::types::{MILLISECOND, SECOND, Time};
+use crate::view::Tone;
 
 const fn duration(name: &'static str, default: Time, doc: &'static str) -> ParamInfo {
     let kind = ParamKind::Duration { default, min: MILLISECOND, max: 3_600 * SECOND };

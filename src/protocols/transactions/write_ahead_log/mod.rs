@@ -56,7 +56,8 @@ use crate::sim::command::Command;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::verdict::Verdicts;
-use crate::view::{MessageView, NodeId, NodeNames, NodeView, Panel, SECOND, Time};
+use crate::types::{NodeId, NodeNames, SECOND, Time};
+use crate::view::{MessageView, NodeView, Panel};
 
 use disk::{Checkpoint, Loser, Lsn, Persisted, Record};
 use promises::Transfer;

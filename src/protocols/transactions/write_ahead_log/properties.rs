@@ -4,7 +4,7 @@
 use super::state::{Mode, State};
 use crate::service::Account;
 use crate::sim::verdict::Verdicts;
-use crate::view::{NodeId, NodeNames};
+use crate::types::{NodeId, NodeNames};
 
 /// Checks the properties after an event.
 pub fn observe(state: &State, names: NodeNames, verdicts: &mut Verdicts) {

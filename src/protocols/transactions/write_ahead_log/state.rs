@@ -5,7 +5,7 @@ use super::promises::Promises;
 use crate::protocols::blocks::payments::CallId;
 use crate::protocols::blocks::sessions::Sessions;
 use crate::service::{ACCOUNTS, Account, BankOp, BankOut, OPENING};
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// What the database is doing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

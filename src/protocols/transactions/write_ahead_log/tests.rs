@@ -10,7 +10,7 @@ use crate::service::{Account, Bank, BankOut, Service};
 use crate::sim::info::{ParamValue, Params};
 use crate::sim::protocol::{Answer, Cx, Effect, Protocol, Request, Servers, TimerTag};
 use crate::sim::rng::{Rng, Stream};
-use crate::view::{MILLISECOND, NodeId, NodeNames, SECOND};
+use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND};
 
 const ME: NodeId = NodeId(0);
 const NAMES: NodeNames = NodeNames { servers: 1, clients: 2 };

@@ -5,8 +5,9 @@ use super::disk::{Lsn, Record, Sector};
 use super::state::{Mode, State};
 use crate::protocols::blocks::accounts::is_shown;
 use crate::service::Account;
+use crate::types::NodeNames;
 use crate::view::{
-    Cell, Count, Field, Head, MatrixRow, NodeNames, NodeView, Panel, PanelMark, Spot, Tone, Value,
+    Cell, Count, Field, Head, MatrixRow, NodeView, Panel, PanelMark, Spot, Tone, Value,
 };
 
 /// How many records the picture shows.

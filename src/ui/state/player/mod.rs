@@ -8,6 +8,7 @@ mod narrator;
 mod playback;
 mod scene;
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::task::Poll;
 
@@ -20,7 +21,6 @@ use super::scene::SharedNode;
 use super::script::ParsedScript;
 use super::seek::{BATCH_SIZE, Progress, Seek, Slice, Stage, prepare};
 use super::source::{Shared, Source};
-use crate::order::SortedMap;
 use crate::scenario::limits::MAX_TIME;
 use crate::scenario::link::Position;
 use crate::sim::action::Action;
@@ -30,7 +30,7 @@ use crate::sim::session::{Mark, NodeSnapshot, Session};
 use crate::sim::tally::{DelayCache, Tally};
 use crate::sim::trace::Event;
 use crate::sim::tree::{BranchId, Tree};
-use crate::view::{MILLISECOND, Time};
+use crate::types::{MILLISECOND, Time};
 
 /// The maximum number of events that follow at once from an action in a run without a clock.
 const MAX_SETTLE_EVENTS: u64 = 4_000;
@@ -73,7 +73,7 @@ pub struct Player {
     smooth: bool,
     looped: bool,
     locked: bool,
-    labels: SortedMap<u32, Rc<str>>,
+    labels: BTreeMap<u32, Rc<str>>,
     snapshots: Vec<SharedNode>,
     before: Option<(u64, Rc<NodeSnapshot>)>,
     /// The same for the other of two runs.
@@ -102,7 +102,7 @@ pub struct Player {
 pub struct Checkpoint {
     tree: Tree,
     source: Rc<Source>,
-    labels: SortedMap<u32, Rc<str>>,
+    labels: BTreeMap<u32, Rc<str>>,
     stop_at: Option<Time>,
 }
 
@@ -125,7 +125,7 @@ impl Player {
             smooth: true,
             looped: false,
             locked: false,
-            labels: SortedMap::default(),
+            labels: BTreeMap::default(),
             snapshots: Vec::new(),
             before: None,
             beside: Vec::new(),
@@ -181,7 +181,7 @@ impl Player {
     pub fn replace(&mut self, opened: Tree, source: Source, same: bool) -> Checkpoint {
         let stop_at = source.until.filter(|_| !same || self.stop_at.is_some());
         let source = Rc::new(source);
-        self.restore(Checkpoint { tree: opened, source, labels: SortedMap::default(), stop_at })
+        self.restore(Checkpoint { tree: opened, source, labels: BTreeMap::default(), stop_at })
     }
 
     /// Clears caches that belong to the previous run.

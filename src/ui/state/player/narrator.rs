@@ -1,19 +1,19 @@
 //! Narrated playback: the run pauses at each caption until it is read.
 //!
-//! [`crate::scenario::narration`] chooses the pace. This file connects it to the player.
+//! [`crate::narration::pacing`] chooses the pace. This file connects it to the player.
 
 use std::rc::Rc;
 
 use super::{MAX_RECOMPUTED, Player};
-use crate::scenario::commentary::Commentary;
+use crate::narration::commentary::Commentary;
+use crate::narration::pacing::{self, Caption, Narrator, Progress};
 use crate::scenario::limits::MAX_TIME;
-use crate::scenario::narration::{self, Caption, Narrator, Progress};
 use crate::sim::navigate;
 use crate::sim::session::Session;
+use crate::types::Time;
 use crate::ui::state::describe;
 use crate::ui::state::scene::Captions;
 use crate::ui::state::seek::{BATCH_SIZE, Slice, Stage};
-use crate::view::Time;
 
 /// The maximum time for looking ahead to choose a pace, in milliseconds.
 const LOOK_AHEAD_MS: f64 = 60.0;
@@ -139,7 +139,7 @@ impl Player {
         }
         let end = self.stop_at;
         let captions = &self.held_captions();
-        let caption = narration::next(captions, self.session().now());
+        let caption = pacing::next(captions, self.session().now());
         let Some(to) = caption.map(|(at, _)| *at).or(end) else { return };
         let playing = self.playing;
         self.start_seek(vec![Stage::Time(to)]);

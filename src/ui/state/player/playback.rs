@@ -5,9 +5,9 @@ use crate::draw::scene::FLIGHTS_MAX;
 use crate::scenario::limits::MAX_TIME;
 use crate::sim::memory;
 use crate::sim::session::Flight;
+use crate::types::Time;
 use crate::ui::hooks::number::between;
 use crate::ui::state::seek::{BATCH_SIZE, Slice, Stage, out_of_memory};
-use crate::view::Time;
 
 /// The duration of the animation after a step, in milliseconds.
 const TRANSITION_MS: f64 = 240.0;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::{MAX_RECOMPUTED, Player, UPDATE_BACKOFF};
 use crate::draw::{self, scene::refresh};
-use crate::scenario::commentary::Commentary;
+use crate::narration::commentary::Commentary;
 use crate::service::ServiceInfo;
 use crate::sim::session::{Mark, NodeSnapshot, Session};
 use crate::sim::tally::Tally;

@@ -15,12 +15,12 @@ use crate::sim::action::Direction;
 use crate::sim::command::example;
 use crate::sim::info::ParamKind;
 use crate::sim::session::{LinkConditions, Setup};
+use crate::types::{NodeId, Span};
 use crate::ui::hooks::browser;
 use crate::ui::state::form::{FormCommand, FormField, FormState, Kind, Subject};
 use crate::ui::state::panes::Dialog;
 use crate::ui::state::scene::{LinkPair, Scene};
 use crate::ui::state::source::{self, OpenError, Opened};
-use crate::view::{NodeId, Span};
 
 const UNCHANGED: &str = "Nothing has changed yet.";
 const ON: &str = "on";

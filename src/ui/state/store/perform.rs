@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::{Command, Store, address, forms, stage};
 use crate::sim::action::Action;
+use crate::types::NodeId;
 use crate::ui::crash_screen;
 use crate::ui::hooks::browser;
 use crate::ui::state::analysis::{self, Jump};
@@ -14,7 +15,6 @@ use crate::ui::state::shell::{Notice, Retry, StageOnly};
 use crate::ui::state::source::{self, OpenError, Opened};
 use crate::ui::state::spacetime::LogText;
 use crate::ui::state::stage::{StageCommand, StageState};
-use crate::view::NodeId;
 
 /// What opening a run does to the browser's history.
 #[derive(Clone, Copy, PartialEq)]

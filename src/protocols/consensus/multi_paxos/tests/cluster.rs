@@ -9,7 +9,8 @@ use crate::sim::info::{Info, ParamValue, PropertyKind};
 use crate::sim::protocol::Protocol;
 use crate::sim::run::Run;
 use crate::sim::session::{Outcome, Session, Setup, Watch};
-use crate::view::{MILLISECOND, NodeId, SECOND, Time, Value};
+use crate::types::{MILLISECOND, NodeId, SECOND, Time};
+use crate::view::Value;
 
 const PAXOS: &Info = MultiPaxos::INFO;
 

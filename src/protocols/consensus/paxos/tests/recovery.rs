@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::lab::*;
 use crate::protocols::consensus::paxos::*;
 use crate::sim::info::ParamValue;
-use crate::view::MILLISECOND;
+use crate::types::MILLISECOND;
 
 #[test]
 fn recovery_may_take_ten_inquiries_with_a_ballot_each() {

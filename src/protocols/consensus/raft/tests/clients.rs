@@ -3,7 +3,7 @@
 use super::lab::*;
 use crate::service::KeyValueOut;
 use crate::sim::protocol::Answer;
-use crate::view::NodeId;
+use crate::types::NodeId;
 
 /// Makes the leader commit everything in its log.
 fn commit(lab: &mut Lab) -> Vec<(NodeId, u64, Answer<KeyValueOut>)> {

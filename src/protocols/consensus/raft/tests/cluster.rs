@@ -8,7 +8,8 @@ use crate::sim::info::ParamValue;
 use crate::sim::protocol::Protocol;
 use crate::sim::run::Run;
 use crate::sim::session::{Outcome, Session, Setup, Watch};
-use crate::view::{NodeId, SECOND, Time, Value};
+use crate::types::{NodeId, SECOND, Time};
+use crate::view::Value;
 
 fn run(setup: Setup, until: Time) -> Run {
     let mut run = Run::new::<Raft>(setup, Watch::PROPERTIES).expect("a good setup");

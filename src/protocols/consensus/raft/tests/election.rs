@@ -194,7 +194,7 @@ fn timers_that_do_not_concern_the_role_do_nothing() {
 #[test]
 fn a_leader_shows_itself_at_each_heartbeat() {
     let mut lab = Lab::leader(2, &[]);
-    (1..5).for_each(|n| drop(lab.receive(crate::view::NodeId(n), success(2, 0, 1))));
+    (1..5).for_each(|n| drop(lab.receive(crate::types::NodeId(n), success(2, 0, 1))));
     let seen = lab.timer(HEARTBEAT);
     assert_eq!(seen.appends(), (2..=5).map(|to| (to, 1, vec![], 1)).collect::<Vec<_>>());
     assert_eq!(seen.timers, ["heartbeat"]);

@@ -7,7 +7,8 @@ use crate::sim::info::ParamValue;
 use crate::sim::protocol::Protocol;
 use crate::sim::run::Run;
 use crate::sim::session::{Session, Watch};
-use crate::view::{NodeId, Value};
+use crate::types::NodeId;
+use crate::view::Value;
 
 /// A script without a clock. Servers are numbered from 1, as in the figure.
 #[derive(Default)]

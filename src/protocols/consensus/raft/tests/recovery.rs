@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::lab::*;
 use crate::protocols::consensus::raft::*;
-use crate::view::MILLISECOND;
+use crate::types::MILLISECOND;
 
 #[test]
 fn recovery_may_take_twelve_election_timeouts() {

@@ -9,7 +9,8 @@ use crate::sim::info::ParamValue;
 use crate::sim::rng::Rng;
 use crate::sim::run::{Kind, Run};
 use crate::sim::session::{LinkConditions, Outcome, Session, Setup, Watch};
-use crate::view::{MILLISECOND, SECOND, Value};
+use crate::types::{MILLISECOND, SECOND};
+use crate::view::Value;
 
 const SERVERS: u32 = 6;
 const CLIENTS: u32 = 3;

@@ -3,7 +3,7 @@
 use super::super::{AtomicCommit, Msg};
 use super::lab::*;
 use crate::sim::protocol::Protocol;
-use crate::view::MILLISECOND;
+use crate::types::MILLISECOND;
 
 #[test]
 fn a_declined_request_stays_declined_after_a_crash() {

@@ -11,7 +11,7 @@ use crate::service::{Bank, BankOp, Service};
 use crate::sim::info::{ParamValue, Params};
 use crate::sim::protocol::{Answer, Cx, Effect, Protocol, Request};
 use crate::sim::rng::Rng;
-use crate::view::{NodeId, NodeNames, Time};
+use crate::types::{NodeId, NodeNames, Time};
 
 pub const N1: NodeId = NodeId(0);
 pub const N2: NodeId = NodeId(1);

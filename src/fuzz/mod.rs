@@ -1,0 +1,179 @@
+//! Random scenarios for any protocol, generated from its tables and a seed.
+//!
+//! A seed determines a scenario: a cluster, network conditions, clients with requests, and faults.
+//! A run that violates a property becomes an ordinary scenario text, which [`crate::fuzz::shrink`] makes
+//! smaller. `docs/fuzzing.md` describes the kinds of seeds.
+
+pub mod anomalies;
+pub mod bench;
+mod ending;
+mod faults;
+mod generator;
+mod judge;
+mod long;
+mod patterns;
+mod requests;
+mod settings;
+pub mod shrink;
+
+pub use judge::{Examination, Found, Violation, ViolationKind, as_counterexample, examine, judge};
+pub use requests::operation;
+
+use crate::protocols::Entry;
+use crate::scenario::Scenario;
+use crate::sim::info::Params;
+use crate::sim::session::LinkConditions;
+use generator::Generator;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `Violation`"]
+pub type Breach = Violation;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `ViolationKind`"]
+pub type BreachKind = ViolationKind;
+
+/// The default number of seeds of a campaign: enough for every flaw of every protocol.
+pub const SEEDS: u64 = 3_000;
+
+/// The default number of seeds of a campaign of long runs.
+pub const LONG_SEEDS: u64 = 100;
+
+/// A short run with parameters from their whole ranges ends after about this many events.
+const SHORT_EVENTS: u64 = 4_000;
+
+/// A long run ends after about this many events.
+const LONG_EVENTS: u64 = 400_000;
+
+/// What a short seed concentrates on.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Focus {
+    /// Crashes and cuts in a cluster with the usual parameters.
+    Faults,
+    /// Messages and duplicates that arrive long after they were sent.
+    LateMessages,
+    /// Parameters from their whole ranges.
+    Parameters,
+}
+
+impl Focus {
+    fn of(seed: u64) -> Focus {
+        match seed % 4 {
+            0 => Focus::LateMessages,
+            2 => Focus::Parameters,
+            _ => Focus::Faults,
+        }
+    }
+}
+
+/// Returns the scenario of a seed. It is the same on every machine.
+pub fn scenario(entry: &'static Entry, seed: u64, flaw: Option<usize>) -> Scenario {
+    let mut generator = Generator::new(entry, seed);
+    let params = short_params(&mut generator, flaw);
+    let mut scenario = short(generator, params);
+    if Focus::of(seed) == Focus::Parameters {
+        ending::limit_events(&mut scenario, SHORT_EVENTS);
+    }
+    scenario
+}
+
+/// Returns the parameters of a seed's [`scenario`] without a flaw.
+pub fn params(entry: &'static Entry, seed: u64) -> Params {
+    short_params(&mut Generator::new(entry, seed), None)
+}
+
+/// The scenario of a seed for a cluster with given parameters.
+pub fn scenario_with(entry: &'static Entry, seed: u64, params: Params) -> Scenario {
+    short(Generator::new(entry, seed), params)
+}
+
+/// Returns the long scenario of a seed: at least 1,000 requests or commands, during most of which
+/// one server or client is away.
+pub fn long_scenario(entry: &'static Entry, seed: u64, flaw: Option<usize>) -> Scenario {
+    let mut generator = Generator::new(entry, seed);
+    let params = generator.lasting_params(flaw);
+    let network = generator.lasting_conditions();
+    let clients = generator.lasting_client_rules();
+    let until = generator.absence(&params);
+    let mut scenario = generator.finish(params, (network, clients), until);
+    ending::end_faults(&mut scenario);
+    ending::await_answers(&mut scenario, LONG_EVENTS);
+    ending::await_recovery(&mut scenario);
+    if generator.rng.chance(500_000) {
+        generator.closing_reads(&mut scenario);
+    }
+    scenario
+}
+
+/// Returns a scenario with the default parameters and that many requests or commands, for
+/// benchmarks. If `absence` is true, the last server is down during most of them.
+pub fn steady(entry: &'static Entry, requests: u64, absence: bool) -> Scenario {
+    let mut generator = Generator::new(entry, 1);
+    let params = Params::defaults(entry.info);
+    let names = generator::names(&params);
+    let until = generator.steady(names, requests, names.servers().last().filter(|_| absence));
+    generator.finish(params, (LinkConditions::default(), entry.client_rules()), until)
+}
+
+/// Returns a scenario with sessions on the same few rows and no faults. Only for transactional
+/// services.
+pub fn sessions(entry: &'static Entry, seed: u64) -> Scenario {
+    let mut generator = Generator::new(entry, seed);
+    let params = generator.usual_params(None);
+    let until = generator.sessions(generator::names(&params));
+    generator.finish(params, (LinkConditions::default(), entry.client_rules()), until)
+}
+
+fn short_params(generator: &mut Generator, flaw: Option<usize>) -> Params {
+    match Focus::of(generator.seed) {
+        Focus::Parameters => generator.any_params(flaw),
+        Focus::Faults | Focus::LateMessages => generator.usual_params(flaw),
+    }
+}
+
+/// Generates the network, the clients and the actions of a short scenario.
+fn short(mut generator: Generator, params: Params) -> Scenario {
+    let (entry, seed) = (generator.entry, generator.seed);
+    let (names, focus) = (generator::names(&params), Focus::of(seed));
+    if focus != Focus::Faults {
+        generator.vary_requests(&params);
+    }
+    let hostile = generator.rng.chance(500_000);
+    let network = generator.conditions(hostile);
+    let clients = match names.clients {
+        0 => entry.client_rules(),
+        _ => generator.client_rules(),
+    };
+
+    let late = match focus {
+        Focus::Faults => false,
+        Focus::LateMessages => true,
+        Focus::Parameters => generator.rng.chance(250_000),
+    };
+    let transactions = entry.service.promise.info().transactions;
+    let until = match hostile {
+        _ if late => generator.stragglers(names),
+        _ if seed % 8 == 7 && names.servers > 3 => generator.comeback(names),
+        _ if transactions && generator.rng.chance(800_000) => {
+            if generator.rng.chance(250_000) {
+                let at = generator.ticks(100, 500);
+                generator.fault(at, names);
+            }
+            generator.sessions(names)
+        }
+        true if generator.rng.chance(400_000) => generator.relay(names),
+        true => generator.rounds(names),
+        false => generator.storm(names),
+    };
+
+    let quiet = generator.rng.chance(if focus == Focus::Faults { 250_000 } else { 500_000 });
+    let mut scenario = generator.finish(params, (network, clients), until);
+    if quiet && judge::can_recover(&scenario) {
+        ending::end_faults(&mut scenario);
+        ending::await_recovery(&mut scenario);
+        if focus != Focus::Faults && generator.rng.chance(300_000) {
+            generator.closing_reads(&mut scenario);
+        }
+    }
+    scenario
+}

@@ -1,0 +1,338 @@
+//! Shrinks a counterexample: fewer lines, an earlier end, fewer nodes and rounder numbers, as long
+//! as the run violates the same property.
+
+use super::{Violation, ViolationKind, judge};
+use crate::check::turns::{end_turn, finish};
+use crate::scenario::Scenario;
+use crate::scenario::limits::AFTER_LAST;
+use crate::sim::action::{Action, MessageRef, Rule, Target};
+use crate::sim::info::Params;
+use crate::sim::session::LinkConditions;
+use crate::types::{MILLISECOND, NodeId, Time};
+
+/// How many runs the shrinking of one counterexample may take.
+const MAX_RUNS: u32 = 1_500;
+/// How many events these runs may have together.
+const MAX_EVENTS: u64 = 5_000_000;
+/// With more lines than this, short runs of lines are not tried at every place.
+const MAX_SLIDING: usize = 100;
+/// Runs of lines up to this length are tried at every place.
+const SHORT_RUN: usize = 6;
+/// With more lines than this, there are too many pairs to try.
+const MAX_PAIRED: usize = 20;
+
+/// Shrinks a scenario that violates a property. The result violates the same one.
+pub fn shrink(scenario: &Scenario, violation: &Violation) -> (Scenario, Violation) {
+    finish(shrink_in_turns(scenario, violation))
+}
+
+/// The same as an async function that yields between runs.
+pub async fn shrink_in_turns(scenario: &Scenario, violation: &Violation) -> (Scenario, Violation) {
+    let (best, violation) = (scenario.clone(), violation.clone());
+    let mut shrinker = Shrinker { best, violation, runs: 0, events: 0 };
+    shrinker.end_at_violation().await;
+    // The lines of a long scenario can use up all runs.
+    if shrinker.best.setup.script.len() > MAX_SLIDING {
+        shrinker.simpler_setup().await;
+        shrinker.remove_faults().await;
+    }
+    loop {
+        let before = shrinker.size();
+        shrinker.remove_runs(None).await;
+        for client in shrinker.best.names().clients() {
+            shrinker.remove_runs(Some(client)).await;
+        }
+        shrinker.remove_pairs().await;
+        shrinker.fewer_nodes().await;
+        shrinker.simpler_setup().await;
+        shrinker.end_earlier().await;
+        if shrinker.size() >= before || shrinker.is_spent() {
+            break;
+        }
+    }
+    shrinker.rounder_times().await;
+    shrinker.remove_runs(None).await;
+    shrinker.round_end();
+    (shrinker.best, shrinker.violation)
+}
+
+struct Shrinker {
+    best: Scenario,
+    violation: Violation,
+    runs: u32,
+    events: u64,
+}
+
+impl Shrinker {
+    fn size(&self) -> (usize, u32) {
+        (self.best.setup.script.len(), self.best.setup.params.servers)
+    }
+
+    fn is_spent(&self) -> bool {
+        self.runs >= MAX_RUNS || self.events >= MAX_EVENTS
+    }
+
+    /// Accepts the candidate if it violates the same property.
+    async fn attempt(&mut self, mut candidate: Scenario) -> bool {
+        if self.is_spent() {
+            return false;
+        }
+        self.runs += 1;
+        let Ok(found) = judge(&candidate) else { return false };
+        self.events += found.steps;
+        end_turn().await;
+        match found.violation {
+            Some(violation) if violation.kind == self.violation.kind => {
+                candidate.until = candidate.until.min(violation.at);
+                candidate.setup.script.retain(|line| line.moment.at <= candidate.until);
+                self.violation = violation;
+                self.best = candidate;
+                true
+            }
+            _ => false,
+        }
+    }
+
+    async fn attempt_with(&mut self, change: impl FnOnce(&mut Scenario)) -> bool {
+        let mut candidate = self.best.clone();
+        change(&mut candidate);
+        self.attempt(candidate).await
+    }
+
+    async fn end_at_violation(&mut self) {
+        let end = self.violation.at;
+        self.attempt_with(|candidate| candidate.until = end).await;
+    }
+
+    /// Ends the run soon after its last line. A history is judged only at the end of a run, so the
+    /// time of its violation does not say where to stop.
+    async fn end_earlier(&mut self) {
+        let end = self.last_time() + AFTER_LAST;
+        if matches!(self.violation.kind, ViolationKind::History(_)) && end < self.best.until {
+            self.attempt_with(|candidate| candidate.until = end).await;
+        }
+    }
+
+    /// Removes single lines that are neither requests nor commands.
+    async fn remove_faults(&mut self) {
+        for place in (0..self.best.setup.script.len()).rev() {
+            let action = self.best.setup.script.get(place).map(|line| &line.action);
+            if !matches!(action, None | Some(Action::Request { .. } | Action::Command { .. })) {
+                self.remove(&[place]).await;
+            }
+        }
+    }
+
+    /// Removes runs of lines, long ones first (Zeller's ddmin, without its complements): of all lines, or
+    /// of one client's requests. Short runs may begin anywhere, so that a whole transaction fits.
+    async fn remove_runs(&mut self, client: Option<NodeId>) {
+        let mut length = self.places(client).len().div_ceil(2);
+        while length > 0 {
+            let mut end = self.places(client).len();
+            let slides = length <= SHORT_RUN && end <= MAX_SLIDING;
+            let (step, least) = if slides { (1, length) } else { (length, 1) };
+            while end >= least && !self.is_spent() {
+                let places = self.places(client);
+                end = end.min(places.len());
+                let start = end.saturating_sub(length);
+                let removed = start < end && self.remove(&places[start..end]).await;
+                end = if removed { start } else { end.saturating_sub(step) };
+            }
+            length = if length > SHORT_RUN { SHORT_RUN.max(length / 2) } else { length - 1 };
+        }
+    }
+
+    /// Removes pairs of lines that belong together, such as a crash and the restart.
+    async fn remove_pairs(&mut self) {
+        let mut later = self.best.setup.script.len();
+        if later > MAX_PAIRED {
+            return;
+        }
+        while later > 1 {
+            later = (later - 1).min(self.best.setup.script.len().saturating_sub(1));
+            for earlier in (0..later).rev() {
+                if self.remove(&[earlier, later]).await {
+                    break;
+                }
+            }
+        }
+    }
+
+    /// The indices of all action lines, or of one client's requests.
+    fn places(&self, client: Option<NodeId>) -> Vec<usize> {
+        let chosen = |action: &Action| match (client, action) {
+            (None, _) => true,
+            (Some(client), Action::Request { client: by, .. }) => *by == client,
+            _ => false,
+        };
+        let lines = self.best.setup.script.iter().enumerate();
+        lines.filter(|(_, line)| chosen(&line.action)).map(|(place, _)| place).collect()
+    }
+
+    async fn remove(&mut self, places: &[usize]) -> bool {
+        let remove = |candidate: &mut Scenario| {
+            let mut place = 0;
+            candidate.setup.script.retain(|_| {
+                place += 1;
+                !places.contains(&(place - 1))
+            });
+        };
+        self.attempt_with(remove).await
+    }
+
+    async fn fewer_nodes(&mut self) {
+        let least = self.best.entry.info.servers.min;
+        while self.best.setup.params.servers > least {
+            let last = NodeId(self.best.setup.params.servers - 1);
+            let done = self.attempt_with(|candidate| without_server(candidate, last)).await;
+            if !done {
+                break;
+            }
+        }
+        let least = self.best.entry.info.clients.min;
+        while self.best.setup.params.clients > least {
+            let last = NodeId(self.best.setup.params.servers + self.best.setup.params.clients - 1);
+            let done = self
+                .attempt_with(|candidate| {
+                    candidate.setup.params.clients -= 1;
+                    let script = &mut candidate.setup.script;
+                    script.retain(|line| !names(&line.action).contains(&last));
+                })
+                .await;
+            if !done {
+                break;
+            }
+        }
+    }
+
+    async fn simpler_setup(&mut self) {
+        let defaults = Params::defaults(self.best.entry.info);
+        for (place, value) in defaults.values.iter().enumerate() {
+            if self.best.setup.params.values[place] != *value {
+                self.attempt_with(|candidate| candidate.setup.params.values[place] = *value).await;
+            }
+        }
+        let network = self.best.setup.network;
+        let plain = LinkConditions::default();
+        let simpler = [
+            LinkConditions { loss_ppm: 0, duplicate_ppm: 0, ..network },
+            LinkConditions { loss_ppm: 0, ..network },
+            LinkConditions { duplicate_ppm: 0, ..network },
+            LinkConditions { fifo: false, ..self.best.setup.network },
+            plain,
+        ];
+        for conditions in simpler {
+            if self.best.setup.network != conditions && self.best.setup.network != plain {
+                self.attempt_with(|candidate| candidate.setup.network = conditions).await;
+            }
+        }
+        let plain = self.best.entry.client_rules();
+        if self.best.setup.clients != plain {
+            self.attempt_with(|candidate| candidate.setup.clients = plain).await;
+        }
+    }
+
+    async fn rounder_times(&mut self) {
+        for step in [100 * MILLISECOND, 50 * MILLISECOND, 10 * MILLISECOND] {
+            for place in 0..self.best.setup.script.len() {
+                let Some(line) = self.best.setup.script.get(place) else { break };
+                let at = line.moment.at;
+                let rounded = (at + step / 2) / step * step;
+                if rounded != at {
+                    self.attempt_with(|candidate| {
+                        candidate.setup.script[place].moment.at = rounded;
+                        candidate.setup.script.sort_by_key(|line| line.moment);
+                    })
+                    .await;
+                }
+            }
+        }
+    }
+
+    /// The run ends a little after the breach, at a round time.
+    fn round_end(&mut self) {
+        let step = 100 * MILLISECOND;
+        let end = (self.violation.at.div_ceil(step) * step).max(step);
+        let last = self.last_time();
+        self.best.until = if last > end { last + AFTER_LAST } else { end };
+    }
+
+    /// The latest time that a line names.
+    fn last_time(&self) -> Time {
+        self.best.setup.script.iter().map(crate::scenario::parse::last_time).max().unwrap_or(0)
+    }
+}
+
+/// Removes the last server from a scenario, with everything that names it.
+pub fn without_server(scenario: &mut Scenario, gone: NodeId) {
+    let old = scenario.names();
+    scenario.setup.params.servers -= 1;
+    let renamed = |node: NodeId| if old.is_client(node) { NodeId(node.0 - 1) } else { node };
+    scenario.setup.script.retain(|line| !names(&line.action).contains(&gone));
+    for line in &mut scenario.setup.script {
+        rename(&mut line.action, &renamed);
+    }
+    scenario.setup.given.retain(|(node, _)| *node != gone);
+}
+
+/// The nodes that an action names.
+fn names(action: &Action) -> Vec<NodeId> {
+    let mut found = Vec::new();
+    let mut action = action.clone();
+    rename_with(&mut action, &mut |node| {
+        found.push(node);
+        node
+    });
+    found
+}
+
+fn rename(action: &mut Action, renamed: &dyn Fn(NodeId) -> NodeId) {
+    rename_with(action, &mut |node| renamed(node));
+}
+
+fn rename_with(action: &mut Action, renamed: &mut dyn FnMut(NodeId) -> NodeId) {
+    let mut target = |target: &mut Target| {
+        if let Target::Node(node) = target {
+            *node = renamed(*node);
+        }
+    };
+    match action {
+        Action::Crash(node)
+        | Action::Restart(node)
+        | Action::Resume(node)
+        | Action::Isolate(node)
+        | Action::Pause { target: node, .. }
+        | Action::Fire { target: node, .. }
+        | Action::Clock { target: node, .. } => target(node),
+        Action::Partition(sides) => sides.iter_mut().flatten().for_each(target),
+        Action::Cut(from, to, _)
+        | Action::Hold(from, to, _)
+        | Action::Release(from, to, _)
+        | Action::Link(from, to, _, _)
+        | Action::Rule(Rule { from, to, .. }) => {
+            target(from);
+            target(to);
+        }
+        Action::Heal | Action::Network(_) => {}
+        Action::Request { client, .. } => *client = renamed(*client),
+        Action::Command { target: node, words } => {
+            target(node);
+            // Servers keep their names, because only the last one is ever removed.
+            let named =
+                words.iter().skip(1).filter_map(|word| word.strip_prefix('n')?.parse().ok());
+            for number in named.filter(|&number: &u32| number > 0) {
+                renamed(NodeId(number - 1));
+            }
+        }
+        Action::Drop(message)
+        | Action::Duplicate(message)
+        | Action::Delay(message, _)
+        | Action::Deliver(message) => match message {
+            MessageRef::Named(name) => name.from = renamed(name.from),
+            MessageRef::Oldest { from, to, .. } => {
+                *from = renamed(*from);
+                *to = renamed(*to);
+            }
+        },
+    }
+}

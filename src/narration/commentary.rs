@@ -1,0 +1,171 @@
+//! Captions for the consequences of a reader's action, which no author has foreseen.
+//!
+//! A fork of the run goes ahead. Its turning points become captions, and so do the first timeout of
+//! each kind, a second leader, and the reason why a client waits.
+
+use super::pacing::Caption;
+use crate::sim::explain;
+use crate::sim::info::Importance;
+use crate::sim::session::{NodeSnapshot, Session};
+use crate::sim::trace::{Event, EventKind};
+use crate::types::{NodeId, SECOND, Time};
+use crate::view::Tone;
+
+/// Later events no longer count as consequences of the action.
+const HORIZON: Time = 3 * SECOND;
+/// The maximum number of events to examine.
+const EVENTS: usize = 3_000;
+/// The maximum number of captions per action.
+const CAPTIONS: usize = 8;
+
+/// The captions for a span of a run.
+#[derive(Debug, Default)]
+pub struct Commentary {
+    /// The captions in the order of time, at most one for each time.
+    pub captions: Vec<Caption>,
+    /// The end of the span.
+    pub until: Time,
+}
+
+/// The subject of a caption. Each subject gets at most one caption.
+#[derive(PartialEq)]
+enum Topic {
+    /// A single event: a fault, a violation, a change of leadership.
+    Event(u64),
+    /// A note of the protocol, at any node.
+    Note(&'static str),
+    /// A client that waits.
+    Waiting(NodeId),
+}
+
+impl Commentary {
+    /// Comments on the future of a run, after the caption `action`. Stops early if `enough` is true.
+    pub fn new(run: &dyn Session, action: &str, enough: &dyn Fn() -> bool) -> Commentary {
+        let mut captions: Vec<Caption> = vec![(run.now(), action.into())];
+        let mut told = Vec::new();
+        let mut ahead = run.fork();
+        for _ in 0..EVENTS {
+            let near = ahead.next_at().is_some_and(|at| at <= run.now() + HORIZON);
+            let step = ahead.step_count() + 1;
+            if !near || captions.len() == CAPTIONS || enough() || !ahead.step() {
+                break;
+            }
+            // Of two runs side by side, the other one may have made the step.
+            let Some(event) = ahead.event(step).filter(|_| ahead.step_count() == step) else {
+                continue;
+            };
+            let comment = comment(&*ahead, &event).filter(|(topic, _)| !told.contains(topic));
+            let Some((topic, text)) = comment else { continue };
+            match captions.last_mut().filter(|(at, _)| *at == event.at) {
+                Some((_, other)) if matches!(topic, Topic::Event(_)) => *other = text.into(),
+                Some(_) => continue,
+                None => captions.push((event.at, text.into())),
+            }
+            told.push(topic);
+        }
+        Commentary { captions, until: ahead.now() }
+    }
+}
+
+/// Returns the caption for the last event of a run, if it deserves one.
+fn comment(run: &dyn Session, event: &Event) -> Option<(Topic, String)> {
+    let (info, names) = (run.info(), run.names());
+    let once = Topic::Event(event.step);
+    if !event.broke.is_empty() {
+        return Some((once, explain::sentence(event, info)?));
+    }
+    let client = event.node.filter(|node| names.is_client(*node));
+    if let (Some(client), EventKind::Timer("timeout")) = (client, &event.kind) {
+        return Some((Topic::Waiting(client), waiting(run, client, event)?));
+    }
+    let (importance, text) = explain::step(event, info, names)?;
+    let Some(note) = explain::main_note(event, info) else { return Some((once, text)) };
+    match info.authority {
+        Some((gains, _)) if gains == note.id => {
+            return Some((once, text + &rival(run, event.node?).unwrap_or_default()));
+        }
+        Some((_, loses)) if loses == note.id => return Some((once, text)),
+        _ => {}
+    }
+    let is_cause =
+        matches!(event.kind, EventKind::Timer(_) | EventKind::Receive { kind: "Request", .. });
+    let least = if is_cause { Importance::Step } else { Importance::Turn };
+    (importance >= least).then_some((Topic::Note(note.id), text))
+}
+
+/// Names another server that still has the leading role which `node` has just taken.
+fn rival(run: &dyn Session, node: NodeId) -> Option<String> {
+    let new = run.node(node).view;
+    let mut others = run.names().servers().filter(|it| *it != node).map(|it| run.node(it));
+    let leads = |old: &NodeSnapshot| old.view.tone == Tone::Leading && old.view.role == new.role;
+    let old = others.find(|old| old.up && leads(old))?;
+    Some(format!(" {} has not heard of this and still acts as {}.", old.name, new.role))
+}
+
+/// Says why a client has got no answer before its timeout.
+fn waiting(run: &dyn Session, client: NodeId, timeout: &Event) -> Option<String> {
+    let names = run.names();
+    // The event that has set the timer has also sent the request.
+    let asked = run.fork().event(timeout.cause?)?.sent.first()?.to;
+    let server = run.node(asked);
+    let linked = |other: NodeId| !run.link(asked, other).cut && !run.link(other, asked).cut;
+    let reaches = |other: &NodeId| *other == asked || linked(*other) && run.node(*other).up;
+    let reached = names.servers().filter(reaches).count() as u32;
+    let why = match () {
+        () if !server.up => ", which has crashed".to_string(),
+        () if server.paused => ", which is paused".to_string(),
+        () if !linked(client) => ", because their link is cut".to_string(),
+        () if reached < names.servers => {
+            format!(", which reaches only {reached} of {} servers", names.servers)
+        }
+        () => String::new(),
+    };
+    Some(format!("{} gets no answer from {}{why}.", names.name(client), server.name))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::parse;
+    use crate::sim::session::Watch;
+
+    /// The commentary on actions at 1 s in a Raft cluster that n1 leads.
+    fn after(actions: &[&str]) -> Vec<Caption> {
+        let mut text = "interleave 1\nraft nodes=5 clients=1\nat 0s fire n1 election\n".to_string();
+        text.extend(actions.iter().map(|action| format!("at 1s {action}\n")));
+        let scenario = parse(&text).scenario.expect("a scenario");
+        let mut run = scenario.start(Watch::ALL).expect("it starts");
+        run.run_to(SECOND, u64::MAX);
+        Commentary::new(&*run, "The action.", &|| false).captions
+    }
+
+    fn count(captions: &[Caption], words: &str) -> usize {
+        captions.iter().filter(|(_, text)| text.contains(words)).count()
+    }
+
+    #[test]
+    fn a_partition_is_told_with_its_two_leaders_and_the_waiting_client() {
+        let captions = after(&["partition n1 n2 c1 | n3 n4 n5", "c1 put x 1"]);
+        for words in [
+            "The action.",
+            "has not heard from a leader",
+            "n1 has not heard of this and still acts as leader.",
+            "c1 gets no answer from n1, which reaches only 2 of 5 servers.",
+        ] {
+            assert_eq!(count(&captions, words), 1, "{words} {captions:#?}");
+        }
+        assert!(captions.is_sorted_by(|one, next| one.0 < next.0), "{captions:#?}");
+    }
+
+    #[test]
+    fn a_crashed_leader_is_no_rival() {
+        let captions = after(&["crash n1", "c1 put x 1"]);
+        assert_eq!(count(&captions, "from n1, which has crashed"), 1, "{captions:#?}");
+        assert_eq!((count(&captions, "so it leads"), count(&captions, "still acts")), (1, 0));
+    }
+
+    #[test]
+    fn heartbeats_get_no_caption() {
+        assert_eq!(after(&["crash n5"]).len(), 1);
+    }
+}

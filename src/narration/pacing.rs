@@ -1,0 +1,441 @@
+//! Narrated playback: the run pauses at each caption until it is read, and moves between captions
+//! at a pace that readers can follow.
+//!
+//! Virtual time is not the reader's time. A message takes milliseconds of virtual time, and reading
+//! a sentence takes seconds.
+
+use std::rc::Rc;
+
+use crate::scenario::Say;
+use crate::sim::session::Session;
+use crate::types::Time;
+use crate::view::writing;
+
+/// Even a short caption stays for this long, because the reader also looks at the picture.
+const SHORTEST_MS: u32 = 2_000;
+
+/// A message is visible for at least this long while few are on their way.
+const MESSAGE_MS: f64 = 700.0;
+/// More messages than this cannot be followed one by one, so an average one sets the pace.
+const FEW: usize = 12;
+/// While nothing is on its way, a virtual millisecond takes this many of the reader's, ...
+const QUIET_RATE: f64 = 4.0;
+/// ... and a quiet stretch at most this long.
+const QUIET_MS: f64 = 1_000.0;
+/// The longest time between two captions.
+const SPAN_MS: f64 = 8_000.0;
+/// The part of that time which kinds of messages may take that the reader has not seen yet.
+const NEW_MS: f64 = 6_000.0;
+/// After the last caption, the pace is chosen for this much virtual time at once, ...
+const HORIZON: Time = 1_000_000;
+/// ... or up to the end, if that is not further away.
+const LAST: Time = 5_000_000;
+/// At most this many events are looked at to choose a pace.
+const MAX_AHEAD: u64 = 5_000;
+/// The number of events between two calls of `enough`.
+const AHEAD_AT_ONCE: u64 = 10;
+/// At most this many messages on their way are looked at.
+const MAX_FLIGHTS: usize = 1_000;
+
+/// Returns how long a reader needs for `text`, in milliseconds.
+pub fn reading_time(text: &str) -> u32 {
+    writing::reading_ms(text).max(SHORTEST_MS)
+}
+
+/// A caption and the time at which it appears.
+pub type Caption = (Time, Rc<str>);
+
+/// Returns the captions of a scenario. Lines of the same time are one caption.
+pub fn captions(says: &[Say]) -> Vec<Caption> {
+    let groups = says.chunk_by(|one, other| one.at == other.at);
+    let text = |group: &[Say]| {
+        let lines: Vec<&str> = group.iter().map(|say| say.text.as_str()).collect();
+        lines.join(" ")
+    };
+    groups.map(|group| (group[0].at, text(group).into())).collect()
+}
+
+/// Returns the next caption after `now`.
+pub fn next(captions: &[Caption], now: Time) -> Option<&Caption> {
+    captions.get(captions.partition_point(|(at, _)| *at <= now))
+}
+
+/// A message on its way, as far as the pace depends on it.
+#[derive(Clone, Copy, Debug)]
+struct Travel {
+    sent: Time,
+    due: Time,
+    /// False if its kind was sent before in the same span: the reader has seen it.
+    new: bool,
+}
+
+/// Returns the messages that a run has on their way now, and those that it sends up to `until`, or
+/// until `enough` is true.
+fn travels(run: &dyn Session, until: Time, enough: &dyn Fn() -> bool) -> Vec<Travel> {
+    let mut list: Vec<Travel> = run
+        .oldest_flights(MAX_FLIGHTS)
+        .iter()
+        .filter_map(|flight| Some((flight.sent_at, flight.due_at.filter(|_| !flight.held)?)))
+        .map(|(sent, due)| Travel { sent, due, new: true })
+        .collect();
+    let mut ahead = run.fork();
+    let first = ahead.step_count() + 1;
+    let mut left = MAX_AHEAD;
+    while left > 0 && !enough() && ahead.run_to(until, AHEAD_AT_ONCE) >= AHEAD_AT_ONCE {
+        left -= AHEAD_AT_ONCE;
+    }
+    sent(&mut *ahead, first, &mut list);
+    if let (Some(beside), Some(now)) = (ahead.beside_mut(), run.beside()) {
+        sent(beside, now.step_count() + 1, &mut list);
+    }
+    list.retain(|travel| travel.sent < travel.due);
+    list.sort_by_key(|travel| travel.sent);
+    list
+}
+
+/// Adds the messages that a run has sent since event `first`.
+fn sent(run: &mut dyn Session, first: u64, list: &mut Vec<Travel>) {
+    let mut seen: Vec<(&str, u64)> = Vec::new();
+    for step in first..=run.step_count() {
+        let Some(event) = run.event(step) else { continue };
+        for message in event.sent.iter().filter(|message| message.lost.is_none()) {
+            let Some(due) = message.due_at else { continue };
+            // A broadcast counts as a single message.
+            let new = match seen.iter().find(|(kind, _)| *kind == message.kind) {
+                Some((_, first)) => *first == step,
+                None => {
+                    seen.push((message.kind, step));
+                    true
+                }
+            };
+            list.push(Travel { sent: event.at, due, new });
+        }
+    }
+}
+
+/// How a span of virtual time passes in the reader's time.
+#[derive(Debug, Default)]
+struct Pace {
+    /// The reader's milliseconds since the beginning, and the virtual time that they lead to.
+    points: Vec<(f64, Time)>,
+}
+
+impl Pace {
+    /// Chooses the pace of a span, given the messages on their way in order of their sending.
+    fn new(from: Time, to: Time, travels: &[Travel]) -> Pace {
+        let ends = travels.iter().flat_map(|travel| [travel.sent, travel.due]);
+        let mut times: Vec<Time> = ends.filter(|at| from < *at && *at < to).collect();
+        times.extend([from, to]);
+        times.sort_unstable();
+        times.dedup();
+        let mut stretches = stretches(&times, travels);
+        let sum = |new: bool| {
+            let fitting = stretches.iter().filter(|stretch| stretch.new == new);
+            fitting.map(|stretch| stretch.ms).sum::<f64>()
+        };
+        let (new, rest) = (sum(true), sum(false));
+        if new + rest > SPAN_MS {
+            // Kinds of messages that the reader has seen before pass faster, to make room for new ones.
+            let kept = new.min(SPAN_MS - rest.min(SPAN_MS - NEW_MS));
+            for stretch in &mut stretches {
+                stretch.ms *= if stretch.new { kept / new } else { (SPAN_MS - kept) / rest };
+            }
+        }
+        let mut points = vec![(0.0, from)];
+        let mut sum = 0.0;
+        for (stretch, at) in stretches.iter().zip(&times[1..]) {
+            sum += stretch.ms;
+            points.push((sum, *at));
+        }
+        Pace { points }
+    }
+
+    /// Returns the virtual time after `ms` of the reader's milliseconds.
+    fn at(&self, ms: f64) -> f64 {
+        let after = self.points.partition_point(|(point, _)| *point <= ms);
+        match (after.checked_sub(1).map(|before| self.points[before]), self.points.get(after)) {
+            (Some((from_ms, from)), Some((to_ms, to))) => {
+                let part = (ms - from_ms) / (to_ms - from_ms);
+                from as f64 + (to - from) as f64 * part
+            }
+            (Some((_, last)), None) => last as f64,
+            (None, _) => 0.0,
+        }
+    }
+}
+
+/// A stretch of virtual time in which the same messages are on their way.
+struct Stretch {
+    /// How long it takes, in the reader's milliseconds.
+    ms: f64,
+    /// Whether one of the messages is new to the reader.
+    new: bool,
+}
+
+/// Returns the stretches between `times`, at which messages are sent or arrive.
+fn stretches(times: &[Time], travels: &[Travel]) -> Vec<Stretch> {
+    let mut travels = travels.iter().peekable();
+    let mut flying: Vec<&Travel> = Vec::new();
+    let stretch = |pair: &[Time]| {
+        let (from, to) = (pair[0], pair[1]);
+        flying.retain(|travel| travel.due > from);
+        while let Some(travel) = travels.next_if(|travel| travel.sent <= from) {
+            flying.extend((travel.due > from).then_some(travel));
+        }
+        let length = (to - from) as f64;
+        let travelling = flying.iter().map(|travel| (travel.due - travel.sent) as f64);
+        let ms = match flying.len() {
+            0 => (length / 1_000.0 * QUIET_RATE).min(QUIET_MS),
+            1..=FEW => length * MESSAGE_MS / travelling.fold(f64::INFINITY, f64::min),
+            many => length * MESSAGE_MS * many as f64 / travelling.sum::<f64>(),
+        };
+        Stretch { ms, new: flying.iter().any(|travel| travel.new) }
+    };
+    times.windows(2).map(stretch).collect()
+}
+
+/// Plays a run for a reader.
+#[derive(Debug, Default)]
+pub struct Narrator {
+    /// Whether each caption waits until the reader goes on.
+    pub waits: bool,
+    phase: Phase,
+}
+
+#[derive(Debug, Default)]
+enum Phase {
+    /// The pace has not been chosen yet.
+    #[default]
+    Ready,
+    /// A caption is being read.
+    Hold { length: u32, left: f64 },
+    /// The run is playing.
+    Pass { pace: Pace, ms: f64 },
+}
+
+/// The result of one frame of narrated playback.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Progress {
+    /// A caption is being read.
+    Holds,
+    /// The run is on its way. The picture shows it this many microseconds after its present time.
+    Passes(f64),
+    /// There is nothing more to show.
+    Ended,
+}
+
+impl Narrator {
+    /// Returns how long the present caption is held in all, in milliseconds, if one is.
+    pub fn hold(&self) -> Option<u32> {
+        match &self.phase {
+            Phase::Hold { length, .. } => Some(*length),
+            _ => None,
+        }
+    }
+
+    /// Holds the caption of the present moment until it is read.
+    pub fn read(&mut self, caption: &str) {
+        let length = reading_time(caption);
+        self.phase = Phase::Hold { length, left: f64::from(length) };
+    }
+
+    /// Goes on from the present moment: the caption is read, or the run has changed.
+    pub fn resume(&mut self) {
+        self.phase = Phase::Ready;
+    }
+
+    /// Lets `ms` of the reader's milliseconds pass, in which the run does at most `limit` events.
+    /// Behind the last caption it plays up to `end`. To choose the pace it looks ahead until `enough`
+    /// is true.
+    pub fn advance(
+        &mut self,
+        run: &mut dyn Session,
+        captions: &[Caption],
+        end: Time,
+        (ms, limit): (f64, u64),
+        enough: &dyn Fn() -> bool,
+    ) -> Progress {
+        if let Phase::Hold { left, .. } = &mut self.phase {
+            *left -= ms;
+            if self.waits || *left > 0.0 {
+                return Progress::Holds;
+            }
+            self.phase = Phase::Ready;
+        }
+        let now = run.now();
+        let caption = next(captions, now);
+        if caption.is_none() && (now >= end || run.next_at().is_none()) {
+            return Progress::Ended;
+        }
+        if let Phase::Ready = self.phase {
+            let rest = if end <= now + LAST { end } else { now + HORIZON };
+            let to = caption.map_or(rest, |(at, _)| *at);
+            self.phase =
+                Phase::Pass { pace: Pace::new(now, to, &travels(run, to, enough)), ms: 0.0 };
+        }
+        let Phase::Pass { pace, ms: passed } = &mut self.phase else { return Progress::Holds };
+        *passed += ms;
+        let shown = pace.at(*passed);
+        let until = shown.floor();
+        run.run_to(until as Time, limit);
+        match caption {
+            Some((at, text)) if run.now() >= *at => {
+                self.read(text);
+                Progress::Holds
+            }
+            None if pace.points.last().is_some_and(|(_, to)| run.now() >= *to) => {
+                self.phase = Phase::Ready;
+                Progress::Passes(0.0)
+            }
+            _ if run.now() as f64 == until => Progress::Passes(shown - until),
+            _ => Progress::Passes(0.0),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use super::*;
+    use crate::scenario::library;
+    use crate::sim::session::Watch;
+
+    #[test]
+    fn two_hundred_words_take_a_minute() {
+        assert_eq!(reading_time(&"word ".repeat(200)), 60_000);
+        assert_eq!(reading_time("Ten words take three seconds, which is not too long."), 3_000);
+    }
+
+    #[test]
+    fn a_short_caption_stays_for_two_seconds() {
+        assert_eq!(reading_time(""), 2_000);
+        assert_eq!(reading_time("n1 crashes."), 2_000);
+    }
+
+    /// What a reader sees of a scenario, in frames.
+    struct Viewing {
+        /// How long each caption was held, in milliseconds.
+        held: Vec<(String, f64)>,
+        /// How long it took from one caption to the next.
+        spans: Vec<f64>,
+        /// How long each message was visible, in the order of their arrival.
+        messages: Vec<f64>,
+    }
+
+    const FRAME_MS: f64 = 1_000.0 / 60.0;
+
+    fn watch(id: &str) -> Viewing {
+        let scenario = library::find(id).expect("it is in the library").scenario().unwrap();
+        let mut run = scenario.start(Watch::ALL).unwrap();
+        let captions = captions(&scenario.says);
+        let mut narrator = Narrator::default();
+        let mut viewing = Viewing { held: Vec::new(), spans: Vec::new(), messages: Vec::new() };
+        if let Some((_, first)) = captions.first().filter(|(at, _)| *at == 0) {
+            narrator.read(first);
+        }
+        let (mut span, mut told) = (0.0, usize::MAX);
+        let mut flying: BTreeMap<String, f64> = BTreeMap::new();
+        for _ in 0..60 * 600 {
+            let before = run.now();
+            let progress = narrator.advance(
+                &mut *run,
+                &captions,
+                scenario.until,
+                (FRAME_MS, u64::MAX),
+                &|| false,
+            );
+            assert!(run.now() >= before, "{id}: time goes back");
+            match progress {
+                Progress::Holds => {
+                    let place = captions.partition_point(|(at, _)| *at <= run.now()) - 1;
+                    if told != place {
+                        assert_eq!(place, told.wrapping_add(1), "{id}: a caption is skipped");
+                        told = place;
+                        viewing.held.push((captions[place].1.to_string(), 0.0));
+                        viewing.spans.push(span);
+                        span = 0.0;
+                    }
+                    viewing.held.last_mut().unwrap().1 += FRAME_MS;
+                }
+                Progress::Passes(_) => {
+                    span += FRAME_MS;
+                    let names: Vec<String> =
+                        run.flights().iter().map(|flight| format!("{:?}", flight.name)).collect();
+                    flying.retain(|name, ms| {
+                        let flies = names.contains(name);
+                        viewing.messages.extend((!flies).then_some(*ms));
+                        flies
+                    });
+                    for name in names {
+                        *flying.entry(name).or_default() += FRAME_MS;
+                    }
+                }
+                Progress::Ended => return viewing,
+            }
+        }
+        panic!("{id} does not end within ten minutes");
+    }
+
+    #[test]
+    fn every_caption_is_held_until_it_is_read() {
+        for id in ["raft-first-election", "raft-figure-8", "paxos-by-hand", "mvcc-write-skew"] {
+            let viewing = watch(id);
+            let says = library::find(id).unwrap().scenario().unwrap().says;
+            assert_eq!(viewing.held.len(), says.len(), "{id}");
+            for (text, held) in viewing.held {
+                assert!(
+                    held >= f64::from(reading_time(&text)) - FRAME_MS,
+                    "{id}: {held} ms: {text}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn no_two_captions_are_far_apart() {
+        for entry in library::all().iter().step_by(9) {
+            for span in watch(entry.id).spans {
+                assert!(span <= SPAN_MS + 2.0 * FRAME_MS, "{}: {span} ms", entry.id);
+            }
+        }
+    }
+
+    #[test]
+    fn single_messages_can_be_followed() {
+        let lengths = [5_000, 20_000, 300_000];
+        let travels = lengths.map(|length| Travel { sent: length, due: 2 * length, new: false });
+        let pace = Pace::new(0, 1_000_000, &travels);
+        for travel in travels {
+            let flies = |ms: &f64| (travel.sent as f64..travel.due as f64).contains(&pace.at(*ms));
+            let visible = (0..800).map(|frame| f64::from(frame) * FRAME_MS).filter(flies).count();
+            assert!(visible as f64 * FRAME_MS >= 600.0, "{travel:?}: {visible} frames");
+        }
+    }
+
+    #[test]
+    fn the_first_messages_of_a_scenario_can_be_followed() {
+        for id in ["ping-first", "raft-first-election", "paxos-plain"] {
+            let visible = watch(id).messages[0];
+            assert!(visible >= 600.0, "{id}: {visible} ms");
+        }
+    }
+
+    #[test]
+    fn a_quiet_span_passes_quickly() {
+        let pace = Pace::new(0, 60_000_000, &[]);
+        assert_eq!(pace.at(0.0), 0.0);
+        assert_eq!(pace.at(QUIET_MS), 60e6);
+    }
+
+    #[test]
+    fn repeated_messages_are_sped_up_first() {
+        let travel = |sent: Time, new| Travel { sent, due: sent + 10_000, new };
+        let beats: Vec<Travel> = (0..40).map(|beat| travel(beat * 50_000, beat == 0)).collect();
+        let pace = Pace::new(0, 2_000_000, &beats);
+        assert!((pace.points.last().unwrap().0 - SPAN_MS).abs() < 1.0);
+        // The first message is as slow as ever, the last is not.
+        assert!(pace.at(MESSAGE_MS / 2.0) <= 5_001.0);
+        assert!(pace.at(SPAN_MS - MESSAGE_MS) < 1_950_000.0);
+    }
+}

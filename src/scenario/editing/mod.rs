@@ -1,0 +1,5 @@
+//! Changes to a text that keep its comments and layout, and completion.
+
+pub mod complete;
+pub(super) mod edit;
+pub mod revise;

@@ -1,0 +1,263 @@
+//! Evaluates a fact at the current position of a run, and says why it does not hold.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use crate::protocols;
+use crate::scenario::syntax::action::print_target;
+use crate::scenario::syntax::expect::{
+    CallState, Condition, Counted, Fact, FieldFact, Op, as_number,
+};
+use crate::sim::action::Target;
+use crate::sim::session::{Call, NodeSnapshot, Outcome, Session};
+use crate::types::NodeId;
+use crate::view::{Panel, Value, show_generation};
+
+/// A position of a run at which facts are evaluated. Each node's state is read at most once.
+pub struct Scene<'a> {
+    session: &'a dyn Session,
+    snapshots: RefCell<Vec<Option<Rc<NodeSnapshot>>>>,
+    calls: RefCell<Option<Rc<Vec<Call>>>>,
+    looks: Cell<u64>,
+}
+
+/// `Ok` if the fact holds, or else the actual state.
+pub type Judged = Result<(), String>;
+
+impl<'a> Scene<'a> {
+    /// The present position.
+    pub fn new(session: &'a dyn Session) -> Scene<'a> {
+        let names = session.names();
+        let count = (names.servers + names.clients) as usize;
+        Scene {
+            session,
+            snapshots: RefCell::new(vec![None; count]),
+            calls: RefCell::new(None),
+            looks: Cell::new(0),
+        }
+    }
+
+    /// The amount of work so far: nodes and calls read.
+    pub fn looks(&self) -> u64 {
+        self.looks.get()
+    }
+
+    /// Judges a fact.
+    pub fn judge(&self, fact: &Fact) -> Judged {
+        self.looks.set(self.looks.get() + 1);
+        match fact {
+            Fact::Role(target, role) => {
+                self.each(target, |snapshot| match self.has_role(snapshot, *role) {
+                    true => Ok(()),
+                    false if !snapshot.up => Err(format!("{} was down", snapshot.name)),
+                    false => Err(format!("{} was {}", snapshot.name, snapshot.view.role)),
+                })
+            }
+            Fact::Condition(target, condition) => {
+                self.each(target, |snapshot| match is_so(snapshot, *condition) {
+                    true => Ok(()),
+                    false => Err(format!("{} was {}", snapshot.name, condition_of(snapshot))),
+                })
+            }
+            Fact::Field(field) => {
+                self.each(&field.target, |snapshot| self.judge_field(snapshot, field))
+            }
+            Fact::Log(target, wanted) => self.each(target, |snapshot| judge_log(snapshot, wanted)),
+            Fact::Row { target, key, value } => {
+                self.each(target, |snapshot| judge_row(snapshot, key, value))
+            }
+            Fact::Count(counted, op, number) => self.judge_count(*counted, *op, *number),
+            Fact::Answer { client, number, value } => self.judge_answer(*client, *number, value),
+            Fact::Calls(client, state, op, number) => {
+                self.judge_calls(*client, *state, *op, *number)
+            }
+            Fact::Note(note) => match self.session.notes_reached() >> note & 1 {
+                1 => Ok(()),
+                _ => Err("it was not reported".to_string()),
+            },
+            Fact::Reached(property) => match self.session.verdicts()[*property].finding.is_some() {
+                true => Ok(()),
+                false => Err("it was not reached".to_string()),
+            },
+        }
+    }
+
+    fn snapshot(&self, node: NodeId) -> Rc<NodeSnapshot> {
+        let slot = &mut self.snapshots.borrow_mut()[node.index()];
+        if let Some(snapshot) = slot {
+            return snapshot.clone();
+        }
+        self.looks.set(self.looks.get() + 1);
+        let snapshot = Rc::new(self.session.node(node));
+        *slot = Some(snapshot.clone());
+        snapshot
+    }
+
+    fn calls(&self) -> Rc<Vec<Call>> {
+        let mut calls = self.calls.borrow_mut();
+        let calls = calls.get_or_insert_with(|| Rc::new(self.session.calls()));
+        self.looks.set(self.looks.get() + calls.len() as u64);
+        calls.clone()
+    }
+
+    fn has_role(&self, node: &NodeSnapshot, role: usize) -> bool {
+        let role = protocols::roles(self.session.info()).nth(role);
+        node.up && role.is_some_and(|role| role.covers(&node.view))
+    }
+
+    /// The selected nodes, resolved as for an action.
+    fn resolve(&self, target: &Target) -> Vec<Rc<NodeSnapshot>> {
+        let servers = self.session.names().servers();
+        let word = match target {
+            Target::Node(node) => return vec![self.snapshot(*node)],
+            Target::All => return servers.map(|node| self.snapshot(node)).collect(),
+            Target::Role(word) => word,
+        };
+        let Some(role) = protocols::roles(self.session.info()).find(|role| role.is_named(word))
+        else {
+            return Vec::new();
+        };
+        let snapshots = servers.map(|node| self.snapshot(node));
+        let snapshots = snapshots.filter(|snapshot| snapshot.up && role.covers(&snapshot.view));
+        if word == role.plural() {
+            return snapshots.collect();
+        }
+        snapshots
+            .max_by_key(|snapshot| (snapshot.view.generation, !snapshot.id.0))
+            .into_iter()
+            .collect()
+    }
+
+    fn each(&self, target: &Target, judge: impl Fn(&NodeSnapshot) -> Judged) -> Judged {
+        let snapshots = self.resolve(target);
+        if snapshots.is_empty() {
+            let word = print_target(target, self.session.names());
+            return Err(format!("no node was {word}"));
+        }
+        snapshots.iter().try_for_each(|snapshot| judge(snapshot))
+    }
+
+    fn judge_field(&self, snapshot: &NodeSnapshot, fact: &FieldFact) -> Judged {
+        let names = self.session.names();
+        let Some(field) = snapshot.view.field(&fact.name) else {
+            return Err(format!("{} had no field {} then", snapshot.name, fact.name));
+        };
+        let value = match (&field.value, fact.of) {
+            (Value::PerNode(pairs), Some(of)) => {
+                let entry = pairs.iter().find(|(node, _)| *node == of);
+                entry.map_or(Value::None, |(_, number)| Value::Int(*number))
+            }
+            (value, None) => value.clone(),
+            (_, Some(_)) => return Err(format!("{} does not have a value per node", fact.name)),
+        };
+        let shown = value.show(names);
+        let holds = match (number_of(&value), as_number(&fact.value)) {
+            (Some(left), Some(right)) => fact.op.compare(left, right),
+            _ if fact.op.is_order() => false,
+            _ => fact.op.compare(shown.as_str(), fact.value.as_str()),
+        };
+        if holds { Ok(()) } else { Err(format!("{}.{} was {shown}", snapshot.name, fact.name)) }
+    }
+
+    fn judge_count(&self, counted: Counted, op: Op, number: u64) -> Judged {
+        let servers = self.session.names().servers();
+        let snapshots = servers.map(|node| self.snapshot(node));
+        let counted: Vec<String> = match counted {
+            Counted::Role(role) => {
+                let snapshots = snapshots.filter(|snapshot| self.has_role(snapshot, role));
+                snapshots.map(|snapshot| snapshot.name.clone()).collect()
+            }
+            Counted::Condition(condition) => {
+                let snapshots = snapshots.filter(|snapshot| is_so(snapshot, condition));
+                snapshots.map(|snapshot| snapshot.name.clone()).collect()
+            }
+        };
+        if op.compare(counted.len() as u64, number) {
+            return Ok(());
+        }
+        match counted.as_slice() {
+            [] => Err("there were none".to_string()),
+            some => Err(format!("there were {}: {}", some.len(), some.join(" "))),
+        }
+    }
+
+    fn judge_answer(&self, client: NodeId, number: u64, value: &str) -> Judged {
+        let calls = self.calls();
+        let mut of_client = calls.iter().filter(|call| call.client == client);
+        match of_client.nth(number as usize - 1) {
+            None => Err("there was no such call".to_string()),
+            Some(call) => match &call.outcome {
+                Outcome::Done { out, .. } if out == value => Ok(()),
+                Outcome::Done { out, .. } => Err(format!("the answer to {} was {out}", call.op)),
+                Outcome::Open => Err(format!("{} was not answered", call.op)),
+                Outcome::Refused { why, .. } => Err(format!("{} was refused: {why}", call.op)),
+                Outcome::Unknown { .. } => Err(format!("the client gave up on {}", call.op)),
+            },
+        }
+    }
+
+    fn judge_calls(&self, client: NodeId, state: CallState, op: Op, number: u64) -> Judged {
+        let calls = self.calls();
+        let fits = |call: &&Call| {
+            call.client == client
+                && match (&call.outcome, state) {
+                    (_, CallState::Any) => true,
+                    (Outcome::Open, state) => state == CallState::Open,
+                    (Outcome::Done { .. }, state) => state == CallState::Done,
+                    (Outcome::Refused { .. }, state) => state == CallState::Refused,
+                    (Outcome::Unknown { .. }, state) => state == CallState::Unknown,
+                }
+        };
+        let count = calls.iter().filter(fits).count() as u64;
+        if op.compare(count, number) { Ok(()) } else { Err(format!("it was {count}")) }
+    }
+}
+
+fn number_of(value: &Value) -> Option<i64> {
+    match value {
+        Value::Int(number) => Some(*number),
+        Value::Duration(us) => i64::try_from(*us).ok(),
+        _ => None,
+    }
+}
+
+fn is_so(snapshot: &NodeSnapshot, condition: Condition) -> bool {
+    match condition {
+        Condition::Up => snapshot.up,
+        Condition::Down => !snapshot.up,
+        Condition::Paused => snapshot.up && snapshot.paused,
+    }
+}
+
+fn condition_of(snapshot: &NodeSnapshot) -> &'static str {
+    match (snapshot.up, snapshot.paused) {
+        (false, _) => "down",
+        (true, true) => "paused",
+        (true, false) => "up",
+    }
+}
+
+fn judge_log(snapshot: &NodeSnapshot, wanted: &[u64]) -> Judged {
+    let log = snapshot.view.panels.iter().find_map(|panel| match panel {
+        Panel::Log { cells, .. } => Some(cells),
+        _ => None,
+    });
+    let Some(cells) = log else { return Err(format!("{} shows no log", snapshot.name)) };
+    if cells.iter().map(|cell| cell.generation).eq(wanted.iter().copied()) {
+        return Ok(());
+    }
+    let shown: Vec<String> = cells.iter().map(|cell| show_generation(cell.generation)).collect();
+    let shown = if shown.is_empty() { "empty".to_string() } else { shown.join(" ") };
+    Err(format!("the log of {} was {shown}", snapshot.name))
+}
+
+fn judge_row(snapshot: &NodeSnapshot, key: &str, wanted: &str) -> Judged {
+    let rows = snapshot.view.panels.iter().find_map(|panel| match panel {
+        Panel::Table { rows, .. } => Some(rows),
+        _ => None,
+    });
+    let Some(rows) = rows else { return Err(format!("{} shows no table", snapshot.name)) };
+    let found = rows.iter().find(|(name, _)| name == key);
+    let found = found.map_or("absent", |(_, value)| value.as_str());
+    if found == wanted { Ok(()) } else { Err(format!("{key} was {found} at {}", snapshot.name)) }
+}

@@ -1,0 +1,369 @@
+//! Runs a scenario to its end and evaluates its expectations.
+
+use super::fact::{Judged, Scene};
+use crate::check::{Judgement, Limits};
+use crate::scenario::limits::MAX_EVENTS;
+use crate::scenario::syntax::expect::{Expectation, Fact, HistoryFact, When};
+use crate::scenario::{Expect, Scenario};
+use crate::sim::memory;
+use crate::sim::session::{Recovery, Session, Watch};
+use crate::sim::verdict::Verdict;
+use crate::types::{Span, Time};
+
+/// How many nodes may be read to evaluate the facts of one run. A run that needs more fails with a
+/// message.
+pub const MAX_LOOKS: u64 = 1_000_000;
+
+/// A run of a scenario that evaluates its expectations on the way.
+pub struct Runner {
+    until: Time,
+    session: Box<dyn Session>,
+    expects: Vec<Pending>,
+    /// For each property, whether the scenario promises it.
+    promised: Vec<bool>,
+    looks: u64,
+    stopped: Option<&'static str>,
+}
+
+/// The result of a run.
+#[derive(Clone, Debug)]
+pub struct Report {
+    /// One for each `expect` line, in their order.
+    pub outcomes: Vec<Outcome>,
+    /// Violated properties that no `expect` line mentions, with the reasons.
+    pub violations: Vec<String>,
+    /// Why the run ended early, if it did.
+    pub stopped: Option<&'static str>,
+    /// How many events there were.
+    pub steps: u64,
+    /// The virtual time at the end.
+    pub time: Time,
+    /// The digest of everything that happened.
+    pub digest: u64,
+    /// The notes that the protocol reported, by their index in `Info::notes`.
+    pub notes_reached: u128,
+    /// Every property and its state at the end.
+    pub verdicts: Vec<Verdict>,
+    /// The protocol that ran beside this one, and its report.
+    pub beside: Option<(&'static str, Box<Report>)>,
+}
+
+/// The outcome of an expectation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// The line of the `expect`.
+    pub line: u32,
+    /// What was expected.
+    pub text: String,
+    /// Why it failed, if it did.
+    pub failure: Option<String>,
+    /// The first position at which the outcome is certain; `None` if it never was, which counts as
+    /// a failure.
+    pub decided: Option<Position>,
+}
+
+/// A position of a run: how many events have happened, and the virtual time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Position {
+    /// The number of events.
+    pub step: u64,
+    /// The virtual time.
+    pub at: Time,
+}
+
+impl Position {
+    fn of(session: &dyn Session) -> Position {
+        Position { step: session.step_count(), at: session.now() }
+    }
+
+    /// Returns true if a run at position `other` has reached this one.
+    pub fn reached_at(self, other: Position) -> bool {
+        self.step <= other.step && self.at <= other.at
+    }
+}
+
+impl Report {
+    /// Whether everything is as expected.
+    pub fn passed(&self) -> bool {
+        self.failures().is_empty()
+    }
+
+    /// Returns the failures, one line each.
+    pub fn failures(&self) -> Vec<String> {
+        let failed = self.outcomes.iter().filter_map(|outcome| {
+            let why = outcome.failure.as_ref()?;
+            Some(format!("line {}: expected {}; {why}", outcome.line, outcome.text))
+        });
+        let stopped = self.stopped.map(|why| format!("the run was ended early: {why}"));
+        let own = failed.chain(self.violations.iter().cloned()).chain(stopped);
+        let beside = self.beside.iter().flat_map(|(id, report)| {
+            report.failures().into_iter().map(move |failure| format!("{id} beside: {failure}"))
+        });
+        own.chain(beside).collect()
+    }
+}
+
+/// An expectation and its state.
+struct Pending {
+    expect: Expect,
+    state: State,
+}
+
+#[derive(Clone, PartialEq, Eq)]
+enum State {
+    /// Undecided. `Some` says why the fact did not hold when it was last evaluated.
+    Open(Option<String>),
+    Held(Position),
+    Failed(Position, String),
+}
+
+impl Runner {
+    /// A run at its start.
+    pub fn new(scenario: &Scenario, watch: Watch) -> Result<Runner, String> {
+        let session = scenario.start_alone(watch)?;
+        let expects = scenario.expects.iter().cloned();
+        let expects = expects.map(|expect| Pending { expect, state: State::Open(None) }).collect();
+        let until = scenario.until;
+        let properties = scenario.entry.info.properties.iter();
+        let promised = properties.map(|property| scenario.promises(property)).collect();
+        let mut runner = Runner { until, session, expects, promised, looks: 0, stopped: None };
+        runner.look();
+        Ok(runner)
+    }
+
+    /// The run.
+    pub fn session(&mut self) -> &mut dyn Session {
+        &mut *self.session
+    }
+
+    /// Executes the next event. Returns false if there is none, or the run is over.
+    pub fn step(&mut self) -> bool {
+        if self.stopped.is_some() {
+            return false;
+        }
+        let next = self.session.next_at().filter(|&at| at <= self.until);
+        self.settle(next.unwrap_or(Time::MAX));
+        if next.is_none() {
+            return false;
+        }
+        if let Err(why) = check_limits(&mut *self.session) {
+            self.stopped = Some(why);
+            return false;
+        }
+        self.session.step();
+        self.look();
+        if self.looks > MAX_LOOKS {
+            self.stopped = Some("its expectations take too much work to check");
+        }
+        self.stopped.is_none()
+    }
+
+    /// Runs to the end. `limits` bounds the work of each check of the clients' history.
+    pub fn finish(mut self, limits: &Limits) -> Report {
+        while self.step() {}
+        if self.stopped.is_none() {
+            // No event is left: only time passes.
+            self.session.run_to(self.until, 1);
+        }
+        let verdicts = self.session.verdicts();
+        let outcomes = self.expects.iter().map(|pending| self.outcome(pending, &verdicts, limits));
+        Report {
+            outcomes: outcomes.collect(),
+            violations: self.violations(&verdicts),
+            stopped: self.stopped,
+            steps: self.session.step_count(),
+            time: self.session.now(),
+            digest: self.session.digest(),
+            notes_reached: self.session.notes_reached(),
+            verdicts,
+            beside: None,
+        }
+    }
+
+    /// Evaluates the facts after an event, or before the first one.
+    fn look(&mut self) {
+        let here = Position::of(&*self.session);
+        let now = here.at;
+        let scene = Scene::new(&*self.session);
+        for (when, fact, state) in open_facts(&mut self.expects) {
+            let holds = || scene.judge(fact);
+            match when {
+                When::By(until) if now <= until => {
+                    *state = match holds() {
+                        Ok(()) => State::Held(here),
+                        Err(why) => State::Open(Some(why)),
+                    };
+                }
+                When::During(from, to) if from < now && now <= to => state.keep(holds(), here),
+                When::Always => state.keep(holds(), here),
+                When::Never if holds().is_ok() => {
+                    *state = State::Failed(here, format!("at {} it was true", Span(now)));
+                }
+                _ => {}
+            }
+        }
+        self.looks += scene.looks() + 1;
+    }
+
+    /// Decides the expectations about times before `next`, the time of the next event.
+    fn settle(&mut self, next: Time) {
+        let Position { step, at: now } = Position::of(&*self.session);
+        let passed = |at: Time| Position { step, at: at.min(self.until) };
+        let scene = Scene::new(&*self.session);
+        for (when, fact, state) in open_facts(&mut self.expects) {
+            match when {
+                When::At(at) if at < next => {
+                    *state = match scene.judge(fact) {
+                        Ok(()) => State::Held(passed(at)),
+                        Err(why) => State::Failed(passed(at), why),
+                    };
+                }
+                When::By(until) if until < next => {
+                    let State::Open(why) = state else { continue };
+                    let why = why.take().unwrap_or_else(|| "it did not hold".to_string());
+                    *state = State::Failed(passed(until), why);
+                }
+                When::During(from, to) if from < next => {
+                    if now <= from {
+                        state.keep(scene.judge(fact), passed(from));
+                    }
+                    if to < next && *state == State::Open(None) {
+                        *state = State::Held(passed(to));
+                    }
+                }
+                _ => {}
+            }
+        }
+        self.looks += scene.looks();
+    }
+
+    /// The outcome of an expectation at the end of the run.
+    fn outcome(&self, pending: &Pending, verdicts: &[Verdict], limits: &Limits) -> Outcome {
+        let end = Position::of(&*self.session);
+        let found = |property: usize| {
+            let finding = verdicts[property].finding.as_ref();
+            finding.map_or(end, |finding| Position { step: finding.step, at: finding.at })
+        };
+        let (decided, failure) = match &pending.expect.what {
+            Expectation::Fact(when, _) => match (&pending.state, when) {
+                (State::Failed(position, why), _) => (Some(*position), Some(why.clone())),
+                (State::Held(position), _) => (Some(*position), None),
+                (State::Open(_), When::Always | When::Never) => (Some(end), None),
+                (State::Open(Some(why)), _) => (None, Some(why.clone())),
+                (State::Open(None), _) => (None, Some("the run did not get that far".to_string())),
+            },
+            Expectation::Holds(property) => {
+                (Some(found(*property)), violation(&verdicts[*property]))
+            }
+            Expectation::Violated(property) => {
+                let missing = verdicts[*property].finding.is_none();
+                (Some(found(*property)), missing.then(|| "it was not violated".to_string()))
+            }
+            Expectation::Recovered(wanted) => match (self.session.recovery(), wanted) {
+                (Recovery::Complete, true) | (Recovery::Failed(_), false) => (Some(end), None),
+                (Recovery::Failed(why), true) => (Some(end), Some(why)),
+                (Recovery::Complete, false) => {
+                    (Some(end), Some("everything has recovered".to_string()))
+                }
+                (Recovery::Pending, _) => {
+                    let why = "faults are still active, or the recovery time has not passed";
+                    (None, Some(why.to_string()))
+                }
+            },
+            Expectation::History(fact) => {
+                let judgement = self.judge(*fact, limits);
+                let holds = match fact {
+                    HistoryFact::Is(_) => judgement.kept == Some(true),
+                    HistoryFact::IsNot(_) => judgement.kept == Some(false),
+                    HistoryFact::Shows(kind) => judgement.shown.contains(kind),
+                };
+                let decided = holds || judgement.kept.is_some();
+                (decided.then_some(end), (!holds).then(|| judgement.because()))
+            }
+        };
+        let Expect { line, text, .. } = pending.expect.clone();
+        Outcome { line, text, failure, decided }
+    }
+
+    /// Checks the clients' history against an expectation.
+    fn judge(&self, fact: HistoryFact, limits: &Limits) -> Judgement {
+        let promise = match fact {
+            HistoryFact::Is(promise) | HistoryFact::IsNot(promise) => promise,
+            HistoryFact::Shows(_) => self.session.promise(),
+        };
+        self.session.judge(promise, limits)
+    }
+
+    /// The violated properties that are promised and that no `expect` line mentions.
+    fn violations(&self, verdicts: &[Verdict]) -> Vec<String> {
+        let spoken_of = |place: usize| {
+            self.expects.iter().any(|pending| match pending.expect.what {
+                Expectation::Holds(property) | Expectation::Violated(property) => property == place,
+                _ => false,
+            })
+        };
+        let unexpected = verdicts.iter().enumerate().filter(|(place, _)| !spoken_of(*place));
+        unexpected
+            .filter(|(place, verdict)| verdict.broken() && self.promised[*place])
+            .filter_map(|(_, verdict)| {
+                let why = violation(verdict)?;
+                Some(format!("{} is violated, which was not expected; {why}", verdict.property.id))
+            })
+            .collect()
+    }
+}
+
+/// The facts that are still undecided, with the time for which each is expected.
+fn open_facts(expects: &mut [Pending]) -> impl Iterator<Item = (When, &Fact, &mut State)> {
+    expects.iter_mut().filter_map(|Pending { expect, state }| match &expect.what {
+        Expectation::Fact(when, fact) if matches!(state, State::Open(_)) => {
+            Some((*when, fact, state))
+        }
+        _ => None,
+    })
+}
+
+impl State {
+    /// Fails at `position` if the fact, which must hold throughout, does not hold there.
+    fn keep(&mut self, judged: Judged, position: Position) {
+        if let Err(why) = judged {
+            *self = State::Failed(position, format!("at {}, {why}", Span(position.at)));
+        }
+    }
+}
+
+fn violation(verdict: &Verdict) -> Option<String> {
+    let finding = verdict.finding.as_ref()?;
+    let (step, at) = (finding.step, Span(finding.at));
+    Some(format!("it broke at step {step}, {at}: {}", finding.because))
+}
+
+/// Returns an error that names the limit if a run has reached one.
+pub fn check_limits(session: &mut dyn Session) -> Result<(), &'static str> {
+    if session.step_count() >= MAX_EVENTS {
+        return Err("it has too many events");
+    }
+    memory::has_room(session).then_some(()).ok_or(memory::SPENT)
+}
+
+/// The number of events between two checks of the limits.
+const AT_ONCE: u64 = 64;
+
+/// Runs up to a time. The error names the limit that the run reached before.
+pub fn advance(session: &mut dyn Session, until: Time) -> Result<(), &'static str> {
+    // Two runs side by side may go a few events further.
+    while session.run_to(until, AT_ONCE) >= AT_ONCE {
+        check_limits(session)?;
+    }
+    Ok(())
+}
+
+/// Runs a scenario to its end and checks every property. Each of two runs side by side is evaluated
+/// on its own.
+pub fn run(scenario: &Scenario) -> Result<Report, String> {
+    let mut report = Runner::new(scenario, Watch::PROPERTIES)?.finish(&Limits::default());
+    if let Some(beside) = &scenario.beside {
+        report.beside = Some((beside.entry.info.id, Box::new(run(beside)?)));
+    }
+    Ok(report)
+}

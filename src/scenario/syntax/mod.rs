@@ -1,0 +1,16 @@
+//! From characters to a scenario and back: the lexer, the parser and the printer.
+
+pub mod action;
+pub mod cursor;
+pub mod diagnostic;
+pub mod document;
+pub mod encoding;
+pub mod expect;
+pub(super) mod head;
+pub mod lex;
+mod naming;
+pub mod parse;
+pub mod print;
+pub(super) mod spelling;
+pub(super) mod token;
+pub mod units;

@@ -1,0 +1,5 @@
+//! What can be read from any run: causes and effects, costs, and events in words.
+
+pub mod explain;
+pub mod navigate;
+pub mod tally;

@@ -1,0 +1,5 @@
+//! Deterministic building blocks: random numbers, digests, and lists that are cheap to copy.
+
+pub mod chunks;
+pub mod digest;
+pub mod rng;

@@ -1,0 +1,380 @@
+//! A client: a node that sends one request after another and records its calls.
+//!
+//! It handles operations and answers as text, so that it is compiled only once for all services.
+//! [`crate::sim::clients::group`] keeps them with their types.
+//!
+//! A client asks the server that answered last, follows redirections, and after a timeout tries the
+//! next server. With an idempotency key, a retry repeats its serial number, so that servers can
+//! recognize it. Without one, every attempt is a new request.
+
+use std::hash::Hash;
+use std::rc::Rc;
+
+use crate::sim::basics::chunks::Chunks;
+use crate::sim::basics::digest::Digest;
+use crate::sim::contract::protocol::Answer;
+use crate::sim::contract::session::{Call, ClientRules, Outcome};
+use crate::sim::machine::core::{BACKOFF, TIMEOUT, TimerTag};
+use crate::types::{NodeId, NodeNames, Time};
+use crate::view::{Field, NodeView, Tone, Value};
+
+/// A client.
+#[derive(Clone, Debug)]
+pub struct Client {
+    me: NodeId,
+    servers: u32,
+    rules: ClientRules,
+    /// How many serial numbers it skips after a call that it gave up: 1 for transactional services,
+    /// so that the server notices that a statement is missing.
+    gap: u64,
+    /// The server that it asks, unless the protocol chooses one for a call.
+    target: NodeId,
+    next_number: u64,
+    current: Option<Attempt>,
+    calls: Chunks<CallRecord>,
+    /// The serial number of the first attempt of each call that was started.
+    first_numbers: Chunks<u64>,
+    /// The number of calls that were started. The others wait, because calls are sequential.
+    begun: u64,
+    /// The number of calls that have ended.
+    ended: u64,
+    /// The number of answered calls, and the last answer.
+    answered: u64,
+    answer: Option<Rc<str>>,
+}
+
+/// A call.
+#[derive(Clone, Debug)]
+pub struct CallRecord {
+    /// The operation, as the service prints it.
+    pub op: Rc<str>,
+    /// The server to which the protocol sends the call first, if it names one.
+    pub first: Option<NodeId>,
+    /// When it was first sent. Before that, when the client got the request from the scenario or user.
+    pub called_at: Time,
+    /// The step of that event.
+    pub called_step: u64,
+    /// How often it was sent.
+    pub attempts: u32,
+    /// The result.
+    pub ending: Ending,
+}
+
+/// The result of a call, with its time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Ending {
+    /// The call is still open.
+    Open,
+    /// The answer, as the service prints it.
+    Done(Rc<str>, Time, u64),
+    /// The server refused: the operation has no effect.
+    Refused(&'static str, Time),
+    /// The client gave up; it may have happened.
+    Unknown(Time),
+}
+
+impl CallRecord {
+    fn shown(&self, client: NodeId) -> Call {
+        Call {
+            client,
+            op: self.op.to_string(),
+            called_at: self.called_at,
+            called_step: self.called_step,
+            attempts: self.attempts,
+            outcome: match &self.ending {
+                Ending::Open => Outcome::Open,
+                Ending::Done(out, at, step) => {
+                    Outcome::Done { out: out.to_string(), at: *at, step: *step }
+                }
+                Ending::Refused(why, at) => Outcome::Refused { why, at: *at },
+                Ending::Unknown(at) => Outcome::Unknown { at: *at },
+            },
+        }
+    }
+}
+
+#[derive(Clone, Debug, Hash)]
+struct Attempt {
+    call: u64,
+    /// The current server of this call, if the protocol chose the first one.
+    aside: Option<NodeId>,
+    number: u64,
+    first_number: u64,
+    redirections: u32,
+}
+
+/// An event at a client.
+pub enum ClientEvent {
+    /// A new operation, and the server that it is sent to first, if the protocol names one.
+    Submit(Rc<str>, Option<NodeId>),
+    /// An answer from a server to the request with that serial number.
+    Reply(NodeId, u64, Answer<Rc<str>>),
+    /// One of its timers fires.
+    Timer(TimerTag),
+}
+
+/// The time and the number of an event.
+pub type When = (Time, u64);
+
+/// An effect that a client requests from the kernel.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ClientEffect {
+    /// Send a request to a server: its serial number, and the index of the call.
+    Send(NodeId, u64, u64),
+    /// Set one of its timers.
+    SetTimer(TimerTag, Time),
+    /// Stop one of its timers.
+    CancelTimer(TimerTag),
+}
+
+impl Client {
+    /// Returns a client without calls. Different clients start with different servers.
+    pub fn new(me: NodeId, names: NodeNames, rules: ClientRules, gap: u64) -> Client {
+        Client {
+            me,
+            servers: names.servers,
+            rules,
+            gap,
+            target: NodeId((me.0 - names.servers) % names.servers),
+            next_number: 1,
+            current: None,
+            calls: Chunks::new(),
+            first_numbers: Chunks::new(),
+            begun: 0,
+            ended: 0,
+            answered: 0,
+            answer: None,
+        }
+    }
+
+    /// The client's node id.
+    pub fn me(&self) -> NodeId {
+        self.me
+    }
+
+    /// Every call so far.
+    pub fn calls(&self) -> &Chunks<CallRecord> {
+        &self.calls
+    }
+
+    /// Handles an event.
+    pub fn act(&mut self, what: ClientEvent, when: When, effects: &mut Vec<ClientEffect>) {
+        match what {
+            ClientEvent::Submit(op, first) => self.submit(op, first, when, effects),
+            ClientEvent::Reply(from, number, answer) => {
+                self.on_reply(from, number, answer, when, effects);
+            }
+            ClientEvent::Timer(timer) => self.on_timer(timer, when, effects),
+        }
+    }
+
+    /// Adds an operation. The client starts it when all earlier calls have ended.
+    fn submit(
+        &mut self,
+        op: Rc<str>,
+        first: Option<NodeId>,
+        when: When,
+        effects: &mut Vec<ClientEffect>,
+    ) {
+        self.calls.push(CallRecord {
+            op,
+            first,
+            called_at: when.0,
+            called_step: when.1,
+            attempts: 0,
+            ending: Ending::Open,
+        });
+        self.start_next_call(when, effects);
+    }
+
+    /// Handles an answer.
+    fn on_reply(
+        &mut self,
+        from: NodeId,
+        number: u64,
+        answer: Answer<Rc<str>>,
+        when: When,
+        effects: &mut Vec<ClientEffect>,
+    ) {
+        let asked = self.server();
+        let Some(current) = &mut self.current else { return };
+        if number < current.first_number || number > current.number {
+            return;
+        }
+        match answer {
+            Answer::Done(out) => {
+                self.switch_server(from);
+                self.end(Ending::Done(out, when.0, when.1), when, effects);
+            }
+            Answer::Refused(why) => self.end(Ending::Refused(why, when.0), when, effects),
+            Answer::Redirect(_) if number != current.number || from != asked => {}
+            Answer::Redirect(Some(to)) if to != from && current.redirections < self.servers => {
+                current.redirections += 1;
+                self.switch_server(to);
+                self.send(when, effects);
+            }
+            Answer::Redirect(_) => {
+                self.switch_server(self.after(from));
+                effects.push(ClientEffect::CancelTimer(TIMEOUT));
+                effects.push(ClientEffect::SetTimer(BACKOFF, self.rules.backoff));
+            }
+        }
+    }
+
+    /// Handles a timer.
+    fn on_timer(&mut self, timer: TimerTag, when: When, effects: &mut Vec<ClientEffect>) {
+        let Some(current) = &mut self.current else { return };
+        if timer == TIMEOUT && !self.rules.retry {
+            self.next_number += self.gap;
+            return self.end(Ending::Unknown(when.0), when, effects);
+        }
+        current.redirections = 0;
+        if timer == TIMEOUT {
+            self.switch_server(self.after(self.server()));
+        }
+        self.send(when, effects);
+    }
+
+    /// The client's state for display.
+    pub fn view(&self) -> NodeView {
+        let field = |name, paper, value| Field { name, paper, value, durable: true };
+        let asks = self.current.as_ref().and_then(|current| self.calls.get(current.call));
+        let last = self.answer.clone();
+        let op = asks.map(|call| call.op.clone());
+        let headline = match (&op, &last) {
+            (Some(op), _) => op.to_string(),
+            (None, Some(last)) => format!("got {last}"),
+            (None, None) => "idle".to_string(),
+        };
+        let text = |value: Option<Rc<str>>| value.map_or(Value::None, Value::Text);
+        NodeView {
+            role: "client",
+            letter: 'C',
+            tone: Tone::Client,
+            generation: None,
+            headline,
+            fields: vec![
+                field("asks", "requested operation", text(op)),
+                field("of", "server asked", Value::Node(self.server())),
+                field(
+                    "attempts",
+                    "times sent",
+                    asks.map_or(Value::None, |call| Value::Int(i64::from(call.attempts))),
+                ),
+                field("number", "serial number", Value::Int(self.next_number as i64 - 1)),
+                field(
+                    "waiting",
+                    "waiting operations",
+                    Value::Int(self.calls.len() as i64 - self.begun as i64),
+                ),
+                field("done", "operations answered", Value::Int(self.answered as i64)),
+                field("answer", "last answer", text(last)),
+            ],
+            panels: Vec::new(),
+            quorums: Vec::new(),
+        }
+    }
+
+    /// All calls, without the service's types.
+    pub fn shown_calls(&self) -> impl Iterator<Item = Call> {
+        self.calls.iter().map(|call| call.shown(self.me))
+    }
+
+    /// The last call.
+    pub fn last_call(&self) -> Option<Call> {
+        self.calls.last().map(|call| call.shown(self.me))
+    }
+
+    /// The call that it waits for, if any.
+    pub fn pending_call(&self) -> Option<u64> {
+        self.current.as_ref().map(|current| current.call)
+    }
+
+    /// The index of the call that has used a serial number.
+    pub(in crate::sim) fn call_of(&self, number: u64) -> Option<u64> {
+        self.first_numbers.partition_point(|first| *first <= number).checked_sub(1)
+    }
+
+    /// The number of calls that have ended.
+    pub fn ended(&self) -> u64 {
+        self.ended
+    }
+
+    /// The part of the client's state that the digest of a run includes.
+    pub fn hash_words(&self) -> [u64; 3] {
+        [self.next_number, self.calls.len(), self.ended]
+    }
+
+    /// Hashes the call in progress and the server that the client asks. Together with
+    /// [`Client::hash_words`] they decide what the client does next.
+    pub fn hash_progress(&self, digest: &mut Digest) {
+        self.target.hash(digest);
+        self.current.hash(digest);
+    }
+
+    fn start_next_call(&mut self, when: When, effects: &mut Vec<ClientEffect>) {
+        if self.current.is_some() {
+            return;
+        }
+        let call = self.begun;
+        if call < self.calls.len() {
+            self.begun += 1;
+            let number = self.next_number;
+            self.first_numbers.push(number);
+            let aside = self.calls.get(call).and_then(|call| call.first);
+            self.current =
+                Some(Attempt { call, aside, number, first_number: number, redirections: 0 });
+            self.send(when, effects);
+        }
+    }
+
+    fn send(&mut self, when: When, effects: &mut Vec<ClientEffect>) {
+        let Some(current) = &mut self.current else { return };
+        let Some(call) = self.calls.get_mut(current.call) else { return };
+        if call.attempts == 0 || !self.rules.key {
+            current.number = self.next_number;
+            self.next_number += 1;
+        }
+        if call.attempts == 0 {
+            (call.called_at, call.called_step) = when;
+        }
+        call.attempts += 1;
+        effects.push(ClientEffect::CancelTimer(BACKOFF));
+        effects.push(ClientEffect::SetTimer(TIMEOUT, self.rules.timeout));
+        let (number, call) = (current.number, current.call);
+        effects.push(ClientEffect::Send(self.server(), number, call));
+    }
+
+    fn end(&mut self, ending: Ending, when: When, effects: &mut Vec<ClientEffect>) {
+        if let Ending::Done(out, ..) = &ending {
+            self.answered += 1;
+            self.answer = Some(out.clone());
+        }
+        let current = self.current.take();
+        if let Some(call) = current.and_then(|current| self.calls.get_mut(current.call)) {
+            call.ending = ending;
+            self.ended += 1;
+        }
+        effects.push(ClientEffect::CancelTimer(TIMEOUT));
+        effects.push(ClientEffect::CancelTimer(BACKOFF));
+        self.start_next_call(when, effects);
+    }
+
+    /// The server that it currently asks.
+    fn server(&self) -> NodeId {
+        self.current.as_ref().and_then(|current| current.aside).unwrap_or(self.target)
+    }
+
+    /// Sends further attempts to another server. If the protocol named a server for the call, other
+    /// calls are not affected.
+    fn switch_server(&mut self, server: NodeId) {
+        match &mut self.current {
+            Some(Attempt { aside: Some(asked), .. }) => *asked = server,
+            _ => self.target = server,
+        }
+    }
+
+    fn after(&self, server: NodeId) -> NodeId {
+        NodeId((server.0 + 1) % self.servers)
+    }
+}

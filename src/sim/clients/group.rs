@@ -1,0 +1,251 @@
+//! All clients of a cluster, and what the kernel needs from them without knowing their service.
+//!
+//! [`crate::sim::clients::client`] is compiled once, this module once for each service, and the shell around it
+//! once for each protocol.
+
+use std::rc::Rc;
+
+use super::client::{Client, ClientEffect, ClientEvent, When};
+use super::judge::{self, Caller};
+use crate::check::turns::Work;
+use crate::check::{Judgement, Limits};
+use crate::service::{Consistency, Service, workload};
+use crate::sim::basics::chunks::Chunks;
+use crate::sim::basics::digest::Digest;
+use crate::sim::contract::protocol::{Answer, Request, TimerTag, Token};
+use crate::sim::contract::session::{Call, ClientRules};
+use crate::types::{NodeId, NodeNames};
+use crate::view::{Field, MessageView, NodeView, Value};
+
+/// The clients without the types of their service.
+pub trait AnyClients {
+    /// Checks that these words are an operation.
+    fn check_op(&self, op: &[&str]) -> Result<(), String>;
+
+    /// Returns a client's state for display.
+    fn view(&self, place: usize) -> NodeView;
+
+    /// Returns true if a client waits for no answer.
+    fn is_idle(&self, place: usize) -> bool;
+
+    /// Returns the calls of all clients.
+    fn calls(&self) -> Vec<Call>;
+
+    /// The number of calls, and the last one of each client.
+    fn last_calls(&self) -> (usize, Vec<Call>);
+
+    /// Checks the calls against a consistency model.
+    fn judge(
+        &self,
+        promise: Consistency,
+        names: NodeNames,
+        fault_free: Option<judge::FaultFree>,
+        limits: Limits,
+    ) -> Work<Judgement>;
+}
+
+/// The clients of some service.
+#[derive(Clone)]
+pub struct Clients<S: Service>(Box<[Rc<Caller<S>>]>);
+
+impl<S: Service> Clients<S> {
+    /// Creates clients without any calls.
+    pub fn new(names: NodeNames, rules: ClientRules) -> Clients<S> {
+        let gap = u64::from(S::INFO.promise.info().transactions);
+        let caller = |node| {
+            let client = Client::new(node, names, rules, gap);
+            Rc::new(Caller { client, ops: Chunks::new(), outs: Chunks::new(), token: None })
+        };
+        Clients(names.clients().map(caller).collect())
+    }
+
+    /// The number of calls of a client, including those that wait.
+    pub fn count(&self, place: usize) -> u64 {
+        self.0[place].ops.len()
+    }
+
+    /// Adds an operation to a client, and the server that it is sent to first, if the protocol
+    /// names one.
+    pub fn submit(
+        &mut self,
+        place: usize,
+        (op, first): (S::Op, Option<NodeId>),
+        when: When,
+        effects: &mut Vec<ClientEffect>,
+    ) {
+        let caller = Rc::make_mut(&mut self.0[place]);
+        let told = S::print_op(&op).into();
+        caller.ops.push(op);
+        caller.outs.push(None);
+        caller.client.act(ClientEvent::Submit(told, first), when, effects);
+    }
+
+    /// Handles an answer. Returns true if it ended a call.
+    pub fn reply(
+        &mut self,
+        place: usize,
+        (from, number): (NodeId, u64),
+        answer: Answer<S::Out>,
+        when: When,
+        effects: &mut Vec<ClientEffect>,
+    ) -> bool {
+        let caller = Rc::make_mut(&mut self.0[place]);
+        let (told, out) = match answer {
+            Answer::Done(out) => (Answer::Done(S::print_out(&out).into()), Some(out)),
+            Answer::Redirect(to) => (Answer::Redirect(to), None),
+            Answer::Refused(why) => (Answer::Refused(why), None),
+        };
+        let asked = caller.client.pending_call();
+        let ended = caller.client.ended();
+        caller.client.act(ClientEvent::Reply(from, number, told), when, effects);
+        let ends = caller.client.ended() != ended;
+        if let (true, Some(call)) = (ends, asked)
+            && let Some(place) = caller.outs.get_mut(call)
+        {
+            *place = out;
+        }
+        ends
+    }
+
+    /// Stores a token for a client.
+    pub fn keep(&mut self, place: usize, token: Token) {
+        Rc::make_mut(&mut self.0[place]).token = Some(token);
+    }
+
+    /// The token that a client sends along.
+    pub fn token(&self, place: usize) -> Option<Token> {
+        self.0[place].token.clone()
+    }
+
+    /// Handles a client's timer.
+    pub fn fire(
+        &mut self,
+        place: usize,
+        timer: TimerTag,
+        when: When,
+        effects: &mut Vec<ClientEffect>,
+    ) {
+        Rc::make_mut(&mut self.0[place]).client.act(ClientEvent::Timer(timer), when, effects);
+    }
+
+    /// Returns a request that a client sends.
+    ///
+    /// # Panics
+    /// If it made no such call: an error of the kernel.
+    pub fn request(&self, place: usize, number: u64, call: u64) -> Request<S::Op> {
+        let caller = &self.0[place];
+        let op = caller.ops.get(call).expect("a client's call has its operation").clone();
+        Request { client: caller.client.me(), number, op }
+    }
+
+    /// The index of the call that a request is an attempt of.
+    pub(in crate::sim) fn call_of(&self, request: &Request<S::Op>) -> Option<u64> {
+        let caller = self.0.iter().find(|caller| caller.client.me() == request.client)?;
+        caller.client.call_of(request.number)
+    }
+
+    /// The part of the clients' state that the digest of a run includes.
+    pub fn hash_words(&self) -> impl Iterator<Item = u64> {
+        self.0.iter().flat_map(|caller| {
+            let token = caller.token.iter().flat_map(|token| token.iter().copied());
+            caller.client.hash_words().into_iter().chain(token)
+        })
+    }
+
+    /// Hashes the rest of the state that determines what the clients do next.
+    pub fn hash_progress(&self, digest: &mut Digest) {
+        self.0.iter().for_each(|caller| caller.client.hash_progress(digest));
+    }
+}
+
+impl<S: Service> AnyClients for Clients<S> {
+    fn check_op(&self, op: &[&str]) -> Result<(), String> {
+        match workload(op) {
+            Ok(None) => S::parse(op).map(drop).map_err(|error| error.message),
+            other => other.map(drop).map_err(|error| error.message),
+        }
+    }
+
+    fn view(&self, place: usize) -> NodeView {
+        self.0[place].client.view()
+    }
+
+    fn is_idle(&self, place: usize) -> bool {
+        self.0[place].client.pending_call().is_none()
+    }
+
+    fn calls(&self) -> Vec<Call> {
+        self.0.iter().flat_map(|caller| caller.client.shown_calls()).collect()
+    }
+
+    fn last_calls(&self) -> (usize, Vec<Call>) {
+        let count = self.0.iter().map(|caller| caller.client.calls().len() as usize).sum();
+        (count, self.0.iter().filter_map(|caller| caller.client.last_call()).collect())
+    }
+
+    fn judge(
+        &self,
+        promise: Consistency,
+        names: NodeNames,
+        fault_free: Option<judge::FaultFree>,
+        limits: Limits,
+    ) -> Work<Judgement> {
+        judge::judge(self.0.clone(), promise, names, fault_free, limits)
+    }
+}
+
+/// Returns a request for display. `op` is the printed operation.
+pub fn request_view(client: NodeId, number: u64, op: String, token: Option<&Token>) -> MessageView {
+    let mut view = MessageView {
+        kind: "Request",
+        reply: false,
+        refusal: false,
+        generation: None,
+        summary: op.clone(),
+        fields: vec![
+            field("client", "client and session", Value::Node(client)),
+            field("number", "serial number", Value::Int(number as i64)),
+            field("op", "operation", Value::text(op)),
+        ],
+    };
+    if let Some(token) = token {
+        let words: Vec<String> = token.iter().map(u64::to_string).collect();
+        view.fields.push(field("token", "token from the last answer", words.join(" ").into()));
+    }
+    view
+}
+
+/// Returns an answer for display. `out` is the printed result, if there is one.
+pub fn reply_view<O>(
+    number: u64,
+    answer: &Answer<O>,
+    print_out: fn(&O) -> String,
+    names: NodeNames,
+) -> MessageView {
+    let (refusal, summary) = match answer {
+        Answer::Done(out) => (false, print_out(out)),
+        Answer::Redirect(Some(to)) => (true, format!("ask {}", names.name(*to))),
+        Answer::Redirect(None) => (true, "ask another server".to_string()),
+        Answer::Refused(why) => (true, (*why).to_string()),
+    };
+    shown_reply(number, refusal, summary)
+}
+
+#[inline(never)]
+fn shown_reply(number: u64, refusal: bool, summary: String) -> MessageView {
+    MessageView {
+        kind: "Reply",
+        reply: true,
+        refusal,
+        generation: None,
+        summary: summary.clone(),
+        fields: vec![
+            field("number", "serial number", Value::Int(number as i64)),
+            field("answer", "answer", Value::text(summary)),
+        ],
+    }
+}
+
+fn field(name: &'static str, paper: &'static str, value: Value) -> Field {
+    Field { name, paper, value, durable: false }
+}

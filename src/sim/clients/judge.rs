@@ -1,0 +1,154 @@
+//! Prepares the clients' calls for the consistency checkers.
+
+use std::rc::Rc;
+
+use super::client::{CallRecord, Client, Ending};
+use crate::check::turns::Work;
+use crate::check::{self, History, Judgement, Limits, Outcome, explain, isolation, registers};
+use crate::service::{Consistency, Service};
+use crate::sim::basics::chunks::Chunks;
+use crate::sim::contract::protocol::Token;
+use crate::types::{NodeNames, Span, Time};
+
+/// The end of the faults of a cluster that has none now.
+#[derive(Clone, Copy)]
+pub struct FaultFree {
+    /// The time of the last fault.
+    pub since: Time,
+    /// After this time without a write or a fault, the protocol's copies should agree.
+    pub recovery_time: Time,
+}
+
+/// A client with its operations and answers in the service's types.
+#[derive(Clone)]
+pub struct Caller<S: Service> {
+    /// The client's state machine.
+    pub client: Client,
+    /// The operation of each call.
+    pub ops: Chunks<S::Op>,
+    /// The answer to each call, if there is one.
+    pub outs: Chunks<Option<S::Out>>,
+    /// The token of the last answer that had one. The client sends it with every request.
+    pub token: Option<Token>,
+}
+
+/// Checks the calls of all clients, and gives the reason.
+pub fn judge<S: Service>(
+    clients: Box<[Rc<Caller<S>>]>,
+    promise: Consistency,
+    names: NodeNames,
+    fault_free: Option<FaultFree>,
+    limits: Limits,
+) -> Work<Judgement> {
+    // Which checker the service needs is a constant, so the compiler leaves the other one out. It
+    // would keep both if this were one `async fn`.
+    match S::INFO.promise {
+        _ if S::INFO.ops.is_empty() => Box::pin(async move { Judgement::of_nothing(promise) }),
+        Consistency::Linearizable => Box::pin(async move {
+            operations(&sent(&clients), promise, names, fault_free, limits).await
+        }),
+        _ => Box::pin(async move {
+            let history = transactions(&sent(&clients), names);
+            let report = isolation::judge_in_turns(&history, &limits).await;
+            Judgement::of_transactions(&history, &report, promise)
+        }),
+    }
+}
+
+/// The calls that were sent: client, index and record.
+type Sent<'a, S> = Vec<(&'a Caller<S>, u64, &'a CallRecord)>;
+
+/// The calls that were sent, in order.
+///
+/// Steps give the order, because several may share a microsecond.
+fn sent<S: Service>(clients: &[Rc<Caller<S>>]) -> Sent<'_, S> {
+    let mut calls = Vec::new();
+    for caller in clients {
+        for (place, record) in (0..).zip(caller.client.calls().iter()) {
+            if record.attempts > 0 {
+                calls.push((&**caller, place, record));
+            }
+        }
+    }
+    calls.sort_by_key(|(_, _, record)| record.called_step);
+    calls
+}
+
+/// The result of a call: the answer and the step at which it arrived.
+fn outcome<'a, S: Service>(
+    (caller, call, record): (&'a Caller<S>, u64, &CallRecord),
+) -> Outcome<&'a S::Out> {
+    match (&record.ending, caller.outs.get(call)) {
+        (Ending::Done(_, _, step), Some(Some(out))) => Outcome::Done { out, at: *step },
+        // A server refused the last attempt; an earlier one may have taken effect.
+        (Ending::Refused(..), _) if record.attempts == 1 => Outcome::Refused,
+        _ => Outcome::Unknown,
+    }
+}
+
+/// Checks a history of single operations.
+async fn operations<S: Service>(
+    calls: &Sent<'_, S>,
+    promise: Consistency,
+    names: NodeNames,
+    fault_free: Option<FaultFree>,
+    limits: Limits,
+) -> Judgement {
+    let mut history = History::<S>::new();
+    let mut times: Vec<(u64, Time)> = Vec::new();
+    for &(caller, call, record) in calls {
+        times.push((record.called_step, record.called_at));
+        if let Ending::Done(_, at, step) = &record.ending {
+            times.push((*step, *at));
+        }
+        let Some(op) = caller.ops.get(call) else { continue };
+        let client = names.name(caller.client.me());
+        let place = history.call(&client, op.clone(), record.called_step);
+        match outcome((caller, call, record)) {
+            Outcome::Done { out, at } => {
+                history.close(place, Outcome::Done { out: out.clone(), at });
+            }
+            Outcome::Refused => history.close(place, Outcome::Refused),
+            Outcome::Unknown => {}
+        }
+    }
+    let verdict = check::linearizability_in_turns(&history, &limits).await;
+    let when = |step: u64| {
+        let known = times.iter().find(|&&(known, _)| known == step);
+        known.map_or(String::new(), |&(_, at)| Span(at).to_string())
+    };
+    let told = explain(&history, &verdict, when);
+    let judgement = Judgement::of_operations(verdict, told);
+    if judgement.kept == Some(true) && promise == Consistency::Linearizable {
+        return judgement;
+    }
+    let mut registers = registers::History::of(&history);
+    // An open write may still take effect at any time.
+    let written = registers.writes().map(|place| match calls[place].2.ending {
+        Ending::Done(_, at, _) | Ending::Refused(_, at) | Ending::Unknown(at) => at,
+        Ending::Open => Time::MAX,
+    });
+    let written = written.max().unwrap_or(0);
+    if let Some(fault_free) = fault_free {
+        let quiet_from = fault_free.since.max(written).saturating_add(fault_free.recovery_time);
+        registers.settle(|place| calls[place].2.called_at >= quiet_from);
+    }
+    registers::judge(&history, &registers, promise, judgement, &limits).await
+}
+
+/// Combines the calls into transactions.
+fn transactions<S: Service>(calls: &Sent<'_, S>, names: NodeNames) -> isolation::History {
+    let mut history = isolation::History::new();
+    S::default().rows().iter().for_each(|(key, value)| history.given(key, value));
+    for &(caller, call, record) in calls {
+        let Some(op) = caller.ops.get(call) else { continue };
+        let (statements, answered_at) = match outcome((caller, call, record)) {
+            Outcome::Done { out, at } => (S::statements(op, Some(out)), Some(at)),
+            Outcome::Refused => (Vec::new(), None),
+            Outcome::Unknown => (S::statements(op, None), None),
+        };
+        let client = names.name(caller.client.me());
+        history.call(&client, statements, record.called_step, answered_at);
+    }
+    history
+}

@@ -1,0 +1,413 @@
+//! The interface of a run for the rest of the program, without type parameters.
+//!
+//! The page, the command line, the scenario runner and the fuzzer use a `Box<dyn Session>`. Its
+//! implementations are [`crate::sim::timeline::run::Run`] for a single run and [`crate::sim::timeline::pair::Pair`] for two.
+
+use std::rc::Rc;
+
+use super::rules::RuleGroup;
+use crate::check::turns::{Work, finish};
+use crate::check::{Judgement, Limits};
+use crate::service::Consistency;
+use crate::sim::description::action::{Action, MessageRef};
+use crate::sim::description::info::{Info, MarkKind};
+pub use crate::sim::description::setup::{ClientRules, LinkConditions, Setup, Watch};
+use crate::sim::description::verdict::Verdict;
+pub use crate::sim::machine::network::LossReason;
+use crate::sim::machine::trace::Event;
+use crate::types::{MessageName, NodeId, NodeNames, Time};
+use crate::view::{Board, Cast, MessageView, NodeView, Panel};
+
+/// A run of some protocol.
+pub trait Session {
+    /// The protocol.
+    fn info(&self) -> &'static Info;
+
+    /// The setup of the run, with the actions taken since.
+    fn setup(&self) -> &Setup;
+
+    /// Node names.
+    fn names(&self) -> NodeNames;
+
+    /// The number of events up to the current position.
+    fn step_count(&self) -> u64;
+
+    /// The number of known events: the furthest position that the run has reached. At least
+    /// [`step_count`].
+    ///
+    /// [`step_count`]: Session::step_count
+    fn head(&self) -> u64;
+
+    /// The current virtual time: that of the last event, or later if time has passed since.
+    fn now(&self) -> Time;
+
+    /// The time of the next event, if there will be one.
+    fn next_at(&mut self) -> Option<Time>;
+
+    /// Executes the next event. Returns false if there is none.
+    fn step(&mut self) -> bool;
+
+    /// Executes every event up to and including `time`, and then advances to `time`. Stops early
+    /// after `limit` events. Returns the number of events.
+    fn run_to(&mut self, time: Time, limit: u64) -> u64;
+
+    /// Moves to the position after event `step` (0: the start), forward or back, but not past the
+    /// head. This may take long, unless [`recall`](Session::recall) has prepared it.
+    fn seek(&mut self, step: u64);
+
+    /// Computes again what is needed to seek a known position quickly and to read the events around
+    /// it. Does at most `limit` events and subtracts them. Returns true when it is complete;
+    /// otherwise the next call continues.
+    fn recall(&mut self, step: u64, limit: &mut u64) -> bool;
+
+    /// Computes the state at a known position, so that a seek to it executes no event. After
+    /// [`recall`](Session::recall) alone it may execute hundreds, and a single one can take
+    /// milliseconds. `limit` and the result are as for `recall`.
+    fn approach(&mut self, _step: u64, _limit: &mut u64) -> bool {
+        true
+    }
+
+    /// The last requested event that is missing and must be recalled first.
+    fn missing(&self) -> Option<u64>;
+
+    /// Returns a step that has happened by that time, close to the last such step.
+    fn step_before(&self, time: Time) -> u64;
+
+    /// Goes back by that many events.
+    fn back(&mut self, count: u64) {
+        self.seek(self.step_count().saturating_sub(count));
+    }
+
+    /// Returns true if later events than the current position are known.
+    fn ahead(&self) -> bool {
+        self.step_count() < self.head()
+    }
+
+    /// Takes an action at the current position, and discards the recorded future.
+    /// [`crate::sim::timeline::tree::Tree`] forks the run first to keep it. The error says what is wrong with the
+    /// action.
+    fn act(&mut self, action: Action) -> Result<(), String> {
+        self.act_behind(action, 0)
+    }
+
+    /// The same, recorded as if at least `slot` events of this microsecond had come first.
+    fn act_behind(&mut self, action: Action, slot: u32) -> Result<(), String>;
+
+    /// Discards the recorded future, including the actions in it.
+    fn leave_future(&mut self);
+
+    /// The number of events so far in the current microsecond.
+    fn slot(&self) -> u32;
+
+    /// Checks an action without taking it.
+    fn check_action(&self, action: &Action) -> Result<(), String>;
+
+    /// Returns a copy that has the same past and a future of its own.
+    fn fork(&self) -> Box<dyn Session>;
+
+    /// Forgets most of what can be computed again.
+    fn thin(&mut self);
+
+    /// Forgets a small part of what can be computed again, in little time. Returns false if nothing is
+    /// left to forget.
+    fn forget_one(&mut self) -> bool;
+
+    /// The state of a node.
+    fn node(&self, node: NodeId) -> NodeSnapshot;
+
+    /// Pictures that compare all servers.
+    fn picture(&self) -> Vec<Panel>;
+
+    /// The names under which readers know the nodes.
+    fn cast(&self) -> Cast {
+        Cast::new(self.names(), |_| None)
+    }
+
+    /// The servers as the stage shows them.
+    fn board(&self) -> Board {
+        Board::new(self.names().servers().map(|node| self.node(node).view.card()).collect())
+    }
+
+    /// What a message that is in flight, or was lost lately, says on the stage.
+    fn message_words(&self, name: MessageName) -> Option<String> {
+        Some(self.message(name)?.kind.to_string())
+    }
+
+    /// The protocol's algorithm in plain steps.
+    fn rules(&self) -> &'static [RuleGroup] {
+        &[]
+    }
+
+    /// All messages in flight, oldest first.
+    fn flights(&self) -> Vec<Flight> {
+        self.oldest_flights(usize::MAX)
+    }
+
+    /// The oldest messages in flight, at most `most`.
+    fn oldest_flights(&self, most: usize) -> Vec<Flight>;
+
+    /// The number of messages in flight.
+    fn in_flight(&self) -> usize;
+
+    /// The messages that were lost lately.
+    fn losses(&self) -> Vec<Loss>;
+
+    /// A message in flight, or lost lately.
+    fn message(&self, name: MessageName) -> Option<MessageView>;
+
+    /// Returns the selected message if it is in flight.
+    fn find_message(&self, message: &MessageRef) -> Option<MessageName>;
+
+    /// The state of a directed link.
+    fn link(&self, from: NodeId, to: NodeId) -> LinkSnapshot;
+
+    /// Every property with its state at the current position.
+    fn verdicts(&self) -> Vec<Verdict>;
+
+    /// The clients' calls up to the current position.
+    fn calls(&self) -> Vec<Call>;
+
+    /// The number of calls, and the last one of each client.
+    fn last_calls(&self) -> (usize, Vec<Call>);
+
+    /// The consistency that clients are promised.
+    fn promise(&self) -> Consistency;
+
+    /// Checks the calls against `promise`: that of this run, or another one about the same kind of
+    /// calls, which are single operations or transactions.
+    fn judge(&self, promise: Consistency, limits: &Limits) -> Judgement {
+        finish(self.judge_in_turns(promise, *limits))
+    }
+
+    /// The same as an async task. The run may continue meanwhile.
+    fn judge_in_turns(&self, promise: Consistency, limits: Limits) -> Work<Judgement>;
+
+    /// Whether the cluster has recovered from its faults.
+    fn recovery(&self) -> Recovery;
+
+    /// Returns true if the algorithm does not claim to repair what has not recovered.
+    fn is_beyond_repair(&self) -> bool {
+        false
+    }
+
+    /// Event number `step`, from 1 to the head. `None` if the run keeps no trace, or if the event
+    /// was forgotten and is expensive to compute again: then [`missing`] returns it.
+    ///
+    /// [`missing`]: Session::missing
+    fn event(&mut self, step: u64) -> Option<Rc<Event>>;
+
+    /// The marks of the scrubber, from the start to the head.
+    fn marks(&self) -> &[Mark];
+
+    /// The notes that were reached up to the head, as a bit set of indices in [`Info::notes`].
+    fn notes_reached(&self) -> u128;
+
+    /// The digest of all events up to the current position and of every state.
+    fn digest(&self) -> u64;
+
+    /// The approximate size of the trace and the keyframes, in bytes.
+    fn memory(&self) -> usize;
+
+    /// The other of two runs side by side ([`crate::sim::timeline::pair`]). All other methods are about the
+    /// selected run.
+    fn beside(&self) -> Option<&dyn Session> {
+        None
+    }
+
+    /// The other run, mutable.
+    fn beside_mut(&mut self) -> Option<&mut dyn Session> {
+        None
+    }
+
+    /// The index of the selected run, if there are two: 0 for the first.
+    fn lane(&self) -> usize {
+        0
+    }
+
+    /// Selects the other run.
+    fn switch_lane(&mut self) {}
+
+    #[doc(hidden)]
+    #[deprecated = "renamed to `switch_lane`"]
+    fn turn(&mut self) {
+        self.switch_lane();
+    }
+}
+
+/// The state of a node at the current position.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeSnapshot {
+    /// The node's id.
+    pub id: NodeId,
+    /// `n1`, `c1`.
+    pub name: String,
+    /// Whether it is a client.
+    pub client: bool,
+    /// False after a crash. A paused node is up.
+    pub up: bool,
+    /// Whether it is paused.
+    pub paused: bool,
+    /// The protocol's view of the node.
+    pub view: NodeView,
+    /// Its running timers, in the order of [`Info::timers`].
+    pub timers: Vec<TimerSnapshot>,
+    /// The time on its own clock, in microseconds.
+    pub clock: Time,
+    /// The offset of its clock, in microseconds.
+    pub offset_us: i64,
+    /// The drift of its clock, in millionths.
+    pub drift_ppm: i32,
+    /// How many times it has crashed.
+    pub crashes: u32,
+    /// Its Lamport time; 0 if the run keeps no trace.
+    pub lamport: u64,
+    /// Its vector time, one entry for each node; empty if the run keeps no trace.
+    pub vector: Vec<u32>,
+}
+
+/// A running timer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct TimerSnapshot {
+    /// One of [`Info::timers`], or a client's `timeout`, `backoff`.
+    pub name: &'static str,
+    /// When it was set.
+    pub set_at: Time,
+    /// When it fires, in true time, unless it is reset.
+    pub due_at: Time,
+}
+
+/// A message in flight.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Flight {
+    /// Its name.
+    pub name: MessageName,
+    /// The receiver.
+    pub to: NodeId,
+    /// One of [`Info::messages`], or `Request`, `Reply`.
+    pub kind: &'static str,
+    /// Whether it answers another message.
+    pub reply: bool,
+    /// Whether the answer is a refusal.
+    pub refusal: bool,
+    /// Its epoch, such as a term.
+    pub generation: Option<u64>,
+    /// When it was sent.
+    pub sent_at: Time,
+    /// When it arrives; `None` if it waits for manual delivery.
+    pub due_at: Option<Time>,
+    /// True if it waits at a held link or a paused node.
+    pub held: bool,
+    /// The event that sent it.
+    pub sent_step: u64,
+}
+
+/// A message that was lost.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Loss {
+    /// The message.
+    pub flight: Flight,
+    /// When it was lost.
+    pub lost_at: Time,
+    /// The cause of the loss.
+    pub why: LossReason,
+}
+
+/// The state of a directed link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LinkSnapshot {
+    /// The network conditions of the link.
+    pub conditions: LinkConditions,
+    /// Whether it is cut.
+    pub cut: bool,
+    /// Whether it holds its messages.
+    pub held: bool,
+    /// The number of messages in flight on the link.
+    pub in_flight: u32,
+    /// Messages sent over it.
+    pub sent: u64,
+    /// Messages lost on it.
+    pub lost: u64,
+}
+
+/// A client's call and its outcome.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Call {
+    /// The client.
+    pub client: NodeId,
+    /// The operation, as a scenario writes it.
+    pub op: String,
+    /// When the client sent it.
+    pub called_at: Time,
+    /// The step of the call.
+    pub called_step: u64,
+    /// How often it was sent.
+    pub attempts: u32,
+    /// The outcome.
+    pub outcome: Outcome,
+}
+
+/// The outcome of a call.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    /// Open: it waits behind earlier calls or for an answer.
+    Open,
+    /// The answer, and when it came.
+    Done {
+        /// As the service prints it.
+        out: String,
+        /// The time of the answer.
+        at: Time,
+        /// The step of the return.
+        step: u64,
+    },
+    /// The server refused: the operation has no effect.
+    Refused {
+        /// The reason.
+        why: &'static str,
+        /// The time of the refusal.
+        at: Time,
+    },
+    /// The client gave up. The operation may have taken effect, or may still do so.
+    Unknown {
+        /// When it gave up.
+        at: Time,
+    },
+}
+
+/// Whether a cluster has recovered from its faults.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Recovery {
+    /// A fault is still present, or the time allowed for recovery is not over.
+    Pending,
+    /// Every call has its answer, and the servers have recovered.
+    Complete,
+    /// The time is over. The text says what has not recovered.
+    Failed(String),
+}
+
+/// A mark on the scrubber.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Mark {
+    /// The event.
+    pub step: u64,
+    /// Its time.
+    pub at: Time,
+    /// The kind of mark.
+    pub kind: MarkKind,
+}
+
+#[doc(hidden)]
+#[deprecated = "renamed to `LinkConditions`"]
+pub type Weather = LinkConditions;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `NodeSnapshot`"]
+pub type NodeShot = NodeSnapshot;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `TimerSnapshot`"]
+pub type TimerShot = TimerSnapshot;
+
+#[doc(hidden)]
+#[deprecated = "renamed to `LinkSnapshot`"]
+pub type LinkShot = LinkSnapshot;

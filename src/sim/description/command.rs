@@ -1,0 +1,146 @@
+//! Commands to servers: `n1 send n2`, `n5 join`, `n2 lock`.
+//!
+//! Clients send operations to a service; commands come from its operator and address a single node.
+//! [`Info::commands`] lists them for the scenario format, completion, the fuzzer and the page. The
+//! protocol gets a command with its arguments parsed and checked.
+
+use std::rc::Rc;
+
+use super::info::{ArgKind, CommandInfo, Info};
+use crate::service::OpError;
+use crate::sim::basics::rng::Rng;
+use crate::types::{NodeId, NodeNames};
+
+/// A command with its arguments.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Command {
+    /// One of [`Info::commands`].
+    pub id: &'static str,
+    args: Vec<Argument>,
+}
+
+/// An argument.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Argument {
+    Node(NodeId),
+    Number(u64),
+    Word(Rc<str>),
+}
+
+impl Command {
+    /// Returns the node at that index of the arguments, from 0.
+    ///
+    /// # Panics
+    /// If the protocol declares no node there, which is a bug in the protocol. The same holds for
+    /// `number` and `word`.
+    pub fn node(&self, place: usize) -> NodeId {
+        match &self.args[place] {
+            Argument::Node(node) => *node,
+            other => panic!("argument {place} of {} is {other:?}, not a node", self.id),
+        }
+    }
+
+    /// Returns the number at that index.
+    pub fn number(&self, place: usize) -> u64 {
+        match &self.args[place] {
+            Argument::Number(number) => *number,
+            other => panic!("argument {place} of {} is {other:?}, not a number", self.id),
+        }
+    }
+
+    /// Returns the word at that index.
+    pub fn word(&self, place: usize) -> &Rc<str> {
+        match &self.args[place] {
+            Argument::Word(word) => word,
+            other => panic!("argument {place} of {} is {other:?}, not a word", self.id),
+        }
+    }
+}
+
+/// Parses a command for a node, given its name and arguments. `me` is `None` if the scenario
+/// selects the node by its role.
+pub fn read(
+    info: &Info,
+    names: NodeNames,
+    me: Option<NodeId>,
+    words: &[&str],
+) -> Result<Command, OpError> {
+    let name = words.first().copied().unwrap_or_default();
+    let known = info.commands.iter().find(|command| command.id == name);
+    let known = known.ok_or_else(|| wrong(0, format!("`{name}` is not a command")))?;
+    if words.len() != 1 + known.args.len() {
+        let word = words.len().min(1 + known.args.len());
+        return Err(wrong(word, format!("expected `{}`", usage(known))));
+    }
+    let mut args = Vec::with_capacity(known.args.len());
+    for (place, arg) in known.args.iter().enumerate() {
+        let word = words[place + 1];
+        args.push(match arg.kind {
+            ArgKind::Node | ArgKind::Other => match names.find(word) {
+                Some(node) if names.is_client(node) => {
+                    return Err(wrong(place + 1, format!("`{word}` is a client, not a server")));
+                }
+                Some(node) if arg.kind == ArgKind::Other && me == Some(node) => {
+                    return Err(wrong(place + 1, format!("`{word}` is the node itself")));
+                }
+                Some(node) => Argument::Node(node),
+                None => return Err(wrong(place + 1, format!("there is no node `{word}`"))),
+            },
+            ArgKind::Number { min, max } => match word.parse() {
+                Ok(number) if (min..=max).contains(&number) => Argument::Number(number),
+                _ => {
+                    let message = format!("`{word}` is not a whole number from {min} to {max}");
+                    return Err(wrong(place + 1, message));
+                }
+            },
+            ArgKind::Word => Argument::Word(word.into()),
+        });
+    }
+    Ok(Command { id: known.id, args })
+}
+
+/// The form of a command: `send to`.
+pub fn usage(command: &CommandInfo) -> String {
+    let mut usage = command.id.to_string();
+    for arg in command.args {
+        usage.push(' ');
+        usage.push_str(arg.name);
+    }
+    usage
+}
+
+/// An example of an argument.
+pub fn example(kind: ArgKind, names: NodeNames, me: NodeId) -> String {
+    match kind {
+        ArgKind::Node => names.name(me),
+        ArgKind::Other => names.name(NodeId((me.0 + 1) % names.servers.max(1))),
+        ArgKind::Number { min, .. } => min.to_string(),
+        ArgKind::Word => "x".to_string(),
+    }
+}
+
+/// Returns a random command for a node, or `None` if the protocol has no commands or the cluster
+/// too few nodes.
+pub fn random(info: &Info, names: NodeNames, me: NodeId, rng: &mut Rng) -> Option<Vec<String>> {
+    let below = |rng: &mut Rng, bound: u32| rng.below(u64::from(bound)) as u32;
+    let commands = info.commands;
+    let known = commands.get(below(rng, commands.len().max(1) as u32) as usize)?;
+    let mut words = vec![known.id.to_string()];
+    for arg in known.args {
+        words.push(match arg.kind {
+            ArgKind::Node => names.name(NodeId(below(rng, names.servers))),
+            ArgKind::Other if names.servers < 2 => return None,
+            ArgKind::Other => {
+                let step = 1 + below(rng, names.servers - 1);
+                names.name(NodeId((me.0 + step) % names.servers))
+            }
+            ArgKind::Number { min, max } => rng.between(min, max).to_string(),
+            ArgKind::Word => ["x", "y", "z"][below(rng, 3) as usize].to_string(),
+        });
+    }
+    Some(words)
+}
+
+fn wrong(word: usize, message: String) -> OpError {
+    OpError { word, message }
+}

@@ -1,0 +1,8 @@
+//! Plain data that describe a protocol and the inputs of a run.
+
+pub mod action;
+pub mod command;
+pub mod info;
+pub mod roles;
+pub(super) mod setup;
+pub mod verdict;

@@ -1,0 +1,126 @@
+//! The inputs of a run.
+
+use super::action::{Delay, Scheduled};
+use super::info::Params;
+use crate::service::Consistency;
+use crate::types::{NodeId, Time};
+
+/// All inputs of a run. The same setup gives the same run on every machine.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Setup {
+    /// The protocol's parameters, number of nodes and flaws.
+    pub params: Params,
+    /// The seed of all random streams.
+    pub seed: u64,
+    /// The initial network conditions.
+    pub network: LinkConditions,
+    /// How clients behave.
+    pub clients: ClientRules,
+    /// True for a run without a clock: messages are delivered and timers are fired only by actions.
+    pub manual: bool,
+    /// The given initial states of nodes: the node and the words. The words `name Alice` name the
+    /// node, which may be a client, and do not reach the protocol.
+    pub given: Vec<(NodeId, Vec<String>)>,
+    /// The actions, in order of time.
+    pub script: Vec<Scheduled>,
+}
+
+/// The network conditions of a link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LinkConditions {
+    /// How long messages take.
+    pub delay: Delay,
+    /// The loss rate, in parts per million.
+    pub loss_ppm: u32,
+    /// The duplication rate, in parts per million.
+    pub duplicate_ppm: u32,
+    /// Whether messages arrive in the order in which they were sent.
+    pub fifo: bool,
+}
+
+impl Default for LinkConditions {
+    fn default() -> LinkConditions {
+        let delay = Delay::Uniform { lo: 5_000, hi: 20_000 };
+        LinkConditions { delay, loss_ppm: 0, duplicate_ppm: 0, fifo: false }
+    }
+}
+
+impl LinkConditions {
+    /// The time within which a message and its answer arrive. Of delays with a long tail, 95 % are
+    /// at most half as long.
+    pub fn round_trip(self) -> Time {
+        match self.delay {
+            Delay::Uniform { hi, .. } => 2 * hi,
+            Delay::Tail { base, mean } => 2 * (base + 3 * mean),
+        }
+    }
+}
+
+/// How clients behave.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ClientRules {
+    /// How long they wait for an answer before they ask the next server.
+    pub timeout: Time,
+    /// How long they wait before they retry if a server knows no leader.
+    pub backoff: Time,
+    /// Whether they retry. If not, the outcome of a call without an answer is unknown.
+    pub retry: bool,
+    /// Whether a retry repeats its serial number, so that servers can recognize it.
+    pub key: bool,
+}
+
+impl Default for ClientRules {
+    fn default() -> ClientRules {
+        ClientRules { timeout: 300_000, backoff: 50_000, retry: true, key: true }
+    }
+}
+
+impl ClientRules {
+    /// The maximum duration of a call after the servers have recovered: the current attempt times
+    /// out, and the client may have to ask every server.
+    pub fn patience(self, servers: u32) -> Time {
+        2 * self.timeout + Time::from(servers) * self.backoff
+    }
+
+    /// The default behaviour of clients, by their service's promise. A statement of a transaction
+    /// may have to wait for another transaction, so these clients have a long timeout.
+    pub fn of(promise: Consistency) -> ClientRules {
+        let rules = ClientRules::default();
+        match promise.info().transactions {
+            true => ClientRules { timeout: 2_000_000, ..rules },
+            false => rules,
+        }
+    }
+}
+
+/// What a run records and checks. Interactive runs need everything; the kernel's raw speed is
+/// measured with nothing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Watch {
+    /// Keep the trace: events with their causes, Lamport and vector time, marks, keyframes.
+    pub trace: bool,
+    /// Check every property after every event.
+    pub properties: bool,
+}
+
+impl Watch {
+    /// Keeps the trace and checks the properties.
+    pub const ALL: Watch = Watch { trace: true, properties: true };
+    /// Properties, but no trace: fuzzing.
+    pub const PROPERTIES: Watch = Watch { trace: false, properties: true };
+    /// Neither keeps a trace nor checks properties.
+    pub const RAW: Watch = Watch { trace: false, properties: false };
+}
+
+impl Setup {
+    /// The first word of a `given` line that names its node.
+    pub const NAME: &str = "name";
+
+    /// The name that the scenario gives to a node.
+    pub fn name_of(&self, node: NodeId) -> Option<String> {
+        let lines = self.given.iter().rev().filter(|(given, _)| *given == node);
+        lines
+            .filter_map(|(_, words)| words.split_first())
+            .find_map(|(first, rest)| (first == Setup::NAME).then(|| rest.join(" ")))
+    }
+}

@@ -1,0 +1,116 @@
+//! The state of each property.
+
+use super::info::{Info, PropertyInfo, PropertyKind};
+use crate::types::{NodeId, Time};
+
+/// The state of a run's properties up to now, one for each of [`Info::properties`].
+#[derive(Clone, Debug)]
+pub struct Verdicts {
+    properties: &'static [PropertyInfo],
+    found: Vec<Option<Finding>>,
+    step: u64,
+    at: Time,
+    fresh: bool,
+}
+
+/// When a property was first violated or reached, and why.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// The step after which it was found.
+    pub step: u64,
+    /// The virtual time of that step.
+    pub at: Time,
+    /// The nodes concerned.
+    pub nodes: Vec<NodeId>,
+    /// The details: `n1 and n3 both lead term 2`.
+    pub because: String,
+}
+
+/// A property and its state.
+#[derive(Clone, Debug)]
+pub struct Verdict {
+    /// The property.
+    pub property: &'static PropertyInfo,
+    /// `None`: not violated or not reached so far.
+    pub finding: Option<Finding>,
+}
+
+impl Verdict {
+    /// Returns true for a violated `always` property.
+    pub fn broken(&self) -> bool {
+        self.property.kind == PropertyKind::Always && self.finding.is_some()
+    }
+}
+
+impl Verdicts {
+    /// Returns the verdicts of a new run.
+    pub fn new(info: &Info) -> Verdicts {
+        let properties = info.properties;
+        let found = vec![None; properties.len()];
+        Verdicts { properties, found, step: 0, at: 0, fresh: false }
+    }
+
+    /// Records that property `id` is violated (or reached, if it is a `sometimes`). Only the first
+    /// finding counts, and `because` runs only for that one.
+    ///
+    /// # Panics
+    /// If the protocol declares no such property, which is a bug in the protocol.
+    pub fn found(&mut self, id: &str, nodes: &[NodeId], because: impl FnOnce() -> String) {
+        if let Some(slot) = self.unfound(id) {
+            self.keep(slot, nodes, because());
+        }
+    }
+
+    /// Returns the index of a property without a finding. Separate from [`Verdicts::found`], which
+    /// is inlined at every check.
+    #[inline(never)]
+    fn unfound(&self, id: &str) -> Option<usize> {
+        let at = self.properties.iter().position(|property| property.id == id);
+        let slot = at.expect("a declared property");
+        self.found[slot].is_none().then_some(slot)
+    }
+
+    #[inline(never)]
+    fn keep(&mut self, slot: usize, nodes: &[NodeId], because: String) {
+        let nodes = nodes.to_vec();
+        self.found[slot] = Some(Finding { step: self.step, at: self.at, nodes, because });
+        self.fresh = true;
+    }
+
+    /// Every property with its state.
+    pub fn all(&self) -> Vec<Verdict> {
+        let pairs = self.properties.iter().zip(&self.found);
+        pairs.map(|(property, finding)| Verdict { property, finding: finding.clone() }).collect()
+    }
+
+    /// Returns true if any `always` property is violated.
+    pub fn any_broken(&self) -> bool {
+        self.properties
+            .iter()
+            .zip(&self.found)
+            .any(|(property, finding)| property.kind == PropertyKind::Always && finding.is_some())
+    }
+
+    /// Sets the step that is checked next.
+    pub(in crate::sim) fn begin(&mut self, step: u64, at: Time) {
+        self.fresh &= self.step == step;
+        self.step = step;
+        self.at = at;
+    }
+
+    /// The properties of a kind that were first found at that step, which must be the last one, by
+    /// their index in [`Info::properties`].
+    pub(in crate::sim) fn fresh(&self, kind: PropertyKind, step: u64) -> Vec<u32> {
+        let mut places = Vec::new();
+        if self.fresh && self.step == step {
+            for (place, (property, finding)) in self.properties.iter().zip(&self.found).enumerate()
+            {
+                let now = finding.as_ref().is_some_and(|finding| finding.step == step);
+                if property.kind == kind && now {
+                    places.push(place as u32);
+                }
+            }
+        }
+        places
+    }
+}

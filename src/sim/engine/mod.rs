@@ -1,0 +1,7 @@
+//! A protocol in the simulated world: its handlers run, and actions take effect.
+
+pub mod cluster;
+pub(super) mod intervene;
+pub mod recovery;
+pub(super) mod shell;
+pub mod untimed;

@@ -1,0 +1,445 @@
+//! The part of the kernel that knows a protocol's types.
+//!
+//! The rest of the kernel uses the trait [`Engine`], which has no type parameters. [`Shell`]
+//! implements it. The shell is compiled once for each protocol, so everything that does not need
+//! the types is in [`World`] or around it.
+
+use std::any::Any;
+use std::hash::Hash;
+use std::rc::Rc;
+
+use crate::service::{Consistency, Service, workload};
+use crate::sim::basics::chunks::Chunks;
+use crate::sim::basics::digest::Digest;
+use crate::sim::clients::client::{ClientEffect, When};
+use crate::sim::clients::group::{AnyClients, Clients, reply_view, request_view};
+use crate::sim::contract::protocol::{Cx, EffectSink, Packet, Protocol, Servers, keep};
+use crate::sim::contract::rules::RuleGroup;
+use crate::sim::description::command::Command;
+use crate::sim::description::info::{Info, MarkKind, Params};
+use crate::sim::description::roles::FormerRole;
+use crate::sim::description::setup::{ClientRules, Setup};
+use crate::sim::machine::core::REQUEST;
+use crate::sim::machine::core::TimerTag;
+use crate::sim::machine::world::{Record, World};
+use crate::types::{NodeId, NodeNames, Time};
+use crate::view::{Board, MessageView, NodeView, Panel};
+
+/// Nodes, clients and message contents of a protocol.
+pub trait Engine: Any {
+    /// See [`Protocol::FORMER_ROLES`].
+    fn former_roles(&self) -> &'static [FormerRole] {
+        &[]
+    }
+    /// Returns a copy for a keyframe. It shares all states that do not change.
+    fn boxed(&self) -> Box<dyn Engine>;
+
+    /// Sets a server's initial state as the scenario gives it.
+    fn given(&mut self, node: NodeId, words: &[&str]) -> Result<(), String>;
+
+    /// Starts a server, for the first time or after a crash.
+    fn start(&mut self, world: &mut World, node: NodeId, record: &mut Record);
+
+    /// Handles the message in a slot.
+    fn receive(
+        &mut self,
+        world: &mut World,
+        slot: u32,
+        ends: (NodeId, NodeId),
+        record: &mut Record,
+    );
+
+    /// Handles a timer.
+    fn fire(&mut self, world: &mut World, node: NodeId, tag: TimerTag, record: &mut Record);
+
+    /// Executes a command at a server.
+    fn command(&mut self, world: &mut World, node: NodeId, command: &Command, record: &mut Record);
+
+    /// Adds an operation to a client. The error says what is wrong with its words.
+    fn submit(
+        &mut self,
+        world: &mut World,
+        client: NodeId,
+        op: &[&str],
+        record: &mut Record,
+    ) -> Result<(), String>;
+
+    /// Crashes a server: only its stable storage is left.
+    fn crash(&mut self, world: &mut World, node: NodeId);
+
+    /// Copies the message of one slot to another.
+    fn copy_packet(&mut self, from: u32, to: u32);
+
+    /// The message in a slot for display; `None` if the slot is empty.
+    fn packet_view(&self, slot: u32, names: NodeNames) -> Option<MessageView>;
+
+    /// A node's state for display.
+    fn node_view(&self, node: NodeId, names: NodeNames) -> NodeView;
+
+    /// Pictures that compare all servers.
+    fn picture(&self, up: &[bool], names: NodeNames) -> Vec<Panel>;
+
+    /// See [`Protocol::node_name`].
+    fn node_name(&self, node: NodeId, names: NodeNames) -> Option<String>;
+
+    /// The servers as the stage shows them.
+    fn board(&self, up: &[bool], names: NodeNames) -> Board;
+
+    /// What the message in a slot says on the stage; `None` if the slot is empty.
+    fn packet_words(&self, slot: u32, names: NodeNames) -> Option<String>;
+
+    /// See [`Protocol::RULES`].
+    fn rules(&self) -> &'static [RuleGroup];
+
+    /// Adds every state to a digest.
+    fn hash(&self, up: &[bool], digest: &mut Digest);
+
+    /// Hashes the properties' history variables and the clients' progress. Together with
+    /// [`Engine::hash`], this covers all state of nodes that determines the future events and
+    /// violations.
+    fn hash_history(&self, digest: &mut Digest);
+
+    /// The digest of a message's contents, without its name and age.
+    fn packet_digest(&self, slot: u32) -> u64;
+
+    /// The clients.
+    fn callers(&self) -> &dyn AnyClients;
+
+    /// The consistency that they are promised.
+    fn promise(&self) -> Consistency;
+
+    /// The maximum time that the servers need to recover.
+    fn recovery_time(&self, params: &Params) -> Time;
+
+    /// What has not recovered after that time.
+    fn unrecovered(&self, up: &[bool], names: NodeNames) -> Option<String>;
+
+    /// Returns true if the algorithm does not claim to repair what has not recovered.
+    fn is_beyond_repair(&self, up: &[bool], names: NodeNames) -> bool;
+
+    /// Returns true if a client may have to wait for another one without a time limit.
+    fn may_wait(&self, up: &[bool], names: NodeNames, client: NodeId) -> bool;
+}
+
+/// A protocol without its type, from which an engine is made.
+#[derive(Clone, Copy)]
+pub struct Kind {
+    /// The static description of the protocol.
+    pub info: &'static Info,
+    /// Creates an engine with nodes that have not started yet.
+    pub make: fn(&Setup) -> Box<dyn Engine>,
+}
+
+impl Kind {
+    /// The kind of protocol `P`.
+    pub const fn of<P: Protocol>() -> Kind {
+        Kind { info: P::INFO, make: Shell::<P>::make }
+    }
+}
+
+/// The engine of protocol `P`.
+#[derive(Clone)]
+pub struct Shell<P: Protocol> {
+    protocol: P,
+    states: Box<[Rc<P::State>]>,
+    clients: Clients<P::Service>,
+    /// The contents of messages, by their slots.
+    packets: Chunks<Option<Packet<P>>>,
+    monitor: P::Monitor,
+    effects: Vec<ClientEffect>,
+}
+
+impl<P: Protocol> Shell<P> {
+    /// Creates an engine with nodes that have not started yet.
+    pub fn make(setup: &Setup) -> Box<dyn Engine> {
+        let protocol = P::new(&setup.params);
+        let names = NodeNames { servers: setup.params.servers, clients: setup.params.clients };
+        Box::new(Shell {
+            states: names.servers().map(|node| Rc::new(protocol.init(node))).collect(),
+            clients: Clients::<P::Service>::new(
+                names,
+                ClientRules { retry: setup.clients.retry && P::RETRIES, ..setup.clients },
+            ),
+            protocol,
+            packets: Chunks::new(),
+            monitor: P::Monitor::default(),
+            effects: Vec::new(),
+        })
+    }
+
+    /// The states of the servers.
+    pub fn states(&self) -> &[Rc<P::State>] {
+        &self.states
+    }
+
+    fn servers<'a>(&'a self, up: &'a [bool], names: NodeNames) -> Servers<'a, P> {
+        Servers { states: &self.states, up, names }
+    }
+
+    /// Runs a server's handler, applies its effects, and checks the properties.
+    #[inline(always)]
+    fn handle(
+        &mut self,
+        world: &mut World,
+        node: NodeId,
+        record: &mut Record,
+        handler: impl FnOnce(&P, &mut P::State, &mut Cx<'_, P>),
+    ) {
+        let mut cx = Cx::of(node, EffectSink { world, record, packets: &mut self.packets });
+        handler(&self.protocol, Rc::make_mut(&mut self.states[node.index()]), &mut cx);
+        self.observe(world, node);
+    }
+
+    fn observe(&mut self, world: &mut World, node: NodeId) {
+        if !world.watch.properties {
+            return;
+        }
+        let core = &world.core;
+        world.verdicts.begin(core.steps, core.now);
+        let servers = Servers { states: &self.states, up: &core.up, names: core.names };
+        self.protocol.observe(&mut self.monitor, &servers, node, &mut world.verdicts);
+    }
+
+    /// Runs a client's handler and applies its effects.
+    fn client<T>(
+        &mut self,
+        world: &mut World,
+        node: NodeId,
+        record: &mut Record,
+        act: impl FnOnce(&mut Clients<P::Service>, usize, When, &mut Vec<ClientEffect>) -> T,
+    ) -> T {
+        let when = (world.core.now, world.core.steps);
+        let place = (node.0 - world.names().servers) as usize;
+        let answer = act(&mut self.clients, place, when, &mut self.effects);
+        self.grant(world, node, record);
+        answer
+    }
+
+    /// Applies a client's effects.
+    #[inline(never)]
+    fn grant(&mut self, world: &mut World, node: NodeId, record: &mut Record) {
+        let place = (node.0 - world.names().servers) as usize;
+        let mut effects = std::mem::take(&mut self.effects);
+        for effect in effects.drain(..) {
+            match effect {
+                ClientEffect::Send(to, number, call) => {
+                    let request = self.clients.request(place, number, call);
+                    let mut sink = EffectSink { world, record, packets: &mut self.packets };
+                    let token = self.clients.token(place);
+                    sink.send((node, to), REQUEST, Packet::Request(request, token));
+                }
+                ClientEffect::SetTimer(tag, after) => world.core.set_timer(node, tag, after),
+                ClientEffect::CancelTimer(tag) => world.core.cancel_timer(node, tag),
+            }
+        }
+        self.effects = effects;
+    }
+}
+
+impl<P: Protocol> Engine for Shell<P> {
+    fn former_roles(&self) -> &'static [FormerRole] {
+        P::FORMER_ROLES
+    }
+
+    fn boxed(&self) -> Box<dyn Engine> {
+        Box::new(self.clone())
+    }
+
+    fn given(&mut self, node: NodeId, words: &[&str]) -> Result<(), String> {
+        self.protocol.given(Rc::make_mut(&mut self.states[node.index()]), words)
+    }
+
+    fn start(&mut self, world: &mut World, node: NodeId, record: &mut Record) {
+        self.handle(world, node, record, |protocol, state, cx| protocol.on_start(state, cx));
+    }
+
+    fn receive(
+        &mut self,
+        world: &mut World,
+        slot: u32,
+        (from, to): (NodeId, NodeId),
+        record: &mut Record,
+    ) {
+        match self.packets.get_mut(u64::from(slot)).and_then(Option::take) {
+            Some(Packet::Message(msg)) => self.handle(world, to, record, |protocol, state, cx| {
+                protocol.on_message(state, from, msg, cx);
+            }),
+            Some(Packet::Request(request, token)) => {
+                let call = self.clients.call_of(&request);
+                self.handle(world, to, record, |protocol, state, cx| {
+                    cx.token = token;
+                    cx.call = call;
+                    protocol.on_request(state, request, cx);
+                });
+            }
+            Some(Packet::Reply(number, answer, token)) => {
+                let ended = self.client(world, to, record, |clients, place, when, effects| {
+                    let ended = clients.reply(place, (from, number), answer, when, effects);
+                    // A late answer may carry an old token.
+                    if let Some(token) = token.filter(|_| ended) {
+                        clients.keep(place, token);
+                    }
+                    ended
+                });
+                if ended && record.on {
+                    record.marks.push(MarkKind::Client);
+                }
+            }
+            None => {}
+        }
+    }
+
+    fn fire(&mut self, world: &mut World, node: NodeId, tag: TimerTag, record: &mut Record) {
+        if world.names().is_client(node) {
+            self.client(world, node, record, |clients, place, when, effects| {
+                clients.fire(place, tag, when, effects);
+            });
+        } else {
+            self.handle(world, node, record, |protocol, state, cx| {
+                protocol.on_timer(state, tag, cx);
+            });
+        }
+    }
+
+    fn command(&mut self, world: &mut World, node: NodeId, command: &Command, record: &mut Record) {
+        self.handle(world, node, record, |protocol, state, cx| {
+            protocol.on_command(state, command, cx);
+        });
+    }
+
+    fn submit(
+        &mut self,
+        world: &mut World,
+        client: NodeId,
+        op: &[&str],
+        record: &mut Record,
+    ) -> Result<(), String> {
+        let ops = match workload(op).map_err(|error| error.message)? {
+            None => vec![<P::Service as Service>::parse(op).map_err(|error| error.message)?],
+            Some(count) => {
+                world.has_chosen = true;
+                let rng = &mut world.core.nodes[client.index()].rng;
+                let mut choose = |n: u32| rng.below(u64::from(n)) as u32;
+                (0..count).map(|_| <P::Service as Service>::generate(&mut choose)).collect()
+            }
+        };
+        let place = (client.0 - world.names().servers) as usize;
+        for op in ops {
+            let first = self.protocol.first_server(&op, client, self.clients.count(place));
+            self.client(world, client, record, |clients, place, when, effects| {
+                clients.submit(place, (op, first), when, effects);
+            });
+        }
+        Ok(())
+    }
+
+    fn crash(&mut self, world: &mut World, node: NodeId) {
+        let left = self.protocol.on_crash(&self.states[node.index()], node);
+        self.states[node.index()] = Rc::new(left);
+        self.observe(world, node);
+    }
+
+    fn copy_packet(&mut self, from: u32, to: u32) {
+        let packet = self.packets.get(u64::from(from)).cloned().flatten();
+        keep(&mut self.packets, to, packet);
+    }
+
+    fn packet_view(&self, slot: u32, names: NodeNames) -> Option<MessageView> {
+        Some(match self.packets.get(u64::from(slot))?.as_ref()? {
+            Packet::Message(msg) => self.protocol.message_view(msg, names),
+            Packet::Request(request, token) => {
+                let op = <P::Service as Service>::print_op(&request.op);
+                request_view(request.client, request.number, op, token.as_ref())
+            }
+            Packet::Reply(number, answer, _) => {
+                reply_view(*number, answer, <P::Service as Service>::print_out, names)
+            }
+        })
+    }
+
+    fn node_view(&self, node: NodeId, names: NodeNames) -> NodeView {
+        match node.index().checked_sub(self.states.len()) {
+            Some(place) => self.clients.view(place),
+            None => self.protocol.view(&self.states[node.index()], names),
+        }
+    }
+
+    fn picture(&self, up: &[bool], names: NodeNames) -> Vec<Panel> {
+        let servers = self.servers(up, names);
+        let mut panels = self.protocol.picture(&servers);
+        if let Some(panel) = self.protocol.client_picture(&servers, &|| self.clients.calls()) {
+            panels.push(panel);
+        }
+        panels
+    }
+
+    fn node_name(&self, node: NodeId, names: NodeNames) -> Option<String> {
+        self.protocol.node_name(node, names)
+    }
+
+    fn board(&self, up: &[bool], names: NodeNames) -> Board {
+        let servers = self.servers(up, names);
+        Board {
+            cards: names.servers().map(|node| self.protocol.card(node, &servers)).collect(),
+            arrangement: self.protocol.arrangement(names),
+            remark: self.protocol.remark(&servers),
+        }
+    }
+
+    fn packet_words(&self, slot: u32, names: NodeNames) -> Option<String> {
+        match self.packets.get(u64::from(slot))?.as_ref()? {
+            Packet::Message(msg) => Some(self.protocol.message_words(msg, names)),
+            Packet::Request(..) | Packet::Reply(..) => Some(self.packet_view(slot, names)?.summary),
+        }
+    }
+
+    fn rules(&self) -> &'static [RuleGroup] {
+        P::RULES
+    }
+
+    fn hash(&self, up: &[bool], digest: &mut Digest) {
+        for (state, up) in self.states.iter().zip(up) {
+            state.hash(digest);
+            digest.word(u64::from(*up));
+        }
+        self.clients.hash_words().for_each(|word| digest.word(word));
+    }
+
+    fn hash_history(&self, digest: &mut Digest) {
+        self.monitor.hash(digest);
+        self.clients.hash_progress(digest);
+    }
+
+    fn packet_digest(&self, slot: u32) -> u64 {
+        match self.packets.get(u64::from(slot)).and_then(Option::as_ref) {
+            Some(Packet::Message(msg)) => Digest::of(msg),
+            Some(Packet::Request(request, token)) => Digest::of(&(request, token)),
+            Some(Packet::Reply(number, answer, token)) => Digest::of(&(number, answer, token)),
+            None => 0,
+        }
+    }
+
+    fn callers(&self) -> &dyn AnyClients {
+        &self.clients
+    }
+
+    fn promise(&self) -> Consistency {
+        self.protocol.promise()
+    }
+
+    fn recovery_time(&self, params: &Params) -> Time {
+        P::recovery_time(params)
+    }
+
+    fn unrecovered(&self, up: &[bool], names: NodeNames) -> Option<String> {
+        self.protocol.unrecovered(&self.servers(up, names))
+    }
+
+    fn is_beyond_repair(&self, up: &[bool], names: NodeNames) -> bool {
+        self.protocol.is_beyond_repair(&self.servers(up, names))
+    }
+
+    fn may_wait(&self, up: &[bool], names: NodeNames, client: NodeId) -> bool {
+        self.protocol.may_wait(&self.servers(up, names), client)
+    }
+}

@@ -1,0 +1,205 @@
+//! The state of a cluster that does not depend on the protocol: the core, logical clocks, verdicts,
+//! digest and record.
+
+use std::cell::Cell;
+
+use super::causality::Causality;
+use super::core::{CLIENT_TIMERS, Core, NEVER, REPLY, REQUEST, SendResult, TimerTag};
+use super::trace::{EventKind, Note, Sent, Stamp};
+use crate::sim::basics::digest::Digest;
+use crate::sim::description::info::{Info, MarkKind, PropertyKind};
+use crate::sim::description::setup::Watch;
+use crate::sim::description::verdict::Verdicts;
+use crate::types::{NodeId, NodeNames};
+use crate::view::Value;
+
+/// A cluster without its protocol.
+#[derive(Clone)]
+pub struct World {
+    /// The static description of the protocol.
+    pub info: &'static Info,
+    /// The core.
+    pub core: Core,
+    /// The verdicts on the properties.
+    pub verdicts: Verdicts,
+    /// The logical clocks, if a trace is kept.
+    pub causality: Option<Causality>,
+    /// How many actions of the script have been done.
+    pub script_done: usize,
+    /// The notes that were reached, as a bit set of indices in `Info::notes`.
+    pub notes_reached: u128,
+    /// What the run records and checks.
+    pub watch: Watch,
+    /// The digest of all that has happened.
+    pub digest: Digest,
+    /// The servers that crash after the current event because another one switched them off.
+    pub switched_off: Vec<NodeId>,
+    /// The servers whose handlers have read their clocks, a bit for each.
+    pub(in crate::sim) clock_readers: Cell<u64>,
+    /// True once a handler or a client has made a random choice. Lengths of timers do not count.
+    pub(in crate::sim) has_chosen: bool,
+}
+
+/// The record of one event, if a trace is kept.
+#[derive(Default)]
+pub struct Record {
+    /// True if a trace is kept.
+    pub on: bool,
+    /// The node at which the event happened.
+    pub node: Option<NodeId>,
+    /// The kind of event.
+    pub kind: Option<EventKind>,
+    /// The event that caused it.
+    pub cause: Option<u64>,
+    /// The messages that it sent.
+    pub sent: Vec<Sent>,
+    /// The notes that the protocol reported.
+    pub notes: Vec<Note>,
+    /// The timestamps of the protocol's own clocks.
+    pub stamps: Vec<Stamp>,
+    /// Its marks on the scrubber.
+    pub marks: Vec<MarkKind>,
+    /// True if a server has switched another one off.
+    pub switched_off: bool,
+}
+
+impl World {
+    /// The world at time zero.
+    pub fn new(info: &'static Info, core: Core, watch: Watch) -> World {
+        let nodes = core.nodes.len();
+        World {
+            info,
+            core,
+            verdicts: Verdicts::new(info),
+            causality: watch.trace.then(|| Causality::new(nodes)),
+            script_done: 0,
+            notes_reached: 0,
+            watch,
+            digest: Digest::default(),
+            switched_off: Vec::new(),
+            clock_readers: Cell::new(0),
+            has_chosen: false,
+        }
+    }
+
+    /// Node names.
+    #[inline(always)]
+    pub fn names(&self) -> NodeNames {
+        self.core.names
+    }
+
+    /// Advances a node's logical clocks. `received` is the slot of the received message, if any.
+    #[inline(always)]
+    pub fn tick(&mut self, node: NodeId, received: Option<u32>) {
+        if let Some(causality) = &mut self.causality {
+            causality.tick(node, received);
+        }
+    }
+
+    /// Sends a message. The caller stores its contents in the returned slots.
+    pub fn send(&mut self, from: NodeId, to: NodeId, kind: u8, record: &mut Record) -> SendResult {
+        let launch = self.core.send(from, to, kind);
+        if let Some(causality) = &mut self.causality {
+            causality.stamp(from, launch.slot);
+            if let Some(copy) = launch.copy {
+                causality.stamp(from, copy);
+            }
+        }
+        if record.on {
+            record.sent.push(Sent {
+                message: launch.name,
+                to,
+                kind: self.kind_name(kind),
+                due_at: Some(launch.due_at).filter(|&due_at| due_at != NEVER),
+                lost: launch.lost,
+            });
+        }
+        launch
+    }
+
+    /// Reports timers that an action fired but that were reset or stopped before they went off. The
+    /// current event did that, so the report belongs to it.
+    #[cold]
+    pub fn record_overtaken(&mut self, record: &mut Record) {
+        let mut fired = std::mem::take(&mut self.core.by_hand);
+        fired.retain(|&(node, tag, at)| {
+            let stands = self.core.is_due(node, tag, at);
+            if !stands && record.on {
+                let timer = self.timer_name(self.names().is_client(node), tag);
+                let node = self.names().name(node);
+                let text = format!("{node}'s timer {timer}, fired by hand, was set anew before");
+                record.notes.push(Note { id: "overtaken", plain: text.clone(), text });
+            }
+            stands
+        });
+        self.core.by_hand = fired;
+    }
+
+    /// Records a note that a protocol reports.
+    ///
+    /// # Panics
+    /// If the protocol declares no such note, which is a bug in the protocol.
+    pub fn note(&mut self, node: NodeId, id: &'static str, values: &[Value], record: &mut Record) {
+        if !self.watch.properties && !self.watch.trace {
+            return;
+        }
+        let place = self.info.notes.iter().position(|note| note.id == id);
+        let place = place.expect("a declared note");
+        self.notes_reached |= 1 << place;
+        if record.on {
+            let note = &self.info.notes[place];
+            record.marks.extend(note.mark);
+            record.notes.push(note.write(node, values, self.names()));
+        }
+    }
+
+    /// Records a timestamp of one of the protocol's clocks for the current event. The last one counts.
+    ///
+    /// # Panics
+    /// If the protocol declares no such clock, which is a bug in the protocol.
+    pub fn stamp(&self, clock: &'static str, value: &[u64], record: &mut Record) {
+        assert!(self.info.clocks.iter().any(|known| known.id == clock), "a declared clock");
+        record.stamps.retain(|stamp| stamp.clock != clock);
+        record.stamps.push(Stamp { clock, value: value.into() });
+    }
+
+    /// The properties of that kind that were first violated or reached at the current step.
+    pub fn found_now(&self, kind: PropertyKind) -> Vec<u32> {
+        self.verdicts.fresh(kind, self.core.steps)
+    }
+
+    /// The name of a kind of message.
+    pub fn kind_name(&self, kind: u8) -> &'static str {
+        match kind {
+            REQUEST => "Request",
+            REPLY => "Reply",
+            kind => self.info.messages[usize::from(kind)].id,
+        }
+    }
+
+    /// Returns the message kind with the given name.
+    pub fn kind_of(&self, name: &str) -> Option<u8> {
+        match name {
+            "Request" => Some(REQUEST),
+            "Reply" => Some(REPLY),
+            name => {
+                let place = self.info.messages.iter().position(|kind| kind.id == name);
+                place.map(|place| place as u8)
+            }
+        }
+    }
+
+    /// The name of a timer.
+    pub fn timer_name(&self, client: bool, tag: TimerTag) -> &'static str {
+        match client {
+            true => CLIENT_TIMERS[usize::from(tag.0)],
+            false => self.info.timers[usize::from(tag.0)].id,
+        }
+    }
+
+    /// Returns the timer with the given name.
+    pub fn timer_of(&self, client: bool, name: &str) -> Option<TimerTag> {
+        let count = if client { CLIENT_TIMERS.len() } else { self.info.timers.len() };
+        (0..count as u8).map(TimerTag).find(|&tag| self.timer_name(client, tag) == name)
+    }
+}

@@ -1,0 +1,658 @@
+//! A run with its past: the implementation of [`Session`] for a single run.
+
+use std::any::Any;
+use std::rc::Rc;
+
+use super::history::{History, SEGMENT};
+use super::memory;
+use crate::check::turns::Work;
+use crate::check::{Judgement, Limits};
+use crate::service::Consistency;
+use crate::sim::analysis::navigate;
+use crate::sim::basics::digest::Digest;
+use crate::sim::clients::judge::FaultFree;
+use crate::sim::contract::protocol::Protocol;
+use crate::sim::contract::rules::RuleGroup;
+use crate::sim::contract::session::{
+    Call, Flight, LinkSnapshot, Loss, Mark, NodeSnapshot, Recovery, Session, Setup, TimerSnapshot,
+    Watch,
+};
+use crate::sim::description::action::{Action, MessageRef, Moment, Scheduled};
+use crate::sim::description::info::{Info, MarkKind, PropertyKind};
+use crate::sim::description::verdict::Verdict;
+use crate::sim::engine::cluster::Cluster;
+use crate::sim::engine::intervene;
+use crate::sim::engine::recovery;
+pub use crate::sim::engine::shell::Kind;
+use crate::sim::engine::shell::Shell;
+use crate::sim::machine::core::{FlightCore, LostFlight, NEVER};
+use crate::sim::machine::status::ClusterStatus;
+use crate::sim::machine::trace::{Event, EventKind};
+use crate::sim::machine::world::Record;
+use crate::types::{MILLISECOND, MessageName, NodeId, NodeNames, Time};
+use crate::view::{Board, Cast, MessageView, Panel};
+
+/// The maximum message delay for a network in which copies should become equal.
+const CALM: Time = 200 * MILLISECOND;
+/// The shortest quiet phase, after which clients should read the same.
+const QUIET: Time = 2_000 * MILLISECOND;
+
+/// The source of the next event.
+#[derive(Clone, Copy)]
+enum Next {
+    Action,
+    Event,
+}
+
+/// A position is quickly reached if at most this many events lie between it and a kept cluster.
+const REACH: u64 = 512;
+/// A cluster is kept if at least this many events lie between it and the one before.
+const WORTH: u64 = 256;
+/// At most this many parts of the past are forgotten for one keyframe, because that takes time as well.
+const FORGOTTEN_AT_ONCE: u32 = 32;
+
+/// A run of some protocol.
+#[derive(Clone)]
+pub struct Run {
+    setup: Setup,
+    watch: Watch,
+    live: Cluster,
+    /// True if time has passed since the last event.
+    idled: bool,
+    head: u64,
+    notes_reached: u128,
+    history: History<Cluster>,
+    missing: Option<u64>,
+}
+
+impl Run {
+    /// Returns a run of protocol `P` at its start. The error names the invalid given state.
+    pub fn new<P: Protocol>(setup: Setup, watch: Watch) -> Result<Run, (usize, String)> {
+        Run::of(Kind::of::<P>(), setup, watch)
+    }
+
+    /// The same for a protocol without its type.
+    pub fn of(kind: Kind, mut setup: Setup, watch: Watch) -> Result<Run, (usize, String)> {
+        setup.script.sort_by_key(|scheduled| scheduled.moment);
+        let live = Cluster::new(kind, &setup, watch)?;
+        let history = History::new(live.clone());
+        let (head, notes_reached, idled, missing) = (0, 0, false, None);
+        Ok(Run { setup, watch, live, idled, head, notes_reached, history, missing })
+    }
+
+    /// The states of the servers at the present position, if the protocol is `P`.
+    pub fn states<P: Protocol>(&self) -> Option<&[Rc<P::State>]> {
+        let engine: &dyn Any = &*self.live.engine;
+        engine.downcast_ref::<Shell<P>>().map(Shell::states)
+    }
+
+    /// Returns the next action of the script or event of the core, with its time.
+    fn next(&mut self) -> Option<(Time, Next)> {
+        let event = self.live.world.core.next_at();
+        let Some(scheduled) = self.setup.script.get(self.live.world.script_done) else {
+            return event.map(|at| (at, Next::Event));
+        };
+        let (moment, core) = (scheduled.moment, &self.live.world.core);
+        let slot = if moment.at == core.now { core.slot } else { 0 };
+        match event {
+            Some(at) if (moment.at, moment.slot) > (at, slot) => Some((at, Next::Event)),
+            _ => Some((moment.at.max(core.now), Next::Action)),
+        }
+    }
+
+    /// Executes what [`Run::next`] has returned, and records it.
+    fn perform(&mut self, at: Time, next: Next, record: &mut Record) {
+        self.idled = false;
+        match next {
+            Next::Action => self.intervene(at, record),
+            Next::Event => self.live.step(record),
+        }
+        if !self.live.world.switched_off.is_empty() {
+            self.live.switch_off(record);
+        }
+        if !self.live.world.core.by_hand.is_empty() {
+            self.live.world.record_overtaken(record);
+        }
+    }
+
+    /// Moves forward to a known step. Does at most `limit` events and subtracts them.
+    ///
+    /// On a long way it keeps clusters at distances from the end that shrink fourfold, so that a
+    /// user who steps back from there always finds one near.
+    fn replay(&mut self, step: u64, limit: &mut u64) {
+        let mut disabled = Record::default();
+        while self.live.world.core.steps < step && *limit > 0 {
+            let here = self.live.world.core.steps;
+            let left = step - here;
+            if left >= WORTH && left.is_power_of_two() && left.trailing_zeros().is_multiple_of(2) {
+                self.visit(here, self.live.clone());
+            }
+            let Some((at, next)) = self.next() else { return };
+            self.perform(at, next, &mut disabled);
+            *limit -= 1;
+        }
+    }
+
+    /// Replays towards `step` from the nearest kept cluster, and keeps the result. The position of
+    /// the run stays.
+    fn replay_aside(&mut self, step: u64, limit: &mut u64) {
+        let start = self.history.cluster(step);
+        let here = (std::mem::replace(&mut self.live, start), self.idled);
+        self.replay(step, limit);
+        let there = std::mem::replace(&mut self.live, here.0);
+        self.idled = here.1;
+        self.history.visit(there.world.core.steps, there);
+    }
+
+    /// Returns true if there is memory for another keyframe. May forget older parts of the past for it.
+    fn has_room_for_copies(&mut self) -> bool {
+        for _ in 0..FORGOTTEN_AT_ONCE {
+            if memory::has_room_for_copies() || !self.history.forget_one() {
+                break;
+            }
+        }
+        memory::has_room_for_copies()
+    }
+
+    /// Keeps a cluster, unless another one is near or memory is short.
+    fn visit(&mut self, step: u64, cluster: Cluster) {
+        if step - self.history.nearest(step) >= WORTH && memory::has_room_for_copies() {
+            self.history.visit(step, cluster);
+        }
+    }
+
+    /// Executes what comes next, new or as a replay. `disabled` is a record that is switched off.
+    fn execute(&mut self, at: Time, next: Next, disabled: &mut Record) {
+        if self.watch.trace && self.live.world.core.steps == self.head {
+            return self.execute_new(at, next);
+        }
+        self.perform(at, next, disabled);
+        if self.live.world.core.steps > self.head {
+            self.head = self.live.world.core.steps;
+            self.notes_reached = self.live.world.notes_reached;
+        }
+    }
+
+    /// How much memory a keyframe of the present position takes, roughly.
+    fn keyframe_bytes(&self) -> usize {
+        let nodes = self.live.world.core.nodes.len();
+        let links = nodes * nodes * size_of::<crate::sim::machine::network::Link>();
+        // The message, its contents, its queue entry and its logical times.
+        let flight = size_of::<FlightCore>() + 64 + 16 + 8 + nodes * size_of::<u32>();
+        let flights = self.live.world.core.slots() * flight;
+        size_of::<Cluster>() + links + flights + nodes * 512
+    }
+
+    fn intervene(&mut self, at: Time, record: &mut Record) {
+        let live = &mut self.live;
+        live.world.core.pass(at);
+        // The action was recorded after more events of this microsecond than there are now. Later
+        // actions follow it.
+        let moment = self.setup.script[live.world.script_done].moment;
+        if moment.at == live.world.core.now {
+            live.world.core.slot = live.world.core.slot.max(moment.slot);
+        }
+        live.world.core.steps += 1;
+        live.world.digest.word(at);
+        live.world.digest.word(3 << 32 | live.world.script_done as u64);
+        let action = &self.setup.script[live.world.script_done].action;
+        live.world.script_done += 1;
+        let no_effect = intervene::perform(live, action, record).err();
+        live.world.digest.word(u64::from(no_effect.is_some()));
+        if record.on {
+            record.kind = Some(EventKind::Action { action: action.clone(), no_effect });
+        }
+    }
+
+    fn event(live: &Cluster, record: Record) -> Event {
+        let (lamport, vector) = match (&live.world.causality, record.node) {
+            (Some(causality), Some(node)) => {
+                (causality.lamport(node), causality.vector(node).into())
+            }
+            _ => (0, Box::default()),
+        };
+        let switched_off = record.switched_off;
+        let mut event = Event {
+            step: live.world.core.steps,
+            at: live.world.core.now,
+            node: record.node,
+            kind: record.kind.unwrap_or(EventKind::Wake),
+            cause: record.cause,
+            lamport,
+            vector,
+            sent: record.sent,
+            notes: record.notes,
+            status: None,
+            stamps: record.stamps,
+            broke: live.world.found_now(PropertyKind::Always),
+            reached: live.world.found_now(PropertyKind::Sometimes),
+        };
+        if switched_off || navigate::Kind::of(&event) == navigate::Kind::Fault {
+            event.status = Some(Box::new(ClusterStatus::of(&live.world.core)));
+        }
+        event
+    }
+
+    /// Executes an event after the head and records it.
+    fn execute_new(&mut self, at: Time, next: Next) {
+        let mut record = Record { on: true, ..Record::default() };
+        self.perform(at, next, &mut record);
+        let mut marks = std::mem::take(&mut record.marks);
+        let event = Self::event(&self.live, record);
+        self.head = event.step;
+        self.notes_reached = self.live.world.notes_reached;
+        // No node may know it yet, but a decision has been made: for example, a value is chosen.
+        if !event.reached.is_empty() && marks.is_empty() {
+            marks.push(MarkKind::Decision);
+        }
+        if !event.broke.is_empty() {
+            marks.push(MarkKind::Violation);
+        }
+        for kind in marks {
+            self.history.push_mark(Mark { step: event.step, at: event.at, kind });
+        }
+        self.history.push_event(event);
+        if self.history.wants_keyframe(self.head) && self.has_room_for_copies() {
+            let bytes = self.keyframe_bytes();
+            self.history.push_keyframe(self.head, self.live.clone(), bytes);
+        }
+    }
+
+    /// Computes a forgotten segment again, from the cluster before it.
+    fn restore_segment(&mut self, place: u64) {
+        let (first, last) = (place * SEGMENT + 1, ((place + 1) * SEGMENT).min(self.head));
+        let start = self.history.cluster(first - 1);
+        let here = (std::mem::replace(&mut self.live, start), self.idled);
+        self.replay(first - 1, &mut { u64::MAX });
+        let mut events = Vec::with_capacity((last + 1 - first) as usize);
+        while self.live.world.core.steps < last
+            && let Some((at, next)) = self.next()
+        {
+            let mut record = Record { on: true, ..Record::default() };
+            self.perform(at, next, &mut record);
+            events.push(Rc::new(Self::event(&self.live, record)));
+        }
+        let end = std::mem::replace(&mut self.live, here.0);
+        self.idled = here.1;
+        // The next request is most likely for the segment after it.
+        self.visit(last, end);
+        self.history.put_segment(place, events);
+    }
+
+    /// The time of the last action, without clients' requests, if every node is up and every link
+    /// delivers within `within`.
+    fn fault_free_since(&self, within: Time) -> Option<Time> {
+        let core = &self.live.world.core;
+        let runs = |node: NodeId| core.up[node.index()] && !core.nodes[node.index()].paused;
+        if self.setup.manual || !core.names.all().all(runs) || !core.network.is_fault_free(within) {
+            return None;
+        }
+        let done = self.setup.script[..self.live.world.script_done].iter();
+        let faults = done.map(|scheduled| match &scheduled.action {
+            Action::Request { .. } => 0,
+            Action::Rule(rule) => rule.until,
+            _ => scheduled.moment.at,
+        });
+        Some(faults.max().unwrap_or(0))
+    }
+
+    /// The slot of a message that is in flight, or was lost lately.
+    fn slot_of(&self, name: MessageName) -> Option<u32> {
+        let core = &self.live.world.core;
+        intervene::find_message(&self.live, &MessageRef::Named(name)).or_else(|| {
+            let mut slots = core.losses.iter().map(|lost_flight| lost_flight.slot);
+            slots.find(|&slot| core.flight(slot).name == name)
+        })
+    }
+
+    fn flight(&self, slot: u32, flight: &FlightCore) -> Flight {
+        let view = self.live.engine.packet_view(slot, self.names());
+        Flight {
+            name: flight.name,
+            to: flight.to,
+            kind: self.live.world.kind_name(flight.kind),
+            reply: view.as_ref().is_some_and(|view| view.reply),
+            refusal: view.as_ref().is_some_and(|view| view.refusal),
+            generation: view.and_then(|view| view.generation),
+            sent_at: flight.sent_at,
+            due_at: Some(flight.due_at).filter(|&due_at| due_at != NEVER),
+            held: flight.held,
+            sent_step: flight.sent_step,
+        }
+    }
+}
+
+impl Session for Run {
+    fn info(&self) -> &'static Info {
+        self.live.world.info
+    }
+
+    fn setup(&self) -> &Setup {
+        &self.setup
+    }
+
+    fn names(&self) -> NodeNames {
+        self.live.world.core.names
+    }
+
+    fn step_count(&self) -> u64 {
+        self.live.world.core.steps
+    }
+
+    fn head(&self) -> u64 {
+        self.head
+    }
+
+    fn now(&self) -> Time {
+        self.live.world.core.now
+    }
+
+    fn next_at(&mut self) -> Option<Time> {
+        self.next().map(|(at, _)| at)
+    }
+
+    fn step(&mut self) -> bool {
+        match self.next() {
+            Some((at, next)) => {
+                self.execute(at, next, &mut Record::default());
+                true
+            }
+            None => false,
+        }
+    }
+
+    fn run_to(&mut self, time: Time, limit: u64) -> u64 {
+        let mut disabled = Record::default();
+        for done in 0..limit {
+            match self.next() {
+                Some((at, next)) if at <= time => self.execute(at, next, &mut disabled),
+                _ => {
+                    self.idled |= time > self.live.world.core.now;
+                    self.live.world.core.pass(time);
+                    return done;
+                }
+            }
+        }
+        limit
+    }
+
+    fn seek(&mut self, step: u64) {
+        let step = step.min(self.head);
+        let here = self.live.world.core.steps;
+        if step < here || self.idled || self.history.nearest(step) > here {
+            let there = self.history.cluster(step);
+            let left = std::mem::replace(&mut self.live, there);
+            if !std::mem::take(&mut self.idled) {
+                self.visit(here, left);
+            }
+        }
+        self.replay(step, &mut { u64::MAX });
+    }
+
+    fn recall(&mut self, step: u64, limit: &mut u64) -> bool {
+        if !self.watch.trace {
+            return true;
+        }
+        // Callers mostly ask for the whole segment next.
+        let first = step.min(self.head).saturating_sub(1) / SEGMENT * SEGMENT;
+        while first - self.history.nearest(first) > REACH {
+            if *limit == 0 {
+                return false;
+            }
+            self.replay_aside(first, limit);
+        }
+        self.missing = self.missing.filter(|missing| *missing != step);
+        true
+    }
+
+    fn approach(&mut self, step: u64, limit: &mut u64) -> bool {
+        let (step, here) = (step.min(self.head), self.live.world.core.steps);
+        if here == step && !self.idled || self.history.nearest(step) == step {
+            return true;
+        }
+        if *limit == 0 {
+            return false;
+        }
+        if (self.history.nearest(step) + 1..step).contains(&here) && !self.idled {
+            self.history.visit(here, self.live.clone());
+        }
+        self.replay_aside(step, limit);
+        self.history.nearest(step) == step
+    }
+
+    fn missing(&self) -> Option<u64> {
+        self.missing
+    }
+
+    fn step_before(&self, time: Time) -> u64 {
+        self.history.step_before(time)
+    }
+
+    fn act_behind(&mut self, action: Action, slot: u32) -> Result<(), String> {
+        self.check_action(&action)?;
+        let core = &self.live.world.core;
+        let moment = Moment { at: core.now, slot: core.slot.max(slot) };
+        self.leave_future();
+        let script = &mut self.setup.script;
+        let place = script.partition_point(|other| other.moment <= moment);
+        script.insert(place, Scheduled { moment, action, recorded: true });
+        while self.live.world.script_done <= place && self.step() {}
+        Ok(())
+    }
+
+    fn leave_future(&mut self) {
+        let steps = self.live.world.core.steps;
+        if steps < self.head {
+            self.head = steps;
+            self.history.truncate(steps);
+        }
+        // Recorded actions that have not happened yet belong to the discarded future, even those at
+        // the current time.
+        let mut ahead = self.live.world.script_done as u64;
+        self.setup.script.retain(|other| {
+            let done = ahead > 0;
+            ahead = ahead.saturating_sub(1);
+            done || !other.recorded
+        });
+    }
+
+    fn slot(&self) -> u32 {
+        self.live.world.core.slot
+    }
+
+    fn check_action(&self, action: &Action) -> Result<(), String> {
+        intervene::check(&self.live, action)
+    }
+
+    fn fork(&self) -> Box<dyn Session> {
+        Box::new(self.clone())
+    }
+
+    fn thin(&mut self) {
+        self.history.thin();
+    }
+
+    fn forget_one(&mut self) -> bool {
+        self.history.forget_one()
+    }
+
+    fn picture(&self) -> Vec<Panel> {
+        let world = &self.live.world;
+        self.live.engine.picture(&world.core.up, world.names())
+    }
+
+    fn node(&self, id: NodeId) -> NodeSnapshot {
+        let (names, core) = (self.names(), &self.live.world.core);
+        let (client, node) = (names.is_client(id), &core.nodes[id.index()]);
+        let timers = core.timers(id).map(|timer| TimerSnapshot {
+            name: self.live.world.timer_name(client, timer.tag),
+            set_at: timer.set_at,
+            due_at: timer.due_at,
+        });
+        let causality = self.live.world.causality.as_ref();
+        NodeSnapshot {
+            id,
+            name: names.name(id),
+            client,
+            up: core.up[id.index()],
+            paused: node.paused,
+            view: self.live.view(id),
+            timers: timers.collect(),
+            clock: node.clock.read(core.now),
+            offset_us: node.clock.offset_us(),
+            drift_ppm: node.clock.drift_ppm(),
+            crashes: node.crashes,
+            lamport: causality.map_or(0, |causality| causality.lamport(id)),
+            vector: causality.map_or(Vec::new(), |causality| causality.vector(id).to_vec()),
+        }
+    }
+
+    fn oldest_flights(&self, most: usize) -> Vec<Flight> {
+        let mut all: Vec<([u64; 3], u32)> = Vec::new();
+        for (slot, flight) in self.live.world.core.flights() {
+            let name = flight.name;
+            all.push(([flight.sent_step, u64::from(name.number), u64::from(name.copy)], slot));
+            // A run may have tens of thousands of messages in flight.
+            if all.len() > most.saturating_mul(2) {
+                all.select_nth_unstable(most);
+                all.truncate(most);
+            }
+        }
+        if all.len() > most {
+            all.select_nth_unstable(most);
+            all.truncate(most);
+        }
+        all.sort_by_key(|(age, _)| *age);
+        let flight = |&(_, slot): &(_, u32)| self.flight(slot, self.live.world.core.flight(slot));
+        all.iter().map(flight).collect()
+    }
+
+    fn in_flight(&self) -> usize {
+        self.live.world.core.in_flight()
+    }
+
+    fn losses(&self) -> Vec<Loss> {
+        let core = &self.live.world.core;
+        let loss = |lost_flight: &LostFlight| Loss {
+            flight: self.flight(lost_flight.slot, core.flight(lost_flight.slot)),
+            lost_at: lost_flight.lost_at,
+            why: lost_flight.why,
+        };
+        core.losses.iter().map(loss).collect()
+    }
+
+    fn message(&self, name: MessageName) -> Option<MessageView> {
+        self.live.engine.packet_view(self.slot_of(name)?, self.names())
+    }
+
+    fn message_words(&self, name: MessageName) -> Option<String> {
+        self.live.engine.packet_words(self.slot_of(name)?, self.names())
+    }
+
+    fn cast(&self) -> Cast {
+        let names = self.names();
+        Cast::new(names, |node| {
+            self.setup.name_of(node).or_else(|| self.live.engine.node_name(node, names))
+        })
+    }
+
+    fn board(&self) -> Board {
+        self.live.engine.board(&self.live.world.core.up, self.names())
+    }
+
+    fn rules(&self) -> &'static [RuleGroup] {
+        self.live.engine.rules()
+    }
+
+    fn find_message(&self, message: &MessageRef) -> Option<MessageName> {
+        let slot = intervene::find_message(&self.live, message)?;
+        Some(self.live.world.core.flight(slot).name)
+    }
+
+    fn link(&self, from: NodeId, to: NodeId) -> LinkSnapshot {
+        let core = &self.live.world.core;
+        let link = core.network.link(from, to);
+        LinkSnapshot {
+            conditions: link.conditions,
+            cut: link.cut,
+            held: link.held,
+            in_flight: link.in_flight,
+            sent: link.sent,
+            lost: link.lost,
+        }
+    }
+
+    fn verdicts(&self) -> Vec<Verdict> {
+        self.live.world.verdicts.all()
+    }
+
+    fn calls(&self) -> Vec<Call> {
+        let mut calls = self.live.engine.callers().calls();
+        calls.sort_by_key(|call| (call.called_step, call.client.0));
+        calls
+    }
+
+    fn last_calls(&self) -> (usize, Vec<Call>) {
+        self.live.engine.callers().last_calls()
+    }
+
+    fn promise(&self) -> Consistency {
+        self.live.engine.promise()
+    }
+
+    fn judge_in_turns(&self, promise: Consistency, limits: Limits) -> Work<Judgement> {
+        let recovery_time = self.live.engine.recovery_time(&self.setup.params).max(QUIET);
+        let fault_free =
+            self.fault_free_since(CALM).map(|since| FaultFree { since, recovery_time });
+        self.live.engine.callers().judge(promise, self.names(), fault_free, limits)
+    }
+
+    fn recovery(&self) -> Recovery {
+        match self.fault_free_since(recovery::PROMPT) {
+            _ if self.setup.manual => recovery::judge_without_clock(&self.live, &self.setup),
+            Some(fault_free_since) => recovery::judge(&self.live, &self.setup, fault_free_since),
+            None => Recovery::Pending,
+        }
+    }
+
+    fn is_beyond_repair(&self) -> bool {
+        self.live.engine.is_beyond_repair(&self.live.world.core.up, self.names())
+    }
+
+    fn event(&mut self, step: u64) -> Option<Rc<Event>> {
+        if !self.watch.trace || step == 0 || step > self.head {
+            return None;
+        }
+        if let Some(event) = self.history.event(step) {
+            return Some(event);
+        }
+        if !self.recall(step, &mut 0) {
+            self.missing = Some(step);
+            return None;
+        }
+        self.restore_segment((step - 1) / SEGMENT);
+        self.history.event(step)
+    }
+
+    fn marks(&self) -> &[Mark] {
+        self.history.marks()
+    }
+
+    fn notes_reached(&self) -> u128 {
+        self.notes_reached
+    }
+
+    fn digest(&self) -> u64 {
+        let mut digest = Digest::default();
+        digest.word(self.live.digest());
+        digest.word(u64::from(self.live.world.info.revision));
+        digest.value()
+    }
+
+    fn memory(&self) -> usize {
+        let (events, keyframes) = self.history.remembered();
+        let nodes = self.live.world.core.nodes.len();
+        let event = size_of::<Event>() + nodes * size_of::<u32>() + 96;
+        events * event + keyframes * self.keyframe_bytes()
+    }
+}

@@ -1,0 +1,238 @@
+//! Cards: what the stage shows of each node, and how the nodes are arranged.
+
+use super::Tone;
+use crate::types::{NodeId, NodeNames};
+
+/// What a node shows on the stage: its kind, its role, and the values that the story is about.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Card {
+    /// The kind of node.
+    pub icon: Icon,
+    /// The role in a word or two: `leader`, `blocked`. Empty if the node's name says it all.
+    pub role: String,
+    /// What follows the role where there is room: `term 2`.
+    pub detail: String,
+    /// The meaning of the role, which colours the card's border.
+    pub tone: Tone,
+    /// At most [`Card::LINES_MAX`] lines, the most important first. A small card has only the first.
+    pub lines: Vec<CardLine>,
+    /// The id of the timer that matters in this state. No other timer is drawn.
+    pub timer: Option<&'static str>,
+}
+
+impl Card {
+    /// The number of lines of a full card.
+    pub const LINES_MAX: usize = 3;
+
+    /// Creates a card without lines.
+    pub fn new(icon: Icon, role: impl Into<String>, tone: Tone) -> Card {
+        let (role, detail) = (role.into(), String::new());
+        Card { icon, role, detail, tone, lines: Vec::new(), timer: None }
+    }
+
+    /// Sets what follows the role.
+    pub fn detail(mut self, detail: impl Into<String>) -> Card {
+        self.detail = detail.into();
+        self
+    }
+
+    /// Adds a [`CardLine::Value`].
+    pub fn value(mut self, chip: Chip) -> Card {
+        self.lines.push(CardLine::Value(chip));
+        self
+    }
+
+    /// Adds a [`CardLine::Sequence`].
+    pub fn sequence(mut self, chips: impl IntoIterator<Item = Chip>) -> Card {
+        self.lines.push(CardLine::Sequence(chips.into_iter().collect()));
+        self
+    }
+
+    /// Adds a [`CardLine::Set`].
+    pub fn set(mut self, chips: impl IntoIterator<Item = Chip>) -> Card {
+        self.lines.push(CardLine::Set(chips.into_iter().collect()));
+        self
+    }
+
+    /// Adds a [`CardLine::Text`].
+    pub fn text(mut self, text: impl Into<String>, tone: Tone) -> Card {
+        self.lines.push(CardLine::Text(text.into(), tone));
+        self
+    }
+
+    /// Shows a timer while it runs.
+    pub fn timer(mut self, id: &'static str) -> Card {
+        self.timer = Some(id);
+        self
+    }
+}
+
+/// A line of a card. A full card has room for about 22 letters, and a small one for about 12.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum CardLine {
+    /// One prominent value: `x = 1`, `voted yes`.
+    Value(Chip),
+    /// Short values in their order, such as log entries. The last ones stay if room is short.
+    Sequence(Vec<Chip>),
+    /// Short values, the most important first. The first ones stay if room is short.
+    Set(Vec<Chip>),
+    /// A few words without a box: `no decision in its log`.
+    Text(String, Tone),
+}
+
+/// A value in a box.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Chip {
+    /// The value, in words that make sense without its colour.
+    pub text: String,
+    /// Its meaning.
+    pub tone: Tone,
+    /// True if the value may still be undone, such as an entry that is not committed. Drawn dashed.
+    pub tentative: bool,
+}
+
+impl Chip {
+    /// Creates a chip.
+    pub fn new(text: impl Into<String>, tone: Tone) -> Chip {
+        Chip { text: text.into(), tone, tentative: false }
+    }
+
+    /// Creates a chip for a value that may still be undone.
+    pub fn tentative(text: impl Into<String>) -> Chip {
+        Chip { text: text.into(), tone: Tone::Neutral, tentative: true }
+    }
+}
+
+/// The kind of a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum Icon {
+    /// A process or a service.
+    Server,
+    /// A node that stores data: a replica, a database.
+    Store,
+    /// A user or a client.
+    Person,
+    /// A node that directs others: a coordinator, an orchestrator.
+    Hub,
+    /// A service that grants locks or leases.
+    Lock,
+    /// A node that watches others: a failure detector, an arbiter.
+    Watcher,
+}
+
+/// Where the servers stand. The drawing places the clients.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Arrangement {
+    /// Peers on a circle, each linked to all others.
+    Circle,
+    /// Peers on a circle, each linked to its two neighbours.
+    Ring,
+    /// Rows from top to bottom, which together hold each server once. Links join adjacent rows.
+    Tiers(Vec<Vec<NodeId>>),
+}
+
+impl Arrangement {
+    /// One server above all others.
+    pub fn star(hub: NodeId, names: NodeNames) -> Arrangement {
+        let others: Vec<NodeId> = names.servers().filter(|&node| node != hub).collect();
+        Arrangement::Tiers([vec![hub], others].into_iter().filter(|row| !row.is_empty()).collect())
+    }
+}
+
+/// A fact about the whole cluster that no card can show: `R + W = 2`, `is not more than N = 3`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Remark {
+    /// The fact, in a few words.
+    pub text: String,
+    /// What it means, in a short line below it.
+    pub detail: String,
+    /// Its tone.
+    pub tone: Tone,
+}
+
+impl Remark {
+    /// Creates a remark.
+    pub fn new(text: impl Into<String>, detail: impl Into<String>, tone: Tone) -> Remark {
+        Remark { text: text.into(), detail: detail.into(), tone }
+    }
+}
+
+/// The servers of a cluster as the stage shows them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Board {
+    /// A card for each server. A crashed one shows what is on its stable storage.
+    pub cards: Vec<Card>,
+    /// Where they stand.
+    pub arrangement: Arrangement,
+    /// A fact about all of them.
+    pub remark: Option<Remark>,
+}
+
+impl Board {
+    /// Creates a board of peers on a circle.
+    pub fn new(cards: Vec<Card>) -> Board {
+        Board { cards, arrangement: Arrangement::Circle, remark: None }
+    }
+}
+
+/// The names under which readers know the nodes: `Coordinator`, `Alice`, or else `n2`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cast {
+    ids: NodeNames,
+    names: Vec<String>,
+}
+
+impl Cast {
+    /// Creates a cast. A node without a name is called by its id.
+    pub fn new(ids: NodeNames, name: impl Fn(NodeId) -> Option<String>) -> Cast {
+        let names = ids.all().map(|node| name(node).unwrap_or_else(|| ids.name(node))).collect();
+        Cast { ids, names }
+    }
+
+    /// The name of a node.
+    pub fn name(&self, node: NodeId) -> &str {
+        self.names.get(node.index()).map_or("", String::as_str)
+    }
+
+    /// Returns true if the node has a name other than its id.
+    pub fn is_named(&self, node: NodeId) -> bool {
+        self.ids.find(self.name(node)) != Some(node)
+    }
+
+    /// Replaces the ids in a sentence of an engine by names. Names of messages (`n1#7`) stay.
+    pub fn retell(&self, sentence: &str) -> String {
+        let is_inside = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '#');
+        let pieces = sentence.split_inclusive(|letter| !is_inside(letter)).flat_map(|piece| {
+            let word = piece.trim_end_matches(|letter| !is_inside(letter));
+            [self.ids.find(word).map_or(word, |node| self.name(node)), &piece[word.len()..]]
+        });
+        pieces.collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_whole_ids_are_replaced_by_names() {
+        let ids = NodeNames { servers: 12, clients: 1 };
+        let cast = Cast::new(ids, |node| match node.0 {
+            0 => Some("Payment".to_string()),
+            12 => Some("Zoë".to_string()),
+            _ => None,
+        });
+        assert_eq!(
+            cast.retell("c1 asks n1, not n12 or turn1. n1’s reply is n1#7: n1"),
+            "Zoë asks Payment, not n12 or turn1. Payment’s reply is n1#7: Payment"
+        );
+        assert!(cast.is_named(NodeId(0)) && !cast.is_named(NodeId(1)));
+    }
+}
