@@ -367,8 +367,8 @@ pub use on_demand::{all, is_loaded, load};
 
 #[cfg(target_arch = "wasm32")]
 mod on_demand {
-    use crate::on_demand::{Part, part};
     use super::{FIRST, LIBRARY, LibraryEntry};
+    use crate::on_demand::{Part, part};
 
     static PART: Part<&[LibraryEntry]> = part!(library, &'static [LibraryEntry], LIBRARY);
 

@@ -4,6 +4,7 @@
 //! `INTERLEAVE_BLESS=1` rewrites the golden traces.
 
 mod checks_can_fail;
+mod explaining;
 mod fuzzing;
 mod golden;
 
