@@ -38,6 +38,15 @@ pub mod lesson;
 mod aliases;
 
 #[cfg(not(target_arch = "wasm32"))]
+mod parallel;
+
+#[cfg(not(target_arch = "wasm32"))]
+mod raster;
+
+#[cfg(not(target_arch = "wasm32"))]
+mod site;
+
+#[cfg(not(target_arch = "wasm32"))]
 pub mod cli;
 
 #[cfg(target_arch = "wasm32")]

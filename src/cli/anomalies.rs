@@ -2,8 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict, parallel, with_nearest};
+use super::{Options, Out, Verdict, with_nearest};
 use crate::fuzz::anomalies::{self, SEEDS, Table};
+use crate::parallel;
 use crate::protocols::{self, CATALOG, Entry};
 use crate::scenario::diagnostic::{one_of, quote, words_of};
 

@@ -2,10 +2,11 @@
 
 use std::fs;
 
-use super::{Options, Out, Verdict, input, raster, remark};
+use super::{Options, Out, Verdict, input, remark};
 use crate::draw::{Drawing, Theme, stage, svg};
 use crate::exchange::picture;
 use crate::narration::pacing::{self, Narrator, Progress, reading_time};
+use crate::raster;
 use crate::scenario::Scenario;
 use crate::scenario::diagnostic::{one_of, quote};
 use crate::scenario::limits::MAX_EVENTS;

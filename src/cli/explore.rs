@@ -6,9 +6,10 @@ use std::time::Instant;
 
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict, input, parallel, remark};
+use super::{Options, Out, Verdict, input, remark};
 use crate::explore::schedules::{Bounds, Schedules};
 use crate::explore::{End, Gap, Gaps, Limits, Search};
+use crate::parallel;
 use crate::scenario::Scenario;
 use crate::sim::info::Faults;
 

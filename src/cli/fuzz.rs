@@ -4,10 +4,11 @@ use std::panic::{self, AssertUnwindSafe};
 
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict, parallel, remark, with_nearest};
+use super::{Options, Out, Verdict, remark, with_nearest};
 use crate::fuzz;
 use crate::fuzz::shrink;
 use crate::fuzz::{Examination, Violation};
+use crate::parallel;
 use crate::protocols::{self, CATALOG, Entry};
 use crate::scenario::diagnostic::{one_of, quote, words_of};
 use crate::scenario::{Scenario, run};

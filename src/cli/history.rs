@@ -7,13 +7,14 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use super::watch::Watch;
-use super::{Options, Out, Verdict, input, parallel, with_nearest};
+use super::{Options, Out, Verdict, input, with_nearest};
 use crate::check::isolation::{Anomaly, Kind, Report};
 use crate::check::{Judgement, Limits};
 use crate::exchange::jepsen::judge::{
     Judge, KeyCheck, Others, Promised, Question, Runner, SERVICES, decide, summary,
 };
 use crate::exchange::jepsen::recording::{self, Counts, Reading, Recording};
+use crate::parallel;
 use crate::scenario::diagnostic::{one_of, quote, words_of};
 use crate::scenario::encoding::decode_lossy;
 use crate::scenario::units;

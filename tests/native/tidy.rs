@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use interleave::protocols::CATALOG;
 
 /// The layers in order; each may use only those before it. The two last stand side by side.
-const LAYERS: [&str; 18] = [
+const LAYERS: &[&str] = &[
     "order",
     "types",
     "on_demand",
@@ -24,6 +24,9 @@ const LAYERS: [&str; 18] = [
     "exchange",
     "draw",
     "lesson",
+    "parallel",
+    "raster",
+    "site",
     "cli",
     "ui",
 ];
@@ -104,8 +107,17 @@ fn a_layer_uses_only_those_to_its_left() {
 #[test]
 fn the_kernel_and_the_generic_page_name_no_protocol() {
     let mut wrong = Vec::new();
-    let folders =
-        ["src/view", "src/service", "src/check", "src/sim", "src/draw", "src/cli", "src/ui"];
+    let folders = [
+        "src/view",
+        "src/service",
+        "src/check",
+        "src/sim",
+        "src/draw",
+        "src/raster",
+        "src/site",
+        "src/cli",
+        "src/ui",
+    ];
     for folder in folders {
         for path in files(folder, "rs") {
             let text = read(&path);

@@ -1,9 +1,9 @@
-//! `interleave site`: the static pages around the laboratory.
+//! The static pages around the laboratory.
 //!
-//! The build calls it on the finished folder. It fills the home page into `index.html` and writes a
-//! page for every lesson, every system, every scenario of the library and every part of the
-//! documentation for authors. Each has a title, a description, a picture for link previews and text
-//! that is readable without WebAssembly.
+//! The build runs `interleave site` on the finished folder. That fills the home page into
+//! `index.html` and writes a page for every lesson, every system, every scenario of the library and
+//! every part of the documentation for authors. Each has a title, a description, a picture for link
+//! previews and text that is readable without WebAssembly.
 
 mod home;
 mod lesson;
@@ -17,19 +17,19 @@ mod template;
 use std::fs;
 use std::path::Path;
 
-use super::{Options, Out, Verdict, parallel, raster};
 use crate::draw::Theme;
 use crate::lesson::library;
 use crate::protocols::CATALOG;
+use crate::{parallel, raster};
 use template::Template;
 
-/// Writes the static pages into a folder that the build has made.
-pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    let folder = Path::new(options.only("the folder of the built page")?);
+/// Writes the static pages into a folder that the build has made, and returns their number.
+/// `url` is the address at which the folder will be served.
+pub fn generate(folder: &Path, url: Option<&str>) -> Result<usize, String> {
     let lessons = library::all()?;
     let index = folder.join("index.html");
     let template = Template::read(&read(&index)?, |file| read(&folder.join(file)))?;
-    let url = options.url.as_deref().map(|url| url.trim_end_matches('/'));
+    let url = url.map(|url| url.trim_end_matches('/'));
 
     let mut pages = vec![home::page(&lessons)];
     pages.extend(parallel::map(&lessons, lesson::page));
@@ -56,8 +56,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     if let Some(url) = url {
         write(&folder.join("sitemap.xml"), pages::site_map(&pages, url).as_bytes())?;
     }
-    out.line(format!("{} pages", pages.len()));
-    Ok(Verdict::Good)
+    Ok(pages.len())
 }
 
 fn read(path: &Path) -> Result<String, String> {

@@ -9,10 +9,10 @@ use super::pages::{Page, header};
 
 /// The names of the files in `docs/`, with their texts.
 const PARTS: [(&str, &str); 4] = [
-    ("scenario-format", include_str!("../../../docs/scenario-format.md")),
-    ("embedding", include_str!("../../../docs/embedding.md")),
-    ("client-histories", include_str!("../../../docs/client-histories.md")),
-    ("traces", include_str!("../../../docs/traces.md")),
+    ("scenario-format", include_str!("../../docs/scenario-format.md")),
+    ("embedding", include_str!("../../docs/embedding.md")),
+    ("client-histories", include_str!("../../docs/client-histories.md")),
+    ("traces", include_str!("../../docs/traces.md")),
 ];
 
 /// Returns a page for each part.
