@@ -12,6 +12,7 @@ export default [
   { ignores: ['**/target/', '**/dist/', 'examples/*/', ...unlinted] },
   js.configs.recommended,
   { languageOptions: { globals: globals.node } },
+  { files: ['static/boot.js'], languageOptions: { sourceType: 'script', globals: globals.browser } },
   {
     // Tests pass functions to the browser, where the page defines `interleave`.
     files: ['tests/browser/**'],

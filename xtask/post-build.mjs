@@ -6,6 +6,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeStyles } from './styles.mjs';
 
 const page = process.env.TRUNK_STAGING_DIR;
 const release = process.env.TRUNK_PROFILE === 'release';
@@ -23,6 +24,8 @@ const folder = join(page, name);
 mkdirSync(folder);
 for (const end of ['.js', '_bg.wasm']) renameSync(folder + end, join(folder, `interleave${end}`));
 edit('index.html', (html) => html.replaceAll(name, `${name}/interleave`));
+
+edit('index.html', (html) => html.replace('./style.css', `./${writeStyles(page)}`));
 
 if (release) {
   const main = join(folder, 'interleave.wasm');

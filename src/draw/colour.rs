@@ -108,7 +108,7 @@ mod tests {
 
     #[test]
     fn the_style_sheet_has_the_same_values() {
-        let sheet = include_str!("../../static/style.css");
+        let sheet = include_str!("../../static/css/tokens.css");
         let root = sheet.split_once(":root {").expect("a block of variables").1;
         for colour in Colour::ALL {
             let name = format!("  --{}: ", colour.variable());

@@ -7,7 +7,7 @@ use crate::narration::glossary::{self, Term};
 use crate::protocols::Family;
 
 /// Returns a text in which each glossary term shows its definition on hover, tap or keyboard focus.
-/// `site.css` displays the tooltip.
+/// `definitions.css` displays the tooltip.
 pub fn explained(text: &str, family: Family) -> Markup {
     first_uses(text, family, &mut Vec::new())
 }

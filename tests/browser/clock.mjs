@@ -13,7 +13,7 @@ function constant(file, name) {
 /** The delays of the page's time limits, in ms. */
 export const LIMITS = {
   pattern: constant('src/ui/traces/matcher.rs', 'TIMEOUT_MS'),
-  download: constant('index.html', 'TIMEOUT_MS'),
+  download: constant('static/boot.js', 'TIMEOUT_MS'),
   // `browser::later` adds a millisecond.
   longPress: constant('src/ui/stage/pointer.rs', 'LONG_PRESS_MS') + 1,
 };

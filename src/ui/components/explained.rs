@@ -16,8 +16,8 @@ pub struct ExplainedProps {
     pub family: Family,
 }
 
-/// The text. `site.css` shows the definition of a term when the reader points at it, taps it or
-/// focuses it.
+/// The text. `definitions.css` shows the definition of a term when the reader points at it, taps it
+/// or focuses it.
 #[component]
 pub fn Explained(props: &ExplainedProps) -> Html {
     let parts = glossary::parts(&props.text, props.family).into_iter();

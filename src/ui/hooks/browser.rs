@@ -27,7 +27,7 @@ pub fn root_attribute(name: &str) -> String {
     root.and_then(|root| root.get_attribute(name)).unwrap_or_default()
 }
 
-/// Tells the document that the page has started (`boot.ready` in index.html), after the first frame.
+/// Tells the document that the page has started (`boot.ready` in boot.js), after the first frame.
 pub fn started() {
     later(0.0, || {
         use js_sys::{Function, Reflect};

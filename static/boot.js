@@ -1,0 +1,114 @@
+// Runs before the first paint. Trunk inlines this file into the document.
+
+/**
+ * The start of the program. `data-boot` on the root element tells style sheets and tests whether
+ * the program has started (`ready`) or cannot start (`failed`).
+ */
+var boot = {
+  /** The program calls this after its first frame. */
+  ready() {
+    const root = document.documentElement.dataset;
+    // A program that has shown its own card has not started.
+    if (root.boot) return;
+    root.boot = 'ready';
+    boot.keep().catch(() => {});
+  },
+
+  /** @param {unknown} error Why the program cannot start. */
+  failed(error) {
+    console.error(error);
+    const root = document.documentElement.dataset;
+    if (root.boot === 'failed') return;
+    root.boot = 'failed';
+    document.getElementById('boot-failed')?.removeAttribute('hidden');
+    if (typeof WebAssembly !== 'object') error = 'this browser has no WebAssembly, or it is switched off';
+    const texts = { code: String(error), 'label span': 'Your link', textarea: location.href };
+    for (const [part, text] of Object.entries(texts)) {
+      document.querySelector(`#boot-failed ${part}`)?.replaceChildren(text);
+    }
+  },
+
+  /** Tells the user that loading takes long, and offers to reload. */
+  slow() {
+    if (!document.documentElement.dataset.boot) document.getElementById('boot-slow')?.removeAttribute('hidden');
+  },
+
+  /**
+   * Keeps the page for visits without a network: only a whole page, not a frame, and only if the
+   * browser stores anything.
+   * @returns {Promise<void>}
+   */
+  async keep() {
+    if (top !== self || !isSecureContext || !localStorage) return;
+    const registration = await navigator.serviceWorker.register('sw.js');
+    // By itself the browser would look for a new build only some time later.
+    await registration.update();
+  },
+};
+
+// Apply the URL parameters.
+{
+  const asked = new URLSearchParams(location.search);
+  const root = document.documentElement.dataset;
+  const theme = asked.get('theme');
+  if (theme === 'dark' || theme === 'light') root.theme = theme;
+  const strong = matchMedia('(prefers-contrast: more)');
+  const mark = () => {
+    const contrast = strong.matches || asked.get('palette') === 'contrast';
+    root.palette = contrast ? 'contrast' : 'default';
+  };
+  mark();
+  strong.addEventListener('change', mark);
+  root.embed = asked.get('embed') === '' || asked.get('embed') === '1' ? '1' : '0';
+  root.links = [asked.get('edit'), asked.get('links')].includes('0') ? '0' : '1';
+
+  // The root of the site is the home page, unless the address names a run.
+  const named = () => location.hash.startsWith('#/') || root.embed === '1';
+  if (!root.place) {
+    root.place = named() ? 'lab' : 'home';
+    addEventListener('hashchange', () => {
+      const moved = root.place === 'home' ? named() : !named() && !location.hash;
+      if (moved) location.reload();
+    });
+  }
+}
+
+// `instantiateStreaming` refuses a program that the host serves with another type.
+if (globalThis.WebAssembly) {
+  const TIMEOUT_MS = 20_000;
+  const stream = WebAssembly.instantiateStreaming;
+  /** @type {typeof stream} */
+  const start = async (source, imports) => {
+    const response = await source;
+    if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
+    const type = response.headers.get('content-type');
+    if (type === 'application/wasm') return stream.call(WebAssembly, response, imports);
+    return WebAssembly.instantiate(await response.arrayBuffer(), imports);
+  };
+  let isPart = false;
+  WebAssembly.instantiateStreaming = (source, imports) => {
+    const started = start(source, imports);
+    // The program comes first. Parts of it are small: one that does not arrive is given up, and
+    // the program offers to load it again.
+    if (!isPart) {
+      isPart = true;
+      return started;
+    }
+    /** @type {Promise<never>} */
+    const late = new Promise((_, fail) => {
+      setTimeout(() => fail(new Error('a part of the program did not arrive')), TIMEOUT_MS);
+    });
+    return Promise.race([started, late]);
+  };
+}
+
+setTimeout(boot.slow, 10_000);
+addEventListener('DOMContentLoaded', () => {
+  // The laboratory has no use for the texts of the home page.
+  if (document.documentElement.dataset.place === 'lab') {
+    for (const part of document.querySelectorAll('.site-top, .hero-text, .site-more')) part.remove();
+  }
+  for (const button of document.querySelectorAll('button.again')) {
+    button.addEventListener('click', () => location.reload());
+  }
+});
