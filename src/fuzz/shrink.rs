@@ -195,6 +195,7 @@ impl Shrinker {
             let done = self
                 .attempt_with(|candidate| {
                     candidate.setup.params.clients -= 1;
+                    candidate.setup.given.retain(|(node, _)| *node != last);
                     let script = &mut candidate.setup.script;
                     script.retain(|line| !names(&line.action).contains(&last));
                 })
@@ -273,6 +274,9 @@ pub fn without_server(scenario: &mut Scenario, gone: NodeId) {
         rename(&mut line.action, &renamed);
     }
     scenario.setup.given.retain(|(node, _)| *node != gone);
+    for (node, _) in &mut scenario.setup.given {
+        *node = renamed(*node);
+    }
 }
 
 /// The nodes that an action names.

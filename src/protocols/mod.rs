@@ -7,7 +7,7 @@ use crate::sim::roles::{FormerRole, Role};
 use crate::sim::rules::RuleGroup;
 use crate::sim::run::{Kind, Run};
 use crate::sim::session::{ClientRules, Session, Setup, Watch};
-use crate::types::Time;
+use crate::types::{NodeId, NodeNames, Time};
 pub use aliases::*;
 pub use listing::Listing;
 use listing::{Location, location};
@@ -160,6 +160,7 @@ pub struct Entry {
     former_roles: &'static [FormerRole],
     /// The properties that hold only if clients repeat idempotency keys.
     pub needs_keys: &'static [&'static str],
+    node_name: fn(&Params, NodeId) -> Option<String>,
     parse_op: fn(&[&str]) -> Result<String, OpError>,
     generate_op: fn(&mut dyn FnMut(u32) -> u32) -> String,
     tolerates: fn(&Params) -> Faults,
@@ -194,6 +195,7 @@ impl Entry {
             knobs: P::KNOBS,
             former_roles: P::FORMER_ROLES,
             needs_keys: P::NEEDS_KEYS,
+            node_name: node_name::<P>,
             parse_op: parse_op::<P::Service>,
             generate_op: generate_op::<P::Service>,
             tolerates: P::tolerates,
@@ -213,6 +215,11 @@ impl Entry {
     /// Returns the default behaviour of its clients.
     pub fn client_rules(&self) -> ClientRules {
         ClientRules::of(self.service.promise)
+    }
+
+    /// The protocol's name for a node, if it has one: `Coordinator`.
+    pub fn node_name(&self, params: &Params, node: NodeId) -> Option<String> {
+        (self.node_name)(params, node)
     }
 
     /// Parses an operation of the service, and returns its canonical text.
@@ -239,6 +246,10 @@ impl Entry {
     pub fn generate_op(&self, choose: &mut dyn FnMut(u32) -> u32) -> String {
         (self.generate_op)(choose)
     }
+}
+
+fn node_name<P: Protocol>(params: &Params, node: NodeId) -> Option<String> {
+    P::new(params).node_name(node, NodeNames { servers: params.servers, clients: params.clients })
 }
 
 fn parse_op<S: Service>(words: &[&str]) -> Result<String, OpError> {

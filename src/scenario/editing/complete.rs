@@ -191,7 +191,7 @@ const LINES: &[(&str, &str)] = &[
     ("stage", "the pictures in the middle of the page"),
     ("poster", "the time of the preview picture"),
     ("flaw", "leaves out a rule of the protocol"),
-    ("given", "the initial state of a node"),
+    ("given", "the initial state or the name of a node"),
     ("clock off", "nothing happens by itself"),
     ("at", "an action at a time"),
     ("from", "what happens to messages during a time"),

@@ -22,7 +22,7 @@ use crate::types::{MessageName, NodeId, NodeNames, Span};
 pub const CLIENT_KINDS: &[&str] = &["Request", "Reply"];
 
 /// The timers of clients.
-pub const CLIENT_TIMERS: &[&str] = &["timeout", "backoff"];
+pub const CLIENT_TIMERS: &[&str] = &crate::sim::core::CLIENT_TIMERS;
 
 const LINK_SETTINGS: &str = "`delay=`, `loss=`, `duplicate=` or `order=`";
 

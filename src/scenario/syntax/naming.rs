@@ -1,6 +1,7 @@
-//! Names that a scenario gives to its nodes: `given c1 name Alice`.
+//! Names of nodes: `given c1 name Alice` gives one, and `at 1s Alice get x` uses it.
 
 use super::cursor::{Cursor, Read};
+use super::lex::Lexed;
 use crate::sim::session::Setup;
 use crate::types::{NodeId, NodeNames};
 
@@ -25,10 +26,99 @@ pub fn read_name<'a>(
         ("the name is too long", format!("at most {NAME_MAX} letters"))
     } else if words.iter().any(|word| word.is_empty() || !word.chars().all(is_plain)) {
         ("the name has other characters than letters, digits, `-` and `.`", "`Alice`".to_string())
-    } else if ids.find(&name).is_some() || given.any(|(other, it)| other != node && it == words) {
+    } else if ids.find(&name.to_lowercase()).is_some()
+        || given.any(|(other, it)| other != node && it == words)
+    {
         ("the name belongs to another node", "a name of its own".to_string())
     } else {
         return Ok(words);
     };
     Err(cursor.at(first, fault).expected(expected))
+}
+
+/// Returns the line with a node's id in place of its name, if a name of one word stands at `column`.
+/// `given` has the `given` lines so far, and `job` returns the protocol's name for a node.
+pub fn with_id<'l, 'g>(
+    lexed: &Lexed<'l>,
+    column: u32,
+    ids: NodeNames,
+    given: impl Iterator<Item = (NodeId, &'g [String])>,
+    job: impl Fn(NodeId) -> Option<String>,
+) -> Option<Lexed<'l>> {
+    const LINES_WITHOUT_NODES: [&str; 8] =
+        ["interleave", "title", "seed", "until", "poster", "say", "stage", "clients"];
+    let place = lexed.tokens.iter().position(|token| token.column == column && !token.quoted)?;
+    let text = &lexed.tokens[place].text;
+    // A field follows its node after a dot.
+    let (word, field) = text.split_at(text.find('.').unwrap_or(text.len()));
+    if ids.find(word).is_some() || LINES_WITHOUT_NODES.contains(&&*lexed.tokens[0].text) {
+        return None;
+    }
+
+    let own = given.filter_map(|(node, words)| match words {
+        [first, name] if first == Setup::NAME => Some((node, name.clone())),
+        _ => None,
+    });
+    let mut named = own.chain(ids.all().filter_map(|node| Some((node, job(node)?))));
+    let (node, _) = named.find(|(_, name)| name.to_lowercase() == word.to_lowercase())?;
+
+    let mut respelled = lexed.clone();
+    respelled.tokens[place].text = format!("{}{field}", ids.name(node)).into();
+    Some(respelled)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::scenario::parse;
+    use crate::sim::session::Watch;
+    use crate::types::NodeId;
+
+    const HEAD: &str =
+        "interleave 1\nraft nodes=3 clients=2\ngiven c1 name Zoë\ngiven n2 name Rome\n";
+
+    fn error(line: &str) -> (u32, String) {
+        let faults = parse(&format!("{HEAD}{line}\n")).diagnostics;
+        (faults[0].column, faults[0].message.clone())
+    }
+
+    #[test]
+    fn a_name_stands_for_its_node_and_never_for_a_value() {
+        let read = |lines: &str| parse(&format!("{HEAD}{lines}")).scenario.expect(lines);
+        let named = read(
+            "at 1s Zoë put city Rome\nat 2s cut rome Zoë\nexpect at 3s Rome.current_term = 1\n",
+        );
+        let plain =
+            read("at 1s c1 put city Rome\nat 2s cut n2 c1\nexpect at 3s n2.current_term = 1\n");
+        assert_eq!(named.setup.script, plain.setup.script);
+        assert_eq!(named.expects.len(), 1);
+
+        let cast = named.start(Watch::RAW).expect("it starts").cast();
+        assert_eq!([0, 1, 3].map(|node| cast.name(NodeId(node))), ["n1", "Rome", "Zoë"]);
+    }
+
+    #[test]
+    fn names_do_not_change_a_run() {
+        let digest = |head: &str| {
+            let scenario =
+                parse(&format!("{head}at 1s c1 put x 1\nuntil 2s\n")).scenario.expect(head);
+            let mut session = scenario.start(Watch::RAW).expect("it starts");
+            session.run_to(scenario.until, u64::MAX);
+            session.digest()
+        };
+        assert_eq!(digest(HEAD), digest("interleave 1\nraft nodes=3 clients=2\n"));
+    }
+
+    #[test]
+    fn a_bad_name_is_refused_at_its_column() {
+        for (name, cause) in [
+            ("Rome", "belongs to another node"),
+            ("N1", "belongs to another node"),
+            ("Wolfeschlegelsteinhausen", "too long"),
+            ("<b>", "other characters"),
+        ] {
+            let (column, message) = error(&format!("given c2 name {name}"));
+            assert!(column == 15 && message.contains(cause), "{name}: {column} {message}");
+        }
+        assert!(error("at 1s crash Paris").1.contains("no node or role"));
+    }
 }

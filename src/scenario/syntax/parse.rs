@@ -3,6 +3,7 @@
 //! Any text gives a document, and either a scenario or at least one error. Time and memory are
 //! proportional to the length of the text.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use super::action::{ActionContext, VERBS, action_words, read_action, read_conditions, read_rule};
@@ -13,7 +14,7 @@ use super::encoding;
 use super::expect::{Expect, Expectation, Fact, FieldFact, When, read_expectation};
 use super::head::{read_client_rules, read_params};
 use super::lex::{Lexed, lex, quoted};
-use super::naming::read_name;
+use super::naming::{read_name, with_id};
 use super::units;
 use crate::protocols::{self, Entry, LISTINGS, Listing};
 use crate::scenario::limits::*;
@@ -187,10 +188,6 @@ impl Reader {
             Some((entry, params)) => (Some(entry), params),
             None => (None, None),
         };
-        let known = entry.zip(params.as_ref()).map(|(entry, params)| {
-            let names = NodeNames { servers: params.servers, clients: params.clients };
-            ActionContext { entry, names }
-        });
         if let Some(entry) = entry {
             self.flaws = vec![false; entry.info.flaws.len()];
             self.clients = entry.client_rules();
@@ -204,7 +201,7 @@ impl Reader {
                 let fault = Diagnostic::new(line, fault.column, fault.length, fault.message);
                 self.faults.push(*fault);
             } else if !lexed.tokens.is_empty()
-                && let Err(fault) = self.line(&mut Cursor::new(line, lexed), entry, known)
+                && let Err(fault) = self.line_with_names(line, lexed, entry, params.as_ref())
             {
                 self.faults.push(*fault);
             }
@@ -306,6 +303,34 @@ impl Reader {
             Err(fault) => {
                 self.faults.push(*fault);
                 None
+            }
+        }
+    }
+
+    /// Parses a line. A word that the language does not accept in its place may be the name of a
+    /// node, so the words of the language and users' own values never collide with names.
+    fn line_with_names(
+        &mut self,
+        line: u32,
+        lexed: &Lexed<'_>,
+        entry: Option<&'static Entry>,
+        params: Option<&Params>,
+    ) -> Read<()> {
+        let Some((entry, params)) = entry.zip(params) else {
+            return self.line(&mut Cursor::new(line, lexed), entry, None);
+        };
+        let names = NodeNames { servers: params.servers, clients: params.clients };
+        let mut lexed = Cow::Borrowed(lexed);
+        loop {
+            let known = Some(ActionContext { entry, names });
+            let Err(fault) = self.line(&mut Cursor::new(line, &lexed), Some(entry), known) else {
+                return Ok(());
+            };
+            let given = self.given.iter().map(|(_, node, words)| (*node, &words[..]));
+            match with_id(&lexed, fault.column, names, given, |node| entry.node_name(params, node))
+            {
+                Some(respelled) => lexed = Cow::Owned(respelled),
+                None => return Err(fault),
             }
         }
     }
