@@ -446,9 +446,9 @@ test('the documentation has the keys of the help', async ({ open, app, page }) =
   const docs = readFileSync(path, 'utf8');
   const wanted = docs.replace(/(<!-- keys:[^\n]*-->\n)[\s\S]*?(<!-- \/keys -->)/, (_, begin, end) =>
     `${begin}${table}\n${end}`);
-  if (process.env.INTERLEAVE_BLESS) writeFileSync(path, wanted);
-  const stale = 'INTERLEAVE_BLESS=1 writes the table of docs/embedding.md anew';
-  assert.ok(docs === wanted || process.env.INTERLEAVE_BLESS, `${stale}; it should be\n${table}`);
+  if (process.env.UPDATE_EXPECT) writeFileSync(path, wanted);
+  const stale = 'UPDATE_EXPECT=1 writes the table of docs/embedding.md anew';
+  assert.ok(docs === wanted || process.env.UPDATE_EXPECT, `${stale}; it should be\n${table}`);
 });
 
 for (const colorScheme of ['light', 'dark']) {

@@ -1,8 +1,7 @@
 //! Links: published links open for ever, and malicious links do no harm.
 //!
 //! `tests/links/v1` holds pairs of files: a link and the text that it carries. Nothing there is
-//! ever changed or removed. A new pair is made by `INTERLEAVE_BLESS=1` for each scenario of the
-//! library that has none.
+//! ever changed or removed.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -19,25 +18,8 @@ fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/links/v1")
 }
 
-fn bless_missing() {
-    fs::create_dir_all(folder()).expect("the folder");
-    for entry in library::all() {
-        let path = folder().join(format!("{}.link", entry.id));
-        if !path.exists() {
-            let scenario = entry.scenario().expect("a scenario");
-            let link = encode(&scenario, entry.text, None).expect("it fits");
-            fs::write(path, format!("{link}\n")).expect("the link");
-            let path = folder().join(format!("{}.scenario", entry.id));
-            fs::write(path, entry.text).expect("the text");
-        }
-    }
-}
-
 #[test]
 fn links_of_version_1_open_for_ever() {
-    if std::env::var_os("INTERLEAVE_BLESS").is_some() {
-        bless_missing();
-    }
     let mut opened = BTreeSet::new();
     for entry in fs::read_dir(folder()).expect("the folder") {
         let path = entry.expect("a file").path();

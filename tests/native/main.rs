@@ -10,6 +10,7 @@ mod compatibility;
 mod completion;
 mod coordinator_crash;
 mod diagram;
+mod expected;
 mod explore;
 mod hermitage;
 mod imports;

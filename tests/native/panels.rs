@@ -1,15 +1,14 @@
 //! Panels as drawings: golden pictures of real runs, and what holds for every panel at every size.
 //!
-//! A golden picture is an SVG file in `tests/golden/panels/`. `INTERLEAVE_BLESS=1 cargo test --test
+//! A golden picture is an SVG file in `tests/golden/panels/`. `UPDATE_EXPECT=1 cargo test --test
 //! native panels` writes them anew; look at them in a browser before you commit them.
-
-use std::fs;
-use std::path::Path;
 
 use interleave::draw::{Anchor, Drawing, Element, Point, Shape, Theme, panels, svg, text};
 use interleave::scenario::library;
 use interleave::sim::session::{Session, Watch};
 use interleave::view::*;
+
+use crate::expected;
 
 const NAMES: NodeNames = NodeNames { servers: 64, clients: 4 };
 
@@ -82,23 +81,9 @@ fn golden_pictures_are_unchanged() {
     for (file, panel, size) in composed() {
         pictures.push((file, panels::panel(&panel, NAMES, size.0, size.1)));
     }
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/panels");
-    let bless = std::env::var_os("INTERLEAVE_BLESS").is_some();
     for (file, drawing) in pictures {
-        let (path, new) = (folder.join(format!("{file}.svg")), svg::write(&drawing, Theme::Light));
-        if bless {
-            fs::create_dir_all(&folder).expect("the folder");
-            fs::write(&path, &new).expect("the file");
-            continue;
-        }
-        let old = fs::read_to_string(&path).unwrap_or_default();
-        let line = old.lines().zip(new.lines()).position(|(old, new)| old != new);
-        assert!(
-            old == new,
-            "{file}.svg looks different from line {} on; if that is meant, run again with \
-             INTERLEAVE_BLESS=1 and look at it",
-            line.map_or(0, |line| line + 1),
-        );
+        let picture = svg::write(&drawing, Theme::Light);
+        expected::file(&format!("golden/panels/{file}.svg")).assert_eq(&picture);
     }
 }
 

@@ -1,14 +1,13 @@
 //! Golden pictures: one moment of every protocol, as the text of an SVG file. A change of looks is a
-//! difference that can be reviewed. `INTERLEAVE_BLESS=1 cargo test --test native pictures` writes them anew.
-
-use std::fs;
-use std::path::Path;
+//! difference that can be reviewed. `UPDATE_EXPECT=1 cargo test --test native pictures` writes them anew.
 
 use interleave::draw::{Theme, stage, svg};
 use interleave::protocols::CATALOG;
 use interleave::scenario::{Scenario, library};
 use interleave::sim::session::{Session, Watch};
 use interleave::view::{MILLISECOND, Time};
+
+use crate::expected;
 
 /// The moment of each protocol, in milliseconds of a scenario of the library, and one of two runs side
 /// by side.
@@ -41,6 +40,18 @@ const MOMENTS: &[(&str, &str, Time)] = &[
     ("side_by_side", "consistent-hashing-mod-n", 1_600),
 ];
 
+/// Returns `MOMENTS`, and for each protocol without one the poster of its first scenario.
+fn moments() -> Vec<(&'static str, &'static str, Time)> {
+    let ids = CATALOG.iter().map(|entry| entry.info.id);
+    let others = ids.filter(|id| MOMENTS.iter().all(|(name, ..)| name != id)).map(|id| {
+        let mut library = library::all().iter();
+        let first = library.find(|entry| entry.summary().is_some_and(|it| it.protocol == id));
+        let first = first.unwrap_or_else(|| panic!("{id} has no scenario in the library"));
+        (id, first.id, first.scenario().expect("the library reads").highlight().0 / MILLISECOND)
+    });
+    MOMENTS.iter().copied().chain(others).collect()
+}
+
 fn run(scenario: &str, at: Time) -> (Box<dyn Session>, Vec<stage::Lane>, Scenario) {
     let entry = library::find(scenario).unwrap_or_else(|| panic!("no scenario {scenario}"));
     let scenario = entry.scenario().expect("the library reads");
@@ -52,30 +63,14 @@ fn run(scenario: &str, at: Time) -> (Box<dyn Session>, Vec<stage::Lane>, Scenari
 
 #[test]
 fn golden_pictures_are_unchanged() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/draw");
-    let mut changed = Vec::new();
-    for entry in CATALOG {
-        let id = entry.info.id;
-        assert!(MOMENTS.iter().any(|(name, ..)| *name == id), "{id} has no moment above");
-    }
-    for (name, scenario, at) in MOMENTS {
+    for (name, scenario, at) in &moments() {
         let (mut session, lanes, scenario) = run(scenario, *at);
         let caption = scenario.caption_at(*at * MILLISECOND).map_or("", |say| &say.text);
         let size = (720.0, 480.0);
         let drawing = stage::figure(&mut *session, &scenario.title, &lanes, caption, size);
-        let (path, new) = (folder.join(format!("{name}.svg")), svg::write(&drawing, Theme::Light));
-        if std::env::var_os("INTERLEAVE_BLESS").is_some() {
-            fs::create_dir_all(&folder).expect("a folder");
-            fs::write(&path, &new).expect("a file");
-        } else if fs::read_to_string(&path).ok().as_ref() != Some(&new) {
-            changed.push(name);
-        }
+        let picture = svg::write(&drawing, Theme::Light);
+        expected::file(&format!("golden/draw/{name}.svg")).assert_eq(&picture);
     }
-    assert!(
-        changed.is_empty(),
-        "these pictures differ from tests/golden/draw: {changed:?}\n\
-         If that is meant, INTERLEAVE_BLESS=1 writes them anew."
-    );
 }
 
 /// Text that is too small to be read on a projector, or that leaves the picture.
@@ -115,7 +110,7 @@ fn text_can_be_read_at_every_size() {
         }
     }
     let mut wrong = Vec::new();
-    for (name, scenario, at) in MOMENTS {
+    for (name, scenario, at) in &moments() {
         let (mut session, lanes, scenario) = run(scenario, *at);
         for size in [(1_050.0, 690.0), (720.0, 350.0), (390.0, 420.0)] {
             let mut found = Vec::new();

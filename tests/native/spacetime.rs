@@ -1,10 +1,7 @@
 //! Space-time diagrams as drawings: golden pictures, and labels that never overlap.
 //!
-//! `INTERLEAVE_BLESS=1` rewrites the golden pictures in `tests/golden/spacetime`. They are SVG
+//! `UPDATE_EXPECT=1` rewrites the golden pictures in `tests/golden/spacetime`. They are SVG
 //! files: open the old and the new one in a browser to compare them.
-
-use std::fs;
-use std::path::Path;
 
 use interleave::diagram::run::Recorded;
 use interleave::diagram::trace::{Host, Line, Log};
@@ -14,6 +11,8 @@ use interleave::protocols::CATALOG;
 use interleave::scenario::{library, parse};
 use interleave::sim::session::{Session, Watch};
 use interleave::view::{MILLISECOND, Time};
+
+use crate::expected;
 
 /// The sizes of the stage in a frame, in the page and on a phone.
 const SIZES: [(f64, f64); 3] = [(720.0, 330.0), (1_000.0, 600.0), (390.0, 500.0)];
@@ -69,22 +68,9 @@ fn golden_pictures_are_unchanged() {
         moment("raft-first-election", 250, None, None),
         ("log-of-two-edits".to_string(), spacetime(&mut two_edits(), &log, size)),
     ];
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/spacetime");
-    let bless = std::env::var_os("INTERLEAVE_BLESS").is_some();
     for (name, drawing) in pictures {
-        let (path, new) = (folder.join(format!("{name}.svg")), svg::write(&drawing, Theme::Light));
-        if bless {
-            fs::create_dir_all(&folder).expect("the folder");
-            fs::write(&path, &new).expect("the file");
-            continue;
-        }
-        let old = fs::read_to_string(&path).unwrap_or_default();
-        let differs = old.lines().zip(new.lines()).find(|(old, new)| old != new);
-        assert!(
-            old == new,
-            "{name}.svg has changed: {differs:?}\nif that is meant, look at it and run again with \
-             INTERLEAVE_BLESS=1",
-        );
+        let picture = svg::write(&drawing, Theme::Light);
+        expected::file(&format!("golden/spacetime/{name}.svg")).assert_eq(&picture);
     }
 }
 

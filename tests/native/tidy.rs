@@ -235,7 +235,7 @@ fn every_protocol_has_a_scenario_and_a_golden_trace() {
         }
         if files(&format!("tests/golden/{id}"), "txt").is_empty() {
             wrong.push(format!(
-                "{id}: no golden trace; INTERLEAVE_BLESS=1 cargo test golden writes it"
+                "{id}: no golden trace; UPDATE_EXPECT=1 cargo test golden writes it"
             ));
         }
     }

@@ -1,23 +1,28 @@
 //! The run of a frozen link changes only together with the revision of its protocol.
 //!
 //! `tests/links/digests` has a file for each protocol: its revision, then a digest for each link.
-//! `INTERLEAVE_BLESS=1 cargo test --test native compatibility::digests` records a higher revision
-//! and new links. It never records another digest for the same revision.
+//! `UPDATE_EXPECT=1 cargo test --test native compatibility::digests` records a higher revision
+//! and new links, and freezes runs with random faults for a protocol that has no link yet. It never
+//! records another digest for the same revision.
 
 use std::collections::BTreeMap;
-use std::fs;
 
-use interleave::protocols::CATALOG;
+use interleave::fuzz;
+use interleave::protocols::{CATALOG, Entry};
 use interleave::scenario::{link, run};
 use interleave::sim::session::Watch;
 
-use super::{links, none, path};
+use super::{links, none};
+use crate::expected;
 
 /// The files of links whose runs are recorded: a library, and runs with random faults.
 const FROZEN: [&str; 2] = ["e288a2b7", "faults"];
 
+/// The number of runs with random faults that are frozen for a new protocol.
+const FAULTY_RUNS: u64 = 3;
+
 /// The runs of one protocol.
-#[derive(Clone, Default, PartialEq)]
+#[derive(Default)]
 struct Record {
     revision: u32,
     /// The digest of each run, by its name.
@@ -75,23 +80,36 @@ fn records() -> BTreeMap<&'static str, Record> {
     records
 }
 
+/// Returns the lines of `faults.txt` for a new protocol.
+fn faulty_links(entry: &'static Entry) -> impl Iterator<Item = String> {
+    (1..=FAULTY_RUNS).map(move |seed| {
+        let scenario = fuzz::scenario(entry, seed, None);
+        let link = link::encode(&scenario, &scenario.to_text(), None).expect("it fits");
+        format!("{}-{seed} {link}\n", entry.info.id)
+    })
+}
+
+/// Expects links of every protocol in `faults.txt`. An update only adds lines.
+fn expect_faulty_links() {
+    let frozen = links("faults");
+    let is_new = |entry: &&Entry| {
+        let first = format!("{}-1", entry.info.id);
+        frozen.iter().all(|(name, _)| *name != first)
+    };
+    let added: String = CATALOG.iter().filter(is_new).flat_map(faulty_links).collect();
+    let file = expected::file("links/faults.txt");
+    file.assert_eq(&(file.data() + &added));
+}
+
 #[test]
 fn a_run_changes_only_with_its_revision() {
-    let blesses = std::env::var_os("INTERLEAVE_BLESS").is_some();
-    let records = records();
+    expect_faulty_links();
     let mut wrong = Vec::new();
-    for id in CATALOG.iter().map(|entry| entry.info.id) {
-        let Some(now) = records.get(id) else {
-            wrong.push(format!("{id}: add a link of this protocol to tests/links/faults.txt"));
-            continue;
-        };
-        let file = path(&format!("tests/links/digests/{id}.txt"));
-        let recorded = Record::parse(&fs::read_to_string(&file).unwrap_or_default());
-        match now.may_follow(&recorded) {
+    for (id, now) in records() {
+        let file = expected::file(&format!("links/digests/{id}.txt"));
+        match now.may_follow(&Record::parse(&file.data())) {
+            Ok(()) => file.assert_eq(&now.print()),
             Err(why) => wrong.push(format!("{id}: {why}")),
-            Ok(()) if *now == recorded => {}
-            Ok(()) if blesses => fs::write(&file, now.print()).expect("a writable file"),
-            Ok(()) => wrong.push(format!("{id}: run this test with INTERLEAVE_BLESS=1")),
         }
     }
     none("protocols whose runs differ from their records", &wrong);

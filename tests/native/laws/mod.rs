@@ -1,17 +1,16 @@
 //! What holds for every protocol of the catalog and every scenario of the library.
 //!
 //! `INTERLEAVE_SEEDS` sets how many faulty seeds each law tries (300 by default).
-//! `INTERLEAVE_BLESS=1` rewrites the golden traces.
+//! `UPDATE_EXPECT=1` rewrites the golden traces.
 
 mod checks_can_fail;
 mod explaining;
 mod fuzzing;
 mod golden;
 
-use std::fs;
-use std::path::Path;
+use std::collections::BTreeSet;
 
-use interleave::protocols::{CATALOG, Entry};
+use interleave::protocols::{CATALOG, Entry, Family};
 use interleave::scenario::library::{self, LibraryEntry};
 use interleave::scenario::limits::MAX_TIME;
 use interleave::scenario::{Scenario, fuzz, link, parse, run};
@@ -22,6 +21,8 @@ use interleave::sim::rng::Rng;
 use interleave::sim::session::{Session, Watch};
 use interleave::sim::trace::EventKind;
 use interleave::view::NodeId;
+
+use crate::expected;
 
 fn seeds() -> u64 {
     let requested = std::env::var("INTERLEAVE_SEEDS").ok();
@@ -90,22 +91,24 @@ fn every_panel_fits_together_at_every_step_and_has_a_name_of_its_own() {
 }
 
 #[test]
-fn the_table_of_the_library_and_its_folder_agree() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/scenario/library");
-    let entries = |folder: &Path| -> Vec<std::path::PathBuf> {
-        fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("a file").path()).collect()
-    };
-    let families = entries(&folder);
-    let mut files: Vec<String> = families
-        .iter()
-        .flat_map(|family| entries(family))
-        .map(|path| path.file_name().expect("a name").to_string_lossy().into_owned())
-        .collect();
-    files.sort();
-    let mut table: Vec<String> =
-        library::all().iter().map(|entry| format!("{}.scenario", entry.id)).collect();
-    table.sort();
-    assert_eq!(files, table);
+fn ids_of_scenarios_and_of_lessons_are_unique() {
+    let scenarios: Vec<&str> = library::all().iter().map(|entry| entry.id).collect();
+    let lessons = interleave::lesson::library::TEXTS.iter().map(|(id, _)| *id).collect();
+    for ids in [scenarios, lessons] {
+        let mut seen = BTreeSet::new();
+        for id in ids {
+            assert!(seen.insert(id), "two families have a file named {id}");
+        }
+    }
+}
+
+#[test]
+fn the_catalog_goes_by_family_and_the_library_begins_with_an_election() {
+    let mut families: Vec<Family> = CATALOG.iter().map(|entry| entry.family).collect();
+    families.dedup();
+    assert_eq!(families, Family::ALL);
+    // The page contains only this scenario and its protocol.
+    assert_eq!(library::all()[0].id, "raft-first-election");
 }
 
 #[test]
@@ -372,28 +375,8 @@ fn a_run_without_a_clock_replays_from_its_text() {
 
 #[test]
 fn golden_traces_are_unchanged() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden");
-    let bless = std::env::var_os("INTERLEAVE_BLESS").is_some();
     for (entry, scenario) in library() {
-        let folder = root.join(scenario.entry.info.id);
-        let path = folder.join(format!("{}.txt", entry.id));
-        let new = golden::text(&scenario);
-        if bless {
-            fs::create_dir_all(&folder).expect("the folder");
-            fs::write(&path, &new).expect("the file");
-            continue;
-        }
-        let old = fs::read_to_string(&path).unwrap_or_default();
-        let differs = old.lines().zip(new.lines()).position(|(old, new)| old != new);
-        let place = differs.unwrap_or_else(|| old.lines().count().min(new.lines().count()));
-        assert!(
-            old == new,
-            "{} differs from its golden trace at line {}:\n  {}\n  {}\n\
-             INTERLEAVE_BLESS=1 rewrites the trace; if the engine has changed, raise Info::revision",
-            entry.id,
-            place + 1,
-            old.lines().nth(place).unwrap_or("(end)"),
-            new.lines().nth(place).unwrap_or("(end)"),
-        );
+        let file = format!("golden/{}/{}.txt", scenario.entry.info.id, entry.id);
+        expected::file(&file).assert_eq(&golden::text(&scenario));
     }
 }
