@@ -1,50 +1,12 @@
 //! The lessons, each a file of the folder `lessons`, by family.
+//!
+//! `build.rs` finds the files, and `lessons/order.txt` orders them.
 
 use super::Lesson;
 use super::read::read;
 
-macro_rules! lessons {
-    ($($family:literal / $id:literal,)*) => {
-        &[$(($id, include_str!(concat!("lessons/", $family, "/", $id, ".md"))),)*]
-    };
-}
-
 /// The id and the text of every lesson, in the order in which newcomers should meet them.
-pub const TEXTS: &[(&str, &str)] = lessons! {
-    "consensus" / "who-is-in-charge",
-    "consensus" / "what-happens-to-my-write",
-    "time" / "which-edit-came-first",
-    "partitioning" / "which-keys-have-to-move",
-    "replication" / "did-my-comment-vanish",
-    "replication" / "what-failover-costs",
-    "replication" / "what-does-consistent-mean",
-    "replication" / "how-many-copies-are-enough",
-    "replication" / "copies-that-act-as-one",
-    "replication" / "two-of-three",
-    "replication" / "two-people-one-list",
-    "replication" / "editing-without-a-connection",
-    "transactions" / "nobody-on-call",
-    "consensus" / "when-the-network-splits",
-    "membership" / "slow-or-crashed",
-    "membership" / "the-highest-number-leads",
-    "membership" / "a-queue-for-one-lock",
-    "membership" / "a-lock-that-two-held",
-    "membership" / "one-cable-breaks",
-    "membership" / "how-news-spreads",
-    "membership" / "one-silent-server",
-    "time" / "what-happened-before-what",
-    "time" / "the-answer-before-the-question",
-    "time" / "one-at-a-time",
-    "consensus" / "agree-on-one-value",
-    "consensus" / "two-ways-to-replace-a-leader",
-    "transactions" / "why-old-rows-stay",
-    "transactions" / "all-or-nothing",
-    "transactions" / "a-third-phase",
-    "transactions" / "an-order-without-locks",
-    "transactions" / "wait-or-half-done",
-    "transactions" / "after-the-crash",
-    "transactions" / "did-i-pay-twice",
-};
+pub const TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
 /// Reads every lesson. The error names the file and the line.
 pub fn all() -> Result<Vec<Lesson>, String> {

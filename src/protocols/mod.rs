@@ -1,4 +1,8 @@
-//! The protocols, by family. Each is one folder or file and one line in `catalog!`.
+//! The protocols, by family.
+//!
+//! A protocol is a folder or a file, and one `pub mod` line in the `mod.rs` of its family. `build.rs`
+//! makes the catalog from these lines, in their order: the module `multi_paxos` must define the
+//! protocol `MultiPaxos`. Code that several protocols share belongs in [`blocks`].
 
 use crate::service::{OpError, Service, ServiceInfo, workload};
 use crate::sim::info::{Faults, Info, Knob, Params};
@@ -14,14 +18,15 @@ use listing::{Location, location};
 
 mod aliases;
 pub mod blocks;
-pub mod communication;
-pub mod consensus;
 mod listing;
-pub mod membership;
+
+pub mod consensus;
+pub mod time;
 pub mod partitioning;
 pub mod replication;
-pub mod time;
 pub mod transactions;
+pub mod membership;
+pub mod communication;
 
 /// A family of systems: a folder of this module, and a heading in lists of protocols.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,7 +86,8 @@ impl Family {
     }
 }
 
-/// Defines `CATALOG` and [`LISTINGS`] from lines of the form `FAMILY: PROTOCOL`.
+/// Defines `CATALOG` and [`LISTINGS`] from lines of the form `FAMILY: PROTOCOL`, which `build.rs`
+/// writes.
 macro_rules! catalog {
     ($($family:ident: $folder:ident::$module:ident::$protocol:ident,)*) => {
         /// Every protocol. The page does not contain them all, and uses [`LISTINGS`].
@@ -100,33 +106,7 @@ macro_rules! catalog {
     };
 }
 
-catalog! {
-    Consensus: consensus::raft::Raft,
-    Consensus: consensus::paxos::Paxos,
-    Consensus: consensus::multi_paxos::MultiPaxos,
-    Time: time::clocks::Clocks,
-    Time: time::mutual_exclusion::MutualExclusion,
-    Time: time::broadcast::Broadcast,
-    Partitioning: partitioning::consistent_hashing::ConsistentHashing,
-    Replication: replication::primary_replica::PrimaryReplica,
-    Replication: replication::atomic_register::AtomicRegister,
-    Replication: replication::quorum_store::QuorumStore,
-    Replication: replication::crdt::Crdt,
-    Replication: replication::multi_leader::MultiLeader,
-    Transactions: transactions::mvcc::Mvcc,
-    Transactions: transactions::atomic_commit::AtomicCommit,
-    Transactions: transactions::saga::Saga,
-    Transactions: transactions::write_ahead_log::WriteAheadLog,
-    Transactions: transactions::idempotence::Idempotence,
-    Membership: membership::detectors::Detectors,
-    Membership: membership::gossip::Gossip,
-    Membership: membership::swim::Swim,
-    Membership: membership::election::Election,
-    Membership: membership::locks::Locks,
-    Membership: membership::split_brain::SplitBrain,
-    Membership: membership::coordination::Coordination,
-    Communication: communication::ping::Ping,
-}
+include!(concat!(env!("OUT_DIR"), "/catalog.rs"));
 
 /// Returns the listing of the protocol with the given id.
 pub fn listing(id: &str) -> Option<&'static Listing> {

@@ -13,8 +13,8 @@ use std::io;
 use std::path::Path;
 use std::process::Command;
 
-/// The file that lists the engines.
-const CATALOG: &str = "src/protocols/mod.rs";
+/// The folder of the engines.
+const PROTOCOLS: &str = "src/protocols";
 
 /// The exit codes of cargo-mutants after a complete run: all caught, some missed, some timed out.
 const COMPLETE: [i32; 3] = [0, 2, 3];
@@ -26,7 +26,7 @@ profile.dev.debug = false
 
 /// This manifest and that of an engine are continued by the project's own dependencies.
 const KERNEL_MANIFEST: &str = r#"
-package = { name = "kernel", edition = "2024" }
+package = { name = "kernel", edition = "2024", build = "../../../build.rs" }
 lib = { path = "lib.rs", test = false, doctest = false }
 
 [dependencies]
@@ -93,25 +93,33 @@ fn scenarios_and_fuzzing() {
 }
 "#;
 
-/// A line of the catalog: `Consensus: consensus::raft::Raft,`.
+/// An engine: the module `id` in the folder of its family.
 #[derive(Debug, PartialEq, Eq)]
-struct Engine<'a> {
-    family: &'a str,
-    folder: &'a str,
-    id: &'a str,
-    protocol: &'a str,
+struct Engine {
+    folder: String,
+    id: String,
 }
 
-/// Reads the engines from the text of src/protocols/mod.rs.
-fn engines(source: &str) -> Vec<Engine<'_>> {
-    let catalog = source.lines().skip_while(|line| *line != "catalog! {");
-    let engines = catalog.take_while(|line| *line != "}").filter_map(|line| {
-        let (family, path) = line.trim().strip_suffix(',')?.split_once(": ")?;
-        let (folder, path) = path.split_once("::")?;
-        let (id, protocol) = path.split_once("::")?;
-        Some(Engine { family, folder, id, protocol })
-    });
-    engines.collect()
+/// Finds the engines as build.rs does: they are the public modules of the families.
+fn engines() -> io::Result<Vec<Engine>> {
+    let protocols = run::project_root().join(PROTOCOLS);
+    let mut engines = Vec::new();
+    for folder in public_modules(&protocols)?.into_iter().filter(|module| module != "blocks") {
+        let ids = public_modules(&protocols.join(&folder))?;
+        engines.extend(ids.into_iter().map(|id| Engine { folder: folder.clone(), id }));
+    }
+    Ok(engines)
+}
+
+fn public_modules(folder: &Path) -> io::Result<Vec<String>> {
+    let source = fs::read_to_string(folder.join("mod.rs"))?;
+    let names = source.lines().filter_map(|line| line.strip_prefix("pub mod ")?.split_once(';'));
+    Ok(names.map(|(name, _)| name.to_string()).collect())
+}
+
+fn camel_case(name: &str) -> String {
+    let words = name.split('_').filter_map(|word| word.split_at_checked(1));
+    words.map(|(first, rest)| first.to_uppercase() + rest).collect()
 }
 
 /// Tests the mutants of the named engines, or of all. Fails if a mutant survives.
@@ -119,10 +127,8 @@ pub fn mutants(mut arguments: Arguments) -> Result<(), Stop> {
     let iterate = arguments.flag("--iterate");
     let names = arguments.names();
     arguments.finish()?;
-    let source = fs::read_to_string(run::project_root().join(CATALOG))
-        .map_err(|error| Failure::new(format!("{CATALOG}: {error}")))?;
-    let engines = engines(&source);
-    let ids = || engines.iter().map(|engine| engine.id);
+    let engines = engines().map_err(|error| Failure::new(format!("{PROTOCOLS}: {error}")))?;
+    let ids = || engines.iter().map(|engine| engine.id.as_str());
     if let Some(name) = names.iter().find(|name| !ids().any(|id| id == *name)) {
         return Err(Stop::Usage(arguments::unknown("engine", name, ids())));
     }
@@ -159,6 +165,8 @@ fn test_engine(
     command.args(iterate.then_some("--iterate"));
     // Most mutants make tests panic, and backtraces are slow.
     command.current_dir(workspace).env("RUST_BACKTRACE", "0");
+    // Where build.rs finds the source, seen from the crate `kernel`.
+    command.env("INTERLEAVE_SOURCE", "../../../src");
     let line = run::line_of(&command);
     let failed = |error| Failure::new(format!("{line} failed: {error}"));
     let status = command.status().map_err(failed)?;
@@ -171,7 +179,7 @@ fn test_engine(
 /// Writes the workspace. The project's lock file selects the versions of its dependencies.
 fn assemble(workspace: &Path, engines: &[Engine]) -> io::Result<()> {
     let root = run::project_root();
-    let members: Vec<&str> = engines.iter().map(|engine| engine.id).collect();
+    let members: Vec<&str> = engines.iter().map(|engine| engine.id.as_str()).collect();
     let dependencies = dependencies(&fs::read_to_string(root.join("Cargo.toml"))?);
     fs::create_dir_all(workspace.join("kernel"))?;
     let manifest = WORKSPACE_MANIFEST.replace("MEMBERS", &format!("{members:?}"));
@@ -180,16 +188,17 @@ fn assemble(workspace: &Path, engines: &[Engine]) -> io::Result<()> {
     update(&workspace.join("kernel/Cargo.toml"), &format!("{KERNEL_MANIFEST}{dependencies}"))?;
     update(&workspace.join("kernel/lib.rs"), KERNEL_ROOT)?;
 
-    for &Engine { family, folder, id, protocol } in engines {
-        let (source, copy) = (root.join("src/protocols").join(folder).join(id), workspace.join(id));
+    for Engine { folder, id } in engines {
+        let (source, copy) = (root.join(PROTOCOLS).join(folder).join(id), workspace.join(id));
         if source.is_dir() {
             release::copy(&source, &copy)?;
         } else {
             fs::create_dir_all(&copy)?;
             fs::copy(source.with_extension("rs"), copy.join("mod.rs"))?;
         }
+        let (family, protocol) = (camel_case(folder), camel_case(id));
         let names =
-            [("ENGINE", id), ("FOLDER", folder), ("FAMILY", family), ("PROTOCOL", protocol)];
+            [("ENGINE", id), ("FOLDER", folder), ("FAMILY", &family), ("PROTOCOL", &protocol)];
         let fill = |text: &str| {
             names.iter().fold(text.to_string(), |text, (place, name)| text.replace(place, name))
         };
@@ -224,19 +233,13 @@ mod tests {
     }
 
     #[test]
-    fn every_line_of_the_catalog_is_an_engine() {
-        let root = run::project_root();
-        let source = fs::read_to_string(root.join(CATALOG)).unwrap();
-        let engines = engines(&source);
-        let raft =
-            Engine { family: "Consensus", folder: "consensus", id: "raft", protocol: "Raft" };
-        assert!(engines.contains(&raft));
-        let library = root.join("src/scenario/library");
+    fn the_engines_are_those_with_recorded_digests() {
+        let engines = engines().unwrap();
+        assert_eq!(engines[0], Engine { folder: "consensus".into(), id: "raft".into() });
+        let digests = run::project_root().join("tests/links/digests");
         for engine in &engines {
-            assert!(library.join(engine.folder).is_dir(), "{engine:?}");
-            assert!(root.join("tests/golden").join(engine.id).is_dir(), "{engine:?}");
+            assert!(digests.join(&engine.id).with_extension("txt").exists(), "{engine:?}");
         }
-        let listed = source.lines().skip_while(|line| *line != "catalog! {").skip(1);
-        assert_eq!(engines.len(), listed.take_while(|line| *line != "}").count());
+        assert_eq!(engines.len(), fs::read_dir(digests).unwrap().count());
     }
 }

@@ -1,3 +1,4 @@
 //! Communication: messages, answers and timeouts.
 
+// Each line adds a protocol to the catalog, in this order.
 pub mod ping;

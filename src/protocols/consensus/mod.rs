@@ -1,5 +1,6 @@
 //! Consensus: servers agree on a value, or on a log of commands.
 
-pub mod multi_paxos;
-pub mod paxos;
+// Each line adds a protocol to the catalog, in this order.
 pub mod raft;
+pub mod paxos;
+pub mod multi_paxos;

@@ -1,3 +1,4 @@
 //! Partitioning: which server stores which key.
 
+// Each line adds a protocol to the catalog, in this order.
 pub mod consistent_hashing;

@@ -1,8 +1,9 @@
 //! Time and order: logical clocks, ordered broadcast and mutual exclusion.
 
-pub mod broadcast;
+// Each line adds a protocol to the catalog, in this order.
 pub mod clocks;
 pub mod mutual_exclusion;
+pub mod broadcast;
 
 #[doc(hidden)]
 #[deprecated = "moved to `blocks::clocks`"]

@@ -1,7 +1,8 @@
 //! Transactions: isolation between clients, commit across servers, and recovery after crashes.
 
-pub mod atomic_commit;
-pub mod idempotence;
+// Each line adds a protocol to the catalog, in this order.
 pub mod mvcc;
+pub mod atomic_commit;
 pub mod saga;
 pub mod write_ahead_log;
+pub mod idempotence;
