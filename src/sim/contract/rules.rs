@@ -61,6 +61,8 @@ pub enum Sign {
     Notes(&'static [&'static str]),
     /// The event sends a message of this kind.
     Sends(&'static str),
+    /// The event has none of these notes.
+    Unless(&'static [&'static str]),
 }
 
 /// A rule that has fired.
@@ -90,6 +92,11 @@ impl Rule {
         Rule { text, sign: Sign::Sends(kind), flaws: &[] }
     }
 
+    /// A rule that fires unless the handler has stopped before it, with one of these notes.
+    pub const fn unless(text: &'static str, notes: &'static [&'static str]) -> Rule {
+        Rule { text, sign: Sign::Unless(notes), flaws: &[] }
+    }
+
     /// Names the flaws that switch the rule off.
     pub const fn flaws(mut self, flaws: &'static [&'static str]) -> Rule {
         self.flaws = flaws;
@@ -104,6 +111,9 @@ impl Rule {
                 event.notes.iter().find(|note| ids.contains(&note.id)).map(|note| note.text.clone())
             }
             Sign::Sends(kind) => event.sent.iter().any(|sent| sent.kind == kind).then(String::new),
+            Sign::Unless(ids) => {
+                event.notes.iter().all(|note| !ids.contains(&note.id)).then(String::new)
+            }
         }
     }
 }

@@ -68,7 +68,9 @@ fn rules_name_only_what_their_protocol_declares() {
             }
             for rule in group.rules {
                 let known = match rule.sign {
-                    Sign::Notes(ids) => ids.iter().all(|id| info.note(id).is_some()),
+                    Sign::Notes(ids) | Sign::Unless(ids) => {
+                        ids.iter().all(|id| info.note(id).is_some())
+                    }
                     Sign::Sends(id) => id == "Reply" || is_message(id),
                     _ => true,
                 };
