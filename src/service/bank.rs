@@ -1,7 +1,7 @@
 //! A bank with a few accounts, and a shop that sells books. Operations move money and books, but
 //! neither create nor destroy them.
 
-use super::{Consistency, OpError, OpInfo, Service, ServiceInfo};
+use super::{Consistency, OpError, OpInfo, Service, ServiceInfo, Shortcut};
 
 /// What is counted: the money of three people, the books in stock, and the books that were shipped.
 pub const ACCOUNTS: [&str; 5] = ["alice", "bob", "carol", "stock", "shipped"];
@@ -224,6 +224,16 @@ impl Service for Bank {
             7..=8 => BankOp::Balance(account),
             _ => BankOp::Audit,
         }
+    }
+
+    fn shortcuts(key: &str, value: u64) -> Vec<Shortcut> {
+        let patterns = [
+            ("Alice pays Bob 30", "transfer alice bob 30"),
+            ("Order a book", "order alice"),
+            ("Count all money", "audit"),
+            ("Read Alice’s balance", "balance alice"),
+        ];
+        super::fill(&patterns, key, value)
     }
 
     fn part(_op: &BankOp) -> Option<&str> {

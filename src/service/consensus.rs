@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Consistency, OpError, OpInfo, Service, ServiceInfo};
+use super::{Consistency, OpError, OpInfo, Service, ServiceInfo, Shortcut};
 
 /// The decision, if there is one. Values are short texts without spaces.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -52,6 +52,11 @@ impl Service for Consensus {
 
     fn generate(choose: &mut dyn FnMut(u32) -> u32) -> Propose {
         Propose(choose(10).to_string().into())
+    }
+
+    fn shortcuts(key: &str, value: u64) -> Vec<Shortcut> {
+        let patterns = [("Propose {value}", "propose {value}")];
+        super::fill(&patterns, key, value)
     }
 
     fn part(_op: &Propose) -> Option<&str> {

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::{Access, Consistency, Found, OpError, OpInfo, Service, ServiceInfo, Statement};
+use super::{
+    Access, Consistency, Found, OpError, OpInfo, Service, ServiceInfo, Shortcut, Statement,
+};
 
 /// The store. Keys and values are short texts without spaces.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -154,6 +156,17 @@ impl Service for KeyValue {
             7..=8 => KeyValueOp::Append(key, value()),
             _ => KeyValueOp::Cas(key, value(), value()),
         }
+    }
+
+    fn shortcuts(key: &str, value: u64) -> Vec<Shortcut> {
+        let patterns = [
+            ("Put {key} = {value}", "put {key} {value}"),
+            ("Get {key}", "get {key}"),
+            ("Delete {key}", "delete {key}"),
+            ("Append {value} to {key}", "append {key} {value}"),
+            ("Swap 1 for {value} in {key}", "cas {key} 1 {value}"),
+        ];
+        super::fill(&patterns, key, value)
     }
 
     fn part(op: &KeyValueOp) -> Option<&str> {

@@ -54,6 +54,12 @@ pub trait Service: Clone + Default + Eq + Hash + Debug + 'static {
     /// Returns a random operation; `choose(n)` returns a number below `n`.
     fn generate(choose: &mut dyn FnMut(u32) -> u32) -> Self::Op;
 
+    /// An example of each operation, the most common ones first. The examples use `key` and `value`
+    /// where an operation takes them.
+    fn shortcuts(_key: &str, _value: u64) -> Vec<Shortcut> {
+        Vec::new()
+    }
+
     /// The part of the state that an operation concerns, if the service consists of independent
     /// parts. Checkers judge each part by itself.
     fn part(op: &Self::Op) -> Option<&str>;
@@ -90,6 +96,31 @@ pub struct OpInfo {
     pub args: &'static [&'static str],
     /// Its effect, in a sentence.
     pub doc: &'static str,
+}
+
+/// An operation or a command with all its arguments, which a reader can send with one tap.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Shortcut {
+    /// The text of its button: `Put x = 1`. The page replaces `n2` by the node's name.
+    pub label: String,
+    /// Its words in a scenario: `put x 1`.
+    pub words: Vec<String>,
+}
+
+impl Shortcut {
+    /// Creates a shortcut from its label and its words, which spaces separate.
+    #[inline(never)]
+    pub fn new(label: &str, words: &str) -> Shortcut {
+        Shortcut { label: label.to_string(), words: words.split(' ').map(String::from).collect() }
+    }
+}
+
+/// Creates shortcuts from labels and words in which `{key}` and `{value}` stand for the arguments.
+#[inline(never)]
+fn fill(patterns: &[(&str, &str)], key: &str, value: u64) -> Vec<Shortcut> {
+    let fill = |text: &str| text.replace("{value}", &value.to_string()).replace("{key}", key);
+    patterns.iter().map(|(label, words)| Shortcut::new(&fill(label), &fill(words))).collect()
 }
 
 impl ServiceInfo {

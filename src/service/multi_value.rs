@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::{Access, Consistency, Found, OpError, OpInfo, Service, ServiceInfo, Statement};
+use super::{
+    Access, Consistency, Found, OpError, OpInfo, Service, ServiceInfo, Shortcut, Statement,
+};
 
 /// The registers. Without concurrent writes, each has at most one value.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -111,6 +113,15 @@ impl Service for MultiValue {
             5 => MultiValueOp::Delete(key),
             _ => MultiValueOp::Put(key, choose(100).to_string().into()),
         }
+    }
+
+    fn shortcuts(key: &str, value: u64) -> Vec<Shortcut> {
+        let patterns = [
+            ("Put {key} = {value}", "put {key} {value}"),
+            ("Get {key}", "get {key}"),
+            ("Delete {key}", "delete {key}"),
+        ];
+        super::fill(&patterns, key, value)
     }
 
     fn part(op: &MultiValueOp) -> Option<&str> {

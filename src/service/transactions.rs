@@ -10,7 +10,8 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::{
-    Access, Consistency, Found, OpError, OpInfo, Predicate, Service, ServiceInfo, Statement,
+    Access, Consistency, Found, OpError, OpInfo, Predicate, Service, ServiceInfo, Shortcut,
+    Statement,
 };
 
 /// The rows, if clients run one after the other.
@@ -349,6 +350,23 @@ impl Service for Transactions {
             18 => TransactionsOp::Abort,
             _ => TransactionsOp::Commit,
         }
+    }
+
+    fn shortcuts(key: &str, value: u64) -> Vec<Shortcut> {
+        // A scenario may select rows by a predicate, which makes no label.
+        let key = if self::key(key).is_ok() { key } else { "x" };
+        let patterns = [
+            ("Read {key}", "read {key}"),
+            ("Write {key} = {value}", "write {key} {value}"),
+            ("Commit", "commit"),
+            ("Begin", "begin"),
+            ("Abort", "abort"),
+            ("Lock {key}", "lock {key}"),
+            ("Add 1 to {key}", "add {key} 1"),
+            ("Insert row{value}", "insert row{value} {value}"),
+            ("Delete {key}", "delete {key}"),
+        ];
+        super::fill(&patterns, key, value)
     }
 
     fn part(_op: &TransactionsOp) -> Option<&str> {

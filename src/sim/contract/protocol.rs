@@ -9,10 +9,10 @@ use std::rc::Rc;
 
 use super::rules::RuleGroup;
 use super::session::Call;
-use crate::service::{Consistency, Service};
+use crate::service::{Consistency, Service, Shortcut};
 use crate::sim::basics::chunks::Chunks;
 use crate::sim::basics::rng::Rng;
-use crate::sim::description::command::Command;
+use crate::sim::description::command::{self, Command, TextField};
 use crate::sim::description::info::{Faults, Info, Knob, Params};
 use crate::sim::description::roles::FormerRole;
 use crate::sim::description::verdict::Verdicts;
@@ -138,6 +138,19 @@ pub trait Protocol: Clone + 'static {
     /// What a message says on the stage, in up to four words or so: `vote for me? term 2`.
     fn message_words(&self, msg: &Self::Msg, names: NodeNames) -> String {
         self.message_view(msg, names).kind.to_string()
+    }
+
+    /// The commands that make sense for a server in this state, the most instructive first. A tap on
+    /// the server offers the first few.
+    fn shortcuts(&self, state: &Self::State, me: NodeId, names: NodeNames) -> Vec<Shortcut> {
+        let _ = state;
+        command::shortcuts(Self::INFO, names, me)
+    }
+
+    /// The text in which readers can type at a server's card, if it has one.
+    fn text_field(&self, state: &Self::State) -> Option<TextField> {
+        let _ = state;
+        None
     }
 
     /// Pictures that compare all servers, such as their logs. A crashed server appears with what is

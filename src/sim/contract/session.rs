@@ -8,8 +8,9 @@ use std::rc::Rc;
 use super::rules::RuleGroup;
 use crate::check::turns::{Work, finish};
 use crate::check::{Judgement, Limits};
-use crate::service::Consistency;
+use crate::service::{Consistency, Shortcut};
 use crate::sim::description::action::{Action, MessageRef};
+use crate::sim::description::command::TextField;
 use crate::sim::description::info::{Info, MarkKind};
 pub use crate::sim::description::setup::{ClientRules, LinkConditions, Setup, Watch};
 use crate::sim::description::verdict::Verdict;
@@ -136,6 +137,21 @@ pub trait Session {
     /// The protocol's algorithm in plain steps.
     fn rules(&self) -> &'static [RuleGroup] {
         &[]
+    }
+
+    /// The commands that make sense for a server now, the most instructive first.
+    fn commands(&self, _server: NodeId) -> Vec<Shortcut> {
+        Vec::new()
+    }
+
+    /// An example of each request of clients; see [`crate::service::Service::shortcuts`].
+    fn requests(&self, _key: &str, _value: u64) -> Vec<Shortcut> {
+        Vec::new()
+    }
+
+    /// The text in which readers can type at a node's card, if it has one.
+    fn text_field(&self, _node: NodeId) -> Option<TextField> {
+        None
     }
 
     /// All messages in flight, oldest first.

@@ -7,9 +7,15 @@
 use std::rc::Rc;
 
 use super::info::{ArgKind, CommandInfo, Info};
-use crate::service::OpError;
+use crate::service::{OpError, Shortcut};
 use crate::sim::basics::rng::Rng;
 use crate::types::{NodeId, NodeNames};
+
+/// A range of more numbers than this is wide. Half of the random numbers from it are small, because
+/// such a number is a place in a list, and most lists are short.
+const WIDE_RANGE: u64 = 64;
+/// How far such a small number is above the minimum at most.
+const SMALL: u64 = 8;
 
 /// A command with its arguments.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -119,6 +125,71 @@ pub fn example(kind: ArgKind, names: NodeNames, me: NodeId) -> String {
     }
 }
 
+/// Returns the commands of a server with example arguments. A command about another server appears
+/// once for each of them: `Ask n2`, `Ask n3`.
+pub fn shortcuts(info: &Info, names: NodeNames, me: NodeId) -> Vec<Shortcut> {
+    let mut list = Vec::new();
+    for command in info.commands {
+        let mut add = |args: String| {
+            let label = format!("{}{args}", title(command.id));
+            list.push(Shortcut::new(&label, &format!("{}{args}", command.id)));
+        };
+        match command.args {
+            [arg] if arg.kind == ArgKind::Other => {
+                let others = names.servers().filter(|&other| other != me);
+                others.for_each(|other| add(format!(" {}", names.name(other))));
+            }
+            args => {
+                add(args.iter().map(|it| format!(" {}", example(it.kind, names, me))).collect())
+            }
+        }
+    }
+    list
+}
+
+/// Writes an id as the beginning of a label: `send_all` becomes `Send all`.
+pub fn title(id: &str) -> String {
+    let mut title = id.replace('_', " ");
+    if let Some(first) = title.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    title
+}
+
+/// A text of a server in which readers type. Each change becomes a command.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct TextField {
+    /// The letters, each a word of a scenario.
+    pub letters: Vec<Rc<str>>,
+    /// How many more letters the text can take.
+    pub room: usize,
+    /// The command that inserts a letter. It takes the number of letters before it, and the letter.
+    pub insert: &'static str,
+    /// The command that erases a letter. It takes the letter's place, from 1.
+    pub erase: &'static str,
+}
+
+impl TextField {
+    /// The letter that stands for a space, because words of a scenario contain none.
+    pub const SPACE: &'static str = "␣";
+
+    /// Creates a field with its two commands.
+    pub fn new(
+        letters: Vec<Rc<str>>,
+        room: usize,
+        insert: &'static str,
+        erase: &'static str,
+    ) -> TextField {
+        TextField { letters, room, insert, erase }
+    }
+
+    /// The text as readers see it.
+    pub fn text(&self) -> String {
+        self.letters.concat().replace(TextField::SPACE, " ")
+    }
+}
+
 /// Returns a random command for a node, or `None` if the protocol has no commands or the cluster
 /// too few nodes.
 pub fn random(info: &Info, names: NodeNames, me: NodeId, rng: &mut Rng) -> Option<Vec<String>> {
@@ -133,6 +204,9 @@ pub fn random(info: &Info, names: NodeNames, me: NodeId, rng: &mut Rng) -> Optio
             ArgKind::Other => {
                 let step = 1 + below(rng, names.servers - 1);
                 names.name(NodeId((me.0 + step) % names.servers))
+            }
+            ArgKind::Number { min, max } if max - min > WIDE_RANGE && below(rng, 2) == 0 => {
+                rng.between(min, min + SMALL).to_string()
             }
             ArgKind::Number { min, max } => rng.between(min, max).to_string(),
             ArgKind::Word => ["x", "y", "z"][below(rng, 3) as usize].to_string(),

@@ -8,14 +8,14 @@ use std::any::Any;
 use std::hash::Hash;
 use std::rc::Rc;
 
-use crate::service::{Consistency, Service, workload};
+use crate::service::{Consistency, Service, Shortcut, workload};
 use crate::sim::basics::chunks::Chunks;
 use crate::sim::basics::digest::Digest;
 use crate::sim::clients::client::{ClientEffect, When};
 use crate::sim::clients::group::{AnyClients, Clients, reply_view, request_view};
 use crate::sim::contract::protocol::{Cx, EffectSink, Packet, Protocol, Servers, keep};
 use crate::sim::contract::rules::RuleGroup;
-use crate::sim::description::command::Command;
+use crate::sim::description::command::{Command, TextField};
 use crate::sim::description::info::{Info, MarkKind, Params};
 use crate::sim::description::roles::FormerRole;
 use crate::sim::description::setup::{ClientRules, Setup};
@@ -90,6 +90,15 @@ pub trait Engine: Any {
 
     /// See [`Protocol::RULES`].
     fn rules(&self) -> &'static [RuleGroup];
+
+    /// See [`Protocol::shortcuts`]. A client has none.
+    fn commands(&self, node: NodeId, names: NodeNames) -> Vec<Shortcut>;
+
+    /// See [`Service::shortcuts`].
+    fn requests(&self, key: &str, value: u64) -> Vec<Shortcut>;
+
+    /// See [`Protocol::text_field`]. A client has none.
+    fn text_field(&self, node: NodeId) -> Option<TextField>;
 
     /// Adds every state to a digest.
     fn hash(&self, up: &[bool], digest: &mut Digest);
@@ -395,6 +404,19 @@ impl<P: Protocol> Engine for Shell<P> {
 
     fn rules(&self) -> &'static [RuleGroup] {
         P::RULES
+    }
+
+    fn commands(&self, node: NodeId, names: NodeNames) -> Vec<Shortcut> {
+        let state = self.states.get(node.index());
+        state.map_or_else(Vec::new, |state| self.protocol.shortcuts(state, node, names))
+    }
+
+    fn requests(&self, key: &str, value: u64) -> Vec<Shortcut> {
+        P::Service::shortcuts(key, value)
+    }
+
+    fn text_field(&self, node: NodeId) -> Option<TextField> {
+        self.protocol.text_field(self.states.get(node.index())?)
     }
 
     fn hash(&self, up: &[bool], digest: &mut Digest) {

@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use crate::check::turns::Work;
 use crate::check::{Judgement, Limits};
-use crate::service::Consistency;
+use crate::service::{Consistency, Shortcut};
 use crate::sim::analysis::navigate;
 use crate::sim::basics::digest::Digest;
 use crate::sim::contract::rules::RuleGroup;
@@ -17,6 +17,7 @@ use crate::sim::contract::session::{
     Call, Flight, LinkSnapshot, Loss, Mark, NodeSnapshot, Recovery, Session, Setup,
 };
 use crate::sim::description::action::{Action, MessageRef};
+use crate::sim::description::command::TextField;
 use crate::sim::description::info::Info;
 use crate::sim::description::verdict::Verdict;
 use crate::sim::machine::trace::Event;
@@ -288,6 +289,18 @@ impl Session for Pair {
 
     fn rules(&self) -> &'static [RuleGroup] {
         self.here().rules()
+    }
+
+    fn commands(&self, server: NodeId) -> Vec<Shortcut> {
+        self.here().commands(server)
+    }
+
+    fn requests(&self, key: &str, value: u64) -> Vec<Shortcut> {
+        self.here().requests(key, value)
+    }
+
+    fn text_field(&self, node: NodeId) -> Option<TextField> {
+        self.here().text_field(node)
     }
 
     fn find_message(&self, message: &MessageRef) -> Option<MessageName> {

@@ -7,7 +7,7 @@ use super::history::{History, SEGMENT};
 use super::memory;
 use crate::check::turns::Work;
 use crate::check::{Judgement, Limits};
-use crate::service::Consistency;
+use crate::service::{Consistency, Shortcut};
 use crate::sim::analysis::navigate;
 use crate::sim::basics::digest::Digest;
 use crate::sim::clients::judge::FaultFree;
@@ -18,6 +18,7 @@ use crate::sim::contract::session::{
     Watch,
 };
 use crate::sim::description::action::{Action, MessageRef, Moment, Scheduled};
+use crate::sim::description::command::TextField;
 use crate::sim::description::info::{Info, MarkKind, PropertyKind};
 use crate::sim::description::verdict::Verdict;
 use crate::sim::engine::cluster::Cluster;
@@ -562,6 +563,18 @@ impl Session for Run {
 
     fn rules(&self) -> &'static [RuleGroup] {
         self.live.engine.rules()
+    }
+
+    fn commands(&self, server: NodeId) -> Vec<Shortcut> {
+        self.live.engine.commands(server, self.names())
+    }
+
+    fn requests(&self, key: &str, value: u64) -> Vec<Shortcut> {
+        self.live.engine.requests(key, value)
+    }
+
+    fn text_field(&self, node: NodeId) -> Option<TextField> {
+        self.live.engine.text_field(node)
     }
 
     fn find_message(&self, message: &MessageRef) -> Option<MessageName> {
