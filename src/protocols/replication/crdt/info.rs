@@ -1,5 +1,7 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use super::types::LETTERS_MAX;
+use super::{Msg, Timer};
 use crate::sim::info::Importance::{Detail, Step};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
@@ -16,20 +18,17 @@ pub(super) static INFO: Info = Info {
     servers: Count { default: 3, min: 2, max: 9 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[
-        ParamInfo {
-            name: "sync",
-            doc: "Whether replicas regularly send their whole state, or each single update.",
-            kind: ParamKind::Choice { words: &["state", "operations"] },
-        },
-        ParamInfo {
-            name: "every",
-            doc: "How often a replica sends its state to one of the others.",
-            kind: ParamKind::Duration {
-                default: 200 * MILLISECOND,
-                min: 10 * MILLISECOND,
-                max: 60 * SECOND,
-            },
-        },
+        ParamInfo::choice(
+            "sync",
+            &["state", "operations"],
+            "Whether replicas regularly send their whole state, or each single update.",
+        ),
+        ParamInfo::duration(
+            "every",
+            200 * MILLISECOND,
+            10 * MILLISECOND..=60 * SECOND,
+            "How often a replica sends its state to one of the others.",
+        ),
     ],
     flaws: &[
         FlawInfo {
@@ -45,51 +44,37 @@ pub(super) static INFO: Info = Info {
             caught_by: &["as_specified", "converged"],
         },
     ],
-    roles: &[RoleInfo {
-        id: "replica",
-        plural: "replicas",
-        tone: Tone::Following,
-        doc: "Has a copy of the document, which can be edited at any time.",
-    }],
-    messages: &[
-        MessageInfo { id: "Copy", reply: false, doc: "A copy of the whole document." },
-        MessageInfo { id: "Update", reply: false, doc: "One change to the document." },
-        MessageInfo {
-            id: "Receipt",
-            reply: true,
-            doc: "All messages up to this number have arrived.",
-        },
-    ],
-    timers: &[
-        TimerInfo { id: "sync", doc: "The document is sent to another replica." },
-        TimerInfo { id: "again", doc: "Updates that have not arrived are sent again." },
-    ],
+    roles: &[RoleInfo::new(
+        "replica",
+        "replicas",
+        Tone::Following,
+        "Has a copy of the document, which can be edited at any time.",
+    )],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: COMMANDS,
     stage: &[StagePart::Graph, StagePart::Picture("documents"), StagePart::Picture("letters")],
     clocks: &[],
     properties: &[
-        PropertyInfo {
-            id: "converged",
-            title: "Convergence",
-            statement: "Replicas that have received the same updates are equal.",
-            source: "Shapiro et al. 2011, strong eventual consistency",
-            kind: PropertyKind::Always,
-        },
-        PropertyInfo {
-            id: "as_specified",
-            title: "As specified",
-            statement: "The counter is the sum of all updates, and a tag is present if some addition of it \
+        PropertyInfo::always(
+            "converged",
+            "Convergence",
+            "Replicas that have received the same updates are equal.",
+            "Shapiro et al. 2011, strong eventual consistency",
+        ),
+        PropertyInfo::always(
+            "as_specified",
+            "As specified",
+            "The counter is the sum of all updates, and a tag is present if some addition of it \
                         was not seen by a removal.",
-            source: "Shapiro et al. 2011, sections 3.1 and 3.3",
-            kind: PropertyKind::Always,
-        },
-        PropertyInfo {
-            id: "edits_merged",
-            title: "Edits are merged",
-            statement: "Two replicas are equal after different replicas were edited.",
-            source: "Shapiro et al. 2011",
-            kind: PropertyKind::Sometimes,
-        },
+            "Shapiro et al. 2011, sections 3.1 and 3.3",
+        ),
+        PropertyInfo::sometimes(
+            "edits_merged",
+            "Edits are merged",
+            "Two replicas are equal after different replicas were edited.",
+            "Shapiro et al. 2011",
+        ),
     ],
     authority: None,
     notes: &[
@@ -131,12 +116,17 @@ pub(super) static INFO: Info = Info {
     ],
 };
 
+pub(super) const KNOBS: &[Knob] = &[
+    Knob { param: "sync", label: "Devices send", stops: &[] },
+    Knob { param: "every", label: "Time between copies", stops: &["50ms", "200ms", "500ms", "1s"] },
+];
+
 const fn word(name: &'static str) -> ArgInfo {
     ArgInfo { name, kind: ArgKind::Word }
 }
 
 const fn place(min: u64) -> ArgInfo {
-    ArgInfo { name: "place", kind: ArgKind::Number { min, max: 40 } }
+    ArgInfo { name: "place", kind: ArgKind::Number { min, max: LETTERS_MAX as u64 } }
 }
 
 const COMMANDS: &[CommandInfo] = &[

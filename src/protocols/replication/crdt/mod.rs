@@ -12,7 +12,8 @@
 //! - *title*, a last-writer-wins register, and *titles*, the same as a multi-value register.
 //! - *tags*, an observed-remove set: removing a tag removes the additions that the replica has seen. A
 //!   concurrent addition stays.
-//! - *text*, a replicated growable array: a letter names the one behind which it was typed.
+//! - *text*, a replicated growable array: a letter names the one behind which it was typed. Readers
+//!   type it at the cards; a space is the letter `␣`.
 //!
 //! Replicas periodically send their whole state to each other and merge it (`sync=state`). Then
 //! messages may be lost, duplicated or reordered. Or they send single updates (`sync=operations`)
@@ -38,14 +39,15 @@
 //! Shapiro, Preguiça, Baquero and Zawirski, *A comprehensive study of Convergent and Commutative Replicated
 //! Data Types*, INRIA 2011. Roh et al., *Replicated abstract data types*, 2011, for the text.
 
+mod card;
 mod info;
 mod properties;
+mod rules;
 #[cfg(test)]
 mod tests;
 mod types;
 mod view;
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 pub use properties::Monitor;
@@ -54,17 +56,16 @@ pub use types::{Document, Letter, Stamp, Update};
 use crate::protocols::blocks::channel::{Channels, Packet};
 use crate::protocols::blocks::holdback::HoldBack;
 use crate::protocols::blocks::siblings::Seen;
-use crate::service::Nothing;
+use crate::service::{Nothing, Shortcut};
 use crate::sim::chunks::Chunks;
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Params};
+use crate::sim::command::{Command, TextField};
+use crate::sim::declare::Unhashed;
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::{MessageView, NodeView, Panel, Value};
-
-const SYNC: TimerTag = TimerTag(0);
-const AGAIN: TimerTag = TimerTag(1);
+use crate::view::{Card, MessageView, NodeView, Panel, Remark, Value};
 
 /// After this time, an update without an acknowledgement is resent.
 const AGAIN_US: Time = 200 * MILLISECOND;
@@ -98,30 +99,41 @@ pub struct State {
 pub struct Change {
     after: Rc<[u64]>,
     update: Update,
+    /// The letter that the update erases or types after, for display.
+    neighbour: Unhashed<Option<Rc<str>>>,
 }
 
 /// The updates that a replica has made, for the properties. No handler reads them, so they are not
 /// part of the state's hash.
-#[derive(Clone, Debug, Default)]
-pub struct Journal(Chunks<Update>);
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Journal(Unhashed<Chunks<Update>>);
 
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
+crate::messages! {
+    /// The messages between replicas.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Msg {
+        /// A copy of the whole document.
+        Copy(Rc<Document>),
+        /// One change to the document.
+        Update(Packet<Change>),
+        /// All messages up to this number have arrived.
+        Receipt(u64) as reply,
+    }
 }
 
-/// The messages between replicas.
-#[derive(Clone, Debug, Hash)]
-pub enum Msg {
-    /// The sender's whole state.
-    Copy(Rc<Document>),
-    /// One change.
-    Update(Packet<Change>),
-    /// Acknowledges every update up to that number.
-    Receipt(u64),
+crate::timers! {
+    enum Timer {
+        /// The document is sent to another replica.
+        Sync = "sync",
+        /// Updates that have not arrived are sent again.
+        Again = "again",
+    }
 }
 
 impl Protocol for Crdt {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -150,7 +162,7 @@ impl Protocol for Crdt {
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         match self.operations {
-            false => cx.set_timer(SYNC, self.every, self.every),
+            false => cx.set_timer(Timer::Sync, self.every, self.every),
             true => self.keep_sending(state, cx),
         }
     }
@@ -170,18 +182,10 @@ impl Protocol for Crdt {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        if timer == SYNC {
-            let peer = NodeId(state.next_peer % self.replicas);
-            state.next_peer = state.next_peer % self.replicas + 1;
-            if peer != state.me && state.document.updates.iter().any(|count| *count > 0) {
-                cx.send(peer, Msg::Copy(state.document.clone()));
-            }
-            return cx.set_timer(SYNC, self.every, self.every);
+        match Timer::from(timer) {
+            Timer::Sync => self.send_copy(state, cx),
+            Timer::Again => self.send_again(state, cx),
         }
-        for (to, packet) in state.channels.again() {
-            cx.send(to, Msg::Update(packet));
-        }
-        self.keep_sending(state, cx);
     }
 
     fn on_command(&self, state: &mut State, command: &Command, cx: &mut Cx<'_, Self>) {
@@ -194,20 +198,17 @@ impl Protocol for Crdt {
         Rc::make_mut(&mut state.document).apply(state.me, &update, self.removed_unseen);
         cx.note("edited", || [view::says(&update).into()]);
         if self.operations {
+            let neighbour = Unhashed(state.document.neighbour(&update));
+            let change = Change { after, update, neighbour };
             for to in cx.others() {
-                let change = Change { after: Rc::clone(&after), update: update.clone() };
-                cx.send(to, Msg::Update(state.channels.send(to, change)));
+                cx.send(to, Msg::Update(state.channels.send(to, change.clone())));
             }
             self.keep_sending(state, cx);
         }
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Copy(_) => 0,
-            Msg::Update(_) => 1,
-            Msg::Receipt(_) => 2,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {
@@ -216,6 +217,29 @@ impl Protocol for Crdt {
 
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
         view::message(msg)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        card::words(msg)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(node, servers)
+    }
+
+    fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
+        card::remark(servers)
+    }
+
+    fn shortcuts(&self, state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {
+        card::shortcuts(state)
+    }
+
+    fn text_field(&self, state: &State) -> Option<TextField> {
+        let document = &state.document;
+        let letters = document.letters().map(|letter| letter.letter.clone()).collect();
+        let room = types::LETTERS_MAX.saturating_sub(document.text.len());
+        Some(TextField::new(letters, room, "type", "erase"))
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -250,10 +274,28 @@ impl Crdt {
     /// Starts the timer for resending updates that are not acknowledged.
     fn keep_sending(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         match state.channels.timer() {
-            Some(true) => cx.set_timer(AGAIN, AGAIN_US, AGAIN_US),
-            Some(false) => cx.cancel_timer(AGAIN),
+            Some(true) => cx.set_timer(Timer::Again, AGAIN_US, AGAIN_US),
+            Some(false) => cx.cancel_timer(Timer::Again),
             None => {}
         }
+    }
+
+    /// Sends a copy to the next replica in turn, once there is something to tell.
+    fn send_copy(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
+        let peer = NodeId(state.next_peer % self.replicas);
+        state.next_peer = state.next_peer % self.replicas + 1;
+        if peer != state.me && state.document.updates.iter().any(|count| *count > 0) {
+            cx.send(peer, Msg::Copy(state.document.clone()));
+        }
+        cx.set_timer(Timer::Sync, self.every, self.every);
+    }
+
+    /// Sends the updates again that have no receipt.
+    fn send_again(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
+        for (to, packet) in state.channels.again() {
+            cx.send(to, Msg::Update(packet));
+        }
+        self.keep_sending(state, cx);
     }
 
     /// Merges a received copy.

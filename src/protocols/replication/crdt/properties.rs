@@ -1,12 +1,12 @@
 //! Replicas with the same updates must be equal, and consistent with these updates.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::hash::{Hash, Hasher};
 use std::rc::{Rc, Weak};
 
 use super::{Crdt, Document, Update};
 use crate::protocols::blocks::siblings::Dot;
 use crate::sim::chunks::Chunks;
+use crate::sim::declare::Unhashed;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
 use crate::types::NodeId;
@@ -18,16 +18,9 @@ pub struct Monitor {
     updates: Vec<Chunks<Update>>,
     /// What each replica must contain.
     expected: Vec<Expected>,
-    checked: Checked,
-}
-
-/// The document of each replica at its last check. A change moves a document away from its weak
-/// reference. This only saves work, so it is not part of the hash.
-#[derive(Clone, Default)]
-struct Checked(Vec<Weak<Document>>);
-
-impl Hash for Checked {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
+    /// The document of each replica at its last check. A change moves a document away from its weak
+    /// reference. This only saves work.
+    checked: Unhashed<Vec<Weak<Document>>>,
 }
 
 /// The counter and the set that follow from the updates that a replica has.
@@ -58,8 +51,8 @@ impl Monitor {
         }
 
         let document = &state.document;
-        self.checked.0.resize(count, Weak::new());
-        let before = std::mem::replace(&mut self.checked.0[node.index()], Rc::downgrade(document));
+        self.checked.resize(count, Weak::new());
+        let before = std::mem::replace(&mut self.checked[node.index()], Rc::downgrade(document));
         if before.as_ptr() == Rc::as_ptr(document) {
             return;
         }
@@ -71,7 +64,9 @@ impl Monitor {
             if other.document != *document {
                 verdicts.found("converged", &[node, other.me], || {
                     let (one, other) = (names.name(node), names.name(other.me));
-                    format!("{one} and {other} have the same updates and different documents")
+                    format!(
+                        "the copies of {one} and {other} differ, although both have the same edits"
+                    )
                 });
             } else if document.updates.iter().filter(|count| **count > 0).count() > 1 {
                 verdicts.found("edits_merged", &[node, other.me], || "equal documents".to_string());
@@ -83,7 +78,9 @@ impl Monitor {
         }
         expected.include(&self.updates, &document.updates);
         if let Some(wrong) = expected.difference(document) {
-            verdicts.found("as_specified", &[node], || format!("{} has {wrong}", names.name(node)));
+            verdicts.found("as_specified", &[node], || {
+                format!("the copy of {} has {wrong}", names.name(node))
+            });
         }
     }
 }
@@ -117,6 +114,10 @@ impl Expected {
         let tags: BTreeSet<Rc<str>> = self.tags.values().cloned().collect();
         let tags: Vec<Rc<str>> = tags.into_iter().collect();
         let found = document.tags();
-        (tags != found).then(|| format!("the tags [{}], not [{}]", found.join(" "), tags.join(" ")))
+        let lost = tags.iter().find(|tag| !found.contains(tag));
+        let lost =
+            lost.map(|tag| format!("lost the tag “{tag}”, whose addition no removal had seen"));
+        let extra = found.iter().find(|tag| !tags.contains(tag));
+        lost.or_else(|| extra.map(|tag| format!("the tag “{tag}”, which was removed")))
     }
 }

@@ -10,7 +10,7 @@ use crate::types::NodeId;
 pub type Stamp = (u64, u32);
 
 /// The maximum number of letters, including erased ones.
-const LETTERS_MAX: usize = 400;
+pub(super) const LETTERS_MAX: usize = 400;
 
 /// A document that every replica can change at any time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -87,6 +87,16 @@ impl Document {
     /// Returns true if the text has room for another letter.
     pub fn has_room(&self) -> bool {
         self.text.len() < LETTERS_MAX
+    }
+
+    /// The letter that an update erases or types after.
+    pub(super) fn neighbour(&self, update: &Update) -> Option<Rc<str>> {
+        let id = match update {
+            Update::Type(letter) => letter.after?,
+            Update::Erase(id) => *id,
+            _ => return None,
+        };
+        self.text.iter().find(|letter| letter.id == id).map(|letter| letter.letter.clone())
     }
 
     /// The next stamp of a replica.

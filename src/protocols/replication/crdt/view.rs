@@ -130,21 +130,21 @@ pub(super) fn picture(servers: &Servers<'_, Crdt>) -> Vec<Panel> {
 /// A message.
 pub(super) fn message(msg: &Msg) -> MessageView {
     let field = |name, paper, value| Field { name, paper, value, durable: false };
-    let (kind, reply, summary, fields) = match msg {
+    let (summary, fields) = match msg {
         Msg::Copy(document) => {
             let updates: u64 = document.updates.iter().sum();
             let parts = parts(document).into_iter();
             let fields = parts.map(|(name, value)| field(name, "", value.into()));
-            ("Copy", false, format!("document, updates: {updates}"), fields.collect())
+            (format!("document, updates: {updates}"), fields.collect())
         }
         Msg::Update(packet) => {
             let update = says(&packet.body.update);
             let fields = vec![field("update", "update", update.clone().into())];
-            ("Update", false, update, fields)
+            (update, fields)
         }
         Msg::Receipt(heard) => {
-            ("Receipt", true, format!("up to {heard}"), vec![field("heard", "", (*heard).into())])
+            (format!("up to {heard}"), vec![field("heard", "", (*heard).into())])
         }
     };
-    MessageView { kind, reply, refusal: false, generation: None, summary, fields }
+    msg.info().view(summary, fields)
 }

@@ -1,0 +1,134 @@
+//! What the stage shows and offers: the cards of the devices, and the words of their messages.
+
+use std::rc::Rc;
+
+use super::{Change, Crdt, Document, Letter, Msg, State, Update};
+use crate::protocols::blocks::siblings::Seen;
+use crate::service::Shortcut;
+use crate::sim::command::TextField;
+use crate::sim::protocol::Servers;
+use crate::types::NodeId;
+use crate::view::{Card, Chip, Icon, Remark, Tone};
+
+/// A card has the end of a text, up to this many letters.
+const LETTERS_SHOWN: usize = 24;
+/// The tags and titles that devices offer. They take turns, so that their edits conflict.
+const TAGS: [&str; 3] = ["food", "music", "games"];
+const TITLES: [&str; 3] = ["Party", "Picnic", "Feast"];
+
+/// A device with the parts of the document that anyone has edited. What some other device lacks has
+/// another tone.
+pub(super) fn card(node: NodeId, servers: &Servers<'_, Crdt>) -> Card {
+    let state = &servers.states[node.index()];
+    let own = &*state.document;
+    let documents = || servers.states.iter().map(|state| &*state.document);
+    let chip = |text: String, same: &dyn Fn(&Document) -> bool| {
+        Chip::new(text, if documents().all(same) { Tone::Neutral } else { Tone::Trying })
+    };
+    let mut card = Card::new(Icon::Person, "own copy", Tone::Following);
+
+    if documents().any(|document| !document.text.is_empty()) {
+        let letters: Vec<&Letter> = own.letters().collect();
+        let shown = letters[letters.len().saturating_sub(LETTERS_SHOWN)..].iter().map(|letter| {
+            let text = letter.letter.replace(TextField::SPACE, "\u{a0}");
+            chip(text, &|other| other.text.iter().rev().any(|known| known == *letter))
+        });
+        card = match letters.is_empty() {
+            true => card.text("no text", Tone::Neutral),
+            false => card.sequence(shown),
+        };
+    }
+    if documents().any(has_likes) {
+        card = card.value(chip(likes(own), &|other| other.likes == own.likes));
+    }
+    if documents().any(|document| document.tags.seen != Seen::default()) {
+        let tags = own.tags();
+        let tag = |tag: &Rc<str>| chip(format!("#{tag}"), &|other| other.tags().contains(tag));
+        card = match tags.is_empty() {
+            true => card.text("no tags", Tone::Neutral),
+            false => card.set(tags.iter().map(tag)),
+        };
+    }
+    if !own.title.1.is_empty() {
+        card = card.value(chip(format!("title: {}", own.title.1), &|it| it.title == own.title));
+    } else if documents().any(|document| !document.title.1.is_empty()) {
+        card = card.text("no title", Tone::Neutral);
+    }
+    if let [(_, first), (_, second), ..] = &own.titles.values[..] {
+        card = card.text(format!("kept: {first}, {second}"), Tone::Neutral);
+    }
+
+    card = match state.waiting.len() {
+        0 if card.lines.is_empty() => card.text("empty document", Tone::Neutral),
+        0 => card,
+        1 => card.text("1 edit must wait", Tone::Trying),
+        count => card.text(format!("{count} edits must wait"), Tone::Trying),
+    };
+    card.lines.truncate(Card::LINES_MAX);
+    card
+}
+
+/// Says whether the copies agree, once there has been an edit.
+pub(super) fn remark(servers: &Servers<'_, Crdt>) -> Option<Remark> {
+    let first = &servers.states.first()?.document;
+    if servers.states.iter().any(|state| state.document.updates != first.updates) {
+        Some(Remark::new("The copies differ", "some edits have not arrived", Tone::Trying))
+    } else if servers.states.iter().any(|state| state.document != *first) {
+        Some(Remark::new("The copies differ", "although all edits have arrived", Tone::Violated))
+    } else {
+        let is_edited = first.updates.iter().any(|count| *count > 0);
+        is_edited
+            .then(|| Remark::new("The copies are equal", "all edits have arrived", Tone::Settled))
+    }
+}
+
+/// What a message says.
+pub(super) fn words(msg: &Msg) -> String {
+    match msg {
+        Msg::Copy(document) if has_likes(document) => format!("my copy: {}", likes(document)),
+        Msg::Copy(document) => match document.updates.iter().sum::<u64>() {
+            1 => "my copy: 1 edit".to_string(),
+            count => format!("my copy: {count} edits"),
+        },
+        Msg::Update(packet) => change(&packet.body),
+        Msg::Receipt(_) => "received".to_string(),
+    }
+}
+
+fn change(Change { update, neighbour, .. }: &Change) -> String {
+    let quoted = |letter: &str| format!("“{}”", letter.replace(TextField::SPACE, " "));
+    let neighbour = neighbour.as_deref().map(quoted);
+    match (update, neighbour) {
+        (Update::Like(true), _) => "one more like".to_string(),
+        (Update::Like(false), _) => "one like less".to_string(),
+        (Update::Title(.., title), _) => format!("title: {title}"),
+        (Update::Tag(_, tag), _) => format!("add #{tag}"),
+        (Update::Untag(_, tag), _) => format!("remove #{tag}"),
+        (Update::Type(new), Some(before)) => format!("{} after {before}", quoted(&new.letter)),
+        (Update::Type(new), None) => format!("{} at the start", quoted(&new.letter)),
+        (Update::Erase(_), letter) => format!("erase {}", letter.unwrap_or_default()),
+    }
+}
+
+/// The edits that a device offers. Letters are typed in its text field.
+pub(super) fn shortcuts(state: &State) -> Vec<Shortcut> {
+    let turn = state.me.index() % TAGS.len();
+    let tag = match state.document.tags().first() {
+        Some(tag) => Shortcut::new(&format!("Remove #{tag}"), &format!("untag {tag}")),
+        None => Shortcut::new(&format!("Add #{}", TAGS[turn]), &format!("tag {}", TAGS[turn])),
+    };
+    let title = TITLES[turn];
+    let title = Shortcut::new(&format!("Call it “{title}”"), &format!("title {title}"));
+    vec![Shortcut::new("Like", "like"), tag, title, Shortcut::new("Remove a like", "unlike")]
+}
+
+fn has_likes(document: &Document) -> bool {
+    document.likes.iter().any(|count| *count != (0, 0))
+}
+
+fn likes(document: &Document) -> String {
+    match document.likes() {
+        1 => "1 like".to_string(),
+        count => format!("{count} likes"),
+    }
+}
