@@ -1,5 +1,6 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use super::{Kind, Timer};
 use crate::sim::info::Importance::Step;
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
@@ -15,34 +16,27 @@ pub(super) static INFO: Info = Info {
     servers: Count { default: 3, min: 2, max: 9 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[
-        ParamInfo {
-            name: "spontaneous",
-            doc: "Whether processes act by themselves, or only when they are told to.",
-            kind: ParamKind::Flag { default: true },
-        },
-        ParamInfo {
-            name: "every",
-            doc: "How long a process waits before it acts by itself: a random time in this range.",
-            kind: ParamKind::Range {
-                default: (100 * MILLISECOND, 600 * MILLISECOND),
-                min: MILLISECOND,
-                max: 60 * SECOND,
-            },
-        },
+        ParamInfo::flag(
+            "spontaneous",
+            true,
+            "Whether processes act by themselves, or only when they are told to.",
+        ),
+        ParamInfo::range(
+            "every",
+            (100 * MILLISECOND, 600 * MILLISECOND),
+            MILLISECOND..=60 * SECOND,
+            "How long a process waits before it acts by itself: a random time in this range.",
+        ),
     ],
     flaws: FLAWS,
-    roles: &[RoleInfo {
-        id: "process",
-        plural: "processes",
-        tone: Tone::Following,
-        doc: "Has events one after the other: steps, and messages that it sends or receives.",
-    }],
-    messages: &[MessageInfo {
-        id: "Message",
-        reply: false,
-        doc: "A message with the timestamps of its sender.",
-    }],
-    timers: &[TimerInfo { id: "act", doc: "The process does something by itself." }],
+    roles: &[RoleInfo::new(
+        "process",
+        "processes",
+        Tone::Following,
+        "Has events one after the other: steps, and messages that it sends or receives.",
+    )],
+    messages: Kind::INFOS,
+    timers: Timer::INFOS,
     commands: &[
         CommandInfo { id: "step", args: &[], doc: "Has an event without a message." },
         CommandInfo {
@@ -85,6 +79,15 @@ pub(super) static INFO: Info = Info {
         ),
     ],
 };
+
+pub(super) const KNOBS: &[Knob] = &[
+    Knob { param: "spontaneous", label: "Processes act by themselves", stops: &[] },
+    Knob {
+        param: "every",
+        label: "Time between events",
+        stops: &["20ms..120ms", "100ms..600ms", "500ms..2s"],
+    },
+];
 
 const fn clock(id: &'static str, title: &'static str, form: ClockForm) -> ClockInfo {
     ClockInfo { id, title, form, complete: true }
@@ -129,42 +132,33 @@ const FLAWS: &[FlawInfo] = &[
     },
 ];
 
-const fn always(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    source: &'static str,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source, kind: PropertyKind::Always }
-}
-
 const PROPERTIES: &[PropertyInfo] = &[
-    always(
+    PropertyInfo::always(
         "clock_condition",
         "Clock condition",
         "If a happened before b, the Lamport time of a is less than that of b.",
         "Lamport 1978, Clock Condition",
     ),
-    always(
+    PropertyInfo::always(
         "vector_condition",
         "Vector condition",
         "V(a) < V(b) if and only if a happened before b: V(b) counts the events of each process up \
          to b in its causal past.",
         "Mattern 1989; Fidge 1988",
     ),
-    always(
+    PropertyInfo::always(
         "hybrid_condition",
         "Hybrid clock condition",
         "If a happened before b, the hybrid time of a is less than that of b.",
         "Kulkarni et al. 2014, Theorem 1",
     ),
-    always(
+    PropertyInfo::always(
         "hybrid_physical",
         "Never behind physical time",
         "The hybrid time of an event is never earlier than the physical clock of its process.",
         "Kulkarni et al. 2014, Theorem 2",
     ),
-    always(
+    PropertyInfo::always(
         "hybrid_bounded",
         "Hybrid time is bounded",
         "Its physical part is what some clock said in the event's past, so that it is at most as \
@@ -172,11 +166,10 @@ const PROPERTIES: &[PropertyInfo] = &[
          it that had the same physical part.",
         "Kulkarni et al. 2014, Theorems 3 and 4",
     ),
-    PropertyInfo {
-        id: "converse_false",
-        title: "The converse is false",
-        statement: "An event has a smaller Lamport time than another one but did not happen before it.",
-        source: "Lamport 1978, after the Clock Condition",
-        kind: PropertyKind::Sometimes,
-    },
+    PropertyInfo::sometimes(
+        "converse_false",
+        "The converse is false",
+        "An event has a smaller Lamport time than another one but did not happen before it.",
+        "Lamport 1978, after the Clock Condition",
+    ),
 ];

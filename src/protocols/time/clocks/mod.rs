@@ -44,24 +44,23 @@
 
 mod info;
 mod properties;
+mod rules;
 mod view;
-
-use std::hash::{Hash, Hasher};
 
 pub use properties::History;
 
 use crate::protocols::blocks::clocks::hybrid::Hybrid;
 use crate::protocols::blocks::clocks::lamport::Lamport;
 use crate::protocols::blocks::clocks::vector::Vector;
-use crate::service::Nothing;
+use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
-use crate::sim::info::{Info, Params};
+use crate::sim::declare::Unhashed;
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{MessageView, NodeView, Panel, Value};
-
-const ACT: TimerTag = TimerTag(0);
+use crate::view::{Card, MessageView, NodeView, Panel, Value};
 
 /// How many events a process keeps for display.
 const SHOWN_MAX: usize = 48;
@@ -97,10 +96,10 @@ pub struct State {
 
 /// The last events, for pictures and properties. No handler reads them, so they are not part of the
 /// state's hash.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub struct Journal {
-    count: u64,
-    last: Vec<StampedEvent>,
+    count: Unhashed<u64>,
+    last: Unhashed<Vec<StampedEvent>>,
 }
 
 /// An event with its timestamps.
@@ -124,10 +123,6 @@ enum EventKind {
     Receive(NodeId, u64),
 }
 
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
-}
-
 /// The messages between processes.
 #[derive(Clone, Debug, Hash)]
 pub struct Message {
@@ -137,8 +132,24 @@ pub struct Message {
     event: u64,
 }
 
+crate::messages! {
+    enum Kind {
+        /// A message with the timestamps of its sender.
+        Message,
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// The process does something by itself.
+        Act = "act",
+    }
+}
+
 impl Protocol for Clocks {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Message;
     type Service = Nothing;
@@ -190,17 +201,10 @@ impl Protocol for Clocks {
         self.happened(state, EventKind::Receive(from, msg.event), cx);
     }
 
-    fn on_timer(&self, state: &mut State, _timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        let others: Vec<NodeId> = cx.others().collect();
-        // One in three events is local.
-        match cx.choose(3) {
-            0 => self.step(state, EventKind::Local, cx),
-            _ => {
-                let to = others[cx.choose(others.len() as u32) as usize];
-                self.send(state, Some(to), cx);
-            }
+    fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
+        match Timer::from(timer) {
+            Timer::Act => self.act(state, cx),
         }
-        self.wait(cx);
     }
 
     fn on_command(&self, state: &mut State, command: &Command, cx: &mut Cx<'_, Self>) {
@@ -212,7 +216,7 @@ impl Protocol for Clocks {
     }
 
     fn kind(_msg: &Message) -> usize {
-        0
+        Kind::Message.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -221,6 +225,26 @@ impl Protocol for Clocks {
 
     fn message_view(&self, msg: &Message, names: NodeNames) -> MessageView {
         view::message(msg, names)
+    }
+
+    fn message_words(&self, msg: &Message, _names: NodeNames) -> String {
+        match msg.stamps.lamport.0 {
+            0 => "no timestamp".to_string(),
+            time => format!("sent at time {time}"),
+        }
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        view::card(&servers.states[node.index()])
+    }
+
+    fn shortcuts(&self, _state: &State, me: NodeId, names: NodeNames) -> Vec<Shortcut> {
+        let others = names.servers().filter(|&other| other != me).map(|other| names.name(other));
+        let sends = others.map(|to| Shortcut::new(&format!("Send to {to}"), &format!("send {to}")));
+        let mut list = vec![Shortcut::new("Work alone", "step")];
+        list.extend(sends);
+        list.push(Shortcut::new("Send to all", "send_all"));
+        list
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -241,8 +265,21 @@ impl Protocol for Clocks {
 impl Clocks {
     fn wait(&self, cx: &mut Cx<'_, Self>) {
         if let Some((lo, hi)) = self.every {
-            cx.set_timer(ACT, lo, hi);
+            cx.set_timer(Timer::Act, lo, hi);
         }
+    }
+
+    /// Has a random event. One in three is local.
+    fn act(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
+        let others: Vec<NodeId> = cx.others().collect();
+        match cx.choose(3) {
+            0 => self.step(state, EventKind::Local, cx),
+            _ => {
+                let to = others[cx.choose(others.len() as u32) as usize];
+                self.send(state, Some(to), cx);
+            }
+        }
+        self.wait(cx);
     }
 
     /// An event that receives nothing: IR1, and the corresponding rules of the other clocks.
@@ -261,7 +298,7 @@ impl Clocks {
             true => Stamps::default(),
             false => state.clocks.clone(),
         };
-        let message = Message { stamps, event: state.journal.count };
+        let message = Message { stamps, event: *state.journal.count };
         match to {
             Some(to) => cx.send(to, message),
             None => cx.broadcast(&message),
@@ -287,12 +324,12 @@ impl Clocks {
             });
         }
         let journal = &mut state.journal;
-        journal.count += 1;
+        *journal.count += 1;
         if journal.last.len() == SHOWN_MAX {
             journal.last.remove(0);
         }
         let stamps = state.clocks.clone();
-        journal.last.push(StampedEvent { number: journal.count, what, stamps, physical });
+        journal.last.push(StampedEvent { number: *journal.count, what, stamps, physical });
     }
 }
 

@@ -88,7 +88,7 @@ struct Place(NodeNames, NodeId, u64);
 
 impl Place {
     fn show(self) -> String {
-        format!("{}'s event {}", self.0.name(self.1), self.2)
+        format!("event {} of {}", self.2, self.0.name(self.1))
     }
 }
 
@@ -131,13 +131,15 @@ fn ordered(
     if earlier.lamport >= later.lamport {
         verdicts.found("clock_condition", nodes, || {
             let (one, other) = (earlier.lamport, later.lamport);
-            format!("{} has {one} and happened before {}, which has {other}", a.show(), b.show())
+            let (a, b) = (a.show(), b.show());
+            format!("{a} happened before {b}, but their Lamport times are {one} and {other}")
         });
     }
     if earlier.hybrid >= later.hybrid {
         verdicts.found("hybrid_condition", nodes, || {
             let (one, other) = (earlier.hybrid.show(), later.hybrid.show());
-            format!("{} has {one} and happened before {}, which has {other}", a.show(), b.show())
+            let (a, b) = (a.show(), b.show());
+            format!("{a} happened before {b}, but their hybrid times are {one} and {other}")
         });
     }
 }
@@ -148,22 +150,24 @@ fn alone(here: Place, event: &StampedEvent, known: &EventRecord, verdicts: &mut 
     if vector.compare(&known.past) != Some(std::cmp::Ordering::Equal) {
         verdicts.found("vector_condition", &[here.1], || {
             let (says, past) = (vector.show(), known.past.show());
-            format!("{} has {says}, but its past is {past}", here.show())
+            format!("{} has the vector {says}, but its past is {past}", here.show())
         });
     }
     if hybrid.l < event.physical {
         verdicts.found("hybrid_physical", &[here.1], || {
             let clock = Span(event.physical);
-            format!("{} has {}, the clock said {clock}", here.show(), hybrid.show())
+            let (here, time) = (here.show(), hybrid.show());
+            format!("{here} has the hybrid time {time}, but its clock already showed {clock}")
         });
     }
     if hybrid.l > known.physical || hybrid.c > known.chain {
         verdicts.found("hybrid_bounded", &[here.1], || {
-            let (latest, chain) = (Span(known.physical), known.chain);
-            let (here, hybrid) = (here.show(), hybrid.show());
-            format!(
-                "{here} has {hybrid}; no clock said more than {latest}, {chain} events led there"
-            )
+            let (here, time) = (here.show(), hybrid.show());
+            let why = match hybrid.l > known.physical {
+                true => format!("no clock had shown more than {}", Span(known.physical)),
+                false => format!("only {} events led to it", known.chain),
+            };
+            format!("{here} has the hybrid time {time}, but {why}")
         });
     }
 }

@@ -2,18 +2,20 @@
 
 use std::cmp::Ordering;
 
-use super::{Clocks, Message, StampedEvent, Stamps, State};
+use super::{Clocks, Kind, Message, StampedEvent, Stamps, State};
 use crate::protocols::blocks::clocks::lamport::Timestamp;
 use crate::sim::protocol::Servers;
 use crate::types::{NodeId, NodeNames};
-use crate::view::{Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value};
+use crate::view::{
+    Card, Cell, Chip, Field, Head, Icon, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value,
+};
 
 /// The length of the list of the last events.
 const LISTED: usize = 12;
 
 /// A process. Its generation is its Lamport time, so that equal times have the same colour.
 pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
-    let count = Value::Int(state.journal.count as i64);
+    let count = Value::Int(*state.journal.count as i64);
     let mut fields = vec![Field { name: "events", paper: "events", value: count, durable: true }];
     fields.extend(stamps(&state.clocks, names, true));
     NodeView {
@@ -33,17 +35,21 @@ pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
     }
 }
 
+/// A process with its three clocks.
+pub(super) fn card(state: &State) -> Card {
+    let Stamps { lamport, vector, hybrid } = &state.clocks;
+    Card::new(Icon::Server, "process", Tone::Following)
+        .value(Chip::new(format!("Lamport time {}", lamport.0), Tone::Neutral))
+        .text(format!("vector {}", vector.show()), Tone::Neutral)
+        .text(format!("hybrid {}", hybrid.show()), Tone::Neutral)
+}
+
 /// A message, in the colour of the time at which it was sent.
 pub(super) fn message(msg: &Message, names: NodeNames) -> MessageView {
     let Stamps { lamport, vector, hybrid } = &msg.stamps;
-    MessageView {
-        kind: "Message",
-        reply: false,
-        refusal: false,
-        generation: Some(lamport.0),
-        summary: format!("{}, {}, {}", lamport.0, vector.show(), hybrid.show()),
-        fields: stamps(&msg.stamps, names, false),
-    }
+    let summary = format!("{}, {}, {}", lamport.0, vector.show(), hybrid.show());
+    let view = Kind::Message.info().view(summary, stamps(&msg.stamps, names, false));
+    MessageView { generation: Some(lamport.0), ..view }
 }
 
 fn stamps(stamps: &Stamps, names: NodeNames, durable: bool) -> Vec<Field> {

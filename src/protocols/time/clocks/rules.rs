@@ -1,0 +1,54 @@
+//! The algorithm in plain steps.
+
+use super::Timer;
+use crate::sim::rules::Trigger::{self, Command};
+use crate::sim::rules::{Rule, RuleGroup};
+
+pub(super) const RULES: &[RuleGroup] = &[
+    RuleGroup {
+        when: "When a process works or sends",
+        source: "Lamport 1978, IR1 and IR2 (a); Kulkarni et al. 2014, Figure 5",
+        on: &[
+            Trigger::Timer(Timer::Act.id()),
+            Command("step"),
+            Command("send"),
+            Command("send_all"),
+        ],
+        rules: &[
+            Rule::always("Add 1 to the Lamport clock, and to the own entry of the vector."),
+            Rule::always("Set the hybrid clock to the physical time if that is later."),
+            Rule::sends("Put the three timestamps into the message.", "Message")
+                .flaws(&["timestamp_not_carried"]),
+        ],
+    },
+    RuleGroup {
+        when: "When a message arrives",
+        source: "Lamport 1978, IR2 (b); Mattern 1989; Kulkarni et al. 2014, Figure 5",
+        on: &[Trigger::Message("Message")],
+        rules: &[
+            Rule::noted("If its Lamport time is later, adopt that time.", &["set_forward"])
+                .flaws(&["receive_without_max"]),
+            Rule::always("Keep the larger number in each entry of the vector."),
+            Rule::always("Add 1 to the Lamport clock, and to the own entry of the vector."),
+            Rule::always("Set the hybrid clock to the latest of its own, the message’s and the physical time.")
+                .flaws(&["physical_time_ignored"]),
+        ],
+    },
+    RuleGroup {
+        when: "When the physical clock is behind the hybrid clock",
+        source: "Kulkarni et al. 2014, section 3 and Figure 5",
+        on: &[Trigger::Any],
+        rules: &[
+            Rule::noted("Count the event, so that it gets a later time.", &["physical_behind"])
+                .flaws(&["physical_part_only"]),
+            Rule::noted("Keep this count apart from the physical part.", &["physical_behind"])
+                .flaws(&["counter_in_time"]),
+        ],
+    },
+    RuleGroup {
+        when: "When a process crashes",
+        source: "Lamport 1978, C1",
+        on: &[Trigger::Crash],
+        rules: &[Rule::always("Keep all clocks on stable storage.").flaws(&["clock_forgotten"])],
+    },
+];
