@@ -35,6 +35,8 @@ pub mod draw;
 
 pub mod lesson;
 
+pub mod player;
+
 mod aliases;
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -1,21 +1,6 @@
 //! What the address may ask for: one table for the parser, its complaints and the documentation.
 
-#[path = "../src/ui/hooks/number.rs"]
-#[allow(dead_code, reason = "the parser uses a part of it")]
-mod number;
-#[path = "../src/ui/state/query.rs"]
-#[allow(dead_code, reason = "the page uses the rest of it")]
-mod query;
-
-/// The parser stands in the page, which is not built here; it needs no more of it than this.
-mod ui {
-    pub mod hooks {
-        pub(crate) use crate::number;
-    }
-}
-
-use interleave::{draw, scenario};
-use query::{Controls, PARAMS, Query, language};
+use interleave::player::query::{Controls, PARAMS, Query, language};
 
 /// What the address means, if nothing in it is wrong.
 fn fine(query: &str) -> Query {

@@ -10,12 +10,12 @@ use std::rc::Rc;
 use yew::{hook, use_effect_with, use_state};
 
 use crate::check::Limits;
+use crate::player::scene::Scene;
 use crate::scenario::run::{Outcome, Position, Runner};
 use crate::scenario::{LANES, Scenario, parse};
 use crate::sim::session::Watch;
 use crate::types::Time;
 use crate::ui::hooks::browser;
-use crate::ui::state::scene::Scene;
 
 /// The length of one slice of the run, and of the pause after it, in milliseconds.
 const SLICE_MS: f64 = 5.0;

@@ -5,9 +5,9 @@ use wasm_bindgen::prelude::{Closure, JsValue};
 use wasm_bindgen_futures::future_to_promise;
 
 use super::hooks::browser;
-use super::state::source;
 use super::state::store::{Command, Store, loading};
 use crate::fuzz::bench::{Workload, bare_loop};
+use crate::player::source;
 
 /// The number of events in a benchmark between two readings of the clock.
 const CHUNK: u64 = 20_000;
@@ -44,18 +44,16 @@ fn answer(store: &Store, name: &str, given: [JsValue; 3]) -> JsValue {
         }
         "bench" => return bench(&word(0), &word(1), number(2)).into(),
         "frames" => return store.frame_count().into(),
-        "text" => return store.with_player(|player| player.text()).into(),
+        "text" => return store.read(|player| player.text()).into(),
         "flights" => {
-            return store.with_player(|player| player.session().flights().len() as f64).into();
+            return store.read(|player| player.session().flights().len() as f64).into();
         }
-        "memory" => return store.with_player(|player| player.session().memory() as f64).into(),
+        "memory" => return store.read(|player| player.session().memory() as f64).into(),
         "seek" => {
             let before = browser::now_ms();
-            store.with_player(|player| player.seek(number(0) as u64));
-            let spent = browser::now_ms() - before;
             // A long seek continues in the next frames.
-            store.request_frame();
-            return spent.into();
+            store.send(Command::Seek(number(0) as u64));
+            return (browser::now_ms() - before).into();
         }
         "paint" => return store.time_paint(number(0) as u32).into(),
         "open" => store.send(Command::OpenText(word(0))),

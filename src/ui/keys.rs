@@ -1,13 +1,13 @@
 //! Keyboard shortcuts: one table for the handler and the help.
 
+use crate::player::analysis::Jump;
+use crate::player::choices::choices;
+use crate::player::form::{FormCommand, Subject};
+use crate::player::panes::Dialog;
+use crate::player::scene::{Scene, Selection};
+use crate::player::spacetime;
+use crate::player::stage::{StageCommand, ZOOM};
 use crate::sim::action::Action;
-use crate::ui::state::analysis::Jump;
-use crate::ui::state::choices::choices;
-use crate::ui::state::form::{FormCommand, Subject};
-use crate::ui::state::panes::Dialog;
-use crate::ui::state::scene::{Scene, Selection};
-use crate::ui::state::spacetime;
-use crate::ui::state::stage::{StageCommand, ZOOM};
 use crate::ui::state::store::Command;
 
 /// What a key does.

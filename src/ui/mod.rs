@@ -49,13 +49,13 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 
 use crate::lesson::Lesson;
+use crate::player::panes::Dialog;
+use crate::player::query::{Controls, Query};
+use crate::player::shell::{Notice, Shell};
+use crate::player::source::{self, Opened};
 use crate::scenario::units::read_time;
 use crate::types::Time;
 use hooks::browser;
-use state::panes::Dialog;
-use state::query::{Controls, Query};
-use state::shell::{Notice, Shell};
-use state::source::{self, Opened};
 use state::store::{Command, Store, address, loading};
 
 /// Starts the page in place of the static shell of `index.html`. In a worker, starts the task that
@@ -125,17 +125,15 @@ fn start(is_loaded: bool) {
     paste::watch();
     store.load_for_draft();
     if !linked && !store.query().looped {
-        store.with_player(|player| player.clear_stop_time());
+        store.send(Command::RunOn);
     }
     // The address names the scenario.
     let query = store.query();
     if query.panels.is_some() && query.shows("diagram", false) {
-        store.send(Command::Diagram(state::spacetime::Command::Toggle));
+        store.send(Command::Diagram(crate::player::spacetime::Command::Toggle));
     }
     if plays {
-        // The reader has not read the first caption yet.
-        store.with_player(|player| player.hold_caption());
-        store.send(Command::Toggle);
+        store.send(Command::Watch);
     }
     if !is_loaded {
         // This loads what is missing, or offers to try again.

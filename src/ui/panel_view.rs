@@ -7,9 +7,9 @@ use yew::prelude::*;
 
 use super::components::icons::DurableMark;
 use super::figure::Figure;
-use super::state::scene::Selection;
 use super::state::store::{Command, Store, use_store};
 use crate::draw::panels;
+use crate::player::scene::Selection;
 use crate::view::Panel;
 
 /// The maximum height of a panel.
@@ -33,7 +33,7 @@ pub fn PanelView(props: &PanelViewProps) -> Html {
     let store = use_store();
     let frame = use_node_ref();
     let width = use_width(&frame);
-    let names = store.with_player(|player| player.session().names());
+    let names = store.read(|player| player.session().names());
     let drawing = panels::panel(panel, names, width, HEIGHT);
     let onclick = {
         let store = store.clone();
@@ -76,7 +76,7 @@ pub fn press(store: &Store, event: &Event) -> bool {
     let command =
         word.as_deref().and_then(|word| word.split_once(':')).and_then(|word| match word {
             ("node", name) => {
-                let node = store.with_player(|player| player.session().names()).find(name)?;
+                let node = store.read(|player| player.session().names()).find(name)?;
                 Some(Command::Select(Some(Selection::Node(node))))
             }
             ("step", step) => Some(Command::Seek(step.parse().ok()?)),

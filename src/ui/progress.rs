@@ -2,8 +2,8 @@
 
 use yew::{Html, Properties, component, html};
 
-use super::state::seek::Progress;
 use super::state::store::{Command, use_store};
+use crate::player::seek::Progress;
 
 /// Properties of [`ProgressBar`].
 #[derive(Properties, PartialEq)]

@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::player::query::Controls;
+use crate::player::shell::Shell;
 use crate::protocols::{self, Family};
 use crate::ui::actions::suggestions::Suggestions;
 use crate::ui::caption::Caption;
 use crate::ui::components::button::IconButton;
 use crate::ui::hooks::browser;
-use crate::ui::state::query::Controls;
-use crate::ui::state::shell::Shell;
 use crate::ui::state::store::View;
 use crate::ui::transport::Transport;
 use crate::ui::transport::playback::Playback;

@@ -5,6 +5,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::repair::Repair;
+use crate::player::panes::Dialog;
+use crate::player::shell::Shell;
 use crate::ui::actions::Actions;
 use crate::ui::actions::form::Form;
 use crate::ui::actions::partition::Partition;
@@ -13,8 +15,6 @@ use crate::ui::find::Find;
 use crate::ui::help::Help;
 use crate::ui::library::Library;
 use crate::ui::share::{Format, Share};
-use crate::ui::state::panes::Dialog;
-use crate::ui::state::shell::Shell;
 use crate::ui::state::store::{View, use_store};
 use crate::ui::traces::import::Import;
 use crate::ui::traces::show_recorded;

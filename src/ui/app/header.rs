@@ -5,14 +5,14 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::player::describe;
+use crate::player::panes::Dialog;
+use crate::player::query::Controls;
+use crate::player::shell::Shell;
+use crate::player::shell::{UndoLabel, UndoLabels};
 use crate::ui::components::button::IconButton;
 use crate::ui::components::icons::icon;
 use crate::ui::hooks::browser;
-use crate::ui::state::describe;
-use crate::ui::state::panes::Dialog;
-use crate::ui::state::query::Controls;
-use crate::ui::state::shell::Shell;
-use crate::ui::state::shell::{UndoLabel, UndoLabels};
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// Properties of [`Header`].
@@ -132,7 +132,7 @@ fn OpenFull(props: &OpenFullProps) -> Html {
 
 /// The address of the present moment in a page of its own.
 fn address(store: &Store) -> String {
-    let shared = store.with_player(|player| player.share(true));
+    let shared = store.read(|player| player.share(true));
     let fragment = shared.map(|shared| shared.fragment).unwrap_or_default();
     format!("{}{fragment}", page(store))
 }

@@ -13,14 +13,14 @@ use web_sys::{
 };
 use yew::TargetCast;
 
+use crate::player::analysis;
+use crate::player::scene::Selection;
+use crate::player::stage::StageCommand;
 use crate::ui::components::files::open_file;
 use crate::ui::hooks::browser;
 use crate::ui::host;
 use crate::ui::keys::{self, KeyAction};
 use crate::ui::stage::{pointer, selected_by};
-use crate::ui::state::analysis;
-use crate::ui::state::scene::Selection;
-use crate::ui::state::stage::StageCommand;
 use crate::ui::state::store::{Command, Model, Store};
 
 /// Listens to the window and the document until the listeners are dropped.

@@ -24,10 +24,10 @@ use super::progress::ProgressBar;
 use super::spacetime::SpaceTime;
 use super::stage::Stage;
 use super::stage::tools::tools;
-use super::state::query::Controls;
-use super::state::shell::Shell;
 use super::state::store::{Command, Model, Store, View, use_store};
 use crate::lesson::Lesson;
+use crate::player::query::Controls;
+use crate::player::shell::Shell;
 use crate::sim::info::StagePart;
 
 /// Properties of [`App`].

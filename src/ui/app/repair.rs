@@ -5,9 +5,9 @@ use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
+use crate::player::source::OpenError;
 use crate::scenario::{link, parse};
 use crate::ui::components::button::SmallButton;
-use crate::ui::state::source::OpenError;
 use crate::ui::state::store::{Command, loading, use_store};
 
 /// Properties of [`Repair`].

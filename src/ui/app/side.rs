@@ -4,6 +4,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::player::panes::Tab;
+use crate::player::shell::Shell;
 use crate::ui::branches::Branches;
 use crate::ui::clients::Clients;
 use crate::ui::compare::Compare;
@@ -12,8 +14,6 @@ use crate::ui::hooks::browser;
 use crate::ui::inspector::Inspector;
 use crate::ui::properties::PropertyList;
 use crate::ui::script::Script;
-use crate::ui::state::panes::Tab;
-use crate::ui::state::shell::Shell;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// Properties of [`Side`].
@@ -58,7 +58,7 @@ pub fn Side(props: &SideProps) -> Html {
 /// The settings that cannot work. They are below the panel, so that they do not move the script
 /// while the user edits it.
 fn warnings(store: &Store) -> Html {
-    let warnings = store.with_player(|player| player.source().warnings.clone());
+    let warnings = store.read(|player| player.source().warnings.clone());
     let part = |(place, text): (usize, &str)| match place % 2 {
         0 => html! { {text.to_string()} },
         _ => html! { <code>{text.to_string()}</code> },
@@ -87,13 +87,12 @@ fn panel(store: &Store, tab: Tab, view: &View, shell: &Rc<Shell>) -> Html {
         },
         Tab::Properties => html! { <PropertyList view={view.clone()} /> },
         Tab::Clients => {
-            let history =
-                store.with_analyzer(|analyzer, player| analyzer.history(player, analysis));
+            let history = store.read(|run| run.history());
             html! { <Clients view={view.clone()} {history} selected={analysis.call} /> }
         }
         Tab::Branches => html! { <Branches branches={view.branches.clone()} /> },
         Tab::Script => html! {
-            <Script view={view.clone()} script={store.parsed_script(shell)}
+            <Script view={view.clone()} script={store.read(|run| run.edited_script())}
                 editor={shell.script.clone()} />
         },
     }

@@ -2,8 +2,8 @@
 
 use web_sys::KeyboardEvent;
 
+use crate::player::scene::BranchRow;
 use crate::ui::hooks::browser;
-use crate::ui::state::scene::BranchRow;
 use crate::ui::state::store::{Command, Store};
 
 /// The id of a row's element.

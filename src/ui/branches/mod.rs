@@ -4,7 +4,7 @@ mod input;
 
 use yew::prelude::*;
 
-use crate::ui::state::scene::BranchRow;
+use crate::player::scene::BranchRow;
 use crate::ui::state::store::{Command, use_store};
 
 /// The indentation of a level and the height of a row, as in the style sheet.

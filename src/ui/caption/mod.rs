@@ -5,8 +5,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::components::explained::Explained;
-use super::state::scene;
 use crate::narration::pacing;
+use crate::player::scene;
 use crate::protocols::Family;
 use crate::view::writing;
 

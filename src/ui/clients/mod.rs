@@ -7,13 +7,13 @@ use std::rc::Rc;
 use timeline::timeline;
 use yew::prelude::*;
 
+use crate::player::analysis::{CheckedHistory, Request};
+use crate::player::describe;
+use crate::player::panes::Dialog;
+use crate::player::scene::Scene;
 use crate::sim::session::{Call, Outcome};
 use crate::types::Time;
 use crate::ui::components::button::SmallButton;
-use crate::ui::state::analysis::{CheckedHistory, Request};
-use crate::ui::state::describe;
-use crate::ui::state::panes::Dialog;
-use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// The maximum number of calls that are shown; the earlier ones are left out.

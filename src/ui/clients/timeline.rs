@@ -6,14 +6,13 @@
 use yew::prelude::*;
 
 use super::{Finding, describe_call, end, result};
+use crate::player::analysis::{CheckedHistory, Request};
+use crate::player::describe;
+use crate::player::scene::Scene;
 use crate::sim::info::MarkKind;
 use crate::sim::session::{Call, Outcome};
 use crate::types::{NodeId, Time};
 use crate::ui::components::icons::icon;
-use crate::ui::hooks::number::Px;
-use crate::ui::state::analysis::{CheckedHistory, Request};
-use crate::ui::state::describe;
-use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store};
 
 /// The least and the greatest distance between two moments, in pixels.
@@ -37,12 +36,12 @@ pub fn timeline(
     let lanes = clients.len().max(1);
     let left = |call: &Call| {
         let lane = clients.iter().position(|client| *client == call.client).unwrap_or(0);
-        Px(lane as f64 * 100.0 / lanes as f64)
+        lane as f64 * 100.0 / lanes as f64
     };
     let place = |call: &Call| {
         let (top, bottom) = span(&axis, call);
         let height = (bottom - top).max(GAP.0);
-        format!("top:{}px;height:{}px;left:{}%", Px(top), Px(height), left(call))
+        format!("top:{:.1}px;height:{:.1}px;left:{:.1}%", top, height, left(call))
     };
     html! {
         <div class="chart" role="group" aria-label="Timeline of calls"
@@ -52,7 +51,7 @@ pub fn timeline(
                     <b>{view.name(*client)}</b>
                 }
             </div>
-            <div class="time" style={format!("height:{}px", Px(axis.height()))}>
+            <div class="time" style={format!("height:{:.1}px", axis.height())}>
                 for moment in &axis.0 {
                     {tick(store, moment)}
                 }
@@ -60,14 +59,14 @@ pub fn timeline(
                     for (at, call) in history.calls.iter().enumerate().skip(first) {
                         {bar(store, view, (at, call), findings[at], selected, place(call))}
                         if let Finding::Effect(number, step) = findings[at] {
-                            <b class="point" aria-hidden="true" style={format!("top:{}px;left:{}%",
-                                Px(effect(&axis, history, call, step)), left(call))}>
+                            <b class="point" aria-hidden="true" style={format!("top:{:.1}px;left:{:.1}%",
+                                effect(&axis, history, call, step), left(call))}>
                                 {number}
                             </b>
                         }
                     }
                 </div>
-                <div class="moment" style={format!("top:{}px", Px(axis.place(view.now)))}>
+                <div class="moment" style={format!("top:{:.1}px", axis.place(view.now))}>
                     <span>{"now"}</span>
                 </div>
             </div>
@@ -100,7 +99,7 @@ impl Axis {
         let marks = view.marks.iter();
         let marks = marks.filter(|mark| mark.kind == MarkKind::Fault && mark.at >= begin);
         for mark in marks.take(INTERVENTIONS) {
-            let event = store.with_player(|player| player.session_mut().event(mark.step));
+            let event = store.read(|player| player.event(mark.step));
             let text = event.map(|event| describe::short(&event, view.names));
             axis.add(mark.at, mark.step, text);
         }
@@ -166,7 +165,7 @@ fn tick(store: &Store, moment: &Moment) -> Html {
     let clock = describe::clock(moment.at);
     let fault = moment.intervention.is_some().then_some("fault");
     html! {
-        <div class={classes!("tick", fault)} style={format!("top:{}px", Px(moment.top - 12.0))}>
+        <div class={classes!("tick", fault)} style={format!("top:{:.1}px", moment.top - 12.0)}>
             if moment.step > 0 {
                 <button type="button" class="at" title={format!("Go to event {}", moment.step)}
                     onclick={store.on(Command::Seek(moment.step))}>

@@ -2,14 +2,13 @@
 
 use yew::prelude::*;
 
+use crate::player::describe;
 use crate::scenario::Document;
 use crate::sim::tally::{ROWS, Tally};
 use crate::types::Time;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::lanes::titles;
-use crate::ui::hooks::number::Px;
 use crate::ui::panel_view::PanelView;
-use crate::ui::state::describe;
 use crate::ui::state::store::{Command, Store, View, use_store};
 use crate::view::Panel;
 
@@ -32,7 +31,7 @@ pub fn Compare(props: &CompareProps) -> Html {
         return Html::default();
     }
     let titles = titles(&store);
-    let tallies = store.with_player(|player| player.tallies());
+    let tallies = store.read(|player| player.tallies());
     html! {
             <>
                 <h2>{"Comparison"}</h2>
@@ -121,8 +120,8 @@ fn outages(title: &str, outages: &[(Time, Time)], now: Time) -> Html {
             <figcaption>{format!("{title}: {spans}")}</figcaption>
             <div aria-hidden="true">
                 for &(from, to) in outages {
-                    <i style={format!("left:{}%;width:{}%", Px(percent(from)),
-                        Px(percent(to - from).max(LEAST_WIDTH)))} />
+                    <i style={format!("left:{:.1}%;width:{:.1}%", percent(from),
+                        percent(to - from).max(LEAST_WIDTH))} />
                 }
             </div>
         </figure>
@@ -131,7 +130,7 @@ fn outages(title: &str, outages: &[(Time, Time)], now: Time) -> Html {
 
 /// The pictures of both clusters, each beside its counterpart.
 fn pictures(store: &Store, titles: &[String; 2]) -> Vec<(String, Panel)> {
-    let [first, second] = store.with_player(|player| {
+    let [first, second] = store.read(|player| {
         let session = player.session();
         let active = session.picture();
         let other = session.beside().map(|other| other.picture()).unwrap_or_default();
@@ -152,7 +151,7 @@ fn pictures(store: &Store, titles: &[String; 2]) -> Vec<(String, Panel)> {
 fn keep_only(store: &Store, lane: usize) -> Callback<MouseEvent> {
     let store = store.clone();
     Callback::from(move |_| {
-        let text = store.with_player(|player| player.text());
+        let text = store.read(|player| player.text());
         store.send(Command::Rerun(Document::parse(&text).alone(lane).to_string()));
     })
 }

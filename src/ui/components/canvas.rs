@@ -6,7 +6,7 @@ use js_sys::Array;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement, Path2d};
 
-use crate::draw::{Anchor, Colour, Drawing, Element, Point, Shape, Theme, between, fixed, text};
+use crate::draw::{Anchor, Colour, Drawing, Element, Point, Shape, Theme, fixed, text};
 use crate::ui::hooks::browser;
 
 /// A width that no text reaches. A canvas draws nothing if the limit is infinite.
@@ -110,7 +110,7 @@ impl Canvas {
     /// each CSS pixel.
     pub fn fit(&self, width: f64, height: f64) -> f64 {
         let ratio = browser::window().map_or(1.0, |window| window.device_pixel_ratio());
-        let ratio = between(ratio, 1.0, 3.0);
+        let ratio = ratio.clamp(1.0, 3.0);
         let pixels = ((width * ratio) as u32, (height * ratio) as u32);
         if (self.element.width(), self.element.height()) != pixels {
             self.element.set_width(pixels.0);

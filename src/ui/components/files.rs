@@ -9,10 +9,10 @@ use crate::exchange::expression::is_log;
 use crate::exchange::jepsen::is_history;
 use crate::exchange::picture;
 use crate::exchange::{MAX_HISTORY, MAX_LOG};
+use crate::player::panes::Dialog;
 use crate::scenario::encoding;
 use crate::scenario::limits::MAX_TEXT;
 use crate::ui::components::button::SmallButton;
-use crate::ui::state::panes::Dialog;
 use crate::ui::state::store::{Command, Store, use_store};
 use crate::view::writing;
 
@@ -55,7 +55,7 @@ pub fn open_file(store: &Store, file: Option<File>) {
     let Some(file) = file else { return };
     let store = store.clone();
     // In the dialog for logs, every file is a log.
-    let wants_log = store.shell(|shell| shell.dialog == Some(Dialog::Import));
+    let wants_log = store.page().dialog == Some(Dialog::Import);
     spawn_local(async move {
         let (name, size) = (file.name(), file.size());
         if file.type_().starts_with("image/") {

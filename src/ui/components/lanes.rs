@@ -10,7 +10,7 @@ const BRIEF: [usize; 4] = [0, 5, 6, 7];
 
 /// Returns the names of two runs: what is different about them.
 pub fn titles(store: &Store) -> [String; 2] {
-    store.with_player(|player| {
+    store.read(|player| {
         let lanes = &player.source().lanes;
         [0, 1].map(|lane| lanes.get(lane).map(|lane| lane.name.clone()).unwrap_or_default())
     })
@@ -31,7 +31,7 @@ pub fn LaneHead(props: &LaneHeadProps) -> Html {
     let LaneHeadProps { view, lane } = props;
     let (store, lane) = (use_store(), *lane);
     let Some(lanes) = view.0.pair() else { return Html::default() };
-    let costs = store.with_player(|player| player.tallies())[lane].shown();
+    let costs = store.read(|player| player.tallies())[lane].shown();
     let scene = &lanes[lane];
     let broken = scene.verdicts.iter().filter(|verdict| verdict.broken()).count();
     html! {

@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::input;
+use crate::player::analysis::{Filter, Request};
+use crate::player::describe;
 use crate::sim::navigate::Kind;
 use crate::ui::components::button::IconButton;
-use crate::ui::state::analysis::{Filter, Request};
-use crate::ui::state::describe;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// Properties of [`FilterBar`].

@@ -3,14 +3,14 @@
 use web_sys::{Event, HtmlInputElement, HtmlSelectElement, InputEvent, KeyboardEvent};
 use yew::TargetCast;
 
+use crate::player::analysis::{Filter, Request};
+use crate::player::scene::Scene;
 use crate::sim::navigate::Kind;
 use crate::types::NodeId;
-use crate::ui::state::analysis::{Filter, Request};
-use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store};
 
 fn change(store: &Store, change: impl FnOnce(&mut Filter)) {
-    let mut filter = store.shell(|shell| shell.analysis.filter.clone());
+    let mut filter = store.page().analysis.filter.clone();
     change(&mut filter);
     store.send(Command::Analysis(Request::Filter(filter)));
 }
@@ -52,10 +52,10 @@ pub fn on_key(store: &Store, event: &KeyboardEvent) {
 
 /// Returns the last match before a step and the first one after it.
 pub fn neighbours(store: &Store, step: u64) -> (Option<u64>, Option<u64>) {
-    store.with_analyzer(|analyzer, _| {
-        let before = analyzer.found.partition_point(|found| *found < step);
-        let after = analyzer.found.partition_point(|found| *found <= step);
-        (before.checked_sub(1).map(|at| analyzer.found[at]), analyzer.found.get(after).copied())
+    store.read(|run| {
+        let before = run.found().partition_point(|found| *found < step);
+        let after = run.found().partition_point(|found| *found <= step);
+        (before.checked_sub(1).map(|at| run.found()[at]), run.found().get(after).copied())
     })
 }
 

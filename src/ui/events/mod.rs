@@ -11,15 +11,14 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::player::analysis::{Filter, Request};
+use crate::player::describe;
+use crate::player::scene::Scene;
 use crate::sim::info::Info;
 use crate::sim::navigate::Kind;
 use crate::sim::trace::{self, EventKind};
 use crate::types::NodeNames;
 use crate::ui::components::button::SmallButton;
-use crate::ui::hooks::number::Px;
-use crate::ui::state::analysis::{Filter, Request};
-use crate::ui::state::describe;
-use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store, View, use_store};
 use filter::FilterBar;
 
@@ -61,7 +60,7 @@ pub fn Events(props: &EventsProps) -> Html {
         setter.set(Viewport::of(&scrolled));
     });
     let (range, shift) = rows.rendered(*in_sight);
-    let height = Px((rows.count as f64 * ROW).min(MAX_HEIGHT));
+    let height = (rows.count as f64 * ROW).min(MAX_HEIGHT);
     html! {
         <>
             <FilterBar view={view.clone()} filter={filter.clone()} found={rows.count}
@@ -71,7 +70,7 @@ pub fn Events(props: &EventsProps) -> Html {
                 if rows.count == 0 {
                     {empty(&store, view, filter, *searched)}
                 }
-                <ol start={(range.start + 1).to_string()} style={format!("height:{height}px")}>
+                <ol start={(range.start + 1).to_string()} style={format!("height:{height:.1}px")}>
                     for (place, event) in events(&store, filter, range) {
                         <Row key={event.step} event={event.clone()} info={view.info}
                             names={view.names} top={place as f64 * ROW + shift}
@@ -85,12 +84,11 @@ pub fn Events(props: &EventsProps) -> Html {
 
 /// The events of some rows, each with the place of its row.
 fn events(store: &Store, filter: &Filter, rows: Range<usize>) -> Vec<(usize, Rc<trace::Event>)> {
-    store.with_analyzer(|analyzer, player| {
-        let step = |place: usize| match filter.on() {
-            true => analyzer.found.get(place).copied(),
-            false => Some(place as u64 + 1),
+    store.read(|run| {
+        let event = |place: usize| {
+            let step = if filter.on() { *run.found().get(place)? } else { place as u64 + 1 };
+            Some((place, run.event(step)?))
         };
-        let event = |place| Some((place, player.session_mut().event(step(place)?)?));
         rows.filter_map(event).collect()
     })
 }
@@ -124,8 +122,8 @@ struct Rows {
 impl Rows {
     fn new(store: &Store, view: &Scene, filter: &Filter) -> Rows {
         let (count, passed) = match filter.on() {
-            true => store.with_analyzer(|analyzer, _| {
-                (analyzer.found.len(), analyzer.found.partition_point(|step| *step <= view.step))
+            true => store.read(|run| {
+                (run.found().len(), run.found().partition_point(|step| *step <= view.step))
             }),
             false => (view.head as usize, view.step as usize),
         };
@@ -223,7 +221,7 @@ fn Row(props: &RowProps) -> Html {
     let broke = (!event.broke.is_empty()).then_some("broke");
     html! {
         <li class={classes!("event", kind, when, broke)} value={step.to_string()}
-            style={format!("top:{}px", Px(*top))}
+            style={format!("top:{:.1}px", *top)}
             data-lights={describe::highlight_targets(event, *names)}>
             <button type="button" aria-current={present.then_some("step")}
                 title={format!("Event {step}, {}", describe::exact(event.at))}

@@ -85,7 +85,7 @@ pub fn Find() -> Html {
 
 /// Returns the scenario of the present run; of two side by side, that of the selected one.
 fn scenario(store: &Store) -> Option<Scenario> {
-    let (text, lane, pair) = store.with_player(|player| {
+    let (text, lane, pair) = store.read(|player| {
         let session = player.session();
         (player.text(), session.lane(), session.beside().is_some())
     });
@@ -351,9 +351,8 @@ fn length(found: &Counterexample, tried: Tried) -> String {
 /// Opens the run and plays it. The browser's Back returns to the previous run.
 fn watch(store: &Store, found: &Counterexample) {
     store.send(Command::OpenText(found.text.clone()));
-    if !store.shell(|shell| shell.reduced_motion) {
-        store.send(Command::Toggle);
-        store.with_player(|player| player.hold_caption());
+    if !store.page().reduced_motion {
+        store.send(Command::Watch);
     }
 }
 

@@ -18,8 +18,8 @@ use web_sys::{KeyboardEvent, MessageEvent};
 use self::message::{get, limited, post_to, short};
 use self::updates::{Sent, Watched};
 use super::hooks::browser;
-use super::state::scene::Scene;
 use super::state::store::{Store, loading};
+use crate::player::scene::Scene;
 use crate::scenario::limits::MAX_TEXT;
 
 thread_local! {

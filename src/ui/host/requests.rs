@@ -9,14 +9,14 @@ use super::Host;
 use super::message::{Refusal, bad, get, limited, object, short, whole};
 use super::updates::{Watched, broken, state_of};
 use crate::lesson::judge::Condition;
+use crate::player::command::{Highlight, WATCH_ONLY};
+use crate::player::query::{self, Kind, SPEED};
+use crate::player::scene::Selection;
+use crate::player::source;
 use crate::scenario::limits::{MAX_TEXT, MAX_TIME};
 use crate::scenario::link::MAX_LINK;
 use crate::types::{NodeId, NodeNames};
 use crate::ui::hooks::browser;
-use crate::ui::state::command::{Highlight, WATCH_ONLY};
-use crate::ui::state::query::{self, Kind, SPEED};
-use crate::ui::state::scene::Selection;
-use crate::ui::state::source;
 use crate::ui::state::store::Command;
 
 /// The topics of a subscription, which is a set of bits in this order.
@@ -82,7 +82,7 @@ impl Host {
     }
 
     pub(super) fn play(&self, on: bool) {
-        let playing = self.store.with_player(|player| player.playing());
+        let playing = self.store.read(|player| player.playing());
         match (on, playing) {
             (true, false) => self.store.send(Command::Toggle),
             (false, true) => self.store.send(Command::Pause),
@@ -120,7 +120,7 @@ impl Host {
         } else {
             let step = whole(&step, 0.0, 1e9);
             let step = step.ok_or_else(|| bad("step", "a whole number from 0"))? as u64;
-            let most = self.store.with_player(|player| player.session().head()) + MAX_SEEK_EVENTS;
+            let most = self.store.read(|player| player.session().head()) + MAX_SEEK_EVENTS;
             Command::Seek(step.min(most))
         };
         self.store.send(command);
@@ -221,7 +221,7 @@ impl Host {
 
     /// Watches conditions in the format of `expect at …`. Returns whether each holds now.
     fn watch(&self, data: &JsValue) -> Result<JsValue, Refusal> {
-        let scenario = self.store.with_player(|player| player.text());
+        let scenario = self.store.read(|player| player.text());
         let read = |given: JsValue| {
             let text = limited(&given, LONGEST_LINE).filter(|text| !text.contains('\n'));
             let text = text.ok_or_else(|| bad("conditions", "a list of conditions"))?;
@@ -256,7 +256,7 @@ impl Host {
     fn answer(&self, data: &JsValue) -> Result<JsValue, Refusal> {
         match short(&get(data, "what")).as_deref() {
             Some("state") => Ok(object(&state_of(&self.store.model().scene)).into()),
-            Some("link") => match self.store.with_player(|player| player.share(true)) {
+            Some("link") => match self.store.read(|player| player.share(true)) {
                 Ok(shared) => Ok(format!("{}{}", browser::base(), shared.fragment).into()),
                 Err(why) => Err(("no-link", why)),
             },

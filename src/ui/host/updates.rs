@@ -9,11 +9,10 @@ use web_sys::HtmlElement;
 use super::Host;
 use super::message::post_to;
 use crate::lesson::judge::Condition;
+use crate::player::describe;
+use crate::player::scene::Scene;
 use crate::types::NodeNames;
 use crate::ui::hooks::browser;
-use crate::ui::hooks::number::between;
-use crate::ui::state::describe;
-use crate::ui::state::scene::Scene;
 use crate::ui::state::store::Store;
 
 /// The capabilities that `ready` lists. These words are stable within a version.
@@ -67,7 +66,7 @@ pub struct Watched {
 impl Watched {
     /// Watches conditions that were parsed for the current run.
     pub fn new(store: &Store, conditions: Vec<(String, Condition)>) -> Watched {
-        let of = store.with_player(|player| (player.session().info().id, player.session().names()));
+        let of = store.read(|player| (player.session().info().id, player.session().names()));
         let holds = vec![false; conditions.len()];
         let mut watched = Watched { conditions, holds, of: Some(of) };
         watched.judge(store);
@@ -76,7 +75,7 @@ impl Watched {
 
     /// Evaluates every condition, unless the page now shows another run.
     fn judge(&mut self, store: &Store) {
-        store.with_player(|player| {
+        store.read(|player| {
             let session = player.session();
             let same = self.of == Some((session.info().id, session.names()));
             for (place, (_, condition)) in self.conditions.iter().enumerate() {
@@ -148,7 +147,7 @@ impl Host {
         let from = self.sent.borrow().step;
         let from = from.max(scene.step.saturating_sub(EVENTS_AT_ONCE));
         for step in from + 1..=scene.step {
-            let event = self.store.with_player(|player| player.session_mut().event(step));
+            let event = self.store.read(|player| player.event(step));
             let Some(event) = event else { continue };
             let node = event.node.map(|node| scene.name(node));
             self.post(
@@ -207,7 +206,7 @@ impl Host {
         };
         // In a narrow frame, two runs stand below each other.
         let least = if self.store.scene().beside.is_some() { 560.0 } else { 240.0 };
-        let mut height = between(f64::from(width) * 0.5625, least, 560.0);
+        let mut height = (f64::from(width) * 0.5625).clamp(least, 560.0);
         for part in [".top", ".frame-head", ".control-bar", ".side"] {
             let part = document.query_selector(part).ok().flatten();
             let Some(part) = part.and_then(|part| part.dyn_into::<HtmlElement>().ok()) else {

@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use super::{Header, actions, node_button, table};
+use crate::player::choices::{choices, this_way};
+use crate::player::scene::{Scene, Selection};
 use crate::scenario::units::{show_delay, show_share};
 use crate::sim::session::LinkSnapshot;
 use crate::types::NodeId;
-use crate::ui::state::choices::{choices, this_way};
-use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::store::{Store, View, use_store};
 
 /// Properties of [`LinkDetails`].

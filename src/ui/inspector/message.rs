@@ -3,12 +3,12 @@
 use yew::prelude::*;
 
 use super::{Header, actions, fields, node_button, table};
+use crate::player::analysis::Request;
+use crate::player::choices::choices;
+use crate::player::describe;
+use crate::player::scene::Selection;
 use crate::sim::session::Flight;
 use crate::types::MessageName;
-use crate::ui::state::analysis::Request;
-use crate::ui::state::choices::choices;
-use crate::ui::state::describe;
-use crate::ui::state::scene::Selection;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// Properties of [`MessageDetails`].
@@ -25,7 +25,7 @@ pub struct MessageDetailsProps {
 pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
     let MessageDetailsProps { view, name } = props;
     let store = use_store();
-    let content = store.with_player(|player| player.session().message(*name));
+    let content = store.read(|player| player.session().message(*name));
     let flight = view.flights.iter().find(|flight| flight.name == *name);
     let loss = view.losses.iter().find(|loss| loss.flight.name == *name);
     let text = name.text(view.names);

@@ -11,12 +11,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::player::analysis::Why;
+use crate::player::choices::Choice;
+use crate::player::scene::{Scene, Selection};
 use crate::types::{NodeId, NodeNames};
 use crate::ui::components::button::IconButton;
 use crate::ui::components::icons::DurableMark;
-use crate::ui::state::analysis::Why;
-use crate::ui::state::choices::Choice;
-use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::store::{Command, Store, View, use_store};
 use crate::view::Field;
 use link::LinkDetails;

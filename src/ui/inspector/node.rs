@@ -3,15 +3,15 @@
 use yew::prelude::*;
 
 use super::{Header, actions, fields, table, was};
+use crate::player::analysis::Request;
+use crate::player::choices::choices;
+use crate::player::describe;
+use crate::player::scene::{Scene, Selection};
 use crate::sim::session::{NodeSnapshot, TimerSnapshot};
 use crate::sim::trace::Event;
 use crate::types::NodeId;
 use crate::ui::figure::node_shape;
 use crate::ui::panel_view::PanelView;
-use crate::ui::state::analysis::Request;
-use crate::ui::state::choices::choices;
-use crate::ui::state::describe;
-use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// Properties of [`NodeDetails`].

@@ -4,15 +4,15 @@ use yew::prelude::*;
 
 use crate::draw::network::message::Letters;
 use crate::draw::network::partition;
+use crate::player::describe;
+use crate::player::form::{FormCommand, Subject};
+use crate::player::panes::Dialog;
+use crate::player::scene::{LinkPair, Scene, Selection};
 use crate::scenario::Document;
 use crate::sim::session::NodeSnapshot;
 use crate::ui::components::button::SmallButton;
 use crate::ui::figure::role_shape;
 use crate::ui::panel_view::PanelView;
-use crate::ui::state::describe;
-use crate::ui::state::form::{FormCommand, Subject};
-use crate::ui::state::panes::Dialog;
-use crate::ui::state::scene::{LinkPair, Scene, Selection};
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// The maximum number of messages that are listed; the others are only counted.
@@ -35,7 +35,7 @@ pub fn Overview(props: &OverviewProps) -> Html {
     let compare = {
         let store = store.clone();
         move |_: MouseEvent| {
-            let document = Document::parse(&store.with_player(|player| player.text()));
+            let document = Document::parse(&store.read(|player| player.text()));
             store.send(Command::Rerun(document.beside_flawless().to_string()));
         }
     };

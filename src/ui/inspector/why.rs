@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::player::analysis::{Request, Why};
+use crate::player::describe;
+use crate::player::scene::Scene;
 use crate::sim::navigate::Kind;
 use crate::sim::trace::{Event, EventKind};
 use crate::ui::components::button::{IconButton, SmallButton};
-use crate::ui::state::analysis::{Request, Why};
-use crate::ui::state::describe;
-use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// The maximum number of events of one kind at one node that are shown in a row; longer rows are
@@ -87,8 +87,7 @@ fn causes(store: &Store, view: &Scene, events: &[Rc<Event>]) -> Html {
 
 /// An event of the chain, and how its cause, which follows, led to it.
 fn cause(store: &Store, view: &Scene, event: &Event) -> Html {
-    let cause =
-        event.cause.and_then(|step| store.with_player(|player| player.session_mut().event(step)));
+    let cause = event.cause.and_then(|step| store.read(|player| player.event(step)));
     let details = describe::details_line(event, view.info, view.names);
     html! {
         <li>

@@ -14,11 +14,11 @@ use self::progress::{Progress, ProgressAction};
 use self::task::TaskView;
 use super::hooks::browser;
 use super::hooks::scroll::{self, Edge};
-use super::state::command::Presentation;
-use super::state::scene::Selection;
 use super::state::store::{Command, Store, View, use_store};
 use crate::lesson::judge::Condition;
 use crate::lesson::{Answers, Lesson, Task};
+use crate::player::command::Presentation;
+use crate::player::scene::Selection;
 use crate::scenario::parse::protocols_in;
 
 /// Returns the lesson that the document carries, if it is the page of one.
@@ -168,16 +168,14 @@ fn judge(
             let decided = progress.answer.is_some() && over;
             chosen.or_else(|| {
                 let right = decided.then(|| {
-                    store.with_player(|player| prediction.right(&step.scenario, player.session()))
+                    store.read(|player| prediction.right(&step.scenario, player.session()))
                 });
                 right?.ok().map(ProgressAction::Decide)
             })
         }
         Task::Exercise(exercise) if !progress.done => {
             let condition = Condition::read(&step.scenario, &exercise.done_when).ok()?;
-            store
-                .with_player(|player| condition.holds(player.session()))
-                .then_some(ProgressAction::Done)
+            store.read(|player| condition.holds(player.session())).then_some(ProgressAction::Done)
         }
         _ => None,
     }

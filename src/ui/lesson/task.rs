@@ -5,10 +5,10 @@ use yew::prelude::*;
 use super::progress::{Progress, ProgressAction};
 use super::raw;
 use crate::lesson::{Answers, Exercise, Prediction, Suggestion, Task};
+use crate::player::command::Presentation;
 use crate::types::Time;
 use crate::ui::hooks::browser;
 use crate::ui::hooks::scroll::{self, Edge};
-use crate::ui::state::command::Presentation;
 use crate::ui::state::store::{Command, Store, use_store};
 
 /// Properties of [`TaskView`].
@@ -99,7 +99,7 @@ fn Predict(props: &PredictProps) -> Html {
             store.send(Command::Present(on));
         }
     };
-    let names = store.with_player(|player| player.session().names());
+    let names = store.read(|player| player.session().names());
     let server = |place: usize| names.servers().nth(place).map(|node| names.name(node));
     let (kind, answers): (_, Vec<String>) = match &prediction.answers {
         Answers::Choices(choices) => {

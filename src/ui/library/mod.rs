@@ -8,9 +8,9 @@ use yew::prelude::*;
 
 use super::components::button::SmallButton;
 use super::hooks::browser;
-use super::state::panes::Dialog;
 use super::state::store::{Command, use_store};
 use crate::exchange::recorded::{RECORDED, Recorded};
+use crate::player::panes::Dialog;
 use crate::protocols::{LISTINGS, Listing};
 use crate::scenario::VERSION;
 use crate::scenario::library::{self, LibraryEntry, Summary};
@@ -120,7 +120,7 @@ fn Group(props: &GroupProps) -> Html {
     let GroupProps { id, rows } = props;
     let store = use_store();
     let Some(listing) = crate::protocols::listing(id) else { return Html::default() };
-    let current = store.with_player(|player| player.source().id);
+    let current = store.read(|player| player.source().id);
     let open_empty = {
         let store = store.clone();
         move |_| store.send(Command::OpenText(empty_text(listing)))

@@ -3,13 +3,13 @@
 
 use yew::prelude::*;
 
+use crate::player::analysis::{Jump, Request};
+use crate::player::panes::Dialog;
+use crate::player::scene::{Scene, Selection};
 use crate::sim::info::PropertyKind;
 use crate::sim::verdict::{Finding, Verdict};
 use crate::ui::components::button::SmallButton;
 use crate::ui::expectations::{Expectation, Status, use_expectations};
-use crate::ui::state::analysis::{Jump, Request};
-use crate::ui::state::panes::Dialog;
-use crate::ui::state::scene::{Scene, Selection};
 use crate::ui::state::store::{Command, Store, View, use_store};
 use crate::ui::state::{describe, script};
 
@@ -155,7 +155,7 @@ struct ExpectationsProps {
 fn Expectations(props: &ExpectationsProps) -> Html {
     let view = &props.view;
     let store = use_store();
-    let text = store.with_player(|player| player.parsed_script().text.clone());
+    let text = store.read(|player| player.parsed_script().text.clone());
     let expectations = use_expectations(text);
     if expectations.is_empty() {
         return Html::default();

@@ -44,7 +44,7 @@ pub fn on_key(store: &Store, event: &KeyboardEvent) {
         }
         ("Enter", _) if ctrl => {
             let (line, _) = caret(&area, &area.value());
-            let script = store.parsed_script(&model.shell);
+            let script = store.read(|run| run.edited_script());
             script.times.get(line as usize - 1).copied().flatten().map(Input::Seek)
         }
         ("ArrowDown", Some(_)) => Some(Input::MoveSelection(1)),
@@ -100,7 +100,7 @@ pub fn say_here(store: &Store) -> Callback<MouseEvent> {
         let Some(area) = area() else { return };
         let model = store.model();
         let (now, text) = (model.scene.now, area.value());
-        let script = store.parsed_script(&model.shell);
+        let script = store.read(|run| run.edited_script());
         let is_end = |line: &str| line.starts_with("until");
         let end = || text.split('\n').position(is_end);
         let place = match script.present(now, true).0 {

@@ -11,11 +11,11 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::player::describe;
 use crate::scenario::Diagnostic;
 use crate::types::Time;
 use crate::ui::components::button::SmallButton;
 use crate::ui::expectations::{Status, use_expectations};
-use crate::ui::state::describe;
 use crate::ui::state::script::{Editor, Input, ParsedScript, Popup, TEXT, visible_right_edge};
 use crate::ui::state::store::{Command, Store, View, use_store};
 use colours::Line;
@@ -39,7 +39,7 @@ pub struct ScriptProps {
 pub fn Script(props: &ScriptProps) -> Html {
     let ScriptProps { view, script, editor } = props;
     let store = use_store();
-    let running = store.with_player(|player| player.parsed_script());
+    let running = store.read(|player| player.parsed_script());
     let expectations = use_expectations(running.text.clone());
     // The line that is being typed may be incomplete.
     let errors = script.errors.iter().filter(|error| editor.typing != Some(error.line));

@@ -1,6 +1,6 @@
 //! Runs in the formats of other tools, and as pictures.
 
-use crate::draw::{Drawing, Theme, stage, svg};
+use crate::draw::{Drawing, Theme, svg};
 use crate::exchange::mermaid::{self, Diagram};
 use crate::exchange::walk::{Window, lanes};
 use crate::exchange::{json_lines, picture, shiviz};
@@ -13,7 +13,7 @@ use crate::ui::state::store::Store;
 
 /// Calls `write` with the run up to the current moment, or with both of two runs, and their titles.
 fn with_lanes<T>(store: &Store, write: impl FnOnce(&[(&str, &dyn Session)]) -> T) -> T {
-    store.with_player(|player| {
+    store.read(|player| {
         let lanes = lanes(player.session());
         let named: Vec<_> = lanes.iter().map(|(title, run)| (title.as_str(), *run)).collect();
         write(&named)
@@ -22,8 +22,7 @@ fn with_lanes<T>(store: &Store, write: impl FnOnce(&[(&str, &dyn Session)]) -> T
 
 /// Returns a sequence diagram of the run up to now: of the last `length`, or from the start.
 pub fn diagram(store: &Store, title: &str, length: Option<Time>) -> Diagram {
-    let (captions, now) =
-        store.with_player(|player| (player.says().to_vec(), player.session().now()));
+    let (captions, now) = store.read(|player| (player.says().to_vec(), player.session().now()));
     let from = length.map_or(0, |length| now.saturating_sub(length));
     with_lanes(store, |runs| mermaid::draw(title, &captions, runs, Window { from, until: now }))
 }
@@ -66,13 +65,9 @@ pub fn save_png(store: &Store) {
 
 /// The stage with title, time and caption, and the link to this moment.
 fn figure(store: &Store) -> (Drawing, String) {
-    let model = store.model();
-    let caption = model.scene.caption.as_ref().map_or("", |caption| &*caption.text);
-    store.with_player(|player| {
-        let link = player.share(true).map(|shared| browser::base() + &shared.fragment);
-        let link = link.unwrap_or_default();
-        let (title, lanes) = (&model.scene.title, &model.shell.stage.lanes);
-        (stage::figure(player.session_mut(), title, lanes, caption, PICTURE), link)
+    store.read(|run| {
+        let link = run.share(true).map(|shared| browser::base() + &shared.fragment);
+        (run.figure(PICTURE), link.unwrap_or_default())
     })
 }
 

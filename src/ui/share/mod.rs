@@ -12,9 +12,9 @@ use super::components::button::SmallButton;
 use super::components::choice::Choice;
 use super::components::files::{OpenFile, file_name};
 use super::hooks::browser;
-use super::state::describe;
 use super::state::store::{Store, View, use_store};
 use crate::exchange::mermaid::Diagram;
+use crate::player::describe;
 use crate::scenario::limits::{MAX_ACTIONS, MAX_TEXT};
 use crate::scenario::link;
 
@@ -37,10 +37,10 @@ pub fn Share(props: &ShareProps) -> Html {
     // By default, a link leads to the current moment and a frame starts at the beginning.
     let chosen = use_state(|| None::<bool>);
     let from_start = chosen.unwrap_or(format.kind.is_framed());
-    let shared = store.with_player(|player| player.share(!from_start));
+    let shared = store.read(|player| player.share(!from_start));
     let text = match &shared {
         Ok(shared) => shared.text.clone(),
-        Err(_) => store.with_player(|player| player.text()),
+        Err(_) => store.read(|player| player.text()),
     };
     let release = if format.pinned && format.kind.is_framed() { release() } else { String::new() };
     let choice = |label: String, start: bool| {

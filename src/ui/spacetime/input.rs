@@ -149,7 +149,7 @@ impl Input {
         if !pressed {
             return;
         }
-        let selected = self.store.shell(|shell| shell.diagram.selected);
+        let selected = self.store.page().diagram.selected;
         match self.live.event_at(at) {
             Some(number) if event.shift_key() && selected.is_some() => {
                 self.send(Command::Compare(Some(number)));
@@ -183,11 +183,11 @@ impl Input {
             return false;
         }
         let key = event.key();
-        if key.chars().count() == 1 && !self.store.shell(|shell| shell.keys) {
+        if key.chars().count() == 1 && !self.store.page().keys {
             return false;
         }
-        let (selected, compared) =
-            self.store.shell(|shell| (shell.diagram.selected, shell.diagram.compared));
+        let diagram = &self.store.page().diagram;
+        let (selected, compared) = (diagram.selected, diagram.compared);
         match &*key.to_ascii_lowercase() {
             "w" | "+" | "=" => self.live.zoom(ZOOM, None),
             "s" | "-" => self.live.zoom(1.0 / ZOOM, None),

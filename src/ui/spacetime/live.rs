@@ -8,9 +8,9 @@ use crate::diagram::camera::{Axis, Camera};
 use crate::diagram::run::Recorded;
 use crate::draw::spacetime::{Diagram, Lanes, View};
 use crate::draw::{Point, between};
+use crate::player::lab::Reader;
 use crate::ui::components::canvas::Canvas;
 use crate::ui::hooks::browser;
-use crate::ui::state::player::Player;
 use crate::ui::state::spacetime::{DiagramState, details};
 use crate::ui::state::store::Store;
 
@@ -92,14 +92,14 @@ impl LiveDiagram {
         if lanes.length() <= 0.0 {
             return;
         }
-        let state = self.store.shell(|shell| shell.diagram.clone());
-        let elements = self.store.with_player(|player| {
+        let state = self.store.page().diagram.clone();
+        let elements = self.store.read(|player| {
             let mut diagram = self.diagram.borrow_mut();
             self.fit(&mut diagram, &lanes, &state, player);
             let view = self.view(&state, player);
             self.follow(&mut diagram, &lanes, &view, player);
             self.transition(&mut diagram);
-            state.read(player, |trace| {
+            player.trace(|trace| {
                 let mut elements = diagram.draw(trace, &lanes, &view);
                 if let Some(number) = self.hovered.get() {
                     let [what, _] = trace.describe(number);
@@ -112,13 +112,13 @@ impl LiveDiagram {
     }
 
     /// The visible part of the trace at this moment.
-    fn view(&self, state: &DiagramState, player: &mut Player) -> View {
+    fn view(&self, state: &DiagramState, player: &mut Reader) -> View {
         let plays = player.playing() && state.log.is_none();
         let selected = state.selected.filter(|_| !plays);
         let compared = state.compared.filter(|_| selected.is_some());
         match &state.log {
             Some(_) => {
-                let position = state.read(player, |trace| trace.count());
+                let position = player.trace(|trace| trace.count());
                 View { position, now: None, selected, compared }
             }
             None => {
@@ -129,7 +129,7 @@ impl LiveDiagram {
     }
 
     /// Fits the camera to a trace that was not shown before.
-    fn fit(&self, diagram: &mut Diagram, lanes: &Lanes, state: &DiagramState, player: &mut Player) {
+    fn fit(&self, diagram: &mut Diagram, lanes: &Lanes, state: &DiagramState, player: &mut Reader) {
         let log = state.log.as_ref().map(|log| log.as_ptr() as usize);
         let run = if log.is_some() { (0, 0) } else { player.run() };
         let fitted = Fitted { run, log, axis: state.axis, length: lanes.length() };
@@ -144,14 +144,14 @@ impl LiveDiagram {
         self.transition.set(None);
         diagram.camera.axis = state.axis;
         if log.is_some() {
-            state.read(player, |trace| diagram.fit(trace, 0, lanes));
+            player.trace(|trace| diagram.fit(trace, 0, lanes));
         } else {
             self.fit_run(diagram, lanes, player, FIRST_ROOM);
         }
     }
 
     /// Fits the camera to the run and leaves room for events to come, up to event `count`.
-    fn fit_run(&self, diagram: &mut Diagram, lanes: &Lanes, player: &mut Player, count: u64) {
+    fn fit_run(&self, diagram: &mut Diagram, lanes: &Lanes, player: &mut Reader, count: u64) {
         let (position, head) = (player.session().step_count(), player.session().head());
         let until = player.source().until.unwrap_or(u64::MAX);
         let mut ahead = player.session().fork();
@@ -164,7 +164,7 @@ impl LiveDiagram {
 
     /// Keeps the present in view. When it reaches the end of the view, the diagram makes room as long
     /// as all events are legible, and moves along after that.
-    fn follow(&self, diagram: &mut Diagram, lanes: &Lanes, view: &View, player: &mut Player) {
+    fn follow(&self, diagram: &mut Diagram, lanes: &Lanes, view: &View, player: &mut Reader) {
         let moved = self.position.replace(view.position) != view.position;
         let Some(now) = view.now.filter(|_| moved || player.playing()) else { return };
         if !player.playing() {
@@ -181,11 +181,7 @@ impl LiveDiagram {
         if self.fits.get() && head < Camera::capacity(length) {
             let before = diagram.camera;
             self.fit_run(diagram, lanes, player, head + head / 2);
-            let start = if self.store.shell(|shell| shell.reduced_motion) {
-                0.0
-            } else {
-                browser::now_ms()
-            };
+            let start = if self.store.page().reduced_motion { 0.0 } else { browser::now_ms() };
             self.transition.set(Some((before, diagram.camera, start)));
         } else if player.playing() {
             diagram.camera.x -= x - length + END;

@@ -16,6 +16,5 @@ use crate::ui::state::store::Store;
 
 /// Gives access to the trace that the page's diagram shows.
 fn read<T>(store: &Store, read: impl FnOnce(&mut dyn Trace) -> T) -> T {
-    let state = store.shell(|shell| shell.diagram.clone());
-    store.with_player(|player| state.read(player, read))
+    store.read(|run| run.trace(read))
 }

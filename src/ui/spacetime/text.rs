@@ -28,7 +28,7 @@ pub fn describe_event(trace: &mut dyn Trace, number: u64) -> String {
 
 /// Selects an event. A run also goes to its position.
 pub fn select(store: &Store, number: u64) {
-    let of_run = store.shell(|shell| shell.diagram.log.is_none());
+    let of_run = store.page().diagram.log.is_none();
     store.send(store::Command::Diagram(Command::Select(Some(number))));
     if of_run {
         store.send(store::Command::Seek(number));
@@ -37,8 +37,8 @@ pub fn select(store: &Store, number: u64) {
 
 /// The event from which related ones are searched: the selected one, or the present one.
 fn current(store: &Store) -> u64 {
-    let selected = store.shell(|shell| shell.diagram.selected);
-    selected.unwrap_or_else(|| store.with_player(|player| player.session().step_count())).max(1)
+    let selected = store.page().diagram.selected;
+    selected.unwrap_or_else(|| store.read(|player| player.session().step_count())).max(1)
 }
 
 /// The direction from an event to a related one.

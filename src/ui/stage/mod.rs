@@ -392,7 +392,7 @@ fn tool_preview(layout: &Layout, tool: &Tool) -> Vec<Element> {
 pub fn selected_by(store: &Store, element: &DomElement) -> Option<Selection> {
     let element = element.closest("[data-select]").ok().flatten()?;
     let word = element.get_attribute("data-select")?;
-    let names = store.with_player(|player| player.session().names());
+    let names = store.read(|player| player.session().names());
     let (kind, rest) = word.split_once(':')?;
     match kind {
         "node" => names.find(rest).map(Selection::Node),

@@ -71,13 +71,14 @@ impl Painter {
         let Some(shown) = (if active { Some(&scene.0) } else { scene.beside.as_ref() }) else {
             return;
         };
+        let shell = store.page();
         let (layout, camera, selection) =
-            store.shell(|shell| (shell.layouts[lane].clone(), shell.stage.camera, shell.selection));
+            (shell.layouts[lane].clone(), shell.stage.camera, shell.selection);
         self.lay_out(layout, camera);
         if self.canvas.as_mut().is_some_and(|canvas| canvas.follow_colours(store.colours())) {
             self.sprites.clear();
         }
-        store.with_player(|player| {
+        store.read(|player| {
             let (at, arriving) = (player.shown(), if active { player.arriving() } else { &[] });
             self.paint(shown, at, arriving, selection.filter(|_| active));
         });
@@ -85,7 +86,7 @@ impl Painter {
 
     /// Returns the message at a place of the stage, if one is drawn there now.
     pub fn message_at(&self, store: &Store, at: Point) -> Option<MessageName> {
-        store.with_player(|player| self.hit(&store.scene(), player.shown(), at))
+        store.read(|player| self.hit(&store.scene(), player.shown(), at))
     }
 
     /// Changes the layout and the camera.

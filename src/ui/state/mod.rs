@@ -1,26 +1,9 @@
-//! The page's state: plain values in reading order, and the store, the one place that changes them.
+//! The page's state. [`crate::player`] defines it, and the store connects it to the browser.
 
-pub mod query;
-
-pub mod describe;
-pub mod scene;
-
-pub mod form;
-pub mod panes;
 pub mod script;
-pub mod stage;
-
-pub mod seek;
-pub mod source;
-
-pub mod player;
-
-pub mod analysis;
-pub mod spacetime;
-
-pub mod command;
-
-pub mod choices;
-pub mod shell;
-
 pub mod store;
+
+pub use crate::player::{
+    analysis, choices, command, describe, form, panes, query, run as player, scene, seek, shell,
+    source, spacetime, stage,
+};

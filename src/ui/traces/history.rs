@@ -14,11 +14,11 @@ use crate::check::turns::{Work, end_turn, turn};
 use crate::exchange::jepsen::judge::{Promised, Question, ShownCall, decide, summary};
 use crate::exchange::jepsen::recording::{self, Counts, Reading};
 use crate::on_demand::{Part, part};
+use crate::player::seek::Slice;
 use crate::service::Consistency;
 use crate::sim::memory;
 use crate::ui::components::choice::Choice;
 use crate::ui::hooks::browser;
-use crate::ui::state::seek::Slice;
 
 /// The check starts when typing has paused for this long, in milliseconds.
 const PAUSE_MS: u32 = 250;

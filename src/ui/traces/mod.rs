@@ -10,11 +10,11 @@ use std::rc::Rc;
 
 use yew::Callback;
 
-use super::state::spacetime::{self, LogText};
 use super::state::store::{Command, Store};
 use crate::diagram::trace::Log;
 use crate::exchange::expression::Source;
 use crate::exchange::recorded::Recorded;
+use crate::player::spacetime::{self, LogText};
 
 /// Opens a recorded log of the library as a space-time diagram.
 pub fn show_recorded(store: &Store, recorded: &'static Recorded) {

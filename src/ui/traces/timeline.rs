@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::exchange::jepsen::judge::ShownCall;
 use crate::ui::components::icons::icon;
-use crate::ui::hooks::number::Px;
 
 /// The distance between two events, in pixels: room for three lines of a transaction.
 const ROW: usize = 56;
@@ -34,9 +33,9 @@ pub fn timeline(calls: &[ShownCall]) -> Html {
     let height = 2 * MARGIN + ROW * rows;
     let bar = |call: &ShownCall| {
         let lane = clients.iter().position(|client| *client == call.client).unwrap_or(0);
-        let left = Px(lane as f64 * 100.0 / clients.len() as f64);
+        let left = lane as f64 * 100.0 / clients.len() as f64;
         let (begin, end) = (top(call.called_at), call.ended_at.map_or(height, top));
-        let style = format!("top:{begin}px;height:{}px;left:{left}%", end - begin);
+        let style = format!("top:{begin:.1}px;height:{:.1}px;left:{left:.1}%", end - begin);
         let until = match call.ended_at {
             Some(end) => format!("to event {end}"),
             None => "without an answer".to_string(),
@@ -60,9 +59,9 @@ pub fn timeline(calls: &[ShownCall]) -> Html {
                     <b>{client.to_string()}</b>
                 }
             </div>
-            <div class="time" style={format!("height:{height}px")}>
+            <div class="time" style={format!("height:{height:.1}px")}>
                 for &event in &events {
-                    <div class="tick" aria-hidden="true" style={format!("top:{}px", top(event) - MARGIN)}>
+                    <div class="tick" aria-hidden="true" style={format!("top:{:.1}px", top(event) - MARGIN)}>
                         <span class="at">
                             if event == 0 { {"start"} } else { {format!("event {event}")} }
                         </span>

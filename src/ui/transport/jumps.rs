@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use super::marks::legend;
+use crate::player::analysis::{Jump, node_of};
+use crate::player::describe;
+use crate::player::scene::Selection;
 use crate::sim::navigate::Kind;
 use crate::ui::components::icons::icon;
-use crate::ui::state::analysis::{Jump, node_of};
-use crate::ui::state::describe;
-use crate::ui::state::scene::Selection;
 use crate::ui::state::store::{Command, View, use_store};
 
 /// Properties of [`Jumps`].

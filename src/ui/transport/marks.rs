@@ -6,12 +6,11 @@
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::player::analysis::{Jump, marks};
+use crate::player::describe;
+use crate::player::scene::Scene;
 use crate::sim::info::MarkKind;
 use crate::types::Time;
-use crate::ui::hooks::number::{Px, between};
-use crate::ui::state::analysis::{Jump, marks};
-use crate::ui::state::describe;
-use crate::ui::state::scene::Scene;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// More marks than this are thinned out, because they could not be told apart.
@@ -120,7 +119,7 @@ pub fn Marks(props: &MarksProps) -> Html {
         move |event: &MouseEvent| {
             let strip: Element = event.target_dyn_into::<Element>()?.closest(".marks").ok()??;
             let bounds = strip.get_bounding_client_rect();
-            let at = between(f64::from(event.client_x()) - bounds.left(), 0.0, bounds.width());
+            let at = (f64::from(event.client_x()) - bounds.left()).clamp(0.0, bounds.width());
             let away = |mark: &Mark| (share(mark.step, &view) * bounds.width() - at).abs();
             // The topmost mark takes precedence.
             let near = shown.iter().rev().filter(|mark| away(mark) <= REACH);
@@ -146,9 +145,9 @@ pub fn Marks(props: &MarksProps) -> Html {
         move |_| read.set(None)
     };
     let tip = read.as_ref().filter(|mark| shown.contains(mark)).map(|mark| {
-        let at = Px(share(mark.step, view) * 100.0);
+        let at = share(mark.step, view) * 100.0;
         html! {
-            <p class="tip" role="tooltip" style={format!("--at:{at}%")}>
+            <p class="tip" role="tooltip" style={format!("--at:{at:.1}%")}>
                 {describe(&store, view, mark)}
             </p>
         }
@@ -171,7 +170,7 @@ pub fn Marks(props: &MarksProps) -> Html {
                 {onkeydown} {onclick} {onmousemove} {onmouseleave}>
                 <svg width="100%" height="12" aria-hidden="true">
                     for mark in &shown {
-                        <svg style="overflow:visible" x={format!("{}%", Px(share(mark.step, view) * 100.0))}>
+                        <svg style="overflow:visible" x={format!("{:.1}%", share(mark.step, view) * 100.0)}>
                             {draw(mark.shape)}
                         </svg>
                     }
@@ -189,7 +188,7 @@ fn draw(shape: Shape) -> Html {
 /// Returns what happened at a mark, in words.
 fn describe(store: &Store, view: &Scene, mark: &Mark) -> String {
     let Mark { step, at, shape, text } = mark;
-    let event = store.with_player(|player| player.session_mut().event(*step));
+    let event = store.read(|player| player.event(*step));
     let at = at.or_else(|| Some(event.as_ref()?.at));
     let at = at.map_or(String::new(), |at| format!(", {}", describe::clock(at)));
     let text =

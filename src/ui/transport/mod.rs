@@ -11,13 +11,12 @@ use self::jumps::Jumps;
 use self::marks::Marks;
 use super::components::button::IconButton;
 use super::components::icons::icon;
-use super::hooks::number;
-use super::state::describe;
-use super::state::player::SPEEDS;
-use super::state::scene::Captions;
-use super::state::scene::Selection;
-use super::state::spacetime;
 use super::state::store::{Command, View, use_store};
+use crate::player::describe;
+use crate::player::run::SPEEDS;
+use crate::player::scene::Captions;
+use crate::player::scene::Selection;
+use crate::player::spacetime;
 
 /// The option of the speed menu that follows the reader.
 const NARRATED: &str = "narrated";
@@ -104,9 +103,9 @@ fn Speed(props: &SpeedProps) -> Html {
             let list: HtmlSelectElement = event.target_unchecked_into();
             match list.value() {
                 value if value == NARRATED => store.send(Command::Narrate),
-                value => number::read(&value)
-                    .into_iter()
-                    .for_each(|speed| store.send(Command::Speed(speed))),
+                value => {
+                    value.parse().into_iter().for_each(|speed| store.send(Command::Speed(speed)))
+                }
             }
         }
     };

@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::player::analysis::Jump;
+use crate::player::scene::Captions;
 use crate::ui::components::button::IconButton;
 use crate::ui::components::icons::icon;
-use crate::ui::state::analysis::Jump;
-use crate::ui::state::scene::Captions;
 use crate::ui::state::store::{Command, View, use_store};
 
 /// With more captions than this, numbers take the place of the dots.

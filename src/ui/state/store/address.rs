@@ -9,17 +9,18 @@
 //! If the page stopped unexpectedly, the run may be the cause. Then the page does not start it
 //! again, but offers its text.
 
+use std::cell::{Cell, RefCell};
+
 use gloo_events::EventListener;
 use js_sys::{Array, Reflect};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 
-use super::{Store, storage};
+use super::{Command, Store, storage};
+use crate::player::script::ParsedScript;
+use crate::player::source::{self, OpenError, Opened};
 use crate::scenario::link;
 use crate::ui::hooks::browser;
-use crate::ui::state::script::ParsedScript;
-use crate::ui::state::shell::Shell;
-use crate::ui::state::source::{self, OpenError, Opened};
 
 /// The minimum time between two changes of the address, because browsers limit their rate.
 const EVERY_MS: f64 = 500.0;
@@ -31,6 +32,46 @@ const PLAYING_EVERY_MS: f64 = 2_000.0;
 const TOO_LONG: &str = "#/";
 /// The key that marks an open page in the storage of its tab.
 const OPEN: &str = "interleave-open";
+
+/// What the store knows about the address.
+pub(super) struct Address {
+    /// The time of the last save.
+    saved_at: Cell<f64>,
+    /// Whether a delayed save is scheduled.
+    waits: Cell<bool>,
+    /// Whether there are actions that the address does not contain yet.
+    unsaved: Cell<bool>,
+    /// The fragment that the page has last written or opened.
+    known: RefCell<String>,
+    /// Whether the last text that did not open came from the address, and not from a file or a dialog.
+    has_error: Cell<bool>,
+    /// The number of the run's text in the storage of the browser, if it is too long for a link.
+    storage_id: Cell<Option<u32>>,
+}
+
+impl Address {
+    pub(super) fn new(has_error: bool) -> Address {
+        Address {
+            saved_at: Cell::new(f64::NEG_INFINITY),
+            waits: Cell::new(false),
+            unsaved: Cell::new(false),
+            known: RefCell::new(browser::fragment()),
+            has_error: Cell::new(has_error),
+            storage_id: Cell::new(own_number()),
+        }
+    }
+}
+
+/// What opening a run does to the browser's history.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum History {
+    /// The run gets a new entry.
+    Push,
+    /// The run overwrites the current entry.
+    Replace,
+    /// The run comes from the current entry, with its draft and its stored text.
+    Restore,
+}
 
 /// The state of an entry of the browser's history, besides its address.
 #[derive(Default)]
@@ -91,11 +132,17 @@ pub fn open(is_loaded: bool) -> Option<Result<Opened, OpenError>> {
 
 /// Opens a link, or the text that belongs to the present address.
 pub fn open_fragment(fragment: &str) -> Result<Opened, OpenError> {
-    let is_stored = storage::number(fragment).is_some();
-    match text_of(fragment).filter(|_| is_stored || fragment == TOO_LONG) {
+    match stored_text(fragment)? {
         Some(text) => source::open_text(&text),
-        None if is_stored => Err(gone(fragment)),
         None => source::open_fragment(fragment),
+    }
+}
+
+/// Returns the text that the browser keeps for a fragment. `None` for an ordinary link.
+fn stored_text(fragment: &str) -> Result<Option<String>, OpenError> {
+    match storage::number(fragment) {
+        Some(_) => text_of(fragment).map(Some).ok_or_else(|| gone(fragment)),
+        None => Ok(Entry::read().text.filter(|_| fragment == TOO_LONG)),
     }
 }
 
@@ -185,48 +232,103 @@ pub fn owns_history() -> bool {
 }
 
 impl Store {
-    /// Returns true if the repair dialog shows the address. Its result then replaces that address.
-    pub(super) fn is_repairing_address(&self) -> bool {
-        self.0.shell.borrow().broken.is_some() && self.0.error_in_address.get()
+    /// Prepares the browser's history for a command that opens a run, and looks up a stored text.
+    /// Other commands stay as they are.
+    pub(super) fn prepare_history(&self, command: Command) -> (Command, History) {
+        // If the repair dialog shows the address, its result replaces that address.
+        let repairs = self.page().broken.is_some() && self.0.address.has_error.get();
+        let history = match &command {
+            Command::OpenText(_) if repairs => History::Replace,
+            // The address may hold other work, for example from while this link was loading.
+            Command::OpenFragment(link) if repairs || *link == browser::fragment() => {
+                History::Restore
+            }
+            Command::OpenText(_)
+            | Command::OpenFragment(_)
+            | Command::OpenLibrary(_)
+            | Command::Rerun(_) => History::Push,
+            _ => return (command, History::Replace),
+        };
+
+        if history == History::Push {
+            self.claim_address();
+            if owns_history() {
+                // The browser's Back returns to the previous run.
+                self.write_address();
+            }
+        } else {
+            self.accept_address();
+        }
+
+        let Command::OpenFragment(link) = command else { return (command, history) };
+        match stored_text(&link) {
+            Ok(Some(text)) => (Command::OpenText(text), history),
+            Ok(None) => (Command::OpenFragment(link), history),
+            Err(error) => (Command::Repair(error), history),
+        }
+    }
+
+    /// Saves a run that was just opened.
+    pub(super) fn save_opened(&self, history: History) {
+        if history == History::Push && owns_history() {
+            browser::push_address();
+        }
+        let restores = history == History::Restore;
+        self.0.address.storage_id.set(own_number().filter(|_| restores));
+        if let Some(draft) = restores.then(draft).flatten() {
+            self.execute(Command::RestoreDraft(draft));
+        }
+        self.0.address.saved_at.set(f64::NEG_INFINITY);
+        self.save_hash();
+    }
+
+    /// Records where a text that did not open came from.
+    pub(super) fn note_error(&self, history: History) {
+        self.0.address.has_error.set(history != History::Push);
+    }
+
+    /// Saves the run soon, because the user has changed it.
+    pub(super) fn save_action(&self) {
+        self.0.address.unsaved.set(true);
+        self.save_hash();
     }
 
     /// Saves the run in the address, and the data that do not fit into it in the history's state.
     /// If the last save was too recent, it is delayed.
     pub(super) fn save_hash(&self) {
-        let player = self.0.player.borrow();
-        if player.seeking() || !is_lab() || self.is_navigating() {
+        let (seeking, playing) = self.read(|run| (run.seeking(), run.playing()));
+        if seeking || !is_lab() || self.is_navigating() {
             return;
         }
-        let every = match (self.0.unsaved.get(), player.playing()) {
+        let every = match (self.0.address.unsaved.get(), playing) {
             (true, _) => ACTED_EVERY_MS,
             (false, true) => PLAYING_EVERY_MS,
             (false, false) => EVERY_MS,
         };
-        drop(player);
         let now = browser::now_ms();
-        let wait = self.0.hash_at.get() + every - now;
+        let wait = self.0.address.saved_at.get() + every - now;
         if wait > 0.0 {
-            if !self.0.hash_waits.replace(true) {
+            if !self.0.address.waits.replace(true) {
                 let store = self.clone();
                 browser::later(wait.min(EVERY_MS), move || {
-                    store.0.hash_waits.set(false);
+                    store.0.address.waits.set(false);
                     store.save_hash();
                 });
             }
             return;
         }
-        self.write_address(&self.0.shell.borrow());
+        self.write_address();
     }
 
     /// Returns true if the address names another run or the home page, which is not open yet, for
     /// example just after Back. Saving the current run would overwrite it.
     fn is_navigating(&self) -> bool {
-        browser::fragment() != *self.0.known_fragment.borrow()
+        browser::fragment() != *self.0.address.known.borrow()
     }
 
     /// Records that the page has handled the current address, and may overwrite it.
-    pub(super) fn accept_address(&self) {
-        self.0.known_fragment.replace(browser::fragment());
+    fn accept_address(&self) {
+        self.0.address.known.replace(browser::fragment());
     }
 
     /// Puts the run back into the address, after a jump to an element has replaced it.
@@ -237,7 +339,7 @@ impl Store {
 
     /// Records that the run of the current address has not been opened.
     pub fn protect_address(&self) {
-        self.0.known_fragment.take();
+        self.0.address.known.take();
     }
 
     /// Makes room for a change by the user. If the address names a run that is still loading or has
@@ -252,24 +354,23 @@ impl Store {
     /// Saves the run and reloads the page.
     pub fn reload(&self) {
         if is_lab() && !self.is_navigating() {
-            self.write_address(&self.0.shell.borrow());
+            self.write_address();
         }
         browser::reload();
     }
 
     /// Saves the run in the address at once.
-    pub(super) fn write_address(&self, shell: &Shell) {
-        self.0.hash_at.set(browser::now_ms());
-        self.0.unsaved.set(false);
-        let draft = shell.script.pending_draft().map(|script| script.text.to_string());
-        let mut player = self.0.player.borrow_mut();
-        let (fragment, text) = match player.share(true) {
+    fn write_address(&self) {
+        self.0.address.saved_at.set(browser::now_ms());
+        self.0.address.unsaved.set(false);
+        let draft = self.page().script.pending_draft().map(|script| script.text.to_string());
+        let (fragment, text) = match self.read(|run| run.share(true)) {
             Ok(shared) => (shared.fragment, None),
             Err(_) => {
-                let text = player.text();
+                let text = self.read(|run| run.text());
                 let number = storage::number_of(&text).or_else(|| {
-                    let number = storage::save(self.0.storage_id.get(), &text);
-                    self.0.storage_id.set(number);
+                    let number = storage::save(self.0.address.storage_id.get(), &text);
+                    self.0.address.storage_id.set(number);
                     number
                 });
                 (number.map_or(TOO_LONG.to_string(), storage::fragment), Some(text))

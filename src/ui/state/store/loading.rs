@@ -6,13 +6,13 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
 use super::{Command, Store, address};
+use crate::player::form::FormCommand;
+use crate::player::panes::Dialog;
+use crate::player::script;
+use crate::player::shell::Notice;
 use crate::protocols::Listing;
 use crate::scenario::parse::protocols_in;
 use crate::scenario::{library, link};
-use crate::ui::state::form::FormCommand;
-use crate::ui::state::panes::Dialog;
-use crate::ui::state::script;
-use crate::ui::state::shell::Notice;
 
 /// Returns the protocols that a text names and whose engines are not loaded.
 fn missing_engines(text: &str) -> Vec<&'static Listing> {
@@ -108,6 +108,13 @@ impl Store {
         }
     }
 
+    /// Loads the protocols that the draft names, and then shows its errors.
+    pub fn load_for_draft(&self) {
+        let Some(draft) = self.page().script.pending_draft() else { return };
+        let store = self.clone();
+        prefetch(&draft.text, move || store.send(Command::Script(script::Input::Reparse)));
+    }
+
     /// Goes to the page of a lesson, or shows that there is none.
     fn open_lesson(&self, link: String) {
         self.save_hash();
@@ -140,7 +147,7 @@ impl Store {
         spawn_local(async move {
             let loaded = loading.await;
             let is_own = |notice: &Notice| *notice.text == *message;
-            if store.shell(|shell| shell.notice.as_ref().is_some_and(is_own)) {
+            if store.page().notice.as_ref().is_some_and(is_own) {
                 store.execute(Command::Dismiss);
             }
             if !store.is_latest_load(load_id) {
@@ -177,17 +184,17 @@ impl Store {
             Command::Present(shown) => Some(shown.scenario.to_string()),
             Command::OpenLibrary(id) => library::find(id).map(|entry| entry.text.to_string()),
             Command::Script(script::Input::Debounced(version))
-                if *version != self.0.shell.borrow().script.version =>
+                if *version != self.page().script.version =>
             {
                 None
             }
             // A typed text becomes the run when typing pauses, or before an action.
             Command::Script(script::Input::Debounced(_)) | Command::Act(_) | Command::ActAll(_) => {
-                self.0.shell.borrow().script.pending_draft().map(|script| script.text.to_string())
+                self.page().script.pending_draft().map(|script| script.text.to_string())
             }
             // A field of the form may name a protocol to run beside the first one.
             Command::Form(FormCommand::Submit) => {
-                let form = self.shell(|shell| shell.form.clone())?;
+                let form = self.page().form.clone()?;
                 let beside = form.fields.iter().find(|field| &*field.line == "beside")?;
                 Some(format!("beside {}", beside.value))
             }

@@ -42,6 +42,12 @@ impl Slice {
         self.begin - begun_at >= PROGRESS_DELAY_MS
     }
 
+    /// Returns true if work that began with this slice takes so long that the page should show its
+    /// progress.
+    pub(super) fn is_long(&self) -> bool {
+        self.is_longer_than(PROGRESS_DELAY_MS)
+    }
+
     /// Returns true if the slice is over.
     pub fn over(&self) -> bool {
         self.is_longer_than(SLICE_MS)

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::analysis::{self, Jump};
 use super::panes::{Context, Dialog, Tab};
 use super::scene::Selection;
+use super::source::OpenError;
 use super::spacetime::{self, LogText};
 use super::stage::StageCommand;
 use super::{form, script};
@@ -21,6 +22,10 @@ pub enum Command {
     Continue,
     /// Go on to the next caption: play if the run is paused, or from the start if it has ended.
     NextCaption,
+    /// Play, after time to read the current caption.
+    Watch,
+    /// Let playback continue beyond the end of the scenario.
+    RunOn,
     /// Pause.
     Pause,
     /// Stop a long seek.
@@ -71,6 +76,8 @@ pub enum Command {
     Redo,
     /// Edit the scenario's text.
     Script(script::Input),
+    /// Show a draft of the scenario's text that the browser has kept.
+    RestoreDraft(Rc<script::ParsedScript>),
     /// Show a message. True if something went wrong.
     Notify(String, bool),
     /// Report that a command failed, and offer to try it again.
@@ -103,6 +110,8 @@ pub enum Command {
     OpenFragment(String),
     /// Open a scenario of the library.
     OpenLibrary(String),
+    /// Show why a text could not be opened.
+    Repair(OpenError),
     /// Show a moment of a lesson.
     Present(Presentation),
     /// Mark nodes and links for the embedding page.
@@ -158,6 +167,7 @@ impl Command {
                 | Command::OfferRetry(..)
                 | Command::Keys(_)
                 | Command::Announce(_)
+                | Command::RestoreDraft(_)
                 | Command::Form(_)
                 | Command::OpenLog(..)
                 | Command::EditLog(_)

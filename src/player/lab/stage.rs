@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use crate::draw::Point;
+use crate::player::scene::Selection;
+use crate::player::shell::Shell;
+use crate::player::stage::{Camera, Plan, StageCommand, StageState, Tool, WHOLE, hint};
 use crate::types::NodeNames;
-use crate::ui::state::scene::Selection;
-use crate::ui::state::shell::Shell;
-use crate::ui::state::stage::{Camera, Plan, StageCommand, StageState, Tool, WHOLE, hint};
 
 /// Applies a change. Returns a message for the live region.
 pub fn arrange(

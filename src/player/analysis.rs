@@ -7,7 +7,7 @@ use std::rc::Rc;
 use std::task::Poll;
 
 use super::describe;
-use super::player::{Player, UPDATE_BACKOFF};
+use super::run::{Player, UPDATE_BACKOFF};
 use super::scene::{Scene, Selection};
 use super::seek::{BATCH_SIZE, Progress, Slice};
 use crate::check::turns::{Work, turn};
@@ -17,7 +17,6 @@ use crate::sim::navigate::{self, Kind};
 use crate::sim::session::Call;
 use crate::sim::trace::Event;
 use crate::types::{NodeId, NodeNames};
-use crate::ui::hooks::browser;
 
 /// The length of one slice of the search, in milliseconds.
 const SLICE_MS: f64 = 7.0;
@@ -155,8 +154,8 @@ pub struct Analyzer {
     history: Option<(u64, u64, Rc<CheckedHistory>)>,
     /// The earliest time of the history's next update during playback.
     history_until: f64,
-    /// The check in progress, and the time of its start.
-    check: Option<(f64, Work<Judgement>)>,
+    /// The check in progress, and its first slice.
+    check: Option<(Slice, Work<Judgement>)>,
 }
 
 impl Analyzer {
@@ -176,19 +175,20 @@ impl Analyzer {
 
     /// Searches one slice of the run.
     fn search_slice(&mut self, player: &mut Player, analysis: &mut Analysis) -> Option<String> {
-        let begin = browser::now_ms();
+        let slice = player.slice();
+        let begin = slice.begun_at();
         let session = player.session_mut();
         let (info, names, head) = (session.info(), session.names(), session.head());
         let needle = analysis.filter.needle();
         while self.searched < head {
-            if self.searched % 32 == 31 && browser::now_ms() - begin > SLICE_MS {
+            if self.searched % 32 == 31 && slice.is_longer_than(SLICE_MS) {
                 break;
             }
             let Some(event) = session.event(self.searched + 1) else {
                 // The event was forgotten. Computing it again takes longer, so the clock is read
                 // more often.
                 session.recall(self.searched + 1, &mut { BATCH_SIZE });
-                if browser::now_ms() - begin > SLICE_MS {
+                if slice.is_longer_than(SLICE_MS) {
                     break;
                 }
                 continue;
@@ -219,7 +219,7 @@ impl Analyzer {
         {
             return history.clone();
         }
-        let begin = browser::now_ms();
+        let begin = player.slice().begun_at();
         if let Some((.., history)) = self.history.as_ref().filter(|_| begin < self.history_until)
             && player.playing()
         {
@@ -232,9 +232,9 @@ impl Analyzer {
         });
         if let Some((calls, check)) = history {
             self.history = Some((head, effort, Rc::new(CheckedHistory { calls, verdict: None })));
-            let slice = Slice::begin(browser::now_ms);
+            let slice = player.slice();
             self.history_until = slice.begun_at() + UPDATE_BACKOFF * (slice.begun_at() - begin);
-            self.check = check.map(|check| (slice.begun_at(), check));
+            self.check = check.map(|check| (slice, check));
             self.advance_check(&slice);
         }
         self.history.as_ref().map(|(_, _, history)| history.clone()).unwrap_or_default()
@@ -247,10 +247,9 @@ impl Analyzer {
 
     /// The progress of the check, if it takes long.
     pub fn progress(&self) -> Option<Progress> {
-        let (begun_at, _) = self.check.as_ref()?;
+        let (first, _) = self.check.as_ref()?;
         let text = "Looking for an order that explains the answers".into();
-        let slice = Slice::begin(browser::now_ms);
-        slice.is_long_after(*begun_at).then_some(Progress { text, percent: None })
+        first.is_long().then_some(Progress { text, percent: None })
     }
 
     /// Stops the check of the clients' history.

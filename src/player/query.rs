@@ -1,12 +1,10 @@
 //! The parameters in the query of the address.
 //!
 //! [`PARAMS`] is the single table: the parser uses it, the notice about a wrong value quotes it,
-//! and a test compares it with the table in `docs/embedding.md`. This module does not depend on the
-//! browser.
+//! and a test compares it with the table in `docs/embedding.md`.
 
 use crate::draw::text;
 use crate::scenario::lex::is_hidden;
-use crate::ui::hooks::number;
 
 /// The allowed values of a parameter.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -182,7 +180,7 @@ impl Query {
             poster: value_of("poster").map(str::to_string),
             tries: value_of("try").map(tries).unwrap_or_default(),
             autoplay: on("autoplay"),
-            speed: value_of("speed").and_then(number::read),
+            speed: value_of("speed").and_then(|speed| speed.parse().ok()),
             looped: on("loop") == Some(true),
             edit: on("edit") != Some(false),
             links: on("links") != Some(false),
@@ -249,7 +247,7 @@ fn allowed(kind: Kind, value: &str) -> bool {
         Kind::Flag => value == "0" || value == "1",
         Kind::Words(words) => words.contains(&value),
         Kind::Number(least, most) => {
-            number::read(value).is_some_and(|number| number >= least && number <= most)
+            value.parse().is_ok_and(|number| (least..=most).contains(&number))
         }
         Kind::Free => true,
     }

@@ -5,15 +5,15 @@ use std::rc::Rc;
 use super::{MAX_RECOMPUTED, Player, UPDATE_BACKOFF};
 use crate::draw::{self, scene::refresh};
 use crate::narration::commentary::Commentary;
+use crate::player::describe;
+use crate::player::scene::{BranchRow, Caption, Captions, Scene, SharedNode};
+use crate::player::seek::{BATCH_SIZE, Slice};
 use crate::service::ServiceInfo;
 use crate::sim::session::{Mark, NodeSnapshot, Session};
 use crate::sim::tally::Tally;
 use crate::sim::trace::Event;
 use crate::sim::tree::BranchId;
 use crate::sim::{explain, memory};
-use crate::ui::state::describe;
-use crate::ui::state::scene::{BranchRow, Caption, Captions, Scene, SharedNode};
-use crate::ui::state::seek::{BATCH_SIZE, Slice};
 use crate::view::Panel;
 
 /// The digest covers the whole state. For a longer run it would take longer than a frame.

@@ -2,12 +2,11 @@
 
 use super::{Player, SPEEDS};
 use crate::draw::scene::FLIGHTS_MAX;
+use crate::player::seek::{BATCH_SIZE, Slice, Stage, out_of_memory};
 use crate::scenario::limits::MAX_TIME;
 use crate::sim::memory;
 use crate::sim::session::Flight;
 use crate::types::Time;
-use crate::ui::hooks::number::between;
-use crate::ui::state::seek::{BATCH_SIZE, Slice, Stage, out_of_memory};
 
 /// The duration of the animation after a step, in milliseconds.
 const TRANSITION_MS: f64 = 240.0;
@@ -211,7 +210,7 @@ impl Player {
 
     /// Sets the speed of playback.
     pub fn set_speed(&mut self, speed: f64) {
-        self.speed = between(speed, SPEEDS[0].1, SPEEDS[SPEEDS.len() - 1].1);
+        self.speed = speed.clamp(SPEEDS[0].1, SPEEDS[SPEEDS.len() - 1].1);
         self.set_narrated(false);
     }
 

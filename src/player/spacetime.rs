@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::describe;
-use super::player::Player;
+use super::run::Player;
 use super::scene::Scene;
 use crate::diagram::camera::Axis;
 use crate::diagram::cone::explain;

@@ -1,8 +1,7 @@
 //! The run that the page shows: playing, stepping, seeking, acting.
 //!
-//! This module does not depend on the DOM. The frame loop calls [`Player::advance`] to advance the
-//! virtual time; everything else is a command. [`Player::scene`] returns the state that the page
-//! shows.
+//! [`Player::advance`] lets the virtual time pass, and [`Player::scene`] returns the state that the
+//! page shows.
 
 mod narrator;
 mod playback;
@@ -141,6 +140,11 @@ impl Player {
             wanted: None,
             failure: None,
         }
+    }
+
+    /// Starts a slice of work.
+    pub(super) fn slice(&self) -> Slice {
+        Slice::begin(self.clock)
     }
 
     /// Returns a snapshot of the run.

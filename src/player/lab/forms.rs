@@ -4,7 +4,14 @@
 
 use std::rc::Rc;
 
-use super::{Command, Store, loading};
+use xxhash_rust::xxh64::xxh64;
+
+use super::Lab;
+use crate::player::command::Command;
+use crate::player::effect::Effect;
+use crate::player::form::{FormCommand, FormField, FormState, Kind, Subject};
+use crate::player::panes::Dialog;
+use crate::player::scene::{LinkPair, Scene};
 use crate::protocols::{self, Entry};
 use crate::scenario::action::parse_action;
 use crate::scenario::units::{
@@ -16,13 +23,10 @@ use crate::sim::command::example;
 use crate::sim::info::ParamKind;
 use crate::sim::session::{LinkConditions, Setup};
 use crate::types::{NodeId, Span};
-use crate::ui::hooks::browser;
-use crate::ui::state::form::{FormCommand, FormField, FormState, Kind, Subject};
-use crate::ui::state::panes::Dialog;
-use crate::ui::state::scene::{LinkPair, Scene};
-use crate::ui::state::source::{self, OpenError, Opened};
 
 const UNCHANGED: &str = "Nothing has changed yet.";
+/// A random seed is less than this.
+const SEEDS: u64 = 1_000_000_000;
 const ON: &str = "on";
 const OFF: &str = "off";
 const DELAYS: &[&str] = &["10ms", "5ms..20ms", "150ms..250ms", "5ms+exp(30ms)"];
@@ -67,59 +71,57 @@ impl FormFields {
 }
 
 /// Changes or executes a form. Returns a message for the live region.
-pub fn perform(store: &Store, change: FormCommand) -> Option<String> {
+pub fn perform(lab: &mut Lab, change: FormCommand) -> Option<String> {
     match change {
         FormCommand::Open(subject) => {
-            let form = open(store, subject);
-            store.shell(|shell| shell.form = form.map(Rc::new));
-            store.send(Command::Dialog(Some(Dialog::Form)));
-            browser::later(0.0, || browser::focus("gap-0"));
-            return None;
+            lab.shell.form = open(lab, subject).map(Rc::new);
+            lab.show_dialog(Some(Dialog::Form));
+            lab.effects.push(Effect::Focus("gap-0"));
         }
-        FormCommand::Fill(at, value) => fill(store, at, value),
+        FormCommand::Fill(at, value) => fill(lab, at, value),
         FormCommand::Reseed(at) => {
-            let seed = (js_sys::Math::random() * 1e9) as u64;
-            fill(store, at, seed.to_string().into());
+            // The time of the user's click is random enough.
+            let old = &lab.shell.form.as_ref()?.fields.get(at)?.value;
+            let seed = xxh64(old.as_bytes(), lab.player.slice().begun_at().to_bits()) % SEEDS;
+            fill(lab, at, seed.to_string().into());
         }
-        FormCommand::Validate => {
-            validate(store, store.shell(|shell| shell.form.as_deref().cloned())?)
-        }
-        FormCommand::Submit => return submit(store),
+        FormCommand::Validate => validate(lab, lab.shell.form.as_deref().cloned()?),
+        FormCommand::Submit => return submit(lab),
     }
     None
 }
 
-fn fill(store: &Store, at: usize, value: Rc<str>) {
-    let Some(mut form) = store.shell(|shell| shell.form.as_deref().cloned()) else { return };
+fn fill(lab: &mut Lab, at: usize, value: Rc<str>) {
+    let Some(mut form) = lab.shell.form.as_deref().cloned() else { return };
     let Some(field) = form.fields.get_mut(at) else { return };
     field.value = value;
-    validate(store, form);
+    validate(lab, form);
 }
 
 /// Shows the form with its errors.
-fn validate(store: &Store, mut form: FormState) {
-    let _ = read(store, &mut form);
+fn validate(lab: &mut Lab, mut form: FormState) {
+    let _ = read(lab, &mut form);
     // The user is still editing the form.
     form.errors.retain(|error| error != UNCHANGED);
-    store.shell(|shell| shell.form = Some(Rc::new(form)));
+    lab.shell.form = Some(Rc::new(form));
 }
 
 #[inline(never)]
-fn submit(store: &Store) -> Option<String> {
-    let mut form = store.shell(|shell| shell.form.as_deref().cloned())?;
-    let Some(done) = read(store, &mut form) else {
+fn submit(lab: &mut Lab) -> Option<String> {
+    let mut form = lab.shell.form.as_deref().cloned()?;
+    let Some(done) = read(lab, &mut form) else {
         let message = form.fields.iter().find_map(|field| field.error.clone());
         let message = message.or_else(|| form.errors.first().cloned());
-        store.shell(|shell| shell.form = Some(Rc::new(form)));
+        lab.shell.form = Some(Rc::new(form));
         return message;
     };
-    store.send(Command::Dialog(None));
-    store.send(done);
+    lab.show_dialog(None);
+    lab.effects.push(Effect::Send(done));
     None
 }
 
 /// Converts the form to a command, or records the errors at their fields.
-fn read(store: &Store, form: &mut FormState) -> Option<Command> {
+fn read(lab: &mut Lab, form: &mut FormState) -> Option<Command> {
     form.errors.clear();
     let mut spaced = false;
     for field in &mut form.fields {
@@ -132,14 +134,14 @@ fn read(store: &Store, form: &mut FormState) -> Option<Command> {
     }
     match form.subject {
         _ if spaced => None,
-        Subject::Run => read_head(store, form),
-        _ => read_line(store, form),
+        Subject::Run => read_head(lab, form),
+        _ => read_line(lab, form),
     }
 }
 
 #[inline(never)]
-fn read_line(store: &Store, form: &mut FormState) -> Option<Command> {
-    let context = store.action_context()?;
+fn read_line(lab: &Lab, form: &mut FormState) -> Option<Command> {
+    let context = lab.action_context()?;
     let mut text = form.words.clone();
     let mut spans = Vec::new();
     for field in &form.fields {
@@ -152,7 +154,7 @@ fn read_line(store: &Store, form: &mut FormState) -> Option<Command> {
         spans.push((from, text.chars().count() as u32 + 1));
     }
     let refused = match parse_action(&text, context) {
-        Ok(action) => match store.with_player(|player| player.session().check_action(&action)) {
+        Ok(action) => match lab.player.session().check_action(&action) {
             Ok(()) => return Some(Command::Act(action)),
             Err(why) => (0, why),
         },
@@ -173,8 +175,8 @@ fn read_line(store: &Store, form: &mut FormState) -> Option<Command> {
 }
 
 #[inline(never)]
-fn read_head(store: &Store, form: &mut FormState) -> Option<Command> {
-    let text = store.with_player(|player| player.text());
+fn read_head(lab: &mut Lab, form: &mut FormState) -> Option<Command> {
+    let text = lab.player.text();
     let mut document = Document::parse(&text);
     if form.fields.iter().any(|field| field.changed() && field.line.ends_with(" flaw")) {
         document = document.with_flaws_apart();
@@ -198,8 +200,7 @@ fn read_head(store: &Store, form: &mut FormState) -> Option<Command> {
         document = document.with_head(field.place(), value);
     }
     let new = document.to_string();
-    let later = store.clone();
-    loading::prefetch(&new, move || later.send(Command::Form(FormCommand::Validate)));
+    lab.effects.push(Effect::SendLoaded(new.as_str().into(), Command::Form(FormCommand::Validate)));
     let parsed = parse(&new);
     if parsed.scenario.is_some() && new == text {
         form.errors.push(UNCHANGED.to_string());
@@ -228,8 +229,8 @@ fn read_head(store: &Store, form: &mut FormState) -> Option<Command> {
 
 /// Creates the form for a subject, with the current values.
 #[inline(never)]
-fn open(store: &Store, subject: Subject) -> Option<FormState> {
-    let scene = store.model().scene;
+fn open(lab: &Lab, subject: Subject) -> Option<FormState> {
+    let scene = &*lab.scene;
     let name = |node| scene.name(node);
     let mut fields = FormFields::default();
     let (title, doc, words) = match subject {
@@ -293,18 +294,16 @@ fn open(store: &Store, subject: Subject) -> Option<FormState> {
         }
         Subject::Sides => {
             let doc = "The nodes of each side, with a bar between sides: `n1 n2 | n3 n4 n5`.";
-            fields.add("", "sides", halves(&scene), doc, Kind::Text(&[]));
+            fields.add("", "sides", halves(scene), doc, Kind::Text(&[]));
             let doc = "Messages reach only nodes on the same side until the network heals. Nodes on no side \
                        reach all others.";
             ("Partition".to_string(), doc, "partition".to_string())
         }
         Subject::Run => {
-            let mut lanes = store.with_player(|player| {
-                let session = player.session();
-                let mine = (session.info().id, session.setup().clone());
-                let other = session.beside().map(|run| (run.info().id, run.setup().clone()));
-                [Some(mine), other]
-            });
+            let session = lab.player.session();
+            let mine = (session.info().id, session.setup().clone());
+            let other = session.beside().map(|run| (run.info().id, run.setup().clone()));
+            let mut lanes = [Some(mine), other];
             if scene.lane == 1 {
                 lanes.reverse();
             }
@@ -472,10 +471,4 @@ fn client_rules(fields: &mut FormFields, setup: &Setup) {
         fields.add(name, name, word(on), doc, switch());
     }
     fields.group("Clients", "clients");
-}
-
-/// Opens a changed text at the current moment.
-pub fn rerun(store: &Store, text: &str) -> Result<Opened, OpenError> {
-    let at = store.with_player(|player| player.position());
-    source::open_text(text).map(|opened| Opened { at, ..opened })
 }

@@ -7,13 +7,13 @@ use std::rc::Rc;
 use super::{MAX_RECOMPUTED, Player};
 use crate::narration::commentary::Commentary;
 use crate::narration::pacing::{self, Caption, Narrator, Progress};
+use crate::player::describe;
+use crate::player::scene::Captions;
+use crate::player::seek::{BATCH_SIZE, Slice, Stage};
 use crate::scenario::limits::MAX_TIME;
 use crate::sim::navigate;
 use crate::sim::session::Session;
 use crate::types::Time;
-use crate::ui::state::describe;
-use crate::ui::state::scene::Captions;
-use crate::ui::state::seek::{BATCH_SIZE, Slice, Stage};
 
 /// The maximum time for looking ahead to choose a pace, in milliseconds.
 const LOOK_AHEAD_MS: f64 = 60.0;

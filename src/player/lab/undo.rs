@@ -6,15 +6,11 @@
 
 use std::rc::Rc;
 
-use super::Store;
-use crate::ui::crash_screen;
-use crate::ui::hooks::browser;
-use crate::ui::state::analysis::{Analysis, Analyzer};
-use crate::ui::state::panes::Tab;
-use crate::ui::state::player::Checkpoint;
-use crate::ui::state::script::ParsedScript;
-use crate::ui::state::shell::{Shell, StageOnly, UndoLabel, UndoLabels};
-use crate::ui::state::stage::StageState;
+use super::Lab;
+use crate::player::effect::Effect;
+use crate::player::run::Checkpoint;
+use crate::player::script::ParsedScript;
+use crate::player::shell::{UndoLabel, UndoLabels};
 
 /// The maximum number of changes that can be undone.
 const DEPTH: usize = 64;
@@ -74,23 +70,21 @@ impl Undo {
 
 const EDIT: &str = "edit of the text";
 
-impl Store {
+impl Lab {
     /// Undoes the last change or redoes it. Returns a message for the live region.
-    pub(super) fn undo(&self, back: bool) -> String {
+    pub(super) fn undo(&mut self, back: bool) -> String {
         let Some(what) = self.travel(back) else {
             return format!("There is nothing to {}.", if back { "undo" } else { "redo" });
         };
         self.update_undo_labels();
-        self.claim_address();
-        self.save_hash();
+        self.effects.extend([Effect::ClaimAddress, Effect::Save]);
         let verb = if back { "Undone" } else { "Redone" };
         format!("{verb}: {what}. {}", self.position())
     }
 
     /// Goes back or forward by one entry.
-    fn travel(&self, back: bool) -> UndoLabel {
-        let mut shell = self.0.shell.borrow_mut();
-        let mut undo = self.0.undo.borrow_mut();
+    fn travel(&mut self, back: bool) -> UndoLabel {
+        let Lab { undo, shell, player, .. } = self;
         undo.editing = false;
         let draft = shell.script.pending_draft();
         if back && draft.is_some() {
@@ -102,53 +96,21 @@ impl Store {
         let entry = if back { undo.done.pop() } else { undo.undone.pop() }?;
         shell.script.set_draft(entry.draft);
         if let Some(run) = entry.run {
-            let run = Some(self.0.player.borrow_mut().restore(run));
+            let run = Some(player.restore(run));
             let left = Entry { what: entry.what.clone(), run, draft };
             if back {
                 undo.undone.push(left)
             } else {
                 undo.done.push(left)
             }
-            self.adapt_to_run(&mut shell);
+            self.adapt_to_run();
         }
         Some(entry.what)
     }
 
-    /// Adapts the state of the page to the restored run.
-    pub(super) fn adapt_to_run(&self, shell: &mut Shell) {
-        let player = self.0.player.borrow();
-        let names = player.session().names();
-        browser::set_title(&player.source().title);
-        crash_screen::set_scenario(player.text());
-        let was = self.0.scene.borrow().names;
-        // The results belong to another run, but the filter stays.
-        let filter = std::mem::take(&mut shell.analysis.filter);
-        shell.analysis = Analysis::default();
-        if names == was {
-            shell.analysis.filter = filter;
-        }
-        *self.0.analyzer.borrow_mut() = Analyzer::default();
-        shell.fit(names, was);
-        let lanes = &player.source().lanes;
-        if names != was || player.session().info().id != self.0.scene.borrow().info.id {
-            let plan = shell.stage.plan;
-            shell.stage = StageOnly(Rc::new(StageState::new(plan, player.session(), lanes)));
-        } else {
-            // The same nodes may have other pictures now, or another run beside them.
-            Rc::make_mut(&mut shell.stage.0).lanes = lanes.as_slice().into();
-        }
-        let pair = player.session().beside().is_some();
-        if pair != shell.pair {
-            (shell.pair, shell.tab) = (pair, if pair { Tab::Compare } else { Tab::Inspect });
-        }
-        let (width, height) = (shell.layouts[0].width, shell.layouts[0].height);
-        shell.lay_out(names, width, height);
-    }
-
     /// Updates the descriptions of the undo and redo buttons.
-    pub(super) fn update_undo_labels(&self) {
-        let undo = self.0.undo.borrow();
-        let mut shell = self.0.shell.borrow_mut();
+    pub(super) fn update_undo_labels(&mut self) {
+        let Lab { undo, shell, .. } = self;
         let last = |list: &[Entry]| list.last().map(|entry| entry.what.clone());
         let draft = shell.script.pending_draft().map(|_| EDIT.into());
         shell.undo = UndoLabels { back: draft.or(last(&undo.done)), forth: last(&undo.undone) };

@@ -1,0 +1,126 @@
+//! The passing of time: playback, and long work in slices.
+
+use super::Lab;
+use crate::player::describe;
+use crate::player::scene::Scene;
+use crate::sim::info::MarkKind;
+use crate::sim::memory;
+
+/// The minimum time between two announcements of the live region while the run plays, in milliseconds.
+const ANNOUNCE_EVERY_MS: f64 = 2_000.0;
+/// The minimum time between two updates of the progress of a seek, in milliseconds.
+const PROGRESS_EVERY_MS: f64 = 100.0;
+
+/// What has changed in a frame.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Frame {
+    /// There is a new scene.
+    pub moved: bool,
+    /// The page around the run has changed.
+    pub noted: bool,
+    /// The picture may be painted.
+    pub paints: bool,
+    /// The picture will differ in the next frame, even without a new scene.
+    pub animated: bool,
+    /// Another frame is needed.
+    pub more: bool,
+}
+
+impl Lab {
+    /// Lets `dt_ms` milliseconds of the reader's time pass.
+    pub fn advance(&mut self, dt_ms: f64) -> Frame {
+        let sought = self.player.seeking();
+        if !sought {
+            self.make_room();
+        }
+        let advance = self.player.advance(dt_ms);
+        if self.player.seeking() {
+            // The picture does not change until the run has arrived.
+            return Frame { noted: self.show_progress(), more: true, ..Frame::default() };
+        }
+
+        let playing = self.player.playing();
+        if advance.changed {
+            let was = self.scene.clone();
+            self.refresh_scene();
+            let announcement = if playing {
+                self.playback_announcement(&was)
+            } else if sought || was.playing {
+                self.shell.progress = None;
+                Some(self.position())
+            } else {
+                None
+            };
+            let announcement = self.report_failure().or(announcement);
+            self.announce(announcement);
+        }
+
+        let is_checking = self.analyzer.is_checking();
+        Frame {
+            moved: advance.changed,
+            noted: is_checking && self.advance_check(),
+            // With reduced motion, the stage shows one state after the other without movement.
+            paints: advance.changed || !playing || !self.shell.reduced_motion,
+            animated: advance.more && !self.player.holds(),
+            // After a change, the page may need results that take some time.
+            more: advance.more || advance.changed || is_checking,
+        }
+    }
+
+    /// Continues the check of the clients' history. Returns true if there is something new to show.
+    fn advance_check(&mut self) -> bool {
+        if !self.analyzer.advance_check(&self.player.slice()) {
+            return self.show_progress();
+        }
+        self.shell.progress = None;
+        self.shell.stamp += 1;
+        true
+    }
+
+    /// If memory is short, branches forget their past, and the oldest changes can no longer be undone.
+    pub(super) fn make_room(&mut self) {
+        if memory::used() < memory::SHORT {
+            return;
+        }
+        let slice = self.player.slice();
+        while memory::used() > memory::SHORT && !slice.over() {
+            if !self.player.forget_one() && !self.undo.forget_one() {
+                break;
+            }
+        }
+        self.update_undo_labels();
+    }
+
+    /// Updates the progress of long work, but not too often. Returns true if it has.
+    fn show_progress(&mut self) -> bool {
+        let now = self.player.slice().begun_at();
+        if now - self.progress_at < PROGRESS_EVERY_MS {
+            return false;
+        }
+        self.progress_at = now;
+        let Some(progress) = self.player.progress().or_else(|| self.analyzer.progress()) else {
+            return false;
+        };
+        // Nothing else has changed, so the shell keeps its stamp.
+        self.shell.progress = Some(progress);
+        true
+    }
+
+    /// While the run plays, the live region announces only captions and, rarely, the scrubber's marks.
+    fn playback_announcement(&mut self, was: &Scene) -> Option<String> {
+        let (scene, now) = (&self.scene, self.player.slice().begun_at());
+        if scene.captions.hold.is_some() && scene.caption != was.caption {
+            self.announced_at = now;
+            return scene.caption.as_ref().map(|caption| caption.text.to_string());
+        }
+        let worth = |kind| matches!(kind, MarkKind::Leadership | MarkKind::Violation);
+        let mark = scene.marks.iter().rfind(|mark| worth(mark.kind) && mark.step <= scene.step);
+        let mark = mark.filter(|mark| mark.step > was.step)?;
+        if now - self.announced_at < ANNOUNCE_EVERY_MS {
+            return None;
+        }
+        self.announced_at = now;
+        let event = self.player.session_mut().event(mark.step)?;
+        Some(describe::sentence(&event, scene.info, scene.names))
+    }
+}

@@ -1,0 +1,108 @@
+//! Replaces the run by another one.
+
+use std::rc::Rc;
+
+use super::Lab;
+use crate::player::analysis::{Analysis, Analyzer};
+use crate::player::command::Presentation;
+use crate::player::effect::Effect;
+use crate::player::panes::{Dialog, Tab};
+use crate::player::shell::{Notice, StageOnly};
+use crate::player::source::{self, OpenError, Opened};
+use crate::player::stage::StageState;
+
+impl Lab {
+    /// Shows another run, or the dialog that says why it cannot be opened.
+    pub(super) fn open(&mut self, opened: Result<Opened, OpenError>) -> Option<String> {
+        let opened = match opened {
+            Ok(opened) => opened,
+            Err(broken) => {
+                let message = broken.problems.first().map(|line| line.to_string());
+                self.shell.broken = Some(Rc::new(broken));
+                self.shell.dialog = Some(Dialog::Repair);
+                self.effects.push(Effect::NotOpened);
+                return message;
+            }
+        };
+
+        let title = opened.source.title.clone();
+        let left = self.player.replace(opened.tree, opened.source, false);
+        if let Some(at) = opened.at {
+            self.player.seek_position(at);
+        }
+        self.undo.remember(&format!("open {title}"), left, self.shell.script.pending_draft());
+        self.resume = false;
+
+        self.shell.script.set_draft(None);
+        self.shell.dialog = None;
+        self.shell.broken = None;
+        self.shell.notice = opened.remark.map(|text| Notice::new(text, false));
+        self.effects.extend([Effect::CloseDialog, Effect::Opened]);
+        self.reset_stage();
+        self.adapt_to_run();
+        self.update_undo_labels();
+        Some(format!("Opened: {title}"))
+    }
+
+    /// Opens a changed text at the current moment.
+    pub(super) fn rerun(&mut self, text: &str) -> Option<String> {
+        let at = self.player.position();
+        self.open(source::open_text(text).map(|opened| Opened { at, ..opened }))
+    }
+
+    /// Shows a moment of a lesson. The run starts again, without the reader's changes.
+    pub(super) fn present(&mut self, shown: &Presentation) -> Option<String> {
+        let opened = match source::open_text(&shown.scenario) {
+            Ok(opened) => opened,
+            Err(broken) => return broken.problems.first().map(|line| line.to_string()),
+        };
+        self.player.replace(opened.tree, opened.source, false);
+        self.player.guide();
+        self.player.seek_time(shown.at);
+        if let Some(time) = shown.play_to {
+            self.player.play_to(time);
+        }
+        self.shell.selection = None;
+        self.shell.notice = None;
+        self.adapt_to_run();
+        None
+    }
+
+    /// Adapts the state of the page to a run that has replaced the one of the scene.
+    pub(super) fn adapt_to_run(&mut self) {
+        self.effects.push(Effect::TextChanged);
+        let session = self.player.session();
+        let (names, was) = (session.names(), self.scene.names);
+        let is_alike = names == was && session.info().id == self.scene.info.id;
+        let pair = session.beside().is_some();
+
+        // The results belong to another run, but the filter stays.
+        let filter = std::mem::take(&mut self.shell.analysis.filter);
+        self.shell.analysis = Analysis::default();
+        if names == was {
+            self.shell.analysis.filter = filter;
+        }
+        self.analyzer = Analyzer::default();
+
+        self.shell.fit(names, was);
+        if is_alike {
+            // The same nodes may have other pictures now, or another run beside them.
+            Rc::make_mut(&mut self.shell.stage.0).lanes =
+                self.player.source().lanes.as_slice().into();
+        } else {
+            self.reset_stage();
+        }
+        if pair != self.shell.pair {
+            self.shell.pair = pair;
+            self.shell.tab = if pair { Tab::Compare } else { Tab::Inspect };
+        }
+        let (width, height) = (self.shell.layouts[0].width, self.shell.layouts[0].height);
+        self.shell.lay_out(names, width, height);
+    }
+
+    /// Discards the user's arrangement of the stage, except for the kind of layout.
+    fn reset_stage(&mut self) {
+        let (plan, lanes) = (self.shell.stage.plan, &self.player.source().lanes);
+        self.shell.stage = StageOnly(Rc::new(StageState::new(plan, self.player.session(), lanes)));
+    }
+}

@@ -1,0 +1,252 @@
+//! Executes each command on the run and the state of the page.
+
+use std::rc::Rc;
+
+use super::{Lab, forms, stage};
+use crate::player::analysis::{self, Jump};
+use crate::player::command::Command;
+use crate::player::effect::Effect;
+use crate::player::panes::{Dialog, Tab};
+use crate::player::run::Player;
+use crate::player::scene::{Scene, Selection};
+use crate::player::shell::{Notice, Retry};
+use crate::player::source;
+use crate::player::spacetime::LogText;
+use crate::player::stage::StageCommand;
+use crate::types::NodeId;
+
+impl Lab {
+    /// Executes a command. Returns the announcement for screen readers, if there is one.
+    pub(super) fn perform(&mut self, command: Command) -> Option<String> {
+        let Lab { player, shell, scene, .. } = self;
+        match command {
+            // Playback.
+            Command::Continue if player.holds() => player.next_caption(),
+            Command::Continue | Command::Toggle => return self.toggle(),
+            Command::Watch => return self.watch(),
+            Command::NextCaption => return self.next_caption(),
+            Command::RunOn => player.clear_stop_time(),
+            Command::Speed(speed) => player.set_speed(speed),
+            Command::Narrate => player.set_narrated(true),
+            Command::WaitAtCaptions(waits) => player.wait_at_captions(waits),
+            Command::ShiftSpeed(by) => {
+                player.shift_speed(by);
+                return Some(format!("Speed {}×", player.speed_name()));
+            }
+
+            // The position in the run.
+            Command::Pause => return self.go(Player::pause),
+            Command::Step(count) => return self.go(|player| player.step(count)),
+            Command::Seek(step) => return self.go(|player| player.seek(step)),
+            Command::SeekTime(at) => return self.go(|player| player.seek_time(at)),
+            Command::End => return self.go(|player| player.seek(player.session().head())),
+            Command::SwitchBranch(id) => return self.go(|player| player.switch(id)),
+            Command::Jump(jump, forward) => return self.jump(jump, forward),
+            Command::CancelSeek => return self.cancel_seek(),
+            Command::SelectLane(lane) => return self.select_lane(lane),
+
+            // Changes of the run.
+            Command::Act(action) => return self.act(vec![action]),
+            Command::ActAll(actions) => return self.act(actions),
+            Command::Undo => return Some(self.undo(true)),
+            Command::Redo => return Some(self.undo(false)),
+            Command::Script(input) => return self.edit_script(input),
+            Command::RestoreDraft(script) => self.restore_draft(script),
+            Command::Form(change) => return forms::perform(self, change),
+
+            // Another run.
+            Command::OpenText(text) => return self.open(source::open_text(&text)),
+            Command::OpenFragment(link) => return self.open(source::open_fragment(&link)),
+            Command::OpenLibrary(id) => return self.open(source::open_library(&id)),
+            Command::Repair(broken) => return self.open(Err(broken)),
+            Command::Rerun(text) => return self.rerun(&text),
+            Command::Present(shown) => return self.present(&shown),
+
+            // Views of the run.
+            Command::Select(what) => self.select(what),
+            Command::NextMessage => return self.select_next_message(),
+            Command::NextLink => return self.select_next_link(),
+            Command::Analysis(request) => return self.analysis(request),
+            Command::Diagram(command) => return shell.diagram.apply(command, player),
+            Command::Highlight(things) => shell.highlights = Rc::new(things),
+            Command::Stage(change) => return self.arrange(change),
+            Command::Resize(width, height) => shell.lay_out(scene.names, width, height),
+            Command::TabStop(node) => {
+                shell.stop = node;
+                return self.arrange(StageCommand::Reveal(node, false));
+            }
+
+            // The page around the run.
+            Command::Tab(tab) => shell.tab = tab,
+            Command::Dialog(dialog) => self.show_dialog(dialog),
+            Command::Context(context) => shell.context = context,
+            Command::Dismiss => shell.notice = None,
+            Command::Notify(text, is_error) => return self.notify(Notice::new(text, is_error)),
+            Command::OfferRetry(text, command) => {
+                let retry = Some(Retry(command));
+                return self.notify(Notice { retry, ..Notice::new(text, true) });
+            }
+            Command::Keys(on) => shell.keys = on,
+            Command::Announce(on) => {
+                shell.announce = on;
+                shell.announcement = "".into();
+            }
+            Command::OpenLog(title, text) => {
+                shell.log = Rc::new(LogText { title, text, ..LogText::default() });
+                self.show_dialog(Some(Dialog::Import));
+            }
+            Command::EditLog(log) => shell.log = Rc::new(log),
+        }
+        None
+    }
+
+    /// Moves or pauses the run, and announces its position.
+    pub(super) fn go(&mut self, movement: impl FnOnce(&mut Player)) -> Option<String> {
+        movement(&mut self.player);
+        self.after_move()
+    }
+
+    fn jump(&mut self, jump: Jump, forward: bool) -> Option<String> {
+        match analysis::jump(&mut self.player, &self.scene, self.shell.selection, jump, forward) {
+            Ok(()) => self.after_move(),
+            Err(why) => self.notify(Notice::new(why, false)),
+        }
+    }
+
+    fn after_move(&mut self) -> Option<String> {
+        self.shell.context = None;
+        self.effects.push(Effect::Save);
+        Some(self.position())
+    }
+
+    /// Selects a run. Panels, keys and actions on a single message apply to it from now on.
+    fn select_lane(&mut self, lane: usize) -> Option<String> {
+        if self.player.session().beside().is_none() || self.player.lane() == lane {
+            return None;
+        }
+        self.player.switch_lane();
+        if matches!(self.shell.selection, Some(Selection::Message(_))) {
+            self.shell.selection = None;
+        }
+        self.shell.context = None;
+        self.shell.analysis.why = None;
+        let title = self.player.session().info().title;
+        Some(format!("{title}. {}", self.position()))
+    }
+
+    fn analysis(&mut self, request: analysis::Request) -> Option<String> {
+        let explains = matches!(request, analysis::Request::Why(Some(_)));
+        let Lab { analyzer, player, shell, effects, .. } = self;
+        let message = analysis::perform(analyzer, player, &mut shell.analysis, request);
+        if explains && message.is_some() {
+            shell.tab = Tab::Inspect;
+            shell.context = None;
+            effects.push(Effect::ClearHighlights);
+        }
+        message
+    }
+
+    /// Stops a seek at the position that it has reached.
+    fn cancel_seek(&mut self) -> Option<String> {
+        self.player.stop();
+        self.analyzer.cancel_check();
+        self.effects.push(Effect::Save);
+        let text = format!("Stopped. {}", self.position());
+        self.notify(Notice::new(text, false))
+    }
+
+    fn toggle(&mut self) -> Option<String> {
+        if self.player.seeking() {
+            return self.cancel_seek();
+        }
+        if self.player.playing() {
+            self.player.pause();
+            self.effects.push(Effect::Save);
+            return Some(self.position());
+        }
+        if self.player.play() {
+            return None;
+        }
+        let why = match self.scene.manual {
+            true => "This run is manual. Deliver a message or fire a timer.",
+            false => "No events are pending. Take an action, or step back.",
+        };
+        self.notify(Notice::new(why, false))
+    }
+
+    fn watch(&mut self) -> Option<String> {
+        if self.player.playing() {
+            return None;
+        }
+        let announcement = self.toggle();
+        self.player.hold_caption();
+        announcement
+    }
+
+    fn next_caption(&mut self) -> Option<String> {
+        if self.player.ended() {
+            self.player.seek(0);
+            return self.watch();
+        }
+        if self.player.playing() {
+            self.player.next_caption();
+            return None;
+        }
+        self.toggle()
+    }
+
+    fn select(&mut self, what: Option<Selection>) {
+        self.shell.selection = what;
+        self.shell.context = None;
+        self.shell.analysis.why = None;
+        if what.is_some() {
+            self.shell.tab = Tab::Inspect;
+        }
+    }
+
+    fn select_next_message(&mut self) -> Option<String> {
+        let Some(next) = next_message(&self.scene, self.shell.selection) else {
+            return Some("No message is in flight.".into());
+        };
+        self.shell.selection = Some(next);
+        self.shell.tab = Tab::Inspect;
+        Some(self.scene.describe(next))
+    }
+
+    fn select_next_link(&mut self) -> Option<String> {
+        self.shell.selection = next_link(&self.scene, self.shell.selection);
+        self.shell.tab = Tab::Inspect;
+        self.shell.selection.map(|link| self.scene.describe(link))
+    }
+
+    fn arrange(&mut self, change: StageCommand) -> Option<String> {
+        stage::arrange(&mut self.shell, self.scene.lane, self.scene.names, change)
+    }
+}
+
+fn next_message(scene: &Scene, selection: Option<Selection>) -> Option<Selection> {
+    let at = match selection {
+        Some(Selection::Message(name)) => {
+            scene.flights.iter().position(|flight| flight.name == name).map_or(0, |at| at + 1)
+        }
+        _ => 0,
+    };
+    let flight = scene.flights.get(at).or_else(|| scene.flights.first())?;
+    Some(Selection::Message(flight.name))
+}
+
+fn next_link(scene: &Scene, selection: Option<Selection>) -> Option<Selection> {
+    let servers = NodeId(scene.names.servers);
+    let links: Vec<_> = scene.links.iter().filter(|link| link.b < servers).collect();
+    let at = match selection {
+        Some(Selection::Link(a, b)) => {
+            links.iter().position(|link| (link.a, link.b) == (a, b)).map_or(0, |at| at + 1)
+        }
+        Some(Selection::Node(node)) => {
+            links.iter().position(|link| link.a == node || link.b == node).unwrap_or(0)
+        }
+        _ => 0,
+    };
+    let link = links.get(at).or_else(|| links.first())?;
+    Some(Selection::Link(link.a, link.b))
+}

@@ -1,0 +1,88 @@
+//! Questions about the run. Their answers fill caches, so they need more than a shared reference.
+
+use std::ops::Deref;
+use std::rc::Rc;
+
+use super::Lab;
+use crate::diagram::trace::Trace;
+use crate::draw::{Drawing, stage};
+use crate::player::analysis::CheckedHistory;
+use crate::player::run::Player;
+use crate::player::script::ParsedScript;
+use crate::player::source::Shared;
+use crate::scenario::action::parse_action;
+use crate::sim::action::Action;
+use crate::sim::tally::Tally;
+use crate::sim::trace::Event;
+
+/// Access to a run that can change neither the run nor its position.
+pub struct Reader<'a>(pub(super) &'a mut Lab);
+
+impl Deref for Reader<'_> {
+    type Target = Player;
+
+    fn deref(&self) -> &Player {
+        &self.0.player
+    }
+}
+
+impl Reader<'_> {
+    /// The event of a step. `None` if it is unknown, or must be computed again first.
+    pub fn event(&mut self, step: u64) -> Option<Rc<Event>> {
+        self.0.player.session_mut().event(step)
+    }
+
+    /// A link to the run, to its start or to its current position.
+    pub fn share(&mut self, here: bool) -> Result<Shared, String> {
+        self.0.player.share(here)
+    }
+
+    /// The costs of both runs up to now, in their order.
+    pub fn tallies(&mut self) -> [Tally; 2] {
+        self.0.player.tallies()
+    }
+
+    /// The text that runs.
+    pub fn parsed_script(&mut self) -> Rc<ParsedScript> {
+        self.0.player.parsed_script()
+    }
+
+    /// The text that the editor shows: the user's draft, or else the text that runs.
+    pub fn edited_script(&mut self) -> Rc<ParsedScript> {
+        self.0.edited_script()
+    }
+
+    /// The clients' history, with a verdict unless the run plays.
+    pub fn history(&mut self) -> Rc<CheckedHistory> {
+        let Lab { analyzer, player, shell, .. } = &mut *self.0;
+        analyzer.history(player, &shell.analysis)
+    }
+
+    /// The steps of the events that the filter has found so far, in order.
+    pub fn found(&self) -> &[u64] {
+        &self.0.analyzer.found
+    }
+
+    /// Returns true if the filter has not seen all known events yet.
+    pub fn needs_search(&self) -> bool {
+        self.0.analyzer.needs_search(&self.0.shell.analysis, self.session().head())
+    }
+
+    /// Reads the trace that the space-time diagram shows: an imported log, or the run.
+    pub fn trace<T>(&mut self, read: impl FnOnce(&mut dyn Trace) -> T) -> T {
+        self.0.shell.diagram.read(&mut self.0.player, read)
+    }
+
+    /// Draws the stage with title, time and caption.
+    pub fn figure(&mut self, size: (f64, f64)) -> Drawing {
+        let Lab { player, shell, scene, .. } = &mut *self.0;
+        let caption = scene.caption.as_ref().map_or("", |caption| &*caption.text);
+        stage::figure(player.session_mut(), &scene.title, &shell.stage.lanes, caption, size)
+    }
+
+    /// Parses an action in the format of a scenario: `crash n1`.
+    pub fn action(&self, text: &str) -> Result<Action, String> {
+        let context = self.0.action_context().ok_or("unknown protocol")?;
+        parse_action(text, context).map_err(|error| error.text())
+    }
+}

@@ -1,0 +1,153 @@
+//! The script editor is live in both directions: an intervention becomes a line, and a valid text
+//! becomes the run after a short pause in typing.
+
+use std::rc::Rc;
+
+use super::Lab;
+use crate::player::command::Command;
+use crate::player::effect::Effect;
+use crate::player::panes::Tab;
+use crate::player::script::{
+    Draft, Input, POPUP_LINES, ParsedScript, Popup, new_lines, suggestions_at,
+};
+use crate::player::shell::Notice;
+use crate::player::source;
+
+/// The pause in typing after which a text runs.
+const PAUSE_MS: f64 = 300.0;
+
+impl Lab {
+    /// Returns the text that the editor shows.
+    pub(super) fn edited_script(&mut self) -> Rc<ParsedScript> {
+        match &self.shell.script.draft {
+            Some(draft) => draft.script.clone(),
+            None => self.player.parsed_script(),
+        }
+    }
+
+    /// Handles input to the script editor. Returns a message for the live region.
+    pub(super) fn edit_script(&mut self, input: Input) -> Option<String> {
+        let editor = &mut self.shell.script;
+        match input {
+            Input::Write(text, caret, typed) => return self.write(text, caret, typed),
+            Input::Debounced(version) if editor.version == version => {
+                editor.typing = None;
+                let message = self.run_draft();
+                self.effects.push(Effect::Save);
+                return message;
+            }
+            Input::Debounced(_) => {}
+            Input::Complete(text, caret) => {
+                editor.popup = suggestions_at(&text, caret, true);
+                self.effects.push(scroll_to(caret, POPUP_LINES));
+                return Some(
+                    editor.popup.as_ref().map_or("No suggestions.".into(), Popup::announcement),
+                );
+            }
+            Input::MoveSelection(by) => {
+                let popup = editor.popup.as_mut()?;
+                let count = popup.words.len() as i32;
+                popup.active = (popup.active as i32 + by).rem_euclid(count) as usize;
+                self.effects.push(Effect::ScrollSuggestions(popup.active));
+            }
+            Input::Choose => {
+                editor.popup = None;
+                editor.choosing = true;
+            }
+            Input::Close => editor.popup = None,
+            Input::Blur => {
+                editor.popup = None;
+                self.undo.close_edit();
+            }
+            Input::Seek(at) => return self.go(|player| player.seek_time(at)),
+            Input::Reparse => editor.reparse_draft(),
+        }
+        None
+    }
+
+    /// Takes a changed text as the draft, which runs when typing pauses.
+    fn write(&mut self, text: Rc<str>, caret: (u32, u32), typed: bool) -> Option<String> {
+        let editor = &mut self.shell.script;
+        let choosing = std::mem::take(&mut editor.choosing);
+        editor.popup = if typed && !choosing { suggestions_at(&text, caret, false) } else { None };
+        let script = Rc::new(ParsedScript::read(text.clone()));
+        editor.draft = Some(Draft { script, ran: false });
+        editor.typing = Some(caret.0);
+        editor.fresh.clear();
+        editor.version += 1;
+
+        let message = editor.popup.as_ref().map(Popup::announcement);
+        self.effects.extend([
+            Effect::ClaimAddress,
+            scroll_to(caret, if message.is_some() { POPUP_LINES } else { 0 }),
+            Effect::SendLater(PAUSE_MS, Command::Script(Input::Debounced(editor.version))),
+            Effect::SendLoaded(text, Command::Script(Input::Reparse)),
+        ]);
+        self.update_undo_labels();
+        message
+    }
+
+    /// Shows a draft that the browser has kept.
+    pub(super) fn restore_draft(&mut self, script: Rc<ParsedScript>) {
+        self.effects.push(Effect::SendLoaded(script.text.clone(), Command::Script(Input::Reparse)));
+        self.shell.script.set_draft(Some(script));
+        self.update_undo_labels();
+    }
+
+    /// Runs a valid draft up to the present moment. An invalid one changes nothing. Returns what the
+    /// live region says.
+    pub(super) fn run_draft(&mut self) -> Option<String> {
+        self.shell.script.reparse_draft();
+        let script = self.shell.script.pending_draft()?;
+        if let Some(error) = script.errors.first() {
+            let count = script.errors.len();
+            let more = if count > 1 { format!("{count} errors. ") } else { String::new() };
+            return Some(format!("{more}The script was not applied: {error}"));
+        }
+        let ran = Some(Draft { script: script.clone(), ran: true });
+        if *script.text == *self.player.text() {
+            self.shell.script.draft = ran;
+            self.update_undo_labels();
+            return None;
+        }
+        let opened = match source::open_text(&script.text) {
+            Ok(opened) => opened,
+            Err(broken) => {
+                let text = broken.problems.first().cloned().unwrap_or_default();
+                return self.notify(Notice::new(text, true));
+            }
+        };
+
+        let at = self.player.position();
+        let left = self.player.replace(opened.tree, opened.source, true);
+        if let Some(at) = at {
+            self.player.seek_position(at);
+        }
+        self.shell.script.draft = ran;
+        self.undo.remember_edit(left);
+        self.adapt_to_run();
+        self.update_undo_labels();
+        self.effects.push(Effect::Save);
+        Some(format!("The script was applied. {}", self.position()))
+    }
+
+    /// Marks the lines that an intervention has written and scrolls to them. In an invalid draft
+    /// their place is unknown, so they are added at its end.
+    pub(super) fn show_written(&mut self, was: &ParsedScript, lines: &[String]) {
+        let draft = self.shell.script.pending_draft().map(|draft| {
+            let gap = if draft.text.ends_with('\n') { "" } else { "\n" };
+            let text = format!("{}{gap}{}\n", draft.text, lines.join("\n"));
+            Rc::new(ParsedScript::read(text.into()))
+        });
+        self.shell.script.set_draft(draft);
+        let fresh = new_lines(&was.text, &self.edited_script().text);
+        if let Some(&line) = fresh.first().filter(|_| self.shell.tab == Tab::Script) {
+            self.effects.push(Effect::ScrollScript { line, column: 1, below: 0 });
+        }
+        self.shell.script.fresh = fresh;
+    }
+}
+
+fn scroll_to((line, column): (u32, u32), below: i32) -> Effect {
+    Effect::ScrollScript { line: line as usize - 1, column, below }
+}

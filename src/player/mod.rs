@@ -1,0 +1,31 @@
+//! The laboratory without a browser: a run, its playback, and the state of the page around it.
+//!
+//! [`lab::Lab`] holds all of it, and changes only by a [`command::Command`] or by the passing of
+//! time. What a command needs from the browser, it returns as an [`effect::Effect`]. The other
+//! modules are the plain values that it is made of, in reading order.
+
+pub mod query;
+
+pub mod describe;
+pub mod scene;
+
+pub mod form;
+pub mod panes;
+pub mod script;
+pub mod stage;
+
+pub mod seek;
+pub mod source;
+
+pub mod run;
+
+pub mod analysis;
+pub mod spacetime;
+
+pub mod command;
+pub mod effect;
+
+pub mod choices;
+pub mod shell;
+
+pub mod lab;
