@@ -56,6 +56,12 @@ impl<M> HoldBack<M> {
         Some((sender, message))
     }
 
+    /// The first waiting message of each sender.
+    pub fn firsts(&self) -> impl Iterator<Item = (NodeId, &M)> {
+        let senders = (0..).map(NodeId).zip(&self.senders);
+        senders.filter_map(|(sender, messages)| Some((sender, &messages.first_key_value()?.1.1)))
+    }
+
     /// The waiting messages in the order of their arrival.
     pub fn by_arrival(&self) -> impl Iterator<Item = (NodeId, &M)> {
         let senders = (0..).map(NodeId).zip(&self.senders);

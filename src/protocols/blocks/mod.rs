@@ -12,6 +12,7 @@ pub mod logs;
 pub mod merkle;
 pub mod numbered;
 pub mod payments;
+pub(crate) mod phrases;
 pub mod placement;
 pub mod quorum;
 pub mod sessions;
