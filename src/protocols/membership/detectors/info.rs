@@ -1,25 +1,15 @@
-//! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
+//! The static description of the protocol: parameters, flaws, roles, properties and notes.
 
+use std::ops::RangeInclusive;
+
+use super::{Kind, Timer};
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND, Time};
 use crate::view::Tone;
 
-const fn duration(name: &'static str, default: Time, doc: &'static str) -> ParamInfo {
-    let default = default * MILLISECOND;
-    let kind = ParamKind::Duration { default, min: MILLISECOND, max: 60 * SECOND };
-    ParamInfo { name, doc, kind }
-}
-
-const fn property(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    source: &'static str,
-    kind: PropertyKind,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source, kind }
-}
+/// The bounds of the times among the parameters.
+const TIMES: RangeInclusive<Time> = MILLISECOND..=60 * SECOND;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -31,28 +21,42 @@ pub(super) static INFO: Info = Info {
     servers: Count { default: 4, min: 2, max: 9 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[
-        ParamInfo {
-            name: "detector",
-            doc: "Suspects a server after a fixed timeout, or when φ reaches a threshold.",
-            kind: ParamKind::Choice { words: &["timeout", "phi"] },
-        },
-        duration("interval", 100, "The time between two heartbeats of a server."),
-        duration(
+        ParamInfo::choice(
+            "detector",
+            &["timeout", "phi"],
+            "Suspects a server after a fixed timeout, or when φ reaches a threshold.",
+        ),
+        ParamInfo::duration(
+            "interval",
+            100 * MILLISECOND,
+            TIMES,
+            "The time between two heartbeats of a server.",
+        ),
+        ParamInfo::duration(
             "timeout",
-            250,
+            250 * MILLISECOND,
+            TIMES,
             "With a fixed timeout: how long a server may be silent before it is suspected.",
         ),
-        ParamInfo {
-            name: "threshold",
-            doc: "The φ at which a server is suspected. At 8, only one in 100 million gaps is that long.",
-            kind: ParamKind::Count { default: 8, min: 1, max: 100 },
-        },
-        ParamInfo {
-            name: "window",
-            doc: "The number of gaps between heartbeats from which φ is computed.",
-            kind: ParamKind::Count { default: 40, min: 2, max: 1_000 },
-        },
-        duration("deviation", 25, "The smallest standard deviation of the gaps that φ assumes."),
+        ParamInfo::count(
+            "threshold",
+            8,
+            1..=100,
+            "The φ at which a server is suspected. At 8, only one in 100 million gaps is that \
+             long.",
+        ),
+        ParamInfo::count(
+            "window",
+            40,
+            2..=1_000,
+            "The number of gaps between heartbeats from which φ is computed.",
+        ),
+        ParamInfo::duration(
+            "deviation",
+            25 * MILLISECOND,
+            TIMES,
+            "The smallest standard deviation of the gaps that φ assumes.",
+        ),
     ],
     flaws: &[
         FlawInfo {
@@ -75,67 +79,55 @@ pub(super) static INFO: Info = Info {
         },
     ],
     roles: &[
-        RoleInfo {
-            id: "monitor",
-            plural: "monitors",
-            tone: Tone::Neutral,
-            doc: "Receives heartbeats and decides which servers to suspect.",
-        },
-        RoleInfo {
-            id: "sender",
-            plural: "senders",
-            tone: Tone::Following,
-            doc: "Sends heartbeats to the monitor.",
-        },
+        RoleInfo::new(
+            "monitor",
+            "monitors",
+            Tone::Neutral,
+            "Receives heartbeats and decides which servers to suspect.",
+        ),
+        RoleInfo::new("sender", "senders", Tone::Following, "Sends heartbeats to the monitor."),
     ],
-    messages: &[MessageInfo { id: "Heartbeat", reply: false, doc: "Its sender is running." }],
-    timers: &[
-        TimerInfo { id: "beat", doc: "The next heartbeat is due." },
-        TimerInfo { id: "silence", doc: "A server has been silent for too long." },
-    ],
+    messages: Kind::INFOS,
+    timers: Timer::INFOS,
     commands: &[],
     stage: &[
-        StagePart::Picture("suspicion"),
         StagePart::Graph,
+        StagePart::Picture("suspicion"),
         StagePart::Picture("gaps between heartbeats"),
         StagePart::Picture("mistakes and delay"),
     ],
     clocks: &[],
     properties: &[
-        property(
+        PropertyInfo::always(
             "silence_noticed",
             "Silence is noticed",
             "A server that has been silent for as long as the detector allows is suspected.",
             "Chandra and Toueg 1996, strong completeness",
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::always(
             "suspected_after_silence",
             "Only silent servers are suspected",
-            "A server becomes suspected only after it has been silent for as long as the detector allows.",
+            "A server becomes suspected only after it has been silent for as long as the detector \
+             allows.",
             "Hayashibara et al. 2004, section 3",
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::always(
             "heard_is_trusted",
             "A heartbeat ends the suspicion",
             "When a new heartbeat of a server arrives, the server is trusted again.",
             "Chandra and Toueg 1996, eventual accuracy",
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::sometimes(
             "crash_noticed",
             "A crash is noticed",
             "The monitor suspects a server that has crashed.",
             "Chandra and Toueg 1996, strong completeness",
-            PropertyKind::Sometimes,
         ),
-        property(
+        PropertyInfo::sometimes(
             "mistaken",
             "A false suspicion",
             "The monitor suspects a server that is running.",
             "Chandra and Toueg 1996, section 2",
-            PropertyKind::Sometimes,
         ),
     ],
     authority: None,
@@ -172,3 +164,14 @@ pub(super) static INFO: Info = Info {
         ),
     ],
 };
+
+/// The parameters that readers change beside the stage.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob { param: "detector", label: "Detector", stops: &[] },
+    Knob {
+        param: "timeout",
+        label: "Fixed timeout",
+        stops: &["120ms", "150ms", "250ms", "400ms", "800ms"],
+    },
+    Knob { param: "threshold", label: "Threshold of φ", stops: &["1", "2", "4", "8", "12", "16"] },
+];

@@ -33,9 +33,11 @@
 //! 1996, section 2.
 
 pub mod arrivals;
+mod card;
 mod info;
 mod journal;
 mod properties;
+mod rules;
 mod view;
 
 use arrivals::Arrivals;
@@ -44,15 +46,14 @@ pub use properties::Suspicions;
 
 use crate::protocols::blocks::warnings::unless_longer;
 use crate::service::Nothing;
-use crate::sim::info::{Info, Params};
+use crate::sim::declare::Unhashed;
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{MessageView, NodeView, Panel, Value};
-
-const BEAT: TimerTag = TimerTag(0);
-const SILENCE: TimerTag = TimerTag(1);
+use crate::view::{Arrangement, Card, MessageView, NodeView, Panel, Value};
 
 /// The server that watches the others.
 const MONITOR: NodeId = NodeId(0);
@@ -85,7 +86,7 @@ pub struct State {
     watched: Vec<Watched>,
     /// How often a suspicion turned out to be wrong.
     mistakes: u64,
-    journal: Journal,
+    journal: Unhashed<Journal>,
 }
 
 /// The monitor's state for a server.
@@ -108,8 +109,27 @@ pub struct Heartbeat {
     sent_at: Time,
 }
 
+crate::messages! {
+    /// The kinds of message, as users know them.
+    enum Kind {
+        /// Its sender is running.
+        Heartbeat,
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// The next heartbeat is due.
+        Beat = "beat",
+        /// A server has been silent for too long.
+        Silence = "silence",
+    }
+}
+
 impl Protocol for Detectors {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Heartbeat;
     type Service = Nothing;
@@ -133,7 +153,7 @@ impl Protocol for Detectors {
     }
 
     fn init(&self, me: NodeId) -> State {
-        let journal = Journal::default();
+        let journal = Unhashed::default();
         State { me, starts: 0, beats: 0, watched: Vec::new(), mistakes: 0, journal }
     }
 
@@ -142,7 +162,7 @@ impl Protocol for Detectors {
         if state.me != MONITOR {
             // The first heartbeats of a cluster are spread over an interval.
             return match state.starts {
-                1 => cx.set_timer(BEAT, 1, self.interval_us),
+                1 => cx.set_timer(Timer::Beat, 1, self.interval_us),
                 _ => self.beat(state, cx),
             };
         }
@@ -173,9 +193,9 @@ impl Protocol for Detectors {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        match timer {
-            BEAT => self.beat(state, cx),
-            _ => {
+        match Timer::from(timer) {
+            Timer::Beat => self.beat(state, cx),
+            Timer::Silence => {
                 self.suspect(state, cx);
                 self.wait(state, cx);
             }
@@ -183,7 +203,7 @@ impl Protocol for Detectors {
     }
 
     fn kind(_heartbeat: &Heartbeat) -> usize {
-        0
+        Kind::Heartbeat.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -192,6 +212,22 @@ impl Protocol for Detectors {
 
     fn message_view(&self, heartbeat: &Heartbeat, _names: NodeNames) -> MessageView {
         view::message(heartbeat)
+    }
+
+    fn node_name(&self, node: NodeId, _names: NodeNames) -> Option<String> {
+        card::name(node)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(self, node, servers)
+    }
+
+    fn arrangement(&self, names: NodeNames) -> Arrangement {
+        Arrangement::star(MONITOR, names)
+    }
+
+    fn message_words(&self, heartbeat: &Heartbeat, _names: NodeNames) -> String {
+        format!("heartbeat {}", heartbeat.number)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -243,7 +279,7 @@ impl Detectors {
         state.beats += 1;
         let (start, number) = (state.starts, state.beats);
         cx.send(MONITOR, Heartbeat { start, number, sent_at: cx.clock() });
-        cx.set_timer(BEAT, self.interval_us, self.interval_us);
+        cx.set_timer(Timer::Beat, self.interval_us, self.interval_us);
     }
 
     /// How long a server may be silent before the monitor suspects it.
@@ -279,9 +315,9 @@ impl Detectors {
         match due.min() {
             Some(due) => {
                 let left = due.saturating_sub(now);
-                cx.set_timer(SILENCE, left, left);
+                cx.set_timer(Timer::Silence, left, left);
             }
-            None => cx.cancel_timer(SILENCE),
+            None => cx.cancel_timer(Timer::Silence),
         }
     }
 

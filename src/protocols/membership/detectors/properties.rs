@@ -36,15 +36,27 @@ impl Suspicions {
             let (suspected, number) = std::mem::replace(before, (watched.suspected, heard.number));
             let has_news = number != heard.number;
             if watched.suspected && !suspected && !has_news && silence < patience {
-                verdicts.found("suspected_after_silence", &[MONITOR, server], silent);
+                verdicts.found("suspected_after_silence", &[MONITOR, server], || {
+                    format!(
+                        "the monitor suspects {} after only {} of silence",
+                        name(),
+                        Span(silence)
+                    )
+                });
             }
             if watched.suspected && has_news {
                 verdicts.found("heard_is_trusted", &[MONITOR, server], || {
-                    format!("{} is suspected after a new heartbeat", name())
+                    format!("the monitor still suspects {} after a new heartbeat", name())
                 });
             }
             if !watched.suspected && silence >= patience {
-                verdicts.found("silence_noticed", &[MONITOR, server], silent);
+                verdicts.found("silence_noticed", &[MONITOR, server], || {
+                    format!(
+                        "the monitor still trusts {} after {} of silence",
+                        name(),
+                        Span(silence)
+                    )
+                });
             }
             if watched.suspected {
                 let truth = if servers.up[server.index()] { "mistaken" } else { "crash_noticed" };

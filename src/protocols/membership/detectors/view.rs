@@ -1,9 +1,10 @@
 //! Converts servers, heartbeats and suspicions for display.
 
+use std::collections::BTreeMap;
+
 use super::arrivals::{PHI, phi};
 use super::journal::News;
-use super::{Detectors, Heartbeat, MONITOR, State};
-use crate::order::SortedMap;
+use super::{Detectors, Heartbeat, Kind, MONITOR, State};
 use crate::sim::protocol::Servers;
 use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
 use crate::view::{
@@ -77,18 +78,12 @@ fn sender(state: &State) -> NodeView {
 
 pub(super) fn message(heartbeat: &Heartbeat) -> MessageView {
     let field = |name, value| Field { name, paper: "", value, durable: false };
-    MessageView {
-        kind: "Heartbeat",
-        reply: false,
-        refusal: false,
-        generation: None,
-        summary: format!("number {}", heartbeat.number),
-        fields: vec![
-            field("number", Value::Int(heartbeat.number as i64)),
-            field("start", Value::Int(heartbeat.start.into())),
-            field("sent_at", Value::Duration(heartbeat.sent_at)),
-        ],
-    }
+    let fields = vec![
+        field("number", Value::Int(heartbeat.number as i64)),
+        field("start", Value::Int(heartbeat.start.into())),
+        field("sent_at", Value::Duration(heartbeat.sent_at)),
+    ];
+    Kind::Heartbeat.info().view(format!("number {}", heartbeat.number), fields)
 }
 
 pub(super) fn picture(protocol: &Detectors, servers: &Servers<'_, Detectors>) -> Vec<Panel> {
@@ -207,13 +202,13 @@ fn trade_off(state: &State) -> Panel {
 fn distribution(protocol: &Detectors, state: &State) -> Panel {
     let watched = || state.watched.iter().zip(0..).filter(|(_, node)| *node != MONITOR.0);
     let bin = (protocol.interval_us / 5).max(1);
-    let mut counts: SortedMap<Time, i64> = SortedMap::default();
+    let mut counts: BTreeMap<Time, i64> = BTreeMap::new();
     for gap in watched().flat_map(|(watched, _)| watched.arrivals.gaps()) {
         let start = gap / bin * bin;
-        *counts.or_insert_with(start, || 0) += 1;
+        *counts.entry(start).or_default() += 1;
     }
     let bars: Vec<(i64, i64)> =
-        counts.entries().iter().map(|(start, count)| (*start as i64, *count)).collect();
+        counts.iter().map(|(start, count)| (*start as i64, *count)).collect();
     let highest = bars.iter().map(|(_, count)| *count).max().unwrap_or_default().max(10);
     let patience = watched().map(|(watched, _)| protocol.patience(&watched.arrivals));
     let mean = patience.sum::<Time>() / watched().count().max(1) as u64;

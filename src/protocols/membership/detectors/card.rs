@@ -1,0 +1,53 @@
+//! What the stage shows: the cards of the monitor and of the servers that it watches.
+
+use super::{Detectors, MONITOR, State, Timer};
+use crate::protocols::blocks::phrases::{counted, listed};
+use crate::sim::protocol::Servers;
+use crate::types::{MILLISECOND, NodeId, NodeNames, Span};
+use crate::view::{Card, Chip, Icon, Tone};
+
+pub(super) fn name(node: NodeId) -> Option<String> {
+    (node == MONITOR).then(|| "Monitor".to_string())
+}
+
+/// The card of a server shows what the monitor thinks of it.
+pub(super) fn card(protocol: &Detectors, node: NodeId, servers: &Servers<'_, Detectors>) -> Card {
+    let state = &servers.states[MONITOR.index()];
+    if node == MONITOR {
+        return monitor(protocol, state, servers.names);
+    }
+
+    let card = |tone| Card::new(Icon::Server, "sender", tone);
+    let Some(watched) = state.watched.get(node.index()) else {
+        return card(Tone::Following).text("not watched", Tone::Neutral);
+    };
+    let card = match (watched.suspected, servers.up[node.index()]) {
+        (false, true) => card(Tone::Following).value(Chip::new("trusted", Tone::Settled)),
+        (false, false) => card(Tone::Following).value(Chip::new("still trusted", Tone::Neutral)),
+        (true, true) => card(Tone::Suspect).value(Chip::new("wrongly suspected", Tone::Suspect)),
+        (true, false) => card(Tone::Suspect).value(Chip::new("suspected", Tone::Suspect)),
+    };
+    let patience = protocol.patience(&watched.arrivals) / MILLISECOND * MILLISECOND;
+    card.text(format!("may be silent {}", Span(patience)), Tone::Neutral)
+}
+
+fn monitor(protocol: &Detectors, state: &State, names: NodeNames) -> Card {
+    let card = Card::new(Icon::Watcher, "", Tone::Neutral).detail(match protocol.accrual {
+        true => format!("threshold φ = {}", protocol.threshold),
+        false => format!("timeout {}", Span(protocol.timeout_us)),
+    });
+    if state.watched.is_empty() {
+        return card.text("watches no server", Tone::Neutral);
+    }
+
+    let suspected = |node: &NodeId| state.watched[node.index()].suspected;
+    let suspects: Vec<NodeId> = names.servers().filter(suspected).collect();
+    let opinion = match suspects.is_empty() {
+        true => Chip::new("trusts all", Tone::Settled),
+        false => {
+            Chip::new(format!("suspects {}", listed(&suspects, "server", names)), Tone::Suspect)
+        }
+    };
+    let mistakes = format!("{} so far", counted(state.mistakes, "mistake"));
+    card.value(opinion).text(mistakes, Tone::Neutral).timer(Timer::Silence.id())
+}
