@@ -1,13 +1,10 @@
-//! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
+//! The static description of the protocol: parameters, flaws, roles, properties and notes.
 
+use super::{Msg, Timer};
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
 use crate::view::Tone;
-
-const fn message(id: &'static str, reply: bool, doc: &'static str) -> MessageInfo {
-    MessageInfo { id, reply, doc }
-}
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -19,26 +16,25 @@ pub(super) static INFO: Info = Info {
     servers: Count { default: 16, min: 2, max: 64 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[
-        ParamInfo {
-            name: "style",
-            doc: "What a server does in each round: tell others, ask others, do both, or spread rumours.",
-            kind: ParamKind::Choice { words: &["push", "pull", "push_pull", "rumour"] },
-        },
-        ParamInfo {
-            name: "interval",
-            doc: "The length of a round.",
-            kind: ParamKind::Duration {
-                default: 200 * MILLISECOND,
-                min: MILLISECOND,
-                max: 60 * SECOND,
-            },
-        },
-        ParamInfo {
-            name: "lose_interest",
-            doc: "A server stops spreading a rumour after this many servers in a row already \
-                  knew it.",
-            kind: ParamKind::Count { default: 2, min: 1, max: 100 },
-        },
+        ParamInfo::choice(
+            "style",
+            &["push", "pull", "push_pull", "rumour"],
+            "What a server does in each round: tell others, ask others, do both, or spread \
+             rumours.",
+        ),
+        ParamInfo::duration(
+            "interval",
+            200 * MILLISECOND,
+            MILLISECOND..=60 * SECOND,
+            "The length of a round.",
+        ),
+        ParamInfo::count(
+            "lose_interest",
+            2,
+            1..=100,
+            "A server stops spreading a rumour after this many servers in a row already \
+             knew it.",
+        ),
     ],
     flaws: &[
         FlawInfo {
@@ -55,38 +51,17 @@ pub(super) static INFO: Info = Info {
         },
     ],
     roles: &[
-        RoleInfo {
-            id: "informed",
-            plural: "all_informed",
-            tone: Tone::Trying,
-            doc: "Knows the news, and no longer spreads it.",
-        },
-        RoleInfo {
-            id: "spreader",
-            plural: "spreaders",
-            tone: Tone::Trying,
-            doc: "Knows the news and passes it on.",
-        },
-        RoleInfo {
-            id: "uninformed",
-            plural: "all_uninformed",
-            tone: Tone::Following,
-            doc: "Has not heard the news.",
-        },
-    ],
-    messages: &[
-        message("Push", false, "Here is all that I know."),
-        message("Pull", false, "Here is all that I know. Tell me what I lack."),
-        message(
-            "Exchange",
-            false,
-            "Here is all that I know. Learn from it, and tell me what I lack.",
+        RoleInfo::new(
+            "informed",
+            "all_informed",
+            Tone::Trying,
+            "Knows the news, and no longer spreads it.",
         ),
-        message("Answer", true, "This is what you lack."),
-        message("Rumour", false, "Here is news that may be new to you."),
-        message("Feedback", true, "I had heard this before, or I had not."),
+        RoleInfo::new("spreader", "spreaders", Tone::Trying, "Knows the news and passes it on."),
+        RoleInfo::new("uninformed", "all_uninformed", Tone::Following, "Has not heard the news."),
     ],
-    timers: &[TimerInfo { id: "round", doc: "The next round begins." }],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[
         CommandInfo { id: "publish", args: &[], doc: "Publishes a piece of news." },
         CommandInfo { id: "withdraw", args: &[], doc: "Withdraws its own news." },
@@ -98,34 +73,30 @@ pub(super) static INFO: Info = Info {
     ],
     clocks: &[],
     properties: &[
-        PropertyInfo {
-            id: "never_older",
-            title: "Never older",
-            statement: "A server never replaces a piece of news with an older version.",
-            source: "Demers et al. 1987, section 1.1",
-            kind: PropertyKind::Always,
-        },
-        PropertyInfo {
-            id: "stays_withdrawn",
-            title: "Withdrawn news stays away",
-            statement: "News that a server has withdrawn does not come back to it.",
-            source: "Demers et al. 1987, section 2",
-            kind: PropertyKind::Always,
-        },
-        PropertyInfo {
-            id: "everyone_knows",
-            title: "Everyone knows",
-            statement: "A piece of news reaches every server.",
-            source: "Demers et al. 1987, section 1.3",
-            kind: PropertyKind::Sometimes,
-        },
-        PropertyInfo {
-            id: "rumour_died",
-            title: "A rumour dies out",
-            statement: "No server spreads the rumour any more, but some server has not heard it.",
-            source: "Demers et al. 1987, section 1.4: residue",
-            kind: PropertyKind::Sometimes,
-        },
+        PropertyInfo::always(
+            "never_older",
+            "Never older",
+            "A server never replaces a piece of news with an older version.",
+            "Demers et al. 1987, section 1.1",
+        ),
+        PropertyInfo::always(
+            "stays_withdrawn",
+            "Withdrawn news stays away",
+            "News that a server has withdrawn does not come back to it.",
+            "Demers et al. 1987, section 2",
+        ),
+        PropertyInfo::sometimes(
+            "everyone_knows",
+            "Everyone knows",
+            "A piece of news reaches every server.",
+            "Demers et al. 1987, section 1.3",
+        ),
+        PropertyInfo::sometimes(
+            "rumour_died",
+            "A rumour dies out",
+            "No server spreads the rumour any more, but some server has not heard it.",
+            "Demers et al. 1987, section 1.4: residue",
+        ),
     ],
     authority: None,
     notes: &[
@@ -142,7 +113,7 @@ pub(super) static INFO: Info = Info {
             Turn,
             "A server withdraws its news.",
             "",
-            "The news of {node} is no longer valid, and {node} tells the others.",
+            "{node} withdraws its news, which is no longer valid.",
         )
         .marked(MarkKind::Client),
         NoteInfo::new(
@@ -164,7 +135,8 @@ pub(super) static INFO: Info = Info {
             Step,
             "A server stops spreading a rumour.",
             "news of {0}",
-            "The servers that {node} told last knew the news of {0} already, so {node} stops spreading it.",
+            "The servers that {node} told last knew the news of {0} already, so {node} stops \
+             spreading it.",
         ),
         NoteInfo::new(
             "nothing_to_withdraw",
@@ -175,3 +147,18 @@ pub(super) static INFO: Info = Info {
         ),
     ],
 };
+
+/// The parameters that readers change beside the stage.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob { param: "style", label: "Style of gossip", stops: &[] },
+    Knob {
+        param: "interval",
+        label: "Length of a round",
+        stops: &["50ms", "100ms", "200ms", "400ms", "800ms"],
+    },
+    Knob {
+        param: "lose_interest",
+        label: "Useless meetings that end a rumour",
+        stops: &["1", "2", "3", "5"],
+    },
+];

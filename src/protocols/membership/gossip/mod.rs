@@ -33,25 +33,28 @@
 //! Demers et al., *Epidemic Algorithms for Replicated Database Maintenance*, PODC 1987, sections
 //! 1.3, 1.4 and 2.
 
+mod card;
 mod info;
 mod journal;
 mod properties;
+mod rules;
 mod view;
 
-use journal::Journal;
+use std::collections::{BTreeMap, BTreeSet};
+
+use journal::{Heard, Journal};
 pub use properties::Seen;
 
-use crate::order::SortedMap;
-use crate::service::Nothing;
+use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
-use crate::sim::info::{Info, Params};
+use crate::sim::declare::Unhashed;
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{MessageView, NodeView, Panel};
-
-const ROUND: TimerTag = TimerTag(0);
+use crate::view::{Card, MessageView, NodeView, Panel};
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -77,12 +80,12 @@ enum Style {
 pub struct State {
     me: NodeId,
     /// The news of each server that has published some: on stable storage.
-    known: SortedMap<NodeId, News>,
+    known: BTreeMap<NodeId, News>,
     /// How many versions of its own news it has published: on stable storage.
     published: u32,
     /// The news that it spreads as rumours.
-    rumours: SortedMap<NodeId, Interest>,
-    journal: Journal,
+    rumours: BTreeMap<NodeId, Interest>,
+    journal: Unhashed<Journal>,
 }
 
 /// A server's interest in spreading one version of a piece of news.
@@ -92,7 +95,7 @@ struct Interest {
     met: u64,
     /// The servers that were told and have not answered. Other feedback is a copy, or is about an
     /// older version.
-    awaited: SortedMap<NodeId, ()>,
+    awaited: BTreeSet<NodeId>,
 }
 
 /// The latest news of a server. Later news has a higher version.
@@ -106,25 +109,36 @@ pub struct News {
 /// News with the servers that published it.
 type Digest = Vec<(NodeId, News)>;
 
-/// The messages between servers.
-#[derive(Clone, Debug, Hash)]
-pub enum Msg {
-    /// The sender's news.
-    Push(Digest),
-    /// The sender's news, and a request for newer ones.
-    Pull(Digest),
-    /// Both: the receiver learns the news and answers with newer ones.
-    Exchange(Digest),
-    /// The news that the receiver lacks.
-    Answer(Digest),
-    /// News that the sender spreads as rumours.
-    Rumour(Digest),
-    /// For each piece of news: whether the receiver of the rumour knew it.
-    Feedback(Vec<(NodeId, bool)>),
+crate::messages! {
+    /// The messages between servers.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Msg {
+        /// Here is all that I know.
+        Push(Digest),
+        /// Here is all that I know. Tell me what I lack.
+        Pull(Digest),
+        /// Here is all that I know. Learn from it, and tell me what I lack.
+        Exchange(Digest),
+        /// This is what you lack.
+        Answer(Digest) as reply,
+        /// Here is news that may be new to you.
+        Rumour(Digest),
+        /// I had heard this before, or I had not.
+        Feedback(Vec<(NodeId, bool)>) as reply,
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// The next round begins.
+        Round = "round",
+    }
 }
 
 impl Protocol for Gossip {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -146,17 +160,17 @@ impl Protocol for Gossip {
     }
 
     fn init(&self, me: NodeId) -> State {
-        let (known, rumours) = (SortedMap::default(), SortedMap::default());
-        State { me, known, published: 0, rumours, journal: Journal::default() }
+        let (known, rumours) = (BTreeMap::new(), BTreeMap::new());
+        State { me, known, published: 0, rumours, journal: Unhashed::default() }
     }
 
     fn on_start(&self, _state: &mut State, cx: &mut Cx<'_, Self>) {
-        cx.set_timer(ROUND, self.interval_us, self.interval_us);
+        cx.set_timer(Timer::Round, self.interval_us, self.interval_us);
     }
 
     /// The database is on stable storage. Which news is hot is forgotten.
     fn on_crash(&self, old: &State, _me: NodeId) -> State {
-        State { rumours: SortedMap::default(), ..old.clone() }
+        State { rumours: BTreeMap::new(), ..old.clone() }
     }
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
@@ -177,9 +191,13 @@ impl Protocol for Gossip {
         }
     }
 
-    fn on_timer(&self, state: &mut State, _timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        self.round(state, cx);
-        cx.set_timer(ROUND, self.interval_us, self.interval_us);
+    fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
+        match Timer::from(timer) {
+            Timer::Round => {
+                self.round(state, cx);
+                cx.set_timer(Timer::Round, self.interval_us, self.interval_us);
+            }
+        }
     }
 
     fn on_command(&self, state: &mut State, command: &Command, cx: &mut Cx<'_, Self>) {
@@ -190,14 +208,7 @@ impl Protocol for Gossip {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Push(_) => 0,
-            Msg::Pull(_) => 1,
-            Msg::Exchange(_) => 2,
-            Msg::Answer(_) => 3,
-            Msg::Rumour(_) => 4,
-            Msg::Feedback(_) => 5,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -206,6 +217,18 @@ impl Protocol for Gossip {
 
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
         view::message(msg, names)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(self, node, servers)
+    }
+
+    fn message_words(&self, msg: &Msg, names: NodeNames) -> String {
+        card::words(msg, names)
+    }
+
+    fn shortcuts(&self, state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {
+        card::shortcuts(state)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -241,13 +264,13 @@ impl Gossip {
     fn round(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         let (me, servers) = (cx.me().0, cx.servers());
         let partner = NodeId((me + 1 + cx.choose(servers - 1)) % servers);
-        let all = || state.known.entries().to_vec();
-        let hot = |(server, _): &(NodeId, Interest)| Some((*server, *state.known.get(server)?));
+        let all = || state.digest().collect();
+        let hot = |server: &NodeId| Some((*server, *state.known.get(server)?));
         let msg = match self.style {
             Style::Push => Msg::Push(all()),
             Style::Pull => Msg::Pull(all()),
             Style::PushPull => Msg::Exchange(all()),
-            Style::Rumour => Msg::Rumour(state.rumours.entries().iter().filter_map(hot).collect()),
+            Style::Rumour => Msg::Rumour(state.rumours.keys().filter_map(hot).collect()),
         };
         if let Msg::Push(news) | Msg::Rumour(news) = &msg
             && news.is_empty()
@@ -256,11 +279,7 @@ impl Gossip {
         }
         if let Msg::Rumour(news) = &msg {
             for (server, _) in news {
-                state
-                    .rumours
-                    .or_insert_with(*server, Interest::default)
-                    .awaited
-                    .insert(partner, ());
+                state.rumours.entry(*server).or_default().awaited.insert(partner);
             }
         }
         state.journal.sent += 1;
@@ -327,11 +346,11 @@ impl Gossip {
 
     /// Sends a server the news that it lacks.
     fn answer(&self, state: &mut State, to: NodeId, known: &Digest, cx: &mut Cx<'_, Self>) {
-        let lacks = |(server, news): &&(NodeId, News)| {
+        let lacks = |(server, news): &(NodeId, News)| {
             let other = known.iter().find(|(other, _)| other == server);
             other.is_none_or(|(_, other)| other < news)
         };
-        let missing: Digest = state.known.entries().iter().filter(lacks).copied().collect();
+        let missing: Digest = state.digest().filter(lacks).collect();
         if !missing.is_empty() {
             state.journal.sent += 1;
             cx.send(to, Msg::Answer(missing));
@@ -349,7 +368,7 @@ impl Gossip {
     ) {
         for (server, known) in known {
             let Some(mut interest) = state.rumours.remove(server) else { continue };
-            if interest.awaited.remove(&from).is_some() {
+            if interest.awaited.remove(&from) {
                 interest.met = if *known { interest.met + 1 } else { 0 };
             }
             if interest.met < self.lose_interest {
@@ -358,5 +377,17 @@ impl Gossip {
                 cx.note("lost_interest", || [(*server).into()]);
             }
         }
+    }
+}
+
+impl State {
+    /// All news that the server knows, with the servers that published it.
+    fn digest(&self) -> impl Iterator<Item = (NodeId, News)> {
+        self.known.iter().map(|(server, news)| (*server, *news))
+    }
+
+    /// How the server learned the news of `server`, unless it has deleted that news.
+    fn heard(&self, server: NodeId) -> Option<Heard> {
+        self.journal.heard.get(&server).copied().filter(|_| self.known.contains_key(&server))
     }
 }

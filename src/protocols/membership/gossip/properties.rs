@@ -1,7 +1,8 @@
 //! The guarantees of gossip, and the properties that hold only with some probability.
 
+use std::collections::BTreeMap;
+
 use super::{Gossip, News, Style};
-use crate::order::SortedMap;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
 use crate::types::NodeId;
@@ -10,7 +11,7 @@ use crate::types::NodeId;
 #[derive(Clone, Default, Hash)]
 pub struct Seen {
     /// By the server that knows the news and the server that published it.
-    known: SortedMap<(NodeId, NodeId), Past>,
+    known: BTreeMap<(NodeId, NodeId), Past>,
 }
 
 /// The news of one server that another one has known.
@@ -30,13 +31,19 @@ impl Seen {
         verdicts: &mut Verdicts,
     ) {
         let state = &servers.states[node.index()];
-        for &(of, news) in state.known.entries() {
-            let past = self.known.or_insert_with((node, of), Past::default);
-            let told = || format!("{} about {}", servers.names.name(node), servers.names.name(of));
+        for (of, news) in state.digest() {
+            let past = self.known.entry((node, of)).or_default();
+            let name = |node| servers.names.name(node);
+            let told = || format!("{} knows the news of {}", name(node), name(of));
             match past.present {
-                Some(before) if news < before => verdicts.found("never_older", &[node], told),
+                Some(before) if news < before => verdicts.found("never_older", &[node], || {
+                    let (new, old) = (before.version, news.version);
+                    format!("{} replaces version {new} by the older version {old}", name(node))
+                }),
                 None if past.newest >= Some(news) => {
-                    verdicts.found("stays_withdrawn", &[node], told);
+                    verdicts.found("stays_withdrawn", &[node], || {
+                        format!("the news that {} has withdrawn is back", name(of))
+                    });
                 }
                 _ => {}
             }
@@ -46,17 +53,17 @@ impl Seen {
             if changed && others.all(|other| other.known.get(&of) == Some(&news)) {
                 verdicts.found("everyone_knows", &[node], told);
             }
-            let spread = |state: &super::State| state.rumours.get(&of).is_some();
+            let spread = |state: &super::State| state.rumours.contains_key(&of);
             if protocol.style == Style::Rumour
                 && !spread(state)
                 && !servers.states.iter().any(|other| spread(other))
-                && servers.states.iter().any(|other| other.known.get(&of).is_none())
+                && servers.states.iter().any(|other| !other.known.contains_key(&of))
             {
                 verdicts.found("rumour_died", &[node], told);
             }
         }
         // `published` grows with every change of a server's own news, and nothing else is deleted.
-        if state.known.get(&node).is_none()
+        if !state.known.contains_key(&node)
             && let Some(past) = self.known.get(&(node, node)).copied()
         {
             self.known.insert((node, node), Past { present: None, ..past });

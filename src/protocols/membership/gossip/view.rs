@@ -7,23 +7,29 @@ use crate::view::{
     Axis, Count, Field, Form, Level, MessageView, NodeView, Panel, Series, Tone, Unit, Value,
 };
 
-pub(super) fn node(protocol: &Gossip, state: &State, names: NodeNames) -> NodeView {
-    let valid: Vec<NodeId> = known(state.known.entries()).collect();
-    let spreads = protocol.style != Style::Rumour || !state.rumours.entries().is_empty();
-    let (role, letter, tone) = match valid.is_empty() {
-        false if spreads => ("spreader", 'S', Tone::Trying),
+/// The role of a server, with its letter and tone.
+pub(super) fn role(protocol: &Gossip, state: &State) -> (&'static str, char, Tone) {
+    let spreads = protocol.style != Style::Rumour || !state.rumours.is_empty();
+    match known(state).next() {
+        Some(_) if spreads => ("spreader", 'S', Tone::Trying),
         // Servers that know the news look alike, so that the others stand out.
-        false => ("informed", 'I', Tone::Trying),
-        true => ("uninformed", 'U', Tone::Following),
-    };
+        Some(_) => ("informed", 'I', Tone::Trying),
+        None => ("uninformed", 'U', Tone::Following),
+    }
+}
+
+pub(super) fn node(protocol: &Gossip, state: &State, names: NodeNames) -> NodeView {
+    let valid: Vec<NodeId> = known(state).collect();
+    let (role, letter, tone) = role(protocol, state);
     let field = |name, paper, value, durable| Field { name, paper, value, durable };
-    let rumours = state.rumours.entries().iter().map(|(server, _)| *server);
-    let rows = state.journal.heard.entries().iter().map(|(server, heard)| {
+    let rumours = state.rumours.keys().copied();
+    let rows = state.known.keys().filter_map(|server| {
+        let heard = state.heard(*server)?;
         let from = match heard.from == state.me {
             true => String::new(),
             false => format!(", from {}", names.name(heard.from)),
         };
-        (names.name(*server), format!("{}{from}", show(heard.news)))
+        Some((names.name(*server), format!("{}{from}", show(heard.news))))
     });
     NodeView {
         role,
@@ -56,8 +62,8 @@ pub(super) fn node(protocol: &Gossip, state: &State, names: NodeNames) -> NodeVi
 }
 
 /// The servers whose news is valid.
-fn known(news: &[(NodeId, News)]) -> impl Iterator<Item = NodeId> {
-    news.iter().filter(|(_, news)| !news.withdrawn).map(|(server, _)| *server)
+fn known(state: &State) -> impl Iterator<Item = NodeId> {
+    state.digest().filter(|(_, news)| !news.withdrawn).map(|(server, _)| server)
 }
 
 fn show(news: News) -> String {
@@ -66,41 +72,30 @@ fn show(news: News) -> String {
 }
 
 pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
-    let (kind, reply, news): (_, _, &[(NodeId, News)]) = match msg {
-        Msg::Push(news) => ("Push", false, news),
-        Msg::Pull(news) => ("Pull", false, news),
-        Msg::Exchange(news) => ("Exchange", false, news),
-        Msg::Answer(news) => ("Answer", true, news),
-        Msg::Rumour(news) => ("Rumour", false, news),
-        Msg::Feedback(known) => return feedback(known, names),
+    let news = match msg {
+        Msg::Push(news)
+        | Msg::Pull(news)
+        | Msg::Exchange(news)
+        | Msg::Answer(news)
+        | Msg::Rumour(news) => news,
+        Msg::Feedback(known) => return feedback(msg, known, names),
     };
     let all = news.iter().map(|(server, news)| format!("{} {}", names.name(*server), show(*news)));
     let all: Vec<String> = all.collect();
     let servers = Value::Nodes(news.iter().map(|(server, _)| *server).collect());
-    MessageView {
-        kind,
-        reply,
-        refusal: false,
-        generation: None,
-        summary: if all.is_empty() { "no news".to_string() } else { all.join("; ") },
-        fields: vec![Field { name: "news", paper: "", value: servers, durable: false }],
-    }
+    let summary = if all.is_empty() { "no news".to_string() } else { all.join("; ") };
+    msg.info()
+        .view(summary, vec![Field { name: "news", paper: "", value: servers, durable: false }])
 }
 
-fn feedback(known: &[(NodeId, bool)], names: NodeNames) -> MessageView {
+fn feedback(msg: &Msg, known: &[(NodeId, bool)], names: NodeNames) -> MessageView {
     let show = |(server, known): &(NodeId, bool)| {
         format!("{} {}", names.name(*server), if *known { "known" } else { "new" })
     };
     let all: Vec<String> = known.iter().map(show).collect();
     let old = known.iter().filter(|(_, known)| *known).map(|(server, _)| *server).collect();
-    MessageView {
-        kind: "Feedback",
-        reply: true,
-        refusal: false,
-        generation: None,
-        summary: all.join("; "),
-        fields: vec![Field { name: "known", paper: "", value: Value::Nodes(old), durable: false }],
-    }
+    let field = Field { name: "known", paper: "", value: Value::Nodes(old), durable: false };
+    msg.info().view(all.join("; "), vec![field])
 }
 
 /// The number of servers that know the latest news, over time.
@@ -109,13 +104,15 @@ pub(super) fn picture(servers: &Servers<'_, Gossip>) -> Vec<Panel> {
     // Only the server that published the news knows the time of publication.
     let own = states().filter_map(|state| Some((state.me, *state.journal.heard.get(&state.me)?)));
     let latest = own.max_by_key(|(_, heard)| heard.at);
+    let is_withdrawn = latest.is_some_and(|(_, heard)| heard.news.withdrawn);
+    let what = if is_withdrawn { "death certificate" } else { "news" };
     let mut points = Vec::new();
     let mut since = 0;
     let mut label = "none yet".to_string();
     if let Some((server, published)) = latest {
         since = published.at;
-        label = format!("news of {}", servers.names.name(server));
-        let heard = states().filter_map(|state| state.journal.heard.get(&server));
+        label = format!("{what} of {}", servers.names.name(server));
+        let heard = states().filter_map(|state| state.heard(server));
         let heard = heard.filter(|heard| heard.news == published.news);
         let mut times: Vec<Time> = heard.map(|heard| heard.at.max(since)).collect();
         times.sort_unstable();
@@ -139,7 +136,7 @@ pub(super) fn picture(servers: &Servers<'_, Gossip>) -> Vec<Panel> {
     };
     let count = Count {
         number: know,
-        label: "servers know the news".to_string(),
+        label: format!("servers know the {what}"),
         detail: String::new(),
         total: all as u64,
         tone: Tone::Settled,

@@ -1,0 +1,83 @@
+//! The algorithm in plain steps.
+
+use super::Timer;
+use crate::sim::rules::{Rule, RuleGroup, Trigger};
+
+pub(super) const RULES: &[RuleGroup] = &[
+    RuleGroup {
+        when: "When a server publishes news",
+        source: "Demers et al. 1987, section 1.1",
+        on: &[Trigger::Command("publish")],
+        rules: &[Rule::noted("Store it with the next version number.", &["published"])],
+    },
+    RuleGroup {
+        when: "Push: when a round begins",
+        source: "Demers et al. 1987, section 1.3",
+        on: &[Trigger::Timer(Timer::Round.id())],
+        rules: &[Rule::sends("Tell a random server all known news, if there is any.", "Push")],
+    },
+    RuleGroup {
+        when: "Pull: when a round begins",
+        source: "Demers et al. 1987, section 1.3",
+        on: &[Trigger::Timer(Timer::Round.id())],
+        rules: &[Rule::sends("Ask a random server for news.", "Pull")],
+    },
+    RuleGroup {
+        when: "Push–pull: when a round begins",
+        source: "Demers et al. 1987, section 1.3",
+        on: &[Trigger::Timer(Timer::Round.id())],
+        rules: &[Rule::sends(
+            "Tell a random server all known news, and ask for its news.",
+            "Exchange",
+        )],
+    },
+    RuleGroup {
+        when: "Pull and push–pull: when a server is asked",
+        source: "Demers et al. 1987, section 1.3",
+        on: &[Trigger::Message("Pull"), Trigger::Message("Exchange")],
+        rules: &[Rule::sends("Answer with the news that the other server lacks.", "Answer")],
+    },
+    RuleGroup {
+        when: "When news arrives",
+        source: "Demers et al. 1987, section 1.1",
+        on: &[
+            Trigger::Message("Push"),
+            Trigger::Message("Exchange"),
+            Trigger::Message("Answer"),
+            Trigger::Message("Rumour"),
+        ],
+        rules: &[Rule::noted(
+            "Keep it only if its version is newer than the known one.",
+            &["learned", "learned_withdrawn"],
+        )
+        .flaws(&["versions_ignored"])],
+    },
+    RuleGroup {
+        when: "Rumours: when a round begins",
+        source: "Demers et al. 1987, section 1.4",
+        on: &[Trigger::Timer(Timer::Round.id())],
+        rules: &[Rule::sends("Tell a random server the news that is still of interest.", "Rumour")],
+    },
+    RuleGroup {
+        when: "Rumours: when a rumour or its answer arrives",
+        source: "Demers et al. 1987, section 1.4",
+        on: &[Trigger::Message("Rumour"), Trigger::Message("Feedback")],
+        rules: &[
+            Rule::sends("Tell the sender of a rumour whether it was new.", "Feedback"),
+            Rule::noted(
+                "Stop spreading a rumour when enough servers in a row knew it already.",
+                &["lost_interest"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When a server withdraws its news",
+        source: "Demers et al. 1987, section 2",
+        on: &[Trigger::Command("withdraw")],
+        rules: &[Rule::noted(
+            "Replace it by a death certificate, which spreads like a newer version.",
+            &["withdrawn"],
+        )
+        .flaws(&["no_death_certificate"])],
+    },
+];
