@@ -1,25 +1,15 @@
-//! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
+//! The static description of the protocol: parameters, flaws, roles, properties and notes.
 
+use std::ops::RangeInclusive;
+
+use super::{Msg, Timer};
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND, Time};
 use crate::view::Tone;
 
-const fn duration(name: &'static str, default: Time, doc: &'static str) -> ParamInfo {
-    let default = default * MILLISECOND;
-    let kind = ParamKind::Duration { default, min: 2 * MILLISECOND, max: 60 * SECOND };
-    ParamInfo { name, doc, kind }
-}
-
-const fn property(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    source: &'static str,
-    kind: PropertyKind,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source, kind }
-}
+/// The bounds of the times among the parameters.
+const TIMES: RangeInclusive<Time> = 2 * MILLISECOND..=60 * SECOND;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -31,27 +21,31 @@ pub(super) static INFO: Info = Info {
     servers: Count { default: 5, min: 2, max: 64 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[
-        duration("period", 300, "The time from one probe of a member to its next one."),
-        duration(
-            "answer",
-            100,
-            "How long a member waits for an answer before it asks others to probe. At most half a period.",
+        ParamInfo::duration(
+            "period",
+            300 * MILLISECOND,
+            TIMES,
+            "The time from one probe of a member to its next one.",
         ),
-        ParamInfo {
-            name: "indirect",
-            doc: "How many other members it asks to probe.",
-            kind: ParamKind::Count { default: 2, min: 1, max: 10 },
-        },
-        ParamInfo {
-            name: "suspicion",
-            doc: "How many periods a suspected member has to object, at least.",
-            kind: ParamKind::Count { default: 3, min: 1, max: 100 },
-        },
-        ParamInfo {
-            name: "order",
-            doc: "Whether a member probes the others in turn, or chooses one at random each time.",
-            kind: ParamKind::Choice { words: &["in_turn", "random"] },
-        },
+        ParamInfo::duration(
+            "answer",
+            100 * MILLISECOND,
+            TIMES,
+            "How long a member waits for an answer before it asks others to probe. At most half a \
+             period.",
+        ),
+        ParamInfo::count("indirect", 2, 1..=10, "How many other members it asks to probe."),
+        ParamInfo::count(
+            "suspicion",
+            3,
+            1..=100,
+            "How many periods a suspected member has to object, at least.",
+        ),
+        ParamInfo::choice(
+            "order",
+            &["in_turn", "random"],
+            "Whether a member probes the others in turn, or chooses one at random each time.",
+        ),
     ],
     flaws: &[
         FlawInfo {
@@ -80,92 +74,68 @@ pub(super) static INFO: Info = Info {
         },
     ],
     roles: &[
-        RoleInfo {
-            id: "member",
-            plural: "members",
-            tone: Tone::Following,
-            doc: "Probes other members and answers their probes.",
-        },
-        RoleInfo {
-            id: "suspecting",
-            plural: "all_suspecting",
-            tone: Tone::Trying,
-            doc: "Suspects another member.",
-        },
-        RoleInfo {
-            id: "accused",
-            plural: "all_accused",
-            tone: Tone::Suspect,
-            doc: "Has just heard that others suspect it.",
-        },
+        RoleInfo::new(
+            "member",
+            "members",
+            Tone::Following,
+            "Probes other members and answers their probes.",
+        ),
+        RoleInfo::new("suspecting", "all_suspecting", Tone::Trying, "Suspects another member."),
+        RoleInfo::new(
+            "accused",
+            "all_accused",
+            Tone::Suspect,
+            "Has just heard that others suspect it.",
+        ),
     ],
-    messages: &[
-        MessageInfo { id: "Ping", reply: false, doc: "Are you there?" },
-        MessageInfo { id: "PingReq", reply: false, doc: "Please probe this member for me." },
-        MessageInfo {
-            id: "Ack",
-            reply: true,
-            doc: "I am there, or the member that you asked me to probe is.",
-        },
-    ],
-    timers: &[
-        TimerInfo { id: "period", doc: "The next probe is due." },
-        TimerInfo { id: "answer", doc: "The probe has not been answered." },
-        TimerInfo { id: "suspicion", doc: "A suspected member has not objected in time." },
-    ],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[],
     stage: &[StagePart::Graph, StagePart::Picture("what members think of each other")],
     clocks: &[],
     properties: &[
-        property(
+        PropertyInfo::always(
             "others_asked",
             "One link is not enough",
             "A member is not suspected because of a single link, if other members can probe it.",
             "Das et al. 2002, section 3.1",
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::always(
             "suspected_first",
             "Suspected before dead",
             "A member is declared dead only by a member that has suspected it for a while.",
             "Das et al. 2002, section 4.2",
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::always(
             "suspicion_refuted",
             "A suspected member can object",
             "A member that hears of a suspicion is not declared dead in its present incarnation.",
             "Das et al. 2002, section 4.2",
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::always(
             "newer_claims_only",
             "Newer claims only",
             "What a member believes about another changes only to a later incarnation, or \
              from alive to suspect to dead.",
             "Das et al. 2002, section 4.2",
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::sometimes(
             "crash_known",
             "A crash is known to all",
             "All running members know that a member has crashed.",
             "Das et al. 2002, section 3: strong completeness",
-            PropertyKind::Sometimes,
         ),
-        property(
+        PropertyInfo::sometimes(
             "suspicion_withdrawn",
             "A suspicion is withdrawn",
             "A suspected member is trusted again.",
             "Das et al. 2002, section 4.2",
-            PropertyKind::Sometimes,
         ),
-        property(
+        PropertyInfo::sometimes(
             "false_death",
             "A false death",
             "A running member is declared dead.",
             "Das et al. 2002, section 4.2: fewer false positives, not none",
-            PropertyKind::Sometimes,
         ),
     ],
     authority: None,
@@ -212,7 +182,26 @@ pub(super) static INFO: Info = Info {
             Detail,
             "A member is known to be running after all.",
             "{0}, incarnation {1}",
-            "{node} hears that {0} is running. Incarnation number {1} proves that this message is newer.",
+            "{node} hears that {0} is running. Incarnation number {1} proves that this message is \
+             newer.",
+        ),
+        NoteInfo::new(
+            "confirmed",
+            Detail,
+            "Another member shares a suspicion.",
+            "{0}, also by {1}",
+            "{node} learns that {1} suspects {0} too, so {0} has less time to object.",
         ),
     ],
 };
+
+/// The parameters that readers change beside the stage.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob {
+        param: "period",
+        label: "Time between probes",
+        stops: &["100ms", "200ms", "300ms", "600ms", "1s"],
+    },
+    Knob { param: "suspicion", label: "Periods to object", stops: &["1", "2", "3", "5", "8"] },
+    Knob { param: "indirect", label: "Members asked to probe", stops: &["1", "2", "3"] },
+];

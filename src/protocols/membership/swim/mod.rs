@@ -38,12 +38,12 @@
 //! Phillips, Currey, *Lifeguard*, DSN-W 2018, section 3.
 
 mod claims;
+mod card;
 mod info;
 mod properties;
+mod rules;
 pub mod timeouts;
 mod view;
-
-use std::hash::{Hash, Hasher};
 
 pub use claims::{Claim, Status};
 use claims::{Member, Update};
@@ -54,16 +54,16 @@ use timeouts::{Suspicion, Timeouts};
 use crate::protocols::blocks::quorum::bit;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::Nothing;
-use crate::sim::info::{Info, Params};
+use crate::sim::declare::Unhashed;
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{MessageView, NodeView, Panel};
+use crate::view::{Card, MessageView, NodeView, Panel};
 
 /// The timer of the protocol period.
-pub const PERIOD: TimerTag = TimerTag(0);
-const ANSWER: TimerTag = TimerTag(1);
-const SUSPICION: TimerTag = TimerTag(2);
+pub const PERIOD: TimerTag = TimerTag(Timer::Period as u8);
 
 /// How many claims travel in one message.
 const CLAIMS_MAX: usize = 6;
@@ -111,18 +111,12 @@ pub struct State {
 
 /// The history of a member, for pictures and properties. No handler reads it, so only what
 /// the properties remember is part of the state's hash.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 struct Journal {
     /// True from a suspicion of itself until its next period.
-    accused: bool,
+    accused: Unhashed<bool>,
     /// The highest incarnation of itself that it has heard to be suspected or dead.
     accusation: Option<u32>,
-}
-
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.accusation.hash(hasher);
-    }
 }
 
 /// A probe of the present period.
@@ -145,19 +139,37 @@ struct Relay {
     periods_left: u8,
 }
 
-/// The messages between members.
-#[derive(Clone, Debug, Hash)]
-pub enum Msg {
-    /// A probe.
-    Ping(u64, Vec<Claim>),
-    /// Asks the receiver to probe that member.
-    PingReq(u64, NodeId, Vec<Claim>),
-    /// The answer to a probe, by the probed member or on its behalf.
-    Ack(u64, Vec<Claim>),
+/// The number of a probe, which its answer repeats.
+type ProbeNumber = u64;
+
+crate::messages! {
+    /// The messages between members. Each carries some claims about members.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Msg {
+        /// Are you there?
+        Ping(ProbeNumber, Vec<Claim>),
+        /// Please probe this member for me.
+        PingReq(ProbeNumber, NodeId, Vec<Claim>),
+        /// I am there, or the member that you asked me to probe is.
+        Ack(ProbeNumber, Vec<Claim>) as reply,
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// The next probe is due.
+        Period = "period",
+        /// The probe has not been answered.
+        Answer = "answer",
+        /// A suspected member has not objected in time.
+        Suspicion = "suspicion",
+    }
 }
 
 impl Protocol for Swim {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -198,7 +210,7 @@ impl Protocol for Swim {
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         state.members = vec![Member::default(); cx.servers() as usize];
-        cx.set_timer(PERIOD, self.period_us, self.period_us);
+        cx.set_timer(Timer::Period, self.period_us, self.period_us);
     }
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
@@ -221,10 +233,10 @@ impl Protocol for Swim {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        match timer {
-            PERIOD => self.period(state, cx),
-            ANSWER => self.probe_indirectly(state, cx),
-            _ => {
+        match Timer::from(timer) {
+            Timer::Period => self.period(state, cx),
+            Timer::Answer => self.probe_indirectly(state, cx),
+            Timer::Suspicion => {
                 state.suspicion_due = None;
                 self.end_suspicions(state, cx);
             }
@@ -233,19 +245,23 @@ impl Protocol for Swim {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Ping(..) => 0,
-            Msg::PingReq(..) => 1,
-            Msg::Ack(..) => 2,
-        }
+        msg.kind()
     }
 
-    fn view(&self, state: &State, names: NodeNames) -> NodeView {
-        view::node(state, names)
+    fn view(&self, state: &State, _names: NodeNames) -> NodeView {
+        view::node(state)
     }
 
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
         view::message(msg, names)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(node, servers)
+    }
+
+    fn message_words(&self, msg: &Msg, names: NodeNames) -> String {
+        card::words(msg, names)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -297,7 +313,7 @@ impl Protocol for Swim {
 impl Swim {
     /// A protocol period ends, and the next one begins with a probe.
     fn period(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        state.journal.accused = false;
+        *state.journal.accused = false;
         state.relays.retain_mut(|relay| {
             relay.periods_left -= 1;
             relay.periods_left > 0
@@ -309,17 +325,17 @@ impl Swim {
             let claim = Claim { about, status, incarnation, by };
             self.learn(state, claim, cx);
         }
-        cx.set_timer(PERIOD, self.period_us, self.period_us);
+        cx.set_timer(Timer::Period, self.period_us, self.period_us);
         let Some(target) = self.next_target(state, cx) else {
             state.probe = None;
-            return cx.cancel_timer(ANSWER);
+            return cx.cancel_timer(Timer::Answer);
         };
         state.number += 1;
         let number = state.number;
         state.probe = Some(Probe { target, number, answered: false, asked: None });
         let claims = self.claims_for(state, target);
         cx.send(target, Msg::Ping(number, claims));
-        cx.set_timer(ANSWER, self.answer_us, self.answer_us);
+        cx.set_timer(Timer::Answer, self.answer_us, self.answer_us);
     }
 
     /// Chooses the member to be probed: all in turn, in an order that is shuffled after each round
@@ -385,7 +401,7 @@ impl Swim {
                 cx.note("reached_by_others", || [probe.target.into(), from.into()]);
             }
             probe.answered = true;
-            return cx.cancel_timer(ANSWER);
+            return cx.cancel_timer(Timer::Answer);
         }
         if let Some(place) = state.relays.iter().position(|relay| relay.number == number) {
             let relay = state.relays.remove(place);
@@ -405,6 +421,7 @@ impl Swim {
             if !differs && let Some(suspicion) = &mut member.suspicion {
                 // Another member suspects it too, so less time is left.
                 if self.timeouts.confirm(suspicion, claim.by) {
+                    cx.note("confirmed", || [claim.about.into(), claim.by.into()]);
                     state.piggyback(claim);
                 }
             }
@@ -428,7 +445,7 @@ impl Swim {
         if claim.status == Status::Alive || claim.incarnation < state.incarnation {
             return;
         }
-        state.journal.accused = true;
+        *state.journal.accused = true;
         state.journal.accusation = state.journal.accusation.max(Some(claim.incarnation));
         if self.no_refutation {
             return;
@@ -472,9 +489,9 @@ impl Swim {
         match due {
             Some(due) => {
                 let left = due.saturating_sub(cx.clock());
-                cx.set_timer(SUSPICION, left, left);
+                cx.set_timer(Timer::Suspicion, left, left);
             }
-            None => cx.cancel_timer(SUSPICION),
+            None => cx.cancel_timer(Timer::Suspicion),
         }
     }
 
@@ -524,6 +541,14 @@ impl State {
     fn piggyback(&mut self, claim: Claim) {
         self.updates.retain(|update| update.claim.about != claim.about);
         self.updates.push(Update { claim, sent: 0 });
+    }
+
+    /// The other members that it considers to be in this state.
+    fn considers(&self, status: Status) -> Vec<NodeId> {
+        let members = (0..).map(NodeId).zip(&self.members);
+        let members =
+            members.filter(|(member, known)| *member != self.me && known.status == status);
+        members.map(|(member, _)| member).collect()
     }
 
     /// The probe of the present period.

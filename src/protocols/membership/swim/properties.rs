@@ -65,7 +65,10 @@ impl Opinions {
             if now == old {
                 continue;
             }
-            let told = || format!("{} thinks that {} is {}", name(node), name(about), now.1.word());
+            let told = || match now.1 {
+                Status::Suspect => format!("{} suspects {}", name(node), name(about)),
+                status => format!("{} considers {} {}", name(node), name(about), status.word()),
+            };
             let has_ended = |probe: &Probe| state.probe.is_none_or(|it| it.number != probe.number);
             if lone_probe.filter(has_ended).is_some_and(|probe| probe.target == about) {
                 verdicts.found("others_asked", &[node, about], || {
@@ -73,7 +76,9 @@ impl Opinions {
                 });
             }
             if now < old {
-                verdicts.found("newer_claims_only", &[node, about], told);
+                verdicts.found("newer_claims_only", &[node, about], || {
+                    format!("{}, because it believes an outdated message", told())
+                });
             }
             if old.1 == Status::Suspect && now.1 == Status::Alive {
                 verdicts.found("suspicion_withdrawn", &[node, about], told);
@@ -85,7 +90,9 @@ impl Opinions {
             if old == (now.0, Status::Suspect) {
                 *dead = (*dead).max(Some(now.0));
             } else if *dead < Some(now.0) {
-                verdicts.found("suspected_first", &[node, about], told);
+                verdicts.found("suspected_first", &[node, about], || {
+                    format!("{}, although {} had no time to object", told(), name(about))
+                });
             }
             let accused = &servers.states[about.index()];
             if accused.incarnation <= now.0 && accused.journal.accusation >= Some(now.0) {

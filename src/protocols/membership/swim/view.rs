@@ -11,20 +11,19 @@ const MEMBERS_MAX: u32 = 12;
 /// The title of the picture of all members.
 const OPINIONS: &str = "what members think of each other";
 
-pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
-    let field = |name, paper, value| Field { name, paper, value, durable: false };
-    let with = |status| {
-        let members = names.servers().zip(&state.members);
-        let members = members.filter(|(member, _)| *member != state.me);
-        let members = members.filter(|(_, known)| known.status == status);
-        members.map(|(member, _)| member).collect::<Vec<NodeId>>()
-    };
-    let suspects = with(Status::Suspect);
-    let (role, letter, tone) = match suspects.is_empty() {
-        _ if state.journal.accused => ("accused", 'A', Tone::Suspect),
+/// The role of a member, with its letter and tone.
+pub(super) fn role(state: &State) -> (&'static str, char, Tone) {
+    match state.considers(Status::Suspect).is_empty() {
+        _ if *state.journal.accused => ("accused", 'A', Tone::Suspect),
         false => ("suspecting", 'S', Tone::Trying),
         true => ("member", 'M', Tone::Following),
-    };
+    }
+}
+
+pub(super) fn node(state: &State) -> NodeView {
+    let field = |name, paper, value| Field { name, paper, value, durable: false };
+    let with = |status| state.considers(status);
+    let (role, letter, tone) = role(state);
     let probes = state.probe.filter(|probe| !probe.answered);
     NodeView {
         role,
@@ -36,7 +35,7 @@ pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
             field("incarnation", "incarnation number", Value::Int(state.incarnation.into())),
             field("probes", "ping target", probes.map_or(Value::None, |it| it.target.into())),
             field("alive", "Alive", Value::Nodes(with(Status::Alive))),
-            field("suspects", "Suspect", Value::Nodes(suspects)),
+            field("suspects", "Suspect", Value::Nodes(with(Status::Suspect))),
             field("dead", "Confirm", Value::Nodes(with(Status::Dead))),
             field("updates", "piggybacked", Value::Int(state.updates.len() as i64)),
         ],
@@ -50,10 +49,9 @@ fn show(claim: &Claim, names: NodeNames) -> String {
 }
 
 pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
-    let (kind, reply, number, target, claims) = match msg {
-        Msg::Ping(number, claims) => ("Ping", false, *number, None, claims),
-        Msg::PingReq(number, target, claims) => ("PingReq", false, *number, Some(*target), claims),
-        Msg::Ack(number, claims) => ("Ack", true, *number, None, claims),
+    let (number, target, claims) = match msg {
+        Msg::Ping(number, claims) | Msg::Ack(number, claims) => (*number, None, claims),
+        Msg::PingReq(number, target, claims) => (*number, Some(*target), claims),
     };
     let field = |name, paper, value| Field { name, paper, value, durable: false };
     let claims: Vec<String> = claims.iter().map(|claim| show(claim, names)).collect();
@@ -65,7 +63,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
         Some(target) => format!("probe {}; {told}", names.name(target)),
         None => told,
     };
-    MessageView { kind, reply, refusal: false, generation: None, summary, fields }
+    msg.info().view(summary, fields)
 }
 
 pub(super) fn picture(servers: &Servers<'_, Swim>) -> Vec<Panel> {

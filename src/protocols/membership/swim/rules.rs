@@ -1,0 +1,77 @@
+//! The algorithm in plain steps.
+
+use super::Timer;
+use crate::sim::rules::{Rule, RuleGroup, Trigger};
+
+pub(super) const RULES: &[RuleGroup] = &[
+    RuleGroup {
+        when: "When a period ends",
+        source: "Das et al. 2002, sections 3.1 and 4.2",
+        on: &[Trigger::Timer(Timer::Period.id())],
+        rules: &[
+            Rule::noted(
+                "If the last probe got no answer at all, suspect its target, but do not declare \
+                 it dead yet.",
+                &["suspected"],
+            )
+            .flaws(&["no_suspicion"]),
+            Rule::sends("Probe the next member.", "Ping"),
+        ],
+    },
+    RuleGroup {
+        when: "When a probe is not answered in time",
+        source: "Das et al. 2002, section 3.1",
+        on: &[Trigger::Timer(Timer::Answer.id())],
+        rules: &[Rule::sends("Ask a few other members to probe the same target.", "PingReq")
+            .flaws(&["no_indirect_probes"])],
+    },
+    RuleGroup {
+        when: "When a probe or a request to probe arrives",
+        source: "Das et al. 2002, section 3.1",
+        on: &[Trigger::Message("Ping"), Trigger::Message("PingReq")],
+        rules: &[
+            Rule::sends("Answer a probe.", "Ack"),
+            Rule::sends("If asked to probe another member, probe it.", "Ping"),
+        ],
+    },
+    RuleGroup {
+        when: "When an answer arrives",
+        source: "Das et al. 2002, section 3.1",
+        on: &[Trigger::Message("Ack")],
+        rules: &[
+            Rule::sends("If the probe was for another member, pass the answer on.", "Ack"),
+            Rule::noted(
+                "Accept an answer that another member passes on: the target is running.",
+                &["reached_by_others"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When a message carries news about a member",
+        source: "Das et al. 2002, sections 4.1 and 4.2; Lifeguard, section 3",
+        on: &[Trigger::Message("Ping"), Trigger::Message("PingReq"), Trigger::Message("Ack")],
+        rules: &[
+            Rule::noted(
+                "Believe it only if it is newer, by its incarnation number, and send it along \
+                 with the next messages.",
+                &["suspected", "declared_dead", "alive_again"],
+            )
+            .flaws(&["incarnations_ignored"]),
+            Rule::noted(
+                "If another member shares a suspicion, shorten the time to object.",
+                &["confirmed"],
+            ),
+            Rule::noted(
+                "If you are suspected yourself, object with a higher incarnation number.",
+                &["refuted"],
+            )
+            .flaws(&["no_refutation"]),
+        ],
+    },
+    RuleGroup {
+        when: "When a suspected member has not objected in time",
+        source: "Das et al. 2002, section 4.2",
+        on: &[Trigger::Timer(Timer::Suspicion.id())],
+        rules: &[Rule::noted("Declare it dead, and stop probing it.", &["declared_dead"])],
+    },
+];
