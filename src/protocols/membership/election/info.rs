@@ -1,28 +1,18 @@
-//! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
+//! The static description of the protocol: parameters, flaws, roles, properties and notes.
 
+use std::ops::RangeInclusive;
+
+use super::{Msg, Timer};
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND, Time};
 use crate::view::Tone;
 
-const fn duration(name: &'static str, default: Time, doc: &'static str) -> ParamInfo {
-    let default = default * MILLISECOND;
-    let kind = ParamKind::Duration { default, min: MILLISECOND, max: 60 * SECOND };
-    ParamInfo { name, doc, kind }
-}
+/// The bounds of the times among the parameters.
+const TIMES: RangeInclusive<Time> = MILLISECOND..=60 * SECOND;
 
-const fn property(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    source: &'static str,
-    kind: PropertyKind,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source, kind }
-}
-
-const BULLY: &str = "Garcia-Molina 1982, section IV";
-const RING: &str = "Chang and Roberts 1979";
+pub(super) const BULLY: &str = "Garcia-Molina 1982, section IV";
+pub(super) const RING: &str = "Chang and Roberts 1979";
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -34,23 +24,34 @@ pub(super) static INFO: Info = Info {
     servers: Count { default: 5, min: 2, max: 16 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[
-        ParamInfo {
-            name: "algorithm",
-            doc: "Whether servers ask all higher numbers (bully), or only the next server in a ring.",
-            kind: ParamKind::Choice { words: &["bully", "ring"] },
-        },
-        ParamInfo {
-            name: "numbers",
-            doc: "Whether the numbers of the servers rise or fall from n1 on.",
-            kind: ParamKind::Choice { words: &["ascending", "descending"] },
-        },
-        duration("alive", 100, "How often the leader tells the others that it is running."),
-        duration(
+        ParamInfo::choice(
+            "algorithm",
+            &["bully", "ring"],
+            "Whether servers ask all higher numbers (bully), or only the next server in a ring.",
+        ),
+        ParamInfo::choice(
+            "numbers",
+            &["ascending", "descending"],
+            "Whether the numbers of the servers rise or fall from n1 on.",
+        ),
+        ParamInfo::duration(
+            "alive",
+            100 * MILLISECOND,
+            TIMES,
+            "How often the leader tells the others that it is running.",
+        ),
+        ParamInfo::duration(
             "silence",
-            300,
+            300 * MILLISECOND,
+            TIMES,
             "How long a server waits for a sign of the leader before it starts an election.",
         ),
-        duration("answer", 60, "Bully: how long a server waits for an answer from higher numbers."),
+        ParamInfo::duration(
+            "answer",
+            60 * MILLISECOND,
+            TIMES,
+            "Bully: how long a server waits for an answer from higher numbers.",
+        ),
     ],
     flaws: &[
         FlawInfo {
@@ -79,46 +80,22 @@ pub(super) static INFO: Info = Info {
         },
     ],
     roles: &[
-        RoleInfo {
-            id: "leader",
-            plural: "leaders",
-            tone: Tone::Leading,
-            doc: "Has won an election, and tells the others that it is running.",
-        },
-        RoleInfo {
-            id: "candidate",
-            plural: "candidates",
-            tone: Tone::Trying,
-            doc: "Takes part in an election.",
-        },
-        RoleInfo {
-            id: "follower",
-            plural: "followers",
-            tone: Tone::Following,
-            doc: "Follows the leader, or waits for one.",
-        },
+        RoleInfo::new(
+            "leader",
+            "leaders",
+            Tone::Leading,
+            "Has won an election, and tells the others that it is running.",
+        ),
+        RoleInfo::new("candidate", "candidates", Tone::Trying, "Takes part in an election."),
+        RoleInfo::new(
+            "follower",
+            "followers",
+            Tone::Following,
+            "Follows the leader, or waits for one.",
+        ),
     ],
-    messages: &[
-        MessageInfo {
-            id: "Election",
-            reply: false,
-            doc: "Is a server with a higher number running?",
-        },
-        MessageInfo { id: "Answer", reply: true, doc: "Yes. I take over." },
-        MessageInfo { id: "Coordinator", reply: false, doc: "I lead." },
-        MessageInfo {
-            id: "Candidate",
-            reply: false,
-            doc: "This number takes part in the election.",
-        },
-        MessageInfo { id: "Elected", reply: false, doc: "This number has won." },
-        MessageInfo { id: "Alive", reply: false, doc: "The leader is running." },
-    ],
-    timers: &[
-        TimerInfo { id: "leader", doc: "The server has not heard from a leader for too long." },
-        TimerInfo { id: "answer", doc: "No higher number has answered." },
-        TimerInfo { id: "alive", doc: "The leader tells the others that it is running." },
-    ],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[
         CommandInfo { id: "elect", args: &[], doc: "Starts an election." },
         CommandInfo {
@@ -135,47 +112,42 @@ pub(super) static INFO: Info = Info {
     ],
     clocks: &[],
     properties: &[
-        property(
+        PropertyInfo::always(
             "higher_leads",
             "A higher number leads",
             "A server follows only a leader with a higher number than its own.",
             BULLY,
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::always(
             "answer_respected",
             "An answer is respected",
             "A server does not lead if a higher number has answered its election.",
             BULLY,
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::always(
             "answer_takes_over",
             "A server that answers takes over",
             "A server that answers an election starts one itself, unless it leads.",
             BULLY,
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::always(
             "highest_wins",
             "The highest number wins",
-            "In a ring, the winner has the highest number of all servers that have seen its number.",
+            "In a ring, the winner has the highest number of all servers that have seen its \
+             number.",
             RING,
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::sometimes(
             "elected",
             "A leader is elected",
             "All running servers follow the same leader.",
             BULLY,
-            PropertyKind::Sometimes,
         ),
-        property(
+        PropertyInfo::sometimes(
             "two_leaders",
             "Two leaders",
             "Two running servers lead at the same time.",
             "Garcia-Molina 1982, section III: without bounds on delays, none can be sure",
-            PropertyKind::Sometimes,
         ),
     ],
     authority: Some(("leads", "deposed")),
@@ -243,7 +215,26 @@ pub(super) static INFO: Info = Info {
             Detail,
             "A number has travelled around the ring, but its server has left.",
             "number {0}",
-            "Number {0} has passed {node} before. Its server has left the ring, so {node} stops it.",
+            "Number {0} has passed {node} before. Its server has left the ring, so {node} stops \
+             it.",
+        ),
+        NoteInfo::new(
+            "passed_on",
+            Detail,
+            "A number travels on in the ring.",
+            "{0}, its own is {1}",
+            "{node} has number {1}, and passes number {0} on.",
         ),
     ],
 };
+
+/// The parameters that readers change beside the stage.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob { param: "algorithm", label: "Algorithm", stops: &[] },
+    Knob { param: "numbers", label: "Order of the numbers", stops: &[] },
+    Knob {
+        param: "silence",
+        label: "Wait for a silent leader",
+        stops: &["150ms", "300ms", "600ms", "1s"],
+    },
+];

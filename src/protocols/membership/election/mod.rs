@@ -36,26 +36,24 @@
 //! 1982, section IV. Chang and Roberts, *An Improved Algorithm for Decentralized Extrema-Finding in
 //! Circular Configurations of Processes*, CACM 1979.
 
+mod card;
 mod info;
 mod properties;
+mod rules;
 mod view;
-
-use std::hash::{Hash, Hasher};
 
 use crate::protocols::blocks::quorum::bit;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::service::Nothing;
+use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
-use crate::sim::info::{Info, Params};
+use crate::sim::declare::Unhashed;
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{MessageView, NodeView, Panel};
-
-const LEADER: TimerTag = TimerTag(0);
-const ANSWER: TimerTag = TimerTag(1);
-const ALIVE: TimerTag = TimerTag(2);
+use crate::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -85,7 +83,9 @@ pub struct State {
     phase: Phase,
     /// The leader, with its number.
     leader: Option<Rank>,
-    journal: Journal,
+    /// True if a higher number has answered its latest election. Only the properties read it.
+    answered: bool,
+    journal: Unhashed<Journal>,
 }
 
 /// The state of a server in an election.
@@ -106,45 +106,56 @@ pub struct Rank {
     server: NodeId,
 }
 
-/// The history of a server, for pictures and properties. No handler reads it, so only what
-/// the properties remember is part of the state's hash.
+/// The history of a server, for pictures and properties. No handler reads it.
 #[derive(Clone, Debug, Default)]
 struct Journal {
-    /// How many messages of elections it has sent, by their kind.
-    sent: [u64; 5],
-    /// True if a server with a higher number has answered its latest election.
-    answered: bool,
+    /// How many messages it has sent to find a winner.
+    searching: u64,
+    /// How many messages it has sent to announce a winner.
+    announcing: u64,
     /// True if its latest event was to answer an election.
     answers: bool,
-    /// The servers that its winning number has passed, a bit for each.
-    passed: u64,
+    /// The servers that its winning number has passed.
+    passed: Passed,
 }
 
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.answered.hash(hasher);
+/// The servers that a message has passed in the ring, a bit for each.
+type Passed = u64;
+
+crate::messages! {
+    /// The messages between servers: three of the bully algorithm, two of the ring, one of both.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Msg {
+        /// Is a server with a higher number running?
+        Election,
+        /// Yes. I take over.
+        Answer as reply,
+        /// I lead.
+        Coordinator(Rank),
+        /// This number takes part in the election.
+        Candidate(Rank, Passed),
+        /// This number has won.
+        Elected(Rank, Passed),
+        /// The leader is running.
+        Alive(Rank),
     }
 }
 
-/// The messages between servers.
-#[derive(Clone, Debug, Hash)]
-pub enum Msg {
-    /// Bully: asks whether a server with a higher number is running.
-    Election,
-    /// Bully: the sender is running and takes over the election.
-    Answer,
-    /// Bully: the sender is the leader.
-    Coordinator(Rank),
-    /// Ring: a number that is a candidate, and the servers that it has passed, a bit for each.
-    Candidate(Rank, u64),
-    /// Ring: the number that has won, and the servers that know it, a bit for each.
-    Elected(Rank, u64),
-    /// Heartbeat of the leader.
-    Alive(Rank),
+crate::timers! {
+    enum Timer {
+        /// The server has not heard from a leader for too long.
+        Leader = "leader",
+        /// No higher number has answered.
+        Answer = "answer",
+        /// The leader tells the others that it is running.
+        Alive = "alive",
+    }
 }
 
 impl Protocol for Election {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -175,7 +186,8 @@ impl Protocol for Election {
             restarted: false,
             phase: Phase::Quiet,
             leader: None,
-            journal: Journal::default(),
+            answered: false,
+            journal: Unhashed::default(),
         }
     }
 
@@ -183,7 +195,7 @@ impl Protocol for Election {
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         match state.restarted {
             true => self.elect(state, cx),
-            false => cx.set_timer(LEADER, self.silence_us, self.silence_us),
+            false => cx.set_timer(Timer::Leader, self.silence_us, self.silence_us),
         }
     }
 
@@ -207,17 +219,17 @@ impl Protocol for Election {
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
         state.journal.answers = false;
-        match timer {
-            LEADER => {
+        match Timer::from(timer) {
+            Timer::Leader => {
                 if state.leader.take().is_some() {
                     cx.note("leader_silent", || []);
                 }
                 self.elect(state, cx);
             }
-            ANSWER => self.lead(state, cx),
-            _ => {
+            Timer::Answer => self.lead(state, cx),
+            Timer::Alive => {
                 cx.broadcast(&Msg::Alive(state.rank()));
-                cx.set_timer(ALIVE, self.alive_us, self.alive_us);
+                cx.set_timer(Timer::Alive, self.alive_us, self.alive_us);
             }
         }
     }
@@ -240,14 +252,7 @@ impl Protocol for Election {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Election => 0,
-            Msg::Answer => 1,
-            Msg::Coordinator(_) => 2,
-            Msg::Candidate(..) => 3,
-            Msg::Elected(..) => 4,
-            Msg::Alive(_) => 5,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -256,6 +261,26 @@ impl Protocol for Election {
 
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
         view::message(msg, names)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(self, node, servers)
+    }
+
+    fn arrangement(&self, _names: NodeNames) -> Arrangement {
+        if self.ring { Arrangement::Ring } else { Arrangement::Circle }
+    }
+
+    fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
+        card::remark(servers)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        card::words(msg)
+    }
+
+    fn shortcuts(&self, state: &State, _me: NodeId, names: NodeNames) -> Vec<Shortcut> {
+        card::shortcuts(self, state, names)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -314,8 +339,10 @@ impl Election {
     }
 
     fn send(&self, state: &mut State, to: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
-        if let Some(sent) = state.journal.sent.get_mut(Self::kind(&msg)) {
-            *sent += 1;
+        match msg {
+            Msg::Election | Msg::Answer | Msg::Candidate(..) => state.journal.searching += 1,
+            Msg::Coordinator(_) | Msg::Elected(..) => state.journal.announcing += 1,
+            Msg::Alive(_) => {}
         }
         cx.send(to, msg);
     }
@@ -324,13 +351,13 @@ impl Election {
     fn elect(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         cx.note("election", || []);
         self.stop_leading(state, cx);
-        cx.set_timer(LEADER, self.silence_us, self.silence_us);
+        cx.set_timer(Timer::Leader, self.silence_us, self.silence_us);
         if self.ring {
             state.phase = Phase::Waits;
             let own = Msg::Candidate(state.rank(), bit(state.me));
             return self.send(state, state.next, own, cx);
         }
-        state.journal.answered = false;
+        state.answered = false;
         state.phase = Phase::Asks;
         let higher: Vec<NodeId> =
             cx.others().filter(|other| self.number(*other) > state.number).collect();
@@ -340,8 +367,8 @@ impl Election {
         for other in higher {
             self.send(state, other, Msg::Election, cx);
         }
-        cx.cancel_timer(LEADER);
-        cx.set_timer(ANSWER, self.answer_us, self.answer_us);
+        cx.cancel_timer(Timer::Leader);
+        cx.set_timer(Timer::Answer, self.answer_us, self.answer_us);
     }
 
     /// Bully: answers a server with a lower number, and starts an election of its own.
@@ -369,14 +396,14 @@ impl Election {
         if state.phase != Phase::Asks {
             return;
         }
-        state.journal.answered = true;
+        state.answered = true;
         if self.answer_ignored {
             return;
         }
         cx.note("answered", || [from.into()]);
         state.phase = Phase::Waits;
-        cx.cancel_timer(ANSWER);
-        cx.set_timer(LEADER, self.silence_us, self.silence_us);
+        cx.cancel_timer(Timer::Answer);
+        cx.set_timer(Timer::Leader, self.silence_us, self.silence_us);
     }
 
     /// Becomes leader.
@@ -385,9 +412,9 @@ impl Election {
         state.phase = Phase::Quiet;
         state.leader = Some(rank);
         cx.note("leads", || [state.number.into()]);
-        cx.cancel_timer(LEADER);
-        cx.cancel_timer(ANSWER);
-        cx.set_timer(ALIVE, self.alive_us, self.alive_us);
+        cx.cancel_timer(Timer::Leader);
+        cx.cancel_timer(Timer::Answer);
+        cx.set_timer(Timer::Alive, self.alive_us, self.alive_us);
         if self.ring {
             return self.send(state, state.next, Msg::Elected(rank, bit(state.me)), cx);
         }
@@ -399,7 +426,7 @@ impl Election {
     fn stop_leading(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         if state.leads() {
             state.leader = None;
-            cx.cancel_timer(ALIVE);
+            cx.cancel_timer(Timer::Alive);
             cx.note("deposed", || []);
         }
     }
@@ -415,8 +442,8 @@ impl Election {
             cx.note("follows", || [rank.server.into()]);
         }
         state.phase = Phase::Quiet;
-        cx.cancel_timer(ANSWER);
-        cx.set_timer(LEADER, self.silence_us, self.silence_us);
+        cx.cancel_timer(Timer::Answer);
+        cx.set_timer(Timer::Leader, self.silence_us, self.silence_us);
     }
 
     /// Ring: handles a candidate number. Passes on a higher one, stops a lower one, and becomes
@@ -436,9 +463,10 @@ impl Election {
             return cx.note("orphan", || [rank.number.into()]);
         }
         if rank > own || self.smaller_passed_on {
+            cx.note("passed_on", || [rank.number.into(), own.number.into()]);
             state.phase = Phase::Waits;
             self.stop_leading(state, cx);
-            cx.set_timer(LEADER, self.silence_us, self.silence_us);
+            cx.set_timer(Timer::Leader, self.silence_us, self.silence_us);
             let msg = Msg::Candidate(rank, passed | bit(state.me));
             return self.send(state, state.next, msg, cx);
         }

@@ -10,18 +10,18 @@ pub(super) fn observe(servers: &Servers<'_, Election>, node: NodeId, verdicts: &
     let name = |node| servers.names.name(node);
     if state.journal.answers && state.phase == Phase::Quiet && !state.leads() {
         verdicts.found("answer_takes_over", &[node], || {
-            format!("{} answers an election, and does not hold one", name(node))
+            format!("{} answers an election, but does not start one itself", name(node))
         });
     }
     let Some(leader) = state.leader else { return };
     if leader < state.rank() {
         verdicts.found("higher_leads", &[node, leader.server], || {
             let (one, other) = (name(node), name(leader.server));
-            format!("{one} has number {} and follows {other} with {}", state.number, leader.number)
+            format!("{one} follows {other}, although its own number is higher")
         });
     }
     if state.leads() {
-        if state.journal.answered {
+        if state.answered {
             verdicts.found("answer_respected", &[node], || {
                 format!("{} leads, although a higher number has answered it", name(node))
             });
@@ -29,7 +29,8 @@ pub(super) fn observe(servers: &Servers<'_, Election>, node: NodeId, verdicts: &
         let passed = servers.states.iter().filter(|it| state.journal.passed >> it.me.0 & 1 == 1);
         if let Some(higher) = passed.max_by_key(|it| it.rank()).filter(|it| it.rank() > leader) {
             verdicts.found("highest_wins", &[node, higher.me], || {
-                format!("{} has won against {}", leader.number, higher.number)
+                let (won, lost) = (leader.number, higher.number);
+                format!("number {won} has won, although it has passed number {lost}")
             });
         }
     }

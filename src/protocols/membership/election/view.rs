@@ -1,6 +1,6 @@
 //! Converts servers, messages and the cost of elections for display.
 
-use super::{Election, Msg, Phase, Rank, State};
+use super::{Election, Msg, Phase, State};
 use crate::protocols::blocks::quorum::nodes;
 use crate::sim::protocol::Servers;
 use crate::types::NodeNames;
@@ -8,23 +8,24 @@ use crate::view::{
     Count, Field, GraphEdge, MessageView, NodeView, Panel, Pointer, Spot, Tone, Value,
 };
 
-/// The kinds of message whose number the papers give: what an election costs, and its announcement.
-const KINDS: [&str; 5] = ["Election", "Answer", "Coordinator", "Candidate", "Elected"];
-
-pub(super) fn node(protocol: &Election, state: &State, _names: NodeNames) -> NodeView {
-    let (role, letter, tone) = match state.phase {
+/// The role of a server, with its letter and tone.
+pub(super) fn role(state: &State) -> (&'static str, char, Tone) {
+    match state.phase {
         Phase::Quiet if state.leads() => ("leader", 'L', Tone::Leading),
         Phase::Quiet => ("follower", 'F', Tone::Following),
-        _ => ("candidate", 'C', Tone::Trying),
-    };
+        Phase::Asks | Phase::Waits => ("candidate", 'C', Tone::Trying),
+    }
+}
+
+pub(super) fn node(protocol: &Election, state: &State, _names: NodeNames) -> NodeView {
+    let (role, letter, tone) = role(state);
     let field = |name, value, durable| Field { name, paper: "", value, durable };
     let leader = state.leader.map_or(Value::None, |leader| leader.server.into());
-    let [election, answer, coordinator, candidate, elected] = state.journal.sent;
     let mut fields = vec![
         field("number", Value::Int(state.number.into()), true),
         field("leader", leader, false),
-        field("elections_sent", Value::Int((election + answer + candidate) as i64), false),
-        field("announcements_sent", Value::Int((coordinator + elected) as i64), false),
+        field("elections_sent", state.journal.searching.into(), false),
+        field("announcements_sent", state.journal.announcing.into(), false),
     ];
     if protocol.ring {
         fields.push(field("next", state.next.into(), true));
@@ -42,13 +43,10 @@ pub(super) fn node(protocol: &Election, state: &State, _names: NodeNames) -> Nod
 }
 
 pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
-    let (kind, rank, passed): (_, Option<&Rank>, _) = match msg {
-        Msg::Election => ("Election", None, None),
-        Msg::Answer => ("Answer", None, None),
-        Msg::Coordinator(rank) => ("Coordinator", Some(rank), None),
-        Msg::Candidate(rank, passed) => ("Candidate", Some(rank), Some(*passed)),
-        Msg::Elected(rank, passed) => ("Elected", Some(rank), Some(*passed)),
-        Msg::Alive(rank) => ("Alive", Some(rank), None),
+    let (rank, passed) = match *msg {
+        Msg::Election | Msg::Answer => (None, None),
+        Msg::Coordinator(rank) | Msg::Alive(rank) => (Some(rank), None),
+        Msg::Candidate(rank, passed) | Msg::Elected(rank, passed) => (Some(rank), Some(passed)),
     };
     let field = |name, value| Field { name, paper: "", value, durable: false };
     let mut fields = Vec::new();
@@ -60,14 +58,8 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
     let summary = rank.map_or(String::new(), |rank| {
         format!("number {} of {}", rank.number, names.name(rank.server))
     });
-    MessageView {
-        kind,
-        reply: matches!(msg, Msg::Answer),
-        refusal: false,
-        generation: rank.map(|rank| rank.number.into()),
-        summary,
-        fields,
-    }
+    let generation = rank.map(|rank| rank.number.into());
+    MessageView { generation, ..msg.info().view(summary, fields) }
 }
 
 /// The ring, if there is one, and what elections have cost.
@@ -115,15 +107,12 @@ fn ring(servers: &Servers<'_, Election>) -> Panel {
 /// How many messages elections have cost since the start, with the papers' best and worst case.
 fn cost(protocol: &Election, servers: &Servers<'_, Election>) -> Vec<Count> {
     let n = u64::from(servers.names.servers);
-    let sum = |kinds: &[usize]| {
-        let sent =
-            servers.states.iter().flat_map(|it| kinds.iter().map(|kind| it.journal.sent[*kind]));
-        sent.sum::<u64>()
-    };
-    let (search, tell, best, worst) = match protocol.ring {
-        true => (sum(&[3]), sum(&[4]), 2 * n - 1, n * (n + 1) / 2),
+    let search: u64 = servers.states.iter().map(|state| state.journal.searching).sum();
+    let tell: u64 = servers.states.iter().map(|state| state.journal.announcing).sum();
+    let (kinds, best, worst) = match protocol.ring {
+        true => ("Candidate", 2 * n - 1, n * (n + 1) / 2),
         // All others ask at once, and every pair exchanges a question and an answer.
-        false => (sum(&[0, 1]), sum(&[2]), 0, n * (n - 1)),
+        false => ("Election and Answer", 0, n * (n - 1)),
     };
     let count = |number, label: String, detail: String, total| Count {
         number,
@@ -132,11 +121,10 @@ fn cost(protocol: &Election, servers: &Servers<'_, Election>) -> Vec<Count> {
         total,
         tone: Tone::Neutral,
     };
-    let kinds = if protocol.ring { &KINDS[3..4] } else { &KINDS[..2] };
     vec![
         count(
             search,
-            format!("{} messages", kinds.join(" and ")),
+            format!("{kinds} messages"),
             format!("one election takes {best} to {worst}"),
             worst.max(search),
         ),
