@@ -1,38 +1,19 @@
-//! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
+//! The static description of the protocol: parameters, flaws, roles, properties and notes.
 
+use std::ops::RangeInclusive;
+
+use super::{Msg, Timer};
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND, Time};
 use crate::view::Tone;
 
-const fn duration(name: &'static str, default: Time, doc: &'static str) -> ParamInfo {
-    let default = default * MILLISECOND;
-    let kind = ParamKind::Duration { default, min: MILLISECOND, max: 600 * SECOND };
-    ParamInfo { name, doc, kind }
-}
-
-const fn range(name: &'static str, default: (Time, Time), doc: &'static str) -> ParamInfo {
-    let default = (default.0 * MILLISECOND, default.1 * MILLISECOND);
-    let kind = ParamKind::Range { default, min: MILLISECOND, max: 600 * SECOND };
-    ParamInfo { name, doc, kind }
-}
-
-const fn property(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    source: &'static str,
-    kind: PropertyKind,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source, kind }
-}
-
-const fn message(id: &'static str, reply: bool, doc: &'static str) -> MessageInfo {
-    MessageInfo { id, reply, doc }
-}
+/// The bounds of the times among the parameters.
+const TIMES: RangeInclusive<Time> = MILLISECOND..=600 * SECOND;
 
 const CHUBBY: &str = "Burrows 2006, section 2.4: sequencers";
-const KLEPPMANN: &str = "Kleppmann 2016: making the lock safe with fencing";
+pub(super) const KLEPPMANN: &str = "Kleppmann 2016: making the lock safe with fencing";
+pub(super) const LEASES: &str = "Gray and Cheriton 1989, section 2";
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -44,20 +25,41 @@ pub(super) static INFO: Info = Info {
     servers: Count { default: 4, min: 3, max: 9 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[
-        duration("lease", 300, "How long a worker may keep the lock."),
-        range("work", (40, 80), "How long a worker needs between reading and writing."),
-        duration("again", 150, "How long to wait for an answer before repeating a request."),
-        ParamInfo {
-            name: "spontaneous",
-            doc: "Whether workers update the file by themselves, or only when they are told to.",
-            kind: ParamKind::Flag { default: true },
-        },
-        range("rest", (50, 300), "How long a worker rests between two updates."),
-        ParamInfo {
-            name: "clock_checked",
-            doc: "Whether a worker checks its clock before it writes, and gives up if its lease has expired.",
-            kind: ParamKind::Flag { default: false },
-        },
+        ParamInfo::duration(
+            "lease",
+            300 * MILLISECOND,
+            TIMES,
+            "How long a worker may keep the lock.",
+        ),
+        ParamInfo::range(
+            "work",
+            (40 * MILLISECOND, 80 * MILLISECOND),
+            TIMES,
+            "How long a worker needs between reading and writing.",
+        ),
+        ParamInfo::duration(
+            "again",
+            150 * MILLISECOND,
+            TIMES,
+            "How long to wait for an answer before repeating a request.",
+        ),
+        ParamInfo::flag(
+            "spontaneous",
+            true,
+            "Whether workers update the file by themselves, or only when they are told to.",
+        ),
+        ParamInfo::range(
+            "rest",
+            (50 * MILLISECOND, 300 * MILLISECOND),
+            TIMES,
+            "How long a worker rests between two updates.",
+        ),
+        ParamInfo::flag(
+            "clock_checked",
+            false,
+            "Whether a worker checks its clock before it writes, and gives up if its lease has \
+             expired.",
+        ),
     ],
     flaws: &[
         FlawInfo {
@@ -86,95 +88,62 @@ pub(super) static INFO: Info = Info {
         },
     ],
     roles: &[
-        RoleInfo {
-            id: "service",
-            plural: "services",
-            tone: Tone::Neutral,
-            doc: "Grants the lock, each time with a higher token.",
-        },
-        RoleInfo {
-            id: "storage",
-            plural: "storages",
-            tone: Tone::Neutral,
-            doc: "Stores the file, and refuses a token if it has seen a newer one.",
-        },
-        RoleInfo {
-            id: "holder",
-            plural: "holders",
-            tone: Tone::Leading,
-            doc: "Believes that it has the lock.",
-        },
-        RoleInfo {
-            id: "waiter",
-            plural: "waiters",
-            tone: Tone::Trying,
-            doc: "Waits for the lock.",
-        },
-        RoleInfo {
-            id: "worker",
-            plural: "workers",
-            tone: Tone::Following,
-            doc: "Does not need the lock now.",
-        },
+        RoleInfo::new(
+            "service",
+            "services",
+            Tone::Neutral,
+            "Grants the lock, each time with a higher token.",
+        ),
+        RoleInfo::new(
+            "storage",
+            "storages",
+            Tone::Neutral,
+            "Stores the file, and refuses a token if it has seen a newer one.",
+        ),
+        RoleInfo::new("holder", "holders", Tone::Leading, "Believes that it has the lock."),
+        RoleInfo::new("waiter", "waiters", Tone::Trying, "Waits for the lock."),
+        RoleInfo::new("worker", "workers", Tone::Following, "Does not need the lock now."),
     ],
-    messages: &[
-        message("Acquire", false, "Please give me the lock."),
-        message("Granted", true, "You have the lock for this time, with this token."),
-        message("Release", false, "I no longer need the lock."),
-        message("Read", false, "What does the file say?"),
-        message("Content", true, "The file says this."),
-        message("Write", false, "Change the file."),
-        message("Written", true, "The file is changed."),
-        message("Refused", true, "I have seen a higher token than yours."),
-    ],
-    timers: &[
-        TimerInfo { id: "lease", doc: "The lease has expired." },
-        TimerInfo { id: "work", doc: "A worker has finished its work and wants to write." },
-        TimerInfo { id: "again", doc: "A request is repeated." },
-        TimerInfo { id: "rest", doc: "A worker begins its next update." },
-    ],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[CommandInfo {
         id: "update",
         args: &[],
         doc: "Takes the lock and updates the file.",
     }],
-    stage: &[StagePart::SpaceTime, StagePart::Picture("writes at the storage")],
+    stage: &[StagePart::Graph, StagePart::Picture("writes at the storage")],
     clocks: &[],
     properties: &[
-        property(
+        PropertyInfo::always(
             "no_lost_update",
             "No lost update",
             "Every update is based on the one before it.",
             KLEPPMANN,
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::always(
             "tokens_rise",
             "Tokens rise",
             "Every lease has a higher token than all leases before it.",
             CHUBBY,
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::always(
             "lease_kept",
             "A lease is kept",
-            "No other worker gets the lock until its holder has given it up or the lease has expired.",
-            "Gray and Cheriton 1989, section 2",
-            PropertyKind::Always,
+            "No other worker gets the lock until its holder has given it up or the lease has \
+             expired.",
+            LEASES,
         ),
-        property(
+        PropertyInfo::sometimes(
             "two_believe",
             "Two workers believe that they have the lock",
             "Two workers believe at the same time that they have the lock.",
             KLEPPMANN,
-            PropertyKind::Sometimes,
         ),
-        property(
+        PropertyInfo::sometimes(
             "old_token_refused",
             "An old token is refused",
             "The storage refuses a write because it has seen a higher token.",
             KLEPPMANN,
-            PropertyKind::Sometimes,
         ),
     ],
     authority: Some(("locked", "unlocked")),
@@ -229,7 +198,8 @@ pub(super) static INFO: Info = Info {
             Step,
             "A worker learns that its token is old.",
             "token {0} after {1}",
-            "{node} learns that another worker has had the lock since, so it gives up this update.",
+            "{node} learns that another worker has had the lock since, so it gives up this \
+             update.",
         ),
         NoteInfo::new(
             "too_late",
@@ -252,5 +222,55 @@ pub(super) static INFO: Info = Info {
             "it is not a worker",
             "Only workers update the file, and {node} is not a worker.",
         ),
+        NoteInfo::new(
+            "queued",
+            Detail,
+            "A worker asks for a lock that is taken.",
+            "{0} behind {1}",
+            "{1} has the lock, so {0} must wait for its turn.",
+        ),
+        NoteInfo::new(
+            "freed",
+            Detail,
+            "The holder of the lock has released it.",
+            "{0}, token {1}",
+            "{0} has released the lock.",
+        ),
+        NoteInfo::new(
+            "token_seen",
+            Detail,
+            "The storage learns of a newer token from a read.",
+            "{0}, token {1}",
+            "{node} has seen token {1} of {0}, and refuses older tokens from now on.",
+        ),
+        NoteInfo::new(
+            "tokens_resumed",
+            Detail,
+            "The lock service starts with a token on its disk.",
+            "after token {0}",
+            "{node} finds token {0} on its disk, so its next token will be higher.",
+        ),
+        NoteInfo::new(
+            "lease_resumed",
+            Detail,
+            "The lock service restarts with a lease on its disk.",
+            "{0}, token {1}",
+            "{node} finds the lease of {0} on its disk, and lets it run its full time again.",
+        ),
     ],
 };
+
+/// The parameters that readers change beside the stage.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob {
+        param: "lease",
+        label: "Length of a lease",
+        stops: &["100ms", "200ms", "300ms", "600ms", "1s"],
+    },
+    Knob {
+        param: "work",
+        label: "Time between read and write",
+        stops: &["40ms..80ms", "200ms..250ms", "400ms..500ms"],
+    },
+    Knob { param: "clock_checked", label: "Workers check their clocks", stops: &[] },
+];

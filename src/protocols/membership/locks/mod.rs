@@ -33,8 +33,10 @@
 //! Gray and Cheriton, *Leases*, SOSP 1989. Burrows, *The Chubby Lock Service*, OSDI 2006, section
 //! 2.4. Kleppmann, *How to Do Distributed Locking*, 2016.
 
+mod card;
 mod info;
 mod properties;
+mod rules;
 mod service;
 mod storage;
 #[cfg(test)]
@@ -48,19 +50,15 @@ use storage::Storage;
 use worker::Worker;
 
 use crate::protocols::blocks::warnings::unless_longer;
-use crate::service::Nothing;
+use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
-use crate::sim::info::{Info, Params};
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{MessageView, NodeView, Panel};
-
-const LEASE: TimerTag = TimerTag(0);
-const WORK: TimerTag = TimerTag(1);
-const AGAIN: TimerTag = TimerTag(2);
-const REST: TimerTag = TimerTag(3);
+use crate::view::{Arrangement, Card, MessageView, NodeView, Panel};
 
 /// The server that grants the lock.
 const SERVICE: NodeId = NodeId(0);
@@ -96,29 +94,53 @@ pub enum State {
     Worker(Worker),
 }
 
-/// The messages between servers.
-#[derive(Clone, Debug, Hash)]
-pub enum Msg {
-    /// Requests the lock for the worker's update with that number.
-    Acquire(u64),
-    /// Grants the lock: the number of the update, the token and the length of the lease.
-    Granted(u64, u64, Time),
-    /// Releases the lock with that token.
-    Release(u64),
-    /// Reads the file.
-    Read(u64),
-    /// The reader's token and the content of the file.
-    Content(u64, u64),
-    /// Writes that value to the file.
-    Write(u64, u64),
-    /// The write with that token was accepted.
-    Written(u64),
-    /// The storage refuses the token, because it has seen this higher one.
-    Refused(u64, u64),
+/// A fencing token.
+type Token = u64;
+/// The number of a worker's update.
+type UpdateNumber = u64;
+/// The content of the file.
+type FileValue = u64;
+
+crate::messages! {
+    /// The messages between servers. `Refused` has the refused token, then the highest one.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Msg {
+        /// Please give me the lock.
+        Acquire(UpdateNumber),
+        /// You have the lock for this time, with this token.
+        Granted(UpdateNumber, Token, Time) as reply,
+        /// I no longer need the lock.
+        Release(Token),
+        /// What does the file say?
+        Read(Token),
+        /// The file says this.
+        Content(Token, FileValue) as reply,
+        /// Change the file.
+        Write(Token, FileValue),
+        /// The file is changed.
+        Written(Token) as reply,
+        /// I have seen a higher token than yours.
+        Refused(Token, Token) as reply,
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// The lease has expired.
+        Lease = "lease",
+        /// A worker has finished its work and wants to write.
+        Work = "work",
+        /// A request is repeated.
+        Again = "again",
+        /// A worker begins its next update.
+        Rest = "rest",
+    }
 }
 
 impl Protocol for Locks {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -190,15 +212,16 @@ impl Protocol for Locks {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        match (state, timer) {
-            (State::Service(service), _) => self.on_lease_over(service, cx),
-            (State::Worker(worker), WORK) => self.on_work_done(worker, cx),
-            (State::Worker(worker), AGAIN) => {
-                worker.journal.repeats += 1;
+        match (Timer::from(timer), state) {
+            (Timer::Lease, State::Service(service)) => self.on_lease_over(service, cx),
+            (Timer::Work, State::Worker(worker)) => self.on_work_done(worker, cx),
+            (Timer::Again, State::Worker(worker)) => {
+                *worker.repeats += 1;
                 self.ask(worker, cx);
             }
-            (State::Worker(worker), _) => self.update(worker, cx),
-            (State::Storage(_), _) => {}
+            (Timer::Rest, State::Worker(worker)) => self.update(worker, cx),
+            // No server sets the timers of another kind of server.
+            (Timer::Lease | Timer::Work | Timer::Again | Timer::Rest, _) => {}
         }
     }
 
@@ -222,16 +245,7 @@ impl Protocol for Locks {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Acquire(_) => 0,
-            Msg::Granted(..) => 1,
-            Msg::Release(_) => 2,
-            Msg::Read(_) => 3,
-            Msg::Content(..) => 4,
-            Msg::Write(..) => 5,
-            Msg::Written(_) => 6,
-            Msg::Refused(..) => 7,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -240,6 +254,27 @@ impl Protocol for Locks {
 
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
         view::message(msg)
+    }
+
+    fn node_name(&self, node: NodeId, _names: NodeNames) -> Option<String> {
+        card::name(node)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(self, node, servers)
+    }
+
+    fn arrangement(&self, names: NodeNames) -> Arrangement {
+        let workers = names.servers().filter(|node| ![SERVICE, STORAGE].contains(node));
+        Arrangement::Tiers(vec![vec![SERVICE], workers.collect(), vec![STORAGE]])
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        card::words(msg)
+    }
+
+    fn shortcuts(&self, state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {
+        card::shortcuts(state)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -268,7 +303,7 @@ impl Protocol for Locks {
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
         match self.rest {
             Some(_) => servers.leftover("an update that does not end", |state| match state {
-                State::Worker(worker) => worker.journal.repeats * self.again_us >= self.recovery_us,
+                State::Worker(worker) => *worker.repeats * self.again_us >= self.recovery_us,
                 State::Service(_) | State::Storage(_) => false,
             }),
             None => servers.leftover("an unfinished lock operation", |state| match state {

@@ -35,7 +35,7 @@ impl Leases {
         let name = |node| servers.names.name(node);
         match &*servers.states[node.index()] {
             State::Service(service) => {
-                let running = self.running.filter(|lease| service.journal.now < lease.until);
+                let running = self.running.filter(|lease| *service.now < lease.until);
                 self.running = service.lease.or(running);
                 let before = std::mem::replace(&mut self.granted, service.lease.map(|it| it.token));
                 let Some(lease) = service.lease.filter(|it| Some(it.token) != before) else {
@@ -47,12 +47,13 @@ impl Leases {
                 {
                     verdicts.found("lease_kept", &[node, old.holder, lease.holder], || {
                         let (old, new) = (name(old.holder), name(lease.holder));
-                        format!("{new} gets the lock while the lease of {old} runs")
+                        format!("{new} gets the lock while the lease of {old} still runs")
                     });
                 }
                 if lease.token <= self.token {
                     verdicts.found("tokens_rise", &[node, lease.holder], || {
-                        format!("token {} comes after {}", lease.token, self.token)
+                        let (holder, token, last) = (name(lease.holder), lease.token, self.token);
+                        format!("{holder} gets token {token}, but token {last} was granted before")
                     });
                 }
                 self.token = self.token.max(lease.token);
@@ -60,13 +61,11 @@ impl Leases {
             State::Storage(storage) => {
                 if storage.value != storage.writes {
                     verdicts.found("no_lost_update", &[node], || {
-                        format!(
-                            "{} updates were written, {} are left",
-                            storage.writes, storage.value
-                        )
+                        let (value, writes) = (storage.value, storage.writes);
+                        format!("an update is lost: the file says {value} after {writes} updates")
                     });
                 }
-                if let Some(refused) = storage.journal.0.last().filter(|entry| !entry.accepted) {
+                if let Some(refused) = storage.journal.last().filter(|entry| !entry.accepted) {
                     verdicts.found("old_token_refused", &[refused.worker], || {
                         format!("token {} after {}", refused.token, storage.seen)
                     });

@@ -1,10 +1,10 @@
 //! The lock service: one lease at a time, each with a higher token.
 
 use std::collections::VecDeque;
-use std::hash::{Hash, Hasher};
 
-use super::{LEASE, Locks, Msg};
+use super::{Locks, Msg, Timer};
 use crate::protocols::blocks::sessions::{Sessions, Status};
+use crate::sim::declare::Unhashed;
 use crate::sim::protocol::Cx;
 use crate::types::{NodeId, Time};
 
@@ -20,18 +20,8 @@ pub struct LockService {
     /// The updates that no longer need the lock. If a crash erases them, a late request costs a
     /// lease that its worker gives back.
     ended: Sessions<()>,
-    pub journal: Journal,
-}
-
-/// The service's clock at its latest event, for the properties. No handler reads it, so it is not
-/// part of the state's hash.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Journal {
-    pub now: Time,
-}
-
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
+    /// Its clock at its latest event, for the properties.
+    pub now: Unhashed<Time>,
 }
 
 /// A lease.
@@ -50,9 +40,13 @@ pub struct Lease {
 impl Locks {
     /// After a crash, the service extends the stored lease to its full length.
     pub(super) fn service_starts(&self, service: &mut LockService, cx: &mut Cx<'_, Self>) {
+        if service.token > 0 {
+            cx.note("tokens_resumed", || [service.token.into()]);
+        }
         if let Some(lease) = &mut service.lease {
             lease.until = cx.clock() + self.lease_us;
-            cx.set_timer(LEASE, self.lease_us, self.lease_us);
+            cx.note("lease_resumed", || [lease.holder.into(), lease.token.into()]);
+            cx.set_timer(Timer::Lease, self.lease_us, self.lease_us);
         }
     }
 
@@ -85,6 +79,9 @@ impl Locks {
         if !service.queue.contains(&(from, update)) {
             service.queue.retain(|(worker, _)| *worker != from);
             service.queue.push_back((from, update));
+            if let Some(lease) = service.lease {
+                cx.note("queued", || [from.into(), lease.holder.into()]);
+            }
         }
         self.grant(service, cx);
     }
@@ -101,18 +98,19 @@ impl Locks {
         }
         let Some((holder, update)) = service.queue.pop_front() else { return };
         service.token += 1;
-        service.journal.now = cx.clock();
+        *service.now = cx.clock();
         let (token, until) = (service.token, cx.clock() + self.lease_us);
         service.lease = Some(Lease { holder, update, token, until });
         cx.note("granted", || [holder.into(), token.into()]);
         cx.send(holder, Msg::Granted(update, token, self.lease_us));
-        cx.set_timer(LEASE, self.lease_us, self.lease_us);
+        cx.set_timer(Timer::Lease, self.lease_us, self.lease_us);
     }
 
     pub(super) fn on_release(&self, service: &mut LockService, token: u64, cx: &mut Cx<'_, Self>) {
         if let Some(lease) = service.lease.take_if(|lease| lease.token == token) {
             service.ended.finish(lease.holder, lease.update, ());
-            cx.cancel_timer(LEASE);
+            cx.note("freed", || [lease.holder.into(), token.into()]);
+            cx.cancel_timer(Timer::Lease);
             self.grant(service, cx);
         }
     }
@@ -120,11 +118,11 @@ impl Locks {
     pub(super) fn on_lease_over(&self, service: &mut LockService, cx: &mut Cx<'_, Self>) {
         let Some(lease) = service.lease else { return };
         let now = cx.clock();
-        service.journal.now = now;
+        *service.now = now;
         let left = self.left_of(lease, now);
         if left > 0 {
             service.lease = Some(Lease { until: now + left, ..lease });
-            return cx.set_timer(LEASE, left, left);
+            return cx.set_timer(Timer::Lease, left, left);
         }
         service.lease = None;
         cx.note("lease_over", || [lease.holder.into(), lease.token.into()]);

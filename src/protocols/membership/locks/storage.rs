@@ -1,9 +1,8 @@
 //! The storage: a file that counts the updates, and the highest token that it has seen.
 
-use std::hash::{Hash, Hasher};
-
 use super::{Locks, Msg};
 use crate::protocols::blocks::sessions::{Sessions, Status};
+use crate::sim::declare::Unhashed;
 use crate::sim::protocol::Cx;
 use crate::types::NodeId;
 
@@ -24,12 +23,8 @@ pub struct Storage {
     /// The token of each worker's last write, which must not be refused after it was accepted.
     accepted: Sessions<()>,
     /// The latest writes, for pictures.
-    pub journal: Journal,
+    pub journal: Unhashed<Vec<Entry>>,
 }
-
-/// The latest writes, for display. No handler reads them, so they are not part of the state's hash.
-#[derive(Clone, Debug, Default)]
-pub struct Journal(pub Vec<Entry>);
 
 /// A write that was accepted or refused.
 #[derive(Clone, Copy, Debug)]
@@ -41,10 +36,6 @@ pub struct Entry {
     pub accepted: bool,
     /// True if the file had changed since the worker read it.
     pub lost: bool,
-}
-
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
 impl Storage {
@@ -69,8 +60,9 @@ impl Locks {
             }
             return self.refuse(storage, from, token, cx);
         }
-        if !self.reads_unfenced {
-            storage.seen = storage.seen.max(token);
+        if token > storage.seen && !self.reads_unfenced {
+            storage.seen = token;
+            cx.note("token_seen", || [from.into(), token.into()]);
         }
         cx.send(from, Msg::Content(token, storage.value));
     }
@@ -87,12 +79,12 @@ impl Locks {
             return cx.send(from, Msg::Written(token));
         }
         let accepted = token >= storage.seen || self.tokens_ignored;
-        let number = storage.journal.0.last().map_or(1, |last| last.number + 1);
+        let number = storage.journal.last().map_or(1, |last| last.number + 1);
         let lost = accepted && value != storage.value + 1;
-        if storage.journal.0.len() == SHOWN_MAX {
-            storage.journal.0.remove(0);
+        if storage.journal.len() == SHOWN_MAX {
+            storage.journal.remove(0);
         }
-        storage.journal.0.push(Entry { number, worker: from, token, value, accepted, lost });
+        storage.journal.push(Entry { number, worker: from, token, value, accepted, lost });
         if !accepted {
             return self.refuse(storage, from, token, cx);
         }

@@ -2,20 +2,16 @@
 
 use super::*;
 use crate::sim::info::ParamValue;
-use crate::sim::rng::Rng;
+use crate::sim::testing::{self, Lab};
 use crate::types::MILLISECOND;
 
 const ROUND_TRIP_US: Time = 2 * PROMPT;
 
 /// The default parameters, with these durations in milliseconds.
 fn params(durations: &[(&str, Time)]) -> Params {
-    let mut params = Params::defaults(Locks::INFO);
-    for (name, milliseconds) in durations {
-        let place = Locks::INFO.params.iter().position(|param| param.name == *name);
-        params.values[place.expect("a parameter")] =
-            ParamValue::Duration(milliseconds * MILLISECOND);
-    }
-    params
+    let value = |milliseconds: Time| ParamValue::Duration(milliseconds * MILLISECOND);
+    let values: Vec<_> = durations.iter().map(|&(name, time)| (name, value(time))).collect();
+    testing::params::<Locks>(Locks::INFO.servers.default, &values, &[])
 }
 
 #[test]
@@ -45,13 +41,11 @@ fn recovery_allows_each_worker_its_four_round_trips() {
 
 #[test]
 fn the_journal_numbers_writes_and_marks_those_that_lose_an_update() {
-    let locks = Locks::new(&params(&[]));
-    let (mut storage, mut rng, mut effects) = (Storage::default(), Rng::new(1), Vec::new());
-    let names = NodeNames { servers: 3, clients: 0 };
-    let mut cx = Cx::new(STORAGE, names, 0, &mut rng, false, &mut effects);
-    for token_and_value in [(2, 1), (3, 1), (1, 7)] {
-        locks.on_write(&mut storage, NodeId(2), token_and_value, &mut cx);
+    let mut lab = Lab::<Locks>::new(&params(&[]), STORAGE);
+    for (token, value) in [(2, 1), (3, 1), (1, 7)] {
+        lab.receive(NodeId(2), Msg::Write(token, value));
     }
-    let entries = storage.journal.0.iter().map(|entry| (entry.number, entry.accepted, entry.lost));
+    let State::Storage(storage) = &lab.state else { panic!("not the storage") };
+    let entries = storage.journal.iter().map(|entry| (entry.number, entry.accepted, entry.lost));
     assert_eq!(Vec::from_iter(entries), [(1, true, false), (2, true, true), (3, false, false)]);
 }

@@ -72,7 +72,7 @@ fn file(storage: &Storage, names: NodeNames) -> NodeView {
         ],
         panels: vec![Panel::Log {
             title: "writes",
-            cells: storage.journal.0.iter().map(cell).collect(),
+            cells: storage.journal.iter().map(cell).collect(),
             marks: Vec::new(),
             durable: true,
         }],
@@ -130,15 +130,14 @@ fn describe(entry: &Entry, names: NodeNames) -> String {
 }
 
 pub(super) fn message(msg: &Msg) -> MessageView {
-    let (kind, reply, token, rest) = match *msg {
-        Msg::Acquire(update) => ("Acquire", false, None, Some(("update", update))),
-        Msg::Granted(update, token, _) => ("Granted", true, Some(token), Some(("update", update))),
-        Msg::Release(token) => ("Release", false, Some(token), None),
-        Msg::Read(token) => ("Read", false, Some(token), None),
-        Msg::Content(token, value) => ("Content", true, Some(token), Some(("value", value))),
-        Msg::Write(token, value) => ("Write", false, Some(token), Some(("value", value))),
-        Msg::Written(token) => ("Written", true, Some(token), None),
-        Msg::Refused(token, seen) => ("Refused", true, Some(token), Some(("seen", seen))),
+    let (token, rest) = match *msg {
+        Msg::Acquire(update) => (None, Some(("update", update))),
+        Msg::Granted(update, token, _) => (Some(token), Some(("update", update))),
+        Msg::Release(token) | Msg::Read(token) | Msg::Written(token) => (Some(token), None),
+        Msg::Content(token, value) | Msg::Write(token, value) => {
+            (Some(token), Some(("value", value)))
+        }
+        Msg::Refused(token, seen) => (Some(token), Some(("seen", seen))),
     };
     let token_field = token.map(|token| ("token", token));
     let all: Vec<(&'static str, u64)> = token_field.into_iter().chain(rest).collect();
@@ -150,20 +149,14 @@ pub(super) fn message(msg: &Msg) -> MessageView {
     // The number of an update only tells answers apart.
     let told = all.iter().filter(|(name, _)| *name != "update");
     let summary: Vec<String> = told.map(|(name, value)| format!("{name} {value}")).collect();
-    MessageView {
-        kind,
-        reply,
-        refusal: matches!(msg, Msg::Refused(..)),
-        generation: token,
-        summary: summary.join(", "),
-        fields,
-    }
+    let refusal = matches!(msg, Msg::Refused(..));
+    MessageView { refusal, generation: token, ..msg.info().view(summary.join(", "), fields) }
 }
 
 /// The latest writes, with their tokens.
 pub(super) fn picture(servers: &Servers<'_, Locks>) -> Vec<Panel> {
     let State::Storage(storage) = &*servers.states[STORAGE.index()] else { return Vec::new() };
-    let entries = &storage.journal.0;
+    let entries = &storage.journal;
     let last = &entries[entries.len().saturating_sub(WRITES_MAX)..];
     let spot = |entry: &Entry| {
         let name = servers.names.name(entry.worker);

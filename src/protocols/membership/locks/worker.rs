@@ -1,8 +1,7 @@
 //! The workers: each takes the lock, reads the file, works, and writes the file.
 
-use std::hash::{Hash, Hasher};
-
-use super::{AGAIN, Locks, Msg, REST, SERVICE, STORAGE, WORK};
+use super::{Locks, Msg, SERVICE, STORAGE, Timer};
+use crate::sim::declare::Unhashed;
 use crate::sim::protocol::Cx;
 use crate::types::Time;
 
@@ -17,19 +16,8 @@ pub struct Worker {
     pub until: Time,
     /// Its updates that were written.
     pub done: u64,
-    pub journal: Journal,
-}
-
-/// The history of a worker, for the check of recovery. No handler reads it, so it is not part of
-/// the state's hash.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Journal {
-    /// How often it has repeated a request of its present update.
-    pub repeats: u64,
-}
-
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
+    /// How often it has repeated a request of its present update, for the check of recovery.
+    pub repeats: Unhashed<u64>,
 }
 
 /// The current task of a worker. The first number is its token.
@@ -66,7 +54,7 @@ impl Worker {
 impl Locks {
     pub(super) fn rest(&self, cx: &mut Cx<'_, Self>) {
         if let Some((lo, hi)) = self.rest {
-            cx.set_timer(REST, lo, hi);
+            cx.set_timer(Timer::Rest, lo, hi);
         }
     }
 
@@ -75,7 +63,7 @@ impl Locks {
         if worker.task != Task::Rests {
             return cx.note("busy", || []);
         }
-        cx.cancel_timer(REST);
+        cx.cancel_timer(Timer::Rest);
         worker.update += 1;
         worker.task = Task::Waits;
         self.ask(worker, cx);
@@ -89,7 +77,7 @@ impl Locks {
             Task::Reads(token) => cx.send(STORAGE, Msg::Read(token)),
             Task::Writes(token, value) => cx.send(STORAGE, Msg::Write(token, value)),
         }
-        cx.set_timer(AGAIN, self.again_us, self.again_us);
+        cx.set_timer(Timer::Again, self.again_us, self.again_us);
     }
 
     pub(super) fn on_granted(
@@ -118,8 +106,8 @@ impl Locks {
     ) {
         if worker.task == Task::Reads(token) {
             worker.task = Task::Works(token, value);
-            cx.cancel_timer(AGAIN);
-            cx.set_timer(WORK, self.work.0, self.work.1);
+            cx.cancel_timer(Timer::Again);
+            cx.set_timer(Timer::Work, self.work.0, self.work.1);
         }
     }
 
@@ -155,8 +143,8 @@ impl Locks {
 
     fn finish(&self, worker: &mut Worker, token: u64, cx: &mut Cx<'_, Self>) {
         worker.task = Task::Rests;
-        worker.journal.repeats = 0;
-        cx.cancel_timer(AGAIN);
+        *worker.repeats = 0;
+        cx.cancel_timer(Timer::Again);
         cx.note("unlocked", || [token.into()]);
         cx.send(SERVICE, Msg::Release(token));
         self.rest(cx);

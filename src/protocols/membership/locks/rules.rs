@@ -1,0 +1,78 @@
+//! The algorithm in plain steps.
+
+use super::Timer;
+use super::info::{KLEPPMANN, LEASES};
+use crate::sim::rules::{Rule, RuleGroup, Trigger};
+
+pub(super) const RULES: &[RuleGroup] = &[
+    RuleGroup {
+        when: "When a worker updates the file",
+        source: KLEPPMANN,
+        on: &[
+            Trigger::Timer(Timer::Rest.id()),
+            Trigger::Command("update"),
+            Trigger::Message("Granted"),
+            Trigger::Timer(Timer::Work.id()),
+            Trigger::Message("Written"),
+            Trigger::Message("Refused"),
+        ],
+        rules: &[
+            Rule::sends("Ask the lock service for the lock.", "Acquire"),
+            Rule::sends("With the lock, read the file, and show the token.", "Read"),
+            Rule::sends(
+                "Write the new value, and show the token. A worker that checks its clock gives up \
+                 if its lease has expired.",
+                "Write",
+            ),
+            Rule::noted("Release the lock when the write is accepted or given up.", &["unlocked"]),
+        ],
+    },
+    RuleGroup {
+        when: "When a worker gets no answer",
+        source: LEASES,
+        on: &[Trigger::Timer(Timer::Again.id())],
+        rules: &[Rule::always("Repeat the request.")],
+    },
+    RuleGroup {
+        when: "When the lock is requested, released or expires",
+        source: LEASES,
+        on: &[
+            Trigger::Message("Acquire"),
+            Trigger::Message("Release"),
+            Trigger::Timer(Timer::Lease.id()),
+        ],
+        rules: &[
+            Rule::noted("If the lock is taken, put the worker in the queue.", &["queued"]),
+            Rule::noted("Free the lock when its holder releases it.", &["freed"]),
+            Rule::noted("Take the lock back when its lease has expired.", &["lease_over"]),
+            Rule::noted(
+                "Grant a free lock to the next worker, as a lease with a higher token.",
+                &["granted"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When the storage gets a read or a write",
+        source: KLEPPMANN,
+        on: &[Trigger::Message("Read"), Trigger::Message("Write")],
+        rules: &[
+            Rule::noted("Refuse a token that is lower than the highest one seen.", &["refused"])
+                .flaws(&["tokens_ignored"]),
+            Rule::noted("Remember a higher token, even that of a read.", &["token_seen"])
+                .flaws(&["reads_unfenced"]),
+            Rule::sends("Answer a read with the content of the file.", "Content"),
+            Rule::noted("Carry out a write, once for each token.", &["written"]),
+        ],
+    },
+    RuleGroup {
+        when: "When the lock service restarts",
+        source: "Burrows 2006, section 2.4; Gray and Cheriton 1989, section 2",
+        on: &[Trigger::Restart],
+        rules: &[
+            Rule::noted("Count on from the last token on disk.", &["tokens_resumed"])
+                .flaws(&["tokens_repeat"]),
+            Rule::noted("Honour the lease on disk for its full time.", &["lease_resumed"])
+                .flaws(&["lease_forgotten"]),
+        ],
+    },
+];
