@@ -1,31 +1,17 @@
-//! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
+//! The static description of the protocol: parameters, flaws, roles, properties and notes.
 
+use std::ops::RangeInclusive;
+
+use super::{Msg, Timer};
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND, Time};
 use crate::view::Tone;
 
-const fn duration(name: &'static str, default: Time, doc: &'static str) -> ParamInfo {
-    let default = default * MILLISECOND;
-    let kind = ParamKind::Duration { default, min: 5 * MILLISECOND, max: 60 * SECOND };
-    ParamInfo { name, doc, kind }
-}
+/// The bounds of the times among the parameters.
+const TIMES: RangeInclusive<Time> = 5 * MILLISECOND..=60 * SECOND;
 
-const fn property(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    source: &'static str,
-    kind: PropertyKind,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source, kind }
-}
-
-const fn message(id: &'static str, reply: bool, doc: &'static str) -> MessageInfo {
-    MessageInfo { id, reply, doc }
-}
-
-const FENCING: &str = "Pacemaker Explained, Fencing";
+pub(super) const FENCING: &str = "Pacemaker Explained, Fencing";
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -37,16 +23,28 @@ pub(super) static INFO: Info = Info {
     servers: Count { default: 3, min: 3, max: 3 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[
-        ParamInfo {
-            name: "arbiter",
-            doc: "What decides which server may continue alone: a witness or a power switch. With `quorum`, neither may.",
-            kind: ParamKind::Choice { words: &["witness", "stonith", "quorum"] },
-        },
-        duration("write", 100, "The time between two writes of the active server."),
-        duration("beat", 50, "How long to wait for an answer before resending a message."),
-        duration(
+        ParamInfo::choice(
+            "arbiter",
+            &["witness", "stonith", "quorum"],
+            "What decides which server may continue alone: a witness or a power switch. With \
+             `quorum`, neither may.",
+        ),
+        ParamInfo::duration(
+            "write",
+            100 * MILLISECOND,
+            TIMES,
+            "The time between two writes of the active server.",
+        ),
+        ParamInfo::duration(
+            "beat",
+            50 * MILLISECOND,
+            TIMES,
+            "How long to wait for an answer before resending a message.",
+        ),
+        ParamInfo::duration(
             "silence",
-            250,
+            250 * MILLISECOND,
+            TIMES,
             "How long a server may be silent before the other one assumes that it has crashed.",
         ),
     ],
@@ -59,7 +57,8 @@ pub(super) static INFO: Info = Info {
         },
         FlawInfo {
             id: "order_not_awaited",
-            doc: "A server orders the switch to cut the other one's power, and continues before that is done.",
+            doc: "A server orders the switch to cut the other one's power, and continues before that \
+             is done.",
             source: "GitHub, Downtime last Saturday, 26 December 2012",
             caught_by: &["one_history"],
         },
@@ -71,91 +70,66 @@ pub(super) static INFO: Info = Info {
         },
     ],
     roles: &[
-        RoleInfo {
-            id: "active",
-            plural: "all_active",
-            tone: Tone::Leading,
-            doc: "Accepts writes, alone or together with the standby.",
-        },
-        RoleInfo {
-            id: "standby",
-            plural: "standbys",
-            tone: Tone::Following,
-            doc: "Copies the active server, and can replace it.",
-        },
-        RoleInfo {
-            id: "outdated",
-            plural: "all_outdated",
-            tone: Tone::Suspect,
-            doc: "May lack writes, and must copy them from the other server first.",
-        },
-        RoleInfo {
-            id: "witness",
-            plural: "witnesses",
-            tone: Tone::Neutral,
-            doc: "Has a vote, but no files.",
-        },
-        RoleInfo {
-            id: "switch",
-            plural: "switches",
-            tone: Tone::Neutral,
-            doc: "Can cut the power of both servers.",
-        },
-        RoleInfo {
-            id: "unused",
-            plural: "all_unused",
-            tone: Tone::Neutral,
-            doc: "Is not used: the two servers decide by themselves.",
-        },
+        RoleInfo::new(
+            "active",
+            "all_active",
+            Tone::Leading,
+            "Accepts writes, alone or together with the standby.",
+        ),
+        RoleInfo::new(
+            "standby",
+            "standbys",
+            Tone::Following,
+            "Copies the active server, and can replace it.",
+        ),
+        RoleInfo::new(
+            "outdated",
+            "all_outdated",
+            Tone::Suspect,
+            "May lack writes, and must copy them from the other server first.",
+        ),
+        RoleInfo::new("witness", "witnesses", Tone::Neutral, "Has a vote, but no files."),
+        RoleInfo::new("switch", "switches", Tone::Neutral, "Can cut the power of both servers."),
+        RoleInfo::new(
+            "unused",
+            "all_unused",
+            Tone::Neutral,
+            "Is not used: the two servers decide by themselves.",
+        ),
     ],
-    messages: &[
-        message("Copy", false, "These are all my writes."),
-        message("Copied", true, "I have all writes up to this one."),
-        message("Hello", false, "I have restarted. Do you have more writes?"),
-        message("Ask", false, "May I continue alone? Or: the other server is back."),
-        message("Config", true, "These servers may continue."),
-        message("SwitchOff", false, "Cut the power of the other server."),
-        message("Off", true, "It is off."),
-    ],
-    timers: &[
-        TimerInfo { id: "write", doc: "The active server makes its next write." },
-        TimerInfo { id: "beat", doc: "Messages that may have been lost are sent again." },
-        TimerInfo { id: "silence", doc: "The other server has been silent for too long." },
-    ],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[],
     stage: &[
-        StagePart::Rows(LogWords { place: "index", settled: "finished" }),
+        StagePart::Graph,
         StagePart::Picture("who wrote what"),
+        StagePart::Rows(LogWords { place: "index", settled: "finished" }),
     ],
     clocks: &[],
     properties: &[
-        property(
+        PropertyInfo::always(
             "one_history",
             "One history",
             "No two servers finish different writes at the same place.",
             "DRBD User's Guide, Split brain",
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::sometimes(
             "taken_over",
             "The standby takes over",
             "A server continues alone after the active one has failed.",
             FENCING,
-            PropertyKind::Sometimes,
         ),
-        property(
+        PropertyInfo::sometimes(
             "back_in_step",
             "Up to date again",
             "An outdated server has copied the missing writes and can take over again.",
             "DRBD User's Guide, resynchronization",
-            PropertyKind::Sometimes,
         ),
-        property(
+        PropertyInfo::sometimes(
             "two_active",
             "Two active servers",
             "Both servers accept writes, but only one of them can finish any.",
             "Lamport, Malkhi, Zhou 2009",
-            PropertyKind::Sometimes,
         ),
     ],
     authority: Some(("active", "gives_way")),
@@ -165,7 +139,8 @@ pub(super) static INFO: Info = Info {
             Turn,
             "A server has not heard from the other one for too long.",
             "{0}",
-            "{node} no longer hears from {0}. It cannot know whether {0} or only the link has failed.",
+            "{node} no longer hears from {0}. It cannot know whether {0} or only the link has \
+             failed.",
         ),
         NoteInfo::new(
             "alone",
@@ -221,5 +196,29 @@ pub(super) static INFO: Info = Info {
             "{0}",
             "{0} is active as well, and has its own history. {node} ignores it.",
         ),
+        NoteInfo::new(
+            "not_alone_yet",
+            Detail,
+            "A server does not continue alone merely because of a timeout.",
+            "{0} may be running",
+            "{0} may still be running, so {node} must not decide by itself to continue alone.",
+        ),
+        NoteInfo::new(
+            "write_finished",
+            Detail,
+            "Both servers have a write.",
+            "up to write {0}",
+            "Both servers have write {0}, so {node} finishes it.",
+        ),
     ],
 };
+
+/// The parameters that readers change beside the stage.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob { param: "arbiter", label: "What decides", stops: &[] },
+    Knob {
+        param: "silence",
+        label: "Wait for a silent server",
+        stops: &["100ms", "250ms", "500ms", "1s"],
+    },
+];

@@ -35,9 +35,11 @@
 //! *Downtime last Saturday*, 26 December 2012.
 
 mod arbiter;
+mod card;
 mod info;
 mod log;
 mod properties;
+mod rules;
 mod server;
 mod view;
 
@@ -48,16 +50,13 @@ use server::{Role, Server};
 
 use crate::protocols::blocks::warnings::unless_longer;
 use crate::service::Nothing;
-use crate::sim::info::{Info, Params};
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{MessageView, NodeView, Panel};
-
-const WRITE: TimerTag = TimerTag(0);
-const BEAT: TimerTag = TimerTag(1);
-const SILENCE: TimerTag = TimerTag(2);
+use crate::view::{Card, MessageView, NodeView, Panel, Remark};
 
 /// The third server: witness or power switch.
 const ARBITER: NodeId = NodeId(2);
@@ -94,23 +93,32 @@ pub enum State {
     Arbiter(Config),
 }
 
-/// The messages.
-#[derive(Clone, Debug, Hash)]
-pub enum Msg {
-    /// The sender's whole history.
-    Copy(Copy),
-    /// The receiver now has that many writes of the epoch's history.
-    Copied(u32, u64),
-    /// The sender has restarted and asks whether it lacks writes.
-    Hello(Hello),
-    /// Asks the witness for a change of the configuration in that epoch, or only for the configuration.
-    Ask(u32, Option<Change>),
-    /// The configuration.
-    Config(Config),
-    /// Orders the power switch to cut the other server's power. Orders are numbered.
-    SwitchOff(u64),
-    /// The power is cut.
-    Off(u64),
+/// The number of a configuration.
+type Epoch = u32;
+/// The length of a history.
+type WriteCount = u64;
+/// The number of an order to the power switch.
+type OrderNumber = u64;
+
+crate::messages! {
+    /// The messages. `Ask` without a change asks only for the configuration.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Msg {
+        /// These are all my writes.
+        Copy(Copy),
+        /// I have all writes up to this one.
+        Copied(Epoch, WriteCount) as reply,
+        /// I have restarted. Do you have more writes?
+        Hello(Hello),
+        /// May I continue alone? Or: the other server is back.
+        Ask(Epoch, Option<Change>),
+        /// These servers may continue.
+        Config(Config) as reply,
+        /// Cut the power of the other server.
+        SwitchOff(OrderNumber),
+        /// It is off.
+        Off(OrderNumber) as reply,
+    }
 }
 
 /// The history of the active server.
@@ -139,8 +147,21 @@ pub struct Hello {
     seen: u32,
 }
 
+crate::timers! {
+    enum Timer {
+        /// The active server makes its next write.
+        Write = "write",
+        /// Messages that may have been lost are sent again.
+        Beat = "beat",
+        /// The other server has been silent for too long.
+        Silence = "silence",
+    }
+}
+
 impl Protocol for SplitBrain {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -202,23 +223,15 @@ impl Protocol for SplitBrain {
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
         let State::Server(server) = state else { return };
-        match timer {
-            WRITE => self.write(server, cx),
-            BEAT => self.beat(server, cx),
-            _ => self.on_silence(server, cx),
+        match Timer::from(timer) {
+            Timer::Write => self.write(server, cx),
+            Timer::Beat => self.beat(server, cx),
+            Timer::Silence => self.on_silence(server, cx),
         }
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Copy(_) => 0,
-            Msg::Copied(..) => 1,
-            Msg::Hello(_) => 2,
-            Msg::Ask(..) => 3,
-            Msg::Config(_) => 4,
-            Msg::SwitchOff(_) => 5,
-            Msg::Off(_) => 6,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -227,6 +240,22 @@ impl Protocol for SplitBrain {
 
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
         view::message(msg, names)
+    }
+
+    fn node_name(&self, node: NodeId, _names: NodeNames) -> Option<String> {
+        card::name(self, node)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(self, node, servers)
+    }
+
+    fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
+        card::remark(servers)
+    }
+
+    fn message_words(&self, msg: &Msg, names: NodeNames) -> String {
+        card::words(msg, names)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {

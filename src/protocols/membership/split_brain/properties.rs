@@ -35,7 +35,8 @@ impl History {
                     logs.filter_map(|log| Some(log.get(place)?.by)).collect();
                 verdicts.found("one_history", &writers, || {
                     let (one, other) = (name(writers[0]), name(writers[1]));
-                    format!("write {} was made by both {one} and {other}", place + 1)
+                    let write = place + 1;
+                    format!("the history has split: {one} and {other} each made write {write}")
                 });
             }
             None if server.finished > self.finished => {

@@ -2,7 +2,7 @@
 
 use super::arbiter::{Change, Config};
 use super::log::{Log, Write};
-use super::{ARBITER, Arbiter, BEAT, Copy, Hello, Msg, SILENCE, SplitBrain, WRITE};
+use super::{ARBITER, Arbiter, Copy, Hello, Msg, SplitBrain, Timer};
 use crate::sim::protocol::Cx;
 use crate::types::NodeId;
 
@@ -87,11 +87,11 @@ impl SplitBrain {
 
     pub(super) fn start(&self, server: &mut Server, cx: &mut Cx<'_, Self>) {
         if server.writes() {
-            cx.set_timer(WRITE, self.write_us, self.write_us);
+            cx.set_timer(Timer::Write, self.write_us, self.write_us);
         }
         server.starts += 1;
         match server.starts {
-            1 => cx.set_timer(BEAT, self.beat_us, self.beat_us),
+            1 => cx.set_timer(Timer::Beat, self.beat_us, self.beat_us),
             _ => self.beat(server, cx),
         }
         self.listen(server, cx);
@@ -101,9 +101,9 @@ impl SplitBrain {
     fn listen(&self, server: &Server, cx: &mut Cx<'_, Self>) {
         match server.role {
             Role::Active | Role::Standby => {
-                cx.set_timer(SILENCE, self.silence_us, self.silence_us);
+                cx.set_timer(Timer::Silence, self.silence_us, self.silence_us);
             }
-            Role::Alone | Role::Outdated => cx.cancel_timer(SILENCE),
+            Role::Alone | Role::Outdated => cx.cancel_timer(Timer::Silence),
         }
     }
 
@@ -119,7 +119,7 @@ impl SplitBrain {
             server.finished = server.count();
         }
         self.copy(server, cx);
-        cx.set_timer(WRITE, self.write_us, self.write_us);
+        cx.set_timer(Timer::Write, self.write_us, self.write_us);
     }
 
     fn copy(&self, server: &Server, cx: &mut Cx<'_, Self>) {
@@ -143,7 +143,7 @@ impl SplitBrain {
         if server.change.is_some() {
             self.ask(server, cx);
         }
-        cx.set_timer(BEAT, self.beat_us, self.beat_us);
+        cx.set_timer(Timer::Beat, self.beat_us, self.beat_us);
     }
 
     fn greet(&self, server: &Server, cx: &mut Cx<'_, Self>) {
@@ -157,6 +157,9 @@ impl SplitBrain {
         cx.note("silent", || [server.other().into()]);
         if self.no_arbiter {
             return self.continue_alone(server, server.epoch + 1, cx);
+        }
+        if !self.order_not_awaited {
+            cx.note("not_alone_yet", || [server.other().into()]);
         }
         if !server.sure || self.arbiter == Arbiter::Quorum {
             return;
@@ -184,7 +187,7 @@ impl SplitBrain {
         server.change = None;
         server.finished = server.count();
         cx.note("alone", || [epoch.into()]);
-        cx.set_timer(WRITE, self.write_us, self.write_us);
+        cx.set_timer(Timer::Write, self.write_us, self.write_us);
         self.listen(server, cx);
     }
 
@@ -194,7 +197,7 @@ impl SplitBrain {
         server.epoch = epoch;
         server.change = None;
         cx.note("active", || [epoch.into()]);
-        cx.set_timer(WRITE, self.write_us, self.write_us);
+        cx.set_timer(Timer::Write, self.write_us, self.write_us);
         self.copy(server, cx);
         self.listen(server, cx);
     }
@@ -203,7 +206,7 @@ impl SplitBrain {
     fn give_way(&self, server: &mut Server, role: Role, cx: &mut Cx<'_, Self>) {
         if server.writes() {
             cx.note("gives_way", || []);
-            cx.cancel_timer(WRITE);
+            cx.cancel_timer(Timer::Write);
         }
         server.role = role;
         server.sure = role == Role::Standby;
@@ -247,7 +250,10 @@ impl SplitBrain {
         match server.role {
             Role::Active if epoch == server.epoch => {
                 server.sure = true;
-                server.finished = server.finished.max(count);
+                if count > server.finished {
+                    server.finished = count;
+                    cx.note("write_finished", || [count.into()]);
+                }
                 server.change = None;
                 self.listen(server, cx);
             }

@@ -28,12 +28,17 @@ pub(super) fn node(protocol: &SplitBrain, state: &State, names: NodeNames) -> No
     }
 }
 
-fn one_server(server: &Server, names: NodeNames) -> NodeView {
-    let (role, letter, tone) = match server.role {
+/// The name of a role, with its letter and tone.
+pub(super) fn role(role: Role) -> (&'static str, char, Tone) {
+    match role {
         Role::Active | Role::Alone => ("active", 'A', Tone::Leading),
         Role::Standby => ("standby", 'S', Tone::Following),
         Role::Outdated => ("outdated", 'O', Tone::Suspect),
-    };
+    }
+}
+
+fn one_server(server: &Server, names: NodeNames) -> NodeView {
+    let (role, letter, tone) = role(server.role);
     let cell = |(index, write): (u64, Write)| {
         let (name, done) = (names.name(write.by), index <= server.finished);
         Cell {
@@ -131,12 +136,7 @@ pub(super) fn picture(servers: &Servers<'_, SplitBrain>) -> Vec<Panel> {
     let shown = first..=longest.min(first + WRITES_MAX - 1);
     let row = |(node, server, up): (NodeId, &Server, bool)| {
         let name = servers.names.name(node);
-        let role = match server.role {
-            _ if !up => "off",
-            Role::Active | Role::Alone => "active",
-            Role::Standby => "standby",
-            Role::Outdated => "outdated",
-        };
+        let role = if up { role(server.role).0 } else { "off" };
         let spot = |index: u64| {
             let (writer, epoch) = writer(server, index)?;
             let by = servers.names.name(writer);
@@ -163,18 +163,18 @@ pub(super) fn picture(servers: &Servers<'_, SplitBrain>) -> Vec<Panel> {
 pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
     let count = |name, value| field(name, number(value), false);
     let epoch = |epoch: u32| count("epoch", epoch.into());
-    let (kind, reply, generation, summary, fields) = match msg {
+    let (generation, summary, fields) = match msg {
         Msg::Copy(Copy { epoch: of, log, finished, .. }) => {
             let fields = vec![epoch(*of), count("writes", log.len()), count("finished", *finished)];
-            ("Copy", false, Some(*of), format!("{} writes", log.len()), fields)
+            (Some(*of), format!("{} writes", log.len()), fields)
         }
         Msg::Copied(of, writes) => {
             let fields = vec![epoch(*of), count("writes", *writes)];
-            ("Copied", true, Some(*of), format!("{writes} writes"), fields)
+            (Some(*of), format!("{writes} writes"), fields)
         }
         Msg::Hello(Hello { epoch: of, count: writes, .. }) => {
             let fields = vec![epoch(*of), count("writes", *writes)];
-            ("Hello", false, Some(*of), format!("{writes} writes"), fields)
+            (Some(*of), format!("{writes} writes"), fields)
         }
         Msg::Ask(of, change) => {
             let summary = match change {
@@ -182,7 +182,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
                 Some(Change::Both) => "both are needed again",
                 None => "who is active?",
             };
-            ("Ask", false, Some(*of), summary.to_string(), vec![epoch(*of)])
+            (Some(*of), summary.to_string(), vec![epoch(*of)])
         }
         Msg::Config(Config { epoch: of, active, alone }) => {
             let fields = vec![
@@ -191,15 +191,12 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
                 field("alone", Value::Bool(*alone), false),
             ];
             let rest = if *alone { " alone" } else { " with its peer" };
-            ("Config", true, Some(*of), names.name(*active) + rest, fields)
+            (Some(*of), names.name(*active) + rest, fields)
         }
-        Msg::SwitchOff(order) => {
-            ("SwitchOff", false, None, format!("order {order}"), vec![count("order", *order)])
-        }
-        Msg::Off(order) => {
-            ("Off", true, None, format!("order {order}"), vec![count("order", *order)])
+        Msg::SwitchOff(order) | Msg::Off(order) => {
+            (None, format!("order {order}"), vec![count("order", *order)])
         }
     };
     let generation = generation.map(u64::from);
-    MessageView { kind, reply, refusal: false, generation, summary, fields }
+    MessageView { generation, ..msg.info().view(summary, fields) }
 }

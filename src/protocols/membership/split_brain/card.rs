@@ -1,0 +1,98 @@
+//! What the stage shows: the cards of the three servers, and the words on their messages.
+
+use super::arbiter::{Change, Config};
+use super::server::{Role, Server};
+use super::{ARBITER, Arbiter, Msg, SplitBrain, State, Timer, view};
+use crate::protocols::blocks::phrases::counted;
+use crate::sim::protocol::Servers;
+use crate::types::{NodeId, NodeNames};
+use crate::view::{Card, Chip, Icon, Remark, Tone};
+
+pub(super) fn name(protocol: &SplitBrain, node: NodeId) -> Option<String> {
+    match protocol.arbiter {
+        Arbiter::Witness if node == ARBITER => Some("Witness".to_string()),
+        Arbiter::Stonith if node == ARBITER => Some("Power switch".to_string()),
+        Arbiter::Witness | Arbiter::Stonith | Arbiter::Quorum => None,
+    }
+}
+
+pub(super) fn card(protocol: &SplitBrain, node: NodeId, servers: &Servers<'_, SplitBrain>) -> Card {
+    match &*servers.states[node.index()] {
+        State::Server(server) => one_server(server, split(servers).is_some()),
+        State::Arbiter(config) => third(protocol.arbiter, config, servers.names),
+    }
+}
+
+fn one_server(server: &Server, is_split: bool) -> Card {
+    let (role, _, tone) = view::role(server.role);
+    let finished = format!("{} finished", counted(server.finished, "write"));
+    let mut card = Card::new(Icon::Store, role, tone)
+        .value(Chip::new(finished, if is_split { Tone::Violated } else { Tone::Settled }))
+        .timer(Timer::Silence.id());
+    if server.log.len() > server.finished {
+        card = card
+            .value(Chip::tentative(format!("{} unfinished", server.log.len() - server.finished)));
+    }
+
+    match (server.change, server.role) {
+        (Some(Change::Alone), _) => card.text("asks to go on alone", Tone::Trying),
+        (Some(Change::Both), _) => card.text("asks to pair up again", Tone::Trying),
+        (None, Role::Alone) => card.text("writes alone", Tone::Neutral),
+        (None, Role::Outdated) => card.text("may lack writes", Tone::Suspect),
+        (None, Role::Active | Role::Standby) => card,
+    }
+}
+
+fn third(arbiter: Arbiter, config: &Config, names: NodeNames) -> Card {
+    let card = |icon, role| Card::new(icon, role, Tone::Neutral);
+    match arbiter {
+        Arbiter::Quorum => card(Icon::Server, "unused").text("has no vote", Tone::Neutral),
+        Arbiter::Stonith => card(Icon::Hub, "").text("can turn either off", Tone::Neutral),
+        Arbiter::Witness => {
+            let vote = Chip::new(format!("votes for {}", names.name(config.active)), Tone::Neutral);
+            let needs = if config.alone { "it may write alone" } else { "writes need both" };
+            card(Icon::Watcher, "").value(vote).text(needs, Tone::Neutral)
+        }
+    }
+}
+
+/// The two servers with files.
+fn pair<'a>(servers: &Servers<'a, SplitBrain>) -> Option<[&'a Server; 2]> {
+    match (&*servers.states[0], &*servers.states[1]) {
+        (State::Server(one), State::Server(other)) => Some([one, other]),
+        _ => None,
+    }
+}
+
+/// The first write, counted from 1, that the two servers have finished differently.
+fn split(servers: &Servers<'_, SplitBrain>) -> Option<u64> {
+    let [one, other] = pair(servers)?;
+    let place = one.log.first_difference(&other.log)?;
+    (place < one.finished.min(other.finished)).then_some(place + 1)
+}
+
+/// Points out that there are two histories, or two servers that write.
+pub(super) fn remark(servers: &Servers<'_, SplitBrain>) -> Option<Remark> {
+    if let Some(write) = split(servers) {
+        let detail = format!("they differ from write {write} on");
+        return Some(Remark::new("Two histories", detail, Tone::Violated));
+    }
+    let both_write = pair(servers)?.into_iter().all(Server::writes);
+    both_write.then(|| Remark::new("Both are active", "each accepts writes", Tone::Suspect))
+}
+
+pub(super) fn words(msg: &Msg, names: NodeNames) -> String {
+    match msg {
+        Msg::Copy(copy) => format!("copy {}", counted(copy.log.len(), "write")),
+        Msg::Copied(_, writes) => format!("I have {}", counted(*writes, "write")),
+        Msg::Hello(hello) => format!("back with {}", counted(hello.count, "write")),
+        Msg::Ask(_, Some(Change::Alone)) => "may I go on alone?".to_string(),
+        Msg::Ask(_, Some(Change::Both)) => "pair us up again".to_string(),
+        Msg::Ask(_, None) => "who is active?".to_string(),
+        Msg::Config(Config { active, alone, .. }) => {
+            format!("{} is active{}", names.name(*active), if *alone { ", alone" } else { "" })
+        }
+        Msg::SwitchOff(_) => "turn the other off".to_string(),
+        Msg::Off(_) => "it is off".to_string(),
+    }
+}
