@@ -1,7 +1,8 @@
 //! The clients: each of them waits in a queue to become leader.
 
-use super::{AGAIN, Call, Coordination, Ephemeral, Msg, PING, SERVICE, SILENCE};
+use super::{Call, Coordination, Ephemeral, Msg, SERVICE, Timer};
 use crate::sim::protocol::Cx;
+use crate::view::Value;
 
 /// The state of a client.
 #[derive(Clone, Debug, Default, Hash)]
@@ -49,8 +50,8 @@ impl Coordination {
     /// Asks for a new session.
     pub(super) fn connect(&self, client: &mut Client, cx: &mut Cx<'_, Self>) {
         *client = Client { life: client.life + 1, ..client.crashed() };
-        cx.cancel_timer(SILENCE);
-        cx.set_timer(PING, self.session_us / 4, self.session_us / 4);
+        cx.cancel_timer(Timer::Silence);
+        cx.set_timer(Timer::Ping, self.session_us / 4, self.session_us / 4);
         self.send_request(client, cx);
     }
 
@@ -58,7 +59,7 @@ impl Coordination {
     fn enter_step(&self, client: &mut Client, step: Step, cx: &mut Cx<'_, Self>) {
         client.step = step;
         if matches!(step, Step::Waits(_) | Step::Leads) {
-            return cx.cancel_timer(AGAIN);
+            return cx.cancel_timer(Timer::Again);
         }
         client.call += 1;
         self.send_request(client, cx);
@@ -89,14 +90,14 @@ impl Coordination {
             client.step = Step::Lists;
         }
         cx.send(SERVICE, msg);
-        cx.set_timer(AGAIN, self.again_us, self.again_us);
+        cx.set_timer(Timer::Again, self.again_us, self.again_us);
     }
 
     pub(super) fn ping(&self, client: &Client, cx: &mut Cx<'_, Self>) {
         if let Some(session) = client.session {
             cx.send(SERVICE, Msg::Ping(session));
         }
-        cx.set_timer(PING, self.session_us / 4, self.session_us / 4);
+        cx.set_timer(Timer::Ping, self.session_us / 4, self.session_us / 4);
     }
 
     /// Handles a long silence of the service: the session may soon end. A leader stops until it
@@ -140,21 +141,21 @@ impl Coordination {
             return;
         }
         let patience = self.session_us * 2 / 3;
-        cx.set_timer(SILENCE, patience, patience);
+        cx.set_timer(Timer::Silence, patience, patience);
         match (msg, client.step) {
             (Msg::Created(_, node), Step::Creates | Step::Lists) => {
                 client.node = node;
                 self.enter_step(client, Step::Lists, cx);
             }
             (Msg::Nodes(_, nodes), Step::Lists) => self.queue_up(client, &nodes, cx),
-            (Msg::Found(_, node, true), Step::Looks(_)) => {
+            (Msg::Found(_, node, _), Step::Looks(_)) if self.exists_ignored => {
                 self.enter_step(client, Step::Waits(node), cx);
             }
-            // The node was deleted after the list was made.
-            (Msg::Found(_, node, false), Step::Looks(_)) => match self.exists_ignored {
-                true => self.enter_step(client, Step::Waits(node), cx),
-                false => self.enter_step(client, Step::Lists, cx),
-            },
+            (Msg::Found(_, node, exists), Step::Looks(_)) => {
+                cx.note("node_checked", || [node.into(), Value::Bool(exists)]);
+                // The node may have been deleted after the list was made.
+                self.enter_step(client, if exists { Step::Waits(node) } else { Step::Lists }, cx);
+            }
             (Msg::Event(_, node), Step::Looks(own) | Step::Waits(own)) if own == node => {
                 cx.note("woken_up", || []);
                 match self.event_trusted {

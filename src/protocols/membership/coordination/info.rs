@@ -1,32 +1,18 @@
-//! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
+//! The static description of the protocol: parameters, flaws, roles, properties and notes.
 
+use std::ops::RangeInclusive;
+
+use super::{Msg, Timer};
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND, Time};
 use crate::view::Tone;
 
-const fn duration(name: &'static str, default: Time, doc: &'static str) -> ParamInfo {
-    let default = default * MILLISECOND;
-    let kind = ParamKind::Duration { default, min: 4 * MILLISECOND, max: 600 * SECOND };
-    ParamInfo { name, doc, kind }
-}
+/// The bounds of the times among the parameters.
+const TIMES: RangeInclusive<Time> = 4 * MILLISECOND..=600 * SECOND;
 
-const fn property(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    source: &'static str,
-    kind: PropertyKind,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source, kind }
-}
-
-const fn message(id: &'static str, reply: bool, doc: &'static str) -> MessageInfo {
-    MessageInfo { id, reply, doc }
-}
-
-const RECIPE: &str = "ZooKeeper Recipes and Solutions: Leader Election";
-const SESSIONS: &str = "Hunt et al. 2010, section 2.2: sessions and ephemeral nodes";
+pub(super) const RECIPE: &str = "ZooKeeper Recipes and Solutions: Leader Election";
+pub(super) const SESSIONS: &str = "Hunt et al. 2010, section 2.2: sessions and ephemeral nodes";
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -38,17 +24,23 @@ pub(super) static INFO: Info = Info {
     servers: Count { default: 5, min: 2, max: 16 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: &[
-        ParamInfo {
-            name: "watch",
-            doc: "Whether a client watches the node before its own, or the first one.",
-            kind: ParamKind::Choice { words: &["predecessor", "first"] },
-        },
-        duration(
+        ParamInfo::choice(
+            "watch",
+            &["predecessor", "first"],
+            "Whether a client watches the node before its own, or the first one.",
+        ),
+        ParamInfo::duration(
             "session",
-            400,
+            400 * MILLISECOND,
+            TIMES,
             "How long a client may be silent before the service ends its session.",
         ),
-        duration("again", 150, "How long to wait for an answer before repeating a request."),
+        ParamInfo::duration(
+            "again",
+            150 * MILLISECOND,
+            TIMES,
+            "How long to wait for an answer before repeating a request.",
+        ),
     ],
     flaws: &[
         FlawInfo {
@@ -71,115 +63,83 @@ pub(super) static INFO: Info = Info {
         },
         FlawInfo {
             id: "event_trusted",
-            doc: "A client leads as soon as the node before its own is deleted, without looking at the queue again.",
+            doc: "A client leads as soon as the node before its own is deleted, without looking at the \
+             queue again.",
             source: RECIPE,
             caught_by: &["one_leader"],
         },
     ],
     roles: &[
-        RoleInfo {
-            id: "service",
-            plural: "services",
-            tone: Tone::Neutral,
-            doc: "Keeps the nodes and the sessions of all clients.",
-        },
-        RoleInfo {
-            id: "leader",
-            plural: "leaders",
-            tone: Tone::Leading,
-            doc: "Believes that it has the first node.",
-        },
-        RoleInfo {
-            id: "waiter",
-            plural: "waiters",
-            tone: Tone::Following,
-            doc: "Waits until the node that it watches is deleted.",
-        },
-        RoleInfo {
-            id: "asking",
-            plural: "all_asking",
-            tone: Tone::Trying,
-            doc: "Is finding out its place in the queue.",
-        },
+        RoleInfo::new(
+            "service",
+            "services",
+            Tone::Neutral,
+            "Keeps the nodes and the sessions of all clients.",
+        ),
+        RoleInfo::new("leader", "leaders", Tone::Leading, "Believes that it has the first node."),
+        RoleInfo::new(
+            "waiter",
+            "waiters",
+            Tone::Following,
+            "Waits until the node that it watches is deleted.",
+        ),
+        RoleInfo::new(
+            "asking",
+            "all_asking",
+            Tone::Trying,
+            "Is finding out its place in the queue.",
+        ),
     ],
-    messages: &[
-        message("Connect", false, "Open a session for me."),
-        message("Connected", true, "The session is open."),
-        message("Ping", false, "I am still running."),
-        message("Pong", true, "I know that you are running."),
-        message("Create", false, "Create an ephemeral sequential node for me."),
-        message("Created", true, "It is created, with this number."),
-        message("Children", false, "Which nodes are there?"),
-        message("Nodes", true, "These nodes are there."),
-        message("Exists", false, "Is this node there? Tell me when it is deleted."),
-        message("Found", true, "The node exists, or it does not."),
-        message("Delete", false, "Delete my node."),
-        message("Deleted", true, "It is deleted."),
-        message("Event", false, "The node that you watch is deleted."),
-        message("Expired", true, "Your session has ended."),
-    ],
-    timers: &[
-        TimerInfo {
-            id: "session",
-            doc: "A client has been silent for too long, so its session ends.",
-        },
-        TimerInfo { id: "ping", doc: "A client tells the service that it is running." },
-        TimerInfo { id: "again", doc: "A request is repeated." },
-        TimerInfo { id: "silence", doc: "A leader has not heard from the service for too long." },
-    ],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[CommandInfo {
         id: "release",
         args: &[],
         doc: "Stops leading, or releases the lock, and joins the end of the queue.",
     }],
     stage: &[
-        StagePart::Picture("queue of nodes"),
         StagePart::Graph,
+        StagePart::Picture("queue of nodes"),
         StagePart::Counts("clients woken"),
     ],
     clocks: &[],
     properties: &[
-        property(
+        PropertyInfo::always(
             "one_leader",
             "One leader",
             "Among clients with an open session, at most one leads.",
             RECIPE,
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::always(
             "nodes_end",
             "Nodes end with their sessions",
             "Every node belongs to an open session.",
             SESSIONS,
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::always(
             "no_vain_wait",
             "No client waits in vain",
-            "A waiting client with an open session is told when the node that it waits for is deleted.",
+            "A waiting client with an open session is told when the node that it waits for is \
+             deleted.",
             RECIPE,
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::always(
             "no_wait_for_itself",
             "No client waits for itself",
             "No client waits for a node of its own session.",
             "ZooKeeper Recipes and Solutions: recoverable errors and the GUID",
-            PropertyKind::Always,
         ),
-        property(
+        PropertyInfo::sometimes(
             "taken_over",
             "Another client takes over",
             "A different client leads than before.",
             RECIPE,
-            PropertyKind::Sometimes,
         ),
-        property(
+        PropertyInfo::sometimes(
             "two_believe",
             "Two clients believe that they lead",
             "A client whose session has ended believes that it leads, and another one leads.",
             "Hunt et al. 2010, section 2.2",
-            PropertyKind::Sometimes,
         ),
     ],
     authority: Some(("leads", "stepped_down")),
@@ -189,7 +149,7 @@ pub(super) static INFO: Info = Info {
             Turn,
             "A client has the first node.",
             "node {0}",
-            "Node {0} is the first one, so its client {node} leads.",
+            "Node {0} is the first one, so {node} leads.",
         )
         .marked(MarkKind::Leadership),
         NoteInfo::new("stepped_down", Turn, "A leader stops leading.", "", "{node} stops leading.")
@@ -230,5 +190,22 @@ pub(super) static INFO: Info = Info {
             "it does not lead",
             "{node} does not lead, so it has nothing to release.",
         ),
+        NoteInfo::new(
+            "node_checked",
+            Detail,
+            "A client hears whether the node that it wants to watch exists.",
+            "node {0} exists: {1}",
+            "{node} has asked whether node {0} still exists, and the answer is {1}.",
+        ),
     ],
 };
+
+/// The parameters that readers change beside the stage.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob { param: "watch", label: "Node that a client watches", stops: &[] },
+    Knob {
+        param: "session",
+        label: "Session timeout",
+        stops: &["200ms", "400ms", "800ms", "1600ms"],
+    },
+];

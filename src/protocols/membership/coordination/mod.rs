@@ -38,8 +38,10 @@
 //! USENIX ATC 2010, sections 2.2 and 2.4. ZooKeeper Recipes and Solutions: Leader Election.
 
 mod client;
+mod card;
 mod info;
 mod properties;
+mod rules;
 mod service;
 mod view;
 
@@ -48,18 +50,14 @@ pub use properties::Leaders;
 use service::ServiceState;
 
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::service::Nothing;
+use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
-use crate::sim::info::{Info, Params};
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{MessageView, NodeView, Panel};
-
-const SESSION: TimerTag = TimerTag(0);
-const PING: TimerTag = TimerTag(1);
-const AGAIN: TimerTag = TimerTag(2);
-const SILENCE: TimerTag = TimerTag(3);
+use crate::view::{Arrangement, Card, MessageView, NodeView, Panel};
 
 /// The coordination service. All others are its clients.
 const SERVICE: NodeId = NodeId(0);
@@ -99,41 +97,65 @@ pub struct Call {
     number: u64,
 }
 
-/// The messages.
-#[derive(Clone, Debug, Hash)]
-pub enum Msg {
-    /// Requests a session. The number identifies the client's life, which ends with a crash.
-    Connect(u64),
-    /// The answer to `Connect`: the life of the client, and the number of its session.
-    Connected(u64, u64),
-    /// A heartbeat of a session.
-    Ping(u64),
-    /// The answer to a heartbeat.
-    Pong(u64),
-    /// Creates an ephemeral sequential node.
-    Create(Call),
-    /// The number of the created node.
-    Created(Call, u64),
-    /// Requests the list of nodes.
-    Children(Call),
-    /// All nodes.
-    Nodes(Call, Vec<Ephemeral>),
-    /// Asks whether a node exists, and watches it.
-    Exists(Call, u64),
-    /// True if the node exists.
-    Found(Call, u64, bool),
-    /// Deletes the client's node of that number, and any other one that a late `Create` has left.
-    Delete(Call, u64),
-    /// The nodes are deleted.
-    Deleted(Call, u64),
-    /// The watched node was deleted.
-    Event(u64, u64),
-    /// The session has expired.
-    Expired(u64),
+/// How many sessions a client has requested.
+type Life = u64;
+/// The number of a session.
+type SessionId = u64;
+/// The number of an ephemeral node.
+type NodeNumber = u64;
+
+crate::messages! {
+    /// The messages. `Delete` also removes any other node that a late `Create` has left.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Msg {
+        /// Open a session for me.
+        Connect(Life),
+        /// The session is open.
+        Connected(Life, SessionId) as reply,
+        /// I am still running.
+        Ping(SessionId),
+        /// I know that you are running.
+        Pong(SessionId) as reply,
+        /// Create an ephemeral sequential node for me.
+        Create(Call),
+        /// It is created, with this number.
+        Created(Call, NodeNumber) as reply,
+        /// Which nodes are there?
+        Children(Call),
+        /// These nodes are there.
+        Nodes(Call, Vec<Ephemeral>) as reply,
+        /// Is this node there? Tell me when it is deleted.
+        Exists(Call, NodeNumber),
+        /// The node exists, or it does not.
+        Found(Call, NodeNumber, bool) as reply,
+        /// Delete my node.
+        Delete(Call, NodeNumber),
+        /// It is deleted.
+        Deleted(Call, NodeNumber) as reply,
+        /// The node that you watch is deleted.
+        Event(SessionId, NodeNumber),
+        /// Your session has ended.
+        Expired(SessionId) as reply,
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// A client has been silent for too long, so its session ends.
+        Session = "session",
+        /// A client tells the service that it is running.
+        Ping = "ping",
+        /// A request is repeated.
+        Again = "again",
+        /// A leader has not heard from the service for too long.
+        Silence = "silence",
+    }
 }
 
 impl Protocol for Coordination {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -181,11 +203,13 @@ impl Protocol for Coordination {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        match (state, timer) {
-            (State::ServiceState(keeper), _) => self.end_sessions(keeper, cx),
-            (State::Client(client), PING) => self.ping(client, cx),
-            (State::Client(client), SILENCE) => self.on_silence(client, cx),
-            (State::Client(client), _) => self.on_no_answer(client, cx),
+        match (Timer::from(timer), state) {
+            (Timer::Session, State::ServiceState(keeper)) => self.end_sessions(keeper, cx),
+            (Timer::Ping, State::Client(client)) => self.ping(client, cx),
+            (Timer::Again, State::Client(client)) => self.on_no_answer(client, cx),
+            (Timer::Silence, State::Client(client)) => self.on_silence(client, cx),
+            // No server sets the timers of another kind of server.
+            (Timer::Session | Timer::Ping | Timer::Again | Timer::Silence, _) => {}
         }
     }
 
@@ -197,22 +221,7 @@ impl Protocol for Coordination {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Connect(..) => 0,
-            Msg::Connected(..) => 1,
-            Msg::Ping(..) => 2,
-            Msg::Pong(..) => 3,
-            Msg::Create(..) => 4,
-            Msg::Created(..) => 5,
-            Msg::Children(..) => 6,
-            Msg::Nodes(..) => 7,
-            Msg::Exists(..) => 8,
-            Msg::Found(..) => 9,
-            Msg::Delete(..) => 10,
-            Msg::Deleted(..) => 11,
-            Msg::Event(..) => 12,
-            Msg::Expired(..) => 13,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -221,6 +230,26 @@ impl Protocol for Coordination {
 
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
         view::message(msg)
+    }
+
+    fn node_name(&self, node: NodeId, _names: NodeNames) -> Option<String> {
+        card::name(node)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(node, servers)
+    }
+
+    fn arrangement(&self, names: NodeNames) -> Arrangement {
+        Arrangement::star(SERVICE, names)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        card::words(msg)
+    }
+
+    fn shortcuts(&self, state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {
+        card::shortcuts(state)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {

@@ -37,7 +37,7 @@ impl Leaders {
             leaders.iter().filter(|(client, _)| runs(client)).map(|(_, node)| *node).collect();
         if let [one, other, ..] = honest[..] {
             verdicts.found("one_leader", &[one, other], || {
-                format!("{} and {} lead, and both sessions are open", name(one), name(other))
+                format!("{} and {} both lead, with open sessions", name(one), name(other))
             });
         }
         if let [(_, one), (_, other), ..] = leaders[..] {
@@ -51,7 +51,7 @@ impl Leaders {
             let is_own = |it: &Watch| it.node == watched && Some(it.session) == client.session;
             if !keeper.watches.iter().any(is_own) && runs(client) {
                 verdicts.found("no_vain_wait", &[waiter], || {
-                    format!("{} waits for node {watched}, but will never hear of it", name(waiter))
+                    format!("{} waits for node {watched}, but will never be woken", name(waiter))
                 });
             }
         }
@@ -62,7 +62,7 @@ impl Leaders {
                 .find(|node| !keeper.sessions.iter().any(|session| session.id == node.session));
             if let Some(orphan) = orphan {
                 verdicts.found("nodes_end", &[SERVICE], || {
-                    format!("node {} has no session", orphan.number)
+                    format!("node {} stays although its session has ended", orphan.number)
                 });
             }
             return;

@@ -1,9 +1,8 @@
 //! The service: sessions, ephemeral nodes and watches.
 
-use std::hash::{Hash, Hasher};
-
-use super::{Call, Coordination, Ephemeral, Msg, SESSION};
+use super::{Call, Coordination, Ephemeral, Msg, Timer};
 use crate::protocols::blocks::sessions::{Sessions, Status};
+use crate::sim::declare::Unhashed;
 use crate::sim::protocol::Cx;
 use crate::types::{NodeId, Time};
 
@@ -24,7 +23,7 @@ pub struct ServiceState {
     lives: Sessions<()>,
     /// The latest call of each client that can change a node or a watch, with its answer.
     calls: Sessions<Msg>,
-    pub journal: Journal,
+    pub journal: Unhashed<Journal>,
 }
 
 /// The session of a client.
@@ -53,17 +52,12 @@ pub struct Watch {
     pub fired: bool,
 }
 
-/// How many clients the latest deletions have notified, for display. No handler reads it, so it is
-/// not part of the state's hash.
+/// How many clients the latest deletions have notified, for display.
 #[derive(Clone, Debug, Default)]
 pub struct Journal {
     pub latest: u64,
     pub all: u64,
     pub deletions: u64,
-}
-
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
 impl ServiceState {
@@ -204,9 +198,9 @@ impl Coordination {
         match keeper.sessions.iter().map(|session| session.until).min() {
             Some(until) => {
                 let left = until.saturating_sub(cx.clock());
-                cx.set_timer(SESSION, left, left);
+                cx.set_timer(Timer::Session, left, left);
             }
-            None => cx.cancel_timer(SESSION),
+            None => cx.cancel_timer(Timer::Session),
         }
     }
 

@@ -52,12 +52,17 @@ fn service(keeper: &ServiceState, names: NodeNames) -> NodeView {
     }
 }
 
-fn one_client(client: &Client) -> NodeView {
-    let (role, letter, tone) = match client.step {
+/// The role of a client, with its letter and tone.
+pub(super) fn role(client: &Client) -> (&'static str, char, Tone) {
+    match client.step {
         Step::Leads => ("leader", 'L', Tone::Leading),
         Step::Waits(_) => ("waiter", 'W', Tone::Following),
         _ => ("asking", 'A', Tone::Trying),
-    };
+    }
+}
+
+fn one_client(client: &Client) -> NodeView {
+    let (role, letter, tone) = role(client);
     let watches = match client.step {
         Step::Waits(node) => number(node),
         _ => Value::None,
@@ -80,21 +85,21 @@ fn one_client(client: &Client) -> NodeView {
 }
 
 pub(super) fn message(msg: &Msg) -> MessageView {
-    let (kind, reply, name, value) = match msg {
-        Msg::Connect(life) => ("Connect", false, "life", Some(*life)),
-        Msg::Connected(_, session) => ("Connected", true, "session", Some(*session)),
-        Msg::Ping(session) => ("Ping", false, "session", Some(*session)),
-        Msg::Pong(session) => ("Pong", true, "session", Some(*session)),
-        Msg::Create(_) => ("Create", false, "node", None),
-        Msg::Created(_, node) => ("Created", true, "node", Some(*node)),
-        Msg::Children(_) => ("Children", false, "nodes", None),
-        Msg::Nodes(_, nodes) => ("Nodes", true, "nodes", Some(nodes.len() as u64)),
-        Msg::Exists(_, node) => ("Exists", false, "node", Some(*node)),
-        Msg::Found(_, node, _) => ("Found", true, "node", Some(*node)),
-        Msg::Delete(_, node) => ("Delete", false, "node", Some(*node)),
-        Msg::Deleted(_, node) => ("Deleted", true, "node", Some(*node)),
-        Msg::Event(_, node) => ("Event", false, "node", Some(*node)),
-        Msg::Expired(session) => ("Expired", true, "session", Some(*session)),
+    let (name, value) = match msg {
+        Msg::Connect(life) => ("life", Some(*life)),
+        Msg::Connected(_, session)
+        | Msg::Ping(session)
+        | Msg::Pong(session)
+        | Msg::Expired(session) => ("session", Some(*session)),
+        Msg::Create(_) => ("node", None),
+        Msg::Children(_) => ("nodes", None),
+        Msg::Nodes(_, nodes) => ("nodes", Some(nodes.len() as u64)),
+        Msg::Created(_, node)
+        | Msg::Exists(_, node)
+        | Msg::Found(_, node, _)
+        | Msg::Delete(_, node)
+        | Msg::Deleted(_, node)
+        | Msg::Event(_, node) => ("node", Some(*node)),
     };
     let refusal = matches!(msg, Msg::Expired(_) | Msg::Found(_, _, false));
     let summary = value.map_or(String::new(), |value| format!("{name} {value}"));
@@ -103,7 +108,7 @@ pub(super) fn message(msg: &Msg) -> MessageView {
     if let Msg::Found(_, _, exists) = msg {
         fields.push(field("exists", Value::Bool(*exists), false));
     }
-    MessageView { kind, reply, refusal, generation: None, summary, fields }
+    MessageView { refusal, ..msg.info().view(summary, fields) }
 }
 
 /// With more nodes in the queue only their owners are written.

@@ -1,0 +1,117 @@
+//! The algorithm in plain steps.
+
+use super::Timer;
+use super::info::{RECIPE, SESSIONS};
+use crate::sim::rules::{Rule, RuleGroup, Trigger};
+
+pub(super) const RULES: &[RuleGroup] = &[
+    RuleGroup {
+        when: "When a client joins the queue",
+        source: RECIPE,
+        on: &[
+            Trigger::Restart,
+            Trigger::Message("Expired"),
+            Trigger::Message("Connected"),
+            Trigger::Message("Created"),
+            Trigger::Message("Deleted"),
+        ],
+        rules: &[
+            Rule::sends("Open a session, if you have none.", "Connect"),
+            Rule::sends("Create an ephemeral sequential node.", "Create"),
+            Rule::sends("Ask for the list of nodes.", "Children"),
+        ],
+    },
+    RuleGroup {
+        when: "When the list of nodes arrives",
+        source: RECIPE,
+        on: &[Trigger::Message("Nodes")],
+        rules: &[
+            Rule::noted("If your node has the lowest number, lead.", &["leads"]),
+            Rule::sends(
+                "Otherwise watch the node before your own (or, in a herd, the first one).",
+                "Exists",
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When the service answers a watch",
+        source: RECIPE,
+        on: &[Trigger::Message("Found")],
+        rules: &[Rule::noted(
+            "Wait only if the node still exists. Otherwise ask for the list again.",
+            &["node_checked"],
+        )
+        .flaws(&["exists_ignored"])],
+    },
+    RuleGroup {
+        when: "When the watched node is deleted",
+        source: RECIPE,
+        on: &[Trigger::Message("Event")],
+        rules: &[Rule::sends(
+            "Ask for the list again, because other nodes may still be before yours.",
+            "Children",
+        )
+        .flaws(&["event_trusted"])],
+    },
+    RuleGroup {
+        when: "When a client gets no answer",
+        source: "ZooKeeper Recipes and Solutions: recoverable errors and the GUID",
+        on: &[Trigger::Timer(Timer::Again.id())],
+        rules: &[Rule::always(
+            "Ask again. But before you create a second node, look for the first one in the \
+             list.",
+        )
+        .flaws(&["own_node_unknown"])],
+    },
+    RuleGroup {
+        when: "While a client has a session",
+        source: SESSIONS,
+        on: &[
+            Trigger::Timer(Timer::Ping.id()),
+            Trigger::Timer(Timer::Silence.id()),
+            Trigger::Message("Expired"),
+            Trigger::Command("release"),
+        ],
+        rules: &[
+            Rule::sends("Tell the service regularly that you are running.", "Ping"),
+            Rule::noted(
+                "Stop leading when you release the lock, or when your session may have ended.",
+                &["stepped_down"],
+            ),
+            Rule::sends("To release the lock, delete your node.", "Delete"),
+        ],
+    },
+    RuleGroup {
+        when: "When a request reaches the service",
+        source: "Hunt et al. 2010, sections 2.1 and 2.2",
+        on: &[
+            Trigger::Message("Connect"),
+            Trigger::Message("Ping"),
+            Trigger::Message("Create"),
+            Trigger::Message("Children"),
+            Trigger::Message("Exists"),
+            Trigger::Message("Delete"),
+        ],
+        rules: &[
+            Rule::sends("Open a session for a new client.", "Connected"),
+            Rule::sends("If the session has ended, say so, and do nothing else.", "Expired"),
+            Rule::sends("Give a new node the next number.", "Created"),
+            Rule::sends("List the nodes on request.", "Nodes"),
+            Rule::sends("Say whether a node exists, and remember who watches it.", "Found"),
+            Rule::noted(
+                "Delete a node on request, and wake the clients that watch it.",
+                &["woken"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When a client has been silent for too long",
+        source: SESSIONS,
+        on: &[Trigger::Timer(Timer::Session.id())],
+        rules: &[
+            Rule::noted("End its session.", &["session_over"]),
+            Rule::noted("Delete its nodes, and wake the clients that watch them.", &["woken"])
+                .flaws(&["nodes_stay"]),
+        ],
+    },
+];
