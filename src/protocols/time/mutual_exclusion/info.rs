@@ -1,9 +1,15 @@
-//! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
+//! The static description of the protocol: parameters, flaws, roles, properties and notes.
 
+use std::ops::RangeInclusive;
+
+use super::{Kind, Timer};
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND, Time};
 use crate::view::Tone;
+
+/// The bounds of the times among the parameters.
+const TIMES: RangeInclusive<Time> = MILLISECOND..=600 * SECOND;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -17,53 +23,28 @@ pub(super) static INFO: Info = Info {
     params: PARAMS,
     flaws: FLAWS,
     roles: &[
-        RoleInfo { id: "holder", plural: "holders", tone: Tone::Leading, doc: "Has the resource." },
-        RoleInfo {
-            id: "requester",
-            plural: "requesters",
-            tone: Tone::Trying,
-            doc: "Has asked for the resource and waits.",
-        },
-        RoleInfo {
-            id: "bystander",
-            plural: "bystanders",
-            tone: Tone::Following,
-            doc: "Does not want the resource, but answers requests for it.",
-        },
+        RoleInfo::new("holder", "holders", Tone::Leading, "Has the resource."),
+        RoleInfo::new(
+            "requester",
+            "requesters",
+            Tone::Trying,
+            "Has asked for the resource and waits.",
+        ),
+        RoleInfo::new(
+            "bystander",
+            "bystanders",
+            Tone::Following,
+            "Does not want the resource, but answers requests for it.",
+        ),
     ],
-    messages: &[
-        MessageInfo {
-            id: "RequestResource",
-            reply: false,
-            doc: "Its sender wants the resource; the timestamp says when it asked.",
-        },
-        MessageInfo {
-            id: "Acknowledge",
-            reply: true,
-            doc: "The request is in the sender's queue. Its own later requests come after it.",
-        },
-        MessageInfo {
-            id: "ReleaseResource",
-            reply: false,
-            doc: "Its sender has finished with the resource.",
-        },
-        MessageInfo {
-            id: "Receipt",
-            reply: true,
-            doc: "All messages up to this number have arrived.",
-        },
-    ],
-    timers: &[
-        TimerInfo { id: "want", doc: "The process asks for the resource by itself." },
-        TimerInfo { id: "hold", doc: "The process has finished with the resource." },
-        TimerInfo { id: "again", doc: "Messages without an acknowledgement are sent again." },
-    ],
+    messages: Kind::INFOS,
+    timers: Timer::INFOS,
     commands: &[
         CommandInfo { id: "lock", args: &[], doc: "Asks for the resource." },
         CommandInfo { id: "release", args: &[], doc: "Releases the resource." },
     ],
+    stage: &[StagePart::Graph, StagePart::SpaceTime, StagePart::Picture("request queues")],
     // The messages that the channels add carry no timestamp.
-    stage: &[StagePart::SpaceTime, StagePart::Picture("request queues")],
     clocks: &[ClockInfo {
         id: "total",
         title: "Total order",
@@ -102,32 +83,54 @@ pub(super) static INFO: Info = Info {
             "it does not have the resource",
             "{node} does not have the resource, so it has nothing to release.",
         ),
+        NoteInfo::new(
+            "queued",
+            Detail,
+            "A process adds the request of another one to its queue.",
+            "{0}, time {1}",
+            "{node} adds the request of {0} with time {1} to its queue.",
+        ),
+        NoteInfo::new(
+            "dequeued",
+            Detail,
+            "A process removes the request of another one from its queue.",
+            "{0}",
+            "{0} has finished, so {node} removes its request from the queue.",
+        ),
+        NoteInfo::new(
+            "awaits",
+            Detail,
+            "A process is first in its queue, but has not heard from all others.",
+            "{0}",
+            "{node} is first in its queue, but an earlier request may still be on its way.",
+        ),
     ],
 };
 
-const fn range(name: &'static str, default: (Time, Time), doc: &'static str) -> ParamInfo {
-    let default = (default.0 * MILLISECOND, default.1 * MILLISECOND);
-    let kind = ParamKind::Range { default, min: MILLISECOND, max: 600 * SECOND };
-    ParamInfo { name, doc, kind }
-}
-
 const PARAMS: &[ParamInfo] = &[
-    ParamInfo {
-        name: "spontaneous",
-        doc: "Whether processes ask for the resource by themselves, or only when they are told to.",
-        kind: ParamKind::Flag { default: true },
-    },
-    range("want", (100, 500), "How long a process waits before it asks for the resource again."),
-    range("hold", (60, 120), "How long a process uses the resource."),
-    ParamInfo {
-        name: "again",
-        doc: "How long to wait for an acknowledgement before resending a message.",
-        kind: ParamKind::Duration {
-            default: 300 * MILLISECOND,
-            min: 10 * MILLISECOND,
-            max: 60 * SECOND,
-        },
-    },
+    ParamInfo::flag(
+        "spontaneous",
+        true,
+        "Whether processes ask for the resource by themselves, or only when they are told to.",
+    ),
+    ParamInfo::range(
+        "want",
+        (100 * MILLISECOND, 500 * MILLISECOND),
+        TIMES,
+        "How long a process waits before it asks for the resource again.",
+    ),
+    ParamInfo::range(
+        "hold",
+        (60 * MILLISECOND, 120 * MILLISECOND),
+        TIMES,
+        "How long a process uses the resource.",
+    ),
+    ParamInfo::duration(
+        "again",
+        300 * MILLISECOND,
+        10 * MILLISECOND..=60 * SECOND,
+        "How long to wait for an acknowledgement before resending a message.",
+    ),
 ];
 
 const FLAWS: &[FlawInfo] = &[
@@ -139,7 +142,8 @@ const FLAWS: &[FlawInfo] = &[
     },
     FlawInfo {
         id: "released_early",
-        doc: "A process tells the others that it has finished as soon as it starts to use the resource.",
+        doc: "A process tells the others that it has finished as soon as it starts to use the \
+             resource.",
         source: "Lamport 1978, rule 3",
         caught_by: &["mutual_exclusion"],
     },
@@ -158,26 +162,38 @@ const FLAWS: &[FlawInfo] = &[
 ];
 
 const PROPERTIES: &[PropertyInfo] = &[
-    PropertyInfo {
-        id: "mutual_exclusion",
-        title: "Mutual exclusion",
-        statement: "At most one process has the resource at any time.",
-        source: "Lamport 1978, condition I",
-        kind: PropertyKind::Always,
+    PropertyInfo::always(
+        "mutual_exclusion",
+        "Mutual exclusion",
+        "At most one process has the resource at any time.",
+        "Lamport 1978, condition I",
+    ),
+    PropertyInfo::always(
+        "granted_in_order",
+        "Granted in order",
+        "Requests are granted in the order of their timestamps. So if one request happened \
+         before another, it is granted first.",
+        "Lamport 1978, condition II",
+    ),
+    PropertyInfo::sometimes(
+        "granted_later",
+        "Granted after waiting",
+        "A process that had to wait for another one gets the resource.",
+        "Lamport 1978, condition III",
+    ),
+];
+
+/// The parameters that readers change beside the stage.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob {
+        param: "hold",
+        label: "Time with the resource",
+        stops: &["20ms..40ms", "60ms..120ms", "300ms..500ms"],
     },
-    PropertyInfo {
-        id: "granted_in_order",
-        title: "Granted in order",
-        statement: "Requests are granted in the order of their timestamps. So if one request happened \
-                    before another, it is granted first.",
-        source: "Lamport 1978, condition II",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "granted_later",
-        title: "Granted after waiting",
-        statement: "A process that had to wait for another one gets the resource.",
-        source: "Lamport 1978, condition III",
-        kind: PropertyKind::Sometimes,
+    Knob { param: "spontaneous", label: "Processes ask by themselves", stops: &[] },
+    Knob {
+        param: "want",
+        label: "Time between requests",
+        stops: &["20ms..100ms", "100ms..500ms", "500ms..2s"],
     },
 ];

@@ -33,8 +33,10 @@
 //! Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*, 1978, "Ordering the
 //! Events Totally", rules 1 to 5.
 
+mod card;
 mod info;
 mod properties;
+mod rules;
 mod view;
 
 use std::collections::BTreeSet;
@@ -44,17 +46,14 @@ pub use properties::Grants;
 
 use crate::protocols::blocks::channel::{Channels, Packet};
 use crate::protocols::blocks::clocks::lamport::{Lamport, Timestamp};
-use crate::service::Nothing;
+use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
-use crate::sim::info::{Info, Params};
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{MessageView, NodeView, Panel};
-
-const WANT: TimerTag = TimerTag(0);
-const HOLD: TimerTag = TimerTag(1);
-const AGAIN: TimerTag = TimerTag(2);
+use crate::view::{Card, MessageView, NodeView, Panel, Value};
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -107,8 +106,48 @@ pub enum Msg {
     Receipt(u64),
 }
 
+crate::messages! {
+    /// The kinds of message, as users know them.
+    enum Kind {
+        /// Its sender wants the resource; the timestamp says when it asked.
+        RequestResource,
+        /// The request is in the sender's queue. Its own later requests come after it.
+        Acknowledge as reply,
+        /// Its sender has finished with the resource.
+        ReleaseResource,
+        /// All messages up to this number have arrived.
+        Receipt as reply,
+    }
+}
+
+impl Kind {
+    fn of(msg: &Msg) -> Kind {
+        match msg {
+            Msg::Stamped(packet) => match packet.body.what {
+                MessageKind::RequestResource => Kind::RequestResource,
+                MessageKind::Acknowledge => Kind::Acknowledge,
+                MessageKind::ReleaseResource => Kind::ReleaseResource,
+            },
+            Msg::Receipt(_) => Kind::Receipt,
+        }
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// The process asks for the resource by itself.
+        Want = "want",
+        /// The process has finished with the resource.
+        Hold = "hold",
+        /// Messages without an acknowledgement are sent again.
+        Again = "again",
+    }
+}
+
 impl Protocol for MutualExclusion {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -142,7 +181,7 @@ impl Protocol for MutualExclusion {
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         match state.granted {
-            Some(_) => cx.set_timer(HOLD, self.hold.0, self.hold.1),
+            Some(_) => cx.set_timer(Timer::Hold, self.hold.0, self.hold.1),
             None => self.wait_to_want(cx),
         }
         self.keep_sending(state, cx);
@@ -171,10 +210,10 @@ impl Protocol for MutualExclusion {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        match timer {
-            WANT => self.request(state, cx),
-            HOLD => self.release(state, cx),
-            _ => {
+        match Timer::from(timer) {
+            Timer::Want => self.request(state, cx),
+            Timer::Hold => self.release(state, cx),
+            Timer::Again => {
                 for (to, packet) in state.channels.again() {
                     cx.send(to, Msg::Stamped(packet));
                 }
@@ -192,10 +231,7 @@ impl Protocol for MutualExclusion {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Stamped(packet) => packet.body.what as usize,
-            Msg::Receipt(_) => 3,
-        }
+        Kind::of(msg).kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -204,6 +240,18 @@ impl Protocol for MutualExclusion {
 
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
         view::message(msg)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(node, servers)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        card::words(msg)
+    }
+
+    fn shortcuts(&self, state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {
+        card::shortcuts(state)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -245,15 +293,15 @@ impl Protocol for MutualExclusion {
 impl MutualExclusion {
     fn wait_to_want(&self, cx: &mut Cx<'_, Self>) {
         if let Some((lo, hi)) = self.want {
-            cx.set_timer(WANT, lo, hi);
+            cx.set_timer(Timer::Want, lo, hi);
         }
     }
 
     /// Starts the timer for resending packets that are not acknowledged.
     fn keep_sending(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         match state.channels.timer() {
-            Some(true) => cx.set_timer(AGAIN, self.again_us, self.again_us),
-            Some(false) => cx.cancel_timer(AGAIN),
+            Some(true) => cx.set_timer(Timer::Again, self.again_us, self.again_us),
+            Some(false) => cx.cancel_timer(Timer::Again),
             None => {}
         }
     }
@@ -264,7 +312,7 @@ impl MutualExclusion {
         if state.own().is_some() || state.granted.is_some() {
             return cx.note("asked_already", || []);
         }
-        cx.cancel_timer(WANT);
+        cx.cancel_timer(Timer::Want);
         let time = state.clock.tick();
         state.queue.insert(Timestamp { time, process: state.me });
         self.send_to_all(state, MessageKind::RequestResource, cx);
@@ -279,13 +327,17 @@ impl MutualExclusion {
             // Rule 2: queues the request and acknowledges it with a later timestamp.
             MessageKind::RequestResource => {
                 state.queue.insert(Timestamp { time: stamped.time, process: from });
+                cx.note("queued", || [from.into(), stamped.time.into()]);
                 let stamped = Stamped { what: MessageKind::Acknowledge, time: state.clock.0 };
                 let packet = state.channels.send(from, stamped);
                 cx.send(from, Msg::Stamped(packet));
             }
             MessageKind::Acknowledge => {}
             // Rule 4: removes every request of that process.
-            MessageKind::ReleaseResource => state.queue.retain(|request| request.process != from),
+            MessageKind::ReleaseResource => {
+                state.queue.retain(|request| request.process != from);
+                cx.note("dequeued", || [from.into()]);
+            }
         }
     }
 
@@ -296,12 +348,15 @@ impl MutualExclusion {
         let Some(own) = state.own().filter(|_| state.granted.is_none()) else { return };
         let first = state.queue.first() == Some(&own);
         let heard = state.later_than(own).len() as u32 == self.processes;
-        if !first || !(heard || self.answers_not_awaited) {
+        if !first {
             return;
+        }
+        if !heard && !self.answers_not_awaited {
+            return cx.note("awaits", || [Value::Nodes(state.awaited(own))]);
         }
         state.granted = Some(own);
         cx.note("taken", || [own.time.into()]);
-        cx.set_timer(HOLD, self.hold.0, self.hold.1);
+        cx.set_timer(Timer::Hold, self.hold.0, self.hold.1);
         if self.released_early {
             self.send_release(state, cx);
         }
@@ -311,7 +366,7 @@ impl MutualExclusion {
         if state.granted.take().is_none() {
             return cx.note("nothing_to_release", || []);
         }
-        cx.cancel_timer(HOLD);
+        cx.cancel_timer(Timer::Hold);
         cx.note("released", || []);
         if state.own().is_some() {
             self.send_release(state, cx);
@@ -350,6 +405,12 @@ impl State {
             process == self.me || Timestamp { time, process } > request
         };
         all.filter(later).collect()
+    }
+
+    /// The processes that may still have an earlier request on its way.
+    fn awaited(&self, request: Timestamp) -> Vec<NodeId> {
+        let heard = self.later_than(request);
+        (0..self.latest.len() as u32).map(NodeId).filter(|it| !heard.contains(it)).collect()
     }
 
     fn stamp(&self, cx: &mut Cx<'_, MutualExclusion>) {

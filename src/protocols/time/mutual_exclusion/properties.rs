@@ -143,7 +143,7 @@ impl Grants {
 
 fn both(names: NodeNames, one: &State, other: &State) -> String {
     let (one, other) = (names.name(one.me), names.name(other.me));
-    format!("{one} has the resource, and {other} takes it")
+    format!("{other} takes the resource while {one} still has it")
 }
 
 fn show(names: NodeNames, request: Timestamp) -> String {

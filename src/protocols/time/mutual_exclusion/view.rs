@@ -1,6 +1,6 @@
 //! Converts processes, messages and queues for display.
 
-use super::{MessageKind, Msg, MutualExclusion, State};
+use super::{Kind, Msg, MutualExclusion, State};
 use crate::protocols::blocks::clocks::lamport::Timestamp;
 use crate::sim::protocol::Servers;
 use crate::types::NodeNames;
@@ -8,15 +8,20 @@ use crate::view::{
     Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, Quorum, Spot, Tone, Value, dotted,
 };
 
+/// The role of a process, with its letter and tone.
+pub(super) fn role(state: &State) -> (&'static str, char, Tone) {
+    match (state.granted, state.own()) {
+        (Some(_), _) => ("holder", 'H', Tone::Leading),
+        (None, Some(_)) => ("requester", 'R', Tone::Trying),
+        (None, None) => ("bystander", 'B', Tone::Following),
+    }
+}
+
 /// A process. The generation of a request is its position in the total order: `5.2` is the request
 /// of n2 at time 5.
 pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
     let own = state.own();
-    let (role, letter, tone) = match (state.granted, own) {
-        (Some(_), _) => ("holder", 'H', Tone::Leading),
-        (None, Some(_)) => ("requester", 'R', Tone::Trying),
-        (None, None) => ("bystander", 'B', Tone::Following),
-    };
+    let (role, letter, tone) = role(state);
     let heard = own.map(|own| state.later_than(own));
     let quorum = heard.clone().filter(|_| state.granted.is_none()).map(|members| Quorum {
         what: "heard later".to_string(),
@@ -73,26 +78,19 @@ pub(super) fn message(msg: &Msg) -> MessageView {
         let value = Value::Int(value as i64);
         Field { name, paper, value, durable: false }
     };
-    let (kind, reply, summary, fields) = match msg {
+    let (summary, fields) = match msg {
         Msg::Stamped(packet) => {
-            let (kind, reply) = match packet.body.what {
-                MessageKind::RequestResource => ("RequestResource", false),
-                MessageKind::Acknowledge => ("Acknowledge", true),
-                MessageKind::ReleaseResource => ("ReleaseResource", false),
-            };
             let time = packet.body.time;
             let fields = vec![
                 number("time", "Tm", time),
                 number("number", "", packet.number),
                 number("heard", "", packet.heard),
             ];
-            (kind, reply, format!("time {time}"), fields)
+            (format!("time {time}"), fields)
         }
-        Msg::Receipt(heard) => {
-            ("Receipt", true, format!("up to {heard}"), vec![number("heard", "", *heard)])
-        }
+        Msg::Receipt(heard) => (format!("up to {heard}"), vec![number("heard", "", *heard)]),
     };
-    MessageView { kind, reply, refusal: false, generation: None, summary, fields }
+    Kind::of(msg).info().view(summary, fields)
 }
 
 /// All queues, side by side.

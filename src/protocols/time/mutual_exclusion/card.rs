@@ -1,0 +1,56 @@
+//! What the stage shows: the cards of the processes, and the words on their messages.
+
+use super::{MessageKind, Msg, MutualExclusion, State, Timer, view};
+use crate::protocols::blocks::phrases::listed;
+use crate::service::Shortcut;
+use crate::sim::protocol::Servers;
+use crate::types::NodeId;
+use crate::view::{Card, Chip, Icon, Tone};
+
+/// What a process has or waits for, and its queue.
+pub(super) fn card(node: NodeId, servers: &Servers<'_, MutualExclusion>) -> Card {
+    let (state, names) = (&servers.states[node.index()], servers.names);
+    let (role, _, tone) = view::role(state);
+    let card = Card::new(Icon::Server, role, tone).timer(Timer::Hold.id());
+    let queue: Vec<NodeId> = state.queue.iter().map(|request| request.process).collect();
+
+    let card = match (state.granted, state.own()) {
+        (Some(_), _) => {
+            let holders = servers.states.iter().filter(|other| other.granted.is_some()).count();
+            let tone = if holders > 1 { Tone::Violated } else { Tone::Leading };
+            card.value(Chip::new("has the resource", tone))
+        }
+        (None, Some(own)) => card.value(Chip::tentative(match queue.first() {
+            Some(&first) if first != node => format!("waits behind {}", names.name(first)),
+            _ => format!("must hear {}", listed(&state.awaited(own), "other", names)),
+        })),
+        (None, None) => card.text("does not ask", Tone::Neutral),
+    };
+    let card = match queue.is_empty() {
+        true => card.text("queue is empty", Tone::Neutral),
+        false => card.text(format!("queue: {}", listed(&queue, "request", names)), Tone::Neutral),
+    };
+
+    match state.granted.or(state.own()) {
+        Some(request) => card.text(format!("asked at time {}", request.time), Tone::Neutral),
+        None => card,
+    }
+}
+
+pub(super) fn words(msg: &Msg) -> String {
+    let Msg::Stamped(packet) = msg else { return "receipt".to_string() };
+    let what = match packet.body.what {
+        MessageKind::RequestResource => "I want it",
+        MessageKind::Acknowledge => "noted",
+        MessageKind::ReleaseResource => "I am done",
+    };
+    format!("{what}, time {}", packet.body.time)
+}
+
+pub(super) fn shortcuts(state: &State) -> Vec<Shortcut> {
+    match (state.granted, state.own()) {
+        (Some(_), _) => vec![Shortcut::new("Release the resource", "release")],
+        (None, Some(_)) => Vec::new(),
+        (None, None) => vec![Shortcut::new("Ask for the resource", "lock")],
+    }
+}

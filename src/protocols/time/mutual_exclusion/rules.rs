@@ -1,0 +1,68 @@
+//! The algorithm in plain steps.
+
+use super::Timer;
+use crate::sim::rules::{Rule, RuleGroup, Trigger};
+
+pub(super) const RULES: &[RuleGroup] = &[
+    RuleGroup {
+        when: "When a process wants the resource",
+        source: "Lamport 1978, rule 1",
+        on: &[Trigger::Timer(Timer::Want.id()), Trigger::Command("lock")],
+        rules: &[Rule::sends(
+            "Queue a request with your Lamport time, and send it to all others.",
+            "RequestResource",
+        )],
+    },
+    RuleGroup {
+        when: "When a message arrives",
+        source: "Lamport 1978, rules 2 and 4",
+        on: &[
+            Trigger::Message("RequestResource"),
+            Trigger::Message("Acknowledge"),
+            Trigger::Message("ReleaseResource"),
+        ],
+        rules: &[
+            Rule::always(
+                "Handle the messages of each process once, in the order in which they were sent.",
+            )
+            .flaws(&["overtaking"]),
+            Rule::noted("Queue a request by its time, and acknowledge it.", &["queued"]),
+            Rule::noted("On a release, remove the request of its sender.", &["dequeued"]),
+        ],
+    },
+    RuleGroup {
+        when: "When a process is first in its own queue",
+        source: "Lamport 1978, rule 5",
+        on: &[Trigger::Any],
+        rules: &[
+            Rule::noted(
+                "Wait until every other process has sent a message with a later time.",
+                &["awaits"],
+            )
+            .flaws(&["answers_not_awaited"]),
+            Rule::noted("Then take the resource.", &["taken"]),
+        ],
+    },
+    RuleGroup {
+        when: "When a process has finished",
+        source: "Lamport 1978, rule 3",
+        on: &[Trigger::Timer(Timer::Hold.id()), Trigger::Command("release")],
+        rules: &[Rule::sends(
+            "Only now remove your request, and tell all others.",
+            "ReleaseResource",
+        )
+        .flaws(&["released_early"])],
+    },
+    RuleGroup {
+        when: "When messages are not acknowledged in time",
+        source: "Lamport 1978, assumption of reliable links",
+        on: &[Trigger::Timer(Timer::Again.id())],
+        rules: &[Rule::always("Look for overdue messages, and send them again.")],
+    },
+    RuleGroup {
+        when: "When a process restarts",
+        source: "Lamport 1978, rule 2",
+        on: &[Trigger::Restart],
+        rules: &[Rule::always("Continue with the queue on disk.").flaws(&["queue_forgotten"])],
+    },
+];
