@@ -1,6 +1,7 @@
-//! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
+//! The static description of the protocol: parameters, flaws, roles, properties and notes.
 
-use crate::sim::info::Importance::{Step, Turn};
+use super::{Kind, Timer};
+use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
 use crate::view::Tone;
@@ -17,46 +18,27 @@ pub(super) static INFO: Info = Info {
     params: PARAMS,
     flaws: FLAWS,
     roles: &[
-        RoleInfo {
-            id: "token_holder",
-            plural: "token_holders",
-            tone: Tone::Leading,
-            doc: "Decides the place of each message in the total order.",
-        },
-        RoleInfo {
-            id: "member",
-            plural: "members",
-            tone: Tone::Following,
-            doc: "Broadcasts, and delivers what the others broadcast.",
-        },
+        RoleInfo::new(
+            "token_holder",
+            "token_holders",
+            Tone::Leading,
+            "Decides the place of each message in the total order.",
+        ),
+        RoleInfo::new(
+            "member",
+            "members",
+            Tone::Following,
+            "Broadcasts, and delivers what the others broadcast.",
+        ),
     ],
-    messages: &[
-        MessageInfo {
-            id: "Broadcast",
-            reply: false,
-            doc: "A message to all processes, with the vector time of its sender.",
-        },
-        MessageInfo {
-            id: "SetOrder",
-            reply: false,
-            doc: "The token holder says which message is the next in the total order.",
-        },
-        MessageInfo {
-            id: "Receipt",
-            reply: true,
-            doc: "All messages up to this number have arrived.",
-        },
-    ],
-    timers: &[
-        TimerInfo { id: "say", doc: "The process broadcasts something by itself." },
-        TimerInfo { id: "again", doc: "Messages without an acknowledgement are sent again." },
-    ],
+    messages: Kind::INFOS,
+    timers: Timer::INFOS,
     commands: &[CommandInfo {
         id: "broadcast",
         args: &[ArgInfo { name: "word", kind: ArgKind::Word }],
         doc: "Sends a word to all processes.",
     }],
-    stage: &[StagePart::SpaceTime],
+    stage: &[StagePart::Graph, StagePart::SpaceTime],
     clocks: &[ClockInfo {
         id: "vector",
         title: "Vector time of broadcasts",
@@ -81,44 +63,67 @@ pub(super) static INFO: Info = Info {
             "{0}",
             "{node} holds a message back, because an earlier one is still missing.",
         ),
+        NoteInfo::new(
+            "copy_dropped",
+            Detail,
+            "A message arrives a second time.",
+            "from {0}",
+            "{node} already has this message of {0}, so it drops the copy.",
+        ),
+        NoteInfo::new(
+            "predecessor_missing",
+            Detail,
+            "A message has overtaken an earlier one of its sender.",
+            "from {0}",
+            "{node} still lacks an earlier message of {0}.",
+        ),
+        NoteInfo::new(
+            "cause_missing",
+            Detail,
+            "A message has overtaken one that its sender had delivered.",
+            "seen by {0}",
+            "{node} still lacks a message that {0} had delivered.",
+        ),
+        NoteInfo::new(
+            "place_awaited",
+            Detail,
+            "A message has no place in the total order yet.",
+            "{0}",
+            "{node} keeps “{0}” until the token holder announces its place.",
+        ),
     ],
 };
 
 const PARAMS: &[ParamInfo] = &[
-    ParamInfo {
-        name: "order",
-        doc: "Which order the processes keep when they deliver messages.",
-        kind: ParamKind::Choice { words: &["causal", "none", "fifo", "total"] },
-    },
-    ParamInfo {
-        name: "spontaneous",
-        doc: "Whether processes send messages by themselves, or only when they are told to.",
-        kind: ParamKind::Flag { default: true },
-    },
-    ParamInfo {
-        name: "every",
-        doc: "How long a process waits before it sends a message: a random time in this range.",
-        kind: ParamKind::Range {
-            default: (200 * MILLISECOND, 900 * MILLISECOND),
-            min: MILLISECOND,
-            max: 60 * SECOND,
-        },
-    },
-    ParamInfo {
-        name: "again",
-        doc: "How long to wait for an acknowledgement before resending a message.",
-        kind: ParamKind::Duration {
-            default: 300 * MILLISECOND,
-            min: 10 * MILLISECOND,
-            max: 60 * SECOND,
-        },
-    },
+    ParamInfo::choice(
+        "order",
+        &["causal", "none", "fifo", "total"],
+        "Which order the processes keep when they deliver messages.",
+    ),
+    ParamInfo::flag(
+        "spontaneous",
+        true,
+        "Whether processes send messages by themselves, or only when they are told to.",
+    ),
+    ParamInfo::range(
+        "every",
+        (200 * MILLISECOND, 900 * MILLISECOND),
+        MILLISECOND..=60 * SECOND,
+        "How long a process waits before it sends a message: a random time in this range.",
+    ),
+    ParamInfo::duration(
+        "again",
+        300 * MILLISECOND,
+        10 * MILLISECOND..=60 * SECOND,
+        "How long to wait for an acknowledgement before resending a message.",
+    ),
 ];
 
 const FLAWS: &[FlawInfo] = &[
     FlawInfo {
         id: "causes_not_awaited",
-        doc: "A message waits for earlier messages of its sender, but not for messages that its sender had received.",
+        doc: "A message waits for earlier messages of its sender, but not for messages that its \
+             sender had received.",
         source: "Birman et al. 1991, CBCAST: VT(m)[k] ≤ VT(p)[k] for all others k",
         caught_by: &["causal_order", "total_order"],
     },
@@ -136,56 +141,58 @@ const FLAWS: &[FlawInfo] = &[
     },
 ];
 
-const fn property(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    kind: PropertyKind,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source: "Hadzilacos and Toueg 1994", kind }
-}
+const ORDERS: &str = "Hadzilacos and Toueg 1994";
 
 const PROPERTIES: &[PropertyInfo] = &[
-    property(
+    PropertyInfo::always(
         "integrity",
         "Integrity",
         "Every process delivers each message at most once, and only if it was broadcast.",
-        PropertyKind::Always,
+        ORDERS,
     ),
-    property(
+    PropertyInfo::always(
         "fifo_order",
         "FIFO order",
-        "Unless the order is `none`, messages of one sender are delivered in the order in which they were sent.",
-        PropertyKind::Always,
+        "Unless the order is `none`, messages of one sender are delivered in the order in \
+         which they were sent.",
+        ORDERS,
     ),
-    property(
+    PropertyInfo::always(
         "causal_order",
         "Causal order",
-        "If the order is `causal` or `total`, a message is delivered after all messages that happened before it.",
-        PropertyKind::Always,
+        "If the order is `causal` or `total`, a message is delivered after all messages that \
+         happened before it.",
+        ORDERS,
     ),
-    property(
+    PropertyInfo::always(
         "total_order",
         "Total order",
         "If the order is `total`, all processes deliver the same messages in the same order.",
-        PropertyKind::Always,
+        ORDERS,
     ),
-    property(
+    PropertyInfo::sometimes(
         "delivered_by_all",
         "Delivered by all",
         "Some message is delivered by every process.",
-        PropertyKind::Sometimes,
+        ORDERS,
     ),
-    property(
+    PropertyInfo::sometimes(
         "causality_missed",
         "Causality missed",
-        "Without causal order, a message is delivered before one that its sender had already received.",
-        PropertyKind::Sometimes,
+        "Without causal order, a message is delivered before one that its sender had already \
+         received.",
+        ORDERS,
     ),
-    property(
+    PropertyInfo::sometimes(
         "orders_differ",
         "Orders differ",
         "Without total order, two processes deliver messages in different orders.",
-        PropertyKind::Sometimes,
+        ORDERS,
     ),
+];
+
+/// The parameters that readers change beside the stage.
+pub(super) const KNOBS: &[Knob] = &[
+    Knob { param: "order", label: "Order of delivery", stops: &[] },
+    Knob { param: "spontaneous", label: "Processes send by themselves", stops: &[] },
 ];

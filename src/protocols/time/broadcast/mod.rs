@@ -42,12 +42,13 @@
 //! and ABCAST for one group. The properties are those of Hadzilacos and Toueg, *A Modular Approach
 //! to Fault-Tolerant Broadcasts*, 1994.
 
+mod card;
 mod info;
 mod properties;
+mod rules;
 mod view;
 
 use std::collections::VecDeque;
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 pub use properties::Record;
@@ -55,18 +56,17 @@ pub use properties::Record;
 use crate::protocols::blocks::channel::{Channels, Packet};
 use crate::protocols::blocks::clocks::vector::Vector;
 use crate::protocols::blocks::holdback::HoldBack;
-use crate::service::Nothing;
+use crate::service::{Nothing, Shortcut};
 use crate::sim::chunks::Chunks;
 use crate::sim::command::Command;
-use crate::sim::info::{Info, ParamValue, Params};
+use crate::sim::declare::Unhashed;
+use crate::sim::info::{Info, Knob, ParamValue, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{MessageView, NodeView, Panel};
-
-const SAY: TimerTag = TimerTag(0);
-const AGAIN: TimerTag = TimerTag(1);
+use crate::view::{Card, MessageView, NodeView, Panel};
 
 /// After a recovery, a message is delivered within this time, with its causes and its position.
 const DELIVERY_US: Time = 10 * PROMPT;
@@ -141,10 +141,10 @@ pub struct State {
 
 /// The broadcasts and deliveries of a process, for pictures and properties. No handler reads them,
 /// so they are not part of the state's hash.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub struct Log {
-    done: Chunks<Done>,
-    delivered: Chunks<(Name, Rc<str>)>,
+    done: Unhashed<Chunks<Done>>,
+    delivered: Unhashed<Chunks<(Name, Rc<str>)>>,
 }
 
 /// A broadcast or a delivery.
@@ -152,10 +152,6 @@ pub struct Log {
 enum Done {
     Broadcast(Name),
     Deliver(Name),
-}
-
-impl Hash for Log {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
 /// The messages between processes.
@@ -167,8 +163,43 @@ pub enum Msg {
     Receipt(u64),
 }
 
+crate::messages! {
+    /// The kinds of message, as users know them.
+    enum Kind {
+        /// A message to all processes, with the vector time of its sender.
+        Broadcast,
+        /// The token holder says which message is the next in the total order.
+        SetOrder,
+        /// All messages up to this number have arrived.
+        Receipt as reply,
+    }
+}
+
+impl Kind {
+    fn of(msg: &Msg) -> Kind {
+        match msg {
+            Msg::Envelope(packet) => match packet.body.what {
+                Payload::Word(..) => Kind::Broadcast,
+                Payload::SetOrder(_) => Kind::SetOrder,
+            },
+            Msg::Receipt(_) => Kind::Receipt,
+        }
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// The process broadcasts something by itself.
+        Say = "say",
+        /// Messages without an acknowledgement are sent again.
+        Again = "again",
+    }
+}
+
 impl Protocol for Broadcast {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -223,15 +254,15 @@ impl Protocol for Broadcast {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        if timer == SAY {
-            // n1 says a1, a2, …; n2 says b1.
-            let letter = char::from(b'a' + state.me.0 as u8);
-            let word = format!("{letter}{}", state.said + 1);
-            self.broadcast(state, word.into(), cx);
-            self.wait_to_say(cx);
-        } else {
-            for (to, packet) in state.channels.again() {
-                cx.send(to, Msg::Envelope(packet));
+        match Timer::from(timer) {
+            Timer::Say => {
+                self.broadcast(state, state.next_word().into(), cx);
+                self.wait_to_say(cx);
+            }
+            Timer::Again => {
+                for (to, packet) in state.channels.again() {
+                    cx.send(to, Msg::Envelope(packet));
+                }
             }
         }
         self.keep_sending(state, cx);
@@ -243,11 +274,7 @@ impl Protocol for Broadcast {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Envelope(Packet { body: Envelope { what: Payload::Word(..), .. }, .. }) => 0,
-            Msg::Envelope(_) => 1,
-            Msg::Receipt(_) => 2,
-        }
+        Kind::of(msg).kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -256,6 +283,18 @@ impl Protocol for Broadcast {
 
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
         view::message(msg, names)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(self, node, servers)
+    }
+
+    fn message_words(&self, msg: &Msg, names: NodeNames) -> String {
+        card::words(self, msg, names)
+    }
+
+    fn shortcuts(&self, state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {
+        card::shortcuts(state)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -294,15 +333,15 @@ impl Protocol for Broadcast {
 impl Broadcast {
     fn wait_to_say(&self, cx: &mut Cx<'_, Self>) {
         if let Some((lo, hi)) = self.every {
-            cx.set_timer(SAY, lo, hi);
+            cx.set_timer(Timer::Say, lo, hi);
         }
     }
 
     /// Starts the timer for resending packets that are not acknowledged.
     fn keep_sending(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         match state.channels.timer() {
-            Some(true) => cx.set_timer(AGAIN, self.again_us, self.again_us),
-            Some(false) => cx.cancel_timer(AGAIN),
+            Some(true) => cx.set_timer(Timer::Again, self.again_us, self.again_us),
+            Some(false) => cx.cancel_timer(Timer::Again),
             None => {}
         }
     }
@@ -339,6 +378,9 @@ impl Broadcast {
         cx.send(from, Msg::Receipt(state.channels.heard(from)));
         // In the other orders, its vector would show that it is a duplicate.
         let again = again.filter(|_| arrival.repeated && self.order == Order::None);
+        if arrival.repeated && again.is_none() {
+            cx.note("copy_dropped", || [from.into()]);
+        }
         for envelope in arrival.bodies.into_iter().chain(again) {
             state.waiting.hold(from, envelope.vector.get(from), envelope);
         }
@@ -348,14 +390,7 @@ impl Broadcast {
         {
             self.on_turn(state, from, envelope, cx);
         }
-        if state.waiting.has_any_from(from) {
-            let names = cx.names();
-            cx.note("waits", || {
-                let first = state.waiting.by_arrival().find(|(sender, _)| *sender == from);
-                let lacks = first.map(|(_, envelope)| envelope.lacks(&state.vector, from, names));
-                [lacks.unwrap_or_default().into()]
-            });
-        }
+        state.report_waiting(from, cx);
     }
 
     /// CBCAST, rule 2: true if it is the sender's next broadcast, and this process has delivered
@@ -395,6 +430,7 @@ impl Broadcast {
             if state.me == TOKEN_HOLDER {
                 self.envelope(state, Payload::SetOrder(name), cx);
             } else if !(self.order_not_awaited && name.sender == state.me) {
+                cx.note("place_awaited", || [word.clone().into()]);
                 return state.unordered.push_back((name, word));
             }
         }
@@ -403,6 +439,23 @@ impl Broadcast {
 }
 
 impl State {
+    /// A word that no process has said by itself: n1 says a1, a2, …; n2 says b1.
+    fn next_word(&self) -> String {
+        format!("{}{}", char::from(b'a' + self.me.0 as u8), self.said + 1)
+    }
+
+    /// Reports why the messages of a sender wait, if any do.
+    fn report_waiting(&self, from: NodeId, cx: &mut Cx<'_, Broadcast>) {
+        let Some((_, first)) = self.waiting.firsts().find(|(sender, _)| *sender == from) else {
+            return;
+        };
+        let names = cx.names();
+        cx.note("waits", || [first.lacks(&self.vector, from, names).into()]);
+        let is_next = first.vector.get(from) == self.vector.get(from) + 1;
+        let reason = if is_next { "cause_missing" } else { "predecessor_missing" };
+        cx.note(reason, || [from.into()]);
+    }
+
     fn deliver(&mut self, name: Name, word: Rc<str>, cx: &mut Cx<'_, Broadcast>) {
         cx.note("delivered", || [word.clone().into()]);
         self.log.done.push(Done::Deliver(name));

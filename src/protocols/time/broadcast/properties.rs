@@ -107,7 +107,7 @@ impl Record {
         }
         if let Some(place) = missing {
             let cause = Name { sender: NodeId(place as u32), number: before.0[place] };
-            let cause = format!("before {}, which came before it", cause.show(judge.names));
+            let cause = format!("before {}, which was sent earlier", cause.show(judge.names));
             let promised = judge.order >= Order::Causal;
             judge.says(if promised { "causal_order" } else { "causality_missed" }, &cause);
         }
@@ -127,7 +127,7 @@ impl Record {
             Some(other) if *other != name => {
                 let number = place + 1;
                 let other = other.show(judge.names);
-                let text = format!("as its message {number}; for others that is {other}");
+                let text = format!("in place {number}, where others have delivered {other}");
                 let promised = judge.order == Order::Total;
                 judge.says(if promised { "total_order" } else { "orders_differ" }, &text);
             }

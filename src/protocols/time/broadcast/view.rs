@@ -1,6 +1,6 @@
 //! Converts processes, messages and deliveries for display.
 
-use super::{Broadcast, Msg, Name, Order, Payload, State, TOKEN_HOLDER};
+use super::{Broadcast, Kind, Msg, Name, Order, Payload, State, TOKEN_HOLDER};
 use crate::sim::protocol::Servers;
 use crate::types::NodeNames;
 use crate::view::{
@@ -92,38 +92,24 @@ fn waiting(state: &State, names: NodeNames) -> Vec<(String, String)> {
 pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
     let field = |name, paper, value| Field { name, paper, value, durable: false };
     let number = |number: u64| Value::Int(number as i64);
+    let info = Kind::of(msg).info();
     let packet = match msg {
         Msg::Envelope(packet) => packet,
         Msg::Receipt(heard) => {
-            return MessageView {
-                kind: "Receipt",
-                reply: true,
-                refusal: false,
-                generation: None,
-                summary: format!("up to {heard}"),
-                fields: vec![field("heard", "", number(*heard))],
-            };
+            return info.view(format!("up to {heard}"), vec![field("heard", "", number(*heard))]);
         }
     };
     let envelope = &packet.body;
-    let (kind, name) = match &envelope.what {
-        Payload::Word(name, _) => ("Broadcast", *name),
-        Payload::SetOrder(name) => ("SetOrder", *name),
-    };
+    let (Payload::Word(name, _) | Payload::SetOrder(name)) = &envelope.what;
     let vector = names.servers().map(|node| (node, envelope.vector.get(node) as i64)).collect();
     let says = envelope.what.show(names);
-    MessageView {
-        kind,
-        reply: false,
-        refusal: false,
-        generation: Some(name.generation()),
-        summary: format!("{says}, {}", envelope.vector.show()),
-        fields: vec![
-            field("says", "m", Value::text(says)),
-            field("vector", "VT(m)", Value::PerNode(vector)),
-            field("number", "", number(packet.number)),
-        ],
-    }
+    let summary = format!("{says}, {}", envelope.vector.show());
+    let fields = vec![
+        field("says", "m", Value::text(says)),
+        field("vector", "VT(m)", Value::PerNode(vector)),
+        field("number", "", number(packet.number)),
+    ];
+    MessageView { generation: Some(name.generation()), ..info.view(summary, fields) }
 }
 
 /// The deliveries of all processes by position, and the waiting messages.
