@@ -23,6 +23,7 @@ mod lessons;
 mod link;
 mod logical_clocks;
 mod membership;
+mod membership_cards;
 mod other_tools;
 mod panels;
 mod pasted;
