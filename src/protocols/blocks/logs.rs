@@ -1,10 +1,18 @@
-//! A panel with replicated logs side by side, for all protocols with logs.
+//! Pictures of replicated logs and their leaders, for all protocols with logs.
+//!
+//! An entry looks settled once its own server knows that it is, on cards and panels alike.
 
 use crate::types::{NodeId, NodeNames};
-use crate::view::{Cell, Head, MatrixRow, Panel, PanelMark, Pointer, Spot, Tone, show_generation};
+use crate::view::{
+    Card, Cell, Chip, Head, MatrixRow, Panel, PanelMark, Pointer, Remark, Spot, Tone,
+    show_generation,
+};
 
 /// The maximum number of columns. The panel shows the end of the longest log.
 const COLUMNS_MAX: u64 = 40;
+
+/// The maximum number of entries on a card: the last ones.
+const CHIPS_MAX: u64 = 8;
 
 /// A server's log.
 pub struct LogRow<'a> {
@@ -45,5 +53,47 @@ pub fn aligned(rows: &[LogRow<'_>], settled: &'static str, names: NodeNames) -> 
         columns: (before + 1..=last).map(|index| Head::new(index.to_string())).collect(),
         rows: rows.iter().map(line).collect(),
         durable: true,
+    }
+}
+
+/// Adds the end of a log to a card. `entry` returns the command at an index, and whether it is settled.
+pub(crate) fn with_tail(card: Card, last: u64, entry: &dyn Fn(u64) -> (String, bool)) -> Card {
+    if last == 0 {
+        return card.text("empty log", Tone::Neutral);
+    }
+    let chip = |index| match entry(index) {
+        (command, true) => Chip::new(command, Tone::Settled),
+        (command, false) => Chip::tentative(command),
+    };
+    card.sequence((last.saturating_sub(CHIPS_MAX) + 1..=last).map(chip))
+}
+
+/// The remark for servers that act as `leaders` at the same time. `generations` has the `period` of
+/// each, such as its term.
+pub(crate) fn rivals(leaders: &str, period: &str, generations: &[u64]) -> Option<Remark> {
+    let newest = *generations.iter().max().filter(|_| generations.len() > 1)?;
+    let text = format!("{} {leaders}", generations.len());
+    let shared = generations.iter().enumerate().find(|&(at, it)| generations[..at].contains(it));
+    let (detail, tone) = match shared {
+        Some((_, &it)) => {
+            (format!("in the same {period}, {}", show_generation(it)), Tone::Violated)
+        }
+        None => (format!("{period} {} is the newest", show_generation(newest)), Tone::Trying),
+    };
+    Some(Remark::new(text, detail, tone))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn several_leaders_are_a_violation_only_in_one_term() {
+        let remark = |terms: &[u64]| rivals("leaders", "term", terms);
+        assert_eq!((remark(&[]), remark(&[4])), (None, None));
+        let stale = Remark::new("2 leaders", "term 4 is the newest", Tone::Trying);
+        assert_eq!(remark(&[4, 1]), Some(stale));
+        let split = Remark::new("3 leaders", "in the same term, 1", Tone::Violated);
+        assert_eq!(remark(&[1, 4, 1]), Some(split));
     }
 }

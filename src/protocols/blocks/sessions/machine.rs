@@ -5,12 +5,12 @@
 //! servers ignore the same duplicates. A leader also knows which requests are in its log but not
 //! applied, and which clients wait for an answer.
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::{Session, Status, status};
 use crate::service::{KeyValue, KeyValueOp, Service};
 use crate::sim::chunks::Chunks;
+use crate::sim::declare::Unhashed;
 use crate::sim::protocol::{Answer, Cx, Protocol, Request};
 use crate::types::{NodeId, NodeNames};
 
@@ -31,6 +31,14 @@ impl Command {
             Command::Client(request) => {
                 format!("{} ({})", KeyValue::print_op(&request.op), names.name(request.client))
             }
+        }
+    }
+
+    /// The command in a few letters: `x=1`.
+    pub fn short(&self) -> String {
+        match self {
+            Command::NoOp => "no-op".to_string(),
+            Command::Client(request) => request.op.short(),
         }
     }
 
@@ -85,8 +93,8 @@ impl Machine {
 ///
 /// The properties use it to check the state machine. It follows from the log and the number of
 /// applied entries, so it is not part of the state's hash.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Journal(Chunks<u64>);
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Journal(Unhashed<Chunks<u64>>);
 
 impl Journal {
     /// The number of applied entries.
@@ -109,10 +117,6 @@ impl Journal {
     pub fn push(&mut self, index: u64, took_effect: bool) {
         self.0.push(index << 1 | u64::from(took_effect));
     }
-}
-
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
 /// The requests that a leader has in its log.

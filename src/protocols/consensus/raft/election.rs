@@ -2,7 +2,7 @@
 
 use super::log::{Entry, Term};
 use super::state::{Peer, Role, State};
-use super::{AppendEntries, ELECTION, HEARTBEAT, Msg, Raft, RequestVote, RequestVoteReply};
+use super::{AppendEntries, Msg, Raft, RequestVote, RequestVoteReply, Timer};
 use crate::protocols::blocks::quorum::{Tally, bit};
 use crate::sim::protocol::Cx;
 use crate::types::NodeId;
@@ -11,7 +11,7 @@ impl Raft {
     /// Resets the election timeout to a random length, so that votes rarely split.
     pub(super) fn reset_election_timer(&self, cx: &mut Cx<'_, Raft>) {
         let (lo, hi) = self.election;
-        cx.set_timer(ELECTION, lo, hi);
+        cx.set_timer(Timer::Election, lo, hi);
     }
 
     /// Rules for all servers: adopts a higher term from a message.
@@ -21,6 +21,7 @@ impl Raft {
             let role = if state.is_leader() { "leader" } else { "candidate" };
             cx.note("stepped_down", || [role.into(), old_term.into(), term.into()]);
         }
+        cx.note("term_adopted", || [term.into(), old_term.into()]);
         state.current_term = term;
         state.voted_for = None;
         state.leader = None;
@@ -35,7 +36,7 @@ impl Raft {
         cx: &mut Cx<'_, Raft>,
     ) {
         if state.is_leader() {
-            cx.cancel_timer(HEARTBEAT);
+            cx.cancel_timer(Timer::Heartbeat);
             self.reset_election_timer(cx);
         }
         state.role = Role::Follower;
@@ -147,6 +148,8 @@ impl Raft {
         // One bit for each voter: a duplicate vote counts once.
         if reply.vote_granted {
             state.votes_granted |= bit(from);
+            let votes = state.votes_granted.count_ones();
+            cx.note("vote_counted", || [from.into(), votes.into(), self.quorum().into()]);
         } else {
             state.votes_refused |= bit(from);
         }
@@ -171,8 +174,9 @@ impl Raft {
         self.note_appended_requests(state);
         if self.no_op {
             state.append(Entry::no_op(term));
+            cx.note("no_op_appended", || [next_index.into()]);
         }
-        cx.cancel_timer(ELECTION);
+        cx.cancel_timer(Timer::Election);
         self.send_heartbeats(state, cx);
         self.advance_commit_index(state, cx);
     }

@@ -1,5 +1,6 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use super::{Msg, Timer};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
 use crate::view::Tone;
@@ -21,16 +22,13 @@ pub(super) static INFO: Info = Info {
     params: PARAMS,
     flaws: FLAWS,
     roles: ROLES,
-    messages: MESSAGES,
-    timers: &[
-        TimerInfo {
-            id: "election",
-            doc: "The server has not heard from a leader for too long: it starts an election.",
-        },
-        TimerInfo { id: "heartbeat", doc: "The leader's next heartbeat is due." },
-    ],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[],
-    stage: &[StagePart::Rows(LogWords { place: "index", settled: "known to be committed" })],
+    stage: &[
+        StagePart::Graph,
+        StagePart::Rows(LogWords { place: "index", settled: "known to be committed" }),
+    ],
     clocks: &[],
     properties: PROPERTIES,
     authority: Some(("became_leader", "stepped_down")),
@@ -38,31 +36,30 @@ pub(super) static INFO: Info = Info {
 };
 
 const PARAMS: &[ParamInfo] = &[
-    ParamInfo {
-        name: "election",
-        doc: "How long a server waits for a leader: each time a random time in this range.",
-        kind: ParamKind::Range {
-            default: (150 * MILLISECOND, 300 * MILLISECOND),
-            min: MILLISECOND,
-            max: 60 * SECOND,
-        },
-    },
-    ParamInfo {
-        name: "heartbeat",
-        doc: "How often a leader sends a heartbeat. It should be well below the election timeout.",
-        kind: ParamKind::Duration { default: 50 * MILLISECOND, min: MILLISECOND, max: 60 * SECOND },
-    },
-    ParamInfo {
-        name: "batch",
-        doc: "The maximum number of entries in one AppendEntries message.",
-        kind: ParamKind::Count { default: 16, min: 1, max: 1024 },
-    },
-    ParamInfo {
-        name: "no_op",
-        doc: "Whether a leader starts its term with an entry that does nothing (§8), so that \
+    ParamInfo::range(
+        "election",
+        (150 * MILLISECOND, 300 * MILLISECOND),
+        MILLISECOND..=60 * SECOND,
+        "How long a server waits for a leader: each time a random time in this range.",
+    ),
+    ParamInfo::duration(
+        "heartbeat",
+        50 * MILLISECOND,
+        MILLISECOND..=60 * SECOND,
+        "How often a leader sends a heartbeat. It should be well below the election timeout.",
+    ),
+    ParamInfo::count(
+        "batch",
+        16,
+        1..=1024,
+        "The maximum number of entries in one AppendEntries message.",
+    ),
+    ParamInfo::flag(
+        "no_op",
+        true,
+        "Whether a leader starts its term with an entry that does nothing (§8), so that \
               entries of earlier terms are committed with it.",
-        kind: ParamKind::Flag { default: true },
-    },
+    ),
 ];
 
 const FLAWS: &[FlawInfo] = &[
@@ -120,114 +117,91 @@ const FLAWS: &[FlawInfo] = &[
 ];
 
 const ROLES: &[RoleInfo] = &[
-    RoleInfo {
-        id: "leader",
-        plural: "leaders",
-        tone: Tone::Leading,
-        doc: "Accepts requests, appends them to its log and sends the log to the others.",
-    },
-    RoleInfo {
-        id: "candidate",
-        plural: "candidates",
-        tone: Tone::Trying,
-        doc: "Asks the others for their votes in a new term.",
-    },
-    RoleInfo {
-        id: "follower",
-        plural: "followers",
-        tone: Tone::Following,
-        doc: "Answers leaders and candidates; becomes a candidate if it hears from no leader.",
-    },
+    RoleInfo::new(
+        "leader",
+        "leaders",
+        Tone::Leading,
+        "Accepts requests, appends them to its log and sends the log to the others.",
+    ),
+    RoleInfo::new(
+        "candidate",
+        "candidates",
+        Tone::Trying,
+        "Asks the others for their votes in a new term.",
+    ),
+    RoleInfo::new(
+        "follower",
+        "followers",
+        Tone::Following,
+        "Answers leaders and candidates; becomes a candidate if it hears from no leader.",
+    ),
 ];
-
-const MESSAGES: &[MessageInfo] = &[
-    MessageInfo { id: "RequestVote", reply: false, doc: "A candidate asks for a vote." },
-    MessageInfo { id: "RequestVoteReply", reply: true, doc: "The vote, or a refusal." },
-    MessageInfo {
-        id: "AppendEntries",
-        reply: false,
-        doc: "A leader replicates log entries; without entries it is a heartbeat.",
-    },
-    MessageInfo {
-        id: "AppendEntriesReply",
-        reply: true,
-        doc: "Says whether the entries fit the follower's log.",
-    },
-];
-
-const fn always(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    source: &'static str,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source, kind: PropertyKind::Always }
-}
-
-const fn sometimes(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    source: &'static str,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source, kind: PropertyKind::Sometimes }
-}
 
 const PROPERTIES: &[PropertyInfo] = &[
-    always(
+    PropertyInfo::always(
         "election_safety",
         "Election safety",
         "At most one leader can be elected in a given term.",
         "Figure 3; §5.2",
     ),
-    always(
+    PropertyInfo::always(
         "leader_append_only",
         "Leader append-only",
         "A leader never overwrites or deletes entries in its log; it only appends new entries.",
         "Figure 3; §5.3",
     ),
-    always(
+    PropertyInfo::always(
         "log_matching",
         "Log matching",
         "If two logs contain an entry with the same index and term, then the logs are identical \
          in all entries up through the given index.",
         "Figure 3; §5.3",
     ),
-    always(
+    PropertyInfo::always(
         "leader_completeness",
         "Leader completeness",
         "If a log entry is committed in a given term, then that entry will be present in the logs \
          of the leaders for all higher-numbered terms.",
         "Figure 3; §5.4",
     ),
-    always(
+    PropertyInfo::always(
         "state_machine_safety",
         "State machine safety",
         "If a server has applied a log entry at a given index to its state machine, no other \
          server will ever apply a different log entry for the same index.",
         "Figure 3; §5.4.3",
     ),
-    always(
+    PropertyInfo::always(
         "exactly_once",
         "Exactly once",
         "Each request of a client takes effect at most once.",
         "§8",
     ),
-    sometimes("leader_elected", "A leader is elected", "Some server leads a term.", "§5.2"),
-    sometimes(
+    PropertyInfo::sometimes(
+        "leader_elected",
+        "A leader is elected",
+        "Some server leads a term.",
+        "§5.2",
+    ),
+    PropertyInfo::sometimes(
         "leader_replaced",
         "A leader is replaced",
         "A second term has a leader as well.",
         "§5.2",
     ),
-    sometimes("entry_committed", "An entry is committed", "Some entry is committed.", "§5.3"),
-    sometimes(
+    PropertyInfo::sometimes(
+        "entry_committed",
+        "An entry is committed",
+        "Some entry is committed.",
+        "§5.3",
+    ),
+    PropertyInfo::sometimes(
         "command_applied",
         "A command is applied",
         "A client's request takes effect on a state machine.",
         "§5.3, §8",
     ),
-    sometimes(
+    PropertyInfo::sometimes(
         "log_repaired",
         "A log is repaired",
         "A follower deletes entries that conflict with its leader's.",
@@ -320,7 +294,7 @@ const NOTES: &[NoteInfo] = &[
         "stale_request_refused",
         Step,
         "A server refuses a request of an old term.",
-        "{0} {1} term {2}, it is {3}",
+        "{0} {1} term {2}, but term {3} has begun",
         "{node} refuses a message from {0}, because its term is old.",
     ),
     NoteInfo::new(
@@ -443,4 +417,38 @@ const NOTES: &[NoteInfo] = &[
         "{0} to {1} applied",
         "{node} executes the committed entries up to {1}.",
     ),
+    NoteInfo::new(
+        "term_adopted",
+        Detail,
+        "A message has a newer term, which the server adopts.",
+        "term {0} is newer than {1}",
+        "{node} hears of the newer term {0} and adopts it.",
+    ),
+    NoteInfo::new(
+        "vote_counted",
+        Detail,
+        "A candidate receives a vote.",
+        "votes: {1}, needed: {2}",
+        "{node} counts the vote of {0}.",
+    ),
+    NoteInfo::new(
+        "no_op_appended",
+        Detail,
+        "A new leader appends an entry of its own term.",
+        "at index {0}",
+        "{node} starts its term with an entry that does nothing.",
+    ),
+];
+
+pub(super) const KNOBS: &[Knob] = &[
+    Knob {
+        param: "election",
+        label: "Election timeout",
+        stops: &["10ms..30ms", "50ms..100ms", "150ms..300ms", "600ms..1200ms"],
+    },
+    Knob {
+        param: "heartbeat",
+        label: "Time between heartbeats",
+        stops: &["10ms", "50ms", "150ms", "400ms"],
+    },
 ];

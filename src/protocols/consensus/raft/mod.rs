@@ -56,11 +56,12 @@
 use crate::protocols::blocks::quorum::{Tally, majority, tally};
 use crate::protocols::blocks::warnings;
 use crate::service::{KeyValue, KeyValueOp};
-use crate::sim::info::{Info, Params};
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{MessageView, NodeView, Panel};
+use crate::view::{Card, MessageView, NodeView, Panel, Remark};
 
 pub mod log;
 pub mod state;
@@ -68,7 +69,9 @@ pub mod state;
 mod client;
 mod election;
 mod given;
+mod card;
 mod info;
+mod rules;
 mod properties;
 mod replication;
 #[cfg(test)]
@@ -77,9 +80,6 @@ mod view;
 
 use log::{Entries, Index, Term};
 pub use state::State;
-
-const ELECTION: TimerTag = TimerTag(0);
-const HEARTBEAT: TimerTag = TimerTag(1);
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -105,17 +105,28 @@ struct Flaws {
     entry_overwritten: bool,
 }
 
-/// The messages between servers.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Msg {
-    /// A candidate asks for a vote.
-    RequestVote(RequestVote),
-    /// The answer of the voter.
-    RequestVoteReply(RequestVoteReply),
-    /// A leader replicates entries or sends a heartbeat.
-    AppendEntries(AppendEntries),
-    /// The follower's answer.
-    AppendEntriesReply(AppendEntriesReply),
+crate::messages! {
+    /// The messages between servers.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Msg {
+        /// A candidate asks for a vote.
+        RequestVote(RequestVote),
+        /// The vote, or a refusal.
+        RequestVoteReply(RequestVoteReply) as reply,
+        /// A leader replicates log entries; without entries it is a heartbeat.
+        AppendEntries(AppendEntries),
+        /// Says whether the entries fit the follower's log.
+        AppendEntriesReply(AppendEntriesReply) as reply,
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// The server has not heard from a leader for too long: it starts an election.
+        Election = "election",
+        /// The leader's next heartbeat is due.
+        Heartbeat = "heartbeat",
+    }
 }
 
 /// Arguments of RequestVote.
@@ -203,6 +214,8 @@ impl Msg {
 
 impl Protocol for Raft {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -267,9 +280,9 @@ impl Protocol for Raft {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Raft>) {
-        match timer {
-            ELECTION => self.on_election_timeout(state, cx),
-            _ => self.on_heartbeat_timeout(state, cx),
+        match Timer::from(timer) {
+            Timer::Election => self.on_election_timeout(state, cx),
+            Timer::Heartbeat => self.on_heartbeat_timeout(state, cx),
         }
     }
 
@@ -278,12 +291,7 @@ impl Protocol for Raft {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::RequestVote(_) => 0,
-            Msg::RequestVoteReply(_) => 1,
-            Msg::AppendEntries(_) => 2,
-            Msg::AppendEntriesReply(_) => 3,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -292,6 +300,18 @@ impl Protocol for Raft {
 
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
         view::message(msg, names)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        card::words(msg)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(&servers.states[node.index()], servers.names)
+    }
+
+    fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
+        card::remark(servers)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {

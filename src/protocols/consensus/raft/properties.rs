@@ -7,13 +7,13 @@
 //! (`match_index`, the session table), and use true majorities, even if a flaw changes the quorum
 //! size.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::Raft;
 use super::log::{Command, Entry, Index, Log, Term};
 use super::state::{Role, State};
 use super::view::entry_text;
-use crate::order::SortedMap;
 use crate::protocols::blocks::quorum::{bit, majority};
 use crate::sim::chunks::Chunks;
 use crate::sim::protocol::Servers;
@@ -28,10 +28,10 @@ const BESIDES_MAX: usize = 1_000;
 pub struct Monitor {
     seen: Vec<Seen>,
     all_logs: Chunks<Slot>,
-    elections: Rc<SortedMap<Term, Election>>,
+    elections: Rc<BTreeMap<Term, Election>>,
     committed: Chunks<Committed>,
     /// Other entries that were committed at an index that already had one. Only a flaw causes this.
-    committed_besides: Rc<SortedMap<(Index, Committed), ()>>,
+    committed_besides: Rc<BTreeSet<(Index, Committed)>>,
     applied: Chunks<Applied>,
     effects: Rc<Vec<(NodeId, Chunks<Index>)>>,
     reached: Reached,
@@ -190,14 +190,14 @@ impl Monitor {
                 let other = known.entry.clone();
                 verdicts.found("log_matching", &[by, node], || {
                     let (a, b, term) = (names.name(by), names.name(node), entry.term);
-                    let at =
-                        format!("{a} and {b} both have an entry of term {term} at index {index}");
                     if other != *entry {
-                        let texts = (entry_text(&other, names), entry_text(entry, names));
-                        return format!("{at}: {} and {}", texts.0, texts.1);
+                        let (one, other) = (entry_text(&other, names), entry_text(entry, names));
+                        return format!("{a} has {one} at index {index}, but {b} has {other}");
                     }
-                    let before = index - 1;
-                    format!("{at}, after terms {other_term} and {prev_term} at index {before}")
+                    format!(
+                        "{a} and {b} share entry {index} of term {term}, but the entries before it \
+                         have the terms {other_term} and {prev_term}"
+                    )
                 });
             }
             prev_term = entry.term;
@@ -244,30 +244,28 @@ impl Monitor {
                     false => format!("{a} was elected in term {term}, and now {b} leads it"),
                 }
             });
-        } else if !self.reached.replaced && !self.elections.entries().is_empty() {
+        } else if !self.reached.replaced && !self.elections.is_empty() {
             self.reached.replaced = true;
             verdicts.found("leader_replaced", &[node], || {
                 format!("{} leads term {term}, after others", names.name(node))
             });
         }
-        let besides = self.committed_besides.entries().iter();
-        let besides = besides.map(|((index, other), ())| (other, *index));
+        let besides = self.committed_besides.iter().map(|(index, other)| (other, *index));
         for (committed, index) in self.committed.iter().zip(1..).chain(besides) {
             if committed.in_term < term && state.log.term(index) != Some(committed.term) {
-                report_incomplete(verdicts, names, node, term, &state.log, index, *committed);
+                report_incomplete(verdicts, names, node, term, index, *committed);
                 break;
             }
         }
         let oldest = servers.states.iter().map(|state| state.current_term).min().unwrap_or(0);
         let elections = Rc::make_mut(&mut self.elections);
-        for election in elections.up_to_mut(&oldest).iter_mut().map(|(_, election)| election).rev()
-        {
+        for (_, election) in elections.range_mut(..=oldest).rev() {
             if election.log.take().is_none() {
                 break;
             }
         }
         let election = Election { leader: node, log: Some(state.log.clone()) };
-        elections.or_insert_with(term, || election);
+        elections.entry(term).or_insert(election);
     }
 
     /// An entry that a majority has stored in its own term is committed, even if its leader does
@@ -310,7 +308,7 @@ impl Monitor {
             verdicts.found("entry_committed", &[node], || format!("index {index}, term {term}"));
         }
         let known = self.committed.len();
-        let later = !self.elections.after(&term).is_empty();
+        let later = self.elections.last_key_value().is_some_and(|(last, _)| *last > term);
         let first = if later { 1 } else { first.min(known).max(1) };
         let mut fresh = Vec::new();
         let mut at = index;
@@ -323,8 +321,8 @@ impl Monitor {
                     if other.in_term != term {
                         report_two_committed(verdicts, scene, at, here, other);
                     }
-                    if self.committed_besides.entries().len() < BESIDES_MAX {
-                        Rc::make_mut(&mut self.committed_besides).insert((at, here), ());
+                    if self.committed_besides.len() < BESIDES_MAX {
+                        Rc::make_mut(&mut self.committed_besides).insert((at, here));
                     }
                 }
             }
@@ -360,11 +358,11 @@ impl Monitor {
         committed: Committed,
         verdicts: &mut Verdicts,
     ) {
-        for &(higher, ref election) in self.elections.after(&committed.in_term) {
+        for (&higher, election) in self.elections.range(committed.in_term + 1..) {
             let Some(log) = &election.log else { continue };
             if log.term(index) != Some(committed.term) {
                 let leader = election.leader;
-                report_incomplete(verdicts, names, leader, higher, log, index, committed);
+                report_incomplete(verdicts, names, leader, higher, index, committed);
             }
         }
     }
@@ -385,8 +383,8 @@ impl Monitor {
                 Some(Applied { entry: other, by }) => {
                     verdicts.found("state_machine_safety", &[*by, node], || {
                         let (a, b) = (names.name(*by), names.name(node));
-                        let texts = (entry_text(other, names), entry_text(entry, names));
-                        format!("at index {index} {a} applied {}, {b} {}", texts.0, texts.1)
+                        let (one, other) = (entry_text(other, names), entry_text(entry, names));
+                        format!("{a} applied {one} at index {index}, but {b} applied {other}")
                     });
                 }
             }
@@ -487,15 +485,9 @@ fn report_two_committed(
     other: Committed,
 ) {
     verdicts.found("leader_completeness", &[scene.node], || {
-        let name = scene.names.name(scene.node);
         format!(
-            "with {name} an entry of term {} is committed at index {index} in term {}, where one \
-             of term {} was committed in term {}: the leader of term {} lacked the other",
-            here.term,
-            here.in_term,
-            other.term,
-            other.in_term,
-            here.in_term.max(other.in_term),
+            "two different entries were committed at index {index}, in terms {} and {}",
+            other.in_term, here.in_term
         )
     });
 }
@@ -505,19 +497,14 @@ fn report_incomplete(
     names: NodeNames,
     leader: NodeId,
     term: Term,
-    log: &Log,
     index: Index,
     committed: Committed,
 ) {
     verdicts.found("leader_completeness", &[leader], || {
-        let has = match log.term(index) {
-            Some(term) => format!("an entry of term {term}"),
-            None => "no entry".to_string(),
-        };
         let Committed { term: entry_term, in_term } = committed;
         format!(
-            "{} leads term {term} with {has} at index {index}, where an entry of term \
-             {entry_term} was committed in term {in_term}",
+            "{} leads term {term} without entry {index} of term {entry_term}, which was committed in \
+             term {in_term}",
             names.name(leader)
         )
     });

@@ -2,7 +2,7 @@
 
 use super::log::{Entries, Index};
 use super::state::{Role, State};
-use super::{AppendEntries, AppendEntriesReply, AppendOutcome, HEARTBEAT, Msg, Raft};
+use super::{AppendEntries, AppendEntriesReply, AppendOutcome, Msg, Raft, Timer};
 use crate::protocols::blocks::quorum::replicated_index;
 use crate::sim::protocol::Cx;
 use crate::types::NodeId;
@@ -22,7 +22,7 @@ impl Raft {
         for to in cx.others() {
             self.send_append_entries(state, to, &mut slice, cx);
         }
-        cx.set_timer(HEARTBEAT, self.heartbeat_us, self.heartbeat_us);
+        cx.set_timer(Timer::Heartbeat, self.heartbeat_us, self.heartbeat_us);
     }
 
     /// Sends new entries at once to the followers whose logs are known to agree with the leader's.

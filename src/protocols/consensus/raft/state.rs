@@ -116,6 +116,11 @@ impl State {
         (self.log.last_term(), self.log.last_index())
     }
 
+    /// Returns true if the server knows that an entry is committed, or knew it before a crash.
+    pub(super) fn knows_committed(&self, index: Index) -> bool {
+        index <= self.commit_index.max(self.recalled.0)
+    }
+
     /// Appends an entry.
     pub fn append(&mut self, entry: Entry) {
         self.log.append(entry);

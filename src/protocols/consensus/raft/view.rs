@@ -8,7 +8,7 @@ use super::{
     AppendEntries, AppendEntriesReply, AppendOutcome, Msg, Raft, RequestVote, RequestVoteReply,
 };
 use crate::protocols::blocks::logs::{LogRow, aligned};
-use crate::protocols::blocks::quorum::{majority, nodes};
+use crate::protocols::blocks::quorum::nodes;
 use crate::service::{KeyValue, Service};
 use crate::sim::protocol::Servers;
 use crate::types::{NodeId, NodeNames};
@@ -91,41 +91,13 @@ fn peers(state: &State, names: NodeNames) -> Panel {
 /// All logs aligned, as in the paper's Figures 6 to 8.
 pub(super) fn logs(servers: &Servers<'_, Raft>) -> Panel {
     let names = servers.names;
-    let (last, holder) = last_committed(servers.states);
     let row = |(state, up): (&'_ Rc<State>, &bool)| {
-        let (state, holder) = (state.clone(), holder.clone());
-        let (node, end) = (state.me, state.log.last_index());
-        let cell = move |index| {
-            let mut cell = cell(&state, state.log.get(index)?, index, names);
-            // Entries of the same index and term are the same (Log Matching).
-            if index <= last && holder.log.term(index) == Some(cell.generation) {
-                cell.tone = Tone::Settled;
-            }
-            Some(cell)
-        };
-        LogRow { node, up: *up, last: end, cell: Box::new(cell) }
+        let (node, last, state) = (state.me, state.log.last_index(), state.clone());
+        let cell = move |index| Some(cell(&state, state.log.get(index)?, index, names));
+        LogRow { node, up: *up, last, cell: Box::new(cell) }
     };
     let rows: Vec<LogRow<'_>> = servers.states.iter().zip(servers.up).map(row).collect();
     aligned(&rows, "committed", names)
-}
-
-/// Returns the index of the last entry that every future leader has, and a server that has it: a
-/// majority stores the entry, and no other log is as up to date (§5.4.1). This reads all servers,
-/// so it stays true while the only server that knew of the commitment is down.
-fn last_committed(states: &[Rc<State>]) -> (Index, Rc<State>) {
-    let last = states.iter().map(|state| state.log.last_index()).max().unwrap_or(0);
-    for index in (1..=last).rev() {
-        for holder in states.iter().filter(|state| state.log.last_index() >= index) {
-            let term = holder.log.term(index);
-            let (have, lack): (Vec<_>, Vec<_>) =
-                states.iter().partition(|state| state.log.term(index) == term);
-            let behind = |state: &&Rc<State>| Some(state.last_entry()) < term.map(|it| (it, index));
-            if have.len() as u32 >= majority(states.len() as u32) && lack.iter().all(behind) {
-                return (index, holder.clone());
-            }
-        }
-    }
-    (0, states[0].clone())
 }
 
 /// Votes, from the first one until a follower has answered the new leader. Then the servers that
@@ -197,26 +169,19 @@ fn cell(state: &State, entry: &Entry, index: Index, names: NodeNames) -> Cell {
     let suppressed = state.journal.get(index - 1) == Some((index, false));
     let (label, mut detail) = entry.command.cell(suppressed, names);
     detail.push_str(&format!(", term {}", entry.term));
-    let committed = state.commit_index.max(state.recalled.0);
-    let tone = if index <= committed { Tone::Settled } else { Tone::Neutral };
+    let tone = if state.knows_committed(index) { Tone::Settled } else { Tone::Neutral };
     Cell { index, label, detail, generation: entry.term, tone }
 }
 
 /// A message.
 pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
-    let (kind, reply) = match msg {
-        Msg::RequestVote(_) => ("RequestVote", false),
-        Msg::RequestVoteReply(_) => ("RequestVoteReply", true),
-        Msg::AppendEntries(_) => ("AppendEntries", false),
-        Msg::AppendEntriesReply(_) => ("AppendEntriesReply", true),
-    };
     let (refusal, summary, fields) = match msg {
         Msg::RequestVote(request) => request_vote(request),
         Msg::RequestVoteReply(reply) => request_vote_reply(reply),
         Msg::AppendEntries(request) => append_entries(request, names),
         Msg::AppendEntriesReply(reply) => append_entries_reply(reply),
     };
-    MessageView { kind, reply, refusal, generation: Some(msg.term()), summary, fields }
+    MessageView { refusal, generation: Some(msg.term()), ..msg.info().view(summary, fields) }
 }
 
 type Content = (bool, String, Vec<Field>);

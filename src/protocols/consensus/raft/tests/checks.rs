@@ -23,7 +23,7 @@ impl Stage {
             states: (0..5).map(|node| Rc::new(State::new(NodeId(node)))).collect(),
             monitor: Monitor::default(),
             verdicts: Verdicts::new(Raft::INFO),
-            raft: Lab::new(5, &[]).raft,
+            raft: Lab::among(5, &[]).protocol,
         }
     }
 
@@ -105,8 +105,8 @@ fn an_index_and_a_term_with_two_commands_break_log_matching() {
     stage.append(N2, 1, &[command(1, C1, 1, "put x 1")]);
     assert_eq!(stage.broken(), [] as [String; 0]);
     stage.append(N3, 1, &[command(1, C1, 1, "put x 2")]);
-    let because = "log_matching: n1 and n3 both have an entry of term 1 at index 1: put x 1 (c1, \
-                   term 1) and put x 2 (c1, term 1)";
+    let because = "log_matching: n1 has put x 1 (c1, term 1) at index 1, but n3 has put x 2 \
+                   (c1, term 1)";
     assert_eq!(stage.broken(), [because]);
 }
 
@@ -116,8 +116,8 @@ fn the_same_entry_after_different_ones_breaks_log_matching() {
     stage.append(N1, 4, &no_ops(&[1, 2, 4])).append(N2, 4, &no_ops(&[1, 3]));
     assert_eq!(stage.broken(), [] as [String; 0], "logs may differ");
     stage.append(N2, 4, &no_ops(&[4]));
-    let because = "log_matching: n1 and n2 both have an entry of term 4 at index 3, after terms 2 \
-                   and 3 at index 2";
+    let because = "log_matching: n1 and n2 share entry 3 of term 4, but the entries before it \
+                   have the terms 2 and 3";
     assert_eq!(stage.broken(), [because]);
 }
 
@@ -133,8 +133,8 @@ fn log_matching_is_checked_against_entries_that_are_gone_and_after_every_kind_of
         state.log.truncate_from(1);
         no_ops(&[1, 1, 2]).into_iter().for_each(|entry| state.log.append(entry));
     });
-    let because = "log_matching: n1 and n2 both have an entry of term 2 at index 3, after terms 2 \
-                   and 1 at index 2";
+    let because = "log_matching: n1 and n2 share entry 3 of term 2, but the entries before it \
+                   have the terms 2 and 1";
     assert_eq!(stage.broken(), [because]);
 }
 
@@ -149,8 +149,8 @@ fn a_leader_without_a_committed_entry_breaks_leader_completeness() {
     stage.lead(N1, 2).append(N1, 2, &no_ops(&[1, 2]));
     stage.append(N2, 2, &no_ops(&[1, 2])).append(N3, 2, &no_ops(&[1, 2]));
     stage.append(N4, 1, &no_ops(&[1])).lead(N4, 3);
-    let because = "leader_completeness: n4 leads term 3 with no entry at index 2, where an entry \
-                   of term 2 was committed in term 2";
+    let because = "leader_completeness: n4 leads term 3 without entry 2 of term 2, which was \
+                   committed in term 2";
     assert_eq!(stage.broken(), [because]);
 }
 
@@ -169,8 +169,8 @@ fn leader_completeness_covers_the_leaders_commit_index() {
     let mut stage = Stage::new();
     stage.append(N1, 2, &no_ops(&[1, 2])).lead(N1, 4).at(N1, |state| state.commit_index = 2);
     stage.append(N5, 3, &no_ops(&[1, 3])).lead(N5, 5);
-    let because = "leader_completeness: n5 leads term 5 with an entry of term 3 at index 2, where \
-                   an entry of term 2 was committed in term 4";
+    let because = "leader_completeness: n5 leads term 5 without entry 2 of term 2, which was \
+                   committed in term 4";
     assert_eq!(stage.broken(), [because]);
 }
 
@@ -185,8 +185,8 @@ fn an_entry_committed_late_is_looked_for_in_the_logs_of_leaders_gone_by() {
     });
     assert_eq!(stage.broken(), [] as [String; 0]);
     stage.append(N3, 2, &no_ops(&[2]));
-    let because = "leader_completeness: n4 leads term 3 with no entry at index 1, where an entry \
-                   of term 2 was committed in term 2";
+    let because = "leader_completeness: n4 leads term 3 without entry 1 of term 2, which was \
+                   committed in term 2";
     assert_eq!(stage.broken(), [because]);
 }
 
@@ -199,7 +199,8 @@ fn different_entries_applied_at_an_index_break_state_machine_safety() {
     assert_eq!(stage.broken(), [] as [String; 0], "the same again after a crash");
     stage.at(N1, |state| *state = state.after_crash());
     stage.append(N3, 3, &no_ops(&[1, 3])).apply(N3, 2);
-    let because = "state_machine_safety: at index 2 n1 applied no-op (term 2), n3 no-op (term 3)";
+    let because = "state_machine_safety: n1 applied no-op (term 2) at index 2, but n3 applied \
+                   no-op (term 3)";
     assert_eq!(stage.broken(), [because], "although n1 has forgotten it");
 }
 

@@ -86,7 +86,7 @@ fn a_new_leader_knows_the_requests_in_its_log() {
 #[test]
 fn a_request_that_is_in_the_log_twice_takes_effect_once() {
     for (flaws, expected) in [(&[][..], "a"), (&["apply_twice"][..], "aa")] {
-        let mut lab = Lab::new(5, flaws);
+        let mut lab = Lab::among(5, flaws);
         lab.state.log.append(command(1, C1, 1, "append x a"));
         lab.state.log.append(command(1, C1, 1, "append x a"));
         lab.receive(N2, append(1, (1, 2), &[1], 3));

@@ -119,10 +119,10 @@ fn commit_old_term_commits_an_entry_that_is_overwritten() {
     assert_eq!(
         broken,
         [
-            "leader_completeness: n5 leads term 5 with an entry of term 3 at index 2, where an \
-             entry of term 2 was committed in term 4",
-            "state_machine_safety: at index 2 n1 applied put x 2 (c1, term 2), n5 put x 3 (c5, \
-             term 3)",
+            "leader_completeness: n5 leads term 5 without entry 2 of term 2, which was \
+                   committed in term 4",
+            "state_machine_safety: n1 applied put x 2 (c1, term 2) at index 2, but n5 \
+                   applied put x 3 (c5, term 3)",
         ]
     );
 }

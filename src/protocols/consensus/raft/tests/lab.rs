@@ -5,10 +5,9 @@ use std::rc::Rc;
 use crate::protocols::consensus::raft::log::{Command, Entry, Index, Log, Term};
 use crate::protocols::consensus::raft::state::Role;
 use crate::protocols::consensus::raft::*;
-use crate::service::{KeyValue, KeyValueOut, Service};
+use crate::service::{KeyValue, Service};
 use crate::sim::info::ParamValue;
-use crate::sim::protocol::{Answer, Effect};
-use crate::sim::rng::Rng;
+use crate::sim::testing;
 
 /// The other servers and a client of a cluster of five. `n1` is the server under test.
 pub const N1: NodeId = NodeId(0);
@@ -19,40 +18,21 @@ pub const N5: NodeId = NodeId(4);
 pub const C1: NodeId = NodeId(5);
 pub const C2: NodeId = NodeId(6);
 
-/// The server under test with its surroundings.
-pub struct Lab {
-    pub raft: Raft,
-    pub state: State,
-    rng: Rng,
-}
-
+/// The server under test.
+pub type Lab = testing::Lab<Raft>;
 /// The effects of an event.
-#[derive(Default, Debug)]
-pub struct Seen {
-    pub sent: Vec<(NodeId, Msg)>,
-    pub timers: Vec<&'static str>,
-    pub answers: Vec<(NodeId, u64, Answer<KeyValueOut>)>,
-    pub notes: Vec<&'static str>,
-    /// The text of each note.
-    pub texts: Vec<String>,
-}
+pub type Seen = testing::Seen<Raft>;
 
 impl Lab {
     /// A fresh server of a cluster of that size, with these flaws.
-    pub fn new(servers: u32, flaws: &[&str]) -> Lab {
-        let mut params = Params { servers, clients: 2, ..Params::defaults(Raft::INFO) };
-        for (flaw, on) in Raft::INFO.flaws.iter().zip(&mut params.flaws) {
-            *on = flaws.contains(&flaw.id);
-        }
-        let batch = Raft::INFO.params.iter().position(|param| param.name == "batch");
-        params.values[batch.expect("declared")] = ParamValue::Count(3);
-        let raft = Raft::new(&params);
-        Lab { state: raft.init(N1), raft, rng: Rng::new(1) }
+    pub fn among(servers: u32, flaws: &[&str]) -> Lab {
+        let params = testing::params::<Raft>(servers, &[("batch", ParamValue::Count(3))], flaws);
+        Lab::new(&Params { clients: 2, ..params }, N1)
     }
 
     /// A server of five with this current term and entries of these terms.
     pub fn with(term: Term, log: &[Term]) -> Lab {
-        let mut lab = Lab::new(5, &[]);
+        let mut lab = Lab::among(5, &[]);
         lab.state = State::restored(N1, term, None, entries(log));
         lab
     }
@@ -66,7 +46,7 @@ impl Lab {
 
     /// Gives the server the votes of `n2` and `n3`.
     pub fn lead(&mut self) -> Seen {
-        self.timer(ELECTION);
+        self.timer(Timer::Election);
         let term = self.state.current_term;
         self.receive(N2, vote(term, true));
         let seen = self.receive(N3, vote(term, true));
@@ -74,72 +54,22 @@ impl Lab {
         seen
     }
 
-    pub fn receive(&mut self, from: NodeId, msg: Msg) -> Seen {
-        self.act(|raft, state, cx| raft.on_message(state, from, msg, cx))
-    }
-
-    pub fn timer(&mut self, timer: TimerTag) -> Seen {
-        self.act(|raft, state, cx| raft.on_timer(state, timer, cx))
-    }
-
-    pub fn request(&mut self, client: NodeId, number: u64, op: &str) -> Seen {
-        let words: Vec<&str> = op.split(' ').collect();
-        let op = KeyValue::parse(&words).expect(op);
-        self.act(|raft, state, cx| raft.on_request(state, Request { client, number, op }, cx))
-    }
-
-    pub fn start(&mut self) -> Seen {
-        self.act(|raft, state, cx| raft.on_start(state, cx))
-    }
-
-    pub fn crash(&mut self) {
-        self.state = self.raft.on_crash(&self.state, N1);
-    }
-
     pub fn terms(&self) -> Vec<Term> {
         self.state.log.entries().iter().map(|entry| entry.term).collect()
-    }
-
-    fn act(&mut self, handler: impl FnOnce(&Raft, &mut State, &mut Cx<'_, Raft>)) -> Seen {
-        let names = NodeNames { servers: self.raft.servers, clients: 2 };
-        let mut effects = Vec::new();
-        let mut cx = Cx::new(N1, names, 0, &mut self.rng, true, &mut effects);
-        handler(&self.raft, &mut self.state, &mut cx);
-        let mut seen = Seen::default();
-        for effect in effects {
-            match effect {
-                Effect::Send(to, msg) => seen.sent.push((to, msg)),
-                Effect::SetTimer(timer, after) => {
-                    let id = Raft::INFO.timers[usize::from(timer.0)].id;
-                    let (lo, hi) = match timer {
-                        ELECTION => self.raft.election,
-                        _ => (self.raft.heartbeat_us, self.raft.heartbeat_us),
-                    };
-                    assert!((lo..=hi).contains(&after), "{id} set to {after}");
-                    seen.timers.push(id);
-                }
-                Effect::CancelTimer(timer) => {
-                    seen.timers.push(if timer == ELECTION { "-election" } else { "-heartbeat" });
-                }
-                Effect::Reply(client, number, answer) => {
-                    seen.answers.push((client, number, answer))
-                }
-                Effect::Note(id, text) => {
-                    assert!(Raft::INFO.notes.iter().any(|note| note.id == id), "{id}");
-                    assert!(!text.is_empty(), "{id} says nothing");
-                    seen.notes.push(id);
-                    seen.texts.push(text);
-                }
-            }
-        }
-        seen
     }
 }
 
 impl Seen {
-    /// The text of the first note with this id.
-    pub fn text(&self, id: &str) -> &str {
-        &self.texts[self.notes.iter().position(|note| *note == id).expect(id)]
+    /// The changes of timers, in order; a cancelled one has a minus. Checks the length of each.
+    pub fn timer_changes(&self) -> Vec<String> {
+        let Raft { election, heartbeat_us, .. } = Lab::among(5, &[]).protocol;
+        let change = |&(id, after): &(&str, Option<Time>)| {
+            let Some(after) = after else { return format!("-{id}") };
+            let (lo, hi) = if id == "election" { election } else { (heartbeat_us, heartbeat_us) };
+            assert!((lo..=hi).contains(&after), "{id} set to {after}");
+            id.to_string()
+        };
+        self.timers.iter().map(change).collect()
     }
 
     /// The only message that was sent.

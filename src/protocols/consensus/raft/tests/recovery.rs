@@ -13,7 +13,7 @@ fn recovery_may_take_twelve_election_timeouts() {
 
 #[test]
 fn servers_must_apply_the_same_entries_unless_leaders_append_no_no_op() {
-    let raft = Lab::new(2, &[]).raft;
+    let raft = Lab::among(2, &[]).protocol;
     let without_no_op = Raft { no_op: false, ..raft.clone() };
     for (last_applied, expected) in
         [(0, None), (1, Some("n1 and n2 have different entries applied"))]

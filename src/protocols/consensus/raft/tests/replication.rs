@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::lab::*;
 use crate::protocols::consensus::raft::log::{Index, Term};
 use crate::protocols::consensus::raft::state::Role;
-use crate::protocols::consensus::raft::{AppendOutcome, HEARTBEAT, Msg};
+use crate::protocols::consensus::raft::{AppendOutcome, Msg, Timer};
 use crate::sim::digest::Digest;
 
 const FIGURE_7: [Term; 10] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
@@ -23,7 +23,7 @@ fn a_leader_of_an_old_term_is_told_the_current_one() {
     let mut lab = Lab::with(5, &[1]);
     let seen = lab.receive(N2, append(4, (1, 1), &[4], 2));
     assert_eq!(seen.outcome(), AppendOutcome::OldTerm);
-    assert!(seen.timers.is_empty(), "it does not count as a leader");
+    assert!(seen.timer_changes().is_empty(), "it does not count as a leader");
     assert_eq!((lab.terms(), lab.state.commit_index), (vec![1], 0));
 }
 
@@ -32,11 +32,11 @@ fn entries_are_refused_that_follow_on_nothing() {
     let mut lab = Lab::with(4, &[1, 2, 2, 3]);
     let seen = lab.receive(N2, append(4, (4, 6), &[4], 0));
     assert_eq!(seen.outcome(), refused(3, 4, 4), "too short");
-    assert_eq!(seen.timers, ["election"], "the leader was heard");
+    assert_eq!(seen.timer_changes(), ["election"], "the leader was heard");
     let seen = lab.receive(N2, append(4, (3, 3), &[4], 0));
     assert_eq!(seen.outcome(), refused(2, 2, 4), "another term there");
     assert_eq!(lab.terms(), [1, 2, 2, 3], "and nothing changes");
-    let mut empty = Lab::new(5, &[]);
+    let mut empty = Lab::among(5, &[]);
     assert_eq!(empty.receive(N2, append(4, (4, 6), &[4], 0)).outcome(), refused(0, 0, 0));
 }
 
@@ -75,7 +75,7 @@ fn a_conflicting_entry_goes_with_all_that_follow() {
 
 #[test]
 fn no_truncation_keeps_the_conflicting_entries() {
-    let mut lab = Lab::new(5, &["no_truncation"]);
+    let mut lab = Lab::among(5, &["no_truncation"]);
     lab.state.log = entries(&[1, 2, 2]);
     let seen = lab.receive(N2, append(5, (1, 1), &[3, 3, 3], 0));
     assert_eq!((seen.outcome(), lab.terms()), (agrees(4), vec![1, 2, 2, 3]));
@@ -83,7 +83,7 @@ fn no_truncation_keeps_the_conflicting_entries() {
 
 #[test]
 fn previous_term_ignored_takes_entries_after_a_conflicting_one() {
-    let mut lab = Lab::new(5, &["previous_term_ignored"]);
+    let mut lab = Lab::among(5, &["previous_term_ignored"]);
     lab.state.log = entries(&[1, 1]);
     let seen = lab.receive(N2, append(5, (2, 2), &[5], 0));
     assert_eq!((seen.outcome(), lab.terms()), (agrees(3), vec![1, 1, 5]));
@@ -146,7 +146,7 @@ fn an_acknowledgement_counts_once_and_never_goes_back() {
 #[test]
 fn entries_of_earlier_terms_are_not_committed_by_counting() {
     for (flaws, commit_index) in [(&[][..], 0), (&["commit_old_term"][..], 2)] {
-        let mut lab = Lab::new(5, flaws);
+        let mut lab = Lab::among(5, flaws);
         lab.state.log = entries(&[1, 2]);
         lab.state.current_term = 3;
         lab.lead();
@@ -173,7 +173,7 @@ fn the_next_heartbeat_detects_lost_entries() {
     let mut lab = Lab::leader(2, &[]);
     lab.receive(N2, success(2, 0, 1));
     lab.request(C1, 1, "put x 1"); // Lost on its way to n2.
-    let seen = lab.timer(HEARTBEAT);
+    let seen = lab.timer(Timer::Heartbeat);
     assert_eq!(seen.appends()[0], (2, 2, vec![], 0));
     let seen = lab.receive(N2, conflict(2, 2, (2, 1, 1)));
     assert_eq!(seen.appends(), [(2, 1, vec![2], 0)]);
@@ -190,7 +190,7 @@ fn a_probe_sends_a_batch_and_waits() {
     let mut lab = Lab::leader(7, &FIGURE_7);
     let seen = lab.receive(N2, conflict(7, 10, (1, 1, 2)));
     assert_eq!(seen.appends(), [(2, 2, vec![1, 4, 4], 0)], "three at a time");
-    assert_eq!(lab.timer(HEARTBEAT).appends()[0], (2, 2, vec![1, 4, 4], 0), "again");
+    assert_eq!(lab.timer(Timer::Heartbeat).appends()[0], (2, 2, vec![1, 4, 4], 0), "again");
     let seen = lab.receive(N2, success(7, 2, 5));
     assert_eq!(seen.appends(), [(2, 5, vec![5, 5, 6], 0)]);
 }
@@ -209,7 +209,7 @@ fn acknowledgements_of_an_earlier_term_commit_nothing() {
 fn each_follower_gets_the_entries_from_its_own_next_index() {
     let mut lab = Lab::leader(4, &[1, 2]);
     lab.receive(N3, conflict(4, 2, (1, 1, 1)));
-    let appends = lab.timer(HEARTBEAT).appends();
+    let appends = lab.timer(Timer::Heartbeat).appends();
     assert_eq!(appends[..3], [(2, 2, vec![4], 0), (3, 1, vec![2, 4], 0), (4, 2, vec![4], 0)]);
 }
 
@@ -221,7 +221,8 @@ fn messages_with_the_same_entries_share_their_memory() {
         Msg::AppendEntries(request) => request.entries,
         _ => None,
     };
-    let batches: Vec<_> = lab.timer(HEARTBEAT).sent.into_iter().filter_map(entries).collect();
+    let batches: Vec<_> =
+        lab.timer(Timer::Heartbeat).sent.into_iter().filter_map(entries).collect();
     assert_eq!(batches.len(), 3, "n3 needs no entries");
     assert!(batches.iter().all(|batch| Rc::ptr_eq(batch, &batches[0])));
 }
@@ -317,7 +318,7 @@ fn backing_up_always_ends() {
         let followers = grow(&mut rng, common, 1);
         let mut leader = Lab::leader(60, &leaders);
         let mut follower = Lab::with(59, &followers);
-        let mut mail = leader.timer(HEARTBEAT).sent.remove(0).1;
+        let mut mail = leader.timer(Timer::Heartbeat).sent.remove(0).1;
         let mut rounds = 0;
         while follower.terms() != leader.terms() {
             rounds += 1;
@@ -326,7 +327,7 @@ fn backing_up_always_ends() {
             let mut sent = leader.receive(N2, reply).sent;
             mail = match sent.is_empty() {
                 false => sent.remove(0).1,
-                true => leader.timer(HEARTBEAT).sent.remove(0).1,
+                true => leader.timer(Timer::Heartbeat).sent.remove(0).1,
             };
         }
     }

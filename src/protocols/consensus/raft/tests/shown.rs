@@ -5,17 +5,17 @@ use std::rc::Rc;
 use super::lab::*;
 use crate::protocols::consensus::raft::log::Entry;
 use crate::protocols::consensus::raft::*;
-use crate::view::{MessageView, Panel, PanelMark, Quorum, Tone, Value};
+use crate::view::{CardLine, Chip, MessageView, Panel, PanelMark, Quorum, Tone, Value};
 
 const NAMES: NodeNames = NodeNames { servers: 5, clients: 2 };
 
 fn shown(lab: &Lab, field: &str) -> String {
-    let view = lab.raft.view(&lab.state, NAMES);
+    let view = lab.protocol.view(&lab.state, NAMES);
     view.field(field).unwrap_or_else(|| panic!("no field {field}")).value.show(NAMES)
 }
 
 fn message(msg: &Msg) -> MessageView {
-    Lab::new(5, &[]).raft.message_view(msg, NAMES)
+    Lab::among(5, &[]).protocol.message_view(msg, NAMES)
 }
 
 fn papers(view: &MessageView) -> Vec<&str> {
@@ -28,7 +28,7 @@ fn a_leader_shows_figure_2() {
     lab.request(C1, 1, "put x 1");
     lab.receive(N2, success(4, 2, 3));
     lab.receive(N3, success(4, 2, 3));
-    let view = lab.raft.view(&lab.state, NAMES);
+    let view = lab.protocol.view(&lab.state, NAMES);
     assert_eq!((view.role, view.letter, view.tone), ("leader", 'L', Tone::Leading));
     assert_eq!((view.generation, view.headline.as_str()), (Some(4), "term 4"));
     let expected = [
@@ -55,7 +55,7 @@ fn a_leader_shows_figure_2() {
 }
 
 fn gathered(lab: &Lab) -> Vec<String> {
-    let view = lab.raft.view(&lab.state, NAMES);
+    let view = lab.protocol.view(&lab.state, NAMES);
     let one = |quorum: &Quorum| {
         let members = Value::Nodes(quorum.members.clone()).show(NAMES);
         format!("{} ({members}) {}", quorum.count(), quorum.reached())
@@ -67,7 +67,7 @@ fn gathered(lab: &Lab) -> Vec<String> {
 fn votes_are_gathered_until_a_follower_answers_the_new_leader() {
     let mut lab = Lab::with(3, &[1, 2]);
     assert!(gathered(&lab).is_empty(), "followers gather nothing");
-    lab.timer(ELECTION);
+    lab.timer(Timer::Election);
     assert_eq!(gathered(&lab), ["votes: 1 of 5 servers, majority is 3 (n1) false"]);
     lab.receive(N2, vote(4, true));
     lab.receive(N4, vote(4, false));
@@ -99,8 +99,8 @@ fn an_entry_of_an_earlier_term_is_gathered_for_only_where_counting_it_would_comm
         (&[][..], &[][..]),
         (&["commit_old_term"], &["entry 2: 2 of 5 servers, majority is 3 (n1 n2) false"]),
     ] {
-        let mut lab = Lab::new(5, flaws);
-        lab.raft.no_op = false;
+        let mut lab = Lab::among(5, flaws);
+        lab.protocol.no_op = false;
         for (term, entry) in [(1, "1"), (2, "2")] {
             lab.state.append(Entry::no_op(term));
             assert_eq!(lab.state.log.last_index().to_string(), entry);
@@ -118,7 +118,7 @@ fn the_log_shows_terms_commands_and_what_is_settled() {
     lab.request(C1, 1, "put x 1");
     lab.receive(N2, success(4, 1, 2));
     lab.receive(N3, success(4, 1, 2));
-    let view = lab.raft.view(&lab.state, NAMES);
+    let view = lab.protocol.view(&lab.state, NAMES);
     let Panel::Log { cells, marks, durable, .. } = &view.panels[0] else { panic!("a log") };
     let shown: Vec<_> =
         cells.iter().map(|cell| (cell.index, &*cell.label, cell.generation, cell.tone)).collect();
@@ -141,34 +141,42 @@ fn the_log_shows_terms_commands_and_what_is_settled() {
 #[test]
 fn a_long_log_shows_its_end() {
     let lab = Lab::with(1, &[1; 1_000]);
-    let view = lab.raft.view(&lab.state, NAMES);
+    let view = lab.protocol.view(&lab.state, NAMES);
     let Panel::Log { cells, .. } = &view.panels[0] else { panic!("a log") };
     assert_eq!((cells[0].index, cells[cells.len() - 1].index), (801, 1_000));
 }
 
-/// How many cells of each log stand before the mark `committed`, while all servers are down.
-fn committed(logs: [&str; 5]) -> Vec<u64> {
-    let lab = Lab::new(5, &[]);
-    let state = |(log, node): (&str, u32)| {
-        let mut state = State::new(NodeId(node));
-        lab.raft.given(&mut state, &log.split(' ').collect::<Vec<_>>()).expect("well formed");
-        Rc::new(state)
-    };
-    let states: Vec<Rc<State>> = logs.into_iter().zip(0..).map(state).collect();
-    let servers = Servers { states: &states, up: &[false; 5], names: NAMES };
-    let panels = lab.raft.picture(&servers);
-    let Panel::Matrix { rows, .. } = &panels[0] else { panic!("a matrix") };
-    rows.iter().map(|row| row.marks[0].index).collect()
+/// The role on a server's card, and its chips; a tentative one has a question mark.
+fn card(lab: &Lab) -> String {
+    let card = card::card(&lab.state, NAMES);
+    let [CardLine::Sequence(chips)] = &card.lines[..] else { panic!("{card:?}") };
+    let chip = |chip: &Chip| format!(" {}{}", chip.text, if chip.tentative { "?" } else { "" });
+    format!("{}, {}:{}", card.role, card.detail, chips.iter().map(chip).collect::<String>())
 }
 
 #[test]
-fn entries_look_committed_if_no_leader_can_replace_them() {
-    // Figure 8 (c): the entry of term 2 is on a majority, but n5 can still win an election.
-    let logs = ["log 1 2 4", "log 1 2", "log 1 2", "log 1", "log 1 3"];
-    assert_eq!(committed(logs), [1, 1, 1, 1, 1]);
-    // Figure 8 (e): now it cannot.
-    let logs = ["log 1 2 4", "log 1 2 4", "log 1 2 4", "log 1", "log 1 3"];
-    assert_eq!(committed(logs), [3, 3, 3, 1, 1]);
+fn a_card_shows_the_vote_until_a_leader_is_known() {
+    let mut lab = Lab::with(1, &[1]);
+    lab.receive(N2, ask(2, N2, (1, 1)));
+    assert_eq!(card(&lab), "voted for n2, term 2: no-op?");
+    lab.receive(N2, append(2, (1, 1), &[2], 1));
+    assert_eq!(card(&lab), "follower, term 2: no-op no-op?");
+}
+
+#[test]
+fn card_and_panels_show_what_each_server_knows_to_be_committed() {
+    // Every server has both entries, and only n1 knows that the first one is committed.
+    let mut lab = Lab::with(1, &[1, 1]);
+    lab.state.commit_index = 1;
+    lab.crash();
+    assert_eq!(card(&lab), "follower, term 1: no-op no-op?");
+
+    let other = |node| State::restored(node, 1, None, entries(&[1, 1]));
+    let states = [lab.state.clone(), other(N2), other(N3)].map(Rc::new);
+    let names = NodeNames { servers: 3, clients: 0 };
+    let panels = lab.protocol.picture(&Servers { states: &states, up: &[true; 3], names });
+    let Panel::Matrix { rows, .. } = &panels[0] else { panic!("a matrix") };
+    assert_eq!(rows.iter().map(|row| row.marks[0].index).collect::<Vec<_>>(), [1, 0, 0]);
 }
 
 #[test]
@@ -192,16 +200,14 @@ fn messages_show_the_papers_fields_in_the_papers_order() {
     ] {
         let view = message(&msg);
         assert_eq!((view.reply, view.refusal, view.generation), (true, refusal, Some(3)));
-        assert_eq!(view.kind, Raft::INFO.messages[Raft::kind(&msg)].id);
-        assert_eq!(view.reply, Raft::INFO.messages[Raft::kind(&msg)].reply);
     }
 }
 
 fn give(words: &str) -> Result<State, String> {
-    let lab = Lab::new(5, &[]);
+    let lab = Lab::among(5, &[]);
     let mut state = State::new(N1);
     for line in words.split(", ") {
-        lab.raft.given(&mut state, &line.split_whitespace().collect::<Vec<_>>())?;
+        lab.protocol.given(&mut state, &line.split_whitespace().collect::<Vec<_>>())?;
     }
     Ok(state)
 }
