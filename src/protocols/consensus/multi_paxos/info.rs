@@ -1,5 +1,6 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use super::{Msg, Timer};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
 use crate::view::Tone;
@@ -20,16 +21,13 @@ pub(super) static INFO: Info = Info {
     params: PARAMS,
     flaws: FLAWS,
     roles: ROLES,
-    messages: MESSAGES,
-    timers: &[
-        TimerInfo {
-            id: "election",
-            doc: "The server has not heard from a leader for too long: it starts phase 1 of a new ballot.",
-        },
-        TimerInfo { id: "heartbeat", doc: "The leader's next heartbeat is due." },
-    ],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[],
-    stage: &[StagePart::Rows(LogWords { place: "slot", settled: "known to be chosen" })],
+    stage: &[
+        StagePart::Graph,
+        StagePart::Rows(LogWords { place: "slot", settled: "known to be chosen" }),
+    ],
     clocks: &[],
     properties: PROPERTIES,
     authority: Some(("became_leader", "stepped_down")),
@@ -37,31 +35,26 @@ pub(super) static INFO: Info = Info {
 };
 
 const PARAMS: &[ParamInfo] = &[
-    ParamInfo {
-        name: "election",
-        doc: "How long a server waits for a leader: each time a random time in this range.",
-        kind: ParamKind::Range {
-            default: (150 * MILLISECOND, 300 * MILLISECOND),
-            min: MILLISECOND,
-            max: 60 * SECOND,
-        },
-    },
-    ParamInfo {
-        name: "heartbeat",
-        doc: "How often a leader sends a heartbeat. It should be well below the election timeout.",
-        kind: ParamKind::Duration { default: 50 * MILLISECOND, min: MILLISECOND, max: 60 * SECOND },
-    },
-    ParamInfo {
-        name: "window",
-        doc: "How many slots the leader may work on at the same time \
+    ParamInfo::range(
+        "election",
+        (150 * MILLISECOND, 300 * MILLISECOND),
+        MILLISECOND..=60 * SECOND,
+        "How long a server waits for a leader: each time a random time in this range.",
+    ),
+    ParamInfo::duration(
+        "heartbeat",
+        50 * MILLISECOND,
+        MILLISECOND..=60 * SECOND,
+        "How often a leader sends a heartbeat. It should be well below the election timeout.",
+    ),
+    ParamInfo::count(
+        "window",
+        8,
+        1..=1024,
+        "How many slots the leader may work on at the same time \
               (§3: α).",
-        kind: ParamKind::Count { default: 8, min: 1, max: 1024 },
-    },
-    ParamInfo {
-        name: "batch",
-        doc: "How many missing slots a server gets in one message.",
-        kind: ParamKind::Count { default: 16, min: 1, max: 1024 },
-    },
+    ),
+    ParamInfo::count("batch", 16, 1..=1024, "How many missing slots a server gets in one message."),
 ];
 
 const FLAWS: &[FlawInfo] = &[
@@ -115,144 +108,106 @@ const FLAWS: &[FlawInfo] = &[
 ];
 
 const ROLES: &[RoleInfo] = &[
-    RoleInfo {
-        id: "leader",
-        plural: "leaders",
-        tone: Tone::Leading,
-        doc: "Has finished phase 1 for all future slots, and proposes the clients' commands.",
-    },
-    RoleInfo {
-        id: "candidate",
-        plural: "candidates",
-        tone: Tone::Trying,
-        doc: "In phase 1: asks acceptors to promise its ballot.",
-    },
-    RoleInfo {
-        id: "follower",
-        plural: "followers",
-        tone: Tone::Following,
-        doc: "Accepts and learns; becomes a candidate if it hears from no leader.",
-    },
-];
-
-const fn message(id: &'static str, reply: bool, doc: &'static str) -> MessageInfo {
-    MessageInfo { id, reply, doc }
-}
-
-const MESSAGES: &[MessageInfo] = &[
-    message(
-        "Prepare",
-        false,
-        "Phase 1a: a candidate asks for a promise for all slots from a number on.",
+    RoleInfo::new(
+        "leader",
+        "leaders",
+        Tone::Leading,
+        "Has finished phase 1 for all future slots, and proposes the clients' commands.",
     ),
-    message("Promise", true, "Phase 1b: the promise, and the commands that were accepted so far."),
-    message("Accept", false, "Phase 2a: the leader proposes a command for a slot."),
-    message("Accepted", true, "Phase 2b: the acceptor has accepted the command."),
-    message("Nack", true, "A refusal: the acceptor has promised a higher ballot."),
-    message("Heartbeat", false, "The leader is running, and all slots up to a number are chosen."),
-    message("Learn", false, "A server asks for slots that it has missed."),
-    message("Chosen", true, "The commands that are chosen in these slots."),
+    RoleInfo::new(
+        "candidate",
+        "candidates",
+        Tone::Trying,
+        "In phase 1: asks acceptors to promise its ballot.",
+    ),
+    RoleInfo::new(
+        "follower",
+        "followers",
+        Tone::Following,
+        "Accepts and learns; becomes a candidate if it hears from no leader.",
+    ),
 ];
-
-const fn property(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    source: &'static str,
-    kind: PropertyKind,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source, kind }
-}
-
-use PropertyKind::{Always, Sometimes};
 
 const PROPERTIES: &[PropertyInfo] = &[
-    property(
+    PropertyInfo::always(
         "agreement",
         "Agreement",
         "At most one command is chosen in each slot.",
         "§2.1",
-        Always,
     ),
-    property(
+    PropertyInfo::always(
         "validity",
         "Validity",
         "Only a client's command or a no-op is ever accepted.",
         "§2.1: only a value that has been proposed may be chosen",
-        Always,
     ),
-    property(
+    PropertyInfo::always(
         "only_chosen_learned",
         "Only chosen commands are learned",
         "A server learns a command only if a majority has accepted it in one ballot.",
         "§2.1",
-        Always,
     ),
-    property(
+    PropertyInfo::always(
         "chosen_stays_chosen",
         "Chosen stays chosen",
         "If a value is chosen in a slot, every proposal of a higher ballot there has that value.",
         "§2.2, P2b",
-        Always,
     ),
-    property(
+    PropertyInfo::always(
         "promises_kept",
         "Promises are kept",
         "An acceptor accepts nothing from a lower ballot than it has promised, even after a crash.",
         "§2.2, P1a; §2.5",
-        Always,
     ),
-    property(
+    PropertyInfo::always(
         "one_value_per_ballot",
         "One command per ballot",
         "All proposals of one ballot for one slot are the same.",
         "§2.2: different proposals have different numbers",
-        Always,
     ),
-    property(
+    PropertyInfo::always(
         "state_machine_safety",
         "State machine safety",
         "Every server applies the same commands, in the order of the slots, without gaps.",
         "§3",
-        Always,
     ),
-    property(
+    PropertyInfo::always(
         "exactly_once",
         "Exactly once",
         "Each request of a client takes effect at most once.",
         "Ongaro and Ousterhout, §8",
-        Always,
     ),
-    property(
+    PropertyInfo::sometimes(
         "leader_established",
         "A leader is established",
         "Some server leads.",
         "§3",
-        Sometimes,
     ),
-    property(
+    PropertyInfo::sometimes(
         "leader_replaced",
         "A leader is replaced",
         "A second ballot has a leader as well.",
         "§3",
-        Sometimes,
     ),
-    property("value_chosen", "A value is chosen", "A majority has accepted it.", "§2.2", Sometimes),
-    property(
+    PropertyInfo::sometimes(
+        "value_chosen",
+        "A value is chosen",
+        "A majority has accepted it.",
+        "§2.2",
+    ),
+    PropertyInfo::sometimes(
         "command_applied",
         "A command is applied",
         "A client's request takes effect.",
         "§3",
-        Sometimes,
     ),
-    property(
+    PropertyInfo::sometimes(
         "value_carried_over",
         "A value is carried over",
         "A command that was accepted in one ballot is proposed again in a higher one.",
         "§2.2, P2c",
-        Sometimes,
     ),
-    property("gap_filled", "A gap is filled", "A no-op is chosen.", "§3", Sometimes),
+    PropertyInfo::sometimes("gap_filled", "A gap is filled", "A no-op is chosen.", "§3"),
 ];
 
 use Importance::{Detail, Step, Turn};
@@ -435,4 +390,18 @@ const NOTES: &[NoteInfo] = &[
         "slots {0} to {1}",
         "{node} executes the chosen commands up to slot {1}.",
     ),
+];
+
+pub(super) const KNOBS: &[Knob] = &[
+    Knob {
+        param: "election",
+        label: "Election timeout",
+        stops: &["10ms..30ms", "50ms..100ms", "150ms..300ms", "600ms..1200ms"],
+    },
+    Knob {
+        param: "heartbeat",
+        label: "Time between heartbeats",
+        stops: &["10ms", "50ms", "150ms", "400ms"],
+    },
+    Knob { param: "window", label: "Slots open at once", stops: &["1", "2", "4", "8"] },
 ];

@@ -67,17 +67,20 @@ use crate::protocols::blocks::quorum::majority;
 use crate::protocols::blocks::sessions::Command;
 use crate::protocols::blocks::warnings;
 use crate::service::{KeyValue, KeyValueOp};
-use crate::sim::info::{Info, Params};
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{MessageView, NodeView, Panel};
+use crate::view::{Card, MessageView, NodeView, Panel, Remark};
 
 pub mod ledger;
 pub mod state;
 
 mod given;
+mod card;
 mod info;
+mod rules;
 mod learning;
 mod phase1;
 mod phase2;
@@ -88,9 +91,6 @@ mod view;
 
 use ledger::{Proposal, Slot};
 pub use state::State;
-
-const ELECTION: TimerTag = TimerTag(0);
-const HEARTBEAT: TimerTag = TimerTag(1);
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -115,25 +115,36 @@ struct Flaws {
     proposal_changed: bool,
 }
 
-/// The messages between servers.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Msg {
-    /// Phase 1a.
-    Prepare(Prepare),
-    /// Phase 1b.
-    Promise(Promise),
-    /// Phase 2a.
-    Accept(Accept),
-    /// Phase 2b.
-    Accepted(Accepted),
-    /// A higher ballot is promised.
-    Nack(Nack),
-    /// The leader is alive.
-    Heartbeat(Heartbeat),
-    /// A learner asks for missing slots.
-    Learn(Learn),
-    /// The chosen proposals of these slots.
-    Chosen(Chosen),
+crate::messages! {
+    /// The messages between servers.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Msg {
+        /// Phase 1a: a candidate asks for a promise for all slots from a number on.
+        Prepare(Prepare),
+        /// Phase 1b: the promise, and the commands that were accepted so far.
+        Promise(Promise) as reply,
+        /// Phase 2a: the leader proposes a command for a slot.
+        Accept(Accept),
+        /// Phase 2b: the acceptor has accepted the command.
+        Accepted(Accepted) as reply,
+        /// A refusal: the acceptor has promised a higher ballot.
+        Nack(Nack) as reply,
+        /// The leader is running, and all slots up to a number are chosen.
+        Heartbeat(Heartbeat),
+        /// A server asks for slots that it has missed.
+        Learn(Learn),
+        /// The commands that are chosen in these slots.
+        Chosen(Chosen) as reply,
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// The server has not heard from a leader for too long: it starts phase 1 of a new ballot.
+        Election = "election",
+        /// The leader's next heartbeat is due.
+        Heartbeat = "heartbeat",
+    }
 }
 
 /// Phase 1a: a candidate asks acceptors to accept no proposal of a lower ballot, in any slot.
@@ -231,6 +242,8 @@ impl Msg {
 
 impl Protocol for MultiPaxos {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -295,9 +308,9 @@ impl Protocol for MultiPaxos {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, MultiPaxos>) {
-        match timer {
-            ELECTION => self.on_election_timeout(state, cx),
-            _ => self.on_heartbeat_timeout(state, cx),
+        match Timer::from(timer) {
+            Timer::Election => self.on_election_timeout(state, cx),
+            Timer::Heartbeat => self.on_heartbeat_timeout(state, cx),
         }
     }
 
@@ -311,16 +324,7 @@ impl Protocol for MultiPaxos {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Prepare(_) => 0,
-            Msg::Promise(_) => 1,
-            Msg::Accept(_) => 2,
-            Msg::Accepted(_) => 3,
-            Msg::Nack(_) => 4,
-            Msg::Heartbeat(_) => 5,
-            Msg::Learn(_) => 6,
-            Msg::Chosen(_) => 7,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -329,6 +333,18 @@ impl Protocol for MultiPaxos {
 
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
         view::message(msg, names)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        card::words(msg)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(&servers.states[node.index()], servers.names)
+    }
+
+    fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
+        card::remark(servers)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::ledger::Slot;
 use super::state::{Role, State};
-use super::{ELECTION, HEARTBEAT, Msg, MultiPaxos, Nack, Prepare, Promise};
+use super::{Msg, MultiPaxos, Nack, Prepare, Promise, Timer};
 use crate::protocols::blocks::ballot::Ballot;
 use crate::protocols::blocks::quorum::bit;
 use crate::protocols::blocks::sessions::Command;
@@ -16,7 +16,7 @@ impl MultiPaxos {
     /// Resets the election timeout to a random length, so that candidates rarely compete.
     pub(super) fn reset_election_timer(&self, cx: &mut Cx<'_, MultiPaxos>) {
         let (lo, hi) = self.election;
-        cx.set_timer(ELECTION, lo, hi);
+        cx.set_timer(Timer::Election, lo, hi);
     }
 
     /// Promises a higher ballot, and abandons the server's own lower one (§2.2).
@@ -31,7 +31,7 @@ impl MultiPaxos {
             cx.note("stepped_down", || [role.into(), old.into(), ballot.into()]);
         }
         if state.is_leader() {
-            cx.cancel_timer(HEARTBEAT);
+            cx.cancel_timer(Timer::Heartbeat);
             self.reset_election_timer(cx);
         }
         state.promised = ballot;
@@ -161,8 +161,8 @@ impl MultiPaxos {
                 state.requests.know(request.client, request.number);
             }
         }
-        cx.cancel_timer(ELECTION);
-        cx.set_timer(HEARTBEAT, self.heartbeat_us, self.heartbeat_us);
+        cx.cancel_timer(Timer::Election);
+        cx.set_timer(Timer::Heartbeat, self.heartbeat_us, self.heartbeat_us);
         if !self.propose(state, cx) {
             self.announce(state, cx);
         }

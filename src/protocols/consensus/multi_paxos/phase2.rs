@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::ledger::{Proposal, Slot};
 use super::state::{Open, State};
-use super::{Accept, Accepted, HEARTBEAT, Msg, MultiPaxos};
+use super::{Accept, Accepted, Msg, MultiPaxos, Timer};
 use crate::protocols::blocks::quorum::bit;
 use crate::protocols::blocks::sessions::{Command, redirect};
 use crate::service::KeyValueOp;
@@ -177,7 +177,7 @@ impl MultiPaxos {
             open.overdue = true;
         }
         self.announce(state, cx);
-        cx.set_timer(HEARTBEAT, self.heartbeat_us, self.heartbeat_us);
+        cx.set_timer(Timer::Heartbeat, self.heartbeat_us, self.heartbeat_us);
     }
 }
 

@@ -134,8 +134,11 @@ impl Monitor {
         let Scene { node, state, before, names } = *scene;
         if state.promised < before.promised {
             verdicts.found("promises_kept", &[node], || {
-                let (name, old, new) = (names.name(node), before.promised, state.promised);
-                format!("{name} has promised {old}, and goes back to {new}")
+                format!(
+                    "{} has forgotten its promise for ballot {}",
+                    names.name(node),
+                    before.promised
+                )
             });
             // The promise still counts, even if the server has forgotten it.
             self.seen[node.index()].promised = before.promised;
@@ -170,7 +173,9 @@ impl Monitor {
             if *ballot < before.promised {
                 verdicts.found("promises_kept", &[node], || {
                     let (name, promised) = (names.name(node), before.promised);
-                    format!("{name} has promised {promised}, and accepts {ballot} in slot {slot}")
+                    format!(
+                        "{name} promised ballot {promised}, but accepted {ballot} in slot {slot}"
+                    )
                 });
             }
             if let Command::Client(request) = command
@@ -178,7 +183,7 @@ impl Monitor {
             {
                 verdicts.found("validity", &[node], || {
                     let (name, text) = (names.name(node), command.text(names));
-                    format!("{name} accepts {text} in slot {slot}: no client asked a leader for it")
+                    format!("{name} accepted {text} in slot {slot}, which no client asked for")
                 });
             }
             let instance = self.instance(slot);
@@ -219,7 +224,10 @@ impl Monitor {
             let (by, other) = (other.by, other.proposal.command.clone());
             verdicts.found("one_value_per_ballot", &[by, node], || {
                 let texts = (other.text(names), proposal.command.text(names));
-                format!("{} in slot {slot}: {} and {}", proposal.ballot, texts.0, texts.1)
+                format!(
+                    "ballot {} has two commands in slot {slot}: {} and {}",
+                    proposal.ballot, texts.0, texts.1
+                )
             });
         }
         stable(scene, slot, instance, verdicts);
@@ -266,7 +274,7 @@ impl Monitor {
             verdicts.found("agreement", &[node], || {
                 let texts = (first.command.text(names), last.command.text(names));
                 format!(
-                    "slot {slot}: {} is chosen in {}, {} in {}",
+                    "slot {slot} has two chosen commands: {} in ballot {} and {} in ballot {}",
                     texts.0, first.ballot, texts.1, last.ballot
                 )
             });
@@ -311,7 +319,7 @@ impl Monitor {
                 Some((other, by)) => verdicts.found("state_machine_safety", &[*by, node], || {
                     let (a, b) = (names.name(*by), names.name(node));
                     let texts = (other.text(names), command.text(names));
-                    format!("in slot {slot} {a} applied {}, {b} {}", texts.0, texts.1)
+                    format!("{a} applied {} in slot {slot}, but {b} applied {}", texts.0, texts.1)
                 }),
             }
             if took_effect && let Command::Client(request) = command {
@@ -394,7 +402,7 @@ fn stable(scene: &Scene<'_>, slot: Slot, instance: &Instance, verdicts: &mut Ver
                     let names = scene.names;
                     let texts = (chosen.command.text(names), proposal.command.text(names));
                     format!(
-                        "slot {slot}: {} is chosen in {}, and {} accepts {} in {}",
+                        "{} was chosen for slot {slot} in ballot {}, but {} accepted {} in ballot {}",
                         texts.0,
                         chosen.ballot,
                         names.name(*by),

@@ -7,9 +7,9 @@ use super::state::{Open, Role, State};
 use super::{Msg, MultiPaxos};
 use crate::protocols::blocks::ballot::Ballot;
 use crate::protocols::blocks::logs::{LogRow, aligned};
-use crate::protocols::blocks::quorum::{bit, majority, nodes};
+use crate::protocols::blocks::quorum::{bit, nodes};
 use crate::service::Service;
-use crate::sim::protocol::{Protocol, Servers};
+use crate::sim::protocol::Servers;
 use crate::types::{NodeId, NodeNames};
 use crate::view::{
     Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, PanelMark, Quorum, Spot, Tone,
@@ -67,7 +67,7 @@ fn panels(state: &State, names: NodeNames) -> Vec<Panel> {
 }
 
 /// The last slot in which something is accepted or known to be chosen.
-fn last_slot(state: &State) -> Slot {
+pub(super) fn last_slot(state: &State) -> Slot {
     state.accepted.last().max(state.learned.last())
 }
 
@@ -78,18 +78,25 @@ fn marks(state: &State) -> [PanelMark; 2] {
     ]
 }
 
-/// The content of a slot: the chosen proposal if it is known, or else the accepted one.
+/// The proposal in a slot: the chosen one if the server knows it, or else the accepted one. With it,
+/// whether the server knows that it is chosen, or knew it before a crash.
+pub(super) fn content(state: &State, slot: Slot) -> Option<(&Proposal, bool)> {
+    if let Some(learned) = state.learned.get(slot) {
+        return Some((learned, true));
+    }
+    let (accepted, recalled) = (state.accepted.get(slot)?, state.recalled.0.get(slot));
+    Some((accepted, recalled.is_some_and(|chosen| chosen.command == accepted.command)))
+}
+
 fn cell(state: &State, slot: Slot, names: NodeNames) -> Option<Cell> {
-    let learned = state.learned.get(slot);
-    let Proposal { ballot, command } = learned.or_else(|| state.accepted.get(slot))?;
+    let (Proposal { ballot, command }, is_chosen) = content(state, slot)?;
     let suppressed = state.journal.get(slot - 1) == Some((slot, false));
     let (mut label, mut detail) = command.cell(suppressed, names);
     if is_skipped(state, slot) {
         label.push_str(" skipped");
         detail.push_str(", never applied");
     }
-    let recalled = state.recalled.0.get(slot).is_some_and(|chosen| chosen.command == *command);
-    let (word, tone) = match learned.is_some() || recalled {
+    let (word, tone) = match is_chosen {
         true => ("chosen", Tone::Settled),
         false => ("accepted", Tone::Neutral),
     };
@@ -110,31 +117,11 @@ pub(super) fn logs(servers: &Servers<'_, MultiPaxos>) -> Panel {
     let row = |(state, up): (&'_ Rc<State>, &bool)| {
         let state = state.clone();
         let (node, last) = (state.me, last_slot(&state));
-        let cell = move |slot| {
-            let mut cell = cell(&state, slot, names)?;
-            let held = state.learned.get(slot).or_else(|| state.accepted.get(slot));
-            if held.is_some_and(|held| is_chosen(held, slot, servers.states)) {
-                cell.tone = Tone::Settled;
-            }
-            Some(cell)
-        };
+        let cell = move |slot| cell(&state, slot, names);
         LogRow { node, up: *up, last, cell: Box::new(cell) }
     };
     let rows: Vec<LogRow<'_>> = servers.states.iter().zip(servers.up).map(row).collect();
     aligned(&rows, "chosen", names)
-}
-
-/// Returns true if the command of a proposal is chosen: a server knows it, or a majority has
-/// accepted it in one ballot. This reads all servers, so it can be true before any server knows the
-/// choice, or while the servers that know it are down.
-fn is_chosen(proposal: &Proposal, slot: Slot, states: &[Rc<State>]) -> bool {
-    let same = |other: &Proposal| other.command == proposal.command;
-    let known = states.iter().any(|state| state.learned.get(slot).is_some_and(same));
-    let accepted = states.iter().filter_map(|state| state.accepted.get(slot));
-    let accepted = accepted.filter(|other| same(other));
-    let ballots: Vec<Ballot> = accepted.map(|other| other.ballot).collect();
-    let votes = |ballot: &Ballot| ballots.iter().filter(|other| *other == ballot).count() as u32;
-    known || ballots.iter().any(|ballot| votes(ballot) >= majority(states.len() as u32))
 }
 
 /// A leader's open slots, with the servers that have accepted them.
@@ -146,9 +133,8 @@ fn open_slots(state: &State, names: NodeNames) -> Panel {
             let accepted = open.accepted & bit(node) != 0;
             accepted.then(|| Spot::new(id, "accepted").tone(Tone::Settled))
         };
-        let (label, _) = open.command.cell(false, names);
         MatrixRow {
-            head: Head::new(format!("{} {label}", open.slot)),
+            head: Head::new(format!("{} {}", open.slot, open.command.short())),
             spots: all().map(spot).collect(),
             marks: Vec::new(),
         }
@@ -199,7 +185,6 @@ fn fields(state: &State) -> Vec<Field> {
 
 /// A message.
 pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
-    let info = &super::info::INFO.messages[MultiPaxos::kind(msg)];
     let listed = |texts: Vec<String>| match texts.is_empty() {
         true => Value::None,
         false => Value::text(texts.join(", ")),
@@ -225,7 +210,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
             )
         }
         Msg::Accept(message) => {
-            let (label, _) = message.command.cell(false, names);
+            let label = message.command.short();
             let fields = vec![
                 of(message.ballot),
                 field("slot", "slot", int(message.slot)),
@@ -264,7 +249,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
         }
     };
     let refusal = matches!(msg, Msg::Nack(_));
-    MessageView { kind: info.id, reply: info.reply, refusal, generation, summary, fields }
+    MessageView { refusal, generation, ..msg.info().view(summary, fields) }
 }
 
 fn proposal_text(slot: Slot, proposal: &Proposal, names: NodeNames) -> String {

@@ -1,7 +1,7 @@
 //! Acceptors (§2.2) and learners (§2.3).
 
 use super::state::{Phase, Proposal, State, ballot_of};
-use super::{ASK, Msg, Paxos, RETRY};
+use super::{Msg, Paxos, Timer};
 use crate::protocols::blocks::ballot::Ballot;
 use crate::sim::protocol::{Answer, Cx};
 use crate::types::NodeId;
@@ -86,10 +86,10 @@ impl Paxos {
         if state.learned.is_none() {
             cx.note("learned", || [value.clone().into(), acceptances.into(), ballot.into()]);
             state.learned = Some(value.clone());
-            cx.cancel_timer(ASK);
+            cx.cancel_timer(Timer::Ask);
         }
         state.phase = Phase::Idle;
-        cx.cancel_timer(RETRY);
+        cx.cancel_timer(Timer::Retry);
         for (client, number) in std::mem::take(&mut state.waiting) {
             cx.reply(client, number, Answer::Done(value.clone()));
         }
@@ -101,7 +101,7 @@ impl Paxos {
         let proposer = NodeId(state.asked % self.proposers);
         state.asked = state.asked.wrapping_add(1);
         cx.note("asked", || [proposer.into()]);
-        cx.set_timer(ASK, self.ask.0, self.ask.1);
+        cx.set_timer(Timer::Ask, self.ask.0, self.ask.1);
         self.send(state, proposer, Msg::Inquire, cx);
     }
 }

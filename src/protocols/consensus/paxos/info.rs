@@ -1,5 +1,6 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use super::{Msg, Timer};
 use crate::protocols::blocks::quorum::SERVERS_MAX;
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
@@ -17,51 +18,53 @@ pub(super) static INFO: Info = Info {
     params: PARAMS,
     flaws: FLAWS,
     roles: ROLES,
-    messages: MESSAGES,
-    timers: &[
-        TimerInfo {
-            id: "retry",
-            doc: "Too few acceptors have answered, or one has refused: the proposer tries a new ballot.",
-        },
-        TimerInfo { id: "ask", doc: "A learner that knows no chosen value asks a proposer." },
-    ],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[],
-    stage: &[StagePart::Under("ballots"), StagePart::Graph],
+    stage: &[StagePart::Graph, StagePart::Under("ballots")],
     clocks: &[],
     properties: PROPERTIES,
     authority: None,
     notes: NOTES,
 };
 
-const fn some(name: &'static str, default: u64, doc: &'static str) -> ParamInfo {
-    ParamInfo { name, doc, kind: ParamKind::Count { default, min: 1, max: SERVERS_MAX as u64 } }
-}
-
-const fn range(name: &'static str, default: (u64, u64), doc: &'static str) -> ParamInfo {
-    let default = (default.0 * MILLISECOND, default.1 * MILLISECOND);
-    let kind = ParamKind::Range { default, min: MILLISECOND, max: 60 * SECOND };
-    ParamInfo { name, doc, kind }
-}
-
 const PARAMS: &[ParamInfo] = &[
-    some("proposers", 2, "How many servers propose values: n1 and the next ones."),
-    some("acceptors", 9, "How many servers accept values: n1 and the next ones."),
-    some("learners", 9, "How many servers learn the result: the last ones."),
-    ParamInfo {
-        name: "timeout",
-        doc: "How long a proposer waits for a majority before it tries a new ballot.",
-        kind: ParamKind::Duration {
-            default: 200 * MILLISECOND,
-            min: MILLISECOND,
-            max: 60 * SECOND,
-        },
-    },
-    range(
+    ParamInfo::count(
+        "proposers",
+        2,
+        1..=SERVERS_MAX as u64,
+        "How many servers propose values: n1 and the next ones.",
+    ),
+    ParamInfo::count(
+        "acceptors",
+        9,
+        1..=SERVERS_MAX as u64,
+        "How many servers accept values: n1 and the next ones.",
+    ),
+    ParamInfo::count(
+        "learners",
+        9,
+        1..=SERVERS_MAX as u64,
+        "How many servers learn the result: the last ones.",
+    ),
+    ParamInfo::duration(
+        "timeout",
+        200 * MILLISECOND,
+        MILLISECOND..=60 * SECOND,
+        "How long a proposer waits for a majority before it tries a new ballot.",
+    ),
+    ParamInfo::range(
         "backoff",
-        (20, 200),
+        (20 * MILLISECOND, 200 * MILLISECOND),
+        MILLISECOND..=60 * SECOND,
         "How long a refused proposer waits before it tries again: a random time in this range.",
     ),
-    range("ask", (1_000, 2_000), "How long a learner waits for the result before it asks."),
+    ParamInfo::range(
+        "ask",
+        (SECOND, 2 * SECOND),
+        MILLISECOND..=60 * SECOND,
+        "How long a learner waits for the result before it asks.",
+    ),
 ];
 
 const FLAWS: &[FlawInfo] = &[
@@ -97,100 +100,69 @@ const FLAWS: &[FlawInfo] = &[
     },
 ];
 
-const fn role(id: &'static str, plural: &'static str, tone: Tone, doc: &'static str) -> RoleInfo {
-    RoleInfo { id, plural, tone, doc }
-}
-
 const ROLES: &[RoleInfo] = &[
-    role("proposer", "proposers", Tone::Leading, "Has a majority's promises and proposes a value."),
-    role("preparer", "preparers", Tone::Trying, "A proposer that asks for promises."),
-    role("acceptor", "acceptors", Tone::Following, "Promises and accepts."),
-    role("learner", "learners", Tone::Settled, "Finds out which value is chosen."),
-    role("spare", "spares", Tone::Neutral, "Has no part in the protocol."),
+    RoleInfo::new(
+        "proposer",
+        "proposers",
+        Tone::Leading,
+        "Has a majority's promises and proposes a value.",
+    ),
+    RoleInfo::new("preparer", "preparers", Tone::Trying, "A proposer that asks for promises."),
+    RoleInfo::new("acceptor", "acceptors", Tone::Following, "Promises and accepts."),
+    RoleInfo::new("learner", "learners", Tone::Settled, "Finds out which value is chosen."),
+    RoleInfo::new("spare", "spares", Tone::Neutral, "Has no part in the protocol."),
 ];
-
-const fn message(id: &'static str, reply: bool, doc: &'static str) -> MessageInfo {
-    MessageInfo { id, reply, doc }
-}
-
-const MESSAGES: &[MessageInfo] = &[
-    message("Prepare", false, "A proposer asks for a promise to accept nothing below its ballot."),
-    message("Promise", true, "The promise, and the value that the acceptor has accepted, if any."),
-    message("Accept", false, "A proposer asks the acceptors to accept its value."),
-    message("Accepted", true, "An acceptor has accepted a value. Learners count these messages."),
-    message("Nack", true, "A refusal: the acceptor has promised a higher ballot."),
-    message("Inquire", false, "A learner asks a proposer to find out what is chosen."),
-];
-
-const fn property(
-    kind: PropertyKind,
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    source: &'static str,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source, kind }
-}
 
 const PROPERTIES: &[PropertyInfo] = &[
-    property(
-        PropertyKind::Always,
+    PropertyInfo::always(
         "agreement",
         "Agreement",
         "At most one value is chosen, and no two servers learn different values.",
         "§2.1",
     ),
-    property(
-        PropertyKind::Always,
+    PropertyInfo::always(
         "validity",
         "Validity",
         "Only a value that a client has proposed can be accepted and chosen.",
         "§2.1",
     ),
-    property(
-        PropertyKind::Always,
+    PropertyInfo::always(
         "learned_is_chosen",
         "Learned is chosen",
         "A server learns a value only if it is really chosen.",
         "§2.1",
     ),
-    property(
-        PropertyKind::Always,
+    PropertyInfo::always(
         "chosen_for_ever",
         "Chosen for ever",
         "If a value is chosen at a ballot, every proposal of a higher ballot has that value.",
         "§2.2, P2b",
     ),
-    property(
-        PropertyKind::Always,
+    PropertyInfo::always(
         "promise_kept",
         "Promises are kept",
         "An acceptor accepts nothing from a lower ballot than it has promised, even after a crash.",
         "§2.2, P1a",
     ),
-    property(
-        PropertyKind::Always,
+    PropertyInfo::always(
         "ballot_new",
         "Ballots are new",
         "A proposer never uses a ballot twice, even after a crash.",
         "§2.5",
     ),
-    property(
-        PropertyKind::Always,
+    PropertyInfo::always(
         "one_value_a_ballot",
         "One value per ballot",
         "All proposals of one ballot have the same value.",
         "§2.2, §2.5",
     ),
-    property(
-        PropertyKind::Sometimes,
+    PropertyInfo::sometimes(
         "value_chosen",
         "A value is chosen",
         "A majority of the acceptors has accepted a value in one ballot.",
         "§2.2",
     ),
-    property(
-        PropertyKind::Sometimes,
+    PropertyInfo::sometimes(
         "value_learned",
         "A value is learned",
         "Some server knows that a value is chosen.",
@@ -309,4 +281,17 @@ const NOTES: &[NoteInfo] = &[
         "{0} waits for the chosen value",
         "{node} is already proposing a value. It will tell {0} which one is chosen.",
     ),
+];
+
+pub(super) const KNOBS: &[Knob] = &[
+    Knob {
+        param: "backoff",
+        label: "Wait after a refusal",
+        stops: &["5ms", "5ms..50ms", "20ms..200ms", "100ms..1s"],
+    },
+    Knob {
+        param: "timeout",
+        label: "Wait for a majority",
+        stops: &["15ms", "50ms", "200ms", "1s"],
+    },
 ];

@@ -48,18 +48,21 @@ use crate::protocols::blocks::ballot::Ballot;
 use crate::protocols::blocks::quorum::majority;
 use crate::protocols::blocks::warnings;
 use crate::service::{Consensus, Propose};
-use crate::sim::info::{Info, Params};
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::roles::FormerRole;
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{MessageView, NodeView, Panel};
+use crate::view::{Card, MessageView, NodeView, Panel, Remark};
 
 pub mod state;
 
 mod acceptor;
 mod former_roles;
+mod card;
 mod info;
+mod rules;
 mod properties;
 mod proposer;
 #[cfg(test)]
@@ -68,9 +71,6 @@ mod view;
 
 use state::Proposal;
 pub use state::State;
-
-const RETRY: TimerTag = TimerTag(0);
-const ASK: TimerTag = TimerTag(1);
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -95,36 +95,49 @@ struct Flaws {
     value_invented: bool,
 }
 
-/// The messages between nodes.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Msg {
-    /// Asks for a promise to accept nothing below this ballot.
-    Prepare(Ballot),
-    /// The promise.
-    Promise {
-        /// The promised ballot.
-        ballot: Ballot,
-        /// The highest-numbered proposal that the acceptor has accepted.
-        accepted: Option<Proposal>,
-    },
-    /// Asks an acceptor to accept this proposal.
-    Accept(Proposal),
-    /// Reports that the sender has accepted this proposal.
-    Accepted(Proposal),
-    /// Refuses a request.
-    Nack {
-        /// The ballot of the request.
-        ballot: Ballot,
-        /// The higher ballot that the acceptor has promised.
-        promised: Ballot,
-    },
-    /// Asks for a proposal, so that the sender learns the chosen value.
-    Inquire,
+crate::messages! {
+    /// The messages between nodes.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Msg {
+        /// A proposer asks for a promise to accept nothing below its ballot.
+        Prepare(Ballot),
+        /// The promise, and the value that the acceptor has accepted, if any.
+        Promise {
+            /// The promised ballot.
+            ballot: Ballot,
+            /// The highest-numbered proposal that the acceptor has accepted.
+            accepted: Option<Proposal>,
+        } as reply,
+        /// A proposer asks the acceptors to accept its value.
+        Accept(Proposal),
+        /// An acceptor has accepted a value. Learners count these messages.
+        Accepted(Proposal) as reply,
+        /// A refusal: the acceptor has promised a higher ballot.
+        Nack {
+            /// The ballot of the request.
+            ballot: Ballot,
+            /// The higher ballot that the acceptor has promised.
+            promised: Ballot,
+        } as reply,
+        /// A learner asks a proposer to find out what is chosen.
+        Inquire,
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// Too few acceptors have answered, or one has refused: the proposer tries a new ballot.
+        Retry = "retry",
+        /// A learner that knows no chosen value asks a proposer.
+        Ask = "ask",
+    }
 }
 
 impl Protocol for Paxos {
     const INFO: &'static Info = &info::INFO;
     const FORMER_ROLES: &'static [FormerRole] = former_roles::FORMER_ROLES;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Consensus;
@@ -161,7 +174,7 @@ impl Protocol for Paxos {
             cx.note("restored", || [promised.into(), round.into()]);
         }
         if self.is_learner(state.me) {
-            cx.set_timer(ASK, self.ask.0, self.ask.1);
+            cx.set_timer(Timer::Ask, self.ask.0, self.ask.1);
         }
     }
 
@@ -183,9 +196,9 @@ impl Protocol for Paxos {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Paxos>) {
-        match timer {
-            RETRY => self.on_retry_timeout(state, cx),
-            _ => self.on_ask_timeout(state, cx),
+        match Timer::from(timer) {
+            Timer::Retry => self.on_retry_timeout(state, cx),
+            Timer::Ask => self.on_ask_timeout(state, cx),
         }
     }
 
@@ -194,14 +207,7 @@ impl Protocol for Paxos {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Prepare(_) => 0,
-            Msg::Promise { .. } => 1,
-            Msg::Accept(_) => 2,
-            Msg::Accepted(_) => 3,
-            Msg::Nack { .. } => 4,
-            Msg::Inquire => 5,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -212,6 +218,18 @@ impl Protocol for Paxos {
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
         let _ = names;
         view::message(msg)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        card::words(msg)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(self, &servers.states[node.index()])
+    }
+
+    fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
+        card::remark(self, servers)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {

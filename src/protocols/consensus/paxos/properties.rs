@@ -61,12 +61,12 @@ impl Monitor {
         let accepted = ballot_of(&state.accepted);
         if promised < before {
             verdicts.found("promise_kept", &[node], || {
-                format!("{} promised {before}, and now {promised}", name())
+                format!("{} has forgotten its promise for ballot {before}", name())
             });
         }
         if accepted != seen.accepted && accepted < before {
             verdicts.found("promise_kept", &[node], || {
-                format!("{} promised {before} and accepted at {accepted}", name())
+                format!("{} promised ballot {before}, but accepted a value in {accepted}", name())
             });
         }
         seen.promised = before.max(promised);
@@ -74,7 +74,7 @@ impl Monitor {
         let (ballot, begun) = (state.ballot, seen.begun);
         if ballot != seen.ballot && !ballot.is_none() && ballot <= begun {
             verdicts.found("ballot_new", &[node], || {
-                format!("{} began {begun} before, and now {ballot}", name())
+                format!("{} starts ballot {ballot}, although it has already used {begun}", name())
             });
         }
         seen.ballot = ballot;
@@ -111,11 +111,13 @@ impl Monitor {
         let at = known.unwrap_or_else(|| {
             if let Some((_, other)) = self.since(*ballot).find(|(_, it)| it.ballot == *ballot) {
                 verdicts.found("one_value_a_ballot", &[node], || {
-                    format!("{ballot} has the values {} and {value}", other.value)
+                    format!("ballot {ballot} has two values: {} and {value}", other.value)
                 });
             }
             if !self.requested.contains(value) {
-                verdicts.found("validity", &[node], || format!("no client proposed {value}"));
+                verdicts.found("validity", &[node], || {
+                    format!("the value {value} is proposed, although no client asked for it")
+                });
             }
             let highest = self.proposals.last().map_or(*ballot, |last| last.highest.max(*ballot));
             self.proposals.push(Voted { proposal: proposal.clone(), by: 0, highest });
@@ -146,7 +148,8 @@ impl Monitor {
         let first = self.chosen.get_or_insert_with(|| proposal.clone());
         if first.value != *value {
             verdicts.found("agreement", by, || {
-                format!("{} is chosen at {}, {value} at {ballot}", first.value, first.ballot)
+                let Proposal { ballot: old, value: other } = first;
+                format!("two values are chosen: {other} in ballot {old} and {value} in {ballot}")
             });
         } else if *ballot < first.ballot {
             first.ballot = *ballot;
@@ -163,7 +166,7 @@ impl Monitor {
             let Proposal { ballot, value } = proposal;
             verdicts.found("chosen_for_ever", &[node], || {
                 format!(
-                    "{} is chosen at {}, {value} proposed at {ballot}",
+                    "the value {} was chosen in ballot {}, but ballot {ballot} proposes {value}",
                     chosen.value, chosen.ballot
                 )
             });
@@ -188,7 +191,7 @@ impl Monitor {
         let (first, other) = self.learned.get_or_insert_with(|| (node, value.clone()));
         if other != value {
             verdicts.found("agreement", &[*first, node], || {
-                format!("{name} learned {value}, another {other}")
+                format!("{name} learned {value}, but another server learned {other}")
             });
         }
         verdicts.found("value_learned", &[node], || format!("{name} learned {value}"));

@@ -1,7 +1,7 @@
 //! Proposers (§2.2, §2.4) and their clients.
 
 use super::state::{Phase, Proposal, State, ballot_of};
-use super::{Msg, Paxos, RETRY};
+use super::{Msg, Paxos, Timer};
 use crate::protocols::blocks::ballot::Ballot;
 use crate::protocols::blocks::quorum::bit;
 use crate::service::Propose;
@@ -62,7 +62,7 @@ impl Paxos {
         state.highest = None;
         state.overtaken = false;
         cx.note("prepared", || [ballot.into()]);
-        cx.set_timer(RETRY, self.timeout_us, self.timeout_us);
+        cx.set_timer(Timer::Retry, self.timeout_us, self.timeout_us);
         self.to_acceptors(state, &Msg::Prepare(ballot), cx);
     }
 
@@ -107,14 +107,14 @@ impl Paxos {
             (None, None) => {
                 cx.note("nothing_to_propose", || []);
                 state.phase = Phase::Idle;
-                cx.cancel_timer(RETRY);
+                cx.cancel_timer(Timer::Retry);
                 return;
             }
         };
         state.phase = Phase::Accept;
         state.proposed = Some(value.clone());
         if !state.overtaken {
-            cx.set_timer(RETRY, self.timeout_us, self.timeout_us);
+            cx.set_timer(Timer::Retry, self.timeout_us, self.timeout_us);
         }
         self.to_acceptors(state, &Msg::Accept(Proposal { ballot, value }), cx);
     }
@@ -145,7 +145,7 @@ impl Paxos {
             state.overtaken = true;
             let own = state.ballot;
             cx.note("ballot_overtaken", || [own.into(), ballot.into()]);
-            cx.set_timer(RETRY, self.backoff.0, self.backoff.1);
+            cx.set_timer(Timer::Retry, self.backoff.0, self.backoff.1);
         }
     }
 

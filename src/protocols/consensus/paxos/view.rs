@@ -91,13 +91,10 @@ fn fields(state: &State) -> Vec<Field> {
 
 /// A message.
 pub(super) fn message(msg: &Msg) -> MessageView {
-    let (kind, ballot) = match msg {
-        Msg::Prepare(ballot) => ("Prepare", *ballot),
-        Msg::Promise { ballot, .. } => ("Promise", *ballot),
-        Msg::Accept(proposal) => ("Accept", proposal.ballot),
-        Msg::Accepted(proposal) => ("Accepted", proposal.ballot),
-        Msg::Nack { ballot, .. } => ("Nack", *ballot),
-        Msg::Inquire => ("Inquire", Ballot::default()),
+    let ballot = match msg {
+        Msg::Prepare(ballot) | Msg::Promise { ballot, .. } | Msg::Nack { ballot, .. } => *ballot,
+        Msg::Accept(proposal) | Msg::Accepted(proposal) => proposal.ballot,
+        Msg::Inquire => Ballot::default(),
     };
     let mut fields = vec![field("ballot", "n", number(ballot))];
     let mut summary = ballot.to_string();
@@ -123,12 +120,9 @@ pub(super) fn message(msg: &Msg) -> MessageView {
         Msg::Prepare(_) => {}
     }
     MessageView {
-        kind,
-        reply: matches!(kind, "Promise" | "Accepted" | "Nack"),
-        refusal: kind == "Nack",
+        refusal: matches!(msg, Msg::Nack { .. }),
         generation: (!ballot.is_none()).then(|| ballot.generation()),
-        summary,
-        fields,
+        ..msg.info().view(summary, fields)
     }
 }
 

@@ -26,7 +26,7 @@ impl Stage {
             states: (0..5).map(|node| Rc::new(State::new(NodeId(node)))).collect(),
             monitor: Monitor::default(),
             verdicts: Verdicts::new(MultiPaxos::INFO),
-            paxos: Lab::new(&[]).paxos,
+            paxos: Lab::fresh(&[]).protocol,
         }
     }
 
@@ -94,10 +94,11 @@ fn two_values_chosen_in_a_slot_break_agreement() {
     assert_eq!(
         stage.broken(),
         [
-            "agreement: slot 1: put x 1 (c1) is chosen in 2.1, put x 2 (c1) in 1.2",
-            "chosen_stays_chosen: slot 1: put x 2 (c1) is chosen in 1.2, and n1 accepts put x 1 \
-             (c1) in 2.1",
-            "promises_kept: n3 has promised 2.1, and accepts 1.2 in slot 1",
+            "agreement: slot 1 has two chosen commands: put x 1 (c1) in ballot 2.1 and \
+                   put x 2 (c1) in ballot 1.2",
+            "chosen_stays_chosen: put x 2 (c1) was chosen for slot 1 in ballot 1.2, but \
+                   n1 accepted put x 1 (c1) in ballot 2.1",
+            "promises_kept: n3 promised ballot 2.1, but accepted 1.2 in slot 1",
         ]
     );
 }
@@ -115,8 +116,8 @@ fn a_majority_is_counted_within_a_ballot() {
         [
             "only_chosen_learned: n1 considers put x 1 (c1) chosen in slot 1: no majority accepted \
              it",
-            "chosen_stays_chosen: slot 1: put x 1 (c1) is chosen in 2.1, and n4 accepts put x 2 \
-             (c1) in 3.4",
+            "chosen_stays_chosen: put x 1 (c1) was chosen for slot 1 in ballot 2.1, but \
+                   n4 accepted put x 2 (c1) in ballot 3.4",
         ]
     );
 }
@@ -132,7 +133,7 @@ fn an_unrequested_command_violates_validity() {
         let mut stage = Stage::asked(&["put x 1"]);
         stage.accept(&[N2], 3, wrong);
         let because =
-            format!("validity: n2 accepts {text} (c1) in slot 3: no client asked a leader for it");
+            format!("validity: n2 accepted {text} (c1) in slot 3, which no client asked for");
         assert_eq!(stage.broken(), [because]);
     }
 }
@@ -145,8 +146,8 @@ fn another_value_in_a_higher_ballot_violates_chosen_stays_chosen() {
     stage.accept(&[N4], 2, request("2.4", 2, "put x 2"));
     assert_eq!(stage.broken(), NOTHING, "the same value, and another slot");
     stage.accept(&[N5], 1, request("3.5", 2, "put x 2"));
-    let because = "chosen_stays_chosen: slot 1: put x 1 (c1) is chosen in 1.1, and n5 accepts put \
-                   x 2 (c1) in 3.5";
+    let because = "chosen_stays_chosen: put x 1 (c1) was chosen for slot 1 in ballot 1.1, but \
+                   n5 accepted put x 2 (c1) in ballot 3.5";
     assert_eq!(stage.broken(), [because]);
     // The other order: the value is chosen after the higher proposal has been accepted.
     let mut stage = Stage::asked(&["put x 1", "put x 2"]);
@@ -164,10 +165,13 @@ fn a_forgotten_promise_is_still_checked() {
     stage.accept(&[N1], 2, proposal("3.3", "")).at(N1, |state| *state = state.after_crash());
     assert_eq!(stage.broken(), NOTHING);
     stage.at(N1, |state| state.promised = Ballot::default());
-    assert_eq!(stage.broken(), ["promises_kept: n1 has promised 3.3, and goes back to none"]);
+    assert_eq!(stage.broken(), ["promises_kept: n1 has forgotten its promise for ballot 3.3"]);
     let mut stage = Stage::new();
     stage.promise(N1, "2.2").at(N1, |state| state.accepted.set(1, proposal("2.1", "")));
-    assert_eq!(stage.broken(), ["promises_kept: n1 has promised 2.2, and accepts 2.1 in slot 1"]);
+    assert_eq!(
+        stage.broken(),
+        ["promises_kept: n1 promised ballot 2.2, but accepted 2.1 in slot 1"]
+    );
 }
 
 #[test]
@@ -176,7 +180,11 @@ fn a_ballot_with_two_values_in_a_slot_is_no_ballot_of_one_proposer() {
     stage.accept(&[N1], 1, request("1.1", 1, "put x 1")).accept(&[N1], 2, proposal("1.1", ""));
     assert_eq!(stage.broken(), NOTHING);
     stage.accept(&[N2], 1, proposal("1.1", ""));
-    assert_eq!(stage.broken(), ["one_value_per_ballot: 1.1 in slot 1: put x 1 (c1) and no-op"]);
+    assert_eq!(
+        stage.broken(),
+        ["one_value_per_ballot: ballot 1.1 has two commands in slot 1: put x 1 (c1) \
+                   and no-op"]
+    );
 }
 
 #[test]
@@ -225,7 +233,8 @@ fn different_commands_applied_or_an_order_of_its_own_break_state_machine_safety(
     assert_eq!(other.broken(), [because]);
     stage.accept(&[N1, N2, N3], 1, one.clone()).learn(N1, 1, one).apply(N1, 1, true);
     stage.learn(N2, 1, two).apply(N2, 1, true);
-    let because = "state_machine_safety: in slot 1 n1 applied put x 1 (c1), n2 put x 2 (c1)";
+    let because = "state_machine_safety: n1 applied put x 1 (c1) in slot 1, but n2 applied put \
+                   x 2 (c1)";
     assert!(stage.broken().contains(&because.to_string()), "{:?}", stage.broken());
     let mut twice = Stage::new();
     twice.accept(&[N1, N2, N3], 1, proposal("1.1", "")).learn(N1, 1, proposal("1.1", ""));

@@ -7,13 +7,13 @@ use crate::sim::protocol::Answer;
 
 #[test]
 fn a_follower_redirects_clients_to_the_known_leader() {
-    let mut lab = Lab::new(&[]);
+    let mut lab = Lab::fresh(&[]);
     let seen = lab.request(C1, 1, "put x 1");
     assert_eq!(seen.answers, [(C1, 1, Answer::Redirect(None))]);
     lab.receive(N2, heartbeat("1.2", 0));
     let seen = lab.request(C1, 1, "put x 1");
     assert_eq!(seen.answers, [(C1, 1, Answer::Redirect(Some(N2)))]);
-    lab.timer(crate::protocols::consensus::multi_paxos::ELECTION);
+    lab.timer(crate::protocols::consensus::multi_paxos::Timer::Election);
     let seen = lab.request(C1, 1, "put x 1");
     assert_eq!(seen.answers, [(C1, 1, Answer::Redirect(None))], "a candidate knows of none");
 }
@@ -53,7 +53,7 @@ fn a_request_that_is_open_or_queued_is_not_taken_again() {
 
 #[test]
 fn a_new_leader_knows_the_requests_that_it_took_over() {
-    let mut lab = Lab::new(&[]);
+    let mut lab = Lab::fresh(&[]);
     lab.receive(N2, heartbeat("1.2", 0));
     lab.lead(&[(1, proposal("1.2", "append x a"))], &[]);
     assert_eq!(lab.request(C1, 1, "append x a").notes, ["request_pending"]);
@@ -64,7 +64,7 @@ fn a_new_leader_knows_the_requests_that_it_took_over() {
 #[test]
 fn a_request_in_two_slots_takes_effect_in_the_first() {
     for (flaws, expected) in [(&[][..], "a"), (&["apply_twice"][..], "aa")] {
-        let mut lab = Lab::new(flaws);
+        let mut lab = Lab::fresh(flaws);
         lab.receive(N2, accept("1.2", 1, "append x a", 0));
         lab.receive(N2, accept("1.2", 2, "append x a", 0));
         lab.receive(N2, accept("1.2", 3, "", 2));
@@ -77,7 +77,7 @@ fn a_request_in_two_slots_takes_effect_in_the_first() {
 
 #[test]
 fn sessions_are_rebuilt_after_a_crash() {
-    let mut lab = Lab::new(&[]);
+    let mut lab = Lab::fresh(&[]);
     lab.receive(N2, accept("1.2", 1, "append x a", 0));
     lab.receive(N2, heartbeat("1.2", 1));
     let machine = lab.state.machine.clone();

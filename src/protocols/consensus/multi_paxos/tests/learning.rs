@@ -6,7 +6,7 @@ use crate::protocols::consensus::multi_paxos::*;
 
 #[test]
 fn followers_learn_proposals_accepted_in_the_leaders_ballot() {
-    let mut lab = Lab::new(&[]);
+    let mut lab = Lab::fresh(&[]);
     lab.receive(N2, accept("1.2", 1, "append x 1", 0));
     lab.receive(N2, accept("1.2", 2, "append x 2", 0));
     assert_eq!(lab.state.chosen, 0);
@@ -21,7 +21,7 @@ fn followers_learn_proposals_accepted_in_the_leaders_ballot() {
 
 #[test]
 fn a_value_of_another_ballot_is_not_known_to_be_chosen() {
-    let mut lab = Lab::new(&[]);
+    let mut lab = Lab::fresh(&[]);
     lab.receive(N2, accept("1.2", 1, "put x 1", 0));
     let seen = lab.receive(N3, heartbeat("2.3", 1));
     assert_eq!(lab.state.chosen, 0);
@@ -42,7 +42,7 @@ fn a_lagging_server_catches_up_in_batches() {
         teacher.choose(number);
     }
     teacher.request(C1, 6, "append x 6");
-    let mut pupil = Lab::new(&[]);
+    let mut pupil = Lab::fresh(&[]);
     let mut asked = pupil.receive(N1, heartbeat("1.1", 5)).only().clone();
     let mut batches = Vec::new();
     while let Msg::Learn(Learn { first }) = asked {
@@ -68,7 +68,7 @@ fn a_lagging_server_catches_up_in_batches() {
 /// The server asks as a follower, and is leader when the answer arrives.
 #[test]
 fn a_leader_that_learns_goes_on_behind() {
-    let mut lab = Lab::new(&[]);
+    let mut lab = Lab::fresh(&[]);
     lab.receive(N2, heartbeat("1.2", 2));
     lab.lead(&[], &[]);
     for number in 1..=4 {
@@ -87,7 +87,7 @@ fn a_leader_that_learns_goes_on_behind() {
 /// would make others learn the value that they had accepted from this leader.
 #[test]
 fn a_leader_that_learns_of_a_higher_ballot_leads_no_more() {
-    let mut lab = Lab::new(&[]);
+    let mut lab = Lab::fresh(&[]);
     lab.receive(N2, heartbeat("1.2", 1));
     lab.lead(&[], &[]);
     lab.request(C1, 1, "put x 1");

@@ -54,7 +54,7 @@ fn a_gap_is_skipped_by_a_flaw() {
 
 #[test]
 fn an_acceptor_accepts_unless_it_has_promised_more_and_follows_the_proposer() {
-    let mut lab = Lab::new(&[]);
+    let mut lab = Lab::fresh(&[]);
     let seen = lab.receive(N2, accept("1.2", 2, "put x 2", 0));
     assert_eq!(seen.only(), &accepted("1.2", 2));
     assert_eq!(seen.notes, ["leader_recognized", "accepted"]);
@@ -68,7 +68,7 @@ fn an_acceptor_accepts_unless_it_has_promised_more_and_follows_the_proposer() {
 
 #[test]
 fn a_take_over_proposes_the_highest_reported_and_fills_gaps() {
-    let mut lab = Lab::new(&[]);
+    let mut lab = Lab::fresh(&[]);
     lab.receive(N2, accept("1.2", 2, "put x old", 0));
     let of_n2 = [(1, proposal("1.2", "put x 1")), (2, proposal("1.2", "put x old"))];
     let of_n3 = [(2, proposal("1.3", "put x new")), (5, proposal("1.3", "put x 5"))];
@@ -84,7 +84,7 @@ fn a_take_over_proposes_the_highest_reported_and_fills_gaps() {
 
 #[test]
 fn a_flawed_leader_ignores_accepted_values() {
-    let mut lab = Lab::new(&["accepted_value_ignored"]);
+    let mut lab = Lab::fresh(&["accepted_value_ignored"]);
     lab.receive(N2, heartbeat("1.2", 0));
     let seen = lab.lead(&[(1, proposal("1.2", "put x 1"))], &[]);
     assert!(seen.proposed().is_empty());
@@ -110,22 +110,22 @@ fn an_accept_is_resent_to_silent_acceptors_after_a_whole_heartbeat() {
     let mut lab = Lab::leader(&[]);
     lab.request(C1, 1, "put x 1");
     lab.receive(N2, accepted("1.1", 1));
-    let seen = lab.timer(HEARTBEAT);
+    let seen = lab.timer(Timer::Heartbeat);
     assert_eq!((seen.accepts().len(), seen.sent.len()), (0, 4), "it may be on its way");
-    assert_eq!(seen.timers, ["heartbeat"]);
-    let to: Vec<u32> = lab.timer(HEARTBEAT).sent.iter().map(|(to, _)| to.0 + 1).collect();
+    assert_eq!(seen.timer_changes(), ["heartbeat"]);
+    let to: Vec<u32> = lab.timer(Timer::Heartbeat).sent.iter().map(|(to, _)| to.0 + 1).collect();
     assert_eq!(to, [3, 4, 5, 2, 3, 4, 5], "three Accepts, and the heartbeat for all");
     lab.receive(N3, accepted("1.1", 1));
-    assert!(lab.timer(HEARTBEAT).accepts().is_empty());
+    assert!(lab.timer(Timer::Heartbeat).accepts().is_empty());
     lab.receive(N2, heartbeat("2.2", 1));
-    assert!(lab.timer(HEARTBEAT).sent.is_empty(), "a follower has no heartbeat");
+    assert!(lab.timer(Timer::Heartbeat).sent.is_empty(), "a follower has no heartbeat");
 }
 
 /// The example of §3, with its numbers: the new leader knows commands 1 to 134, 138 and 139, and
 /// phase 1 finds that something was accepted in 135 and 140.
 #[test]
 fn the_example_of_the_paper() {
-    let mut lab = Lab::new(&[]);
+    let mut lab = Lab::fresh(&[]);
     for slot in (1..=134).chain([138, 139]) {
         lab.state.learned.set(slot, proposal("1.2", &format!("append x {slot},")));
     }
@@ -148,7 +148,7 @@ fn the_example_of_the_paper() {
 #[test]
 fn ledgers_are_compared_and_hashed_by_their_slots_in_any_order_of_arrival() {
     let [ordered, reordered, other] = [[1, 3], [3, 1], [2, 3]].map(|slots| {
-        let mut lab = Lab::new(&[]);
+        let mut lab = Lab::fresh(&[]);
         for slot in slots {
             lab.receive(N2, accept("1.2", slot, "", 0));
         }

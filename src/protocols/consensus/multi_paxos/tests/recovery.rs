@@ -16,7 +16,7 @@ fn recovery_may_take_twelve_election_timeouts() {
 
 #[test]
 fn servers_must_apply_the_same_slots() {
-    let paxos = Lab::of(2, &[]).paxos;
+    let paxos = Lab::among(2, &[]).protocol;
     for (applied, expected) in [(0, None), (1, Some("n1 and n2 have different slots applied"))] {
         let states = [State { applied, ..paxos.init(N1) }, paxos.init(N2)].map(Rc::new);
         let names = NodeNames { servers: 2, clients: 0 };

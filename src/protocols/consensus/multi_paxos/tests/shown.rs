@@ -7,12 +7,12 @@ use crate::protocols::consensus::multi_paxos::*;
 use crate::view::{Panel, PanelMark, Quorum, Tone, Value, dotted};
 
 fn shown(lab: &Lab, field: &str) -> String {
-    let view = lab.paxos.view(&lab.state, NAMES);
+    let view = lab.protocol.view(&lab.state, NAMES);
     view.field(field).unwrap_or_else(|| panic!("no field {field}")).value.show(NAMES)
 }
 
 fn gathered(lab: &Lab) -> Vec<String> {
-    let view = lab.paxos.view(&lab.state, NAMES);
+    let view = lab.protocol.view(&lab.state, NAMES);
     let one = |quorum: &Quorum| {
         let members = Value::Nodes(quorum.members.clone()).show(NAMES);
         format!("{} ({members}) {}", quorum.count(), quorum.reached())
@@ -34,7 +34,7 @@ fn a_leader_shows_what_it_has_promised_proposed_and_learned() {
     }
     lab.choose(1);
     lab.choose(3);
-    let view = lab.paxos.view(&lab.state, NAMES);
+    let view = lab.protocol.view(&lab.state, NAMES);
     assert_eq!((view.role, view.letter, view.tone), ("leader", 'L', Tone::Leading));
     assert_eq!((view.generation, view.headline.as_str()), (Some(dotted(1, 1)), "ballot 1.1"));
     let expected = [
@@ -59,9 +59,9 @@ fn a_leader_shows_what_it_has_promised_proposed_and_learned() {
 
 #[test]
 fn promises_are_gathered_and_then_acceptances_of_the_oldest_open_slot() {
-    let mut lab = Lab::new(&[]);
+    let mut lab = Lab::fresh(&[]);
     assert!(gathered(&lab).is_empty(), "followers gather nothing");
-    lab.timer(ELECTION);
+    lab.timer(Timer::Election);
     assert_eq!(gathered(&lab), ["promises: 1 of 5 servers, majority is 3 (n1) false"]);
     lab.receive(N4, promise(ballot("1.1"), &[]));
     lab.receive(N5, promise(ballot("1.1"), &[]));
@@ -78,11 +78,11 @@ fn promises_are_gathered_and_then_acceptances_of_the_oldest_open_slot() {
 
 #[test]
 fn the_log_shows_ballots_commands_gaps_and_what_is_settled() {
-    let mut lab = Lab::new(&[]);
+    let mut lab = Lab::fresh(&[]);
     lab.receive(N2, accept("1.2", 1, "put x 1", 0));
     lab.receive(N3, accept("2.3", 3, "put x 3", 0));
     lab.receive(N3, chosen(1, &[proposal("1.2", "put x 1")], 1));
-    let view = lab.paxos.view(&lab.state, NAMES);
+    let view = lab.protocol.view(&lab.state, NAMES);
     assert_eq!(
         cells(&view.panels[0]),
         [
@@ -106,7 +106,7 @@ fn open_slots_show_who_has_accepted_them() {
     lab.request(C1, 1, "put x 1");
     lab.request(C2, 1, "get y");
     lab.receive(N4, accepted("1.1", 2));
-    let view = lab.paxos.view(&lab.state, NAMES);
+    let view = lab.protocol.view(&lab.state, NAMES);
     assert_eq!(view.panels[2].title(), "open slots");
     assert_eq!(view.panels[2].errors(), [""; 0]);
     let Panel::Matrix { columns, rows, .. } = &view.panels[2] else { panic!("a matrix") };
@@ -120,13 +120,13 @@ fn open_slots_show_who_has_accepted_them() {
 
 #[test]
 fn all_logs_are_aligned_with_gaps() {
-    let mut lab = Lab::new(&[]);
+    let mut lab = Lab::fresh(&[]);
     lab.receive(N2, accept("1.2", 2, "put x 1", 0));
     let states: Vec<Rc<State>> =
         vec![Rc::new(lab.state.clone()), Rc::new(State::new(N2)), Rc::new(State::new(N3))];
     let names = NodeNames { servers: 3, clients: 2 };
     let servers = Servers { states: &states, up: &[true; 3], names };
-    let panels = lab.paxos.picture(&servers);
+    let panels = lab.protocol.picture(&servers);
     let Panel::Matrix { columns, rows, .. } = &panels[0] else { panic!("a matrix") };
     assert_eq!((columns.len(), rows.len()), (2, 3));
     assert_eq!(rows[0].spots[0], None);
@@ -137,7 +137,7 @@ fn all_logs_are_aligned_with_gaps() {
 
 #[test]
 fn messages_show_their_contents() {
-    let paxos = Lab::new(&[]).paxos;
+    let paxos = Lab::fresh(&[]).protocol;
     let found = [(2, proposal("1.2", "put x 1")), (4, proposal("1.2", ""))];
     let cases = [
         (prepare("2.3", 2), "ballot 2.3, from slot 2", dotted(2, 3)),
@@ -163,10 +163,10 @@ fn messages_show_their_contents() {
 }
 
 fn give(words: &str) -> Result<State, String> {
-    let lab = Lab::new(&[]);
+    let lab = Lab::fresh(&[]);
     let mut state = State::new(N1);
     for line in words.split(", ") {
-        lab.paxos.given(&mut state, &line.split_whitespace().collect::<Vec<_>>())?;
+        lab.protocol.given(&mut state, &line.split_whitespace().collect::<Vec<_>>())?;
     }
     Ok(state)
 }
@@ -202,17 +202,18 @@ fn invalid_given_states_are_reported() {
 }
 
 #[test]
-fn every_message_has_the_kind_of_its_name() {
-    for (msg, name) in [
-        (prepare("1.1", 1), "Prepare"),
-        (promise(ballot("1.1"), &[]), "Promise"),
-        (accept("1.1", 1, "", 0), "Accept"),
-        (accepted("1.1", 1), "Accepted"),
-        (nack("1.1", "1.2"), "Nack"),
-        (heartbeat("1.1", 0), "Heartbeat"),
-        (Msg::Learn(Learn { first: 1 }), "Learn"),
-        (chosen(1, &[], 0), "Chosen"),
-    ] {
-        assert_eq!(MultiPaxos::INFO.messages[MultiPaxos::kind(&msg)].id, name);
-    }
+fn a_choice_is_pointed_out_until_a_server_knows_it() {
+    let mut lab = Lab::among(3, &[]);
+    let remark = |one: &State, other: &State| {
+        let states = [one.clone(), other.clone(), State::new(N3)].map(Rc::new);
+        let names = NodeNames { servers: 3, clients: 2 };
+        card::remark(&Servers { states: &states, up: &[true; 3], names }).map(|it| it.text)
+    };
+    lab.receive(N2, accept("1.2", 1, "put x 1", 0));
+    let acceptor = lab.state.clone();
+    assert_eq!(remark(&acceptor, &State::new(N2)), None);
+    assert_eq!(remark(&acceptor, &acceptor).as_deref(), Some("slot 1 is chosen"));
+
+    lab.receive(N2, heartbeat("1.2", 1));
+    assert_eq!(remark(&lab.state, &acceptor), None);
 }

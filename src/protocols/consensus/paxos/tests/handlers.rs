@@ -81,7 +81,11 @@ fn a_proposer_takes_the_value_of_the_highest_ballot_it_is_told_of() {
         receive(&paxos, &mut state, N4, promise(4, N1, None));
         assert_eq!(state.phase, Phase::Prepare);
         let seen = receive(&paxos, &mut state, N3, promise(5, N1, Some(proposal(2, N1, "y"))));
-        assert!(seen.sent.contains(&(N5, Msg::Accept(proposal(5, N1, expected)))), "{seen:?}");
+        assert!(
+            seen.sent.contains(&(N5, Msg::Accept(proposal(5, N1, expected)))),
+            "{:?}",
+            seen.sent
+        );
     }
 }
 
@@ -96,7 +100,7 @@ fn a_majority_of_acceptances_is_learned_and_answered() {
     let seen = receive(&paxos, &mut state, N4, accepted);
     assert_eq!(state.learned.as_deref(), Some("x"));
     assert_eq!(seen.answers, [(C1, 1, Answer::Done("x".into()))]);
-    assert!(seen.timers.contains(&(RETRY, false)));
+    assert!(seen.timers_cancelled().contains(&"retry"));
     let seen = request(&paxos, &mut state, "y");
     assert_eq!(seen.answers, [(C1, 1, Answer::Done("x".into()))]);
 }
@@ -120,10 +124,10 @@ fn an_overtaken_proposer_backs_off_once_and_then_goes_higher() {
     let mut state = proposer(&paxos);
     let nack = Msg::Nack { ballot: ballot(1, N1), promised: ballot(7, N2) };
     let seen = receive(&paxos, &mut state, N2, nack.clone());
-    assert!(seen.timers.contains(&(RETRY, true)) && state.overtaken);
+    assert!(seen.timers_set().contains(&"retry") && state.overtaken);
     let seen = receive(&paxos, &mut state, N3, nack);
     assert!(seen.timers.is_empty(), "the back-off does not start anew");
-    fire(&paxos, &mut state, RETRY);
+    fire(&paxos, &mut state, Timer::Retry);
     assert_eq!((state.ballot, state.overtaken), (ballot(8, N1), false));
 }
 
@@ -132,7 +136,7 @@ fn a_learner_asks_one_proposer_after_the_other() {
     let paxos = all(&[]);
     let mut state = paxos.init(N5);
     for expected in [N1, N2, N1] {
-        assert_eq!(fire(&paxos, &mut state, ASK).sent, [(expected, Msg::Inquire)]);
+        assert_eq!(fire(&paxos, &mut state, Timer::Ask).sent, [(expected, Msg::Inquire)]);
     }
     let mut state = paxos.init(N1);
     receive(&paxos, &mut state, N5, Msg::Inquire);
@@ -220,8 +224,8 @@ fn phase_2_has_its_own_timeout_unless_the_proposer_is_backing_off() {
         }
         receive(&paxos, &mut state, N3, promise(1, N1, None));
         let seen = receive(&paxos, &mut state, N4, promise(1, N1, None));
-        assert_eq!(seen.timers.contains(&(RETRY, true)), !overtaken);
-        assert_eq!(fire(&paxos, &mut state, RETRY).notes.contains(&"timed_out"), !overtaken);
+        assert_eq!(seen.timers_set().contains(&"retry"), !overtaken);
+        assert_eq!(fire(&paxos, &mut state, Timer::Retry).notes.contains(&"timed_out"), !overtaken);
     }
 }
 
@@ -230,6 +234,6 @@ fn a_proposer_that_knows_the_chosen_value_does_not_retry() {
     let paxos = all(&[]);
     let mut state = State { learned: Some("x".into()), ..paxos.init(N1) };
     receive(&paxos, &mut state, N5, Msg::Inquire);
-    assert!(fire(&paxos, &mut state, RETRY).sent.is_empty());
+    assert!(fire(&paxos, &mut state, Timer::Retry).sent.is_empty());
     assert_eq!(state.phase, Phase::Idle);
 }

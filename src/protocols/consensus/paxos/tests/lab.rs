@@ -1,10 +1,8 @@
 //! Tests handlers without a cluster: messages in, effects out.
 
-use crate::protocols::consensus::paxos::state::Text;
 use crate::protocols::consensus::paxos::*;
 use crate::sim::info::ParamValue;
-use crate::sim::protocol::{Answer, Effect};
-use crate::sim::rng::Rng;
+use crate::sim::testing;
 
 pub const N1: NodeId = NodeId(0);
 pub const N2: NodeId = NodeId(1);
@@ -15,54 +13,30 @@ pub const C1: NodeId = NodeId(5);
 
 /// Five nodes with the given numbers of proposers, acceptors and learners, and flaws.
 pub fn paxos(roles: (u64, u64, u64), flaws: &[&str]) -> Paxos {
-    let mut params = Params { servers: 5, ..Params::defaults(Paxos::INFO) };
-    for (flaw, on) in Paxos::INFO.flaws.iter().zip(&mut params.flaws) {
-        *on = flaws.contains(&flaw.id);
-    }
-    for (value, count) in params.values.iter_mut().zip([roles.0, roles.1, roles.2]) {
-        *value = ParamValue::Count(count);
-    }
-    Paxos::new(&params)
+    let counts = [("proposers", roles.0), ("acceptors", roles.1), ("learners", roles.2)];
+    let values = counts.map(|(name, count)| (name, ParamValue::Count(count)));
+    Paxos::new(&testing::params::<Paxos>(5, &values, flaws))
 }
 
 /// The effects of an event.
-#[derive(Default, Debug)]
-pub struct Seen {
-    pub sent: Vec<(NodeId, Msg)>,
-    pub answers: Vec<(NodeId, u64, Answer<Text>)>,
-    pub timers: Vec<(TimerTag, bool)>,
-    pub notes: Vec<&'static str>,
-}
+pub type Seen = testing::Seen<Paxos>;
 
-/// Runs a handler on a node's state.
+/// Runs a handler on a state that the caller owns, so that one engine can serve many nodes.
 pub fn act(
     paxos: &Paxos,
     state: &mut State,
     handler: impl FnOnce(&Paxos, &mut State, &mut Cx<'_, Paxos>),
 ) -> Seen {
-    let names = NodeNames { servers: 5, clients: 2 };
-    let (mut rng, mut effects) = (Rng::new(1), Vec::new());
-    let mut cx = Cx::new(state.me, names, 0, &mut rng, false, &mut effects);
-    handler(paxos, state, &mut cx);
-    let mut seen = Seen::default();
-    for effect in effects {
-        match effect {
-            Effect::Send(to, msg) => seen.sent.push((to, msg)),
-            Effect::Reply(client, number, answer) => seen.answers.push((client, number, answer)),
-            Effect::SetTimer(timer, _) => seen.timers.push((timer, true)),
-            Effect::CancelTimer(timer) => seen.timers.push((timer, false)),
-            Effect::Note(id, _) => seen.notes.push(id),
-        }
-    }
-    seen
+    let mut lab = testing::Lab::<Paxos>::new(&Params::defaults(Paxos::INFO), state.me);
+    lab.act(|_, _, cx| handler(paxos, state, cx))
 }
 
 pub fn receive(paxos: &Paxos, state: &mut State, from: NodeId, msg: Msg) -> Seen {
     act(paxos, state, |paxos, state, cx| paxos.on_message(state, from, msg, cx))
 }
 
-pub fn fire(paxos: &Paxos, state: &mut State, timer: TimerTag) -> Seen {
-    act(paxos, state, |paxos, state, cx| paxos.on_timer(state, timer, cx))
+pub fn fire(paxos: &Paxos, state: &mut State, timer: impl Into<TimerTag>) -> Seen {
+    act(paxos, state, |paxos, state, cx| paxos.on_timer(state, timer.into(), cx))
 }
 
 pub fn request(paxos: &Paxos, state: &mut State, value: &str) -> Seen {

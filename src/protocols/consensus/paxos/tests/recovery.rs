@@ -33,7 +33,7 @@ fn all_learners_must_know_a_value_that_any_node_has_learned() {
 fn only_learners_start_a_timer_to_ask_for_the_value() {
     let paxos = paxos((2, 3, 1), &[]);
     assert_eq!(act(&paxos, &mut paxos.init(N4), Paxos::on_start).timers, []);
-    assert_eq!(act(&paxos, &mut paxos.init(N5), Paxos::on_start).timers, [(ASK, true)]);
+    assert_eq!(act(&paxos, &mut paxos.init(N5), Paxos::on_start).timers_set(), ["ask"]);
 }
 
 #[test]

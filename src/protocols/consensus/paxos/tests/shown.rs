@@ -151,15 +151,15 @@ fn a_ballot_has_one_value_and_is_begun_once_and_what_is_learned_is_chosen() {
 }
 
 #[test]
-fn every_message_has_the_kind_of_its_name() {
-    for (msg, name) in [
-        (Msg::Prepare(ballot(1, N1)), "Prepare"),
-        (promise(1, N1, None), "Promise"),
-        (accept(1, N1, "x"), "Accept"),
-        (Msg::Accepted(proposal(1, N1, "x")), "Accepted"),
-        (Msg::Nack { ballot: ballot(1, N1), promised: ballot(1, N2) }, "Nack"),
-        (Msg::Inquire, "Inquire"),
-    ] {
-        assert_eq!(Paxos::INFO.messages[Paxos::kind(&msg)].id, name);
-    }
+fn the_remark_names_every_value_that_a_majority_accepted_in_one_ballot() {
+    let mut watched = Watched::new();
+    let mut accept = |node, round, value| {
+        watched.at(node, |_, state| state.accept(proposal(round, N1, value)));
+        let servers = Servers { states: &watched.states, up: &[true; 5], names: NAMES };
+        watched.paxos.remark(&servers).map(|remark| remark.text).unwrap_or_default()
+    };
+    assert_eq!([accept(N1, 1, "x"), accept(N2, 1, "x"), accept(N3, 2, "x")], ["", "", ""]);
+    assert_eq!(accept(N4, 1, "x"), "x is chosen");
+    assert_eq!([accept(N3, 3, "y"), accept(N4, 3, "y")], ["x is chosen", "x is chosen"]);
+    assert_eq!(accept(N5, 3, "y"), "x and y are chosen");
 }

@@ -1,0 +1,82 @@
+//! What the stage shows: a card for each server, and the words on messages.
+
+use super::ledger::Slot;
+use super::state::{Role, State};
+use super::view::{content, last_slot};
+use super::{Msg, MultiPaxos, Timer};
+use crate::protocols::blocks::logs::{rivals, with_tail};
+use crate::protocols::blocks::quorum::majority;
+use crate::sim::protocol::Servers;
+use crate::types::NodeNames;
+use crate::view::{Card, Icon, Remark, Tone};
+
+/// A server's role, ballot and log. Until it hears from a leader, its promise stands for its role.
+pub(super) fn card(state: &State, names: NodeNames) -> Card {
+    let ballot = state.promised;
+    let is_waiting = state.leader.is_none() && !ballot.is_none() && ballot.node() != state.me;
+    let (role, tone) = match state.role {
+        Role::Leader => ("leader".to_string(), Tone::Leading),
+        Role::Candidate => ("candidate".to_string(), Tone::Trying),
+        Role::Follower if is_waiting => {
+            (format!("promised {}", names.name(ballot.node())), Tone::Following)
+        }
+        Role::Follower => ("follower".to_string(), Tone::Following),
+    };
+    let mut card = Card::new(Icon::Store, role, tone);
+    if !ballot.is_none() {
+        card = card.detail(format!("ballot {ballot}"));
+    }
+    if !state.is_leader() {
+        card = card.timer(Timer::Election.id());
+    }
+
+    let card = with_tail(card, last_slot(state), &|slot| match content(state, slot) {
+        Some((proposal, is_chosen)) => (proposal.command.short(), is_chosen),
+        None => ("gap".to_string(), false),
+    });
+    match state.queue.len() {
+        0 => card,
+        count => card.text(format!("{count} waiting for a slot"), Tone::Trying),
+    }
+}
+
+/// Points out several leaders, or else a choice that no server knows yet.
+pub(super) fn remark(servers: &Servers<'_, MultiPaxos>) -> Option<Remark> {
+    let leaders = servers.states.iter().filter(|state| state.is_leader());
+    let ballots: Vec<u64> = leaders.map(|state| state.promised.generation()).collect();
+    rivals("leaders", "ballot", &ballots).or_else(|| {
+        let known = |state: &State| state.learned.last().max(state.recalled.0.last());
+        let slot = servers.states.iter().map(|state| known(state)).max()? + 1;
+        is_chosen(slot, servers).then(|| {
+            Remark::new(format!("slot {slot} is chosen"), "no server knows it yet", Tone::Settled)
+        })
+    })
+}
+
+/// Returns true if a majority holds the same proposal in a slot.
+fn is_chosen(slot: Slot, servers: &Servers<'_, MultiPaxos>) -> bool {
+    let accepted = || servers.states.iter().filter_map(|state| state.accepted.get(slot));
+    let needed = majority(servers.names.servers) as usize;
+    accepted().any(|proposal| accepted().filter(|other| *other == proposal).count() >= needed)
+}
+
+/// What a message says.
+pub(super) fn words(msg: &Msg) -> String {
+    match msg {
+        Msg::Prepare(prepare) => format!("promise ballot {}?", prepare.ballot),
+        Msg::Promise(promise) => match &promise.accepted[..] {
+            [] => format!("I promise {}", promise.ballot),
+            [(_, proposal)] => format!("promised, I have {}", proposal.command.short()),
+            accepted => format!("promised, I have {} slots", accepted.len()),
+        },
+        Msg::Accept(accept) => format!("slot {}: accept {}?", accept.slot, accept.command.short()),
+        Msg::Accepted(accepted) => format!("accepted slot {}", accepted.slot),
+        Msg::Nack(nack) => format!("no, I promised {}", nack.promised),
+        Msg::Heartbeat(_) => "heartbeat".to_string(),
+        Msg::Learn(learn) => format!("I lack slot {}", learn.first),
+        Msg::Chosen(chosen) => match &chosen.proposals[..] {
+            [proposal] => format!("slot {} is {}", chosen.first, proposal.command.short()),
+            proposals => format!("{} chosen commands", proposals.len()),
+        },
+    }
+}

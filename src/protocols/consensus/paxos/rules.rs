@@ -1,0 +1,125 @@
+//! The algorithm in plain steps. Sections are those of *Paxos Made Simple*.
+
+use super::Timer;
+use crate::sim::rules::{Rule, RuleGroup, Trigger};
+
+pub(super) const RULES: &[RuleGroup] = &[
+    RuleGroup {
+        when: "When a client proposes a value",
+        source: "§2.1",
+        on: &[Trigger::Request],
+        rules: &[
+            Rule::noted("If you are no proposer, send the client to one.", &["request_redirected"]),
+            Rule::noted(
+                "If you already have a value to propose, let the client wait for the result.",
+                &["request_waits"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When a proposer starts a ballot (phase 1a)",
+        source: "§2.2, §2.5",
+        on: &[
+            Trigger::Request,
+            Trigger::Message("Inquire"),
+            Trigger::Timer(Timer::Retry.id()),
+            Trigger::Timer(Timer::Ask.id()),
+        ],
+        rules: &[
+            Rule::noted(
+                "Pick a higher ballot than you have ever used, and store it on disk.",
+                &["prepared"],
+            )
+            .flaws(&["ballot_reused"]),
+            Rule::sends("Ask all acceptors to promise it.", "Prepare"),
+        ],
+    },
+    RuleGroup {
+        when: "When a proposer asks for a promise (phase 1b)",
+        source: "§2.2, §2.5",
+        on: &[Trigger::Message("Prepare")],
+        rules: &[
+            Rule::noted("Refuse if you have promised a higher ballot.", &["refused"]),
+            Rule::noted("Otherwise, store the promise on disk.", &["promised"])
+                .flaws(&["promise_forgotten"]),
+            Rule::sends("Send the promise, with the last value that you have accepted.", "Promise"),
+        ],
+    },
+    RuleGroup {
+        when: "When a promise arrives (phase 2a)",
+        source: "§2.2",
+        on: &[Trigger::Message("Promise")],
+        rules: &[
+            Rule::noted("Ignore it if phase 1 of that ballot is over.", &["late_answer_ignored"]),
+            Rule::unless(
+                "Count it, and go on only with promises from a majority of the acceptors.",
+                &["late_answer_ignored"],
+            )
+            .flaws(&["quorum_too_small"]),
+            Rule::noted(
+                "If they report values, take the one of the highest ballot.",
+                &["value_adopted"],
+            )
+            .flaws(&["accepted_value_ignored"]),
+            Rule::noted("If they report none, take your client's value.", &["value_free"]),
+            Rule::noted(
+                "If no client has given you one, propose nothing.",
+                &["nothing_to_propose"],
+            )
+            .flaws(&["value_invented"]),
+            Rule::sends("Ask all acceptors to accept the value in your ballot.", "Accept"),
+        ],
+    },
+    RuleGroup {
+        when: "When a proposal arrives (phase 2b)",
+        source: "§2.2, §2.3",
+        on: &[Trigger::Message("Accept")],
+        rules: &[
+            Rule::noted("Refuse if you have promised a higher ballot.", &["refused"]),
+            Rule::noted("Otherwise, store the value and its ballot on disk.", &["accepted"]),
+            Rule::sends("Tell the learners and the proposer.", "Accepted"),
+        ],
+    },
+    RuleGroup {
+        when: "When an acceptance arrives",
+        source: "§2.3",
+        on: &[Trigger::Message("Accepted")],
+        rules: &[
+            Rule::noted(
+                "Once a majority has accepted a value in one ballot, learn it: it is chosen.",
+                &["learned"],
+            ),
+            Rule::sends("Tell your waiting clients the chosen value.", "Reply"),
+        ],
+    },
+    RuleGroup {
+        when: "When a ballot fails",
+        source: "§2.4",
+        on: &[Trigger::Any],
+        rules: &[
+            Rule::noted(
+                "If you hear of a higher ballot, wait for a random time before you try again.",
+                &["ballot_overtaken"],
+            ),
+            Rule::noted("If too few acceptors answer in time, try again.", &["timed_out"]),
+        ],
+    },
+    RuleGroup {
+        when: "When a learner has waited too long",
+        source: "§2.3",
+        on: &[Trigger::Timer(Timer::Ask.id())],
+        rules: &[Rule::noted(
+            "Ask a proposer to start a ballot, which will show the chosen value.",
+            &["asked"],
+        )],
+    },
+    RuleGroup {
+        when: "When a server restarts",
+        source: "§2.5",
+        on: &[Trigger::Restart],
+        rules: &[Rule::noted(
+            "Read the promise, the accepted value and your last ballot from disk.",
+            &["restored"],
+        )],
+    },
+];
