@@ -5,6 +5,7 @@ pub mod answers;
 pub mod ballot;
 pub mod channel;
 pub mod clocks;
+pub(crate) mod copies;
 #[cfg(test)]
 pub mod faults;
 pub mod holdback;

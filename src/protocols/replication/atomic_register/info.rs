@@ -1,5 +1,6 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use super::{Msg, Timer};
 use crate::protocols::blocks::quorum::SERVERS_MAX;
 use crate::sim::info::Importance::Step;
 use crate::sim::info::*;
@@ -29,52 +30,43 @@ pub(super) static INFO: Info = Info {
             caught_by: &["atomic"],
         },
     ],
-    roles: &[RoleInfo {
-        id: "replica",
-        plural: "replicas",
-        tone: Tone::Following,
-        doc: "Has a copy of every value, and handles reads and writes for its clients.",
-    }],
-    messages: &[
-        MessageInfo { id: "Ask", reply: false, doc: "Asks for the latest version." },
-        MessageInfo { id: "Latest", reply: true, doc: "The latest version that the server has." },
-        MessageInfo { id: "Store", reply: false, doc: "Asks to store a version." },
-        MessageInfo { id: "Stored", reply: true, doc: "The version, or a later one, is stored." },
-    ],
-    timers: &[TimerInfo { id: "again", doc: "Servers that have not answered are asked again." }],
+    roles: &[RoleInfo::new(
+        "replica",
+        "replicas",
+        Tone::Following,
+        "Has a copy of every value, and handles reads and writes for its clients.",
+    )],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[],
     stage: &[StagePart::Graph, StagePart::Picture("copies"), StagePart::Picture("answers")],
     clocks: &[],
     properties: &[
-        PropertyInfo {
-            id: "atomic",
-            title: "Atomic",
-            statement: "Every operation sees the version of each operation on the key that \
+        PropertyInfo::always(
+            "atomic",
+            "Atomic",
+            "Every operation sees the version of each operation on the key that \
                         ended before it began, or a later one. A write creates a later one.",
-            source: "Lynch and Shvartsman 1997, lemma on tags",
-            kind: PropertyKind::Always,
-        },
-        PropertyInfo {
-            id: "majority_stored",
-            title: "Stored on a majority",
-            statement: "When an operation ends, a majority has stored its version or a later one.",
-            source: "Attiya et al. 1995, section 3",
-            kind: PropertyKind::Always,
-        },
-        PropertyInfo {
-            id: "write_done",
-            title: "A write is done",
-            statement: "A majority has stored a client's write.",
-            source: "Attiya et al. 1995",
-            kind: PropertyKind::Sometimes,
-        },
-        PropertyInfo {
-            id: "read_done",
-            title: "A read is done",
-            statement: "A client's read is answered.",
-            source: "Attiya et al. 1995",
-            kind: PropertyKind::Sometimes,
-        },
+            "Lynch and Shvartsman 1997, lemma on tags",
+        ),
+        PropertyInfo::always(
+            "majority_stored",
+            "Stored on a majority",
+            "When an operation ends, a majority has stored its version or a later one.",
+            "Attiya et al. 1995, section 3",
+        ),
+        PropertyInfo::sometimes(
+            "write_done",
+            "A write is done",
+            "A majority has stored a client's write.",
+            "Attiya et al. 1995",
+        ),
+        PropertyInfo::sometimes(
+            "read_done",
+            "A read is done",
+            "A client's read is answered.",
+            "Attiya et al. 1995",
+        ),
     ],
     authority: None,
     notes: &[

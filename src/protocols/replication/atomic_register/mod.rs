@@ -35,31 +35,34 @@
 //! writer. Lynch and Shvartsman, *Robust Emulation of Shared Memory Using Dynamic Quorum-Acknowledged
 //! Broadcasts*, 1997, for several.
 
+mod card;
 mod info;
+mod rules;
 mod properties;
 #[cfg(test)]
 mod tests;
 mod view;
 
-use std::hash::{Hash, Hasher};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 pub use properties::Monitor;
 
-use crate::order::SortedMap;
 use crate::protocols::blocks::answers::answers;
+use crate::protocols::blocks::copies::Recent;
 use crate::protocols::blocks::quorum::{bit, majority};
 use crate::protocols::blocks::sessions::{Sessions, Status};
 use crate::service::{MultiValue, MultiValueOp, MultiValueOut};
 use crate::sim::chunks::Chunks;
+use crate::sim::declare::Unhashed;
 use crate::sim::info::{Info, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::session::Call;
 use crate::sim::verdict::Verdicts;
 use crate::types::{MILLISECOND, NodeId, NodeNames, Time};
-use crate::view::{MessageView, NodeView, Panel};
+use crate::view::{Card, MessageView, NodeView, Panel, Remark};
 
-const AGAIN: TimerTag = TimerTag(0);
 /// After this time, a server repeats its messages to those that have not answered.
 const AGAIN_US: Time = 100 * MILLISECOND;
 
@@ -86,7 +89,7 @@ pub struct AtomicRegister {
 pub struct State {
     me: NodeId,
     /// Durable: the copies.
-    copies: SortedMap<Rc<str>, Copy>,
+    copies: BTreeMap<Rc<str>, Copy>,
     /// Durable: the number of operations it has started, so that it can ignore old answers.
     begun: u64,
     /// Durable: the last request of each client, so that a delayed duplicate does not become a
@@ -95,6 +98,7 @@ pub struct State {
     /// The operations in progress, at most one for each client.
     running: Vec<Operation>,
     ended: Ended,
+    recent: Unhashed<Recent>,
 }
 
 /// An operation of a client in progress.
@@ -111,33 +115,40 @@ pub struct Operation {
     storing: bool,
     /// The servers that have answered in this round, a bit for each.
     answered: u64,
+    began: Unhashed<Time>,
 }
 
 /// Operations that ended, for the properties. No handler reads them, so they are not part of the
 /// state's hash.
-#[derive(Clone, Debug, Default)]
-pub struct Ended(Chunks<(u64, Rc<str>, Version)>);
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Ended(Unhashed<Chunks<(u64, Rc<str>, Version)>>);
 
-impl Hash for Ended {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
+crate::messages! {
+    /// The messages between servers. The number identifies the operation.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Msg {
+        /// Asks for the latest version.
+        Ask(u64, Rc<str>),
+        /// The latest version that the server has.
+        Latest(u64, Copy) as reply,
+        /// Asks to store a version.
+        Store(u64, Rc<str>, Copy),
+        /// The version, or a later one, is stored.
+        Stored(u64) as reply,
+    }
 }
 
-/// The messages between servers. The number identifies the operation.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Msg {
-    /// Asks for the version of a key.
-    Ask(u64, Rc<str>),
-    /// The sender's copy.
-    Latest(u64, Copy),
-    /// Asks the receiver to store this copy, unless it has a later one.
-    Store(u64, Rc<str>, Copy),
-    /// The copy is stored.
-    Stored(u64),
+crate::timers! {
+    enum Timer {
+        /// Servers that have not answered are asked again.
+        Again = "again",
+    }
 }
 
 impl Protocol for AtomicRegister {
     const INFO: &'static Info = &info::INFO;
     const RETRIES: bool = false;
+    const RULES: &'static [RuleGroup] = rules::RULES;
     type State = State;
     type Msg = Msg;
     type Service = MultiValue;
@@ -154,11 +165,12 @@ impl Protocol for AtomicRegister {
     fn init(&self, me: NodeId) -> State {
         State {
             me,
-            copies: SortedMap::default(),
+            copies: BTreeMap::default(),
             begun: 0,
             sessions: Sessions::default(),
             running: Vec::new(),
             ended: Ended::default(),
+            recent: Unhashed::default(),
         }
     }
 
@@ -179,13 +191,9 @@ impl Protocol for AtomicRegister {
         }
     }
 
-    /// Repeats the messages to servers that have not answered: messages may have been lost.
-    fn on_timer(&self, state: &mut State, _timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        for operation in &state.running {
-            operation.send(cx);
-        }
-        if !state.running.is_empty() {
-            cx.set_timer(AGAIN, AGAIN_US, AGAIN_US);
+    fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
+        match Timer::from(timer) {
+            Timer::Again => state.ask_again(cx),
         }
     }
 
@@ -205,16 +213,19 @@ impl Protocol for AtomicRegister {
         };
         state.begun += 1;
         let (id, copy) = (state.begun, state.copy(&key));
-        let answered = bit(state.me);
+        let (answered, began) = (bit(state.me), Unhashed(cx.clock_for_display()));
+        if write.is_some() {
+            state.recent.writing(&key, *began);
+        }
         let mut operation =
-            Operation { id, client, number, key, write, copy, storing: false, answered };
+            Operation { id, client, number, key, write, copy, storing: false, answered, began };
         if self.version_not_asked && operation.write.is_some() {
             operation.answered = !0;
         }
         operation.send(cx);
         // A steady stream of requests must not postpone the timer of earlier operations.
         if state.running.is_empty() {
-            cx.set_timer(AGAIN, AGAIN_US, AGAIN_US);
+            cx.set_timer(Timer::Again, AGAIN_US, AGAIN_US);
         }
         state.running.push(operation);
         self.advance(state, id, cx);
@@ -226,12 +237,7 @@ impl Protocol for AtomicRegister {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Ask(..) => 0,
-            Msg::Latest(..) => 1,
-            Msg::Store(..) => 2,
-            Msg::Stored(_) => 3,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -240,6 +246,18 @@ impl Protocol for AtomicRegister {
 
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
         view::message(msg, names)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        card::words(msg)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(node, servers)
+    }
+
+    fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
+        Some(card::remark(servers))
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -317,6 +335,9 @@ impl AtomicRegister {
             return;
         }
         let reads = operation.write.is_none();
+        if reads && !operation.storing {
+            state.recent.read(&operation.key, *operation.began, operation.answered);
+        }
         if operation.storing || reads && self.no_write_back {
             return state.end(place, cx);
         }
@@ -355,9 +376,19 @@ impl State {
         self.copies.get(key).cloned().unwrap_or_default()
     }
 
+    /// Repeats the messages to servers that have not answered: messages may have been lost.
+    fn ask_again(&self, cx: &mut Cx<'_, AtomicRegister>) {
+        for operation in &self.running {
+            operation.send(cx);
+        }
+        if !self.running.is_empty() {
+            cx.set_timer(Timer::Again, AGAIN_US, AGAIN_US);
+        }
+    }
+
     /// Stores a copy unless there is a later one.
     fn store(&mut self, key: &Rc<str>, copy: Copy, cx: &mut Cx<'_, AtomicRegister>) {
-        let own = self.copies.or_insert_with(key.clone(), Copy::default);
+        let own = self.copies.entry(key.clone()).or_default();
         if copy.version > own.version {
             cx.note("stored", || [key.clone().into(), show(copy.version).into()]);
             *own = copy;
@@ -366,7 +397,11 @@ impl State {
 
     /// Ends an operation and answers its client.
     fn end(&mut self, place: usize, cx: &mut Cx<'_, AtomicRegister>) {
-        let Operation { id, client, number, key, write, copy, .. } = self.running.remove(place);
+        let Operation { id, client, number, key, write, copy, answered, .. } =
+            self.running.remove(place);
+        if write.is_some() {
+            self.recent.written(&key, cx.clock_for_display(), answered);
+        }
         self.ended.0.push((id, key, copy.version));
         let out = match write {
             Some(_) => MultiValueOut::Ok,

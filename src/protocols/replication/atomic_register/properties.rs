@@ -60,14 +60,21 @@ impl Monitor {
                 verdicts.found("atomic", &[node], || {
                     let what = if write { "write" } else { "read" };
                     let (version, least) = (show(version), show(least));
-                    format!("a {what} of {key} got version {version}, but {least} came before it")
+                    format!(
+                        "a {what} of {key} used version {version}, although an earlier operation \
+                         had ended with {least}"
+                    )
                 });
             }
             let count = copies(servers, &key, version);
             if count < majority(servers.names.servers) {
                 verdicts.found("majority_stored", &[node], || {
                     let version = show(version);
-                    format!("an operation on {key} ended with version {version}, which {count} servers have")
+                    let all = servers.names.servers;
+                    format!(
+                        "a client got its answer while only {count} of {all} servers had version \
+                         {version} of {key}"
+                    )
                 });
             }
             let latest = self.ended.entry(key).or_default();

@@ -41,12 +41,12 @@ pub(super) fn node(engine: &AtomicRegister, state: &State, names: NodeNames) -> 
         needed: majority(engine.servers),
         of: engine.servers,
     });
-    let copies = state.copies.entries().iter();
+    let copies = state.copies.iter();
     let rows = copies.filter_map(|(key, copy)| {
         let value = copy.value.as_ref()?;
         Some((key.to_string(), value.to_string()))
     });
-    let versions = state.copies.entries().iter();
+    let versions = state.copies.iter();
     let versions: Vec<String> =
         versions.map(|(key, copy)| format!("{key}:{}", show(copy.version))).collect();
     let versions = if versions.is_empty() { Value::None } else { versions.join(" ").into() };
@@ -84,7 +84,7 @@ pub(super) fn values(
 pub(super) fn copies(servers: &Servers<'_, AtomicRegister>) -> Panel {
     let mut keys: Vec<Rc<str>> = Vec::new();
     for state in servers.states {
-        for (key, _) in state.copies.entries() {
+        for key in state.copies.keys() {
             if let Err(place) = keys.binary_search(key) {
                 keys.insert(place, key.clone());
             }
@@ -125,11 +125,11 @@ pub(super) fn copies(servers: &Servers<'_, AtomicRegister>) -> Panel {
 /// A message.
 pub(super) fn message(msg: &Msg, _names: NodeNames) -> MessageView {
     let field = |name, paper, value| Field { name, paper, value, durable: false };
-    let (kind, reply, key, copy) = match msg {
-        Msg::Ask(_, key) => ("Ask", false, Some(key), None),
-        Msg::Latest(_, copy) => ("Latest", true, None, Some(copy)),
-        Msg::Store(_, key, copy) => ("Store", false, Some(key), Some(copy)),
-        Msg::Stored(_) => ("Stored", true, None, None),
+    let (key, copy) = match msg {
+        Msg::Ask(_, key) => (Some(key), None),
+        Msg::Latest(_, copy) => (None, Some(copy)),
+        Msg::Store(_, key, copy) => (Some(key), Some(copy)),
+        Msg::Stored(_) => (None, None),
     };
     let mut fields = Vec::new();
     let mut summary = Vec::new();
@@ -142,12 +142,7 @@ pub(super) fn message(msg: &Msg, _names: NodeNames) -> MessageView {
         fields.push(field("value", "value", text(value.as_ref()).into()));
         summary.push(format!("{}, version {}", text(value.as_ref()), show(*version)));
     }
-    MessageView {
-        kind,
-        reply,
-        refusal: false,
-        generation: copy.map(|copy| generation(copy.version)),
-        summary: if summary.is_empty() { "done".to_string() } else { summary.join(" = ") },
-        fields,
-    }
+    let summary = if summary.is_empty() { "done".to_string() } else { summary.join(" = ") };
+    let generation = copy.map(|copy| generation(copy.version));
+    MessageView { generation, ..msg.info().view(summary, fields) }
 }

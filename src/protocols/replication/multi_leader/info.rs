@@ -1,5 +1,6 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use super::{Msg, Timer};
 use crate::sim::info::Importance::{Step, Turn};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
@@ -18,40 +19,26 @@ pub(super) static INFO: Info = Info {
     revision: 2,
     servers: Count { default: 2, min: 2, max: 5 },
     clients: Count { default: 0, min: 0, max: 0 },
-    params: &[ParamInfo {
-        name: "every",
-        doc: "How often a site sends its lists to one of the others.",
-        kind: ParamKind::Duration {
-            default: 200 * MILLISECOND,
-            min: 10 * MILLISECOND,
-            max: 60 * SECOND,
-        },
-    }],
+    params: &[ParamInfo::duration(
+        "every",
+        200 * MILLISECOND,
+        10 * MILLISECOND..=60 * SECOND,
+        "How often a site sends its lists to one of the others.",
+    )],
     flaws: &[FlawInfo {
         id: "order_not_awaited",
         doc: "A site applies edits as they arrive, and not in the order of their numbers.",
         source: "Nichols et al. 1995, section 5: messages are processed in order",
         caught_by: &["converged"],
     }],
-    roles: &[RoleInfo {
-        id: "site",
-        plural: "sites",
-        tone: Tone::Leading,
-        doc: "Accepts edits, and exchanges them with the other sites.",
-    }],
-    messages: &[
-        MessageInfo { id: "Lists", reply: false, doc: "The lists of a site, as a whole." },
-        MessageInfo { id: "Edit", reply: false, doc: "An edit, with its number if it has one." },
-        MessageInfo {
-            id: "Receipt",
-            reply: true,
-            doc: "All messages up to this number have arrived.",
-        },
-    ],
-    timers: &[
-        TimerInfo { id: "sync", doc: "The lists are sent to another site." },
-        TimerInfo { id: "again", doc: "Edits that have not arrived are sent again." },
-    ],
+    roles: &[RoleInfo::new(
+        "site",
+        "sites",
+        Tone::Leading,
+        "Accepts edits, and exchanges them with the other sites.",
+    )],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[
         CommandInfo { id: "add", args: &[item()], doc: "Adds an item at the end of the list." },
         CommandInfo {
@@ -112,38 +99,37 @@ pub(super) static INFO: Info = Info {
     ],
 };
 
-const fn property(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    kind: PropertyKind,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source: "Kleppmann 2017, chapter 5", kind }
-}
+const SOURCE: &str = "Kleppmann 2017, chapter 5";
 
 const PROPERTIES: &[PropertyInfo] = &[
-    property(
+    PropertyInfo::always(
         "converged",
         "Convergence",
         "Sites that know the same edits have the same lists.",
-        PropertyKind::Always,
+        SOURCE,
     ),
-    property(
+    PropertyInfo::sometimes(
         "edits_agreed",
         "Sites agree",
         "Two sites have the same transformed list after several edits.",
-        PropertyKind::Sometimes,
+        SOURCE,
     ),
-    property(
+    PropertyInfo::sometimes(
         "edit_lost",
         "An edit is lost",
         "Last writer wins: a list replaces another one that its writer had not seen.",
-        PropertyKind::Sometimes,
+        SOURCE,
     ),
-    property(
+    PropertyInfo::sometimes(
         "removed_returns",
         "A removed item returns",
         "Merge function: a removed item is back on the list.",
-        PropertyKind::Sometimes,
+        SOURCE,
     ),
 ];
+
+pub(super) const KNOBS: &[Knob] = &[Knob {
+    param: "every",
+    label: "Time between exchanges of lists",
+    stops: &["50ms", "200ms", "1s", "3s"],
+}];

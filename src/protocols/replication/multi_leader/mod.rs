@@ -38,13 +38,14 @@
 //! transformation through one site.
 
 mod edits;
+mod card;
 mod info;
+mod rules;
 mod properties;
 #[cfg(test)]
 mod tests;
 mod view;
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 pub use edits::{Edit, Items};
@@ -55,14 +56,13 @@ use crate::protocols::blocks::siblings::{Dot, Siblings};
 use crate::service::Nothing;
 use crate::sim::chunks::Chunks;
 use crate::sim::command::Command;
-use crate::sim::info::{Info, Params};
+use crate::sim::declare::Unhashed;
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::{MessageView, NodeView, Panel, Value};
-
-const SYNC: TimerTag = TimerTag(0);
-const AGAIN: TimerTag = TimerTag(1);
+use crate::view::{Card, MessageView, NodeView, Panel, Value};
 
 /// After this time, an edit without an acknowledgement is resent.
 const AGAIN_US: Time = 200 * MILLISECOND;
@@ -72,6 +72,9 @@ const ORDERS: NodeId = NodeId(0);
 const ITEMS_MAX: usize = 40;
 /// More unsent edits than this are a backlog.
 const BACKLOG: usize = 16;
+
+/// The time and site of a list's last write.
+type Stamp = (Time, u32);
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -98,7 +101,7 @@ pub struct State {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Lists {
     /// Last writer wins: the timestamp and the site, then the list.
-    latest: ((Time, u32), Items),
+    latest: (Stamp, Items),
     /// Siblings, which the next edit merges.
     siblings: Siblings<Items>,
     /// The same, merged whenever the list is read.
@@ -132,33 +135,42 @@ pub struct Numbered {
 
 /// The history, for pictures and properties. No handler reads it, so it is not part of the state's
 /// hash.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub struct Journal {
     /// The edits of users at this site: items that were added (`true`) or removed.
-    edits: Chunks<(bool, Rc<str>)>,
+    edits: Unhashed<Chunks<(bool, Rc<str>)>>,
     /// Timestamps of lists that were written here, each with that of the list that it changes.
-    written: Chunks<((Time, u32), (Time, u32))>,
+    written: Unhashed<Chunks<(Stamp, Stamp)>>,
     /// Versions of the merged list from which an item was removed, and the item.
-    removed: Chunks<(Dot, Rc<str>)>,
+    removed: Unhashed<Chunks<(Dot, Rc<str>)>>,
 }
 
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
+crate::messages! {
+    /// The messages between sites.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Msg {
+        /// The lists of a site, as a whole.
+        Lists(Rc<Lists>),
+        /// An edit, with its number if it has one.
+        Edit(Packet<Numbered>),
+        /// All messages up to this number have arrived.
+        Receipt(u64) as reply,
+    }
 }
 
-/// The messages between sites.
-#[derive(Clone, Debug, Hash)]
-pub enum Msg {
-    /// The sender's lists.
-    Lists(Rc<Lists>),
-    /// An edit, sent to or from the ordering site.
-    Edit(Packet<Numbered>),
-    /// Acknowledges every edit up to that number.
-    Receipt(u64),
+crate::timers! {
+    enum Timer {
+        /// The lists are sent to another site.
+        Sync = "sync",
+        /// Edits that have not arrived are sent again.
+        Again = "again",
+    }
 }
 
 impl Protocol for MultiLeader {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -184,7 +196,7 @@ impl Protocol for MultiLeader {
     }
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        cx.set_timer(SYNC, self.every, self.every);
+        cx.set_timer(Timer::Sync, self.every, self.every);
         self.keep_sending(state, cx);
     }
 
@@ -212,18 +224,22 @@ impl Protocol for MultiLeader {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        if timer == SYNC {
-            let peer = NodeId(state.next_peer % self.sites);
-            state.next_peer = state.next_peer % self.sites + 1;
-            if peer != state.me && state.lists != Lists::default() {
-                cx.send(peer, Msg::Lists(Rc::new(state.lists.clone())));
+        match Timer::from(timer) {
+            Timer::Sync => {
+                let peer = NodeId(state.next_peer % self.sites);
+                state.next_peer = state.next_peer % self.sites + 1;
+                if peer != state.me && state.lists != Lists::default() {
+                    cx.send(peer, Msg::Lists(Rc::new(state.lists.clone())));
+                }
+                cx.set_timer(Timer::Sync, self.every, self.every);
             }
-            return cx.set_timer(SYNC, self.every, self.every);
+            Timer::Again => {
+                for (to, packet) in state.channels.again() {
+                    cx.send(to, Msg::Edit(packet));
+                }
+                self.keep_sending(state, cx);
+            }
         }
-        for (to, packet) in state.channels.again() {
-            cx.send(to, Msg::Edit(packet));
-        }
-        self.keep_sending(state, cx);
     }
 
     /// Applies a user's edit to each copy of the list.
@@ -256,11 +272,7 @@ impl Protocol for MultiLeader {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Lists(_) => 0,
-            Msg::Edit(_) => 1,
-            Msg::Receipt(_) => 2,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {
@@ -269,6 +281,14 @@ impl Protocol for MultiLeader {
 
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
         view::message(msg, names)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        card::words(msg)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(&servers.states[node.index()])
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -370,8 +390,8 @@ impl MultiLeader {
     /// Starts the timer for resending edits that are not acknowledged.
     fn keep_sending(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         match state.channels.timer() {
-            Some(true) => cx.set_timer(AGAIN, AGAIN_US, AGAIN_US),
-            Some(false) => cx.cancel_timer(AGAIN),
+            Some(true) => cx.set_timer(Timer::Again, AGAIN_US, AGAIN_US),
+            Some(false) => cx.cancel_timer(Timer::Again),
             None => {}
         }
     }

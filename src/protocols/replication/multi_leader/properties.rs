@@ -3,14 +3,11 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use super::{Items, MultiLeader};
+use super::{Items, MultiLeader, Stamp};
 use crate::protocols::blocks::siblings::{Dot, Siblings};
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, Time};
-
-/// The time and site of a list's last write.
-type Stamp = (Time, u32);
+use crate::types::NodeId;
 
 /// The history of edits.
 #[derive(Clone, Default, Hash)]
@@ -81,7 +78,8 @@ impl Monitor {
             if settled && one.items != two.items || lists {
                 verdicts.found("converged", &[node, other.me], || {
                     let (one, two) = (one.items.join(" "), two.items.join(" "));
-                    format!("{} has “{one}”, {} has “{two}”", name(node), name(other.me))
+                    let (here, there) = (name(node), name(other.me));
+                    format!("after the same edits, {here} has “{one}”, but {there} has “{two}”")
                 });
             } else if settled && one.known > 1 {
                 verdicts.found("edits_agreed", &[node, other.me], || one.items.join(" "));

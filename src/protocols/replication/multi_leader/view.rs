@@ -139,7 +139,7 @@ pub(super) fn lists(servers: &Servers<'_, MultiLeader>) -> Panel {
 /// A message.
 pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
     let field = |name, paper, value| Field { name, paper, value, durable: false };
-    let (kind, reply, summary, fields) = match msg {
+    let (summary, fields) = match msg {
         Msg::Lists(lists) => {
             let latest = text(&lists.latest.1);
             let fields = vec![
@@ -147,7 +147,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
                 field("siblings", "siblings", all(&lists.siblings).into()),
                 field("merged", "merge function", text(&union(&lists.merged)).into()),
             ];
-            ("Lists", false, latest, fields)
+            (latest, fields)
         }
         Msg::Edit(packet) => {
             let edit = match packet.body.backlog.len() {
@@ -163,11 +163,11 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
                     packet.body.number.into(),
                 ),
             ];
-            ("Edit", false, format!("{edit}, by {}", names.name(packet.body.by)), fields)
+            (format!("{edit}, by {}", names.name(packet.body.by)), fields)
         }
         Msg::Receipt(heard) => {
-            ("Receipt", true, format!("up to {heard}"), vec![field("heard", "", (*heard).into())])
+            (format!("up to {heard}"), vec![field("heard", "", (*heard).into())])
         }
     };
-    MessageView { kind, reply, refusal: false, generation: None, summary, fields }
+    msg.info().view(summary, fields)
 }

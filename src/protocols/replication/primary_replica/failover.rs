@@ -2,7 +2,7 @@
 
 use super::log::{Log, Position};
 use super::state::{Role, State};
-use super::{HEARTBEAT, Msg, PATIENCE, PrimaryReplica};
+use super::{Msg, PrimaryReplica, Timer};
 use crate::protocols::blocks::quorum::{bit, majority};
 use crate::sim::protocol::Cx;
 use crate::types::NodeId;
@@ -11,7 +11,7 @@ impl PrimaryReplica {
     /// Starts the timeout after which a replica takes over. With manual failover there is none.
     pub(super) fn be_patient(&self, state: &State, cx: &mut Cx<'_, Self>) {
         if self.automatic || state.role == Role::Candidate {
-            cx.set_timer(PATIENCE, self.patience.0, self.patience.1);
+            cx.set_timer(Timer::Patience, self.patience.0, self.patience.1);
         }
     }
 
@@ -107,7 +107,7 @@ impl PrimaryReplica {
             return;
         }
         state.role = Role::Primary;
-        cx.cancel_timer(PATIENCE);
+        cx.cancel_timer(Timer::Patience);
         cx.note("became_primary", || [state.epoch.into(), state.agreed.count_ones().into()]);
         self.lead(state, cx);
     }
@@ -127,7 +127,7 @@ impl PrimaryReplica {
         (state.primary, state.agreed) = (None, 0);
         if led {
             cx.note("stepped_down", || [epoch.into()]);
-            cx.cancel_timer(HEARTBEAT);
+            cx.cancel_timer(Timer::Heartbeat);
             state.peers.clear();
             state.requests.redirect_all(None, cx);
         }

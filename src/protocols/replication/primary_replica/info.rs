@@ -1,5 +1,6 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use super::{Msg, Timer};
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
@@ -17,55 +18,30 @@ pub(super) static INFO: Info = Info {
     params: PARAMS,
     flaws: FLAWS,
     roles: &[
-        RoleInfo {
-            id: "primary",
-            plural: "primaries",
-            tone: Tone::Leading,
-            doc: "Accepts all writes and sends them to the replicas.",
-        },
-        RoleInfo {
-            id: "candidate",
-            plural: "candidates",
-            tone: Tone::Trying,
-            doc: "Asks the others to make it the primary.",
-        },
-        RoleInfo {
-            id: "replica",
-            plural: "replicas",
-            tone: Tone::Following,
-            doc: "Copies the writes of the primary.",
-        },
+        RoleInfo::new(
+            "primary",
+            "primaries",
+            Tone::Leading,
+            "Accepts all writes and sends them to the replicas.",
+        ),
+        RoleInfo::new(
+            "candidate",
+            "candidates",
+            Tone::Trying,
+            "Asks the others to make it the primary.",
+        ),
+        RoleInfo::new("replica", "replicas", Tone::Following, "Copies the writes of the primary."),
     ],
-    messages: &[
-        MessageInfo { id: "Ship", reply: false, doc: "The primary sends writes, or a heartbeat." },
-        MessageInfo {
-            id: "Confirm",
-            reply: true,
-            doc: "The replica has all writes up to this number.",
-        },
-        MessageInfo { id: "Diverged", reply: true, doc: "The replica lacks an earlier write." },
-        MessageInfo { id: "TakeOver", reply: false, doc: "A replica wants to be the primary." },
-        MessageInfo {
-            id: "Agree",
-            reply: true,
-            doc: "The sender agrees, and will refuse all older primaries.",
-        },
-        MessageInfo { id: "Outdated", reply: true, doc: "A later epoch has begun." },
-    ],
-    timers: &[
-        TimerInfo { id: "heartbeat", doc: "The primary's next heartbeat is due." },
-        TimerInfo {
-            id: "patience",
-            doc: "The primary has been silent for too long, so the replica tries to take over.",
-        },
-    ],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[CommandInfo {
         id: "promote",
         args: &[],
         doc: "Makes the server the primary, if a majority agrees. In a pair, it also takes over if the other server stays silent.",
     }],
     stage: &[
-        StagePart::Rows(LogWords { place: "index", settled: "acknowledged: client told" }),
+        StagePart::Graph,
+        StagePart::Rows(LogWords { place: "index", settled: "known to be acknowledged" }),
         StagePart::Picture("what a read finds"),
     ],
     clocks: &[],
@@ -75,46 +51,41 @@ pub(super) static INFO: Info = Info {
 };
 
 const PARAMS: &[ParamInfo] = &[
-    ParamInfo {
-        name: "replication",
-        doc: "When a write is acknowledged: at once, when some replicas have it, or all.",
-        kind: ParamKind::Choice { words: &["asynchronous", "semi_synchronous", "synchronous"] },
-    },
-    ParamInfo {
-        name: "confirmations",
-        doc: "How many replicas have to confirm a write if replication is semi-synchronous. 0 stands for \
+    ParamInfo::choice(
+        "replication",
+        &["asynchronous", "semi_synchronous", "synchronous"],
+        "When a write is acknowledged: at once, when some replicas have it, or all.",
+    ),
+    ParamInfo::count(
+        "confirmations",
+        0,
+        0..=8,
+        "How many replicas have to confirm a write if replication is semi-synchronous. 0 stands for \
               half of them.",
-        kind: ParamKind::Count { default: 0, min: 0, max: 8 },
-    },
-    ParamInfo {
-        name: "reads",
-        doc: "Which server answers reads: the primary, each server in turn, always the same one, or any server \
+    ),
+    ParamInfo::choice(
+        "reads",
+        &["primary", "any", "sticky", "token"],
+        "Which server answers reads: the primary, each server in turn, always the same one, or any server \
               that is recent enough for the client's token.",
-        kind: ParamKind::Choice { words: &["primary", "any", "sticky", "token"] },
-    },
-    ParamInfo {
-        name: "failover",
-        doc: "Whether a replica takes over by itself or is promoted by an operator.",
-        kind: ParamKind::Choice { words: &["automatic", "manual"] },
-    },
-    ParamInfo {
-        name: "heartbeat",
-        doc: "How often the primary sends a heartbeat.",
-        kind: ParamKind::Duration {
-            default: 100 * MILLISECOND,
-            min: 10 * MILLISECOND,
-            max: 60 * SECOND,
-        },
-    },
-    ParamInfo {
-        name: "patience",
-        doc: "How long a replica waits for the primary before it tries to take over: a random time in this range.",
-        kind: ParamKind::Range {
-            default: (400 * MILLISECOND, 800 * MILLISECOND),
-            min: 10 * MILLISECOND,
-            max: 60 * SECOND,
-        },
-    },
+    ),
+    ParamInfo::choice(
+        "failover",
+        &["automatic", "manual"],
+        "Whether a replica takes over by itself or is promoted by an operator.",
+    ),
+    ParamInfo::duration(
+        "heartbeat",
+        100 * MILLISECOND,
+        10 * MILLISECOND..=60 * SECOND,
+        "How often the primary sends a heartbeat.",
+    ),
+    ParamInfo::range(
+        "patience",
+        (400 * MILLISECOND, 800 * MILLISECOND),
+        10 * MILLISECOND..=60 * SECOND,
+        "How long a replica waits for the primary before it tries to take over: a random time in this range.",
+    ),
 ];
 
 const FLAWS: &[FlawInfo] = &[
@@ -146,58 +117,44 @@ const FLAWS: &[FlawInfo] = &[
 
 const SOURCE: &str = "Kleppmann 2017, chapter 5";
 
-const fn property(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    kind: PropertyKind,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source: SOURCE, kind }
-}
-
 const PROPERTIES: &[PropertyInfo] = &[
-    property(
-        "one_primary",
-        "One primary",
-        "An epoch has at most one primary.",
-        PropertyKind::Always,
-    ),
-    property(
+    PropertyInfo::always("one_primary", "One primary", "An epoch has at most one primary.", SOURCE),
+    PropertyInfo::always(
         "same_log",
         "Same log",
         "Entries with the same epoch and number are the same write on every server.",
-        PropertyKind::Always,
+        SOURCE,
     ),
-    property(
+    PropertyInfo::always(
         "acknowledged_kept",
         "Acknowledged writes are kept",
         "If every majority contains a server with the acknowledged writes, every new primary has them \
          all.",
-        PropertyKind::Always,
+        SOURCE,
     ),
-    property(
+    PropertyInfo::sometimes(
         "write_acknowledged",
         "A write is acknowledged",
         "A client's write takes effect.",
-        PropertyKind::Sometimes,
+        SOURCE,
     ),
-    property(
+    PropertyInfo::sometimes(
         "taken_over",
         "A replica takes over",
         "A replica becomes the primary.",
-        PropertyKind::Sometimes,
+        SOURCE,
     ),
-    property(
+    PropertyInfo::sometimes(
         "write_lost",
         "An acknowledged write is lost",
         "If too few replicas had to confirm it, a new primary lacks an acknowledged write.",
-        PropertyKind::Sometimes,
+        SOURCE,
     ),
-    property(
+    PropertyInfo::sometimes(
         "old_end_dropped",
         "Entries are dropped",
         "A server drops entries that the new primary does not have.",
-        PropertyKind::Sometimes,
+        SOURCE,
     ),
 ];
 
@@ -337,4 +294,10 @@ const NOTES: &[NoteInfo] = &[
         "the other server is silent",
         "{node} gets no answer from the other server. It takes over alone, because an operator has promoted it.",
     ),
+];
+
+pub(super) const KNOBS: &[Knob] = &[
+    Knob { param: "replication", label: "Replication", stops: &[] },
+    Knob { param: "reads", label: "Reads go to", stops: &[] },
+    Knob { param: "failover", label: "Failover", stops: &[] },
 ];

@@ -49,7 +49,9 @@
 //! *Session Guarantees for Weakly Consistent Replicated Data*, 1994.
 
 mod failover;
+mod card;
 mod info;
+mod rules;
 mod log;
 mod properties;
 mod serving;
@@ -69,16 +71,14 @@ use crate::protocols::blocks::quorum::majority;
 use crate::protocols::blocks::warnings::{self, ROUND_TRIP};
 use crate::service::{Consistency, KeyValue, KeyValueOp};
 use crate::sim::command::Command;
-use crate::sim::info::{Info, Params};
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Span, Time};
-use crate::view::{MessageView, NodeView, Panel};
+use crate::view::{Card, MessageView, NodeView, Panel, Remark};
 use state::Role;
-
-const HEARTBEAT: TimerTag = TimerTag(0);
-const PATIENCE: TimerTag = TimerTag(1);
 
 /// The servers that answer reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -109,58 +109,71 @@ pub struct PrimaryReplica {
     agreed_twice: bool,
 }
 
-/// The messages between servers. Each carries the epoch of its sender, or of the message that it
-/// answers.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Msg {
-    /// The primary sends the entries after number `after`; a heartbeat has none.
-    Ship {
-        /// The primary's epoch.
-        epoch: u64,
-        /// The previous entry: its number and its epoch.
-        after: (u64, u64),
-        /// The entries.
-        entries: Rc<[Entry]>,
-        /// How many entries are acknowledged and can be applied.
-        applied: u64,
-    },
-    /// The replica has stored the first `upto` entries.
-    Confirm {
-        /// The primary's epoch.
-        epoch: u64,
-        /// How many.
-        upto: u64,
-    },
-    /// The replica has no such previous entry.
-    Diverged {
-        /// The primary's epoch.
-        epoch: u64,
-        /// The last entry of each epoch in the replica's log.
-        ends: Rc<[Position]>,
-    },
-    /// A replica wants to be the primary of a new epoch.
-    TakeOver {
-        /// The new epoch.
-        epoch: u64,
-        /// The position of its log.
-        position: Position,
-    },
-    /// The sender accepts the new epoch and rejects earlier ones.
-    Agree {
-        /// The new epoch.
-        epoch: u64,
-        /// The sender's log, if it is more up to date than the candidate's.
-        more: Option<Log>,
-    },
-    /// A later epoch has started.
-    Outdated {
-        /// That epoch.
-        epoch: u64,
-    },
+crate::messages! {
+    /// The messages between servers. Each carries the epoch of its sender, or of the message that it
+    /// answers.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Msg {
+        /// The primary sends writes, or a heartbeat.
+        Ship {
+            /// The primary's epoch.
+            epoch: u64,
+            /// The previous entry: its number and its epoch.
+            after: (u64, u64),
+            /// The entries.
+            entries: Rc<[Entry]>,
+            /// How many entries are acknowledged and can be applied.
+            applied: u64,
+        },
+        /// The replica has all writes up to this number.
+        Confirm {
+            /// The primary's epoch.
+            epoch: u64,
+            /// How many.
+            upto: u64,
+        } as reply,
+        /// The replica lacks an earlier write.
+        Diverged {
+            /// The primary's epoch.
+            epoch: u64,
+            /// The last entry of each epoch in the replica's log.
+            ends: Rc<[Position]>,
+        } as reply,
+        /// A replica wants to be the primary.
+        TakeOver {
+            /// The new epoch.
+            epoch: u64,
+            /// The position of its log.
+            position: Position,
+        },
+        /// The sender agrees, and will refuse all older primaries.
+        Agree {
+            /// The new epoch.
+            epoch: u64,
+            /// The sender's log, if it is more up to date than the candidate's.
+            more: Option<Log>,
+        } as reply,
+        /// A later epoch has begun.
+        Outdated {
+            /// That epoch.
+            epoch: u64,
+        } as reply,
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// The primary's next heartbeat is due.
+        Heartbeat = "heartbeat",
+        /// The primary has been silent for too long, so the replica tries to take over.
+        Patience = "patience",
+    }
 }
 
 impl Protocol for PrimaryReplica {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -202,7 +215,7 @@ impl Protocol for PrimaryReplica {
         match state.role {
             Role::Primary => {
                 self.reset_replicas(state);
-                cx.set_timer(HEARTBEAT, self.heartbeat_us, self.heartbeat_us);
+                cx.set_timer(Timer::Heartbeat, self.heartbeat_us, self.heartbeat_us);
             }
             _ => self.be_patient(state, cx),
         }
@@ -238,9 +251,9 @@ impl Protocol for PrimaryReplica {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        match timer {
-            HEARTBEAT => self.ship_to_all(state, cx),
-            _ => self.on_patience_over(state, cx),
+        match Timer::from(timer) {
+            Timer::Heartbeat => self.ship_to_all(state, cx),
+            Timer::Patience => self.on_patience_over(state, cx),
         }
     }
 
@@ -257,14 +270,7 @@ impl Protocol for PrimaryReplica {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Ship { .. } => 0,
-            Msg::Confirm { .. } => 1,
-            Msg::Diverged { .. } => 2,
-            Msg::TakeOver { .. } => 3,
-            Msg::Agree { .. } => 4,
-            Msg::Outdated { .. } => 5,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -273,6 +279,18 @@ impl Protocol for PrimaryReplica {
 
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
         view::message(msg, names)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        card::words(msg)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(node, servers)
+    }
+
+    fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
+        card::remark(servers)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {

@@ -171,7 +171,10 @@ impl Monitor {
             let property = if safe { "acknowledged_kept" } else { "write_lost" };
             verdicts.found(property, &[state.me], || {
                 let name = servers.names.name(state.me);
-                format!("{name} is a primary without write {}, which was acknowledged", kept + 1)
+                format!(
+                    "write {} was acknowledged, but the primary {name} does not have it",
+                    kept + 1
+                )
             });
         }
         self.acknowledged.truncate(kept);

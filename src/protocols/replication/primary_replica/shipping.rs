@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::log::{Entry, Position};
 use super::state::{Peer, Role, State};
-use super::{HEARTBEAT, Msg, PrimaryReplica};
+use super::{Msg, PrimaryReplica, Timer};
 use crate::protocols::blocks::quorum::replicated_index;
 use crate::protocols::blocks::sessions::Command;
 use crate::sim::protocol::Cx;
@@ -32,7 +32,7 @@ impl PrimaryReplica {
         for to in cx.others() {
             Self::ship(state, to, cx);
         }
-        cx.set_timer(HEARTBEAT, self.heartbeat_us, self.heartbeat_us);
+        cx.set_timer(Timer::Heartbeat, self.heartbeat_us, self.heartbeat_us);
     }
 
     fn ship(state: &mut State, to: NodeId, cx: &mut Cx<'_, Self>) {

@@ -1,22 +1,24 @@
 //! Tests of crashes, and of whole clusters under faults.
 
-use super::{Msg, PrimaryReplica, State};
+use super::{Msg, PrimaryReplica};
 use crate::protocols::blocks::faults::{
     FAULTS, at, broken, random_faults, reached, request, setup,
 };
-use crate::service::{KeyValue, Service};
 use crate::sim::action::{Action, Target};
 use crate::sim::info::{ParamValue, Params};
-use crate::sim::protocol::{Cx, Effect, Protocol, Request, Servers};
-use crate::sim::rng::Rng;
+use crate::sim::protocol::{Protocol, Servers};
 use crate::sim::run::Run;
 use crate::sim::session::{Outcome, Session, Setup, Watch};
+use crate::sim::testing::Lab;
 use crate::sim::verdict::Verdicts;
 use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use crate::view::CardLine;
 
 const NAMES: NodeNames = NodeNames { servers: 3, clients: 1 };
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
+const N3: NodeId = NodeId(2);
+const C1: NodeId = NodeId(3);
 
 /// Sets a parameter that is one of several words.
 fn choose(setup: &mut Setup, name: &str, word: &'static str) {
@@ -38,31 +40,17 @@ fn answers(run: &Run) -> Vec<String> {
     run.calls().into_iter().map(|call| answer(call.outcome)).collect()
 }
 
-/// Runs a handler at a server, and returns its messages to others.
-fn act(
-    state: &mut State,
-    handler: impl FnOnce(&PrimaryReplica, &mut State, &mut Cx<'_, PrimaryReplica>),
-) -> Vec<(NodeId, Msg)> {
-    let engine = PrimaryReplica::new(&Params::defaults(PrimaryReplica::INFO));
-    let (mut rng, mut effects) = (Rng::new(1), Vec::new());
-    let me = state.me;
-    handler(&engine, state, &mut Cx::new(me, NAMES, 0, &mut rng, false, &mut effects));
-    let sent = effects.into_iter().filter_map(|effect| match effect {
-        Effect::Send(to, msg) => Some((to, msg)),
-        _ => None,
-    });
-    sent.collect()
+fn lab(me: NodeId) -> Lab<PrimaryReplica> {
+    Lab::new(&Params::defaults(PrimaryReplica::INFO), me)
 }
 
 #[test]
 fn a_crash_leaves_epoch_log_and_data_and_nothing_else() {
-    let engine = PrimaryReplica::new(&Params::defaults(PrimaryReplica::INFO));
-    let mut state = engine.init(N1);
-    act(&mut state, |engine, state, cx| engine.on_start(state, cx));
-    let op = KeyValue::parse(&["put", "x", "1"]).expect("an operation");
-    let request = Request { client: NodeId(3), number: 1, op };
-    act(&mut state, |engine, state, cx| engine.on_request(state, request, cx));
-    let left = engine.on_crash(&state, N1);
+    let mut lab = lab(N1);
+    lab.start();
+    lab.request(C1, 1, "put x 1");
+    lab.crash();
+    let left = lab.state;
     assert_eq!((left.epoch, left.log.len(), left.applied), (1, 1, 1));
     assert_eq!(left.machine.store.get("x"), Some("1"));
     assert!(left.is_primary() && left.peers.is_empty() && left.requests.waiting.is_empty());
@@ -70,15 +58,28 @@ fn a_crash_leaves_epoch_log_and_data_and_nothing_else() {
 
 #[test]
 fn a_replica_that_accepts_a_new_primary_refuses_the_old_one() {
-    let engine = PrimaryReplica::new(&Params::defaults(PrimaryReplica::INFO));
-    let mut state = engine.init(N2);
-    let take_over = Msg::TakeOver { epoch: 2, position: (0, 0) };
-    let sent =
-        act(&mut state, |engine, state, cx| engine.on_message(state, NodeId(2), take_over, cx));
-    assert_eq!(sent, [(NodeId(2), Msg::Agree { epoch: 2, more: None })]);
+    let mut lab = lab(N2);
+    let seen = lab.receive(N3, Msg::TakeOver { epoch: 2, position: (0, 0) });
+    assert_eq!(seen.sent, [(N3, Msg::Agree { epoch: 2, more: None })]);
     let ship = Msg::Ship { epoch: 1, after: (0, 0), entries: [].into(), applied: 0 };
-    let sent = act(&mut state, |engine, state, cx| engine.on_message(state, N1, ship, cx));
-    assert_eq!(sent, [(N1, Msg::Outdated { epoch: 2 })]);
+    assert_eq!(lab.receive(N1, ship).sent, [(N1, Msg::Outdated { epoch: 2 })]);
+}
+
+#[test]
+fn a_replica_is_shown_as_behind_until_it_has_the_last_write() {
+    let (mut primary, mut replica) = (lab(N1), lab(N2));
+    primary.start();
+    let (_, ship) = primary.request(C1, 1, "put x 1").sent.remove(0);
+    replica.receive(N1, ship);
+
+    let states = [primary.state, replica.state, lab(N3).state].map(Into::into);
+    let servers = Servers { states: &states, up: &[true; 3], names: NAMES };
+    let shown = [N2, N3].map(|node| {
+        let card = primary.protocol.card(node, &servers);
+        let [CardLine::Value(copy)] = &card.lines[..] else { panic!("{card:?}") };
+        format!("{}: {}", card.role, copy.text)
+    });
+    assert_eq!(shown, ["replica: x = 1", "behind: no x"]);
 }
 
 #[test]

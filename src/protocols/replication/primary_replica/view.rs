@@ -165,7 +165,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
         1 => "1 entry".to_string(),
         entries => format!("{entries} entries"),
     };
-    let (kind, reply, refusal, epoch, summary, mut fields) = match msg {
+    let (epoch, summary, mut fields) = match msg {
         Msg::Ship { epoch, after, entries, applied } => {
             let texts: Vec<String> =
                 entries.iter().map(|entry| entry.command.text(names)).collect();
@@ -180,20 +180,20 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
                 field("entries", "entries", listed),
                 field("applied", "entries that may take effect", (*applied).into()),
             ];
-            ("Ship", false, false, epoch, summary, fields)
+            (epoch, summary, fields)
         }
         Msg::Confirm { epoch, upto } => {
             let fields = vec![field("upto", "number of the last entry", (*upto).into())];
-            ("Confirm", true, false, epoch, format!("has entries up to {upto}"), fields)
+            (epoch, format!("has entries up to {upto}"), fields)
         }
         Msg::Diverged { epoch, ends } => {
             let last = ends.last().map_or(0, |end| end.1);
             let fields = vec![field("last", "number of the last entry", last.into())];
-            ("Diverged", true, true, epoch, format!("own log ends at {last}"), fields)
+            (epoch, format!("own log ends at {last}"), fields)
         }
         Msg::TakeOver { epoch, position } => {
             let fields = vec![field("entries", "entries of its log", position.1.into())];
-            ("TakeOver", false, false, epoch, format!("primary of epoch {epoch}?"), fields)
+            (epoch, format!("primary of epoch {epoch}?"), fields)
         }
         Msg::Agree { epoch, more } => {
             let more = more.as_ref().map(|log| count(log.len() as usize));
@@ -203,12 +203,11 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
             };
             let fields =
                 vec![field("log", "more recent log", more.map_or(Value::None, Value::from))];
-            ("Agree", true, false, epoch, summary, fields)
+            (epoch, summary, fields)
         }
-        Msg::Outdated { epoch } => {
-            ("Outdated", true, true, epoch, format!("epoch {epoch} has begun"), Vec::new())
-        }
+        Msg::Outdated { epoch } => (epoch, format!("epoch {epoch} has begun"), Vec::new()),
     };
     fields.insert(0, field("epoch", "epoch", (*epoch).into()));
-    MessageView { kind, reply, refusal, generation: Some(*epoch), summary, fields }
+    let refusal = matches!(msg, Msg::Diverged { .. } | Msg::Outdated { .. });
+    MessageView { refusal, generation: Some(*epoch), ..msg.info().view(summary, fields) }
 }

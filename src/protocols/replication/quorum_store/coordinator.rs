@@ -2,12 +2,16 @@
 
 use std::rc::Rc;
 
-use super::{AGAIN, AGAIN_US, Copy, Event, Msg, QuorumStore, State, Written, context};
+use super::{AGAIN_US, Copy, Event, Msg, QuorumStore, State, Timer, Written, context};
+use crate::protocols::blocks::copies::Recent;
+use crate::protocols::blocks::quorum::{bit, nodes};
 use crate::protocols::blocks::sessions::Status;
 use crate::protocols::blocks::siblings::{Dot, Seen};
 use crate::service::{MultiValueOp, MultiValueOut};
+use crate::sim::declare::Unhashed;
 use crate::sim::protocol::{Answer, Cx, Request, Token};
-use crate::types::NodeId;
+use crate::types::{NodeId, Time};
+use crate::view::Value;
 
 /// A server repeats its requests this often. Then it leaves missing copies to anti-entropy.
 const ATTEMPTS: u32 = 8;
@@ -34,6 +38,7 @@ pub struct Operation {
     attempts: u32,
     /// True if it began after the timer was set, so that the next timeout is too early for it.
     fresh: bool,
+    began: Unhashed<Time>,
 }
 
 impl Operation {
@@ -53,6 +58,19 @@ impl Operation {
             false => Msg::Store(self.id, self.key.clone(), self.copy.clone(), home),
         };
         cx.send(to, msg);
+    }
+
+    /// Reports the servers whose answers complete the operation.
+    fn report_quorum(&self, recent: &mut Recent, cx: &mut Cx<'_, QuorumStore>) {
+        let quorum = self.answered.iter().fold(0, |quorum, (server, _)| quorum | bit(*server));
+        let values = || [self.client.into(), Value::Nodes(nodes(quorum))];
+        if self.reads() {
+            cx.note("read_answered", values);
+            recent.read(&self.key, *self.began, quorum);
+        } else {
+            cx.note("write_answered", values);
+            recent.written(&self.key, cx.clock_for_display(), quorum);
+        }
     }
 
     fn has_answered(&self, server: NodeId) -> bool {
@@ -102,6 +120,7 @@ impl QuorumStore {
             replied: false,
             attempts: 0,
             fresh: state.running.iter().any(Operation::is_asking),
+            began: Unhashed(cx.clock_for_display()),
         };
         match write {
             None => {
@@ -123,7 +142,7 @@ impl QuorumStore {
         }
         // A steady stream of requests must not postpone the timer of earlier operations.
         if !operation.fresh {
-            cx.set_timer(AGAIN, AGAIN_US, AGAIN_US);
+            cx.set_timer(Timer::Again, AGAIN_US, AGAIN_US);
         }
         state.running.push(operation);
         self.count(state, state.running.len() - 1, cx);
@@ -138,9 +157,11 @@ impl QuorumStore {
         cx: &mut Cx<'_, Self>,
     ) {
         let (key, copy) = (operation.key.clone(), &mut operation.copy);
-        let taken = state.taken.or_insert_with(key.clone(), || 0);
+        let taken = state.taken.entry(key.clone()).or_default();
         *taken += 1;
         let dot = (state.me, *taken);
+        cx.note("write_numbered", || [key.clone().into(), dot.1.into()]);
+        state.journal.recent.writing(&key, *operation.began);
 
         // A context lacks the client's writes that timed out. They would pile up during a partition.
         let mut past = context::get(&operation.token, &key);
@@ -213,6 +234,7 @@ impl QuorumStore {
         let answers = operation.answered.len();
         if !operation.replied && answers as u32 >= needed {
             operation.replied = true;
+            operation.report_quorum(&mut state.journal.recent, cx);
             state.journal.events.push(self.reply(operation, cx));
         }
         if answers >= operation.asked.len() {
@@ -266,7 +288,7 @@ impl QuorumStore {
             }
         }
         if state.running.iter().any(Operation::is_asking) {
-            cx.set_timer(AGAIN, AGAIN_US, AGAIN_US);
+            cx.set_timer(Timer::Again, AGAIN_US, AGAIN_US);
         }
     }
 
@@ -284,6 +306,7 @@ impl QuorumStore {
                 continue;
             };
 
+            cx.note("stand_in_asked", || [next.into(), server.into()]);
             let stands_in = (next, Some(home.unwrap_or(server)));
             operation.asked.push(stands_in);
             if next != state.me {

@@ -1,5 +1,6 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use super::{Msg, Timer};
 use crate::protocols::blocks::quorum::SERVERS_MAX;
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
@@ -54,34 +55,14 @@ pub(super) static INFO: Info = Info {
             caught_by: &["no_false_conflict", "no_lost_update"],
         },
     ],
-    roles: &[RoleInfo {
-        id: "replica",
-        plural: "replicas",
-        tone: Tone::Following,
-        doc: "Stores copies, and handles reads and writes for clients.",
-    }],
-    messages: &[
-        MessageInfo { id: "Store", reply: false, doc: "Asks to store a write, or a newer copy." },
-        MessageInfo { id: "Stored", reply: true, doc: "It is stored." },
-        MessageInfo { id: "Fetch", reply: false, doc: "Asks for a copy." },
-        MessageInfo { id: "Found", reply: true, doc: "The copy." },
-        MessageInfo {
-            id: "Compare",
-            reply: false,
-            doc: "Hashes of ranges of keys, for comparison.",
-        },
-        MessageInfo { id: "Exchange", reply: false, doc: "The copies of the ranges that differ." },
-    ],
-    timers: &[
-        TimerInfo {
-            id: "again",
-            doc: "Servers that have not answered are asked again or replaced.",
-        },
-        TimerInfo {
-            id: "sync",
-            doc: "The server hands over hints, and compares its copies with another server.",
-        },
-    ],
+    roles: &[RoleInfo::new(
+        "replica",
+        "replicas",
+        Tone::Following,
+        "Stores copies, and handles reads and writes for clients.",
+    )],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[],
     stage: &[
         StagePart::Graph,
@@ -96,120 +77,98 @@ pub(super) static INFO: Info = Info {
 };
 
 const PARAMS: &[ParamInfo] = &[
-    ParamInfo {
-        name: "copies",
-        doc: "N: how many servers store each key. If there are fewer servers, all of them do.",
-        kind: ParamKind::Count { default: 3, min: 1, max: SERVERS_MAX as u64 },
-    },
-    ParamInfo {
-        name: "write",
-        doc: "W: how many copies must be stored before a write is answered. A value above N counts as N.",
-        kind: ParamKind::Count { default: 2, min: 1, max: SERVERS_MAX as u64 },
-    },
-    ParamInfo {
-        name: "read",
-        doc: "R: how many copies must be read before a read is answered. A value above N counts as N.",
-        kind: ParamKind::Count { default: 2, min: 1, max: SERVERS_MAX as u64 },
-    },
-    ParamInfo {
-        name: "conflicts",
-        doc: "Whether all concurrent writes are kept, or only the one with the latest timestamp.",
-        kind: ParamKind::Choice { words: &["siblings", "last_writer_wins"] },
-    },
-    ParamInfo {
-        name: "sloppy",
-        doc: "Whether other servers stand in for those that do not answer.",
-        kind: ParamKind::Flag { default: false },
-    },
-    ParamInfo {
-        name: "read_repair",
-        doc: "Whether reads update old copies that they find.",
-        kind: ParamKind::Flag { default: true },
-    },
-    ParamInfo {
-        name: "ask",
-        doc: "Whether a read asks all copies, or only as many as it needs, chosen at random.",
-        kind: ParamKind::Choice { words: &["all", "enough"] },
-    },
-    ParamInfo {
-        name: "anti_entropy",
-        doc: "How often a server compares its copies with those of another one, and hands over hints.",
-        kind: ParamKind::Duration {
-            default: 200 * MILLISECOND,
-            min: 10 * MILLISECOND,
-            max: 3_600 * SECOND,
-        },
-    },
+    ParamInfo::count(
+        "copies",
+        3,
+        1..=SERVERS_MAX as u64,
+        "N: how many servers store each key. If there are fewer servers, all of them do.",
+    ),
+    ParamInfo::count(
+        "write",
+        2,
+        1..=SERVERS_MAX as u64,
+        "W: how many copies must be stored before a write is answered. A value above N counts as N.",
+    ),
+    ParamInfo::count(
+        "read",
+        2,
+        1..=SERVERS_MAX as u64,
+        "R: how many copies must be read before a read is answered. A value above N counts as N.",
+    ),
+    ParamInfo::choice(
+        "conflicts",
+        &["siblings", "last_writer_wins"],
+        "Whether all concurrent writes are kept, or only the one with the latest timestamp.",
+    ),
+    ParamInfo::flag(
+        "sloppy",
+        false,
+        "Whether other servers stand in for those that do not answer.",
+    ),
+    ParamInfo::flag("read_repair", true, "Whether reads update old copies that they find."),
+    ParamInfo::choice(
+        "ask",
+        &["all", "enough"],
+        "Whether a read asks all copies, or only as many as it needs, chosen at random.",
+    ),
+    ParamInfo::duration(
+        "anti_entropy",
+        200 * MILLISECOND,
+        10 * MILLISECOND..=3_600 * SECOND,
+        "How often a server compares its copies with those of another one, and hands over hints.",
+    ),
 ];
 
 const SOURCE: &str = "DeCandia et al. 2007";
 
-const fn property(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    source: &'static str,
-    kind: PropertyKind,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source, kind }
-}
-
 const PROPERTIES: &[PropertyInfo] = &[
-    property(
+    PropertyInfo::always(
         "no_lost_update",
         "No lost update",
         "If siblings are kept, only a write whose client has read or written a value can replace it.",
         "Preguiça et al. 2010, section 2",
-        PropertyKind::Always,
     ),
-    property(
+    PropertyInfo::always(
         "hint_kept",
         "Hints are kept",
         "A copy that counted towards a write's quorum is not lost: it stays with the stand-in until its own server has it.",
         "DeCandia et al. 2007, section 4.6",
-        PropertyKind::Always,
     ),
-    property(
+    PropertyInfo::sometimes(
         "siblings_seen",
         "Siblings",
         "Concurrent writes leave several values of a key.",
         SOURCE,
-        PropertyKind::Sometimes,
     ),
-    property(
+    PropertyInfo::sometimes(
         "hint_handed_over",
         "A hint is handed over",
         "A server gets a write that another one has kept for it.",
         SOURCE,
-        PropertyKind::Sometimes,
     ),
-    property(
+    PropertyInfo::sometimes(
         "write_dropped",
         "A write is dropped",
         "With `last_writer_wins`, a write disappears although no client had read it.",
         SOURCE,
-        PropertyKind::Sometimes,
     ),
-    property(
+    PropertyInfo::always(
         "no_false_conflict",
         "No false conflict",
         "If siblings are kept, a write replaces the values that its client has read or written before.",
         "DeCandia et al. 2007, section 4.4",
-        PropertyKind::Always,
     ),
-    property(
+    PropertyInfo::always(
         "written_once",
         "Written once",
         "A request becomes at most one write, and never after a later write of its client to that key.",
         "Ongaro 2014, section 6.3",
-        PropertyKind::Always,
     ),
-    property(
+    PropertyInfo::always(
         "latest_write_read",
         "Reads find the latest write",
         "With strict quorums and R + W > N, a read finds every write that was acknowledged before it began, or a newer one.",
         "DeCandia et al. 2007, section 4.5",
-        PropertyKind::Always,
     ),
 ];
 
@@ -278,4 +237,38 @@ const NOTES: &[NoteInfo] = &[
         "for {0}, answers: {1}",
         "{node} stops asking for {0}, because too few servers answer. Only late answers can still complete the request.",
     ),
+    NoteInfo::new(
+        "write_numbered",
+        Detail,
+        "A write gets its name: the coordinator and a number.",
+        "write {1} of {0}",
+        "{node} takes this as its write number {1} of {0}.",
+    ),
+    NoteInfo::new(
+        "write_answered",
+        Step,
+        "Enough copies are stored, so the coordinator answers.",
+        "stored on {1}",
+        "{node} tells {0} that the write is done, because it is stored on {1}.",
+    ),
+    NoteInfo::new(
+        "read_answered",
+        Step,
+        "Enough copies are read, so the coordinator answers.",
+        "read from {1}",
+        "{node} answers {0} with the newest value on {1}.",
+    ),
+    NoteInfo::new(
+        "stand_in_asked",
+        Detail,
+        "A server does not answer, so the coordinator asks the next one on the ring.",
+        "{0} for {1}",
+        "{1} does not answer, so {node} asks {0} instead.",
+    ),
+];
+
+pub(super) const KNOBS: &[Knob] = &[
+    Knob { param: "write", label: "Write quorum W", stops: &["1", "2", "3", "4", "5"] },
+    Knob { param: "read", label: "Read quorum R", stops: &["1", "2", "3", "4", "5"] },
+    Knob { param: "sloppy", label: "Stand-ins for silent servers", stops: &[] },
 ];

@@ -52,36 +52,37 @@
 
 mod context;
 mod coordinator;
+mod card;
 mod info;
+mod rules;
 mod properties;
 mod repair;
 #[cfg(test)]
 mod tests;
 mod view;
 
-use std::hash::{Hash, Hasher};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 pub use properties::Monitor;
 
-use crate::order::SortedMap;
 use crate::protocols::blocks::answers::answers;
+use crate::protocols::blocks::copies::Recent;
 use crate::protocols::blocks::placement::ring::Ring;
 use crate::protocols::blocks::placement::{Placement, Server, hash};
 use crate::protocols::blocks::sessions::Sessions;
 use crate::protocols::blocks::siblings::{Dot, Seen, Siblings};
 use crate::service::{Consistency, MultiValue, MultiValueOp};
 use crate::sim::chunks::Chunks;
-use crate::sim::info::{Info, Params};
+use crate::sim::declare::Unhashed;
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::session::Call;
 use crate::sim::verdict::Verdicts;
 use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Span, Time};
-use crate::view::{MessageView, NodeView, Panel};
+use crate::view::{Card, MessageView, NodeView, Panel, Remark};
 use coordinator::Operation;
-
-const AGAIN: TimerTag = TimerTag(0);
-const SYNC: TimerTag = TimerTag(1);
 
 /// After this time, a server repeats its requests or asks other servers.
 const AGAIN_US: Time = 100 * MILLISECOND;
@@ -129,11 +130,11 @@ pub type Copy = Siblings<Written>;
 pub struct State {
     me: NodeId,
     /// Durable: the copies of its own keys and of those that it keeps for other servers.
-    copies: SortedMap<Rc<str>, Copy>,
+    copies: BTreeMap<Rc<str>, Copy>,
     /// Durable: the hints, each with the server for which it keeps a copy, and the key.
     hints: Vec<(NodeId, Rc<str>)>,
     /// Durable: how many writes of each key it has received from clients.
-    taken: SortedMap<Rc<str>, u64>,
+    taken: BTreeMap<Rc<str>, u64>,
     /// Durable: the number of its requests, so that it can ignore old answers.
     asked: u64,
     /// Durable: the last request of each client. It is recorded when it begins, because a write may
@@ -147,13 +148,14 @@ pub struct State {
 
 /// The history, for pictures and properties. No handler reads it, so it is not part of the state's
 /// hash.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub struct Journal {
-    events: Chunks<Event>,
+    events: Unhashed<Chunks<Event>>,
+    recent: Unhashed<Recent>,
     /// The last comparison: for each level of the tree the nodes that differed.
-    compared: Vec<Vec<u32>>,
+    compared: Unhashed<Vec<Vec<u32>>>,
     /// The other server of that comparison.
-    with: Option<NodeId>,
+    with: Unhashed<Option<NodeId>>,
 }
 
 /// A step of a client's request at its coordinator. `number` is that of the request.
@@ -171,34 +173,42 @@ enum Event {
     Acknowledged { client: NodeId, number: u64, key: Rc<str>, dot: Dot },
 }
 
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
-}
-
 /// Some nodes of a level of a hash tree: their indices and hashes.
 pub type Hashes = Rc<[(u32, u64)]>;
 
-/// The messages between servers. The number identifies the request.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Msg {
-    /// Merges this copy into the receiver's; as a hint for another server, if one is named.
-    Store(u64, Rc<str>, Copy, Option<NodeId>),
-    /// The copy is stored.
-    Stored(u64),
-    /// Asks for the copy of a key.
-    Fetch(u64, Rc<str>),
-    /// The copy.
-    Found(u64, Copy),
-    /// Hashes of the sender at this level of the tree.
-    Compare(u32, Hashes),
-    /// The sender's copies in the ranges that differ, and the ranges if it requests the receiver's
-    /// copies.
-    Exchange(Rc<[(Rc<str>, Copy)]>, Rc<[u32]>),
+crate::messages! {
+    /// The messages between servers. The number identifies the request.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Msg {
+        /// Asks to store a write, or a newer copy.
+        Store(u64, Rc<str>, Copy, Option<NodeId>),
+        /// It is stored.
+        Stored(u64) as reply,
+        /// Asks for a copy.
+        Fetch(u64, Rc<str>),
+        /// The copy.
+        Found(u64, Copy) as reply,
+        /// Hashes of ranges of keys, for comparison.
+        Compare(u32, Hashes),
+        /// The copies of the ranges that differ.
+        Exchange(Rc<[(Rc<str>, Copy)]>, Rc<[u32]>),
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// Servers that have not answered are asked again or replaced.
+        Again = "again",
+        /// The server hands over hints, and compares its copies with another server.
+        Sync = "sync",
+    }
 }
 
 impl Protocol for QuorumStore {
     const INFO: &'static Info = &info::INFO;
     const RETRIES: bool = false;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = MultiValue;
@@ -232,9 +242,9 @@ impl Protocol for QuorumStore {
     fn init(&self, me: NodeId) -> State {
         State {
             me,
-            copies: SortedMap::default(),
+            copies: BTreeMap::default(),
             hints: Vec::new(),
-            taken: SortedMap::default(),
+            taken: BTreeMap::default(),
             asked: 0,
             sessions: Sessions::default(),
             running: Vec::new(),
@@ -244,12 +254,12 @@ impl Protocol for QuorumStore {
     }
 
     fn on_start(&self, _state: &mut State, cx: &mut Cx<'_, Self>) {
-        cx.set_timer(SYNC, self.sync_us, self.sync_us);
+        cx.set_timer(Timer::Sync, self.sync_us, self.sync_us);
     }
 
     /// Everything is on disk except the operations in progress.
     fn on_crash(&self, old: &State, _me: NodeId) -> State {
-        let taken = if self.counter_forgotten { SortedMap::default() } else { old.taken.clone() };
+        let taken = if self.counter_forgotten { BTreeMap::default() } else { old.taken.clone() };
         State { taken, running: Vec::new(), ..old.clone() }
     }
 
@@ -268,9 +278,9 @@ impl Protocol for QuorumStore {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        match timer {
-            AGAIN => self.ask_again(state, cx),
-            _ => self.sync(state, cx),
+        match Timer::from(timer) {
+            Timer::Again => self.ask_again(state, cx),
+            Timer::Sync => self.sync(state, cx),
         }
     }
 
@@ -285,14 +295,7 @@ impl Protocol for QuorumStore {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Store(..) => 0,
-            Msg::Stored(_) => 1,
-            Msg::Fetch(..) => 2,
-            Msg::Found(..) => 3,
-            Msg::Compare(..) => 4,
-            Msg::Exchange(..) => 5,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {
@@ -301,6 +304,18 @@ impl Protocol for QuorumStore {
 
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
         view::message(msg, names)
+    }
+
+    fn message_words(&self, msg: &Msg, names: NodeNames) -> String {
+        card::words(msg, names)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::card(self, node, servers)
+    }
+
+    fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
+        Some(card::remark(self, servers))
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -335,8 +350,8 @@ impl Protocol for QuorumStore {
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
         let hint = servers.leftover("a hint", |state| !state.hints.is_empty());
         hint.or_else(|| {
-            let mut keys = servers.states.iter().flat_map(|state| state.copies.entries());
-            keys.find_map(|(key, _)| {
+            let mut keys = servers.states.iter().flat_map(|state| state.copies.keys());
+            keys.find_map(|key| {
                 let copy = |home: &NodeId| servers.states[home.index()].copy(key);
                 let homes = self.homes(key);
                 let differ = homes.iter().any(|home| copy(home) != copy(&homes[0]));
@@ -383,7 +398,7 @@ impl QuorumStore {
         home: Option<NodeId>,
         cx: &mut Cx<'_, Self>,
     ) {
-        let own = state.copies.or_insert_with(key.clone(), Copy::default);
+        let own = state.copies.entry(key.clone()).or_default();
         let news = own.merge(copy);
         self.resolve(own);
         if news {

@@ -210,7 +210,7 @@ impl Monitor {
     /// Checks that only writes that a later writer had seen are gone.
     fn check_copies(&self, check: &mut Check<'_>) {
         let (me, names) = (check.state.me, check.servers.names);
-        for (key, copy) in check.state.copies.entries() {
+        for (key, copy) in &check.state.copies {
             if copy.values.len() > 1 {
                 check
                     .verdicts
@@ -222,7 +222,7 @@ impl Monitor {
                     if check.engine.siblings { "no_lost_update" } else { "write_dropped" };
                 check.verdicts.found(property, &[me], || {
                     let (name, by) = (names.name(me), names.name(*by));
-                    format!("{name} has dropped a write of {key} by {by}, which no client had read")
+                    format!("{name} has lost a value of {key} from {by}, which no client had read")
                 });
             }
         }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Copy, Hashes, Msg, QuorumStore, SYNC, State};
+use super::{Copy, Hashes, Msg, QuorumStore, State, Timer};
 use crate::protocols::blocks::merkle::{Tree, leaf};
 use crate::protocols::blocks::placement::hash;
 use crate::sim::protocol::Cx;
@@ -27,7 +27,7 @@ fn digest(copy: &Copy) -> u64 {
 impl QuorumStore {
     /// Periodically hands over hints, and compares copies with another server.
     pub(super) fn sync(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        cx.set_timer(SYNC, self.sync_us, self.sync_us);
+        cx.set_timer(Timer::Sync, self.sync_us, self.sync_us);
         for (home, key) in state.hints.clone() {
             let copy = state.copy(&key);
             cx.send(home, Msg::Store(handover(&key, &copy), key.clone(), copy, None));
@@ -39,7 +39,7 @@ impl QuorumStore {
         state.next_peer = state.next_peer % self.servers + 1;
         if peer != state.me {
             let tree = self.tree(state, peer);
-            (state.journal.compared, state.journal.with) = (Vec::new(), Some(peer));
+            (*state.journal.compared, *state.journal.with) = (Vec::new(), Some(peer));
             cx.send(peer, Msg::Compare(0, [(0, tree.hash(0, 0))].into()));
         }
     }
@@ -80,12 +80,12 @@ impl QuorumStore {
         &'a self,
         state: &'a State,
         peer: NodeId,
-    ) -> impl Iterator<Item = &'a (Rc<str>, Copy)> {
+    ) -> impl Iterator<Item = (&'a Rc<str>, &'a Copy)> {
         let both = move |key: &str| {
             let homes = self.homes(key);
             homes.contains(&state.me) && homes.contains(&peer)
         };
-        state.copies.entries().iter().filter(move |(key, _)| both(key))
+        state.copies.iter().filter(move |(key, _)| both(key))
     }
 
     /// Compares another server's hashes. Where they differ, the children are compared next, and
@@ -100,7 +100,7 @@ impl QuorumStore {
     ) {
         let tree = self.tree(state, from);
         let differing = tree.differing(level, hashes);
-        state.journal.with = Some(from);
+        *state.journal.with = Some(from);
         state.journal.compared.truncate(level as usize);
         state.journal.compared.resize(level as usize, Vec::new());
         state.journal.compared.push(differing.clone());
@@ -118,7 +118,8 @@ impl QuorumStore {
 
     fn in_ranges(&self, state: &State, peer: NodeId, ranges: &[u32]) -> Rc<[(Rc<str>, Copy)]> {
         let within = |key: &str| ranges.contains(&leaf(hash(key.as_bytes(), 0), DEPTH));
-        self.shared(state, peer).filter(|(key, _)| within(key)).cloned().collect()
+        let copies = self.shared(state, peer).filter(|(key, _)| within(key));
+        copies.map(|(key, copy)| (key.clone(), copy.clone())).collect()
     }
 
     /// Merges copies of another server, and sends this server's copies if it requests them.

@@ -1,15 +1,15 @@
 //! Tests of quorums with and without overlap.
 
-use super::{Copy, Msg, QuorumStore, SYNC, State, Written};
+use super::{Copy, Msg, QuorumStore, Timer, Written};
 use crate::protocols::blocks::faults::{at, broken, request, setup};
 use crate::protocols::blocks::siblings::Seen;
 use crate::sim::action::{Action, Target};
 use crate::sim::info::{ParamValue, Params};
-use crate::sim::protocol::{Cx, Effect, Protocol};
-use crate::sim::rng::Rng;
+use crate::sim::protocol::Protocol;
 use crate::sim::run::Run;
 use crate::sim::session::{Outcome, Session, Setup, Watch};
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use crate::sim::testing::Lab;
+use crate::types::{MILLISECOND, NodeId, SECOND, Time};
 
 fn set(params: &mut Params, name: &str, value: ParamValue) {
     let place = QuorumStore::INFO.params.iter().position(|param| param.name == name);
@@ -71,21 +71,6 @@ fn concurrent_writes_are_read_together_and_replaced_by_the_next() {
     assert_eq!(broken(&run), [""; 0]);
 }
 
-/// Runs a handler at a server, and returns the receivers and numbers of its `Store` messages.
-fn stores(
-    state: &mut State,
-    handler: impl FnOnce(&mut State, &mut Cx<'_, QuorumStore>),
-) -> Vec<(NodeId, u64)> {
-    let (mut rng, mut effects) = (Rng::new(1), Vec::new());
-    let (me, names) = (state.me, NodeNames { servers: 5, clients: 1 });
-    handler(state, &mut Cx::new(me, names, 0, &mut rng, false, &mut effects));
-    let stores = effects.into_iter().filter_map(|effect| match effect {
-        Effect::Send(to, Msg::Store(id, ..)) => Some((to, id)),
-        _ => None,
-    });
-    stores.collect()
-}
-
 #[test]
 fn a_stand_in_keeps_its_copy_until_each_server_has_confirmed_the_latest_one() {
     let engine = QuorumStore::new(&Params::defaults(QuorumStore::INFO));
@@ -98,24 +83,39 @@ fn a_stand_in_keeps_its_copy_until_each_server_has_confirmed_the_latest_one() {
         copy.write((coordinator, number), written, &Seen::default());
         Msg::Store(number, "x".into(), copy, Some(home))
     };
-    let receive = |state: &mut State, from, msg| {
-        stores(state, |state, cx| engine.on_message(state, from, msg, cx));
-        (state.hints.len(), state.copies.get("x").is_some())
+    let receive = |lab: &mut Lab<QuorumStore>, from, msg| {
+        lab.receive(from, msg);
+        (lab.state.hints.len(), lab.state.copies.contains_key("x"))
     };
-    let sync = |state: &mut State| stores(state, |state, cx| engine.on_timer(state, SYNC, cx));
+    let hand_over = |lab: &mut Lab<QuorumStore>| match lab.timer(Timer::Sync).sent[0] {
+        (_, Msg::Store(id, ..)) => id,
+        ref other => panic!("{other:?}"),
+    };
 
     // A server that the key belongs to keeps its copy in any case.
     for (me, keeps) in [(outsider, false), (coordinator, true)] {
-        let state = &mut engine.init(me);
-        receive(state, coordinator, write(1, first));
-        let outdated = sync(state)[0].1;
-        receive(state, coordinator, write(2, second));
-        assert_eq!(receive(state, first, Msg::Stored(outdated)), (2, true));
+        let lab = &mut Lab::new(&Params::defaults(QuorumStore::INFO), me);
+        receive(lab, coordinator, write(1, first));
+        let outdated = hand_over(lab);
+        receive(lab, coordinator, write(2, second));
+        assert_eq!(receive(lab, first, Msg::Stored(outdated)), (2, true));
 
-        let latest = sync(state)[0].1;
-        assert_eq!(receive(state, second, Msg::Stored(latest)), (1, true));
-        assert_eq!(state.hints[0].0, first);
-        assert_eq!(receive(state, first, Msg::Stored(latest)), (0, keeps));
+        let latest = hand_over(lab);
+        assert_eq!(receive(lab, second, Msg::Stored(latest)), (1, true));
+        assert_eq!(lab.state.hints[0].0, first);
+        assert_eq!(receive(lab, first, Msg::Stored(latest)), (0, keeps));
+    }
+}
+
+#[test]
+fn the_stage_says_whether_a_read_has_met_the_last_write() {
+    for (size, expected) in [(1, "no overlap"), (3, "overlap: n1 n2 n3")] {
+        let mut setup = setup(QuorumStore::INFO, 3, 2, &[]);
+        set(&mut setup.params, "write", ParamValue::Count(size));
+        set(&mut setup.params, "read", ParamValue::Count(size));
+        setup.script.push(at(100 * MILLISECOND, request(3, "put x 1")));
+        setup.script.push(at(500 * MILLISECOND, request(4, "get x")));
+        assert_eq!(run(setup, SECOND).board().remark.expect("always one").text, expected);
     }
 }
 

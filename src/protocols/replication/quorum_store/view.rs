@@ -20,7 +20,7 @@ const KEYS_MAX: usize = 6;
 const NODES_MAX: usize = 31;
 
 /// The values of a copy in a few words.
-fn text(copy: &Copy) -> String {
+pub(super) fn text(copy: &Copy) -> String {
     let values = copy.values.iter().filter_map(|(_, written)| written.value.as_deref());
     let values: Vec<&str> = values.collect();
     if values.is_empty() { "absent".to_string() } else { values.join(" | ") }
@@ -43,9 +43,9 @@ pub(super) fn node(engine: &QuorumStore, state: &State) -> NodeView {
         needed: if operation.reads() { engine.read } else { engine.write },
         of: engine.copies,
     });
-    let rows = state.copies.entries().iter().map(|(key, copy)| (key.to_string(), text(copy)));
+    let rows = state.copies.iter().map(|(key, copy)| (key.to_string(), text(copy)));
     let hints: Vec<NodeId> = state.hints.iter().map(|(home, _)| *home).collect();
-    let siblings = state.copies.entries().iter().map(|(_, copy)| copy.values.len()).max();
+    let siblings = state.copies.values().map(|copy| copy.values.len()).max();
     NodeView {
         role: "replica",
         letter: 'R',
@@ -57,7 +57,7 @@ pub(super) fn node(engine: &QuorumStore, state: &State) -> NodeView {
             hints => format!("{hints} hints"),
         },
         fields: vec![
-            field("keys", "keys", (state.copies.entries().len() as u64).into(), true),
+            field("keys", "keys", (state.copies.len() as u64).into(), true),
             field("hints", "servers for which it keeps writes", Value::Nodes(hints), true),
             field("siblings", "most values of a key", (siblings.unwrap_or(0) as u64).into(), true),
             field("running", "operations in progress", (running().count() as u64).into(), false),
@@ -94,10 +94,20 @@ pub(super) fn values(
     states.map(value).collect()
 }
 
+/// The copy of a key that all servers would have after merging theirs.
+pub(super) fn newest(engine: &QuorumStore, servers: &Servers<'_, QuorumStore>, key: &str) -> Copy {
+    let mut all = Copy::default();
+    for copy in servers.states.iter().filter_map(|state| state.copies.get(key)) {
+        all.merge(copy);
+    }
+    engine.resolve(&mut all);
+    all
+}
+
 fn copies(engine: &QuorumStore, servers: &Servers<'_, QuorumStore>) -> Panel {
     let mut keys: Vec<Rc<str>> = Vec::new();
     for state in servers.states {
-        for (key, _) in state.copies.entries() {
+        for key in state.copies.keys() {
             if let Err(place) = keys.binary_search(key) {
                 keys.insert(place, key.clone());
             }
@@ -105,15 +115,7 @@ fn copies(engine: &QuorumStore, servers: &Servers<'_, QuorumStore>) -> Panel {
     }
     keys.truncate(KEYS_MAX);
     let homes: Vec<Vec<NodeId>> = keys.iter().map(|key| engine.homes(key)).collect();
-    let newest = |key: &Rc<str>| {
-        let mut all = Copy::default();
-        for state in servers.states {
-            all.merge(&state.copy(key));
-        }
-        engine.resolve(&mut all);
-        all
-    };
-    let newest: Vec<Copy> = keys.iter().map(newest).collect();
+    let newest: Vec<Copy> = keys.iter().map(|key| newest(engine, servers, key)).collect();
     let spot = |state: &State, place: usize| {
         let key = &keys[place];
         let home = homes[place].contains(&state.me);
@@ -220,7 +222,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
             field("version", "version vector", copy.seen.show().into()),
         ]
     };
-    let (kind, reply, summary, fields) = match msg {
+    let (summary, fields) = match msg {
         Msg::Store(_, key, copy, home) => {
             let mut fields = of(key, copy);
             let mut summary = format!("{key} = {}", text(copy));
@@ -228,18 +230,16 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
                 fields.push(field("hint", "hint", Value::Node(*home)));
                 summary.push_str(&format!(", for {}", names.name(*home)));
             }
-            ("Store", false, summary, fields)
+            (summary, fields)
         }
-        Msg::Stored(_) => ("Stored", true, "stored".to_string(), Vec::new()),
-        Msg::Fetch(_, key) => {
-            ("Fetch", false, format!("{key}?"), vec![field("key", "key", key.clone().into())])
-        }
+        Msg::Stored(_) => ("stored".to_string(), Vec::new()),
+        Msg::Fetch(_, key) => (format!("{key}?"), vec![field("key", "key", key.clone().into())]),
         Msg::Found(_, copy) => {
             let fields = vec![
                 field("value", "values", text(copy).into()),
                 field("version", "version vector", copy.seen.show().into()),
             ];
-            ("Found", true, text(copy), fields)
+            (text(copy), fields)
         }
         Msg::Compare(level, hashes) => {
             let count = hashes.len() as u64;
@@ -251,7 +251,7 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
                 field("level", "level of the tree", (*level).into()),
                 field("hashes", "hashes", count.into()),
             ];
-            ("Compare", false, summary, fields)
+            (summary, fields)
         }
         Msg::Exchange(copies, wanted) => {
             let keys: Vec<&str> = copies.iter().map(|(key, _)| &**key).collect();
@@ -263,8 +263,8 @@ pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
                 field("copies", "copies", (copies.len() as u64).into()),
                 field("ranges", "requested ranges", (wanted.len() as u64).into()),
             ];
-            ("Exchange", false, summary, fields)
+            (summary, fields)
         }
     };
-    MessageView { kind, reply, refusal: false, generation: None, summary, fields }
+    msg.info().view(summary, fields)
 }

@@ -1,0 +1,64 @@
+//! The algorithm in plain steps.
+
+use super::Timer;
+use crate::sim::rules::{Rule, RuleGroup, Trigger};
+
+pub(super) const RULES: &[RuleGroup] = &[
+    RuleGroup {
+        when: "When a client reads or writes (round 1)",
+        source: "Attiya et al. 1995; Lynch and Shvartsman 1997",
+        on: &[Trigger::Request],
+        rules: &[Rule::sends(
+            "First ask all servers for their latest version, also for a write.",
+            "Ask",
+        )
+        .flaws(&["version_not_asked"])],
+    },
+    RuleGroup {
+        when: "When a server asks for the latest version",
+        source: "Attiya et al. 1995, section 3",
+        on: &[Trigger::Message("Ask")],
+        rules: &[Rule::sends("Answer with your value and its version.", "Latest")],
+    },
+    RuleGroup {
+        when: "When a majority has told its versions (round 2)",
+        source: "Attiya et al. 1995; Lynch and Shvartsman 1997",
+        on: &[Trigger::Message("Latest"), Trigger::Request],
+        rules: &[
+            Rule::noted(
+                "For a write, use the next number after the latest. Your name breaks ties.",
+                &["version_taken"],
+            ),
+            Rule::noted(
+                "For a read, take the latest value, and write it back before you answer.",
+                &["written_back"],
+            )
+            .flaws(&["no_write_back"]),
+            Rule::sends("Ask all servers to store that value and version.", "Store"),
+        ],
+    },
+    RuleGroup {
+        when: "When a version arrives",
+        source: "Attiya et al. 1995, section 3",
+        on: &[Trigger::Message("Store")],
+        rules: &[
+            Rule::noted("Store it if it is later than yours.", &["stored"]),
+            Rule::sends("Confirm in either case.", "Stored"),
+        ],
+    },
+    RuleGroup {
+        when: "When a majority has confirmed",
+        source: "Attiya et al. 1995, section 3",
+        on: &[Trigger::Message("Stored")],
+        rules: &[Rule::sends("Answer the client.", "Reply")],
+    },
+    RuleGroup {
+        when: "When answers are overdue",
+        source: "Attiya et al. 1995, section 3, for links that lose messages",
+        on: &[Trigger::Timer(Timer::Again.id())],
+        rules: &[
+            Rule::sends("In round 1, ask the silent servers again.", "Ask"),
+            Rule::sends("In round 2, send them the version again.", "Store"),
+        ],
+    },
+];

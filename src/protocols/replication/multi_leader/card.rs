@@ -1,0 +1,43 @@
+//! What the stage shows: a card for each site, and the words on messages.
+//!
+//! A site has four lists, which only the table of strategies can show. A card tells who did what.
+
+use super::{Edit, Msg, ORDERS, State};
+use crate::view::{Card, Chip, Icon, Tone};
+
+/// The last edit at a site, and what the site has not resolved yet.
+pub(super) fn card(state: &State) -> Card {
+    let mut card = Card::new(Icon::Store, "site", Tone::Leading);
+    if state.me == ORDERS {
+        card = card.detail("orders edits");
+    }
+
+    card = match state.journal.edits.last() {
+        Some((true, item)) => card.value(Chip::new(format!("added {item}"), Tone::Neutral)),
+        Some((false, item)) => card.value(Chip::new(format!("removed {item}"), Tone::Neutral)),
+        None => card.text("no own edit", Tone::Neutral),
+    };
+    card = match state.shared.open.len() {
+        0 => card,
+        1 => card.text("1 edit not ordered", Tone::Trying),
+        open => card.text(format!("{open} edits not ordered"), Tone::Trying),
+    };
+    match state.lists.siblings.values.len() {
+        0 | 1 => card,
+        lists => card.text(format!("{lists} sibling lists"), Tone::Trying),
+    }
+}
+
+/// What a message says.
+pub(super) fn words(msg: &Msg) -> String {
+    match msg {
+        Msg::Lists(_) => "my whole list".to_string(),
+        Msg::Edit(packet) => match (&packet.body.edit, packet.body.backlog.len()) {
+            (Edit::Insert(place, item), 0) => format!("insert {item} at {}", place + 1),
+            (Edit::Remove(place), 0) => format!("remove place {}", place + 1),
+            (Edit::Nothing, 0) => "empty edit".to_string(),
+            (_, more) => format!("{} edits", more + 1),
+        },
+        Msg::Receipt(_) => "received".to_string(),
+    }
+}

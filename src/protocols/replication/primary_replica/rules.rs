@@ -1,0 +1,127 @@
+//! The algorithm in plain steps. Sections are those of Kleppmann 2017, chapter 5.
+
+use super::Timer;
+use crate::sim::rules::{Rule, RuleGroup, Trigger};
+
+pub(super) const RULES: &[RuleGroup] = &[
+    RuleGroup {
+        when: "When a client writes",
+        source: "Leaders and Followers",
+        on: &[Trigger::Request],
+        rules: &[
+            Rule::noted(
+                "If you are not the primary, send the client there.",
+                &["request_redirected"],
+            ),
+            Rule::noted(
+                "Do not append a repeated write.",
+                &["request_pending", "duplicate_request_suppressed"],
+            ),
+            Rule::noted("Append a new write to your log.", &["write_taken"]),
+            Rule::sends("Send it to all replicas.", "Ship"),
+        ],
+    },
+    RuleGroup {
+        when: "When enough replicas have a write",
+        source: "Synchronous Versus Asynchronous Replication",
+        on: &[Trigger::Any],
+        rules: &[Rule::noted(
+            "Apply it and answer its client. Enough means none, some or all, by mode.",
+            &["acknowledged"],
+        )],
+    },
+    RuleGroup {
+        when: "When a client reads",
+        source: "Problems with Replication Lag",
+        on: &[Trigger::Request, Trigger::Message("Ship"), Trigger::Message("Confirm")],
+        rules: &[
+            Rule::noted(
+                "If its token shows that it has seen newer data than yours, let it wait.",
+                &["read_waits"],
+            ),
+            Rule::noted("Answer from your own copy.", &["read_answered"]),
+        ],
+    },
+    RuleGroup {
+        when: "When a heartbeat is due",
+        source: "Handling Node Outages",
+        on: &[Trigger::Timer(Timer::Heartbeat.id())],
+        rules: &[Rule::sends(
+            "Send each replica the writes that it lacks, or an empty heartbeat.",
+            "Ship",
+        )],
+    },
+    RuleGroup {
+        when: "When writes or a heartbeat arrive",
+        source: "Leaders and Followers",
+        on: &[Trigger::Message("Ship")],
+        rules: &[
+            Rule::noted("Refuse a primary of an earlier epoch.", &["old_primary_refused"])
+                .flaws(&["no_fencing"]),
+            Rule::noted(
+                "If you lack the previous write, store nothing and say where your log ends.",
+                &["earlier_writes_missing"],
+            )
+            .flaws(&["applied_out_of_order"]),
+            Rule::noted("Drop your writes that the primary does not have.", &["writes_discarded"]),
+            Rule::noted("Append the new writes.", &["writes_copied"]),
+            Rule::sends("Apply those that are acknowledged, and confirm what you have.", "Confirm"),
+        ],
+    },
+    RuleGroup {
+        when: "When a replica lacks earlier writes",
+        source: "Handling Node Outages",
+        on: &[Trigger::Message("Diverged")],
+        rules: &[Rule::noted(
+            "Send it everything after the last write that you both have.",
+            &["went_back"],
+        )],
+    },
+    RuleGroup {
+        when: "When the primary is silent, or an operator promotes a replica",
+        source: "Handling Node Outages",
+        on: &[Trigger::Timer(Timer::Patience.id()), Trigger::Command("promote")],
+        rules: &[Rule::noted(
+            "Start a new epoch, and ask the others to make you its primary.",
+            &["takes_over"],
+        )],
+    },
+    RuleGroup {
+        when: "When a replica wants to take over",
+        source: "Handling Node Outages",
+        on: &[Trigger::Message("TakeOver")],
+        rules: &[
+            Rule::noted(
+                "Agree only if its epoch is new to you, so once in each epoch.",
+                &["agreed"],
+            )
+            .flaws(&["agreed_twice"]),
+            Rule::sends("If your log is more up to date than its own, send it along.", "Agree"),
+        ],
+    },
+    RuleGroup {
+        when: "When a server agrees",
+        source: "Handling Node Outages",
+        on: &[Trigger::Message("Agree"), Trigger::Timer(Timer::Patience.id())],
+        rules: &[
+            Rule::noted(
+                "If it has sent a more recent log, take that log first.",
+                &["missing_writes_fetched"],
+            )
+            .flaws(&["lagging_promoted"]),
+            Rule::noted(
+                "Become the primary with a majority, or alone if promoted in a silent pair.",
+                &["became_primary"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When a primary hears of a later epoch",
+        source: "Handling Node Outages",
+        on: &[Trigger::Any],
+        rules: &[Rule::noted(
+            "Become a replica, and send waiting clients elsewhere.",
+            &["stepped_down"],
+        )],
+    },
+];

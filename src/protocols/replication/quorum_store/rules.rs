@@ -1,0 +1,114 @@
+//! The algorithm in plain steps. Sections are those of the Dynamo paper.
+
+use super::Timer;
+use crate::sim::rules::{Rule, RuleGroup, Trigger};
+
+pub(super) const RULES: &[RuleGroup] = &[
+    RuleGroup {
+        when: "When a client writes",
+        source: "§4.4, §4.5",
+        on: &[Trigger::Request],
+        rules: &[
+            Rule::noted("Ignore a request that you have seen before.", &["request_ignored"])
+                .flaws(&["duplicate_accepted"]),
+            Rule::noted(
+                "Name the write by the next number of a counter on your disk.",
+                &["write_numbered"],
+            )
+            .flaws(&["counter_forgotten"]),
+            Rule::noted(
+                "Let it replace only the values that its client has seen.",
+                &["write_numbered"],
+            )
+            .flaws(&["version_per_server"]),
+            Rule::noted("Keep all other values beside it, as siblings.", &["siblings_left"]),
+            Rule::sends("Send it to the N servers of its key.", "Store"),
+        ],
+    },
+    RuleGroup {
+        when: "When a client reads",
+        source: "§4.5",
+        on: &[Trigger::Request],
+        rules: &[Rule::sends("Ask the servers of the key for their copies.", "Fetch")],
+    },
+    RuleGroup {
+        when: "When a copy arrives",
+        source: "§4.4, §4.6",
+        on: &[Trigger::Message("Store"), Trigger::Message("Exchange")],
+        rules: &[
+            Rule::noted(
+                "Merge it with yours. Keep concurrent values, or only the last writer's.",
+                &["copy_updated"],
+            ),
+            Rule::noted("If it belongs to a silent server, keep it with a hint.", &["stands_in"]),
+            Rule::sends("Confirm that it is stored.", "Stored"),
+        ],
+    },
+    RuleGroup {
+        when: "When a server asks for a copy",
+        source: "§4.5",
+        on: &[Trigger::Message("Fetch")],
+        rules: &[Rule::sends("Send your values, and which writes they include.", "Found")],
+    },
+    RuleGroup {
+        when: "When servers have answered",
+        source: "§4.4, §4.5, §5",
+        on: &[
+            Trigger::Message("Stored"),
+            Trigger::Message("Found"),
+            Trigger::Request,
+            Trigger::Timer(Timer::Again.id()),
+        ],
+        rules: &[
+            Rule::noted(
+                "Acknowledge a write only when W servers have stored it.",
+                &["write_answered"],
+            )
+            .flaws(&["quorum_not_awaited"]),
+            Rule::noted("Answer a read with the merged copies of R servers.", &["read_answered"]),
+            Rule::sends(
+                "Tell the client which writes it has seen. It keeps that for each key.",
+                "Reply",
+            )
+            .flaws(&["context_forgotten"]),
+            Rule::noted(
+                "After a read, update the old copies that you have found.",
+                &["read_repaired"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When servers stay silent",
+        source: "§4.6",
+        on: &[Trigger::Timer(Timer::Again.id())],
+        rules: &[
+            Rule::noted(
+                "In a sloppy quorum, ask the next server on the ring instead.",
+                &["stand_in_asked"],
+            ),
+            Rule::noted("Repeat your request a few times, then stop asking.", &["quorum_missing"]),
+        ],
+    },
+    RuleGroup {
+        when: "When a stand-in hands a copy over",
+        source: "§4.6",
+        on: &[Trigger::Timer(Timer::Sync.id()), Trigger::Message("Stored")],
+        rules: &[
+            Rule::sends("Send the copy to its own server, again and again.", "Store"),
+            Rule::noted("Delete it only when that server has confirmed it.", &["handed_over"])
+                .flaws(&["hint_forgotten"]),
+        ],
+    },
+    RuleGroup {
+        when: "When servers compare their copies",
+        source: "§4.7",
+        on: &[Trigger::Timer(Timer::Sync.id()), Trigger::Message("Compare")],
+        rules: &[
+            Rule::sends(
+                "Send the root of your hash tree. Where hashes differ, go down a level.",
+                "Compare",
+            ),
+            Rule::noted("Exchange the copies of the ranges that differ.", &["ranges_differ"]),
+        ],
+    },
+];
