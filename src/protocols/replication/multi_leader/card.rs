@@ -3,7 +3,11 @@
 //! A site has four lists, which only the table of strategies can show. A card tells who did what.
 
 use super::{Edit, Msg, ORDERS, State};
+use crate::service::Shortcut;
 use crate::view::{Card, Chip, Icon, Tone};
+
+/// The items that a tap offers to add.
+const GROCERIES: [&str; 6] = ["milk", "bread", "eggs", "tea", "rice", "jam"];
 
 /// The last edit at a site, and what the site has not resolved yet.
 pub(super) fn card(state: &State) -> Card {
@@ -26,6 +30,20 @@ pub(super) fn card(state: &State) -> Card {
         0 | 1 => card,
         lists => card.text(format!("{lists} sibling lists"), Tone::Trying),
     }
+}
+
+/// Offers to add an item and to remove one. Sites begin with different items, so that they conflict.
+pub(super) fn shortcuts(state: &State) -> Vec<Shortcut> {
+    let items = &state.shared.items;
+    let mut groceries = GROCERIES.iter().cycle().skip(state.me.index()).take(GROCERIES.len());
+    let new = groceries.find(|new| items.iter().all(|item| **item != ***new));
+    let add = new.map(|item| Shortcut::new(&format!("Add {item}"), &format!("add {item}")));
+
+    // Other items might need quotes in a command.
+    let old = items.iter().rfind(|item| item.chars().all(char::is_alphanumeric));
+    let remove =
+        old.map(|item| Shortcut::new(&format!("Remove {item}"), &format!("remove {item}")));
+    add.into_iter().chain(remove).collect()
 }
 
 /// What a message says.

@@ -53,7 +53,7 @@ pub use properties::Monitor;
 
 use crate::protocols::blocks::channel::{Channels, Packet};
 use crate::protocols::blocks::siblings::{Dot, Siblings};
-use crate::service::Nothing;
+use crate::service::{Nothing, Shortcut};
 use crate::sim::chunks::Chunks;
 use crate::sim::command::Command;
 use crate::sim::declare::Unhashed;
@@ -289,6 +289,10 @@ impl Protocol for MultiLeader {
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
         card::card(&servers.states[node.index()])
+    }
+
+    fn shortcuts(&self, state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {
+        card::shortcuts(state)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {

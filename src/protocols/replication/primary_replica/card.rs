@@ -6,7 +6,7 @@ use super::{Msg, PrimaryReplica, Timer};
 use crate::protocols::blocks::copies::{chip, first_keys};
 use crate::protocols::blocks::logs::rivals;
 use crate::protocols::blocks::sessions::Command;
-use crate::service::KeyValueOp;
+use crate::service::{KeyValueOp, Shortcut};
 use crate::sim::protocol::Servers;
 use crate::types::NodeId;
 use crate::view::{Card, Chip, Icon, Remark, Tone};
@@ -78,6 +78,11 @@ pub(super) fn remark(servers: &Servers<'_, PrimaryReplica>) -> Option<Remark> {
     let running = servers.states.iter().filter(|state| servers.up[state.me.index()]);
     let epochs: Vec<u64> = running.filter(|it| it.is_primary()).map(|it| it.epoch).collect();
     rivals("primaries", "epoch", &epochs)
+}
+
+/// An operator can promote any server but a primary.
+pub(super) fn shortcuts(state: &State) -> Vec<Shortcut> {
+    Vec::from_iter((!state.is_primary()).then(|| Shortcut::new("Promote", "promote")))
 }
 
 /// What a message says.

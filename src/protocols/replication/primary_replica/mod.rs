@@ -69,7 +69,7 @@ pub use state::State;
 
 use crate::protocols::blocks::quorum::majority;
 use crate::protocols::blocks::warnings::{self, ROUND_TRIP};
-use crate::service::{Consistency, KeyValue, KeyValueOp};
+use crate::service::{Consistency, KeyValue, KeyValueOp, Shortcut};
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
@@ -291,6 +291,10 @@ impl Protocol for PrimaryReplica {
 
     fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
         card::remark(servers)
+    }
+
+    fn shortcuts(&self, state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {
+        card::shortcuts(state)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
