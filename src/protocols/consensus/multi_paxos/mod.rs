@@ -77,14 +77,14 @@ use crate::view::{Card, MessageView, NodeView, Panel, Remark};
 pub mod ledger;
 pub mod state;
 
-mod given;
 mod card;
+mod given;
 mod info;
-mod rules;
 mod learning;
 mod phase1;
 mod phase2;
 mod properties;
+mod rules;
 #[cfg(test)]
 mod tests;
 mod view;

@@ -59,12 +59,12 @@ use crate::view::{Card, MessageView, NodeView, Panel, Remark};
 pub mod state;
 
 mod acceptor;
-mod former_roles;
 mod card;
+mod former_roles;
 mod info;
-mod rules;
 mod properties;
 mod proposer;
+mod rules;
 #[cfg(test)]
 mod tests;
 mod view;

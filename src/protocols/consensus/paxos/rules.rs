@@ -39,9 +39,11 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "§2.2, §2.5",
         on: &[Trigger::Message("Prepare")],
         rules: &[
-            Rule::noted("Refuse if you have promised a higher ballot.", &["refused"]),
-            Rule::noted("Otherwise, store the promise on disk.", &["promised"])
-                .flaws(&["promise_forgotten"]),
+            Rule::noted(
+                "Unless you have promised a higher ballot, store the promise on disk.",
+                &["promised"],
+            )
+            .flaws(&["promise_forgotten"]),
             Rule::sends("Send the promise, with the last value that you have accepted.", "Promise"),
         ],
     },
@@ -75,10 +77,21 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "§2.2, §2.3",
         on: &[Trigger::Message("Accept")],
         rules: &[
-            Rule::noted("Refuse if you have promised a higher ballot.", &["refused"]),
-            Rule::noted("Otherwise, store the value and its ballot on disk.", &["accepted"]),
+            Rule::noted(
+                "Unless you have promised a higher ballot, store the proposal on disk.",
+                &["accepted"],
+            ),
             Rule::sends("Tell the learners and the proposer.", "Accepted"),
         ],
+    },
+    RuleGroup {
+        when: "When a request of either phase comes too late",
+        source: "§2.2",
+        on: &[Trigger::Message("Prepare"), Trigger::Message("Accept")],
+        rules: &[Rule::noted(
+            "Refuse it, and name the ballot that you have promised.",
+            &["refused"],
+        )],
     },
     RuleGroup {
         when: "When an acceptance arrives",

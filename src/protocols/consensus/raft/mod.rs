@@ -66,14 +66,14 @@ use crate::view::{Card, MessageView, NodeView, Panel, Remark};
 pub mod log;
 pub mod state;
 
+mod card;
 mod client;
 mod election;
 mod given;
-mod card;
 mod info;
-mod rules;
 mod properties;
 mod replication;
+mod rules;
 #[cfg(test)]
 mod tests;
 mod view;

@@ -17,7 +17,7 @@ pub(super) const RULES: &[RuleGroup] = &[
         ],
     },
     RuleGroup {
-        when: "When any message has a newer term",
+        when: "When any message has another term",
         source: "§5.1",
         on: &[
             Trigger::Message("RequestVote"),
@@ -26,9 +26,10 @@ pub(super) const RULES: &[RuleGroup] = &[
             Trigger::Message("AppendEntriesReply"),
         ],
         rules: &[
-            Rule::noted("Adopt that term. You have not voted in it yet.", &["term_adopted"]),
+            Rule::noted("Refuse a request of an older term.", &["stale_request_refused"]),
+            Rule::noted("Adopt a newer term. You have not voted in it yet.", &["term_adopted"]),
             Rule::noted(
-                "If you are a leader or a candidate, become a follower.",
+                "In a newer term, a leader or candidate becomes a follower.",
                 &["stepped_down"],
             ),
         ],
@@ -38,7 +39,6 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "§5.2, §5.4.1",
         on: &[Trigger::Message("RequestVote")],
         rules: &[
-            Rule::noted("Refuse if its term is old.", &["stale_request_refused"]),
             Rule::noted(
                 "Refuse if you have voted for another server in this term.",
                 &["vote_refused_voted"],
@@ -108,7 +108,6 @@ pub(super) const RULES: &[RuleGroup] = &[
         source: "§5.3",
         on: &[Trigger::Message("AppendEntries")],
         rules: &[
-            Rule::noted("Refuse if the sender's term is old.", &["stale_request_refused"]),
             Rule::noted(
                 "If the sender is a new leader, follow it.",
                 &["leader_recognized", "candidate_yielded"],

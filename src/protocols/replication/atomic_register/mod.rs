@@ -37,8 +37,8 @@
 
 mod card;
 mod info;
-mod rules;
 mod properties;
+mod rules;
 #[cfg(test)]
 mod tests;
 mod view;

@@ -37,11 +37,11 @@
 //! al., *High-Latency, Low-Bandwidth Windowing in the Jupiter Collaboration System*, 1995, for the
 //! transformation through one site.
 
-mod edits;
 mod card;
+mod edits;
 mod info;
-mod rules;
 mod properties;
+mod rules;
 #[cfg(test)]
 mod tests;
 mod view;

@@ -48,12 +48,12 @@
 //! search for the point where logs diverge are as in Kafka (KIP-101). Version tokens: Terry et al.,
 //! *Session Guarantees for Weakly Consistent Replicated Data*, 1994.
 
-mod failover;
 mod card;
+mod failover;
 mod info;
-mod rules;
 mod log;
 mod properties;
+mod rules;
 mod serving;
 mod shipping;
 mod state;

@@ -50,13 +50,13 @@
 //! DeCandia et al., *Dynamo: Amazon's Highly Available Key-value Store*, SOSP 2007, sections 4.3 to 4.7.
 //! Preguiça et al., *Dotted Version Vectors*, 2010, for siblings.
 
+mod card;
 mod context;
 mod coordinator;
-mod card;
 mod info;
-mod rules;
 mod properties;
 mod repair;
+mod rules;
 #[cfg(test)]
 mod tests;
 mod view;
