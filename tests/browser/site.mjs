@@ -24,7 +24,7 @@ export function library() {
 }
 
 /**
- * Returns a file or folder of the data that tests/native/published.rs describes, or `undefined` if
+ * Returns a folder with another project's files, as tests/data/README.md describes them, or `undefined` if
  * the test is to be skipped.
  */
 export function published(name) {

@@ -167,7 +167,7 @@ test('a run is exported as JSON lines, a diagram and a log that can be imported'
 
 test('the browser reads the logs of ShiViz as their index says', async (fixture) => {
   const folder = published('shiviz');
-  if (!folder) return fixture.t.skip('there is no published data');
+  if (!folder) return fixture.t.skip('INTERLEAVE_DATA has no folder shiviz; see tests/data/README.md');
   const { app } = fixture;
   await dialog(fixture);
   const index = JSON.parse(readFileSync(join(folder, 'index.json'), 'utf8'));

@@ -16,11 +16,6 @@ use serde_json::Value;
 
 use crate::published;
 
-fn data(name: &str) -> Option<Value> {
-    let text = std::fs::read_to_string(published::path(name)?).expect("a text");
-    Some(serde_json::from_str(&text).expect("JSON"))
-}
-
 /// The statements of the cases in our words. What is not listed is an error of this test.
 const STATEMENTS: &[(&str, &str)] = &[
     ("commit", "commit"),
@@ -143,7 +138,7 @@ fn compare(title: &str, step: &Value, session: usize, answers: &[(usize, String,
 
 #[test]
 fn the_cases_for_postgres_go_as_they_did_there() {
-    let Some(data) = data("hermitage_cases_postgres.json") else { return };
+    let data = published::json("hermitage_postgres.json");
     let cases = data["cases"].as_array().expect("cases");
     for case in cases {
         let title = case["title"].as_str().expect("a title");
@@ -178,7 +173,7 @@ fn the_cases_for_postgres_go_as_they_did_there() {
             compare(title, step, session, &answers);
         }
     }
-    println!("{} cases go the same way", cases.len());
+    assert_eq!(cases.len(), 20);
 }
 
 /// The rows of the table whose levels the engine has.
@@ -193,7 +188,7 @@ const ROWS: &[(&str, &str, &str)] = &[
 
 #[test]
 fn every_level_lets_through_and_stops_what_the_table_says() {
-    let Some(data) = data("hermitage_matrix.json") else { return };
+    let data = published::json("hermitage_matrix.json");
     let entry = protocols::find("mvcc").expect("the protocol");
     let found = anomalies::table(entry, anomalies::SEEDS).expect("levels");
     for (dbms, level, word) in ROWS {

@@ -1,7 +1,6 @@
 //! Histories of transactions that others recorded or published, with their verdicts.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 
 use interleave::check::Limits;
 use interleave::check::isolation::{Anomaly, Kind, judge};
@@ -10,15 +9,6 @@ use interleave::service::Consistency;
 use serde_json::{Value, json};
 
 use crate::published;
-
-/// The names and texts of the files that begin and end like this.
-fn files(begin: &str, end: &str) -> Vec<(String, String)> {
-    let read = |path: &PathBuf| {
-        let name = path.file_name().expect("a name").to_string_lossy().into_owned();
-        (name, std::fs::read_to_string(path).expect("a text"))
-    };
-    published::files(begin, end).iter().map(read).collect()
-}
 
 /// The levels by the names that Elle has for them.
 const ELLE: [(&str, Consistency); 7] = [
@@ -33,30 +23,29 @@ const ELLE: [(&str, Consistency); 7] = [
 
 #[test]
 fn generated_histories_have_the_verdicts_of_elle() {
-    for (file, text) in files("elle_list_append_", ".jsonl") {
-        let recordings = recording::read(&text).expect(&file);
-        let lines = text.lines().map(|line| serde_json::from_str::<Value>(line).expect("JSON"));
-        let cases: Vec<Value> = lines.filter(|line| line.get("history").is_some()).collect();
-        assert_eq!(cases.len(), recordings.len());
-        let mut broken = 0;
-        for (case, recording) in cases.iter().zip(recordings) {
-            let id = &case["id"];
-            let report = judge(&recording.transactions().expect(&file), &Limits::default());
-            let not = ["not_", "also_not"].map(|field| case[field].as_array().expect(field));
-            let not: Vec<&str> = not.into_iter().flatten().filter_map(Value::as_str).collect();
-            for (name, level) in ELLE {
-                let allowed = report.allows(level);
-                // Elle does not look for transactions that vanish.
-                let vanished = level == Consistency::MonotonicAtomicView
-                    && report.against(level).is_some_and(|found| found.kind == Kind::Otv);
-                let expected = !not.contains(&name) && !vanished;
-                assert_eq!(allowed, Some(expected), "{file} {id} {name}: {:#?}", report.anomalies);
-            }
-            broken += usize::from(!not.is_empty());
+    let text = published::text("elle_list_append.jsonl");
+    let recordings = recording::read(&text).expect("histories");
+    let lines = text.lines().map(|line| serde_json::from_str::<Value>(line).expect("JSON"));
+    let cases: Vec<Value> = lines.filter(|line| line.get("history").is_some()).collect();
+    assert_eq!(cases.len(), recordings.len());
+    let mut broken = 0;
+    for (case, recording) in cases.iter().zip(recordings) {
+        let id = &case["id"];
+        let report = judge(&recording.transactions().expect("transactions"), &Limits::default());
+        let not = ["not_", "also_not"].map(|field| case[field].as_array().expect(field));
+        let not: Vec<&str> = not.into_iter().flatten().filter_map(Value::as_str).collect();
+        for (name, level) in ELLE {
+            let allowed = report.allows(level);
+            // Elle does not look for transactions that vanish.
+            let vanished = level == Consistency::MonotonicAtomicView
+                && report.against(level).is_some_and(|found| found.kind == Kind::Otv);
+            let expected = !not.contains(&name) && !vanished;
+            assert_eq!(allowed, Some(expected), "{id} {name}: {:#?}", report.anomalies);
         }
-        println!("{file}: {} histories, {broken} of them broken", cases.len());
-        assert!(broken > 0 && broken < cases.len());
+        broken += usize::from(!not.is_empty());
     }
+    assert_eq!(cases.len(), 60);
+    assert!(broken > 0 && broken < cases.len());
 }
 
 /// `ok ax1 ry[1,2]`, `p0 fail a253:1,3`, as events. Operations of a process such as `p0` end at
@@ -114,33 +103,31 @@ fn broken_with(model: &str) -> Consistency {
 
 #[test]
 fn published_cases_are_judged_as_published() {
-    for (file, text) in files("elle_published_cases", ".json") {
-        let whole: Value = serde_json::from_str(&text).expect(&file);
-        let cases = whole["cases"].as_array().expect("cases");
-        println!("{file}: {} cases", cases.len());
-        for case in cases {
-            let name = &case["name"];
-            let text = published(case["ops"].as_array().expect("ops"));
-            let recordings = recording::read(&text).expect("events");
-            let history = recordings[0].transactions();
-            if case["anomaly"].as_str().is_some_and(|anomaly| anomaly.contains("(error")) {
-                assert!(history.expect_err("an error").contains("a second time"), "{name}");
-                continue;
-            }
-            let report = judge(&history.expect("transactions"), &Limits::default());
-            let models = |field: &str| -> Vec<String> {
-                let models = case[field].as_array().expect("models").iter();
-                models.map(|model| model.as_str().expect("a name").to_string()).collect()
-            };
-            for model in models("violates") {
-                let level = broken_with(&model);
-                assert_eq!(report.allows(level), Some(false), "{name}: {model}; {report:#?}");
-            }
-            for model in models("does_not_violate") {
-                let model = model.split(' ').next().unwrap_or_default();
-                let level = broken_with(model);
-                assert_eq!(report.allows(level), Some(true), "{name}: {model}; {report:#?}");
-            }
+    let whole = published::json("elle_cases.json");
+    let cases = whole["cases"].as_array().expect("cases");
+    assert_eq!(cases.len(), 21);
+    for case in cases {
+        let name = &case["name"];
+        let text = published(case["ops"].as_array().expect("ops"));
+        let recordings = recording::read(&text).expect("events");
+        let history = recordings[0].transactions();
+        if case["anomaly"].as_str().is_some_and(|anomaly| anomaly.contains("(error")) {
+            assert!(history.expect_err("an error").contains("a second time"), "{name}");
+            continue;
+        }
+        let report = judge(&history.expect("transactions"), &Limits::default());
+        let models = |field: &str| -> Vec<String> {
+            let models = case[field].as_array().expect("models").iter();
+            models.map(|model| model.as_str().expect("a name").to_string()).collect()
+        };
+        for model in models("violates") {
+            let level = broken_with(&model);
+            assert_eq!(report.allows(level), Some(false), "{name}: {model}; {report:#?}");
+        }
+        for model in models("does_not_violate") {
+            let model = model.split(' ').next().unwrap_or_default();
+            let level = broken_with(model);
+            assert_eq!(report.allows(level), Some(true), "{name}: {model}; {report:#?}");
         }
     }
 }
@@ -148,27 +135,24 @@ fn published_cases_are_judged_as_published() {
 #[test]
 fn levels_forbid_what_databases_of_that_level_prevent() {
     // After Hermitage by Martin Kleppmann (github.com/ept/hermitage, CC BY 4.0).
-    for (file, text) in files("hermitage_matrix", ".json") {
-        let whole: Value = serde_json::from_str(&text).expect(&file);
-        let mut seen: BTreeMap<(String, String), bool> = BTreeMap::new();
-        for row in whole["rows"].as_array().expect("rows") {
-            let actual = row["actual"].as_str().expect("a level").replace(' ', "-");
-            let (_, level) = ELLE.iter().find(|(name, _)| *name == actual).expect(&actual);
-            for (id, prevented) in row["prevents"].as_object().expect("anomalies") {
-                let kind = Kind::ALL.into_iter().find(|kind| kind.id() == id).expect(id);
-                let (transactions, edges, explanation) = (Vec::new(), Vec::new(), Vec::new());
-                let forbidden =
-                    Anomaly { kind, transactions, edges, explanation }.forbidden_by(*level);
-                assert!(!forbidden || *prevented != json!(false), "{row}: {id}");
-                let here = seen.entry((actual.clone(), id.clone())).or_insert(forbidden);
-                *here |= *prevented != json!(true);
-            }
+    let whole = published::json("hermitage_matrix.json");
+    let mut seen: BTreeMap<(String, String), bool> = BTreeMap::new();
+    for row in whole["rows"].as_array().expect("rows") {
+        let actual = row["actual"].as_str().expect("a level").replace(' ', "-");
+        let (_, level) = ELLE.iter().find(|(name, _)| *name == actual).expect(&actual);
+        for (id, prevented) in row["prevents"].as_object().expect("anomalies") {
+            let kind = Kind::ALL.into_iter().find(|kind| kind.id() == id).expect(id);
+            let (transactions, edges, explanation) = (Vec::new(), Vec::new(), Vec::new());
+            let forbidden = Anomaly { kind, transactions, edges, explanation }.forbidden_by(*level);
+            assert!(!forbidden || *prevented != json!(false), "{row}: {id}");
+            let here = seen.entry((actual.clone(), id.clone())).or_insert(forbidden);
+            *here |= *prevented != json!(true);
         }
-        // If a level does not forbid an anomaly, some database of that level shows it. Read
-        // committed is the exception: the only database with exactly this level prevents more than
-        // it has to.
-        for ((level, id), reason) in seen {
-            assert!(reason || level == "read-committed", "{level} {id}");
-        }
+    }
+    // If a level does not forbid an anomaly, some database of that level shows it. Read
+    // committed is the exception: the only database with exactly this level prevents more than
+    // it has to.
+    for ((level, id), reason) in seen {
+        assert!(reason || level == "read-committed", "{level} {id}");
     }
 }

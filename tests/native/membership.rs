@@ -1,8 +1,6 @@
 //! Failure detectors, gossip and elections against numbers that others have published.
 #![expect(clippy::disallowed_methods, reason = "expected values are computed natively only")]
 
-use std::fs;
-
 use interleave::protocols::membership::detectors::arrivals::{Arrivals, PHI, phi};
 use interleave::protocols::membership::gossip::{self, Gossip};
 use interleave::protocols::membership::swim::timeouts::{duration, suspicion, transmissions};
@@ -17,12 +15,6 @@ use interleave::view::{MILLISECOND, NodeId, NodeNames, SECOND, Value as Field};
 use serde_json::Value;
 
 use crate::published;
-
-/// The published vectors, or `None` if the test is to be skipped.
-fn vectors(name: &str) -> Option<Value> {
-    let text = fs::read_to_string(published::path(name)?).expect("it is read");
-    Some(serde_json::from_str(&text).expect("JSON"))
-}
 
 fn list(value: &Value) -> &[Value] {
     let list = value.as_array().map_or(&[][..], Vec::as_slice);
@@ -50,7 +42,7 @@ fn near(found: f64, expected: f64, tolerance: f64, what: &str) {
 
 #[test]
 fn phi_agrees_with_akka() {
-    let Some(file) = vectors("phi_accrual_vectors.json") else { return };
+    let file = published::json("phi_accrual.json");
     let table = &file["phi_table"];
     let (mean, deviation) = (real(&table["mean_ms"]), real(&table["stddev_ms"]));
     for case in list(&table["values"]) {
@@ -70,7 +62,7 @@ fn phi_agrees_with_akka() {
 
 #[test]
 fn the_window_of_arrivals_agrees_with_akka() {
-    let Some(file) = vectors("phi_accrual_vectors.json") else { return };
+    let file = published::json("phi_accrual.json");
     for case in list(&file["stats"]) {
         let samples = case["samples"].as_array().or(case["push"].as_array()).expect("samples");
         let window = case["max_samples"].as_u64().unwrap_or(1_000);
@@ -116,7 +108,7 @@ fn the_window_of_arrivals_agrees_with_akka() {
 
 #[test]
 fn swim_has_the_timeouts_of_memberlist() {
-    let Some(file) = vectors("swim_memberlist_vectors.json") else { return };
+    let file = published::json("memberlist.json");
     for case in list(&file["remaining_suspicion"]["cases"]) {
         let [confirmed, enough, elapsed, shortest, longest] =
             [0, 1, 2, 3, 4].map(|place| whole(&case[place]));

@@ -1,8 +1,5 @@
 //! Where keys go, against vectors that others published, and against the bounds of the papers.
 
-use std::fs;
-use std::path::PathBuf;
-
 use interleave::protocols::blocks::placement::jump::{bucket, scaled};
 use interleave::protocols::blocks::placement::maglev::{Permutation, populate};
 use interleave::protocols::blocks::placement::measure::{Rival, Trial};
@@ -14,15 +11,10 @@ use serde_json::Value;
 
 use crate::published;
 
-/// The published vectors whose file names begin like this.
-fn vectors(begin: &str) -> Vec<Value> {
-    let files = published::files(begin, ".json");
-    let read = |path: &PathBuf| fs::read_to_string(path).expect("it is read");
-    files.iter().map(|path| serde_json::from_str(&read(path)).expect("JSON")).collect()
-}
-
 fn list(value: &Value) -> &[Value] {
-    value.as_array().map_or(&[], Vec::as_slice)
+    let list = value.as_array().map_or(&[][..], Vec::as_slice);
+    assert!(!list.is_empty(), "{value} has no cases");
+    list
 }
 
 fn number(value: &Value) -> u64 {
@@ -40,26 +32,20 @@ fn equal(count: u32) -> Vec<Server> {
 
 #[test]
 fn jump_hash_agrees_with_its_reference() {
-    for file in vectors("jump_hash_vectors") {
-        let mut checked = 0;
-        for sequence in list(&file["bucket_sequences"]) {
-            let key = number(&sequence["key"]);
-            for (buckets, expected) in (1..).zip(numbers(&sequence["buckets_1_to_n"])) {
-                assert_eq!(bucket(key, buckets), expected, "{key} in {buckets}");
-                checked += 1;
-            }
+    let file = published::json("jump_hash.json");
+    for sequence in list(&file["bucket_sequences"]) {
+        let key = number(&sequence["key"]);
+        for (buckets, expected) in (1..).zip(numbers(&sequence["buckets_1_to_n"])) {
+            assert_eq!(bucket(key, buckets), expected, "{key} in {buckets}");
         }
-        let golden = &file["guava_golden100"];
-        for (key, expected) in (0..).zip(numbers(&golden["values"])) {
-            assert_eq!(bucket(key, number(&golden["num_buckets"]) as u32), expected, "{key}");
-            checked += 1;
-        }
-        for case in list(&file["misc"]) {
-            let (key, buckets) = (number(&case["key"]), number(&case["buckets"]) as u32);
-            assert_eq!(u64::from(bucket(key, buckets)), number(&case["expect"]), "{case}");
-            checked += 1;
-        }
-        assert!(checked > 0, "a file without a case");
+    }
+    let golden = &file["guava_golden100"];
+    for (key, expected) in (0..).zip(numbers(&golden["values"])) {
+        assert_eq!(bucket(key, number(&golden["num_buckets"]) as u32), expected, "{key}");
+    }
+    for case in list(&file["misc"]) {
+        let (key, buckets) = (number(&case["key"]), number(&case["buckets"]) as u32);
+        assert_eq!(u64::from(bucket(key, buckets)), number(&case["expect"]), "{case}");
     }
 }
 
@@ -101,74 +87,59 @@ fn jump_hash_in_integers_rounds_as_floating_point_does() {
 
 #[test]
 fn the_ketama_ring_agrees_with_its_reference() {
-    for file in vectors("ketama_vectors") {
-        let test = &file["distribution_test"];
-        let names: Vec<&str> = list(&test["servers"]).iter().filter_map(Value::as_str).collect();
-        let weight = number(&test["weight_each"]) as u32;
-        let servers: Vec<(&str, u32)> = names.iter().map(|name| (*name, weight)).collect();
-        let ring = ketama::ring(&servers);
-        assert_eq!(ring.tokens().len() as u64, number(&test["ring_points"]));
-        let keys = test["keys"].as_str().expect("a range of keys");
-        let (first, last) = keys.split_once(" .. ").expect("from .. to");
-        let prefix = first.trim_end_matches(|letter: char| letter.is_ascii_digit());
-        let end = |key: &str| key[prefix.len()..].parse::<u64>().expect("a number");
-        let mut counts = vec![0; names.len()];
-        for key in end(first)..=end(last) {
-            counts[ring.owner(ketama::key(&format!("{prefix}{key}"))) as usize] += 1;
-        }
-        for (name, count) in names.iter().zip(counts) {
-            assert_eq!(number(&test["expected_counts"][name]), count, "{name}");
-        }
+    let file = published::json("ketama.json");
+    let test = &file["distribution_test"];
+    let names: Vec<&str> = list(&test["servers"]).iter().filter_map(Value::as_str).collect();
+    let weight = number(&test["weight_each"]) as u32;
+    let servers: Vec<(&str, u32)> = names.iter().map(|name| (*name, weight)).collect();
+    let ring = ketama::ring(&servers);
+    assert_eq!(ring.tokens().len() as u64, number(&test["ring_points"]));
+    let keys = test["keys"].as_str().expect("a range of keys");
+    let (first, last) = keys.split_once(" .. ").expect("from .. to");
+    let prefix = first.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let end = |key: &str| key[prefix.len()..].parse::<u64>().expect("a number");
+    let mut counts = vec![0; names.len()];
+    for key in end(first)..=end(last) {
+        counts[ring.owner(ketama::key(&format!("{prefix}{key}"))) as usize] += 1;
+    }
+    for (name, count) in names.iter().zip(counts) {
+        assert_eq!(number(&test["expected_counts"][name]), count, "{name}");
     }
 }
 
 #[test]
 fn the_maglev_table_is_filled_as_in_the_paper() {
-    for file in vectors("maglev_vectors") {
-        for case in list(&file["cases"]) {
-            let size = number(&case["M"]) as u32;
-            let wishes = list(&case["permutations"]).iter().map(numbers).map(|wishes| {
-                let skip = (wishes[1] + size - wishes[0]) % size;
-                let permutation = Permutation { offset: wishes[0], skip };
-                let all: Vec<u32> = (0..size).map(|which| permutation.nth(which, size)).collect();
-                assert_eq!(all, wishes);
-                (permutation, 1)
-            });
-            let mut wishes: Vec<(Permutation, u32)> = wishes.collect();
-            assert_eq!(populate(size, &wishes), numbers(&case["lookup_all"]), "{case}");
-            let gone = number(&case["remove"]) as usize;
-            wishes.remove(gone);
-            let after = populate(size, &wishes).into_iter();
-            let after: Vec<u32> = after.map(|it| it + u32::from(it as usize >= gone)).collect();
-            assert_eq!(after, numbers(&case["lookup_after"]), "{case}");
-        }
+    let file = published::json("maglev.json");
+    for case in list(&file["cases"]) {
+        let size = number(&case["M"]) as u32;
+        let wishes = list(&case["permutations"]).iter().map(numbers).map(|wishes| {
+            let skip = (wishes[1] + size - wishes[0]) % size;
+            let permutation = Permutation { offset: wishes[0], skip };
+            let all: Vec<u32> = (0..size).map(|which| permutation.nth(which, size)).collect();
+            assert_eq!(all, wishes);
+            (permutation, 1)
+        });
+        let mut wishes: Vec<(Permutation, u32)> = wishes.collect();
+        assert_eq!(populate(size, &wishes), numbers(&case["lookup_all"]), "{case}");
+        let gone = number(&case["remove"]) as usize;
+        wishes.remove(gone);
+        let after = populate(size, &wishes).into_iter();
+        let after: Vec<u32> = after.map(|it| it + u32::from(it as usize >= gone)).collect();
+        assert_eq!(after, numbers(&case["lookup_after"]), "{case}");
     }
-}
-
-/// `3/4` as two numbers.
-fn fraction(text: &str) -> (u64, u64) {
-    let (over, under) = text.split_once('/').expect("a fraction");
-    (over.parse().expect("a number"), under.parse().expect("a number"))
 }
 
 #[test]
 fn as_many_keys_move_as_arithmetic_says() {
-    for file in vectors("resharding_facts") {
-        let facts = file["mod_hash"].as_object().expect("facts");
-        let mut checked = 0;
-        for (name, value) in facts.iter().filter(|(name, _)| name.starts_with("from")) {
-            let ends = name["from".len()..].trim_end_matches("_fraction_moved");
-            let (from, to) = ends.split_once("to").expect("from..to..");
-            let [from, to] = [from, to].map(|count| count.parse::<u32>().expect("a number"));
-            let (before, after) = (Modulo::new(&equal(from)), Modulo::new(&equal(to)));
-            // Enough keys for every pair of remainders to occur equally often.
-            let keys = u64::from(from * to);
-            let moved = (0..keys).filter(|key| before.owner(*key) != after.owner(*key)).count();
-            let (over, under) = fraction(value.as_str().expect("a fraction"));
-            assert_eq!(moved as u64 * under, keys * over, "{name}");
-            checked += 1;
-        }
-        assert!(checked > 0, "a file without a fact");
+    // With `hash mod N`, a key stays only if both remainders are equal.
+    for (from, to, (over, under)) in
+        [(3, 4, (3, 4)), (4, 5, (4, 5)), (10, 11, (10, 11)), (3, 6, (1, 2))]
+    {
+        let (before, after) = (Modulo::new(&equal(from)), Modulo::new(&equal(to)));
+        // Enough keys for every pair of remainders to occur equally often.
+        let keys = u64::from(from * to);
+        let moved = (0..keys).filter(|key| before.owner(*key) != after.owner(*key)).count();
+        assert_eq!(moved as u64 * under, keys * over, "from {from} to {to} servers");
     }
     // "1/(n+1) of the keys move when a node is added to n equal nodes, all of them to the new
     // node".

@@ -27,7 +27,7 @@ fn key_value_histories_have_their_published_verdicts() {
 
 /// Judges every file of the folder, and demands that every file has a verdict.
 fn judge_all(folder: &str) {
-    let Some(folder) = published::path(folder) else { return };
+    let Some(folder) = published::outside(folder) else { return };
     let verdicts = std::fs::read_to_string(folder.join("verdicts.json")).expect("verdicts.json");
     let verdicts: serde_json::Value = serde_json::from_str(&verdicts).expect("JSON");
     let mut wanted = BTreeMap::new();

@@ -6,7 +6,6 @@
 //! them.
 
 use std::collections::VecDeque;
-use std::path::Path;
 
 use interleave::protocols::transactions::mvcc::level::{Level, Rules};
 use interleave::protocols::transactions::mvcc::store::{
@@ -20,16 +19,12 @@ use serde_json::{Value, json};
 
 use crate::{published, serial};
 
-/// Every recorded schedule: those of the project, and the published ones.
+/// Every recorded schedule.
 pub fn schedules() -> Vec<Value> {
-    let own = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/postgres/schedules.jsonl");
-    let mut schedules = Vec::new();
-    for path in [own].into_iter().chain(published::files("pg15_isolation_schedules_", ".jsonl")) {
-        let text = std::fs::read_to_string(path).expect("a text");
-        let lines = text.lines().map(|line| serde_json::from_str(line).expect("JSON"));
-        schedules.extend(lines.filter(|line: &Value| line.get("steps").is_some()));
-    }
-    schedules
+    let files = ["postgres_schedules.jsonl", "postgres_point_schedules.jsonl"];
+    let text = files.map(published::text).concat();
+    let lines = text.lines().map(|line| serde_json::from_str(line).expect("JSON"));
+    lines.filter(|line: &Value| line.get("steps").is_some()).collect()
 }
 
 /// The statement of a step, in the words of the service.
@@ -150,7 +145,7 @@ fn read_committed_and_repeatable_read_answer_as_postgres_did() {
         differences.len(),
         differences.join("\n")
     );
-    println!("{compared} schedules answered the same");
+    assert_eq!(compared, 148, "schedules at these two levels");
 }
 
 /// The first step that the engine answers differently, or else a difference in the final rows.
@@ -273,5 +268,6 @@ fn serializable_commits_have_a_serial_order_in_postgres_and_here() {
         }
     }
     println!("{there} transactions committed there, {here:?} here");
+    assert!(there > 0, "no serializable schedule was read");
     assert!(here[0] >= there, "snapshots abort no more than they did there");
 }

@@ -1,55 +1,33 @@
-//! Data that others have published, to compare with.
-//!
-//! The data are not part of the project. They are read from the folder that `INTERLEAVE_DATA` names,
-//! or from `../shared/data`. A test that does not find its data is skipped.
+//! Results of other programs, to compare with. `tests/data/README.md` names their sources.
 
-use std::env;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
-use std::thread;
+use std::{env, fs, thread};
 
-/// Returns the path of a file or folder of the data, or `None` if the test is to be skipped.
-pub fn path(name: &str) -> Option<PathBuf> {
-    let path = folder()?.join(name);
-    if !path.exists() {
-        skip(&path);
-        return None;
-    }
-    Some(path)
+use serde_json::Value;
+
+/// Returns the text of a file in `tests/data`.
+pub fn text(name: &str) -> String {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data").join(name);
+    fs::read_to_string(path).unwrap_or_else(|error| panic!("tests/data/{name}: {error}"))
 }
 
-/// Returns the files whose names begin and end like this, sorted. Without any, the test is to be
-/// skipped.
-pub fn files(begin: &str, end: &str) -> Vec<PathBuf> {
-    let Some(folder) = folder() else { return Vec::new() };
-    let entries = folder.read_dir().expect("the folder is readable");
-    let mut paths: Vec<PathBuf> = entries.map(|entry| entry.expect("an entry").path()).collect();
-    paths.retain(|path| {
-        let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-        name.starts_with(begin) && name.ends_with(end)
-    });
-    paths.sort();
-    if paths.is_empty() {
-        skip(&folder.join(format!("{begin}*{end}")));
-    }
-    paths
+/// Returns the value of a JSON file in `tests/data`.
+pub fn json(name: &str) -> Value {
+    serde_json::from_str(&text(name)).unwrap_or_else(|error| panic!("tests/data/{name}: {error}"))
 }
 
-/// Returns the folder of the data.
-fn folder() -> Option<PathBuf> {
+/// Returns a folder with files of another project, which are not part of this one. `None` means
+/// that the test is skipped, and has said so.
+pub fn outside(name: &str) -> Option<PathBuf> {
     let project = Path::new(env!("CARGO_MANIFEST_DIR"));
-    if let Some(given) = env::var_os("INTERLEAVE_DATA") {
-        let folder = project.join(given);
-        assert!(
-            folder.is_dir(),
-            "INTERLEAVE_DATA names {}, which is not a folder",
-            folder.display()
-        );
-        return Some(folder);
+    let given = env::var_os("INTERLEAVE_DATA").map(|given| project.join(given));
+    if let Some(given) = &given {
+        assert!(given.is_dir(), "INTERLEAVE_DATA names {}, which is not a folder", given.display());
     }
-    let folder = project.join("../shared/data");
+    let folder = given.unwrap_or_else(|| project.join("../shared/data")).join(name);
     if !folder.is_dir() {
-        skip(&folder);
+        skip(name);
         return None;
     }
     Some(folder)
@@ -57,8 +35,9 @@ fn folder() -> Option<PathBuf> {
 
 /// Reports a skipped test. The test runner counts it as passed and hides what `println!` prints, so
 /// this writes a line of its own, which `cargo xtask test` counts.
-fn skip(missing: &Path) {
+fn skip(missing: &str) {
     let thread = thread::current();
     let test = thread.name().unwrap_or("a test");
-    let _ = writeln!(io::stdout(), "skipped: {test}, because there is no {}", missing.display());
+    let why = format!("INTERLEAVE_DATA has no folder {missing}; see tests/data/README.md");
+    let _ = writeln!(io::stdout(), "skipped: {test}, because {why}");
 }

@@ -77,7 +77,7 @@ fn pairs(clocks: &[Box<[u32]>]) -> (u64, u64) {
 
 #[test]
 fn shiviz_logs_match_their_index() {
-    let Some(folder) = published::path("shiviz") else { return };
+    let Some(folder) = published::outside("shiviz") else { return };
     let index = json(folder.join("index.json"));
     let logs = index["logs"].as_array().expect("logs");
     assert!(!logs.is_empty());
@@ -108,8 +108,7 @@ fn shiviz_logs_match_their_index() {
 
 #[test]
 fn vector_clocks_compare_as_others_compare_them() {
-    let Some(file) = published::path("vector_clock_comparisons.json") else { return };
-    let cases = json(file);
+    let cases = published::json("vector_clocks.json");
     let cases = cases["cases"].as_array().expect("cases");
     assert!(!cases.is_empty());
     for case in cases {

@@ -97,7 +97,7 @@ ok
 
 /// Every published script with its name.
 fn scripts() -> Option<Vec<(String, String)>> {
-    let folder = published::path("etcd_raft")?;
+    let folder = published::outside("etcd_raft")?;
     let entries = folder.read_dir().expect("a folder");
     let paths = entries.map(|entry| entry.expect("an entry").path());
     let mut paths: Vec<PathBuf> =
