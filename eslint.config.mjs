@@ -1,4 +1,5 @@
 // ESLint checks every script except those that are older than this check: xtask/unlinted.json.
+// jsconfig.json checks the types of the same scripts, except tests.
 
 import { readFileSync } from 'node:fs';
 import js from '@eslint/js';
@@ -9,10 +10,11 @@ const unlinted = JSON.parse(readFileSync(new URL('xtask/unlinted.json', import.m
 
 /** @type {import('eslint').Linter.Config[]} */
 export default [
-  { ignores: ['**/target/', '**/dist/', 'examples/*/', ...unlinted] },
+  { ignores: ['**/target/', '**/dist/', ...unlinted] },
   js.configs.recommended,
   { languageOptions: { globals: globals.node } },
-  { files: ['static/boot.js'], languageOptions: { sourceType: 'script', globals: globals.browser } },
+  { files: ['src/**', 'static/**', 'examples/*/**'], languageOptions: { globals: globals.browser } },
+  { files: ['static/boot.js'], languageOptions: { sourceType: 'script' } },
   {
     // Tests pass functions to the browser, where the page defines `interleave`.
     files: ['tests/browser/**'],

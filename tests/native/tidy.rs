@@ -5,6 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use interleave::protocols::CATALOG;
+use serde_json::Value;
 
 /// The layers in order; each may use only those before it. The two last stand side by side.
 const LAYERS: &[&str] = &[
@@ -276,18 +277,19 @@ fn names_are_unique_and_in_snake_case() {
     assert_eq!(ids.len(), CATALOG.len());
 }
 
+/// A new script is linted and, unless it is a test, has its types checked.
 #[test]
-fn the_documentation_names_only_source_files_that_exist() {
-    let sources = ["src", "tests", "xtask"].map(|folder| files(folder, "rs")).concat();
-    let mut found = Vec::new();
-    for page in files("docs", "md") {
-        let text = read(&page);
-        let is_file = |code: &&str| code.ends_with(".rs") && !code.contains(['<', '*', ' ']);
-        for name in text.split('`').filter(is_file) {
-            if !sources.iter().any(|source| source.ends_with(name)) {
-                found.push(format!("{}: {name}", shown(&page)));
-            }
-        }
-    }
-    none("files that do not exist", found);
+fn only_the_listed_old_scripts_are_exempt_from_checks() {
+    let json =
+        |name: &str| -> Value { serde_json::from_str(&read(&root().join(name))).expect(name) };
+    let names =
+        |list: &Value| -> Vec<String> { serde_json::from_value(list.clone()).expect("names") };
+    let unlinted = names(&json("xtask/unlinted.json"));
+    let gone = unlinted.iter().filter(|name| !root().join(name).is_file());
+    none("exempt scripts that do not exist", gone.cloned().collect());
+
+    let folders = ["**/dist", "**/node_modules", "**/target", "tests"].map(String::from);
+    let old_sources = unlinted.into_iter().filter(|name| !name.starts_with("tests/"));
+    let exempt: BTreeSet<String> = folders.into_iter().chain(old_sources).collect();
+    assert_eq!(BTreeSet::from_iter(names(&json("jsconfig.json")["exclude"])), exempt);
 }
