@@ -7,6 +7,12 @@
 //! parts, each is judged by itself and the orders are merged.
 //!
 //! The question is NP-complete, so the work is bounded and "undecided" is a verdict.
+//!
+//! A call without an answer may take effect at any later time, or never.
+//!
+//! A violation is reduced before it is shown. Taking an answer away only ever leaves more freedom,
+//! so a binary search finds the first answer after which no order is left. An answer is irrelevant
+//! if no order exists without it either. What remains are a few answers that contradict each other.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -5,6 +5,13 @@
 //! protocol nor the kernel, so it can judge recorded histories as well as simulated ones. In
 //! reading order: the history; linearizability of single operations, and its explanation; weaker
 //! models of reads and writes; isolation of transactions; the judgement that they share.
+//!
+//! A checker reports only proven violations. Where a history does not say which write a read has
+//! seen, or which version came first, it assumes the most favourable possibility.
+//!
+//! `Protocol::promise` names the model that a run promises, which a parameter may choose. The page,
+//! fuzzing and `expect history` get a `Judgement` from either checker. Each service says by a
+//! constant which of the two it needs, so that no engine of the page contains the other one.
 
 mod bits;
 mod explain;

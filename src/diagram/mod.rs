@@ -4,6 +4,13 @@
 //! This module contains no colours or shapes; [`crate::draw::spacetime`] draws the diagram. In
 //! reading order: traces, and runs as traces; the part of a trace in view, and the positions of its
 //! events; the causal order.
+//!
+//! A run and the log of another system are both traces, so one diagram serves all. Only the kernel
+//! decides what caused what: the diagram compares vector times, and a test walks along lanes and
+//! messages to confirm the result.
+//!
+//! By default the axis measures events. Busy moments are stretched and quiet ones shortened, so
+//! that every event has room for its timestamps.
 
 pub mod run;
 pub mod trace;

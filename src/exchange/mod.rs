@@ -5,6 +5,12 @@
 //! `docs/traces.md` describes the formats. In reading order: from a log's text to its events, by an
 //! expression; from its events to a trace that can be drawn, or to errors; the events of a run for
 //! export; the formats.
+//!
+//! Logs and exports rest on vector time, which every run has, so protocols do nothing for them.
+//! Known formats of logs are read line by line. Any other expression is matched by a linear engine
+//! on the command line, and in the page by the browser, in a worker that can be stopped.
+//!
+//! Imported data is only drawn or judged. It never becomes a run, and no run is saved as a trace.
 
 pub mod clock;
 pub mod expression;

@@ -6,6 +6,15 @@
 //!
 //! The model tries each order of events at one choice of times, and follows one outcome of each random
 //! choice. [`Schedules::gaps`] says whether a handler has depended on either.
+//!
+//! Two states count as one if the nodes, their timers, the messages in flight and the monitor are
+//! equal. Virtual times, names of messages and logical clocks do not count. So what only pictures
+//! read must stay out of the hash, or the search distinguishes states that behave alike. What a
+//! property reads later must be in it, or the search merges states that differ;
+//! `tests/native/explore/laws.rs` checks this for every flaw.
+//!
+//! A delivery or a timeout that changes no node and sends nothing is left out: everything that can
+//! follow it can also follow without it.
 
 use std::borrow::Cow;
 

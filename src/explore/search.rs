@@ -3,6 +3,12 @@
 //! A state takes twenty bytes: its fingerprint, its predecessor, and the action that led to it. The
 //! state itself is computed again when it is expanded. Neighbours in the order of the search share
 //! most of their path, so this takes little more than one action each.
+//!
+//! Expanding a state changes nothing, and the results are combined in order. So any number of
+//! threads, or the page in slices, finds the same counterexample.
+//!
+//! If a model names a goal, the search keeps all transitions, and [`Search::stuck`] finds a state
+//! from which the goal can no longer be reached, such as a deadlock.
 
 use std::ops::Range;
 

@@ -3,6 +3,10 @@
 //!
 //! Virtual time is not the reader's time. A message takes milliseconds of virtual time, and reading
 //! a sentence takes seconds.
+//!
+//! To choose the pace, a fork runs ahead to the next caption. Single messages stay visible for more
+//! than half a second, and a quiet period takes at most one second. If a period would take longer
+//! than eight seconds, kinds of messages that the reader has already seen are shortened.
 
 use std::rc::Rc;
 

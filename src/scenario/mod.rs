@@ -2,6 +2,11 @@
 //!
 //! `docs/scenario-format.md` describes the text. Other layers import the modules of the folders from
 //! here: `scenario::lex`, `scenario::run`.
+//!
+//! Parsing yields a document that remembers comments, order and spacing, and diagnostics with line,
+//! column and the nearest known word. Nothing unknown is ignored. An action in the page becomes one
+//! line of the document. A form of the page is such a line with fields, so the parser checks it,
+//! and bounds and messages are the same everywhere.
 
 pub mod limits;
 

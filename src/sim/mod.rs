@@ -2,6 +2,20 @@
 //!
 //! It does not depend on any protocol or front end. The folders are in reading order, and each uses
 //! only those above it. Other layers import their modules from here: `sim::protocol`, `sim::run`.
+//!
+//! The *core* knows time, the queue, messages in flight without their contents, timers and links.
+//! The *world* adds logical clocks, verdicts and the digest. The *shell* is the only part that
+//! knows a protocol's types. A *cluster* is a world with a shell, and a *run* is a cluster with its
+//! past. So everything but the shell is compiled once, and a protocol adds little more than its own
+//! code.
+//!
+//! - The kernel is deterministic. Time is integer microseconds. Nothing that is hashed, seeded or
+//!   compared has the width of a pointer. There is no `HashMap`, thread, host clock or entropy, and
+//!   floats serve only normal and exponential distributions, through `libm`. `clippy.toml` rejects
+//!   the rest.
+//! - Observation does not change a run. With trace and properties on or off, it goes through the
+//!   same states and has the same digest. `Cx::note` takes a closure, so that its text is computed
+//!   only if a trace is kept.
 
 mod basics;
 pub use basics::{chunks, digest, rng};

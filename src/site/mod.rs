@@ -4,6 +4,8 @@
 //! `index.html` and writes a page for every lesson, every system, every scenario of the library and
 //! every part of the documentation for authors. Each has a title, a description, a picture for link
 //! previews and text that is readable without WebAssembly.
+//!
+//! A lesson's steps travel in its page as JSON, and the program shows them one at a time.
 
 mod home;
 mod lesson;

@@ -4,6 +4,16 @@
 //! Transactions*, MIT 1999. A history gives a graph of the dependencies between transactions. Most
 //! anomalies are cycles in it, and each level forbids some of them. In reading order: the history;
 //! the versions that were read; the graph; the anomalies; the judgement; its explanation.
+//!
+//! A service's `statements` say what each call did. The checker puts the transactions together, and
+//! finds out who read from whom and in which order the versions of a key came: from a store that
+//! numbers its versions, from appended lists, from values that only one write can have written, and
+//! from transactions that read a key before they wrote it. Cycles are found shortest first.
+//!
+//! Where values leave the order of versions open, `polygraph` chooses it pair by pair. Where they
+//! also leave open who wrote what was read, the search of linearizability orders the transactions:
+//! each is one operation on all keys, or with snapshots two, the snapshot and the commit. A level
+//! that a search neither finds nor excludes is *undecided*.
 
 mod anomaly;
 mod arrays;

@@ -34,6 +34,11 @@
 //! *Eventual* consistency says nothing about an order: after a quiet phase all clients read the same.
 //! It is undecided until two clients have read a key after its last write.
 //!
+//! Views and guarantees both become a graph of calls in which a cycle is a violation. Where a value
+//! does not say which write was read, a search tries the candidates. The promised model gets the
+//! whole work limit, and each other model a small part. A verdict names the strongest models that
+//! hold, those that are undecided, and the calls that violate the next stronger one.
+//!
 //! Lamport, *How to Make a Multiprocessor Computer*, 1979. Ahamad et al., *Causal Memory*, 1995. Lipton
 //! & Sandberg, *PRAM*, 1988. Terry et al., *Session Guarantees for Weakly Consistent Replicated Data*,
 //! 1994. Vogels, *Eventually Consistent*, 2009.

@@ -3,6 +3,8 @@
 //!
 //! [`spacetime`] draws one moment of a trace. The page keeps a [`Diagram`] from frame to frame, so
 //! that readers can move along the time axis, and paints the same elements on a canvas.
+//!
+//! Labels are placed one by one where they cover nothing, those of the most important events first.
 
 mod background;
 mod events;

@@ -2,6 +2,9 @@
 //! service are compared.
 //!
 //! They are computed from the trace and the calls, so they work for every protocol.
+//!
+//! Links count messages, calls are intervals, and the chain of causes from an answer back to its
+//! call gives the number of message delays.
 
 use std::collections::BTreeMap;
 

@@ -2,6 +2,9 @@
 //!
 //! Each node and each directed link has a stream of its own, so that an action in one place does
 //! not change the random numbers elsewhere. A stream has eight bytes, which keeps keyframes small.
+//!
+//! Each message draws equally often from the stream of its link, whatever the network conditions.
+//! So "what if n3 had not crashed?" is a fair comparison: other messages keep their delays.
 
 /// A stream of pseudo-random numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -3,6 +3,20 @@
 //! A protocol is a pure state machine. `Self` holds the immutable parameters, [`Protocol::State`]
 //! is the state of one node, and all effects of a handler go through [`Cx`] to the kernel. A
 //! protocol never uses a random generator, the host's time or a global.
+//!
+//! The kernel executes the calls of a handler at once and in order. The order of sending is part of
+//! the run, so [`Cx::broadcast`] fixes it. Without a generator of its own, an engine cannot draw
+//! from another node's random numbers.
+//!
+//! - Handlers return no result: a protocol decides how to handle a bad message.
+//! - A node loses its volatile state when it crashes, not when it restarts, because properties are
+//!   checked and the page draws while it is down. `on_start` serves the first start and every
+//!   restart, so that timers are set in one place.
+//! - Safety proofs refer to the past ("no two leaders of one term, ever"). [`Protocol::Monitor`]
+//!   holds such history variables outside of the nodes, and an event costs only what changed at one
+//!   node.
+//! - Options are methods with defaults and one [`Info`], because associated types cannot have
+//!   defaults, and static data can be looped over.
 
 use std::hash::Hash;
 use std::rc::Rc;

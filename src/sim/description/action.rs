@@ -1,4 +1,8 @@
 //! The actions of users and scenarios on a run, with their times.
+//!
+//! An action has a [`Moment`], a time and a slot. Several events may share a microsecond, and a
+//! user may act between two of them. The slot counts the events of that microsecond before the
+//! action, so that a replay finds the same position. A text contains it only if it is not zero.
 
 use crate::order::Key;
 use crate::types::{MessageName, NodeId, Time};

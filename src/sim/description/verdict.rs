@@ -1,4 +1,10 @@
 //! The state of each property.
+//!
+//! A property keeps only its first finding, because readers ask whether it holds and, if not, since
+//! which step and why. A violation is data, never a panic.
+//!
+//! A `Sometimes` property can detect a fact that is true of all servers although none knows it,
+//! such as a chosen value. The first event that reaches it says so, and has a mark on the scrubber.
 
 use super::info::{Info, PropertyInfo, PropertyKind};
 use crate::types::{NodeId, Time};

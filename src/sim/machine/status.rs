@@ -1,5 +1,8 @@
 //! The state of a cluster after an action: which nodes are down, which links work, and which
 //! messages in flight were lost.
+//!
+//! The event of an action holds this state, so a diagram can draw the periods of faults from any
+//! position of a run, without its past.
 
 use super::core::Core;
 use super::network::LossReason;

@@ -1,4 +1,13 @@
 //! The past of a run: events in segments, keyframes, marks. Forgotten events are computed again.
+//!
+//! A million events must fit into bounded memory, and determinism makes them cheap to compute
+//! again. Only the setup, which contains all actions, has to be stored.
+//!
+//! - A *keyframe* is a clone of the cluster. States are shared until they change, so it costs
+//!   reference counts and the machine's tables. When there are too many, every second one is
+//!   deleted and their distance doubles.
+//! - The least recently used *segments* of events are deleted, and computed again from the keyframe
+//!   before them. So a run of an hour needs no more memory than a run of a minute.
 
 use std::rc::Rc;
 

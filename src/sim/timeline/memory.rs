@@ -3,6 +3,9 @@
 //! The program's allocator counts the bytes in use, so that the number includes the states of every
 //! protocol. No run's outcome depends on it. It only decides how much of the past is kept, and when
 //! a run must end. Without a counting allocator, as in most tests, there is no limit.
+//!
+//! A run that needs too much first deletes its past, then the page deletes old undo steps, and
+//! finally the run ends with a message.
 
 use std::sync::OnceLock;
 

@@ -4,6 +4,10 @@
 //! [`Session`]'s answers and step counts are those of this run, and the other follows its clock.
 //! [`Session::switch_lane`] selects the other. A step is the next event of either run, or an event of the
 //! selected run with all events of the other in the same microsecond.
+//!
+//! A pair is a session itself, so branches, undo, seeking and the player do not know about pairs.
+//! Each run has the digest that it would have alone. They can be compared because they have the
+//! same random streams, faults and requests.
 
 use std::rc::Rc;
 

@@ -1,4 +1,12 @@
 //! A run with its past: the implementation of [`Session`] for a single run.
+//!
+//! A position is a number of steps. Time that has passed without an event is not part of it, so
+//! seeking loses that time.
+//!
+//! [`Session::recall`] replays towards a position, with a limit of events per call, and stores
+//! clusters on the way for the next steps back. A seek to that position then replays a few hundred
+//! events at most, and none after [`Session::approach`]. An event that is too far from all stored
+//! positions is not computed: `event` returns `None`, and `missing` says what to recall.
 
 use std::any::Any;
 use std::rc::Rc;
