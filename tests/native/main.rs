@@ -22,6 +22,7 @@ mod laws;
 mod lessons;
 mod link;
 mod logical_clocks;
+mod manual;
 mod membership;
 mod membership_cards;
 mod other_tools;
