@@ -81,6 +81,16 @@ fn none(kind: &str, found: Vec<String>) {
     assert!(found.is_empty(), "{kind}:\n  {}", found.join("\n  "));
 }
 
+/// Returns the layers that the text after a `crate::` uses.
+fn layers_of(path: &str) -> Vec<String> {
+    // The kernel's macros are exported at the root of the crate.
+    if path.starts_with("messages!") || path.starts_with("timers!") {
+        return vec!["sim".to_string()];
+    }
+    let paths = path.strip_prefix('{').map_or(vec![path], |group| group.split(", ").collect());
+    paths.into_iter().map(|path| words(path).swap_remove(0)).collect()
+}
+
 #[test]
 fn a_layer_uses_only_those_to_its_left() {
     let mut wrong = Vec::new();
@@ -91,8 +101,7 @@ fn a_layer_uses_only_those_to_its_left() {
         for path in files(&format!("src/{layer}"), "rs").into_iter().filter(is_code) {
             checked += 1;
             for (number, line) in read(&path).lines().enumerate() {
-                for used in code(line).split("crate::").skip(1) {
-                    let used = words(used).into_iter().next().unwrap_or_default();
+                for used in code(line).split("crate::").skip(1).flat_map(layers_of) {
                     let at = LAYERS.iter().position(|other| *other == used);
                     let beside = (*layer, used.as_str()) == ("ui", "cli");
                     if beside || at.is_none_or(|at| at > place) {
@@ -193,7 +202,7 @@ fn the_engine_has_no_floating_point_but_where_it_is_said_to_be_the_same_everywhe
             for (number, line) in read(&path).lines().enumerate() {
                 let float = words(&code(line)).iter().any(|word| word == "f64" || word == "f32");
                 // Exponential delays and normal distributions need it, with libm's functions.
-                let exact = ["sim/network.rs", "detectors/arrivals.rs"];
+                let exact = ["machine/network.rs", "detectors/arrivals.rs"];
                 if float && !exact.iter().any(|file| path.ends_with(file)) {
                     wrong.push(format!("{}:{}: {line}", shown(&path), number + 1));
                 }
