@@ -1,20 +1,20 @@
 //! The property `paid_once` of all protocols with a bank: what a user asked for once is paid once.
 
+use std::collections::BTreeMap;
+
 use super::numbered::Numbered;
-use crate::order::SortedMap;
-use crate::sim::info::{PropertyInfo, PropertyKind};
+use crate::sim::info::PropertyInfo;
 use crate::sim::protocol::{Cx, Protocol, Request};
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames};
 
 /// The property. It belongs in [`Protocol::NEEDS_KEYS`].
-pub const PAID_ONCE: PropertyInfo = PropertyInfo {
-    id: "paid_once",
-    title: "Paid once",
-    statement: "A request is paid once, however often it is sent.",
-    source: "Helland 2012",
-    kind: PropertyKind::Always,
-};
+pub const PAID_ONCE: PropertyInfo = PropertyInfo::always(
+    "paid_once",
+    "Paid once",
+    "A request is paid once, however often it is sent.",
+    "Helland 2012",
+);
 
 /// What a user asked for, whatever serial numbers its attempts have. Only properties and pictures
 /// may look at it.
@@ -35,7 +35,7 @@ impl CallId {
 /// The transaction that has paid for each call.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Payments {
-    by_client: SortedMap<NodeId, Numbered<u64>>,
+    by_client: BTreeMap<NodeId, Numbered<u64>>,
     /// The first call that two transactions have paid for.
     twice: Option<CallId>,
 }
@@ -43,7 +43,7 @@ pub struct Payments {
 impl Payments {
     /// Records that a transaction has paid for a call. The same transaction may be recorded again.
     pub fn record(&mut self, call: CallId, transaction: u64) {
-        let calls = self.by_client.or_insert_with(call.client, Numbered::default);
+        let calls = self.by_client.entry(call.client).or_default();
         if calls.insert(call.index, transaction).is_some_and(|other| other != transaction) {
             self.twice.get_or_insert(call);
         }
