@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use super::state::{Acceptor, Id, Proposal, State, Task};
-use super::{AtomicCommit, COORDINATOR, Msg, decision};
+use super::{AtomicCommit, COORDINATOR, Msg, decision, verb};
 use crate::protocols::blocks::quorum::{bit, majority, nodes};
 use crate::service::BankOut;
 use crate::sim::protocol::Cx;
@@ -42,6 +42,7 @@ impl AtomicCommit {
             accepted: first.then_some(0),
             deadline: cx.clock() + self.timeout_us + jitter,
         });
+        cx.note("proposes", || [id.into(), verb(commit).into(), ballot.into()]);
         let msg = if first { Msg::Phase2a(id, 0, commit) } else { Msg::Phase1a(id, ballot) };
         for to in cx.names().servers() {
             self.send_to(state, to, msg.clone(), cx);

@@ -29,6 +29,9 @@ impl AtomicCommit {
             if !state.readers.iter().any(|reader| reader.client == client) {
                 state.readers.push(Reader { client, number, account });
             }
+            if state.lock(account, self.servers).is_some() {
+                cx.note("read_waits", || [client.into(), account.name().into()]);
+            }
             return self.serve_readers(state, cx);
         }
         let any = self.variant == Variant::Consensus;
@@ -226,6 +229,10 @@ impl AtomicCommit {
             true => cx.note("decided_commit", || [id.into()]),
             false => cx.note("decided_abort", || [id.into()]),
         }
+        if commit && !self.commit_not_forced {
+            cx.note("commit_forced", || [id.into()]);
+        }
+
         self.answer(task.request, answer, cx);
         for participant in nodes(to) {
             self.send_to(state, participant, decision(id, commit), cx);
@@ -297,6 +304,7 @@ impl AtomicCommit {
                 Phase::PreCommitting => self.decide(state, place, true, cx),
                 Phase::Proposing => {}
                 Phase::Announcing(commit) => {
+                    cx.note("decision_repeated", || [id.into()]);
                     let decided = state.live.decided.iter().find(|it| it.task.id == id);
                     for to in nodes(decided.map_or(0, |decided| decided.to)) {
                         self.send_to(state, to, decision(id, commit), cx);

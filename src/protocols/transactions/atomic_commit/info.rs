@@ -1,12 +1,10 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
-use super::Variant;
+use super::messages::Kind;
+use super::{Timer, Variant};
 use crate::protocols::blocks::payments::PAID_ONCE;
 use crate::sim::info::Importance::{Detail, Step, Turn};
-use crate::sim::info::{
-    Count, FlawInfo, Info, MarkKind, MessageInfo, NoteInfo, ParamInfo, ParamKind, PropertyInfo,
-    PropertyKind, RoleInfo, StagePart, TimerInfo,
-};
+use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
 use crate::view::Tone;
 
@@ -21,21 +19,18 @@ pub const INFO: &Info = &Info {
     servers: Count { default: 4, min: 3, max: 5 },
     clients: Count { default: 1, min: 1, max: 8 },
     params: &[
-        ParamInfo {
-            name: "protocol",
-            doc: "How the servers agree, and what happens if the coordinator crashes.",
-            kind: ParamKind::Choice { words: Variant::WORDS },
-        },
-        ParamInfo {
-            name: "timeout",
-            doc: "How long the coordinator waits for votes. Participants wait at least twice as \
+        ParamInfo::choice(
+            "protocol",
+            Variant::WORDS,
+            "How the servers agree, and what happens if the coordinator crashes.",
+        ),
+        ParamInfo::duration(
+            "timeout",
+            200 * MILLISECOND,
+            MILLISECOND..=60 * SECOND,
+            "How long the coordinator waits for votes. Participants wait at least twice as \
                   long for the outcome.",
-            kind: ParamKind::Duration {
-                default: 200 * MILLISECOND,
-                min: MILLISECOND,
-                max: 60 * SECOND,
-            },
-        },
+        ),
     ],
     flaws: &[
         FlawInfo {
@@ -66,47 +61,22 @@ pub const INFO: &Info = &Info {
         },
     ],
     roles: &[
-        RoleInfo {
-            id: "coordinator",
-            plural: "coordinators",
-            tone: Tone::Leading,
-            doc: "Collects the votes and decides.",
-        },
-        RoleInfo {
-            id: "participant",
-            plural: "participants",
-            tone: Tone::Following,
-            doc: "Holds accounts and votes.",
-        },
-        RoleInfo {
-            id: "blocked",
-            plural: "blocked_participants",
-            tone: Tone::Suspect,
-            doc: "Has voted yes, cannot learn the outcome, and keeps its locks.",
-        },
+        RoleInfo::new(
+            "coordinator",
+            "coordinators",
+            Tone::Leading,
+            "Collects the votes and decides.",
+        ),
+        RoleInfo::new("participant", "participants", Tone::Following, "Holds accounts and votes."),
+        RoleInfo::new(
+            "blocked",
+            "blocked_participants",
+            Tone::Suspect,
+            "Has voted yes, cannot learn the outcome, and keeps its locks.",
+        ),
     ],
-    messages: &[
-        MessageInfo { id: "Work", reply: false, doc: "Lock the accounts and compute the change." },
-        MessageInfo { id: "Worked", reply: true, doc: "The work is done, or cannot be done." },
-        MessageInfo { id: "Prepare", reply: false, doc: "Can you commit?" },
-        MessageInfo { id: "Vote", reply: true, doc: "Yes, no, or nothing to commit." },
-        MessageInfo { id: "Commit", reply: false, doc: "The transaction has committed." },
-        MessageInfo { id: "Abort", reply: false, doc: "The transaction has aborted." },
-        MessageInfo { id: "Ack", reply: true, doc: "The outcome is in my log." },
-        MessageInfo { id: "Inquiry", reply: false, doc: "Do you know the outcome?" },
-        MessageInfo { id: "Report", reply: true, doc: "What I know of the outcome." },
-        MessageInfo { id: "PreCommit", reply: false, doc: "All have voted yes." },
-        MessageInfo { id: "PreCommitted", reply: true, doc: "I know that all have voted yes." },
-        MessageInfo { id: "Phase1a", reply: false, doc: "Promise to ignore lower ballots." },
-        MessageInfo {
-            id: "Phase1b",
-            reply: true,
-            doc: "I promise. This is what I accepted before.",
-        },
-        MessageInfo { id: "Phase2a", reply: false, doc: "Accept this decision." },
-        MessageInfo { id: "Phase2b", reply: true, doc: "I have accepted it." },
-    ],
-    timers: &[TimerInfo { id: "timeout", doc: "A server has waited too long for a message." }],
+    messages: Kind::INFOS,
+    timers: Timer::INFOS,
     commands: &[],
     stage: &[StagePart::Graph, StagePart::Picture("accounts"), StagePart::Picture("transactions")],
     clocks: &[],
@@ -116,56 +86,49 @@ pub const INFO: &Info = &Info {
 };
 
 const PROPERTIES: &[PropertyInfo] = &[
-    PropertyInfo {
-        id: "atomicity",
-        title: "Atomicity",
-        statement: "All servers that decide on a transaction decide the same way. With three-phase \
+    PropertyInfo::always(
+        "atomicity",
+        "Atomicity",
+        "All servers that decide on a transaction decide the same way. With three-phase \
                     commit, this holds only if servers may crash but the network does not fail.",
-        source: "Bernstein, Hadzilacos & Goodman 1987, §7.3: AC1",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "votes_on_disk",
-        title: "Votes on disk",
-        statement: "A transaction commits only if the yes vote of every participant is on its disk.",
-        source: "Bernstein, Hadzilacos & Goodman 1987, §7.3: AC3",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "money_conserved",
-        title: "Money conserved",
-        statement: "When no transaction is running, no money and no book is missing.",
-        source: "Gray 1978, §5: transactions preserve consistency",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "commit",
-        title: "Commit",
-        statement: "Some transaction commits.",
-        source: "Bernstein, Hadzilacos & Goodman 1987, §7.3: AC4",
-        kind: PropertyKind::Sometimes,
-    },
-    PropertyInfo {
-        id: "abort",
-        title: "Abort",
-        statement: "Some transaction aborts.",
-        source: "Bernstein, Hadzilacos & Goodman 1987, §7.3",
-        kind: PropertyKind::Sometimes,
-    },
-    PropertyInfo {
-        id: "blocking",
-        title: "Blocking",
-        statement: "A participant has voted yes and cannot find out the outcome.",
-        source: "Bernstein, Hadzilacos & Goodman 1987, §7.3",
-        kind: PropertyKind::Sometimes,
-    },
-    PropertyInfo {
-        id: "finished_without_coordinator",
-        title: "Finished without the coordinator",
-        statement: "The other servers decide while the coordinator is down.",
-        source: "Bernstein, Hadzilacos & Goodman 1987, §7.5; Gray & Lamport 2006",
-        kind: PropertyKind::Sometimes,
-    },
+        "Bernstein, Hadzilacos & Goodman 1987, §7.3: AC1",
+    ),
+    PropertyInfo::always(
+        "votes_on_disk",
+        "Votes on disk",
+        "A transaction commits only if the yes vote of every participant is on its disk.",
+        "Bernstein, Hadzilacos & Goodman 1987, §7.3: AC3",
+    ),
+    PropertyInfo::always(
+        "money_conserved",
+        "Money conserved",
+        "When no transaction is running, no money and no book is missing.",
+        "Gray 1978, §5: transactions preserve consistency",
+    ),
+    PropertyInfo::sometimes(
+        "commit",
+        "Commit",
+        "Some transaction commits.",
+        "Bernstein, Hadzilacos & Goodman 1987, §7.3: AC4",
+    ),
+    PropertyInfo::sometimes(
+        "abort",
+        "Abort",
+        "Some transaction aborts.",
+        "Bernstein, Hadzilacos & Goodman 1987, §7.3",
+    ),
+    PropertyInfo::sometimes(
+        "blocking",
+        "Blocking",
+        "A participant has voted yes and cannot find out the outcome.",
+        "Bernstein, Hadzilacos & Goodman 1987, §7.3",
+    ),
+    PropertyInfo::sometimes(
+        "finished_without_coordinator",
+        "Finished without the coordinator",
+        "The other servers decide while the coordinator is down.",
+        "Bernstein, Hadzilacos & Goodman 1987, §7.5; Gray & Lamport 2006",
+    ),
     PAID_ONCE,
 ];
 
@@ -175,7 +138,7 @@ const NOTES: &[NoteInfo] = &[
         Step,
         "A transaction begins.",
         "T{0} begins: {1}",
-        "{node} coordinates transaction T{0}, and asks the servers with its accounts to do their part.",
+        "{node} begins transaction T{0}, and asks the servers with its accounts to do their part.",
     ),
     NoteInfo::new(
         "lock_waits",
@@ -194,9 +157,9 @@ const NOTES: &[NoteInfo] = &[
     NoteInfo::new(
         "voted_yes",
         Step,
-        "A participant writes its yes vote to its log and sends it.",
+        "A participant votes yes.",
         "votes yes on T{0}",
-        "{node} writes its vote to disk and votes yes. Now it must wait for the decision on T{0}.",
+        "{node} votes yes. Now it must wait for the decision on T{0}.",
     ),
     NoteInfo::new(
         "voted_no",
@@ -216,9 +179,9 @@ const NOTES: &[NoteInfo] = &[
     NoteInfo::new(
         "decided_commit",
         Turn,
-        "A transaction has committed: the decision is on disk.",
+        "A transaction has committed.",
         "T{0} commits",
-        "All participants have voted yes, and the decision is on disk: T{0} has committed.",
+        "All participants have voted yes, so T{0} commits.",
     )
     .marked(MarkKind::Decision),
     NoteInfo::new(
@@ -294,4 +257,19 @@ const NOTES: &[NoteInfo] = &[
         "T{0} is finished",
         "Every participant has the outcome of T{0} in its log, so the coordinator can forget it.",
     ),
+    NoteInfo::new("locked", Detail, "A participant locks its accounts and does its work.", "locks its accounts for T{0}", "{node} locks its accounts for T{0}, but changes nothing yet."),
+    NoteInfo::new("read_waits", Detail, "A read waits for a lock.", "{0} waits to read {1}", "The account that {0} wants to read is locked, so {node} does not answer yet."),
+    NoteInfo::new("voted_read", Detail, "A participant has only read, and leaves the transaction.", "has only read for T{0}", "{node} has changed nothing for T{0}, so it releases its locks and needs no outcome."),
+    NoteInfo::new("vote_forced", Detail, "A yes vote is on disk.", "its vote on T{0} is on disk", "{node} writes its vote on T{0} to disk, so that it survives a crash."),
+    NoteInfo::new("commit_forced", Detail, "The decision to commit is on disk.", "the commit of T{0} is on disk", "{node} writes the decision on T{0} to disk before it tells the participants."),
+    NoteInfo::new("decision_repeated", Detail, "The coordinator repeats a decision.", "repeats the decision on T{0}", "Some participant has not acknowledged the decision on T{0}, so {node} sends it again."),
+    NoteInfo::new("polls", Detail, "A participant asks the others how far they have come.", "asks the others about T{0}", "{node} asks the other servers what they know of T{0}."),
+    NoteInfo::new("terminated", Detail, "A participant decides in place of the coordinator.", "decides T{0}: {1}", "From what the others know, {node} concludes that T{0} must {1}."),
+    NoteInfo::new("proposes", Detail, "A server proposes a decision to all servers.", "proposes to {1} T{0}, in ballot {2}", "{node} proposes to {1} T{0}. A majority of the servers has to accept that."),
+];
+
+/// The parameters beside the stage.
+pub const KNOBS: &[Knob] = &[
+    Knob { param: "protocol", label: "Protocol", stops: &[] },
+    Knob { param: "timeout", label: "Timeout", stops: &["10ms", "50ms", "200ms", "500ms", "1s"] },
 ];

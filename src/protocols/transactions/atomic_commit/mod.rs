@@ -56,11 +56,14 @@
 //! Bernstein, Hadzilacos & Goodman 1987, *Concurrency Control and Recovery in Database Systems*,
 //! chapter 7; Gray & Lamport 2006, *Consensus on Transaction Commit*.
 
+mod card;
 mod consensus;
 mod coordinator;
 mod info;
+mod messages;
 mod participant;
 mod properties;
+mod rules;
 mod state;
 #[cfg(test)]
 mod tests;
@@ -69,21 +72,31 @@ mod view;
 
 use std::rc::Rc;
 
+use super::bank_words;
+use crate::protocols::blocks::accounts::Total;
 use crate::protocols::blocks::payments::PAID_ONCE;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::Bank;
-use crate::sim::info::{Faults, Info, Params};
+use crate::sim::info::{Faults, Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{MessageView, NodeView, Panel};
+use crate::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
 
+use messages::Kind;
 use properties::Decisions;
 use state::{Id, Phase, State, Task};
 
 /// The server that coordinates all transactions, except for commit by consensus.
 const COORDINATOR: NodeId = NodeId(0);
-const TIMEOUT: TimerTag = TimerTag(0);
+
+crate::timers! {
+    enum Timer {
+        /// A server has waited too long for a message.
+        Timeout = "timeout",
+    }
+}
 
 /// How the decision survives a crash of the coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -193,6 +206,11 @@ fn decision(id: Id, commit: bool) -> Msg {
     if commit { Msg::Commit(id) } else { Msg::Abort(id) }
 }
 
+/// A decision as a word.
+fn verb(commit: bool) -> &'static str {
+    if commit { "commit" } else { "abort" }
+}
+
 impl AtomicCommit {
     fn handle(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
         match msg {
@@ -239,9 +257,9 @@ impl AtomicCommit {
             match next {
                 Some(at) => {
                     let after = at.saturating_sub(cx.clock()).max(1);
-                    cx.set_timer(TIMEOUT, after, after);
+                    cx.set_timer(Timer::Timeout, after, after);
                 }
-                None => cx.cancel_timer(TIMEOUT),
+                None => cx.cancel_timer(Timer::Timeout),
             }
         }
     }
@@ -258,6 +276,8 @@ impl AtomicCommit {
 impl Protocol for AtomicCommit {
     const INFO: &'static Info = info::INFO;
     const NEEDS_KEYS: &'static [&'static str] = &[PAID_ONCE.id];
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Bank;
@@ -318,7 +338,8 @@ impl Protocol for AtomicCommit {
         self.settle(state, cx);
     }
 
-    fn on_timer(&self, state: &mut State, _timer: TimerTag, cx: &mut Cx<'_, Self>) {
+    fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
+        let Timer::Timeout = Timer::from(timer);
         // A clock may have been set back since the timer was set.
         let due = cx.clock().max(self.next_deadline(state).unwrap_or(0));
         state.armed = None;
@@ -339,15 +360,45 @@ impl Protocol for AtomicCommit {
     }
 
     fn kind(msg: &Msg) -> usize {
-        view::kind(msg)
+        Kind::of(msg).kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
         view::node(self, state, names)
     }
 
-    fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
-        view::message(msg, names)
+    fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
+        messages::view(msg)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        messages::words(msg)
+    }
+
+    fn node_name(&self, node: NodeId, names: NodeNames) -> Option<String> {
+        match node {
+            COORDINATOR => Some("Coordinator".to_string()),
+            _ if names.is_client(node) => None,
+            _ => bank_words::server_name(node, names.servers),
+        }
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        match node {
+            COORDINATOR => card::coordinator(self, servers),
+            _ => card::participant(&servers.states[node.index()], servers),
+        }
+    }
+
+    fn arrangement(&self, names: NodeNames) -> Arrangement {
+        match self.variant {
+            Variant::Consensus => Arrangement::Circle,
+            _ => Arrangement::star(COORDINATOR, names),
+        }
+    }
+
+    fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
+        Some(Total::remark(&properties::balances(servers), properties::is_under_way(servers)))
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {

@@ -100,6 +100,7 @@ impl AtomicCommit {
             let sum = sum(&task, state.me, self.servers, &state.live.balances);
             let done = Done { sum, visit: state.next };
             state.next += 1;
+            cx.note("locked", || [task.id.into()]);
             self.send_to(state, from, Msg::Worked(task.id, Some(done)), cx);
             place += 1;
         }
@@ -150,6 +151,7 @@ impl AtomicCommit {
         let optimised = matches!(self.variant, Variant::PresumedAbort | Variant::Consensus);
         if optimised && task.op.is_read_only() {
             state.joined.remove(place);
+            cx.note("voted_read", || [id.into()]);
             self.send_to(state, from, Msg::Vote(id, Vote::Read), cx);
             return self.grant_locks(state, cx);
         }
@@ -157,6 +159,9 @@ impl AtomicCommit {
         joined.deadline = cx.clock() + self.patience(&task, state.me);
         state.live.prepared.push(task);
         state.write("prepare", id, !self.vote_not_forced);
+        if !self.vote_not_forced {
+            cx.note("vote_forced", || [id.into()]);
+        }
         cx.note("voted_yes", || [id.into()]);
         self.send_to(state, from, Msg::Vote(id, Vote::Yes), cx);
     }

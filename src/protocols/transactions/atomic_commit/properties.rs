@@ -3,6 +3,7 @@
 
 use super::state::{Id, Outcome};
 use super::{AtomicCommit, COORDINATOR, Knowledge};
+use crate::protocols::blocks::accounts::Total;
 use crate::protocols::blocks::numbered::Numbered;
 use crate::protocols::blocks::payments::Payments;
 use crate::protocols::blocks::quorum::nodes;
@@ -62,7 +63,7 @@ fn judge(
         if first != commit {
             verdicts.found("atomicity", &[other, node], || {
                 let (one, two) = (word(first), word(commit));
-                format!("{} has {one} T{id}, and {} has {two} it", name(other), name(node))
+                format!("{} has {one} T{id}, but {} has {two} it", name(other), name(node))
             });
         }
         return;
@@ -84,9 +85,19 @@ fn judge(
         && commit
     {
         verdicts.found("votes_on_disk", &[node, peer], || {
-            format!("T{id} commits, and {} has no record of a yes vote", name(peer))
+            format!("T{id} commits, but {} has no yes vote on its disk", name(peer))
         });
     }
+}
+
+/// The balances of all servers.
+pub fn balances(servers: &Servers<'_, AtomicCommit>) -> Vec<(Account, i64)> {
+    servers.states.iter().flat_map(|state| &state.live.balances).copied().collect()
+}
+
+/// Returns true while a participant is in doubt. Others may have changed their accounts already.
+pub fn is_under_way(servers: &Servers<'_, AtomicCommit>) -> bool {
+    servers.states.iter().any(|state| !state.live.prepared.is_empty())
 }
 
 /// Adds up all balances when no transaction is half done.
@@ -95,21 +106,20 @@ fn count_money(
     servers: &Servers<'_, AtomicCommit>,
     verdicts: &mut Verdicts,
 ) {
-    if servers.states.iter().any(|state| !state.live.prepared.is_empty()) {
+    if is_under_way(servers) {
         return;
     }
-    let balances = servers.states.iter().flat_map(|state| &state.live.balances);
-    let balances: Vec<(Account, i64)> = balances.copied().collect();
-    let Some(wrong) = Account::check(&balances) else { return };
+    let Some(total) = Total::changed(&balances(servers)) else { return };
     monitor.money_missed = true;
     let name = |node| servers.names.name(node);
     if let Some((id, done, open)) = half_done(servers) {
         verdicts.found("money_conserved", &[COORDINATOR, done, open], || {
+            let wrong = total.difference();
             format!("{wrong}: {} has committed T{id}, and {} has not", name(done), name(open))
         });
     } else {
         let all: Vec<NodeId> = servers.names.servers().collect();
-        verdicts.found("money_conserved", &all, || wrong);
+        verdicts.found("money_conserved", &all, || total.violation());
     }
 }
 

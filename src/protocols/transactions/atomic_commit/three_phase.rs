@@ -6,7 +6,7 @@
 //! does, none can have committed, so it aborts.
 
 use super::state::{Id, Phase, Poll, Stage, State};
-use super::{AtomicCommit, COORDINATOR, Knowledge, Msg, decision};
+use super::{AtomicCommit, COORDINATOR, Knowledge, Msg, decision, verb};
 use crate::protocols::blocks::quorum::{bit, nodes};
 use crate::service::BankOut;
 use crate::sim::protocol::Cx;
@@ -69,6 +69,7 @@ impl AtomicCommit {
             return self.conclude(state, place, cx);
         }
         cx.note("takes_over", || [id.into()]);
+        cx.note("polls", || [id.into()]);
         let joined = &mut state.joined[place];
         joined.poll = Some(Poll::default());
         // After a crash it may not decide by itself, so it waits for the others.
@@ -150,6 +151,7 @@ impl AtomicCommit {
     fn finish(&self, state: &mut State, id: Id, commit: bool, cx: &mut Cx<'_, Self>) {
         let Some(place) = state.joined_place(id) else { return };
         let task = state.joined[place].task.clone();
+        cx.note("terminated", || [id.into(), verb(commit).into()]);
         self.end(state, id, commit, cx);
         for to in nodes(task.peers & !bit(state.me) | bit(COORDINATOR)) {
             cx.send(to, decision(id, commit));
@@ -179,7 +181,7 @@ impl AtomicCommit {
         // A participant logs the outcome when it ends its own part.
         if led.task.peers & bit(state.me) == 0 {
             self.record(state, &led.task, commit, answer);
-            state.write(if commit { "commit" } else { "abort" }, id, true);
+            state.write(verb(commit), id, true);
         }
         self.answer(led.task.request, answer, cx);
     }

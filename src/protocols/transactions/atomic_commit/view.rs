@@ -1,15 +1,14 @@
 //! The panels: logs, accounts with their locks, and the progress of each transaction at each
 //! server.
 
+use super::properties::{balances, is_under_way};
 use super::state::{Id, Joined, Phase, Stage, State};
-use super::{AtomicCommit, COORDINATOR, Knowledge, Msg, Vote};
+use super::{AtomicCommit, COORDINATOR};
 use crate::protocols::blocks::accounts::{Total, home, is_shown};
-use crate::service::{Account, Bank, Service};
+use crate::service::Account;
 use crate::sim::protocol::Servers;
 use crate::types::{NodeId, NodeNames};
-use crate::view::{
-    Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, Pointer, Spot, Tone, Value,
-};
+use crate::view::{Cell, Field, Head, MatrixRow, NodeView, Panel, Pointer, Spot, Tone, Value};
 
 /// How many transactions the picture shows.
 const TRANSACTIONS_MAX: usize = 4;
@@ -94,7 +93,8 @@ fn phase(phase: Phase) -> &'static str {
     }
 }
 
-fn ended(commit: bool) -> &'static str {
+/// How a transaction has ended.
+pub fn ended(commit: bool) -> &'static str {
     if commit { "committed" } else { "aborted" }
 }
 
@@ -163,10 +163,8 @@ fn accounts(protocol: &AtomicCommit, servers: &Servers<'_, AtomicCommit>) -> Pan
         let locked = state.lock(*account, protocol.servers).is_some();
         is_shown(*account, state.live.balance(*account), locked)
     };
-    // While a participant is in doubt, others may have changed their accounts already.
-    let under_way = servers.states.iter().any(|state| !state.live.prepared.is_empty());
-    let balances = servers.states.iter().flat_map(|state| &state.live.balances);
-    let totals = Total::of(&balances.copied().collect::<Vec<_>>());
+    let under_way = is_under_way(servers);
+    let totals = Total::of(&balances(servers));
     let totals = totals.into_iter().zip(8..).map(|(total, id)| {
         let spot = Spot::new(id * 4, total.now.to_string())
             .detail(format!("{}: {} of {}", total.name, total.now, total.at_start))
@@ -233,82 +231,4 @@ fn spot(servers: &Servers<'_, AtomicCommit>, node: NodeId, id: Id) -> Option<Spo
     };
     let spot = Spot::new(id * 64 + u64::from(node.0), label).generation(id).tone(tone);
     Some(spot.of(Pointer::Node(node)))
-}
-
-/// The place of a message in `Info::messages`.
-pub fn kind(msg: &Msg) -> usize {
-    match msg {
-        Msg::Work(..) => 0,
-        Msg::Worked(..) => 1,
-        Msg::Prepare(..) => 2,
-        Msg::Vote(..) => 3,
-        Msg::Commit(..) => 4,
-        Msg::Abort(..) => 5,
-        Msg::Ack(..) => 6,
-        Msg::Inquiry(..) => 7,
-        Msg::Report(..) => 8,
-        Msg::PreCommit(..) => 9,
-        Msg::PreCommitted(..) => 10,
-        Msg::Phase1a(..) => 11,
-        Msg::Phase1b(..) => 12,
-        Msg::Phase2a(..) => 13,
-        Msg::Phase2b(..) => 14,
-    }
-}
-
-/// A message.
-pub fn message(msg: &Msg, _names: NodeNames) -> MessageView {
-    let outcome = |commit: bool| if commit { "commit" } else { "abort" };
-    let (id, what) = match msg {
-        Msg::Work(task) => (task.id, Bank::print_op(&task.op)),
-        Msg::Worked(id, Some(_)) => (*id, "done".to_string()),
-        Msg::Worked(id, None) => (*id, "not enough money".to_string()),
-        Msg::Vote(id, vote) => {
-            let vote = match vote {
-                Vote::Yes => "yes",
-                Vote::No => "no",
-                Vote::Read => "read only",
-            };
-            (*id, vote.to_string())
-        }
-        Msg::Report(id, knows) => {
-            let knows = match knows {
-                Knowledge::Outcome(true) => "committed",
-                Knowledge::Outcome(false) => "aborted",
-                Knowledge::Uncertain => "uncertain",
-                Knowledge::PreCommitted => "pre-committed",
-                Knowledge::Recovered => "uncertain after a crash",
-            };
-            (*id, knows.to_string())
-        }
-        Msg::Phase1a(id, ballot) | Msg::Phase2b(id, ballot) => (*id, format!("ballot {ballot}")),
-        Msg::Phase1b(id, ballot, accepted) => {
-            let accepted = accepted.map_or("nothing", |(_, commit)| outcome(commit));
-            (*id, format!("ballot {ballot}, accepted {accepted}"))
-        }
-        Msg::Phase2a(id, ballot, commit) => (*id, format!("ballot {ballot}, {}", outcome(*commit))),
-        Msg::Prepare(id, _)
-        | Msg::Commit(id)
-        | Msg::Abort(id)
-        | Msg::Ack(id)
-        | Msg::Inquiry(id)
-        | Msg::PreCommit(id)
-        | Msg::PreCommitted(id) => (*id, String::new()),
-    };
-    let refusal = matches!(msg, Msg::Worked(_, None) | Msg::Vote(_, Vote::No));
-    let info = &super::info::INFO.messages[kind(msg)];
-    let field = |name, paper, value| Field { name, paper, value, durable: false };
-    let mut fields = vec![field("transaction", "transaction", Value::Int(id as i64))];
-    if !what.is_empty() {
-        fields.push(field("content", "content", Value::text(&what)));
-    }
-    let separator = if what.is_empty() { "" } else { ": " };
-    MessageView {
-        kind: info.id,
-        reply: info.reply,
-        refusal,
-        generation: Some(id),
-        summary: format!("T{id}{separator}{what}"),
-        fields,
-    }
 }

@@ -1,17 +1,18 @@
 //! One server, whose events a test chooses. Each event returns what the server sends, as text.
 
+use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
-use super::super::state::{Id, State, Task};
-use super::super::{AtomicCommit, Done, Msg, TIMEOUT, Vote};
+use super::super::state::{Id, Task};
+use super::super::{AtomicCommit, Done, Msg, Timer, Vote};
 use crate::protocols::blocks::accounts::home;
 use crate::protocols::blocks::payments::CallId;
 use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::service::{Bank, BankOp, Service};
+use crate::service::{Bank, Service};
 use crate::sim::info::{ParamValue, Params};
-use crate::sim::protocol::{Answer, Cx, Effect, Protocol, Request};
-use crate::sim::rng::Rng;
-use crate::types::{NodeId, NodeNames, Time};
+use crate::sim::protocol::{Answer, Protocol, Request};
+use crate::sim::testing::{self, Seen};
+use crate::types::{NodeId, NodeNames};
 
 pub const N1: NodeId = NodeId(0);
 pub const N2: NodeId = NodeId(1);
@@ -24,37 +25,46 @@ pub const TRANSFER: &str = "transfer alice bob 30";
 pub const ORDER: &str = "order alice";
 const NAMES: NodeNames = NodeNames { servers: 4, clients: 2 };
 
-pub struct Lab {
-    protocol: AtomicCommit,
-    pub state: State,
-    pub now: Time,
+pub struct Lab(testing::Lab<AtomicCommit>);
+
+impl Deref for Lab {
+    type Target = testing::Lab<AtomicCommit>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
+}
+
+impl DerefMut for Lab {
+    fn deref_mut(&mut self) -> &mut Self::Target {
+        &mut self.0
+    }
 }
 
 /// The default parameters with one of the protocols.
 pub fn params(protocol: &'static str) -> Params {
-    let mut params = Params { clients: NAMES.clients, ..Params::defaults(AtomicCommit::INFO) };
-    params.values[0] = ParamValue::Choice(protocol);
-    params
-}
-
-fn request(client: NodeId, number: u64, op: &str) -> Request<BankOp> {
-    let op = Bank::parse(&op.split(' ').collect::<Vec<_>>()).expect("an operation");
-    Request { client, number, op }
+    let values = [("protocol", ParamValue::Choice(protocol))];
+    Params {
+        clients: NAMES.clients,
+        ..testing::params::<AtomicCommit>(NAMES.servers, &values, &[])
+    }
 }
 
 /// A transaction of c1, whose serial number is its id.
 pub fn task(id: Id, op: &str) -> Rc<Task> {
-    let (request, mut rng, mut effects) = (request(C1, id, op), Rng::new(1), Vec::new());
-    let cx = Cx::<AtomicCommit>::new(N1, NAMES, 0, &mut rng, false, &mut effects);
+    let op = Bank::parse(&op.split(' ').collect::<Vec<_>>()).expect("an operation");
+    let request = Request { client: C1, number: id, op };
+    let mut call = None;
+    Lab::new("two_phase", N1).act(|_, _, cx| call = Some(CallId::of(&request, cx)));
+
     let homes = request.op.changes().into_iter().map(|(account, _)| home(account, NAMES.servers));
     let peers = homes.fold(0, |peers, home| peers | bit(home));
-    Rc::new(Task { id, request: (C1, id), call: CallId::of(&request, &cx), op: request.op, peers })
+    Rc::new(Task { id, request: (C1, id), call: call.expect("a call"), op: request.op, peers })
 }
 
 impl Lab {
     pub fn new(protocol: &'static str, me: NodeId) -> Lab {
-        let protocol = AtomicCommit::new(&params(protocol));
-        Lab { state: protocol.init(me), protocol, now: 0 }
+        Lab(testing::Lab::new(&params(protocol), me))
     }
 
     /// A participant that has voted yes on T1.
@@ -78,13 +88,13 @@ impl Lab {
     }
 
     pub fn request(&mut self, client: NodeId, number: u64, op: &str) -> Vec<String> {
-        self.event(|protocol, state, cx| {
-            protocol.on_request(state, request(client, number, op), cx)
-        })
+        let seen = self.0.request(client, number, op);
+        self.show(seen)
     }
 
     pub fn get(&mut self, from: NodeId, msg: Msg) -> Vec<String> {
-        self.event(|protocol, state, cx| protocol.on_message(state, from, msg, cx))
+        let seen = self.receive(from, msg);
+        self.show(seen)
     }
 
     /// Gets the work of a transaction from n1.
@@ -94,38 +104,31 @@ impl Lab {
 
     /// Waits until its timer fires.
     pub fn time_out(&mut self) -> Vec<String> {
-        self.now = self.state.armed.expect("a timer");
-        self.event(|protocol, state, cx| protocol.on_timer(state, TIMEOUT, cx))
+        self.clock = self.state.armed.expect("a timer");
+        let seen = self.timer(Timer::Timeout);
+        self.show(seen)
     }
 
     /// Crashes and restarts.
     pub fn crash(&mut self) {
-        self.state = self.protocol.on_crash(&self.state, self.state.me);
-        self.event(AtomicCommit::on_start);
+        self.0.crash();
+        self.start();
     }
 
-    fn event(
-        &mut self,
-        handle: impl FnOnce(&AtomicCommit, &mut State, &mut Cx<'_, AtomicCommit>),
-    ) -> Vec<String> {
-        let (mut rng, mut effects) = (Rng::new(1), Vec::new());
-        let mut cx = Cx::new(self.state.me, NAMES, self.now, &mut rng, false, &mut effects);
-        handle(&self.protocol, &mut self.state, &mut cx);
-        let sent = effects.into_iter().filter_map(|effect| match effect {
-            Effect::Send(to, msg) => {
-                let view = self.protocol.message_view(&msg, NAMES);
-                Some(format!("{} {} {}", NAMES.name(to), view.kind, view.summary))
-            }
-            Effect::Reply(to, number, answer) => {
-                let answer = match answer {
-                    Answer::Done(out) => Bank::print_out(&out),
-                    Answer::Redirect(_) => "try again".to_string(),
-                    Answer::Refused(why) => why.to_string(),
-                };
-                Some(format!("{} #{number} {answer}", NAMES.name(to)))
-            }
-            _ => None,
+    /// The answers to clients, then the messages to servers.
+    fn show(&self, seen: Seen<AtomicCommit>) -> Vec<String> {
+        let answers = seen.answers.into_iter().map(|(to, number, answer)| {
+            let answer = match answer {
+                Answer::Done(out) => Bank::print_out(&out),
+                Answer::Redirect(_) => "try again".to_string(),
+                Answer::Refused(why) => why.to_string(),
+            };
+            format!("{} #{number} {answer}", NAMES.name(to))
         });
-        sent.collect()
+        let sent = seen.sent.iter().map(|(to, msg)| {
+            let view = self.protocol.message_view(msg, NAMES);
+            format!("{} {} {}", NAMES.name(*to), view.kind, view.summary)
+        });
+        answers.chain(sent).collect()
     }
 }

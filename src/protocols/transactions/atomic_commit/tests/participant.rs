@@ -38,11 +38,11 @@ fn work_is_repeated_only_once_it_is_done_and_never_after_the_outcome() {
 fn work_that_waits_too_long_is_given_up_and_no_longer_holds_others_up() {
     let mut lab = Lab::prepared("two_phase", N2, TRANSFER);
     lab.work(2, "order bob");
-    lab.now = 100 * MILLISECOND;
+    lab.clock = 100 * MILLISECOND;
     lab.work(3, ORDER);
     assert_eq!(lab.time_out(), ["n1 Inquiry T1", "n3 Inquiry T1"]);
     assert_eq!(lab.time_out(), ["n1 Inquiry T1", "n3 Inquiry T1", "n1 Worked T3: done"]);
-    assert_eq!(lab.now, 800 * MILLISECOND);
+    assert_eq!(lab.clock, 800 * MILLISECOND);
 }
 
 #[test]

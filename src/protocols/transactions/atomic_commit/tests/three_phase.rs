@@ -6,7 +6,7 @@ use super::lab::*;
 use crate::types::MILLISECOND;
 
 const ABORTS: [&str; 3] = ["n1 Abort T1", "n3 Abort T1", "n4 Abort T1"];
-const COMMITS: [&str; 4] = ["n1 Commit T1", "n3 Commit T1", "n4 Commit T1", "c1 #1 ok"];
+const COMMITS: [&str; 4] = ["c1 #1 ok", "n1 Commit T1", "n3 Commit T1", "n4 Commit T1"];
 
 /// n2, which has voted yes on an order and asks all others.
 fn polling(crashed: bool) -> Lab {
@@ -15,7 +15,7 @@ fn polling(crashed: bool) -> Lab {
         lab.crash();
     }
     assert_eq!(lab.time_out(), ["n1 Inquiry T1", "n3 Inquiry T1", "n4 Inquiry T1"]);
-    assert_eq!(lab.state.armed, Some(lab.now + 200 * MILLISECOND));
+    assert_eq!(lab.state.armed, Some(lab.clock + 200 * MILLISECOND));
     assert_eq!(lab.state.is_blocked(), crashed);
     lab
 }
@@ -33,7 +33,7 @@ fn the_coordinator_commits_when_all_have_precommitted_and_remembers_it() {
 #[test]
 fn a_precommit_restarts_the_wait() {
     let mut lab = Lab::prepared("three_phase", N3, ORDER);
-    lab.now = 100 * MILLISECOND;
+    lab.clock = 100 * MILLISECOND;
     assert_eq!(lab.get(N1, Msg::PreCommit(1)), ["n1 PreCommitted T1"]);
     assert_eq!(lab.state.armed, Some(900 * MILLISECOND));
 }
@@ -55,7 +55,7 @@ fn it_commits_after_every_uncertain_participant_has_precommitted() {
     lab.get(N3, Msg::Report(1, Uncertain));
     lab.get(N4, Msg::Report(1, Uncertain));
     assert_eq!(lab.time_out(), ["n3 PreCommit T1", "n4 PreCommit T1"]);
-    assert_eq!(lab.state.armed, Some(lab.now + 200 * MILLISECOND));
+    assert_eq!(lab.state.armed, Some(lab.clock + 200 * MILLISECOND));
     for _ in 0..2 {
         assert_eq!(lab.get(N3, Msg::PreCommitted(1)), NOTHING);
     }
@@ -88,7 +88,7 @@ fn a_participant_that_reports_twice_has_answered_once() {
 fn it_leaves_the_decision_to_a_coordinator_that_is_alive() {
     let mut lab = polling(false);
     lab.get(N1, Msg::Report(1, Uncertain));
-    assert_eq!(lab.state.armed, Some(lab.now + 400 * MILLISECOND));
+    assert_eq!(lab.state.armed, Some(lab.clock + 400 * MILLISECOND));
     assert_eq!(lab.time_out(), ["n1 Inquiry T1", "n3 Inquiry T1", "n4 Inquiry T1"]);
 }
 
@@ -98,7 +98,7 @@ fn after_its_own_crash_it_decides_only_if_all_have_crashed() {
     lab.get(N1, Msg::Report(1, Recovered));
     lab.get(N3, Msg::Report(1, Recovered));
     assert_eq!(lab.time_out(), NOTHING);
-    assert_eq!(lab.state.armed, Some(lab.now + 400 * MILLISECOND));
+    assert_eq!(lab.state.armed, Some(lab.clock + 400 * MILLISECOND));
 
     lab.time_out();
     lab.get(N1, Msg::Report(1, Recovered));

@@ -1,0 +1,213 @@
+//! Two-phase commit in plain steps, and what the other protocols add to it.
+
+use super::Timer;
+use crate::sim::rules::{Rule, RuleGroup, Trigger};
+
+/// The rules, grouped by what triggers them.
+pub const RULES: &[RuleGroup] = &[
+    RuleGroup {
+        when: "When a client’s request arrives",
+        source: "Gray 1978, §5.8.3.3",
+        on: &[Trigger::Request],
+        rules: &[
+            Rule::noted(
+                "Begin a transaction: ask each server that holds one of its accounts to do its \
+                 part.",
+                &["begun"],
+            ),
+            Rule::noted(
+                "Let a read wait while a transaction has locked the account.",
+                &["read_waits"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When a participant has work to do",
+        source: "Gray 1978, §5.7",
+        on: &[Trigger::Any],
+        rules: &[
+            Rule::noted(
+                "Wait while another transaction has locked one of the accounts.",
+                &["lock_waits"],
+            ),
+            Rule::noted(
+                "Lock the accounts, but change nothing yet. Refuse if one does not hold enough.",
+                &["locked", "declined"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When all participants have done their work",
+        source: "Mohan, Lindsay & Obermarck 1986, §2",
+        on: &[Trigger::Message("Worked")],
+        rules: &[Rule::sends("Ask each participant whether it can commit.", "Prepare")],
+    },
+    RuleGroup {
+        when: "When a participant is asked to vote",
+        source: "Mohan, Lindsay & Obermarck 1986, §2 and §3",
+        on: &[Trigger::Message("Prepare")],
+        rules: &[
+            Rule::noted("Vote no if the work is lost or was given up.", &["voted_no"]),
+            Rule::noted(
+                "With presumed abort: if the work only read, say so and release the locks.",
+                &["voted_read"],
+            ),
+            Rule::noted("Write a yes vote to disk before sending it.", &["vote_forced"])
+                .flaws(&["vote_not_forced"]),
+            Rule::noted("Vote yes, and keep the locks until the outcome is known.", &["voted_yes"]),
+        ],
+    },
+    RuleGroup {
+        when: "When the coordinator decides",
+        source: "Mohan, Lindsay & Obermarck 1986, §2",
+        on: &[
+            Trigger::Message("Worked"),
+            Trigger::Message("Vote"),
+            Trigger::Message("PreCommitted"),
+            Trigger::Timer(Timer::Timeout.id()),
+        ],
+        rules: &[
+            Rule::noted(
+                "Abort if a participant refuses, votes no or does not answer in time.",
+                &["decided_abort"],
+            ),
+            Rule::noted("Commit if all participants have voted yes.", &["decided_commit"]),
+            Rule::noted(
+                "Write a commit to disk before telling the participants and the client.",
+                &["commit_forced"],
+            )
+            .flaws(&["commit_not_forced"]),
+        ],
+    },
+    RuleGroup {
+        when: "When a transaction ends at a participant",
+        source: "Mohan, Lindsay & Obermarck 1986, §2",
+        on: &[Trigger::Any],
+        rules: &[
+            Rule::noted(
+                "If it has committed, change the accounts and release the locks.",
+                &["committed"],
+            ),
+            Rule::noted("If it has aborted, only release the locks.", &["aborted"]),
+            Rule::sends("In two-phase commit, acknowledge the coordinator’s decision.", "Ack"),
+        ],
+    },
+    RuleGroup {
+        when: "When an acknowledgement arrives",
+        source: "Mohan, Lindsay & Obermarck 1986, §2",
+        on: &[Trigger::Message("Ack")],
+        rules: &[Rule::noted(
+            "Forget the transaction only when all participants have acknowledged the decision.",
+            &["forgotten"],
+        )
+        .flaws(&["forgotten_early"])],
+    },
+    RuleGroup {
+        when: "When a server has waited too long",
+        source: "Bernstein, Hadzilacos & Goodman 1987, §7.4",
+        on: &[Trigger::Timer(Timer::Timeout.id())],
+        rules: &[
+            Rule::noted(
+                "Give up: as the coordinator before its decision, as a participant before its \
+                 vote.",
+                &["no_answer", "gave_up"],
+            ),
+            Rule::noted(
+                "After a yes vote, never decide alone. Keep the locks and ask the other servers.",
+                &["blocked"],
+            )
+            .flaws(&["decide_by_timeout"]),
+            Rule::noted(
+                "As the coordinator, repeat a decision until it is acknowledged.",
+                &["decision_repeated"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When servers ask each other for the outcome",
+        source: "Bernstein, Hadzilacos & Goodman 1987, §7.4",
+        on: &[Trigger::Message("Inquiry"), Trigger::Message("Report")],
+        rules: &[
+            Rule::sends(
+                "Tell what you know. A coordinator that knows nothing answers “aborted”.",
+                "Report",
+            ),
+            Rule::noted("Follow an outcome that another participant knows.", &["told_by_peer"]),
+        ],
+    },
+    RuleGroup {
+        when: "When a participant restarts",
+        source: "Mohan, Lindsay & Obermarck 1986, §2",
+        on: &[Trigger::Restart],
+        rules: &[Rule::noted(
+            "Lock the accounts again for each yes vote that has no outcome in the log.",
+            &["in_doubt"],
+        )],
+    },
+    RuleGroup {
+        when: "Three-phase commit: when all have voted yes",
+        source: "Bernstein, Hadzilacos & Goodman 1987, §7.5",
+        on: &[Trigger::Message("Vote"), Trigger::Message("PreCommit")],
+        rules: &[
+            Rule::sends(
+                "As the coordinator, tell all participants so before committing.",
+                "PreCommit",
+            ),
+            Rule::noted(
+                "As a participant, remember it: the transaction is pre-committed.",
+                &["precommitted"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "Three-phase commit: when the coordinator is silent",
+        source: "Bernstein, Hadzilacos & Goodman 1987, §7.5",
+        on: &[Trigger::Any],
+        rules: &[
+            Rule::noted("Take its place, and ask the others what they know.", &["polls"]),
+            Rule::noted(
+                "If a participant is pre-committed, pre-commit the others and commit. Otherwise \
+                 abort.",
+                &["terminated"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "Consensus: when a transaction has to end",
+        source: "Gray & Lamport 2006, §4",
+        on: &[Trigger::Any],
+        rules: &[Rule::noted(
+            "Propose the decision to all servers. A participant that has waited too long \
+                 proposes to abort.",
+            &["proposes"],
+        )],
+    },
+    RuleGroup {
+        when: "Consensus: when a proposal arrives",
+        source: "Gray & Lamport 2006, §4.1",
+        on: &[Trigger::Message("Phase1a"), Trigger::Message("Phase2a")],
+        rules: &[
+            Rule::sends(
+                "Promise to ignore lower ballots, and report any decision accepted before.",
+                "Phase1b",
+            ),
+            Rule::sends("Accept the decision, unless a higher ballot was promised.", "Phase2b"),
+        ],
+    },
+    RuleGroup {
+        when: "Consensus: when a majority has answered",
+        source: "Gray & Lamport 2006, §4.1",
+        on: &[Trigger::Message("Phase1b"), Trigger::Message("Phase2b")],
+        rules: &[
+            Rule::sends(
+                "If it has promised, propose the latest decision that it reports, or else your \
+                 own.",
+                "Phase2a",
+            ),
+            Rule::noted(
+                "If it has accepted, the decision is final. Tell the participants.",
+                &["decided_commit", "decided_abort"],
+            ),
+        ],
+    },
+];
