@@ -1,11 +1,9 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use super::{Msg, Timer};
 use crate::protocols::blocks::payments::PAID_ONCE;
 use crate::sim::info::Importance::{Detail, Step, Turn};
-use crate::sim::info::{
-    Count, FlawInfo, Info, MarkKind, MessageInfo, NoteInfo, ParamInfo, ParamKind, PropertyInfo,
-    PropertyKind, RoleInfo, StagePart, TimerInfo,
-};
+use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
 use crate::view::Tone;
 
@@ -20,25 +18,23 @@ pub const INFO: &Info = &Info {
     servers: Count { default: 4, min: 3, max: 5 },
     clients: Count { default: 1, min: 1, max: 8 },
     params: &[
-        ParamInfo {
-            name: "style",
-            doc: "Whether one server directs all steps, or each service tells the next one.",
-            kind: ParamKind::Choice { words: &["orchestrated", "choreographed"] },
-        },
-        ParamInfo {
-            name: "timeout",
-            doc: "How long to wait for an answer before resending a message.",
-            kind: ParamKind::Duration {
-                default: 200 * MILLISECOND,
-                min: MILLISECOND,
-                max: 60 * SECOND,
-            },
-        },
-        ParamInfo {
-            name: "attempts",
-            doc: "How often the orchestrator tries a step before it undoes the saga.",
-            kind: ParamKind::Count { default: 5, min: 1, max: 1_000 },
-        },
+        ParamInfo::choice(
+            "style",
+            &["orchestrated", "choreographed"],
+            "Whether one server directs all steps, or each service tells the next one.",
+        ),
+        ParamInfo::duration(
+            "timeout",
+            200 * MILLISECOND,
+            MILLISECOND..=60 * SECOND,
+            "How long to wait for an answer before resending a message.",
+        ),
+        ParamInfo::count(
+            "attempts",
+            5,
+            1..=1_000,
+            "How often the orchestrator tries a step before it undoes the saga.",
+        ),
     ],
     flaws: &[
         FlawInfo {
@@ -62,36 +58,24 @@ pub const INFO: &Info = &Info {
         },
     ],
     roles: &[
-        RoleInfo {
-            id: "orchestrator",
-            plural: "orchestrators",
-            tone: Tone::Leading,
-            doc: "Starts sagas, directs their steps, and answers clients.",
-        },
-        RoleInfo {
-            id: "gateway",
-            plural: "gateways",
-            tone: Tone::Leading,
-            doc: "Starts choreographed sagas and answers clients.",
-        },
-        RoleInfo {
-            id: "service",
-            plural: "services",
-            tone: Tone::Following,
-            doc: "Performs steps and undoes them.",
-        },
+        RoleInfo::new(
+            "orchestrator",
+            "orchestrators",
+            Tone::Leading,
+            "Starts sagas, directs their steps, and answers clients.",
+        ),
+        RoleInfo::new(
+            "gateway",
+            "gateways",
+            Tone::Leading,
+            "Starts choreographed sagas and answers clients.",
+        ),
+        RoleInfo::new("service", "services", Tone::Following, "Performs steps and undoes them."),
     ],
-    messages: &[
-        MessageInfo { id: "Do", reply: false, doc: "Perform your step." },
-        MessageInfo { id: "Undo", reply: false, doc: "Undo your step." },
-        MessageInfo { id: "Finished", reply: false, doc: "The saga has ended." },
-        MessageInfo { id: "Done", reply: true, doc: "The step is done, refused or undone." },
-        MessageInfo { id: "Ask", reply: false, doc: "What is your balance?" },
-        MessageInfo { id: "Tell", reply: true, doc: "This is my balance." },
-    ],
-    timers: &[TimerInfo { id: "retry", doc: "Messages that were not answered are sent again." }],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[],
-    stage: &[StagePart::Picture("sagas"), StagePart::Graph, StagePart::Picture("accounts")],
+    stage: &[StagePart::Graph, StagePart::Picture("sagas"), StagePart::Picture("accounts")],
     clocks: &[],
     properties: PROPERTIES,
     authority: None,
@@ -99,42 +83,37 @@ pub const INFO: &Info = &Info {
 };
 
 const PROPERTIES: &[PropertyInfo] = &[
-    PropertyInfo {
-        id: "all_or_compensated",
-        title: "All or compensated",
-        statement: "A saga ends with all its steps done or all of them undone, as its client is \
+    PropertyInfo::always(
+        "all_or_compensated",
+        "All or compensated",
+        "A saga ends with all its steps done or all of them undone, as its client is \
                     told.",
-        source: "Garcia-Molina & Salem 1987, §2",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "money_conserved",
-        title: "Money conserved",
-        statement: "When no saga is running, no money and no book is missing.",
-        source: "Garcia-Molina & Salem 1987, §2",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "completed",
-        title: "Completed",
-        statement: "Some saga completes.",
-        source: "Garcia-Molina & Salem 1987, §2",
-        kind: PropertyKind::Sometimes,
-    },
-    PropertyInfo {
-        id: "compensated",
-        title: "Compensated",
-        statement: "All steps of some saga are undone.",
-        source: "Garcia-Molina & Salem 1987, §2",
-        kind: PropertyKind::Sometimes,
-    },
-    PropertyInfo {
-        id: "seen_in_between",
-        title: "Incomplete saga seen",
-        statement: "A client sees the changes of an incomplete saga: there is no isolation.",
-        source: "Garcia-Molina & Salem 1987, §1: other transactions see the effects of a partial saga",
-        kind: PropertyKind::Sometimes,
-    },
+        "Garcia-Molina & Salem 1987, §2",
+    ),
+    PropertyInfo::always(
+        "money_conserved",
+        "Money conserved",
+        "When no saga is running, no money and no book is missing.",
+        "Garcia-Molina & Salem 1987, §2",
+    ),
+    PropertyInfo::sometimes(
+        "completed",
+        "Completed",
+        "Some saga completes.",
+        "Garcia-Molina & Salem 1987, §2",
+    ),
+    PropertyInfo::sometimes(
+        "compensated",
+        "Compensated",
+        "All steps of some saga are undone.",
+        "Garcia-Molina & Salem 1987, §2",
+    ),
+    PropertyInfo::sometimes(
+        "seen_in_between",
+        "Incomplete saga seen",
+        "A client sees the changes of an incomplete saga: there is no isolation.",
+        "Garcia-Molina & Salem 1987, §1: other transactions see the effects of a partial saga",
+    ),
     PAID_ONCE,
 ];
 
@@ -214,4 +193,36 @@ const NOTES: &[NoteInfo] = &[
         "All steps of T{0} are undone, and the client hears that it was declined.",
     )
     .marked(MarkKind::Decision),
+    NoteInfo::new(
+        "never_done",
+        Detail,
+        "A compensation arrives for a step that has not happened.",
+        "step {1} of T{0} never happened",
+        "{node} never performed step {1} of T{0}. It will refuse the step if the request arrives late.",
+    ),
+    NoteInfo::new(
+        "already_undone",
+        Detail,
+        "A compensation arrives again.",
+        "step {1} of T{0} was undone before",
+        "{node} has undone step {1} of T{0} before, so it only repeats its answer.",
+    ),
+    NoteInfo::new(
+        "resumed",
+        Detail,
+        "A server continues its sagas after a crash.",
+        "unanswered messages on its disk: {0}",
+        "{node} finds unfinished sagas on its disk, and continues them.",
+    ),
+];
+
+/// The parameters beside the stage.
+pub const KNOBS: &[Knob] = &[
+    Knob { param: "style", label: "Style", stops: &[] },
+    Knob {
+        param: "timeout",
+        label: "Time between attempts",
+        stops: &["50ms", "100ms", "200ms", "500ms", "1s"],
+    },
+    Knob { param: "attempts", label: "Attempts for each step", stops: &["1", "2", "3", "5", "10"] },
 ];

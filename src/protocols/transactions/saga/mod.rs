@@ -35,34 +35,45 @@
 //! ## Reference
 //! Garcia-Molina & Salem 1987, *Sagas*, §2 to §5; Richardson 2018, *Microservices Patterns*, chapter 4.
 
+mod card;
 mod info;
+mod messages;
 mod orchestrator;
 mod properties;
+mod rules;
 mod state;
 mod steps;
 mod view;
 
 use std::rc::Rc;
 
-use crate::protocols::blocks::accounts::home;
+use super::bank_words;
+use crate::protocols::blocks::accounts::{Total, home};
 use crate::protocols::blocks::numbered::Numbered;
 use crate::protocols::blocks::payments::PAID_ONCE;
 use crate::protocols::blocks::sessions::Sessions;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::{Account, Bank, BankOp, BankOut, Consistency};
-use crate::sim::info::{Info, Params};
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{MessageView, NodeView, Panel};
+use crate::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
 
-use properties::{Monitor, balances};
+use properties::{Monitor, balances, is_under_way};
 use state::{Id, Outgoing, State, Task};
 
 /// The server that takes orders. In an orchestrated saga it also directs the steps.
 const ORCHESTRATOR: NodeId = NodeId(0);
-const RETRY: TimerTag = TimerTag(0);
+
+crate::timers! {
+    enum Timer {
+        /// Messages that were not answered are sent again.
+        Retry = "retry",
+    }
+}
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -76,21 +87,31 @@ pub struct Saga {
     log_in_memory: bool,
 }
 
-/// The messages between servers.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Msg {
-    /// Perform a step, counted from 0.
-    Do(Rc<Task>, u32),
-    /// Undo a step.
-    Undo(Rc<Task>, u32),
-    /// A choreographed saga has ended: completed, or compensated.
-    Finished(Rc<Task>, bool),
-    /// The answer to one of the messages above: whether the step has happened.
-    Done(Rc<Ordered>, bool),
-    /// How much money do your accounts hold?
-    Ask(Id),
-    /// The answer.
-    Tell(Id, i64),
+crate::messages! {
+    /// The messages between servers. Steps are counted from 0.
+    #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+    pub enum Msg {
+        /// Perform your step.
+        Do(Rc<Task>, u32),
+        /// Undo your step.
+        Undo(Rc<Task>, u32),
+        /// The saga has ended.
+        Finished(
+            Rc<Task>,
+            /// True if it has completed, false if it is compensated.
+            bool,
+        ),
+        /// The step is done, refused or undone.
+        Done(
+            Rc<Ordered>,
+            /// False if the step is refused.
+            bool,
+        ) as reply,
+        /// What is your balance?
+        Ask(Id),
+        /// This is my balance.
+        Tell(Id, i64) as reply,
+    }
 }
 
 /// A message that has to be answered.
@@ -120,7 +141,7 @@ impl Saga {
     /// Stores a message and sends it. It is repeated until it is answered.
     fn order(&self, state: &mut State, to: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
         if state.outbox.is_empty() {
-            cx.set_timer(RETRY, self.timeout_us, self.timeout_us);
+            cx.set_timer(Timer::Retry, self.timeout_us, self.timeout_us);
         }
         state.outbox.push(Outgoing { to, msg: msg.clone(), attempts: 1 });
         cx.send(to, msg);
@@ -150,6 +171,8 @@ impl Saga {
 impl Protocol for Saga {
     const INFO: &'static Info = info::INFO;
     const NEEDS_KEYS: &'static [&'static str] = &[PAID_ONCE.id];
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Bank;
@@ -190,6 +213,7 @@ impl Protocol for Saga {
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         if !state.outbox.is_empty() {
+            cx.note("resumed", || [(state.outbox.len() as u64).into()]);
             self.repeat(state, cx);
         }
     }
@@ -205,8 +229,10 @@ impl Protocol for Saga {
         }
     }
 
-    fn on_timer(&self, state: &mut State, _timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        self.repeat(state, cx);
+    fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
+        match Timer::from(timer) {
+            Timer::Retry => self.repeat(state, cx),
+        }
     }
 
     fn on_request(&self, state: &mut State, request: Request<BankOp>, cx: &mut Cx<'_, Self>) {
@@ -214,14 +240,7 @@ impl Protocol for Saga {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Do(..) => 0,
-            Msg::Undo(..) => 1,
-            Msg::Finished(..) => 2,
-            Msg::Done(..) => 3,
-            Msg::Ask(..) => 4,
-            Msg::Tell(..) => 5,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {
@@ -229,7 +248,40 @@ impl Protocol for Saga {
     }
 
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
-        view::message(msg, Self::kind(msg))
+        messages::view(msg)
+    }
+
+    fn message_words(&self, msg: &Msg, names: NodeNames) -> String {
+        messages::words(msg, names.servers)
+    }
+
+    fn node_name(&self, node: NodeId, names: NodeNames) -> Option<String> {
+        match node {
+            ORCHESTRATOR if self.choreographed => Some("Gateway".to_string()),
+            ORCHESTRATOR => Some("Orchestrator".to_string()),
+            _ if names.is_client(node) => None,
+            _ => bank_words::server_name(node, names.servers),
+        }
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        let state = &servers.states[node.index()];
+        let card = match node {
+            ORCHESTRATOR => card::orchestrator(self, servers),
+            _ => card::service(state, self.servers),
+        };
+        card.timer(Timer::Retry.id())
+    }
+
+    fn arrangement(&self, names: NodeNames) -> Arrangement {
+        match self.choreographed {
+            true => Arrangement::Circle,
+            false => Arrangement::star(ORCHESTRATOR, names),
+        }
+    }
+
+    fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
+        Some(Total::remark(&balances(servers), is_under_way(servers)))
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {

@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
-use super::state::{Audit, Entry, Id, State, Task, Touched};
-use super::{Msg, ORCHESTRATOR, Ordered, RETRY, Saga};
+use super::state::{Audit, Entry, Id, State, Task};
+use super::{Msg, ORCHESTRATOR, Ordered, Saga, Timer};
 use crate::protocols::blocks::accounts::home;
 use crate::protocols::blocks::payments::CallId;
 use crate::protocols::blocks::sessions::Status;
 use crate::service::{Account, Bank, BankOp, BankOut, Service};
+use crate::sim::declare::Unhashed;
 use crate::sim::protocol::{Answer, Cx, Request};
 use crate::types::NodeId;
 
@@ -60,7 +61,7 @@ impl Saga {
         let Some(place) = state.outbox.iter().position(sent) else { return };
         let msg = state.outbox.remove(place).msg;
         if state.outbox.is_empty() {
-            cx.cancel_timer(RETRY);
+            cx.cancel_timer(Timer::Retry);
         }
         if self.choreographed || state.me != ORCHESTRATOR {
             return;
@@ -101,7 +102,7 @@ impl Saga {
         }
         saga.completed = Some(completed);
         let (client, number) = saga.task.request;
-        state.touched = Touched(Some(saga.task.clone()));
+        state.touched = Unhashed(Some(saga.task.clone()));
         state.running -= 1;
         match completed {
             true => cx.note("completed", || [id.into()]),
@@ -115,7 +116,7 @@ impl Saga {
     /// Repeats what has not been answered. The orchestrator gives a step up after some attempts. It
     /// may have happened all the same, so it is undone as well.
     pub(super) fn repeat(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        cx.set_timer(RETRY, self.timeout_us, self.timeout_us);
+        cx.set_timer(Timer::Retry, self.timeout_us, self.timeout_us);
         let directs = !self.choreographed && state.me == ORCHESTRATOR;
         for out in &mut state.outbox {
             out.attempts += 1;

@@ -1,10 +1,11 @@
 //! The properties: every saga ends as a whole and happens once, and money and books are conserved.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::state::{Id, StepOutcome, Task};
 use super::{ORCHESTRATOR, Saga};
-use crate::order::SortedMap;
+use crate::protocols::blocks::accounts::Total;
 use crate::protocols::blocks::payments::Payments;
 use crate::service::Account;
 use crate::sim::protocol::Servers;
@@ -15,7 +16,7 @@ use crate::types::NodeId;
 #[derive(Clone, Default, Hash)]
 pub struct Monitor {
     /// The sagas that have a step, and no end in the orchestrator's log.
-    open: SortedMap<Id, Rc<Task>>,
+    open: BTreeMap<Id, Rc<Task>>,
     payments: Payments,
 }
 
@@ -44,17 +45,21 @@ pub fn observe(
         verdicts.found("seen_in_between", &[node], || format!("an audit found {sum}"));
     }
 
-    // While a message is still to be answered, some saga is under way.
-    if servers.states.iter().any(|state| !state.outbox.is_empty()) {
+    if is_under_way(servers) {
         return;
     }
-    for (_, task) in std::mem::take(&mut monitor.open).entries() {
-        judge(&mut monitor.payments, servers, task, None, verdicts);
+    for task in std::mem::take(&mut monitor.open).into_values() {
+        judge(&mut monitor.payments, servers, &task, None, verdicts);
     }
-    if let Some(wrong) = Account::check(&balances(servers)) {
+    if let Some(total) = Total::changed(&balances(servers)) {
         let all: Vec<NodeId> = servers.names.servers().skip(1).collect();
-        verdicts.found("money_conserved", &all, || wrong);
+        verdicts.found("money_conserved", &all, || total.violation());
     }
+}
+
+/// Returns true while a message is still to be answered, so that some saga is under way.
+pub fn is_under_way(servers: &Servers<'_, Saga>) -> bool {
+    servers.states.iter().any(|state| !state.outbox.is_empty())
 }
 
 /// The balances of all servers.
@@ -76,7 +81,7 @@ fn judge(
     let all = task.steps.len();
     if done != if told.unwrap_or(done > 0) { all } else { 0 } {
         verdicts.found("all_or_compensated", &task.steps, || {
-            format!("T{} has ended after {done} of {all} steps", task.id)
+            format!("saga T{} has ended with {done} of its {all} steps done", task.id)
         });
     }
     if done == all {

@@ -9,6 +9,7 @@ use crate::protocols::blocks::numbered::Numbered;
 use crate::protocols::blocks::payments::CallId;
 use crate::protocols::blocks::sessions::Sessions;
 use crate::service::{ACCOUNTS, Account, BankOp, BankOut};
+use crate::sim::declare::Unhashed;
 use crate::sim::protocol::Answer;
 use crate::types::NodeId;
 
@@ -86,15 +87,6 @@ pub struct Audit {
     pub sum: i64,
 }
 
-/// The saga that a server has dealt with last. It tells the properties where to look, and is not part
-/// of the state's hash.
-#[derive(Clone, Debug, Default)]
-pub struct Touched(pub Option<Rc<Task>>);
-
-impl Hash for Touched {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
-}
-
 /// One server.
 #[derive(Clone, Debug, Hash)]
 pub struct State {
@@ -113,7 +105,8 @@ pub struct State {
     /// The result of the last audit.
     pub audited: Option<i64>,
     pub next: Id,
-    pub touched: Touched,
+    /// The saga that it has dealt with last. It tells the properties and the cards where to look.
+    pub touched: Unhashed<Option<Rc<Task>>>,
 }
 
 impl State {
@@ -131,7 +124,7 @@ impl State {
             audits: Vec::new(),
             audited: None,
             next: 1,
-            touched: Touched::default(),
+            touched: Unhashed(None),
         }
     }
 
@@ -165,7 +158,7 @@ impl State {
             self.explained[usize::from(account.0)] += sign * change;
         }
         self.steps.insert(task.id, Step { task: task.clone(), outcome });
-        self.touched = Touched(Some(task.clone()));
+        self.touched = Unhashed(Some(task.clone()));
     }
 
     /// By how much the balance of one of its accounts differs from what the steps explain.

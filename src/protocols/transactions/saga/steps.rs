@@ -68,6 +68,8 @@ impl Saga {
             cx.note("step_undone", || [task.id.into(), (step + 1).into()]);
         } else {
             cx.note("nothing_to_undo", || [task.id.into(), (step + 1).into()]);
+            let why = if first { "never_done" } else { "already_undone" };
+            cx.note(why, || [task.id.into(), (step + 1).into()]);
         }
         self.reply(from, &Msg::Undo(task.clone(), step), true, cx);
         if self.choreographed && first {

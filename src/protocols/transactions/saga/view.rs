@@ -1,13 +1,13 @@
 //! The panels: the steps of each saga, and the accounts.
 
-use super::state::{Id, State, StepOutcome, Task};
-use super::{Msg, ORCHESTRATOR, Ordered, Saga};
-use crate::protocols::blocks::accounts::{Total, is_shown};
+use super::properties::is_under_way;
+use super::state::{State, StepOutcome, Task};
+use super::{ORCHESTRATOR, Saga};
+use crate::protocols::blocks::accounts::{Total, is_person, is_shown};
+use crate::protocols::transactions::bank_words::owner;
 use crate::service::{Account, Bank, Service};
 use crate::sim::protocol::Servers;
-use crate::view::{
-    Field, Head, MatrixRow, MessageView, NodeView, Panel, Pointer, Spot, Tone, Value,
-};
+use crate::view::{Field, Head, MatrixRow, NodeView, Panel, Pointer, Spot, Tone, Value};
 
 /// How many sagas the picture shows.
 const SAGAS_MAX: usize = 5;
@@ -127,13 +127,9 @@ fn spot(servers: &Servers<'_, Saga>, task: &Task, step: u32, goes_on: bool) -> O
     Some(spot.tag(name).detail(detail).of(Pointer::Node(server)))
 }
 
-fn is_person(account: Account) -> bool {
-    Account::people().any(|person| person == account)
-}
-
 /// Describes what happened to an account. A step that is undone may never have happened.
-fn in_words(account: Account, change: i64, outcome: StepOutcome) -> String {
-    let (name, amount) = (account.name(), change.abs());
+pub fn in_words(account: Account, change: i64, outcome: StepOutcome) -> String {
+    let (name, amount) = (owner(account), change.abs());
     match (is_person(account), change < 0, outcome) {
         (true, true, StepOutcome::Done) => format!("{name} paid {amount}"),
         (true, true, StepOutcome::Refused(_)) => format!("{name} cannot pay {amount}"),
@@ -161,10 +157,11 @@ fn undone_wrongly(state: &State, task: &Task, servers: u32) -> Option<String> {
     })
 }
 
-fn too_much(account: Account, surplus: i64) -> String {
+/// Describes a balance that differs from what the steps explain.
+pub fn too_much(account: Account, surplus: i64) -> String {
     let how = if surplus > 0 { "too much" } else { "too little" };
     match is_person(account) {
-        true => format!("{} has {} {how}", account.name(), surplus.abs()),
+        true => format!("{} has {} {how}", owner(account), surplus.abs()),
         false if surplus > 0 => format!("{surplus} too many books"),
         false => format!("{} too few books", surplus.abs()),
     }
@@ -198,42 +195,11 @@ fn accounts(servers: &Servers<'_, Saga>) -> Panel {
             row(u64::from(own.0), name, own.opening(), *balance, tone)
         })
         .collect();
-    // While a message is still to be answered, some saga is under way.
-    let under_way = servers.states.iter().any(|state| !state.outbox.is_empty());
+    let under_way = is_under_way(servers);
     let balances: Vec<(Account, i64)> = all.iter().map(|(own, now, _)| (*own, *now)).collect();
     for (id, total) in (8..).zip(Total::of(&balances)) {
         rows.push(row(id, total.name, total.at_start, total.now, total.tone(under_way)));
     }
     let columns = ["at the start", "now"].map(Head::new).into();
     Panel::Matrix { title: "accounts", columns, rows, durable: true }
-}
-
-/// A message; `kind` is its place in `Info::messages`.
-pub fn message(msg: &Msg, kind: usize) -> MessageView {
-    let outcome = |ok: bool| if ok { "done" } else { "refused" };
-    let (id, what): (Id, String) = match msg {
-        Msg::Do(task, step) | Msg::Undo(task, step) => (task.id, format!("step {}", step + 1)),
-        Msg::Finished(task, true) => (task.id, "completed".to_string()),
-        Msg::Finished(task, false) => (task.id, "compensated".to_string()),
-        Msg::Done(ordered, ok) => match **ordered {
-            Ordered::Do(id, step) => (id, format!("step {} {}", step + 1, outcome(*ok))),
-            Ordered::Undo(id, step) => (id, format!("step {} undone", step + 1)),
-            Ordered::Finished(id) => (id, "noted".to_string()),
-        },
-        Msg::Ask(id) => (*id, "how much money?".to_string()),
-        Msg::Tell(id, sum) => (*id, sum.to_string()),
-    };
-    let info = &super::info::INFO.messages[kind];
-    let field = |name, paper, value| Field { name, paper, value, durable: false };
-    MessageView {
-        kind: info.id,
-        reply: info.reply,
-        refusal: matches!(msg, Msg::Done(_, false)),
-        generation: Some(id),
-        summary: format!("T{id}: {what}"),
-        fields: vec![
-            field("saga", "saga", Value::Int(id as i64)),
-            field("content", "content", Value::text(what)),
-        ],
-    }
 }

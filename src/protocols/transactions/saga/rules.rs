@@ -1,0 +1,105 @@
+//! A saga in plain steps, with an orchestrator and without one.
+
+use super::Timer;
+use crate::sim::rules::{Rule, RuleGroup, Trigger};
+
+/// The rules, grouped by what triggers them.
+pub const RULES: &[RuleGroup] = &[
+    RuleGroup {
+        when: "When a client’s request arrives",
+        source: "Garcia-Molina & Salem 1987, §4",
+        on: &[Trigger::Request],
+        rules: &[
+            Rule::noted("Add the saga to the log, and start its first step.", &["begun"]),
+            Rule::sends(
+                "For an audit, ask each service for its money. Running sagas continue meanwhile.",
+                "Ask",
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When a service is asked to perform a step",
+        source: "Garcia-Molina & Salem 1987, §1",
+        on: &[Trigger::Message("Do")],
+        rules: &[
+            Rule::noted("If the step is known, only repeat the answer.", &["repeated"]),
+            Rule::noted("Refuse if an account does not hold enough.", &["step_refused"]),
+            Rule::noted("Otherwise commit the step at once, and keep no lock.", &["step_done"]),
+        ],
+    },
+    RuleGroup {
+        when: "When a service is asked to undo a step",
+        source: "Garcia-Molina & Salem 1987, §1; Richardson 2018, chapter 4",
+        on: &[Trigger::Message("Undo")],
+        rules: &[
+            Rule::noted(
+                "If the step never happened, change nothing, and refuse it from now on.",
+                &["never_done"],
+            )
+            .flaws(&["unknown_step_undone"]),
+            Rule::noted("If it is undone already, change nothing.", &["already_undone"])
+                .flaws(&["compensation_repeated"]),
+            Rule::noted(
+                "Otherwise commit the opposite change: the compensation.",
+                &["step_undone"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "Orchestration: when a service answers",
+        source: "Garcia-Molina & Salem 1987, §4",
+        on: &[Trigger::Message("Done")],
+        rules: &[
+            Rule::sends("If its step is done, start the next one.", "Do"),
+            Rule::sends("If its step is refused or undone, undo the one before.", "Undo"),
+        ],
+    },
+    RuleGroup {
+        when: "Choreography: when a service has handled its step",
+        source: "Richardson 2018, §4.2.1",
+        on: &[Trigger::Message("Do"), Trigger::Message("Undo")],
+        rules: &[
+            Rule::sends("If the step is done, tell the next service to perform its own.", "Do"),
+            Rule::sends(
+                "If it is refused or undone, tell the service before to undo its own.",
+                "Undo",
+            ),
+            Rule::sends(
+                "If no service is left, tell the gateway how the saga has ended.",
+                "Finished",
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When all steps are done, or all are undone",
+        source: "Garcia-Molina & Salem 1987, §1",
+        on: &[Trigger::Message("Done"), Trigger::Message("Finished")],
+        rules: &[Rule::noted(
+            "End the saga in the log, and answer the client.",
+            &["completed", "compensated"],
+        )],
+    },
+    RuleGroup {
+        when: "When an answer is overdue",
+        source: "Richardson 2018, chapter 4",
+        on: &[Trigger::Timer(Timer::Retry.id())],
+        rules: &[
+            Rule::noted(
+                "As the orchestrator, give up a step after its last attempt. It may have \
+                 happened, so undo it too.",
+                &["gives_up"],
+            ),
+            Rule::always("Send each unanswered message again. Never give up a compensation."),
+        ],
+    },
+    RuleGroup {
+        when: "When a server restarts",
+        source: "Garcia-Molina & Salem 1987, §4",
+        on: &[Trigger::Restart],
+        rules: &[Rule::noted(
+            "Read the log from disk, and continue each unfinished saga.",
+            &["resumed"],
+        )
+        .flaws(&["log_in_memory"])],
+    },
+];
