@@ -1,11 +1,9 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use super::{Msg, Timer};
 use crate::protocols::blocks::payments::PAID_ONCE;
 use crate::sim::info::Importance::{Detail, Step, Turn};
-use crate::sim::info::{
-    Count, FlawInfo, Info, MarkKind, MessageInfo, NoteInfo, ParamInfo, ParamKind, PropertyInfo,
-    PropertyKind, RoleInfo, StagePart, TimerInfo,
-};
+use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
 use crate::view::Tone;
 
@@ -19,25 +17,19 @@ pub const INFO: &Info = &Info {
     servers: Count { default: 2, min: 2, max: 2 },
     clients: Count { default: 1, min: 1, max: 8 },
     params: &[
-        ParamInfo {
-            name: "keep",
-            doc: "How long the server remembers the key of a request. It keeps the latest key of \
+        ParamInfo::duration(
+            "keep",
+            3_600 * SECOND,
+            MILLISECOND..=3_600 * SECOND,
+            "How long the server remembers the key of a request. It keeps the latest key of \
                   each client longer, because the client may still try again.",
-            kind: ParamKind::Duration {
-                default: 3_600 * SECOND,
-                min: MILLISECOND,
-                max: 3_600 * SECOND,
-            },
-        },
-        ParamInfo {
-            name: "relay",
-            doc: "How often messages in the outbox are sent until they are acknowledged.",
-            kind: ParamKind::Duration {
-                default: 100 * MILLISECOND,
-                min: MILLISECOND,
-                max: 60 * SECOND,
-            },
-        },
+        ),
+        ParamInfo::duration(
+            "relay",
+            100 * MILLISECOND,
+            MILLISECOND..=60 * SECOND,
+            "How often messages in the outbox are sent until they are acknowledged.",
+        ),
     ],
     flaws: &[
         FlawInfo {
@@ -68,28 +60,25 @@ pub const INFO: &Info = &Info {
         },
     ],
     roles: &[
-        RoleInfo {
-            id: "payment_service",
-            plural: "payment_services",
-            tone: Tone::Leading,
-            doc: "Accepts payments and stores them in its database.",
-        },
-        RoleInfo {
-            id: "shipping_service",
-            plural: "shipping_services",
-            tone: Tone::Following,
-            doc: "Ships the orders that are paid.",
-        },
+        RoleInfo::new(
+            "payment_service",
+            "payment_services",
+            Tone::Leading,
+            "Accepts payments and stores them in its database.",
+        ),
+        RoleInfo::new(
+            "shipping_service",
+            "shipping_services",
+            Tone::Following,
+            "Ships the orders that are paid.",
+        ),
     ],
-    messages: &[
-        MessageInfo { id: "Ship", reply: false, doc: "This order is paid: ship it." },
-        MessageInfo { id: "Shipped", reply: true, doc: "It is shipped." },
-    ],
-    timers: &[TimerInfo { id: "relay", doc: "Messages in the outbox are sent again." }],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[],
     stage: &[
-        StagePart::Picture("payments"),
         StagePart::Graph,
+        StagePart::Picture("payments"),
         StagePart::Picture("balances after each payment"),
     ],
     clocks: &[],
@@ -100,34 +89,30 @@ pub const INFO: &Info = &Info {
 
 const PROPERTIES: &[PropertyInfo] = &[
     PAID_ONCE,
-    PropertyInfo {
-        id: "nothing_forgotten",
-        title: "Nothing forgotten",
-        statement: "Each paid order has been shipped, or the message about it is still to be sent.",
-        source: "Richardson 2018, §3.3.7",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "shipped_once",
-        title: "Shipped once",
-        statement: "No order is shipped twice.",
-        source: "Richardson 2018, §3.3.6",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "order_shipped",
-        title: "Order shipped",
-        statement: "Some order is shipped.",
-        source: "Richardson 2018, §3.3.7",
-        kind: PropertyKind::Sometimes,
-    },
-    PropertyInfo {
-        id: "retry_recognised",
-        title: "Retry recognized",
-        statement: "The server recognizes a request that was sent again.",
-        source: "Helland 2012",
-        kind: PropertyKind::Sometimes,
-    },
+    PropertyInfo::always(
+        "nothing_forgotten",
+        "Nothing forgotten",
+        "Each paid order has been shipped, or the message about it is still to be sent.",
+        "Richardson 2018, §3.3.7",
+    ),
+    PropertyInfo::always(
+        "shipped_once",
+        "Shipped once",
+        "No order is shipped twice.",
+        "Richardson 2018, §3.3.6",
+    ),
+    PropertyInfo::sometimes(
+        "order_shipped",
+        "Order shipped",
+        "Some order is shipped.",
+        "Richardson 2018, §3.3.7",
+    ),
+    PropertyInfo::sometimes(
+        "retry_recognised",
+        "Retry recognized",
+        "The server recognizes a request that was sent again.",
+        "Helland 2012",
+    ),
 ];
 
 const NOTES: &[NoteInfo] = &[
@@ -136,7 +121,7 @@ const NOTES: &[NoteInfo] = &[
         Turn,
         "A payment is in the database.",
         "payment {1} for {0}",
-        "{node} stores payment {1} of {0}, its key and its message in one transaction.",
+        "{node} moves the money that {0} has asked for, as payment {1}.",
     )
     .marked(MarkKind::Decision),
     NoteInfo::new(
@@ -158,7 +143,7 @@ const NOTES: &[NoteInfo] = &[
         Step,
         "An order is shipped.",
         "ships order {0}",
-        "{node} hears for the first time that order {0} is paid, and ships it.",
+        "{node} does not remember order {0}, so it ships a book.",
     ),
     NoteInfo::new(
         "message_repeated",
@@ -167,4 +152,28 @@ const NOTES: &[NoteInfo] = &[
         "order {0} again",
         "{node} has already handled this message, so it only acknowledges it again.",
     ),
+    NoteInfo::new(
+        "key_stored",
+        Detail,
+        "A key is on disk with its answer.",
+        "key {1} of {0} is on disk",
+        "{node} stores the key of the request and its answer in the same transaction as the payment.",
+    ),
+    NoteInfo::new(
+        "outbox_stored",
+        Detail,
+        "A message is on disk with its payment.",
+        "order {0} is in the outbox",
+        "{node} stores the message about order {0} in the same transaction as the payment.",
+    ),
+];
+
+/// The parameters beside the stage.
+pub const KNOBS: &[Knob] = &[
+    Knob {
+        param: "relay",
+        label: "Time between sends of the outbox",
+        stops: &["10ms", "30ms", "100ms", "300ms", "1s"],
+    },
+    Knob { param: "keep", label: "Lifetime of a key", stops: &["100ms", "1s", "60s", "3600s"] },
 ];

@@ -34,7 +34,9 @@
 //! Helland 2012, *Idempotence Is Not a Medical Condition*; Stripe API reference, *Idempotent requests*;
 //! Richardson 2018, *Microservices Patterns*, §3.3.7, on the transactional outbox.
 
+mod card;
 mod info;
+mod rules;
 mod view;
 
 use std::collections::VecDeque;
@@ -43,16 +45,16 @@ use crate::protocols::blocks::payments::{CallId, PAID_ONCE, Payments};
 use crate::protocols::blocks::sessions::{Sessions, Status};
 use crate::service::{Account, Bank, BankOp, BankOut};
 use crate::sim::chunks::Chunks;
-use crate::sim::info::{Info, Params};
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::{MessageView, NodeView, Panel};
+use crate::view::{Arrangement, Card, MessageView, NodeView, Panel};
 
 /// The server that takes payments, and the one that ships.
 const PAYMENTS: NodeId = NodeId(0);
 const SHIPPING: NodeId = NodeId(1);
-const RELAY: TimerTag = TimerTag(0);
 /// How long keys are kept if they expire too early.
 const TOO_SHORT: Time = 250 * MILLISECOND;
 
@@ -67,13 +69,22 @@ pub struct Idempotence {
     shipped_again: bool,
 }
 
-/// The messages between servers.
-#[derive(Clone, Debug, Hash)]
-pub enum Msg {
-    /// An order is paid: ship it.
-    Ship(u64),
-    /// It is shipped.
-    Shipped(u64),
+crate::messages! {
+    /// The messages between servers. Each has the number of an order.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Msg {
+        /// This order is paid: ship it.
+        Ship(u64),
+        /// It is shipped.
+        Shipped(u64) as reply,
+    }
+}
+
+crate::timers! {
+    enum Timer {
+        /// Messages in the outbox are sent again.
+        Relay = "relay",
+    }
 }
 
 /// A payment in the database.
@@ -146,6 +157,9 @@ impl Idempotence {
         let out = if short { BankOut::Declined } else { BankOut::Ok };
         state.keys.push_back(Key { request: (client, number), out, since: cx.clock() });
         state.sessions.finish(client, number, out);
+        if !self.key_in_memory {
+            cx.note("key_stored", || [client.into(), number.into()]);
+        }
         if short {
             cx.note("declined", || [client.into()]);
             return cx.reply(client, number, Answer::Done(out));
@@ -162,10 +176,13 @@ impl Idempotence {
 
         if is_order {
             if state.outbox.is_empty() {
-                cx.set_timer(RELAY, self.relay_us, self.relay_us);
+                cx.set_timer(Timer::Relay, self.relay_us, self.relay_us);
             }
             state.orders.push(paid);
             state.outbox.push(paid);
+            if !self.dual_write {
+                cx.note("outbox_stored", || [paid.into()]);
+            }
         }
     }
 
@@ -175,7 +192,7 @@ impl Idempotence {
             cx.send(SHIPPING, Msg::Ship(order));
         }
         if !state.outbox.is_empty() {
-            cx.set_timer(RELAY, self.relay_us, self.relay_us);
+            cx.set_timer(Timer::Relay, self.relay_us, self.relay_us);
         }
     }
 }
@@ -183,6 +200,8 @@ impl Idempotence {
 impl Protocol for Idempotence {
     const INFO: &'static Info = info::INFO;
     const NEEDS_KEYS: &'static [&'static str] = &[PAID_ONCE.id];
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Bank;
@@ -241,12 +260,10 @@ impl Protocol for Idempotence {
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
         match msg {
             Msg::Ship(order) => {
-                if state.shipped.contains(&order) {
+                if state.shipped.contains(&order) && !self.shipped_again {
                     cx.note("message_repeated", || [order.into()]);
                 } else {
                     cx.note("shipped", || [order.into()]);
-                }
-                if !state.shipped.contains(&order) || self.shipped_again {
                     state.shipped.push(order);
                     state.books += 1;
                 }
@@ -256,8 +273,10 @@ impl Protocol for Idempotence {
         }
     }
 
-    fn on_timer(&self, state: &mut State, _timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        self.relay(state, cx);
+    fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
+        match Timer::from(timer) {
+            Timer::Relay => self.relay(state, cx),
+        }
     }
 
     fn on_request(&self, state: &mut State, request: Request<BankOp>, cx: &mut Cx<'_, Self>) {
@@ -286,10 +305,7 @@ impl Protocol for Idempotence {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Ship(_) => 0,
-            Msg::Shipped(_) => 1,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {
@@ -298,6 +314,33 @@ impl Protocol for Idempotence {
 
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
         view::message(msg)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        match msg {
+            Msg::Ship(order) => format!("ship order {order}"),
+            Msg::Shipped(order) => format!("order {order} shipped"),
+        }
+    }
+
+    fn node_name(&self, node: NodeId, _names: NodeNames) -> Option<String> {
+        match node {
+            PAYMENTS => Some("Payment".to_string()),
+            SHIPPING => Some("Shipping".to_string()),
+            _ => None,
+        }
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        let (office, shipping) = (&servers.states[0], &servers.states[1]);
+        match node {
+            PAYMENTS => card::payment(self, office, servers.names),
+            _ => card::shipping(self, shipping, office),
+        }
+    }
+
+    fn arrangement(&self, names: NodeNames) -> Arrangement {
+        Arrangement::star(PAYMENTS, names)
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -330,12 +373,13 @@ impl Protocol for Idempotence {
         let known = |order| office.outbox.contains(order) || shipping.shipped.contains(order);
         if let Some(order) = office.orders.iter().find(|order| !known(order)) {
             verdicts.found("nothing_forgotten", &[PAYMENTS, SHIPPING], || {
-                format!("order {order} is paid, and shipping will never hear of it")
+                format!("order {order} is paid, but it will never be shipped")
             });
         }
         if shipping.books > office.orders.len() as u64 || has_twice(&shipping.shipped) {
-            verdicts
-                .found("shipped_once", &[SHIPPING], || "an order was shipped twice".to_string());
+            verdicts.found("shipped_once", &[SHIPPING], || {
+                "an order was paid once and shipped twice".to_string()
+            });
         }
         if shipping.books > 0 {
             verdicts.found("order_shipped", &[SHIPPING], || format!("{} books", shipping.books));

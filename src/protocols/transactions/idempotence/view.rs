@@ -51,7 +51,7 @@ pub fn picture(protocol: &Idempotence, servers: &Servers<'_, Idempotence>) -> Ve
 }
 
 /// The payments that the pictures show.
-fn latest(office: &State) -> Vec<&Payment> {
+pub fn latest(office: &State) -> Vec<&Payment> {
     let count = office.payments.len();
     office.payments.range(count.saturating_sub(PAYMENTS_MAX), count).collect()
 }
@@ -149,17 +149,7 @@ fn payments(protocol: &Idempotence, servers: &Servers<'_, Idempotence>) -> Panel
 
 /// A message.
 pub fn message(msg: &Msg) -> MessageView {
-    let (kind, reply, order) = match msg {
-        Msg::Ship(order) => ("Ship", false, *order),
-        Msg::Shipped(order) => ("Shipped", true, *order),
-    };
-    let value = Value::Int(order as i64);
-    MessageView {
-        kind,
-        reply,
-        refusal: false,
-        generation: None,
-        summary: format!("order {order}"),
-        fields: vec![Field { name: "order", paper: "order", value, durable: false }],
-    }
+    let (Msg::Ship(order) | Msg::Shipped(order)) = *msg;
+    let field = Field { name: "order", paper: "order", value: order.into(), durable: false };
+    msg.info().view(format!("order {order}"), vec![field])
 }

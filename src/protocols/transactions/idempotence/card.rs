@@ -1,0 +1,85 @@
+//! The cards: the balances, keys and outbox of the payment service, and what has been shipped.
+
+use super::view::latest;
+use super::{Idempotence, Key, State, Timer, has_twice};
+use crate::protocols::blocks::accounts::is_person;
+use crate::protocols::transactions::bank_words;
+use crate::service::Account;
+use crate::types::NodeNames;
+use crate::view::{Card, Chip, Icon, Tone};
+
+/// How many keys or orders a line has at most.
+const CHIPS_MAX: usize = 4;
+
+/// The payment service.
+pub fn payment(protocol: &Idempotence, state: &State, names: NodeNames) -> Card {
+    let payments = latest(state);
+    let is_twice = payments
+        .split_last()
+        .is_some_and(|(last, earlier)| earlier.iter().any(|payment| payment.call == last.call));
+    let (card, tone) = match is_twice {
+        true => (Card::new(Icon::Store, "paid twice", Tone::Violated), Tone::Violated),
+        false => (Card::new(Icon::Store, "", Tone::Leading), Tone::Settled),
+    };
+
+    let accounts: Vec<Account> = match payments.last() {
+        Some(payment) => payment.op.changes().into_iter().map(|(account, _)| account).collect(),
+        None => Account::people().collect(),
+    };
+    let balance = |account| Chip::new(bank_words::balance(account, state.balance(account)), tone);
+    let card = card.set(accounts.into_iter().filter(|account| is_person(*account)).map(balance));
+
+    let key = |Key { request: (client, number), .. }: &Key| {
+        let text = match names.clients {
+            1 => format!("key {number}"),
+            _ => format!("key {number} of {}", names.name(*client)),
+        };
+        stored(text, protocol.key_in_memory)
+    };
+    let card = match state.keys.len() {
+        0 => card.text("knows no key", Tone::Neutral),
+        count => card.sequence(state.keys.range(count.saturating_sub(CHIPS_MAX)..).map(key)),
+    };
+
+    let place = if protocol.dual_write { "to send" } else { "outbox" };
+    let waiting = match state.outbox[..] {
+        [] => return card,
+        [order] => format!("{place}: order {order}"),
+        _ => format!("{place}: {} orders", state.outbox.len()),
+    };
+    card.value(stored(waiting, protocol.dual_write)).timer(Timer::Relay.id())
+}
+
+/// A chip for something on disk or, dashed, for something that a crash would lose.
+fn stored(text: String, is_in_memory: bool) -> Chip {
+    if is_in_memory { Chip::tentative(text) } else { Chip::new(text, Tone::Neutral) }
+}
+
+/// The shipping service. It shows a paid order of the `office` that will never reach it.
+pub fn shipping(protocol: &Idempotence, state: &State, office: &State) -> Card {
+    let orders = &state.shipped[state.shipped.len().saturating_sub(CHIPS_MAX)..];
+    let count = format!("{} shipped", state.books);
+    if has_twice(orders) {
+        let card = Card::new(Icon::Server, "shipped twice", Tone::Violated);
+        return card
+            .value(Chip::new(count, Tone::Violated))
+            .text("for the same order", Tone::Violated);
+    }
+
+    let is_known = |order: &u64| {
+        office.outbox.contains(order) || state.shipped.iter().rev().any(|known| known == order)
+    };
+    if let Some(order) = office.orders.last().filter(|order| !is_known(order)) {
+        let card = Card::new(Icon::Server, "never told", Tone::Violated);
+        let card = card.value(Chip::new(count, Tone::Violated));
+        return card.text(format!("order {order} is lost"), Tone::Violated);
+    }
+
+    let tone = if state.books > 0 { Tone::Settled } else { Tone::Neutral };
+    let card = Card::new(Icon::Server, "", Tone::Following).value(Chip::new(count, tone));
+    match orders.last() {
+        None => card,
+        Some(_) if protocol.shipped_again => card.text("remembers no order", Tone::Suspect),
+        Some(order) => card.text(format!("remembers order {order}"), Tone::Neutral),
+    }
+}
