@@ -1,18 +1,16 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use std::ops::RangeInclusive;
+
+use super::Timer;
 use crate::protocols::blocks::payments::PAID_ONCE;
 use crate::sim::info::Importance::{Detail, Step, Turn};
-use crate::sim::info::{
-    CommandInfo, Count, FlawInfo, Info, MarkKind, NoteInfo, ParamInfo, ParamKind, PropertyInfo,
-    PropertyKind, RoleInfo, StagePart, TimerInfo,
-};
+use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND, Time};
 use crate::view::Tone;
 
-const fn duration(name: &'static str, default: Time, doc: &'static str) -> ParamInfo {
-    let kind = ParamKind::Duration { default, min: MILLISECOND, max: 3_600 * SECOND };
-    ParamInfo { name, doc, kind }
-}
+/// The bounds of every length of time.
+const TIMES: RangeInclusive<Time> = MILLISECOND..=3_600 * SECOND;
 
 /// The tables.
 pub const INFO: &Info = &Info {
@@ -25,21 +23,36 @@ pub const INFO: &Info = &Info {
     servers: Count { default: 1, min: 1, max: 1 },
     clients: Count { default: 2, min: 1, max: 8 },
     params: &[
-        duration("work", 10 * MILLISECOND, "How long one change takes, and one step of recovery."),
-        duration("disk", 20 * MILLISECOND, "How long a write to disk takes."),
-        duration("writer", 300 * MILLISECOND, "How often changed pages are written to disk."),
-        duration("checkpoint", SECOND, "How often the database takes a checkpoint."),
-        ParamInfo {
-            name: "group_commit",
-            doc: "Whether one write of the log can carry the commit records of several \
+        ParamInfo::duration(
+            "work",
+            10 * MILLISECOND,
+            TIMES,
+            "How long one change takes, and one step of recovery.",
+        ),
+        ParamInfo::duration("disk", 20 * MILLISECOND, TIMES, "How long a write to disk takes."),
+        ParamInfo::duration(
+            "writer",
+            300 * MILLISECOND,
+            TIMES,
+            "How often changed pages are written to disk.",
+        ),
+        ParamInfo::duration(
+            "checkpoint",
+            SECOND,
+            TIMES,
+            "How often the database takes a checkpoint.",
+        ),
+        ParamInfo::flag(
+            "group_commit",
+            true,
+            "Whether one write of the log can carry the commit records of several \
                   transactions.",
-            kind: ParamKind::Flag { default: true },
-        },
-        ParamInfo {
-            name: "interrupted",
-            doc: "What a crash leaves of a write that is in progress.",
-            kind: ParamKind::Choice { words: &["random", "nothing", "torn", "everything"] },
-        },
+        ),
+        ParamInfo::choice(
+            "interrupted",
+            &["random", "nothing", "torn", "everything"],
+            "What a crash leaves of a write that is in progress.",
+        ),
     ],
     flaws: &[
         FlawInfo {
@@ -78,27 +91,21 @@ pub const INFO: &Info = &Info {
         },
     ],
     roles: &[
-        RoleInfo {
-            id: "database",
-            plural: "databases",
-            tone: Tone::Leading,
-            doc: "Keeps the accounts and performs the transfers.",
-        },
-        RoleInfo {
-            id: "recovering",
-            plural: "recovering_databases",
-            tone: Tone::Trying,
-            doc: "Repairs its accounts after a crash.",
-        },
+        RoleInfo::new(
+            "database",
+            "databases",
+            Tone::Leading,
+            "Keeps the accounts and performs the transfers.",
+        ),
+        RoleInfo::new(
+            "recovering",
+            "recovering_databases",
+            Tone::Trying,
+            "Repairs its accounts after a crash.",
+        ),
     ],
     messages: &[],
-    timers: &[
-        TimerInfo { id: "work", doc: "Running transactions and recovery take their next step." },
-        TimerInfo { id: "log", doc: "The records that were being written are on disk." },
-        TimerInfo { id: "page", doc: "The page that was being written is on disk." },
-        TimerInfo { id: "writer", doc: "Changed pages are due to be written." },
-        TimerInfo { id: "checkpoint", doc: "A checkpoint is due." },
-    ],
+    timers: Timer::INFOS,
     commands: &[
         CommandInfo { id: "write", args: &[], doc: "Begins to write all changed pages." },
         CommandInfo { id: "checkpoint", args: &[], doc: "Takes a checkpoint." },
@@ -116,41 +123,31 @@ pub const INFO: &Info = &Info {
 };
 
 const PROPERTIES: &[PropertyInfo] = &[
-    PropertyInfo {
-        id: "durability",
-        title: "Durability",
-        statement: "Every transfer that was acknowledged survives every crash.",
-        source: "ARIES, §1.1",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "all_or_nothing",
-        title: "All or nothing",
-        statement: "When no transaction is running, the balances are the result of complete transfers.",
-        source: "ARIES, §1.1",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "log_first",
-        title: "Log first",
-        statement: "Every change on a page on disk has its record in the log on disk.",
-        source: "ARIES, §1.1: the write-ahead logging protocol",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "committed",
-        title: "Committed",
-        statement: "Some transfer commits.",
-        source: "ARIES, §1.1",
-        kind: PropertyKind::Sometimes,
-    },
-    PropertyInfo {
-        id: "interrupted_recovery",
-        title: "Interrupted recovery",
-        statement: "A crash interrupts recovery, and a later recovery succeeds.",
-        source: "ARIES, §10.3",
-        kind: PropertyKind::Sometimes,
-    },
+    PropertyInfo::always(
+        "durability",
+        "Durability",
+        "Every transfer that was acknowledged survives every crash.",
+        "ARIES, §1.1",
+    ),
+    PropertyInfo::always(
+        "all_or_nothing",
+        "All or nothing",
+        "When no transaction is running, the balances are the result of complete transfers.",
+        "ARIES, §1.1",
+    ),
+    PropertyInfo::always(
+        "log_first",
+        "Log first",
+        "Every change on a page on disk has its record in the log on disk.",
+        "ARIES, §1.1: the write-ahead logging protocol",
+    ),
+    PropertyInfo::sometimes("committed", "Committed", "Some transfer commits.", "ARIES, §1.1"),
+    PropertyInfo::sometimes(
+        "interrupted_recovery",
+        "Interrupted recovery",
+        "A crash interrupts recovery, and a later recovery succeeds.",
+        "ARIES, §10.3",
+    ),
     PAID_ONCE,
 ];
 
@@ -214,4 +211,23 @@ const NOTES: &[NoteInfo] = &[
         "Recovery is complete. The accounts show every committed transfer and no other.",
     )
     .marked(MarkKind::Decision),
+    NoteInfo::new("begun", Detail, "A transaction locks its accounts.", "T{0} begins: {1}", "{node} locks the accounts of T{0}."),
+    NoteInfo::new("change_logged", Detail, "A change is in the log and on its page, both in memory.", "record {0}: {1}", "{node} describes a change in log record {0}, and makes it in memory."),
+    NoteInfo::new("commit_logged", Detail, "A commit record is in the log in memory.", "record {0}: T{1} commits", "T{1} has made all its changes, so {node} appends its commit record to the log."),
+    NoteInfo::new("undo_logged", Detail, "The undoing of a change is in the log.", "record {0}: undoes a change of T{1}", "{node} records that it has undone a change of T{1}, so that no recovery undoes it again."),
+    NoteInfo::new("log_written", Detail, "Records of the log are on disk.", "the log is on disk up to record {0}", "The log is on disk up to record {0}."),
+    NoteInfo::new("page_waits", Detail, "A page waits for its log records.", "the page of {0} waits for record {1}", "Record {1} is not on disk yet, so the page that it has changed must wait."),
+    NoteInfo::new("log_verified", Detail, "Recovery has verified the checksums of the log.", "damaged or later records dropped: {0}", "Recovery verifies the checksum of each record, and ends the log before the first damaged one."),
+    NoteInfo::new("redo_skipped", Detail, "Recovery skips changes that are on their pages.", "changes already on their pages: {0}", "The record number on a page shows that it already has a change, so recovery skips the change."),
+];
+
+/// The parameters beside the stage.
+pub const KNOBS: &[Knob] = &[
+    Knob {
+        param: "disk",
+        label: "Time for a write to disk",
+        stops: &["5ms", "20ms", "50ms", "100ms", "300ms"],
+    },
+    Knob { param: "group_commit", label: "Group commit", stops: &[] },
+    Knob { param: "interrupted", label: "A crash leaves of a write", stops: &[] },
 ];

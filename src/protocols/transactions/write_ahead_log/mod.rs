@@ -37,37 +37,47 @@
 //! Fine-Granularity Locking and Partial Rollbacks Using Write-Ahead Logging*, §3, §5 and §6; DeWitt et
 //! al. 1984, *Implementation Techniques for Main Memory Database Systems*, §5.2, on group commit.
 
+mod card;
 mod disk;
 mod info;
 mod promises;
 mod properties;
 mod recovery;
+mod rules;
 mod state;
 #[cfg(test)]
 mod tests;
+mod transactions;
 mod view;
-
-use std::rc::Rc;
+mod writing;
 
 use crate::protocols::blocks::payments::{CallId, PAID_ONCE};
-use crate::protocols::blocks::sessions::Status;
-use crate::service::{Account, Bank, BankOp, BankOut};
+use crate::service::{Bank, BankOp, Shortcut};
 use crate::sim::command::Command;
-use crate::sim::info::{Info, Params};
-use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::info::{Info, Knob, Params};
+use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{MessageView, NodeView, Panel};
+use crate::view::{Card, MessageView, NodeView, Panel};
 
-use disk::{Checkpoint, Loser, Lsn, Persisted, Record};
-use promises::Transfer;
-use state::{Active, Mode, PageWrite, Queued, Stage, State, Sync};
+use disk::Persisted;
+use state::{Mode, Queued, State};
 
-const WORK: TimerTag = TimerTag(0);
-const LOG: TimerTag = TimerTag(1);
-const PAGE: TimerTag = TimerTag(2);
-const WRITER: TimerTag = TimerTag(3);
-const CHECKPOINT: TimerTag = TimerTag(4);
+crate::timers! {
+    enum Timer {
+        /// Running transactions and recovery take their next step.
+        Work = "work",
+        /// The records that were being written are on disk.
+        Log = "log",
+        /// The page that was being written is on disk.
+        Page = "page",
+        /// Changed pages are due to be written.
+        Writer = "writer",
+        /// A checkpoint is due.
+        Checkpoint = "checkpoint",
+    }
+}
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -90,275 +100,11 @@ pub struct WriteAheadLog {
 #[derive(Clone, Debug, Hash)]
 pub enum Msg {}
 
-impl WriteAheadLog {
-    /// Starts the transactions whose accounts are free, and answers those that only read.
-    fn admit(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        if state.mode != Mode::Running {
-            return;
-        }
-        for queued in std::mem::take(&mut state.queue) {
-            let (client, number) = queued.request;
-            match state.sessions.status(client, number) {
-                Status::New => {}
-                Status::Repeated(out) => {
-                    cx.reply(client, number, Answer::Done(out));
-                    continue;
-                }
-                Status::InProgress | Status::Overtaken => continue,
-            }
-            let is_busy = state.active.iter().any(|active| active.log.request.0 == client);
-            if is_busy || state.is_locked(&queued.op) {
-                state.queue.push(queued);
-            } else {
-                self.begin(state, queued, cx);
-            }
-        }
-    }
-
-    /// Begins a transaction, or answers a read.
-    fn begin(&self, state: &mut State, queued: Queued, cx: &mut Cx<'_, Self>) {
-        let Queued { request, call, op } = queued;
-        let (txn, stage) = if op.is_read_only() {
-            let balances = op.changes().into_iter().map(|(account, _)| state.balance(account));
-            let (last, out) = (state.last_ending(), BankOut::Amount(balances.sum()));
-            if last <= state.disk.end() {
-                return cx.reply(request.0, request.1, Answer::Done(out));
-            }
-            // A crash could still undo what it has read.
-            (0, Stage::Ending(last, out))
-        } else {
-            let txn = state.next;
-            state.next += 1;
-            state.promises.open.push(Transfer { txn, call, op: op.clone() });
-            if !state.active.iter().any(|active| !matches!(active.stage, Stage::Ending(..))) {
-                cx.set_timer(WORK, self.work_us, self.work_us);
-            }
-            (txn, Stage::Changing(0))
-        };
-        let _ = state.sessions.admit(request.0, request.1);
-        state.active.push(Active { log: Loser { txn, request, first: 0, next: 0 }, op, stage });
-    }
-
-    /// Every transaction makes one step.
-    fn work(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        for place in 0..state.active.len() {
-            let active = &state.active[place];
-            let (mut log, stage) = (active.log, active.stage);
-            let txn = log.txn;
-            let changes = active.op.changes();
-            let stage = match stage {
-                Stage::Ending(..) => continue,
-                // The last account is credited before the first is debited.
-                Stage::Changing(done) if usize::from(done) < changes.len() => {
-                    let (account, change) = changes[changes.len() - 1 - usize::from(done)];
-                    if state.balance(account) + change < 0 {
-                        cx.note("rolled_back", || [txn.into()]);
-                        Stage::TakingBack
-                    } else {
-                        let record = Record::Change { txn, account, change, before: log.next };
-                        log.next = state.append(record);
-                        log.first = if log.first == 0 { log.next } else { log.first };
-                        state.apply(account, change, log.next);
-                        Stage::Changing(done + 1)
-                    }
-                }
-                Stage::Changing(_) => {
-                    let lsn = state.append(Record::Commit { txn, request: log.request });
-                    Stage::Ending(lsn, BankOut::Ok)
-                }
-                Stage::TakingBack if self.take_back(state, &mut log) => Stage::TakingBack,
-                Stage::TakingBack => {
-                    state.promises.take_back(txn);
-                    let lsn = state.append(Record::End { txn, request: log.request });
-                    Stage::Ending(lsn, BankOut::Declined)
-                }
-            };
-            state.active[place].log = log;
-            state.active[place].stage = stage;
-        }
-        self.answer(state, cx);
-        self.write_log(state, cx);
-        if state.active.iter().any(|active| !matches!(active.stage, Stage::Ending(..))) {
-            cx.set_timer(WORK, self.work_us, self.work_us);
-        }
-    }
-
-    /// Answers the clients whose transactions are on disk, and starts others.
-    fn answer(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        let end = state.disk.end();
-        let mut place = 0;
-        while place < state.active.len() {
-            let Active { log, stage, .. } = &state.active[place];
-            let (log, stage) = (*log, *stage);
-            match stage {
-                Stage::Ending(lsn, out) if lsn <= end || self.acknowledged_early => {
-                    state.active.remove(place);
-                    state.sessions.finish(log.request.0, log.request.1, out);
-                    cx.reply(log.request.0, log.request.1, Answer::Done(out));
-                    if out == BankOut::Ok {
-                        state.commits += 1;
-                        state.promises.acknowledge(log.txn, lsn);
-                        cx.note("committed", || [log.txn.into()]);
-                    }
-                }
-                _ => place += 1,
-            }
-        }
-        state.promises.reached(end);
-        self.admit(state, cx);
-    }
-
-    /// Writes records to disk, if one of them is waited for and the log is not being written.
-    fn write_log(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        let end = state.disk.end();
-        let ending = state.active.iter().map(|active| match active.stage {
-            Stage::Ending(lsn, _) => lsn,
-            _ => 0,
-        });
-        let wanted = ending.chain([state.checkpoint, state.page_copy.map_or(0, |page| page.lsn)]);
-        let wanted = wanted.filter(|lsn| *lsn > end);
-        let first = match self.group_commit {
-            true => wanted.max().map(|_| state.end()),
-            false => wanted.min(),
-        };
-        let Some(last) = first.filter(|_| state.sync.is_none()) else { return };
-        let count = ((last - end) as u32).min(state.tail.len() as u32);
-        if count > 0 {
-            let chance = Persisted::Some(cx.choose(u32::MAX));
-            state.sync = Some(Sync { count, left: self.left.unwrap_or(chance) });
-            cx.set_timer(LOG, self.disk_us, self.disk_us);
-        }
-    }
-
-    fn log_written(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        let Some(Sync { count, .. }) = state.sync.take() else { return };
-        let records: Vec<Record> = state.tail.drain(..count as usize).collect();
-        state.disk.log.extend(records.into_iter().map(disk::Sector::Whole));
-        state.syncs += 1;
-        if state.checkpoint != 0 && state.checkpoint <= state.disk.end() {
-            self.use_checkpoint(state, cx);
-        }
-        self.answer(state, cx);
-        self.write_page(state, cx);
-        self.write_log(state, cx);
-    }
-
-    /// Writes the next page of this round, after the log records of its changes.
-    fn write_page(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        while state.page_write.is_none()
-            && let Some(&account) = state.to_write.first()
-        {
-            let frame = *state.frame(account);
-            if frame.dirty == 0 {
-                state.to_write.remove(0);
-                continue;
-            }
-            let page = state.page_copy.take().unwrap_or(frame.page);
-            if page.lsn > state.disk.end() && !self.page_before_log {
-                state.page_copy = Some(page);
-                return self.write_log(state, cx);
-            }
-            state.to_write.remove(0);
-            let arrives = match self.left {
-                Some(left) => left == Persisted::Everything,
-                None => cx.choose(2) == 0,
-            };
-            state.page_write = Some(PageWrite { account, page, arrives });
-            cx.set_timer(PAGE, self.disk_us, self.disk_us);
-        }
-    }
-
-    fn page_written(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        let Some(PageWrite { account, page, .. }) = state.page_write.take() else { return };
-        state.disk.pages[usize::from(account.0)] = page;
-        let frame = state.frame(account);
-        frame.dirty = if frame.page.lsn == page.lsn { 0 } else { page.lsn + 1 };
-        cx.note("page_written", || [account.name().into()]);
-        self.write_page(state, cx);
-    }
-
-    /// Begins to write all changed pages. Those that are left from the last round go first.
-    fn write_pages(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        for account in Account::all() {
-            if state.frame(account).dirty != 0 && !state.to_write.contains(&account) {
-                state.to_write.push(account);
-            }
-        }
-        self.write_page(state, cx);
-    }
-
-    /// Appends a record with what recovery needs to know of the log so far.
-    fn take_checkpoint(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        if state.mode != Mode::Running || state.checkpoint != 0 {
-            return;
-        }
-        let mut tables = Checkpoint { sessions: state.sessions.durable(), ..Checkpoint::default() };
-        for active in &state.active {
-            match active.stage {
-                Stage::Ending(_, out) => {
-                    let (client, number) = active.log.request;
-                    tables.sessions.finish(client, number, out);
-                }
-                _ if active.log.first != 0 => tables.active.push(active.log),
-                _ => {}
-            }
-        }
-        for account in Account::all() {
-            let dirty = state.frames[usize::from(account.0)].dirty;
-            if dirty != 0 {
-                tables.dirty.push((account, dirty));
-            }
-        }
-        state.checkpoint = state.append(Record::Checkpoint(Rc::new(tables)));
-        self.write_log(state, cx);
-    }
-
-    /// From now on recovery begins at the new checkpoint. Older records may go, unless a change in
-    /// them is missing on a page or may have to be undone.
-    fn use_checkpoint(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        let lsn = std::mem::take(&mut state.checkpoint);
-        let Some(Record::Checkpoint(tables)) = state.disk.record(lsn) else { return };
-        let first = tables.active.iter().map(|loser| loser.first);
-        let first = first.chain(tables.dirty.iter().map(|(_, lsn)| *lsn));
-        let first: Lsn = first.min().unwrap_or(lsn).min(lsn);
-        state.disk.checkpoint = lsn;
-        state.disk.forget_before(first);
-        cx.note("checkpoint", || [lsn.into()]);
-    }
-
-    /// Recovery makes one step.
-    fn recover_on(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
-        match state.mode {
-            Mode::Running => return,
-            Mode::Analysis => {
-                self.analyse(state);
-                let losers = state.losers.len() as u64;
-                cx.note("analysed", || [state.disk.end().into(), losers.into()]);
-            }
-            Mode::Redo(_) => {
-                if self.redo(state) {
-                    let Mode::Redo(next) = state.mode else { return };
-                    cx.note("redone", || [(next - 1).into()]);
-                }
-            }
-            Mode::Undo => {
-                if self.undo(state) {
-                    cx.note("undone", || []);
-                } else {
-                    state.mode = Mode::Running;
-                    cx.note("recovered", || []);
-                    self.take_checkpoint(state, cx);
-                    return self.admit(state, cx);
-                }
-            }
-        }
-        cx.set_timer(WORK, self.work_us, self.work_us);
-    }
-}
-
 impl Protocol for WriteAheadLog {
     const INFO: &'static Info = info::INFO;
     const NEEDS_KEYS: &'static [&'static str] = &[PAID_ONCE.id];
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Bank;
@@ -399,10 +145,10 @@ impl Protocol for WriteAheadLog {
 
     fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
         if state.mode != Mode::Running {
-            cx.set_timer(WORK, self.work_us, self.work_us);
+            cx.set_timer(Timer::Work, self.work_us, self.work_us);
         }
-        cx.set_timer(WRITER, self.writer_us, self.writer_us);
-        cx.set_timer(CHECKPOINT, self.checkpoint_us, self.checkpoint_us);
+        cx.set_timer(Timer::Writer, self.writer_us, self.writer_us);
+        cx.set_timer(Timer::Checkpoint, self.checkpoint_us, self.checkpoint_us);
     }
 
     fn on_message(&self, _: &mut State, _: NodeId, msg: Msg, _: &mut Cx<'_, Self>) {
@@ -410,17 +156,17 @@ impl Protocol for WriteAheadLog {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        match timer {
-            WORK if state.mode == Mode::Running => self.work(state, cx),
-            WORK => self.recover_on(state, cx),
-            LOG => self.log_written(state, cx),
-            PAGE => self.page_written(state, cx),
-            WRITER => {
-                cx.set_timer(WRITER, self.writer_us, self.writer_us);
+        match Timer::from(timer) {
+            Timer::Work if state.mode == Mode::Running => self.work(state, cx),
+            Timer::Work => self.recover_on(state, cx),
+            Timer::Log => self.log_written(state, cx),
+            Timer::Page => self.page_written(state, cx),
+            Timer::Writer => {
+                cx.set_timer(Timer::Writer, self.writer_us, self.writer_us);
                 self.write_pages(state, cx);
             }
-            _ => {
-                cx.set_timer(CHECKPOINT, self.checkpoint_us, self.checkpoint_us);
+            Timer::Checkpoint => {
+                cx.set_timer(Timer::Checkpoint, self.checkpoint_us, self.checkpoint_us);
                 self.take_checkpoint(state, cx);
             }
         }
@@ -453,6 +199,21 @@ impl Protocol for WriteAheadLog {
 
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
         match *msg {}
+    }
+
+    fn node_name(&self, node: NodeId, names: NodeNames) -> Option<String> {
+        (!names.is_client(node)).then(|| "Database".to_string())
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::database(&servers.states[node.index()])
+    }
+
+    fn shortcuts(&self, _state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {
+        vec![
+            Shortcut::new("Write the pages", "write"),
+            Shortcut::new("Take a checkpoint", "checkpoint"),
+        ]
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {

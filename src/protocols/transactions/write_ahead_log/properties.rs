@@ -2,6 +2,7 @@
 //! log comes first.
 
 use super::state::{Mode, State};
+use crate::protocols::transactions::bank_words;
 use crate::service::Account;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames};
@@ -11,7 +12,7 @@ pub fn observe(state: &State, names: NodeNames, verdicts: &mut Verdicts) {
     let node = &[NodeId(0)];
     if let Some(txn) = state.promises.lost {
         verdicts.found("durability", node, || {
-            format!("T{txn} was acknowledged, and its commit record is not on disk")
+            format!("transfer T{txn} was confirmed to its client, but the crash has lost it")
         });
     }
     state.promises.payments.judge(NodeId(0), names, verdicts);
@@ -20,8 +21,8 @@ pub fn observe(state: &State, names: NodeNames, verdicts: &mut Verdicts) {
     for (account, page) in pages {
         if page.lsn > end {
             verdicts.found("log_first", node, || {
-                let name = account.name();
-                format!("the page of {name} has record {}, and the log ends at {end}", page.lsn)
+                let (balance, lsn) = (bank_words::balance(account, page.balance), page.lsn);
+                format!("“{balance}” is on disk, but its log record {lsn} is not")
             });
         }
     }
@@ -34,8 +35,8 @@ pub fn observe(state: &State, names: NodeNames, verdicts: &mut Verdicts) {
         }
         if let Some((account, must)) = state.wrong_balance() {
             verdicts.found("all_or_nothing", node, || {
-                let (name, is) = (account.name(), state.balance(account));
-                format!("{name} holds {is}, and the transfers leave {must}")
+                let balance = bank_words::balance(account, state.balance(account));
+                format!("the database shows “{balance}”, but the complete transfers leave {must}")
             });
         }
     }

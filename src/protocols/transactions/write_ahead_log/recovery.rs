@@ -1,14 +1,64 @@
 //! Recovery in three passes (Mohan et al. 1992, §6): analysis, redo, undo.
 //!
-//! These functions do not depend on time, so that a panel can show what a crash at this moment
+//! The passes do not depend on time, so that a panel can show what a crash at this moment
 //! would leave.
 
-use super::WriteAheadLog;
 use super::disk::{Checkpoint, Loser, Lsn, NO_REQUEST, Record};
 use super::state::{Mode, State};
+use super::transactions::note_undo;
+use super::{Timer, WriteAheadLog};
 use crate::service::BankOut;
+use crate::sim::protocol::Cx;
 
 impl WriteAheadLog {
+    /// Recovery makes one step.
+    pub(super) fn recover_on(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
+        let end = state.end();
+        match state.mode {
+            Mode::Running => return,
+            Mode::Analysis => {
+                self.analyse(state);
+                if !self.no_checksum {
+                    cx.note("log_verified", || [(end - state.end()).into()]);
+                }
+                let losers = state.losers.len() as u64;
+                cx.note("analysed", || [state.disk.end().into(), losers.into()]);
+            }
+            Mode::Redo(first) => self.redo_on(state, first, cx),
+            Mode::Undo => {
+                if !self.undo(state) {
+                    state.mode = Mode::Running;
+                    cx.note("recovered", || []);
+                    self.take_checkpoint(state, cx);
+                    return self.admit(state, cx);
+                }
+                cx.note("undone", || []);
+                note_undo(state, end, cx);
+            }
+        }
+        cx.set_timer(Timer::Work, self.work_us, self.work_us);
+    }
+
+    /// Makes one step of the redo pass from record `first` on, and reports it.
+    fn redo_on(&self, state: &mut State, first: Lsn, cx: &mut Cx<'_, Self>) {
+        self.redo(state);
+        let redone = match state.mode {
+            Mode::Redo(next) => Some(next - 1),
+            _ => None,
+        };
+
+        let is_change = |lsn: &Lsn| {
+            matches!(state.disk.record(*lsn), Some(Record::Change { .. } | Record::Undo { .. }))
+        };
+        let skipped = (first..redone.unwrap_or(state.disk.end() + 1)).filter(is_change).count();
+        if skipped > 0 {
+            cx.note("redo_skipped", || [(skipped as u64).into()]);
+        }
+        if let Some(lsn) = redone {
+            cx.note("redone", || [lsn.into()]);
+        }
+    }
+
     /// Reads the log from the last checkpoint on: which transactions have no outcome, and from where
     /// on pages may be out of date.
     pub(super) fn analyse(&self, state: &mut State) {

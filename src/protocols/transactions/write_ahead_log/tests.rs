@@ -4,66 +4,34 @@
 use std::rc::Rc;
 
 use super::disk::{Disk, Persisted, Record, Sector};
-use super::state::{Mode, State};
-use super::{LOG, PAGE, WORK, WriteAheadLog};
-use crate::service::{Account, Bank, BankOut, Service};
+use super::state::Mode;
+use super::{Timer, WriteAheadLog};
+use crate::service::{Account, BankOut};
 use crate::sim::info::{ParamValue, Params};
-use crate::sim::protocol::{Answer, Cx, Effect, Protocol, Request, Servers, TimerTag};
-use crate::sim::rng::{Rng, Stream};
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND};
+use crate::sim::protocol::{Answer, Protocol, Servers};
+use crate::sim::testing::Lab;
+use crate::types::{MILLISECOND, NodeId, SECOND};
 
-const ME: NodeId = NodeId(0);
-const NAMES: NodeNames = NodeNames { servers: 1, clients: 2 };
+const C1: NodeId = NodeId(1);
+const C2: NodeId = NodeId(2);
 const BOB: Account = Account(1);
 
-/// A database whose events the test chooses.
-struct Lab {
-    protocol: WriteAheadLog,
-    state: State,
-    /// The answers so far: client, serial number and result.
-    answers: Vec<(u32, u64, BankOut)>,
-}
+/// The answers to clients, with their serial numbers.
+type Answers = Vec<(NodeId, u64, Answer<BankOut>)>;
 
-impl Lab {
-    fn new() -> Lab {
-        let protocol = WriteAheadLog::new(&Params::defaults(WriteAheadLog::INFO));
-        Lab { state: protocol.init(ME), protocol, answers: Vec::new() }
+impl Lab<WriteAheadLog> {
+    fn database() -> Self {
+        Lab::new(&Params::defaults(WriteAheadLog::INFO), NodeId(0))
     }
 
-    fn event(
-        &mut self,
-        handle: impl FnOnce(&WriteAheadLog, &mut State, &mut Cx<'_, WriteAheadLog>),
-    ) {
-        let (mut rng, mut effects) = (Rng::stream(1, Stream::Workload), Vec::new());
-        let mut cx = Cx::new(ME, NAMES, 0, &mut rng, false, &mut effects);
-        handle(&self.protocol, &mut self.state, &mut cx);
-        for effect in effects {
-            if let Effect::Reply(client, number, Answer::Done(out)) = effect {
-                self.answers.push((client.0, number, out));
-            }
-        }
-    }
-
-    fn request(&mut self, client: u32, number: u64, op: &str) {
-        let op = Bank::parse(&op.split(' ').collect::<Vec<_>>()).expect("an operation");
-        let request = Request { client: NodeId(client), number, op };
-        self.event(|protocol, state, cx| protocol.on_request(state, request, cx));
-    }
-
-    fn fire(&mut self, timers: &[TimerTag]) {
-        for &timer in timers {
-            self.event(|protocol, state, cx| protocol.on_timer(state, timer, cx));
-        }
+    fn fire(&mut self, timers: &[Timer]) -> Answers {
+        timers.iter().flat_map(|timer| self.timer(*timer).answers).collect()
     }
 
     /// Runs a transfer until it is answered.
-    fn transfer(&mut self, number: u64, op: &str) {
-        self.request(1, number, op);
-        self.fire(&[WORK, WORK, WORK, LOG]);
-    }
-
-    fn crash(&mut self) {
-        self.state = self.protocol.on_crash(&self.state, ME);
+    fn transfer(&mut self, number: u64, op: &str) -> Answers {
+        self.request(C1, number, op);
+        self.fire(&[Timer::Work, Timer::Work, Timer::Work, Timer::Log])
     }
 
     fn queue(&self) -> Vec<(u32, u64)> {
@@ -72,74 +40,76 @@ impl Lab {
 
     fn is_recovered(&self) -> bool {
         let states = [Rc::new(self.state.clone())];
-        self.protocol.unrecovered(&Servers { states: &states, up: &[true], names: NAMES }).is_none()
+        self.protocol
+            .unrecovered(&Servers { states: &states, up: &[true], names: self.names })
+            .is_none()
     }
 }
 
 #[test]
 fn a_transfer_locks_only_its_accounts() {
-    let mut lab = Lab::new();
-    lab.request(1, 1, "transfer alice bob 30");
-    lab.request(2, 1, "balance carol");
-    lab.request(2, 2, "balance bob");
-    assert_eq!(lab.answers, [(2, 1, BankOut::Amount(100))]);
+    let mut lab = Lab::database();
+    lab.request(C1, 1, "transfer alice bob 30");
+    let answers = lab.request(C2, 1, "balance carol").answers;
+    assert_eq!(answers, [(C2, 1, Answer::Done(BankOut::Amount(100)))]);
+    assert_eq!(lab.request(C2, 2, "balance bob").answers, []);
 }
 
 #[test]
 fn the_queue_holds_the_latest_request_of_each_client() {
-    let mut lab = Lab::new();
+    let mut lab = Lab::database();
     lab.crash();
-    lab.request(1, 2, "audit");
-    lab.request(2, 1, "audit");
-    lab.request(1, 2, "audit");
-    lab.request(1, 1, "audit");
+    lab.request(C1, 2, "audit");
+    lab.request(C2, 1, "audit");
+    lab.request(C1, 2, "audit");
+    lab.request(C1, 1, "audit");
     assert_eq!(lab.queue(), [(1, 2), (2, 1)]);
-    lab.request(1, 3, "audit");
+    lab.request(C1, 3, "audit");
     assert_eq!(lab.queue(), [(2, 1), (1, 3)]);
 }
 
 #[test]
 fn a_declined_transfer_is_no_longer_open() {
-    let mut lab = Lab::new();
-    lab.transfer(1, "transfer alice bob 130");
-    assert_eq!(lab.answers, [(1, 1, BankOut::Declined)]);
+    let mut lab = Lab::database();
+    let answers = lab.transfer(1, "transfer alice bob 130");
+    assert_eq!(answers, [(C1, 1, Answer::Done(BankOut::Declined))]);
     assert!(lab.state.promises.open.is_empty());
 }
 
 #[test]
 fn a_page_that_changes_during_its_write_lacks_only_later_records() {
-    let mut lab = Lab::new();
+    let mut lab = Lab::database();
     lab.transfer(1, "transfer alice bob 30");
-    lab.event(WriteAheadLog::write_pages);
-    lab.fire(&[PAGE]);
+    lab.act(WriteAheadLog::write_pages);
+    lab.fire(&[Timer::Page]);
     // Bob's page is on its way with record 1.
     lab.transfer(2, "transfer alice bob 30");
-    lab.fire(&[PAGE]);
+    lab.fire(&[Timer::Page]);
     assert_eq!((lab.state.disk.pages[1].balance, lab.state.frame(BOB).dirty), (130, 2));
 }
 
 #[test]
 fn a_checkpoint_omits_a_transaction_without_records() {
-    let mut lab = Lab::new();
-    lab.request(1, 1, "transfer alice bob 30");
-    lab.event(WriteAheadLog::take_checkpoint);
+    let mut lab = Lab::database();
+    lab.request(C1, 1, "transfer alice bob 30");
+    lab.act(WriteAheadLog::take_checkpoint);
     assert_eq!(lab.state.tail, [Record::Checkpoint(Rc::default())]);
 }
 
 #[test]
 fn nothing_is_redone_after_a_checkpoint_without_changed_pages() {
-    let mut lab = Lab::new();
-    lab.event(WriteAheadLog::take_checkpoint);
-    lab.fire(&[LOG]);
+    let mut lab = Lab::database();
+    lab.act(WriteAheadLog::take_checkpoint);
+    lab.fire(&[Timer::Log]);
     lab.crash();
-    lab.fire(&[WORK]);
+    lab.fire(&[Timer::Work]);
     assert_eq!(lab.state.mode, Mode::Redo(lab.state.disk.end() + 1));
 }
 
 /// ARIES, §6.3: a compensation record points past the change that it undoes.
 #[test]
 fn recovery_continues_a_rollback_where_it_stopped() {
-    let mut lab = Lab::new();
+    let mut lab = Lab::database();
     let (txn, alice) = (1, Account(0));
     let records = [
         Record::Change { txn, account: BOB, change: 30, before: 0 },
@@ -164,9 +134,9 @@ fn a_crash_leaves_each_record_whole_torn_or_unwritten_by_itself() {
 
 #[test]
 fn recovery_or_a_running_transaction_is_not_recovered() {
-    let mut lab = Lab::new();
+    let mut lab = Lab::database();
     assert!(lab.is_recovered());
-    lab.request(1, 1, "transfer alice bob 30");
+    lab.request(C1, 1, "transfer alice bob 30");
     assert!(!lab.is_recovered());
     lab.crash();
     assert!(!lab.is_recovered());

@@ -82,7 +82,8 @@ fn log(state: &State) -> Panel {
     Panel::Log { title: "log", cells, marks, durable: true }
 }
 
-fn cell(record: &Record, tone: Tone) -> Cell {
+/// A record of the log, without its place.
+pub fn cell(record: &Record, tone: Tone) -> Cell {
     let (generation, label, detail) = match record {
         Record::Change { txn, account, change, .. } => {
             let label = format!("{} {change:+}", account.name());

@@ -1,0 +1,59 @@
+//! The card: the balances, whether the disk has them, and the end of the log.
+
+use super::disk::Sector;
+use super::state::{Mode, State};
+use super::view::cell;
+use crate::protocols::blocks::accounts::is_shown;
+use crate::protocols::transactions::bank_words;
+use crate::service::Account;
+use crate::view::{Card, Chip, Icon, Tone};
+
+/// How many records the card shows.
+const RECORDS_MAX: usize = 3;
+
+/// The database.
+pub fn database(state: &State) -> Card {
+    let recovering = |pass| Card::new(Icon::Store, "recovering", Tone::Trying).detail(pass);
+    let card = match state.mode {
+        Mode::Running => Card::new(Icon::Store, "", Tone::Leading),
+        Mode::Analysis => recovering("analysis"),
+        Mode::Redo(_) => recovering("redo"),
+        Mode::Undo => recovering("undo"),
+    };
+
+    let is_idle = state.mode == Mode::Running && state.active.is_empty();
+    let wrong = state.wrong_balance().filter(|_| is_idle).map(|(account, _)| account);
+    let balance = |account| {
+        let text = bank_words::balance(account, state.balance(account));
+        match state.mode != Mode::Running || state.lock(account).is_some() {
+            true => Chip::tentative(text),
+            false if wrong == Some(account) => Chip::new(text, Tone::Violated),
+            false => Chip::new(text, Tone::Settled),
+        }
+    };
+    let shown = Account::all().filter(|account| is_shown(*account, state.balance(*account), false));
+    let card = card.set(shown.map(balance));
+
+    let card = match state.frames.iter().filter(|frame| frame.dirty != 0).count() {
+        0 => card.text("the same on disk", Tone::Neutral),
+        1 => card.text("1 page not on disk", Tone::Suspect),
+        pages => card.text(format!("{pages} pages not on disk"), Tone::Suspect),
+    };
+    match log(state) {
+        records if records.is_empty() => card.text("empty log", Tone::Neutral),
+        records => card.sequence(records),
+    }
+}
+
+/// The last records of the log. Those that are only in memory are tentative.
+fn log(state: &State) -> Vec<Chip> {
+    let (disk, tail) = (&state.disk.log, &state.tail);
+    let room = RECORDS_MAX.saturating_sub(tail.len());
+    let disk = disk[disk.len().saturating_sub(room)..].iter().map(|sector| match sector {
+        Sector::Whole(record) => Chip::new(cell(record, Tone::Settled).label, Tone::Settled),
+        Sector::Torn(_) => Chip::new("torn", Tone::Violated),
+        Sector::Old => Chip::new("unwritten", Tone::Violated),
+    });
+    let tail = tail[tail.len().saturating_sub(RECORDS_MAX)..].iter();
+    disk.chain(tail.map(|record| Chip::tentative(cell(record, Tone::Neutral).label))).collect()
+}
