@@ -4,19 +4,19 @@
 //! deletion it does not see, and may then see both rows. Snapshot isolation holds for rows, not for
 //! keys: the checker gets the new row under a name of its own, `x (row 2)`.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::order::SortedMap;
 use crate::service::{Access, Found};
 
 /// For each key, the numbers of the versions with which such a new row begins.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Identities(SortedMap<Rc<str>, Vec<u64>>);
+pub struct Identities(BTreeMap<Rc<str>, Vec<u64>>);
 
 impl Identities {
     /// Records that a version, and all later ones of its key, belong to a new row.
     pub fn begin(&mut self, key: &Rc<str>, version: u64) {
-        self.0.or_insert_with(key.clone(), Vec::new).push(version);
+        self.0.entry(key.clone()).or_default().push(version);
     }
 
     /// Replaces the keys of an access by the names of their rows.

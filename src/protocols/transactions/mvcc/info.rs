@@ -1,11 +1,9 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use super::Timer;
 use super::level::Level;
 use crate::sim::info::Importance::{Detail, Step, Turn};
-use crate::sim::info::{
-    CommandInfo, Count, FlawInfo, Info, MarkKind, NoteInfo, ParamInfo, ParamKind, PropertyInfo,
-    PropertyKind, RoleInfo, StagePart, TimerInfo,
-};
+use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
 use crate::view::Tone;
 
@@ -20,36 +18,30 @@ pub const INFO: &Info = &Info {
     servers: Count { default: 1, min: 1, max: 1 },
     clients: Count { default: 2, min: 1, max: 8 },
     params: &[
-        ParamInfo {
-            name: "level",
-            doc: "The isolation level of all transactions.",
-            kind: ParamKind::Choice { words: Level::WORDS },
-        },
-        ParamInfo {
-            name: "winner",
-            doc: "If two transactions with snapshots write the same row: whether the second one \
+        ParamInfo::choice("level", Level::WORDS, "The isolation level of all transactions."),
+        ParamInfo::choice(
+            "winner",
+            &["first_updater", "first_committer"],
+            "If two transactions with snapshots write the same row: whether the second one \
                   waits for the first, or both continue and the first to commit wins.",
-            kind: ParamKind::Choice { words: &["first_updater", "first_committer"] },
-        },
-        ParamInfo {
-            name: "victim",
-            doc: "Which transaction fails in a deadlock: the last one that had to wait, or the one that began last.",
-            kind: ParamKind::Choice { words: &["last", "youngest"] },
-        },
-        ParamInfo {
-            name: "deadlock",
-            doc: "How long a transaction waits before the database looks for a deadlock.",
-            kind: ParamKind::Duration {
-                default: 200 * MILLISECOND,
-                min: MILLISECOND,
-                max: 60 * SECOND,
-            },
-        },
-        ParamInfo {
-            name: "vacuum",
-            doc: "How often vacuum deletes versions that no transaction can see.",
-            kind: ParamKind::Duration { default: SECOND, min: MILLISECOND, max: 3_600 * SECOND },
-        },
+        ),
+        ParamInfo::choice(
+            "victim",
+            &["last", "youngest"],
+            "Which transaction fails in a deadlock: the last one that had to wait, or the one that began last.",
+        ),
+        ParamInfo::duration(
+            "deadlock",
+            200 * MILLISECOND,
+            MILLISECOND..=60 * SECOND,
+            "How long a transaction waits before the database looks for a deadlock.",
+        ),
+        ParamInfo::duration(
+            "vacuum",
+            SECOND,
+            MILLISECOND..=3_600 * SECOND,
+            "How often vacuum deletes versions that no transaction can see.",
+        ),
     ],
     flaws: &[
         FlawInfo {
@@ -114,20 +106,14 @@ pub const INFO: &Info = &Info {
             caught_by: &["one_writer", "level_kept"],
         },
     ],
-    roles: &[RoleInfo {
-        id: "store",
-        plural: "stores",
-        tone: Tone::Leading,
-        doc: "Stores the rows and executes all statements.",
-    }],
+    roles: &[RoleInfo::new(
+        "store",
+        "stores",
+        Tone::Leading,
+        "Stores the rows and executes all statements.",
+    )],
     messages: &[],
-    timers: &[
-        TimerInfo { id: "vacuum", doc: "Vacuum deletes versions that no transaction can see." },
-        TimerInfo {
-            id: "deadlock",
-            doc: "The database looks for transactions that wait for each other.",
-        },
-    ],
+    timers: Timer::INFOS,
     commands: &[CommandInfo {
         id: "vacuum",
         args: &[],
@@ -147,46 +133,202 @@ pub const INFO: &Info = &Info {
 };
 
 const PROPERTIES: &[PropertyInfo] = &[
-    PropertyInfo {
-        id: "level_kept",
-        title: "Level kept",
-        statement: "Committed transactions show no anomaly that their isolation level forbids.",
-        source: "Adya 1999, chapters 3 and 4",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "snapshots_kept",
-        title: "Snapshots kept",
-        statement: "Every version that a running transaction can see is kept.",
-        source: "PostgreSQL 15 documentation, §25.1.2",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "one_writer",
-        title: "One writer",
-        statement: "If writers wait for each other, no row has uncommitted versions of two \
+    PropertyInfo::always(
+        "level_kept",
+        "Level kept",
+        "Committed transactions show no anomaly that their isolation level forbids.",
+        "Adya 1999, chapters 3 and 4",
+    ),
+    PropertyInfo::always(
+        "snapshots_kept",
+        "Snapshots kept",
+        "Every version that a running transaction can see is kept.",
+        "PostgreSQL 15 documentation, §25.1.2",
+    ),
+    PropertyInfo::always(
+        "one_writer",
+        "One writer",
+        "If writers wait for each other, no row has uncommitted versions of two \
                     transactions.",
-        source: "Berenson et al. 1995, §3: P0, dirty write",
-        kind: PropertyKind::Always,
-    },
-    PropertyInfo {
-        id: "overlap",
-        title: "Overlap",
-        statement: "Two transactions that ran at the same time both commit.",
-        source: "Berenson et al. 1995, §2.1",
-        kind: PropertyKind::Sometimes,
-    },
+        "Berenson et al. 1995, §3: P0, dirty write",
+    ),
+    PropertyInfo::sometimes(
+        "overlap",
+        "Overlap",
+        "Two transactions that ran at the same time both commit.",
+        "Berenson et al. 1995, §2.1",
+    ),
 ];
 
 const NOTES: &[NoteInfo] = &[
-NoteInfo::new("statement_waits",Step,"A statement has to wait for another transaction.","{0} waits for {1}","{0} has to wait until {1} has ended."),
-NoteInfo::new("statement_goes_on",Detail,"A waiting statement continues.","{0} continues","{0} no longer has to wait, and continues."),
-NoteInfo::new("row_looked_at_again",Step,"A row has changed since the statement began, so the database reads it again.","{0} rereads {1}, which has changed","{1} has changed while {0} was waiting, so the database reads it again."),
-NoteInfo::new("deadlock_ended",Turn,"The database ends a deadlock: one transaction fails.","{0} fails in the deadlock {1}","Transactions were waiting for each other: a deadlock. {0} fails, so that the others can continue.").marked(MarkKind::Leadership),
-NoteInfo::new("update_refused",Turn,"A transaction fails, because it would overwrite a change that it does not see.","{0} does not see the latest {1}","{0} fails, because {1} has changed since its snapshot was taken.").marked(MarkKind::Leadership),
-NoteInfo::new("dependencies_refused",Turn,"A transaction fails, because no serial order might explain the results.","{0} would complete {1}","{0} fails, because no order of the transactions could explain all results.").marked(MarkKind::Leadership),
-NoteInfo::new("committed",Turn,"A transaction has committed.","T{0} of {1} has committed","The transaction of {1} has committed, so its changes are final.").marked(MarkKind::Decision),
-NoteInfo::new("rolled_back",Step,"A transaction is rolled back.","T{0} of {1} is rolled back","The transaction of {1} is rolled back: none of its changes remain."),
-NoteInfo::new("vacuumed",Step,"Vacuum has deleted versions that no transaction can see.","row versions removed: {0}","Vacuum deletes old versions of rows."),
-NoteInfo::new("session_broken",Turn,"A statement was lost or given up, so its transaction fails.","a statement of {0} is missing","A request of {0} was lost, so its transaction fails."),
+    NoteInfo::new(
+        "statement_waits",
+        Step,
+        "A statement has to wait for another transaction.",
+        "{0} waits for {1}",
+        "{0} has to wait until {1} has ended.",
+    ),
+    NoteInfo::new(
+        "statement_goes_on",
+        Detail,
+        "A waiting statement continues.",
+        "{0} continues",
+        "{0} no longer has to wait, and continues.",
+    ),
+    NoteInfo::new(
+        "row_looked_at_again",
+        Step,
+        "A row has changed since the statement began, so the database reads it again.",
+        "{0} rereads {1}, which has changed",
+        "{1} has changed while {0} was waiting, so the database reads it again.",
+    ),
+    NoteInfo::new(
+        "deadlock_ended",
+        Turn,
+        "The database ends a deadlock: one transaction fails.",
+        "{0} fails in the deadlock {1}",
+        "Transactions were waiting for each other: a deadlock. {0} fails, so that the others can \
+         continue.",
+    )
+    .marked(MarkKind::Leadership),
+    NoteInfo::new(
+        "update_refused",
+        Turn,
+        "A transaction fails, because it would overwrite a change that it does not see.",
+        "{0} does not see the latest {1}",
+        "{0} fails, because {1} has changed since its snapshot was taken.",
+    )
+    .marked(MarkKind::Leadership),
+    NoteInfo::new(
+        "dependencies_refused",
+        Turn,
+        "A transaction fails, because no serial order might explain the results.",
+        "{0} would complete {1}",
+        "{0} fails, because no order of the transactions could explain all results.",
+    )
+    .marked(MarkKind::Leadership),
+    NoteInfo::new(
+        "committed",
+        Turn,
+        "A transaction has committed.",
+        "T{0} of {1} has committed",
+        "The transaction of {1} has committed, so its changes are final.",
+    )
+    .marked(MarkKind::Decision),
+    NoteInfo::new(
+        "rolled_back",
+        Step,
+        "A transaction is rolled back.",
+        "T{0} of {1} is rolled back",
+        "The transaction of {1} is rolled back: none of its changes remain.",
+    ),
+    NoteInfo::new(
+        "vacuumed",
+        Step,
+        "Vacuum has deleted versions that no transaction can see.",
+        "row versions removed: {0}",
+        "Vacuum deletes old versions of rows.",
+    ),
+    NoteInfo::new(
+        "session_broken",
+        Turn,
+        "A statement was lost or given up, so its transaction fails.",
+        "a statement of {0} is missing",
+        "A request of {0} was lost, so its transaction fails.",
+    ),
+    NoteInfo::new(
+        "snapshot_taken",
+        Detail,
+        "A transaction takes its snapshot.",
+        "T{0} of {1} sees up to commit {2}",
+        "The transaction of {1} takes its snapshot. It will not see later commits.",
+    ),
+    NoteInfo::new(
+        "read_newest",
+        Detail,
+        "A read sees the newest versions.",
+        "T{0} of {1} reads the newest versions",
+        "{1} reads the newest versions, even if they are not committed.",
+    ),
+    NoteInfo::new(
+        "read_committed",
+        Detail,
+        "A read sees the latest committed versions.",
+        "T{0} of {1} reads what is committed",
+        "{1} reads what was committed when this statement began.",
+    ),
+    NoteInfo::new(
+        "read_snapshot",
+        Detail,
+        "A read sees a snapshot.",
+        "T{0} of {1} reads its snapshot",
+        "{1} reads from the snapshot of the transaction.",
+    ),
+    NoteInfo::new(
+        "read_own",
+        Detail,
+        "A read sees a change of its own transaction.",
+        "T{0} of {1} reads its own change",
+        "{1} reads a change that this transaction has made and not committed.",
+    ),
+    NoteInfo::new(
+        "read_locked",
+        Detail,
+        "A read locks the rows that it finds.",
+        "T{0} of {1} locks what it reads",
+        "No other transaction is changing these rows, so {1} locks and reads them.",
+    ),
+    NoteInfo::new(
+        "read_locks_kept",
+        Detail,
+        "A transaction keeps its read locks.",
+        "T{0} of {1} keeps its read locks",
+        "{1} keeps the locks on these rows until the transaction ends.",
+    ),
+    NoteInfo::new(
+        "predicate_locked",
+        Detail,
+        "A search locks its condition.",
+        "T{0} of {1} locks its condition",
+        "{1} locks the condition of the search, so that no matching row can appear.",
+    ),
+    NoteInfo::new(
+        "version_added",
+        Detail,
+        "A write adds a version.",
+        "T{0} of {1} adds a version",
+        "The write of {1} adds a version that is not committed. The old version stays.",
+    ),
+    NoteInfo::new(
+        "write_locked",
+        Detail,
+        "A transaction keeps its write locks.",
+        "T{0} of {1} keeps its write locks",
+        "{1} keeps the changed rows locked until the transaction ends.",
+    ),
+    NoteInfo::new(
+        "conflict_recorded",
+        Detail,
+        "A write replaces what a concurrent transaction has read.",
+        "T{0} of {1} has replaced what T{2} read",
+        "{1} has replaced a version that T{2} read, so T{2} must come first in any serial order.",
+    ),
+    NoteInfo::new(
+        "versions_kept",
+        Detail,
+        "Vacuum spares old versions.",
+        "a snapshot still sees commit {0}",
+        "A running transaction has an old snapshot, so vacuum keeps the versions from that snapshot on.",
+    ),
+];
+
+/// The parameters beside the stage.
+pub const KNOBS: &[Knob] = &[
+    Knob { param: "level", label: "Isolation level", stops: &[] },
+    Knob { param: "winner", label: "Winner of two writers", stops: &[] },
+    Knob {
+        param: "vacuum",
+        label: "Time between vacuums",
+        stops: &["100ms", "300ms", "1s", "10s"],
+    },
 ];

@@ -70,14 +70,16 @@
 use crate::check::isolation::Status;
 use crate::protocols::blocks::sessions;
 use crate::service::{
-    Consistency, HAS_FAILED, Response, Rows, Transactions, TransactionsOp, TransactionsOut,
+    Consistency, HAS_FAILED, Response, Rows, Shortcut, Transactions, TransactionsOp,
+    TransactionsOut,
 };
 use crate::sim::command::Command;
-use crate::sim::info::{Info, ParamValue, Params};
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{MessageView, NodeView, Panel};
+use crate::view::{Card, MessageView, NodeView, Panel};
 
 pub mod conflicts;
 pub mod journal;
@@ -87,10 +89,13 @@ pub mod state;
 pub mod store;
 pub mod versions;
 
+mod card;
 mod identities;
 mod info;
 mod inserts;
+mod notes;
 mod properties;
+mod rules;
 mod statements;
 #[cfg(test)]
 mod tests;
@@ -101,8 +106,14 @@ pub use state::State;
 use store::{Incident, Report};
 use versions::TransactionId;
 
-const VACUUM: TimerTag = TimerTag(0);
-const DEADLOCK: TimerTag = TimerTag(1);
+crate::timers! {
+    enum Timer {
+        /// Vacuum deletes versions that no transaction can see.
+        Vacuum = "vacuum",
+        /// The database looks for transactions that wait for each other.
+        Deadlock = "deadlock",
+    }
+}
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -119,16 +130,15 @@ pub enum Msg {}
 
 impl Protocol for Mvcc {
     const INFO: &'static Info = info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = Transactions;
     type Monitor = properties::Monitor;
 
     fn new(params: &Params) -> Mvcc {
-        let word = |name| match params.value(Self::INFO, name) {
-            ParamValue::Choice(word) => word,
-            _ => "",
-        };
+        let word = |name| params.choice(Self::INFO, name);
         let flaw = |id| params.flaw(Self::INFO, id);
         Mvcc {
             rules: Rules {
@@ -164,7 +174,7 @@ impl Protocol for Mvcc {
     }
 
     fn on_start(&self, _state: &mut State, cx: &mut Cx<'_, Self>) {
-        cx.set_timer(VACUUM, self.vacuum_us, self.vacuum_us);
+        cx.set_timer(Timer::Vacuum, self.vacuum_us, self.vacuum_us);
     }
 
     fn on_crash(&self, old: &State, _me: NodeId) -> State {
@@ -176,13 +186,17 @@ impl Protocol for Mvcc {
     }
 
     fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        if timer == DEADLOCK {
-            let mut report = Report::default();
-            state.store.end_deadlocks(&self.rules, &mut report);
-            return self.deliver(state, report, cx);
+        match Timer::from(timer) {
+            Timer::Vacuum => {
+                self.vacuum(state, cx);
+                cx.set_timer(Timer::Vacuum, self.vacuum_us, self.vacuum_us);
+            }
+            Timer::Deadlock => {
+                let mut report = Report::default();
+                state.store.end_deadlocks(&self.rules, &mut report);
+                self.deliver(state, report, cx);
+            }
         }
-        self.vacuum(state, cx);
-        cx.set_timer(VACUUM, self.vacuum_us, self.vacuum_us);
     }
 
     fn on_command(&self, state: &mut State, _vacuum: &Command, cx: &mut Cx<'_, Self>) {
@@ -225,6 +239,18 @@ impl Protocol for Mvcc {
 
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
         match *msg {}
+    }
+
+    fn node_name(&self, node: NodeId, names: NodeNames) -> Option<String> {
+        (!names.is_client(node)).then(|| "Database".to_string())
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::database(self.rules.level, &servers.states[node.index()], servers.names)
+    }
+
+    fn shortcuts(&self, _state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {
+        vec![Shortcut::new("Run vacuum", "vacuum")]
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
@@ -294,6 +320,7 @@ impl Mvcc {
         if removed > 0 {
             cx.note("vacuumed", || [removed.into()]);
         }
+        notes::versions_kept(self, state, cx);
     }
 
     /// Ends the transaction of a client that has given up a statement, or whose statement was lost.
@@ -342,8 +369,14 @@ impl Mvcc {
                 id
             });
             state.journal.asked(client, Some(id), &op, cx.clock_for_display());
-            let mut report = Report::default();
+            let snapshot = |state: &State| state.store.transaction(id)?.snapshot;
+            let (before, mut report) = (snapshot(state), Report::default());
             state.store.execute(&self.rules, id, op, &mut report);
+            if let (None, Some(commit)) = (before, snapshot(state))
+                && !self.rules.flaws.snapshot_at_first_write
+            {
+                cx.note("snapshot_taken", || [id.into(), client.into(), commit.into()]);
+            }
             if self.dirty_writes {
                 state.store.locks.release(id);
             }
@@ -358,7 +391,7 @@ impl Mvcc {
     fn deliver(&self, state: &mut State, report: Report, cx: &mut Cx<'_, Self>) {
         let mut answers = report.answers.into_iter();
         for incident in &report.incidents {
-            note_incident(state, incident, cx);
+            notes::incident(state, incident, cx);
             match incident {
                 Incident::Answered => {
                     if let Some((id, out)) = answers.next() {
@@ -372,14 +405,14 @@ impl Mvcc {
                     // Further waits must not put off the end of a deadlock that they are no part of.
                     let locks = &state.store.locks;
                     if locks.circle().is_none() || locks.circles().any(|it| it.contains(id)) {
-                        cx.set_timer(DEADLOCK, self.deadlock_us, self.deadlock_us);
+                        cx.set_timer(Timer::Deadlock, self.deadlock_us, self.deadlock_us);
                     }
                 }
                 _ => {}
             }
         }
         if state.store.locks.waits.is_empty() {
-            cx.cancel_timer(DEADLOCK);
+            cx.cancel_timer(Timer::Deadlock);
         }
     }
 
@@ -393,6 +426,7 @@ impl Mvcc {
     ) {
         let Some(client) = state.owner(id) else { return };
         state.journal.did(id, &out);
+        notes::statement(self, state, (id, client), &out, cx);
         if state.store.transaction(id).is_none() {
             let failed = matches!(out.response, Response::Failed(_));
             let commits = state.session(client).asked_to_commit;
@@ -419,34 +453,5 @@ impl Mvcc {
         let session = state.session(client);
         session.answer = Some(out.clone());
         cx.reply(client, session.number, Answer::Done(out));
-    }
-}
-
-/// Notes an incident.
-fn note_incident(state: &State, incident: &Incident, cx: &mut Cx<'_, Mvcc>) {
-    let names = cx.names();
-    let name = |id: &u64| match state.owner(*id) {
-        Some(client) => format!("T{id} of {}", names.name(client)),
-        None => format!("T{id}"),
-    };
-    let list = |ids: &[u64], between| ids.iter().map(name).collect::<Vec<_>>().join(between);
-    match incident {
-        Incident::Answered => {}
-        Incident::Waits(id, others) => {
-            cx.note("statement_waits", || [name(id).into(), list(others, " and ").into()])
-        }
-        Incident::GoesOn(id) => cx.note("statement_goes_on", || [name(id).into()]),
-        Incident::LookedAgain(id, key) => {
-            cx.note("row_looked_at_again", || [name(id).into(), key.clone().into()])
-        }
-        Incident::Deadlock(id, circle) => {
-            cx.note("deadlock_ended", || [name(id).into(), list(circle, " → ").into()])
-        }
-        Incident::ConcurrentUpdate(id, key) => {
-            cx.note("update_refused", || [name(id).into(), key.clone().into()])
-        }
-        Incident::Dangerous(id, structure) => {
-            cx.note("dependencies_refused", || [name(id).into(), list(structure, " → ").into()])
-        }
     }
 }

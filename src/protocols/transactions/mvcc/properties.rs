@@ -54,9 +54,13 @@ pub fn observe(
     let history = state.journal.around_last();
     let report = isolation::judge(&history, &Limits { states: STATES });
     let promise = mvcc.rules.level.promise();
-    if report.against(promise).is_some() {
+    if let Some(anomaly) = report.against(promise) {
         verdicts.found("level_kept", &[node], || {
-            isolation::explain(&history, &report, promise).join(" ")
+            let mut involved = anomaly.transactions.clone();
+            involved.sort_unstable();
+            let names: Vec<String> = involved.into_iter().map(|at| history.name(at)).collect();
+            let (what, level) = (anomaly.kind.title(), promise.info().title);
+            format!("{level} forbids what happened in {}: {what}", names.join(" and "))
         });
     }
 }
@@ -79,7 +83,7 @@ fn snapshots_kept(
             Some((.., first)) => verdicts.found("snapshots_kept", &[node], || {
                 let gone = first.iter().filter(|row| !now.contains(row));
                 let keys = gone.map(|(key, _)| &**key).collect::<Vec<_>>().join(", ");
-                format!("T{id} can no longer see what it saw of {keys}")
+                format!("T{id} is still running, but its snapshot has lost {keys}")
             }),
         }
     }
@@ -91,7 +95,10 @@ fn one_writer(state: &State, node: NodeId, verdicts: &mut Verdicts) {
         let Some(first) = writers.next() else { continue };
         if let Some(other) = writers.find(|version| version.writer != first.writer) {
             verdicts.found("one_writer", &[node], || {
-                format!("T{} and T{} are writing {}", first.writer, other.writer, row.key)
+                format!(
+                    "T{} has overwritten the uncommitted {} of T{}",
+                    other.writer, row.key, first.writer
+                )
             });
         }
     }

@@ -1,57 +1,34 @@
 //! Tests of the protocol around the store: statements that arrive twice, late or not at all, and
 //! crashes.
 
-use super::{Mvcc, State};
+use super::Mvcc;
 use crate::service::{Service, Transactions};
 use crate::sim::info::Params;
-use crate::sim::protocol::{Answer, Cx, Effect, Protocol, Request};
-use crate::sim::rng::Rng;
-use crate::types::{NodeId, NodeNames};
+use crate::sim::protocol::{Answer, Protocol};
+use crate::sim::testing::Lab;
+use crate::types::NodeId;
 
-const NAMES: NodeNames = NodeNames { servers: 1, clients: 3 };
-
-/// A store that receives its requests from a test.
-struct Lab {
-    mvcc: Mvcc,
-    state: State,
-    rng: Rng,
-    /// The notes of the last statement.
-    notes: Vec<&'static str>,
-}
-
-impl Lab {
-    fn new() -> Lab {
-        let mvcc = Mvcc::new(&Params::defaults(Mvcc::INFO));
-        Lab { state: mvcc.init(NodeId(0)), mvcc, rng: Rng::new(1), notes: Vec::new() }
+impl Lab<Mvcc> {
+    fn store() -> Self {
+        Lab::new(&Params { clients: 3, ..Params::defaults(Mvcc::INFO) }, NodeId(0))
     }
 
     /// Sends a statement of client `c1`, `c2` or `c3`, and returns all answers.
     fn ask(&mut self, client: u32, number: u64, text: &str) -> Vec<String> {
-        let words: Vec<&str> = text.split(' ').collect();
-        let op = Transactions::parse(&words).expect(text);
-        let mut effects = Vec::new();
-        let mut cx = Cx::new(NodeId(0), NAMES, 0, &mut self.rng, false, &mut effects);
-        let request = Request { client: NodeId(client), number, op };
-        self.mvcc.on_request(&mut self.state, request, &mut cx);
-        self.notes.clear();
-        let answers = effects.into_iter().filter_map(|effect| match effect {
-            Effect::Note(id, _) => {
-                self.notes.push(id);
-                None
+        let answers = self.request(NodeId(client), number, text).answers.into_iter();
+        let show = |(client, number, answer)| match answer {
+            Answer::Done(out) => {
+                format!("{} {number}: {}", self.names.name(client), Transactions::print_out(&out))
             }
-            Effect::Reply(client, number, Answer::Done(out)) => {
-                let name = NAMES.name(client);
-                Some(format!("{name} {number}: {}", Transactions::print_out(&out)))
-            }
-            _ => None,
-        });
-        answers.collect()
+            other => panic!("the store answers {other:?}"),
+        };
+        answers.map(show).collect()
     }
 }
 
 #[test]
 fn a_statement_that_comes_twice_is_performed_once() {
-    let mut lab = Lab::new();
+    let mut lab = Lab::store();
     assert_eq!(lab.ask(1, 1, "add x 1"), ["c1 1: 1 row"]);
     assert_eq!(lab.ask(1, 1, "add x 1"), ["c1 1: 1 row"]);
     assert_eq!(lab.ask(1, 2, "read x"), ["c1 2: 1"]);
@@ -60,7 +37,7 @@ fn a_statement_that_comes_twice_is_performed_once() {
 
 #[test]
 fn a_statement_that_waits_is_answered_when_its_time_has_come() {
-    let mut lab = Lab::new();
+    let mut lab = Lab::store();
     assert_eq!(lab.ask(1, 1, "write x 1"), ["c1 1: 1 row"]);
     assert_eq!(lab.ask(2, 1, "add x 1"), [""; 0]);
     assert_eq!(lab.ask(2, 1, "add x 1"), [""; 0], "sent again, it still waits");
@@ -70,16 +47,18 @@ fn a_statement_that_waits_is_answered_when_its_time_has_come() {
 
 #[test]
 fn a_commit_is_reported_before_the_statement_it_unblocks() {
-    let mut lab = Lab::new();
+    let mut lab = Lab::store();
     assert_eq!(lab.ask(1, 1, "write x 1"), ["c1 1: 1 row"]);
     assert_eq!(lab.ask(2, 1, "write x 2"), [""; 0]);
-    assert_eq!(lab.ask(1, 2, "commit"), ["c1 2: ok", "c2 1: 1 row"]);
-    assert_eq!(lab.notes, ["committed", "statement_goes_on", "row_looked_at_again"]);
+    assert_eq!(
+        lab.request(NodeId(1), 2, "commit").notes,
+        ["committed", "statement_goes_on", "row_looked_at_again", "version_added", "write_locked"]
+    );
 }
 
 #[test]
 fn an_insert_waits_for_a_writer_but_not_for_a_lock_holder() {
-    let mut lab = Lab::new();
+    let mut lab = Lab::store();
     assert_eq!(lab.ask(1, 1, "lock x"), ["c1 1: 0"]);
     assert_eq!(lab.ask(2, 1, "insert x 1"), ["c2 1: failed: duplicate key"]);
     assert_eq!(lab.ask(2, 2, "abort"), ["c2 2: ok"]);
@@ -90,7 +69,7 @@ fn an_insert_waits_for_a_writer_but_not_for_a_lock_holder() {
 
 #[test]
 fn deleting_a_row_resumes_all_waiters() {
-    let mut lab = Lab::new();
+    let mut lab = Lab::store();
     assert_eq!(lab.ask(1, 1, "delete x"), ["c1 1: 1 row"]);
     assert_eq!(lab.ask(2, 1, "write x 1"), [""; 0]);
     assert_eq!(lab.ask(3, 1, "add x 1"), [""; 0]);
@@ -99,7 +78,7 @@ fn deleting_a_row_resumes_all_waiters() {
 
 #[test]
 fn a_transaction_of_which_a_statement_is_missing_fails() {
-    let mut lab = Lab::new();
+    let mut lab = Lab::store();
     assert_eq!(lab.ask(1, 1, "write x 1"), ["c1 1: 1 row"]);
     assert_eq!(lab.ask(1, 3, "commit"), ["c1 3: failed: the transaction has failed"]);
     assert_eq!(lab.ask(1, 4, "read x"), ["c1 4: 0"]);
@@ -107,7 +86,7 @@ fn a_transaction_of_which_a_statement_is_missing_fails() {
 
 #[test]
 fn abandoning_a_waiting_statement_fails_the_transaction() {
-    let mut lab = Lab::new();
+    let mut lab = Lab::store();
     assert_eq!(lab.ask(1, 1, "write x 1"), ["c1 1: 1 row"]);
     assert_eq!(lab.ask(2, 1, "write x 2"), [""; 0]);
     assert_eq!(lab.ask(2, 2, "commit"), ["c2 2: failed: the transaction has failed"]);
@@ -116,12 +95,12 @@ fn abandoning_a_waiting_statement_fails_the_transaction() {
 
 #[test]
 fn a_crash_leaves_what_was_committed_and_what_the_sessions_were_told() {
-    let mut lab = Lab::new();
+    let mut lab = Lab::store();
     assert_eq!(lab.ask(1, 1, "write x 1"), ["c1 1: 1 row"]);
     assert_eq!(lab.ask(1, 2, "commit"), ["c1 2: ok"]);
     assert_eq!(lab.ask(1, 3, "write y 1"), ["c1 3: 1 row"]);
     assert_eq!(lab.ask(2, 1, "write y 2"), [""; 0]);
-    lab.state = lab.mvcc.on_crash(&lab.state, NodeId(0));
+    lab.crash();
     assert!(lab.state.store.running.is_empty() && lab.state.store.locks.held.is_empty());
     assert_eq!(lab.ask(2, 1, "write y 2"), ["c2 1: failed: the store has crashed"]);
     assert_eq!(lab.ask(2, 2, "abort"), ["c2 2: ok"]);

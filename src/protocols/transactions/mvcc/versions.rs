@@ -5,10 +5,10 @@
 //! running transactions has the same effect: a snapshot hides uncommitted versions and those of
 //! transactions that began earlier but committed later.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::identities::Identities;
-use crate::order::SortedMap;
 use crate::service::Found;
 
 /// The number of a transaction, in the order in which they began, from 1.
@@ -47,9 +47,9 @@ pub struct Versions {
     /// The number of the last version.
     written: u64,
     /// The version numbers of deletions that vacuum has removed. Only the checker needs them.
-    deleted: SortedMap<Rc<str>, u64>,
+    deleted: BTreeMap<Rc<str>, u64>,
     /// For each key, the last commit that deleted its row, even if it inserted another one.
-    removed: SortedMap<Rc<str>, Commit>,
+    removed: BTreeMap<Rc<str>, Commit>,
     /// The rows that have had the same key. Only the checker needs them.
     pub(super) identities: Identities,
 }
@@ -121,8 +121,7 @@ impl Versions {
     /// The same for every key that exists or has existed.
     pub fn found_all(&self, visibility: Visibility) -> Vec<(Rc<str>, Found)> {
         let there = self.rows.iter().map(|row| &row.key);
-        let gone = self.deleted.entries().iter().map(|(key, _)| key);
-        let gone = gone.filter(|key| self.row(key).is_none());
+        let gone = self.deleted.keys().filter(|key| self.row(key).is_none());
         there.chain(gone).map(|key| (key.clone(), self.found(key, visibility))).collect()
     }
 

@@ -1,0 +1,139 @@
+//! What the database does at each isolation level, in plain steps.
+
+use super::Timer;
+use crate::sim::rules::{Rule, RuleGroup, Trigger};
+
+/// The rules, grouped by what triggers them.
+pub const RULES: &[RuleGroup] = &[
+    RuleGroup {
+        when: "When a transaction reads",
+        source: "Adya 1999, chapter 3; PostgreSQL 15 documentation, §13.2.1",
+        on: &[Trigger::Any],
+        rules: &[
+            Rule::noted("Show it its own changes.", &["read_own"]).flaws(&["own_writes_unseen"]),
+            Rule::noted(
+                "At read uncommitted, show the newest version of each row, committed or not.",
+                &["read_newest"],
+            ),
+            Rule::noted(
+                "At read committed, show what was committed when the statement began.",
+                &["read_committed"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When a transaction writes",
+        source: "Berenson et al. 1995, §3; PostgreSQL 15 documentation, §13.2.1",
+        on: &[Trigger::Any],
+        rules: &[
+            Rule::noted("Add a version of the row, and keep the old one.", &["version_added"]),
+            Rule::noted("Keep the row locked until the transaction ends.", &["write_locked"])
+                .flaws(&["dirty_writes"]),
+            Rule::noted(
+                "At read committed, check a row again if it has changed during a wait.",
+                &["row_looked_at_again"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "With snapshots: when a statement runs",
+        source: "Berenson et al. 1995, §4.2",
+        on: &[Trigger::Any],
+        rules: &[
+            Rule::noted(
+                "Take the snapshot with the transaction’s first statement.",
+                &["snapshot_taken"],
+            )
+            .flaws(&["snapshot_at_first_write"]),
+            Rule::noted(
+                "Show the versions that were committed when the snapshot was taken.",
+                &["read_snapshot"],
+            ),
+            Rule::noted(
+                "Fail a transaction that would overwrite a change which its snapshot does not \
+                 show.",
+                &["update_refused"],
+            )
+            .flaws(&["second_writer_wins"]),
+        ],
+    },
+    RuleGroup {
+        when: "Serializable with snapshots: after each statement",
+        source: "Cahill et al. 2008, §3; Ports & Grittner 2012, §3",
+        on: &[Trigger::Any],
+        rules: &[
+            Rule::noted(
+                "Record a conflict if it has replaced what a concurrent transaction has read.",
+                &["conflict_recorded"],
+            )
+            .flaws(&["ssi_edge_missing"]),
+            Rule::noted(
+                "Fail the transaction if two conflicts in a row may be part of a cycle.",
+                &["dependencies_refused"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "With read locks: when a transaction reads",
+        source: "Eswaran et al. 1976",
+        on: &[Trigger::Any],
+        rules: &[
+            Rule::noted(
+                "Wait until the writers of the rows have ended, then lock the rows.",
+                &["read_locked"],
+            )
+            .flaws(&["write_locks_released"]),
+            Rule::noted("Keep these locks until the transaction ends.", &["read_locks_kept"])
+                .flaws(&["read_locks_released"]),
+            Rule::noted(
+                "At serializable, lock the condition of a search too, so that no matching row can \
+                 appear.",
+                &["predicate_locked"],
+            )
+            .flaws(&["no_predicate_locks"]),
+        ],
+    },
+    RuleGroup {
+        when: "When another transaction holds a lock",
+        source: "PostgreSQL 15 documentation, §13.3",
+        on: &[Trigger::Any],
+        rules: &[
+            Rule::noted("Let the statement wait until the lock is free.", &["statement_waits"]),
+            Rule::noted(
+                "If transactions wait for each other in a cycle, fail one of them.",
+                &["deadlock_ended"],
+            ),
+        ],
+    },
+    RuleGroup {
+        when: "When a transaction ends",
+        source: "PostgreSQL 15 documentation, chapter 13",
+        on: &[Trigger::Any],
+        rules: &[
+            Rule::noted(
+                "If it commits, mark all its versions as committed at once, and release its locks.",
+                &["committed"],
+            ),
+            Rule::noted("Otherwise delete its versions, and release its locks.", &["rolled_back"]),
+        ],
+    },
+    RuleGroup {
+        when: "When vacuum runs",
+        source: "PostgreSQL 15 documentation, §25.1.2",
+        on: &[Trigger::Timer(Timer::Vacuum.id()), Trigger::Command("vacuum")],
+        rules: &[
+            Rule::noted(
+                "Keep every version from the oldest snapshot in use on.",
+                &["versions_kept"],
+            )
+            .flaws(&["vacuum_ignores_snapshots"]),
+            Rule::noted("Delete older versions that have been replaced.", &["vacuumed"]),
+        ],
+    },
+    RuleGroup {
+        when: "When the database crashes",
+        source: "ARIES, §6",
+        on: &[Trigger::Crash],
+        rules: &[Rule::always("Keep the committed versions. Every open transaction fails.")],
+    },
+];
