@@ -17,6 +17,9 @@ impl ConsistentHashing {
         cx: &mut Cx<'_, Self>,
     ) {
         let newer = membership.number > state.number();
+        if newer {
+            cx.note("adopted", || [state.number().into(), membership.number.into()]);
+        }
         if newer || (self.any_membership && membership.number != state.number()) {
             self.adopt(state, membership, cx);
             self.report(state, cx);
@@ -39,6 +42,9 @@ impl ConsistentHashing {
             cx.note("dropped", || [dropped.into()]);
         }
         self.hand_over(state, cx);
+        if !state.outboxes.is_empty() && !self.drop_early {
+            cx.note("keys_kept", || [state.to_hand_over().into()]);
+        }
         // Waiting requests are performed again, or redirected if another server owns the key now.
         for pending in std::mem::take(&mut state.pending) {
             self.on_op(state, pending.request, cx);

@@ -1,24 +1,12 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
+use super::Timer;
+use super::state::Msg;
 use crate::protocols::blocks::placement::Scheme;
 use crate::sim::info::Importance::{Detail, Step, Turn};
 use crate::sim::info::*;
 use crate::types::{MILLISECOND, SECOND};
 use crate::view::Tone;
-
-const fn count(name: &'static str, doc: &'static str, values: (u64, u64, u64)) -> ParamInfo {
-    let (default, min, max) = values;
-    ParamInfo { name, doc, kind: ParamKind::Count { default, min, max } }
-}
-
-const fn always(
-    id: &'static str,
-    title: &'static str,
-    statement: &'static str,
-    source: &'static str,
-) -> PropertyInfo {
-    PropertyInfo { id, title, statement, source, kind: PropertyKind::Always }
-}
 
 pub(super) const INFO: Info = Info {
     id: "consistent_hashing",
@@ -29,41 +17,42 @@ pub(super) const INFO: Info = Info {
     servers: Count { default: 5, min: 1, max: 64 },
     clients: Count { default: 1, min: 0, max: 8 },
     params: &[
-        ParamInfo {
-            name: "placement",
-            doc: "Which rule assigns keys to servers: the ring, or an alternative.",
-            kind: ParamKind::Choice { words: Scheme::WORDS },
-        },
-        count("copies", "How many servers store each key.", (2, 1, 5)),
-        count(
+        ParamInfo::choice(
+            "placement",
+            Scheme::WORDS,
+            "Which rule assigns keys to servers: the ring, or an alternative.",
+        ),
+        ParamInfo::count("copies", 2, 1..=5, "How many servers store each key."),
+        ParamInfo::count(
             "tokens",
+            8,
+            1..=256,
             "How many places on the ring a server has: its virtual nodes.",
-            (8, 1, 256),
         ),
-        count(
+        ParamInfo::count(
             "keys",
+            40,
+            0..=10_000,
             "How many keys exist from the start: k1, k2 and so on, without a value.",
-            (40, 0, 10_000),
         ),
-        count(
+        ParamInfo::count(
             "spares",
+            1,
+            0..=63,
             "How many servers are not on the ring at first. They are the last ones.",
-            (1, 0, 63),
         ),
-        count("chunk", "The maximum number of keys in one message.", (8, 1, 1_000)),
-        ParamInfo {
-            name: "report",
-            doc: "How often servers report to the manager and repeat messages without an answer.",
-            kind: ParamKind::Duration {
-                default: 100 * MILLISECOND,
-                min: 5 * MILLISECOND,
-                max: 10 * SECOND,
-            },
-        },
-        count(
+        ParamInfo::count("chunk", 8, 1..=1_000, "The maximum number of keys in one message."),
+        ParamInfo::duration(
+            "report",
+            100 * MILLISECOND,
+            5 * MILLISECOND..=10 * SECOND,
+            "How often servers report to the manager and repeat messages without an answer.",
+        ),
+        ParamInfo::count(
             "missed",
+            5,
+            1..=1_000,
             "The manager removes a server after this many missed reports.",
-            (5, 1, 1_000),
         ),
     ],
     flaws: &[
@@ -93,53 +82,39 @@ pub(super) const INFO: Info = Info {
         },
     ],
     roles: &[
-        RoleInfo {
-            id: "manager",
-            plural: "managers",
-            tone: Tone::Leading,
-            doc: "Decides which servers are on the ring, and stores keys as well.",
-        },
-        RoleInfo {
-            id: "owner",
-            plural: "owners",
-            tone: Tone::Following,
-            doc: "Stores keys and answers requests for them.",
-        },
-        RoleInfo {
-            id: "joining",
-            plural: "all_joining",
-            tone: Tone::Trying,
-            doc: "Is receiving the keys that it will own.",
-        },
-        RoleInfo {
-            id: "leaving",
-            plural: "all_leaving",
-            tone: Tone::Suspect,
-            doc: "Hands over its keys, and answers requests until that is done.",
-        },
-        RoleInfo {
-            id: "spare",
-            plural: "spares",
-            tone: Tone::Neutral,
-            doc: "Stores no keys, but tells clients where they are.",
-        },
+        RoleInfo::new(
+            "manager",
+            "managers",
+            Tone::Leading,
+            "Decides which servers are on the ring, and stores keys as well.",
+        ),
+        RoleInfo::new(
+            "owner",
+            "owners",
+            Tone::Following,
+            "Stores keys and answers requests for them.",
+        ),
+        RoleInfo::new(
+            "joining",
+            "all_joining",
+            Tone::Trying,
+            "Is receiving the keys that it will own.",
+        ),
+        RoleInfo::new(
+            "leaving",
+            "all_leaving",
+            Tone::Suspect,
+            "Hands over its keys, and answers requests until that is done.",
+        ),
+        RoleInfo::new(
+            "spare",
+            "spares",
+            Tone::Neutral,
+            "Stores no keys, but tells clients where they are.",
+        ),
     ],
-    messages: &[
-        MessageInfo {
-            id: "Report",
-            reply: false,
-            doc: "I know this membership, and I have handed over my keys or not.",
-        },
-        MessageInfo { id: "Membership", reply: false, doc: "These servers are on the ring now." },
-        MessageInfo { id: "Replicate", reply: false, doc: "Store this entry." },
-        MessageInfo { id: "Stored", reply: true, doc: "It is stored." },
-        MessageInfo { id: "Transfer", reply: false, doc: "Store these keys." },
-        MessageInfo { id: "Transferred", reply: true, doc: "They have arrived." },
-    ],
-    timers: &[TimerInfo {
-        id: "report",
-        doc: "The next report is due, and messages without an answer are repeated.",
-    }],
+    messages: Msg::INFOS,
+    timers: Timer::INFOS,
     commands: &[
         CommandInfo { id: "join", args: &[], doc: "Joins the ring." },
         CommandInfo { id: "leave", args: &[], doc: "Leaves the ring." },
@@ -165,46 +140,44 @@ pub(super) const INFO: Info = Info {
     ],
     clocks: &[],
     properties: &[
-        always(
+        PropertyInfo::always(
             "acknowledged_writes_kept",
             "Acknowledged writes are kept",
             "The owners of a key have every write to it that was acknowledged under their \
              membership or an earlier one.",
             "Lamport, Malkhi, Zhou 2009: a new configuration begins with what was chosen",
         ),
-        always(
+        PropertyInfo::always(
             "copies_kept",
             "Every key has its copies",
             "While the membership does not change, each key and its latest acknowledged write are on \
              as many different servers as `copies` says, or on all.",
             "Dynamo, section 4.3",
         ),
-        always(
+        PropertyInfo::always(
             "owners_agree",
             "Owners agree",
             "Servers that know the same membership agree on the owners of each key.",
             "Karger et al. 1997, section 4",
         ),
-        always(
+        PropertyInfo::always(
             "memberships_in_order",
             "Memberships in order",
             "No server goes back to an earlier membership.",
             "Lamport, Malkhi, Zhou 2009",
         ),
-        PropertyInfo {
-            id: "keys_joined",
-            title: "A server has joined",
-            statement: "A server has joined the ring and owns its keys.",
-            source: "Dynamo, section 4.9",
-            kind: PropertyKind::Sometimes,
-        },
-        PropertyInfo {
-            id: "copies_restored",
-            title: "Copies are restored",
-            statement: "A server was removed, and all keys have their copies again.",
-            source: "FAWN, section 3.4",
-            kind: PropertyKind::Sometimes,
-        },
+        PropertyInfo::sometimes(
+            "keys_joined",
+            "A server has joined",
+            "A server has joined the ring and owns its keys.",
+            "Dynamo, section 4.9",
+        ),
+        PropertyInfo::sometimes(
+            "copies_restored",
+            "Copies are restored",
+            "A server was removed, and all keys have their copies again.",
+            "FAWN, section 3.4",
+        ),
     ],
     authority: None,
     notes: &[
@@ -252,5 +225,51 @@ pub(super) const INFO: Info = Info {
             "{0} belongs to {1}, so {2} has to ask there",
             "{node} does not own the key {0}, so {2} has to ask another server.",
         ),
+        NoteInfo::new(
+            "located",
+            Detail,
+            "A server finds that it owns the key of a request.",
+            "owns {0}",
+            "The hash of {0} leads to {node}, so it performs the request.",
+        ),
+        NoteInfo::new(
+            "copied",
+            Detail,
+            "The owner sends an entry to the other holders of its key.",
+            "copies {0} to {1}",
+            "{node} sends {0} to the other servers that hold it.",
+        ),
+        NoteInfo::new(
+            "acknowledged",
+            Detail,
+            "All holders have stored an entry, and the client gets its answer.",
+            "all copies of {0} are stored",
+            "Every copy of {0} is stored, so {node} answers the client.",
+        ),
+        NoteInfo::new(
+            "adopted",
+            Detail,
+            "A server adopts a newer membership.",
+            "goes from membership {0} to {1}",
+            "Membership {1} is newer than its own, so {node} adopts it.",
+        ),
+        NoteInfo::new(
+            "keys_kept",
+            Detail,
+            "A server keeps the keys that it is handing over.",
+            "keeps the keys that it sends: {0}",
+            "{node} keeps its keys until their new owners have them all.",
+        ),
     ],
 };
+
+/// The parameters beside the stage.
+pub const KNOBS: &[Knob] = &[
+    Knob {
+        param: "tokens",
+        label: "Virtual nodes per server",
+        stops: &["1", "2", "8", "32", "128"],
+    },
+    Knob { param: "copies", label: "Copies of each key", stops: &["1", "2", "3"] },
+    Knob { param: "placement", label: "Placement", stops: &[] },
+];

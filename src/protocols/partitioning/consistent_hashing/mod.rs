@@ -64,12 +64,15 @@
 //! Wimpy Nodes* (Communications of the ACM 54(7), 2011), section 3.4. L. Lamport, D. Malkhi, L.
 //! Zhou, *Vertical Paxos and Primary-Backup Replication* (PODC 2009).
 
+mod card;
 mod handover;
 mod info;
 mod keys;
 mod manager;
 mod membership;
+mod messages;
 mod properties;
+mod rules;
 mod serving;
 mod state;
 mod tables;
@@ -89,19 +92,25 @@ use tables::Tables;
 use crate::protocols::blocks::placement::ring::{Ring, Token, place};
 use crate::protocols::blocks::placement::{Placement, Scheme, Server};
 use crate::protocols::blocks::quorum::bit;
-use crate::service::{KeyValue, KeyValueOp};
+use crate::service::{KeyValue, KeyValueOp, Shortcut};
 use crate::sim::command::Command;
-use crate::sim::info::{Info, Params};
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
+use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Span, Time};
-use crate::view::{MessageView, NodeView, Panel};
+use crate::view::{Card, MessageView, NodeView, Panel};
 
 /// The server that decides on the membership.
 const MANAGER: NodeId = NodeId(0);
 
-const REPORT: TimerTag = TimerTag(0);
+crate::timers! {
+    enum Timer {
+        /// The next report is due, and messages without an answer are repeated.
+        Report = "report",
+    }
+}
 
 /// The time for recovery allows for at least this many keys, because clients create their own.
 const CLIENT_KEYS: u64 = 40;
@@ -175,6 +184,8 @@ fn colliding(me: NodeId, servers: &[Server], tokens: u32) -> Rc<dyn Placement> {
 
 impl Protocol for ConsistentHashing {
     const INFO: &'static Info = &info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const KNOBS: &'static [Knob] = info::KNOBS;
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -229,7 +240,7 @@ impl Protocol for ConsistentHashing {
         }
         self.hand_over(state, cx);
         // A random first delay, so that servers do not all report at the same time.
-        cx.set_timer(REPORT, 0, self.report_us);
+        cx.set_timer(Timer::Report, 0, self.report_us);
     }
 
     /// The membership, the keys and the server's intent are on stable storage.
@@ -260,8 +271,9 @@ impl Protocol for ConsistentHashing {
         }
     }
 
-    fn on_timer(&self, state: &mut State, _timer: TimerTag, cx: &mut Cx<'_, Self>) {
-        cx.set_timer(REPORT, self.report_us, self.report_us);
+    fn on_timer(&self, state: &mut State, timer: TimerTag, cx: &mut Cx<'_, Self>) {
+        let Timer::Report = Timer::from(timer);
+        cx.set_timer(Timer::Report, self.report_us, self.report_us);
         self.count_missed(state);
         self.replicate_again(state, cx);
         self.transfer_again(state, cx);
@@ -283,14 +295,7 @@ impl Protocol for ConsistentHashing {
     }
 
     fn kind(msg: &Msg) -> usize {
-        match msg {
-            Msg::Report(_) => 0,
-            Msg::Membership(_) => 1,
-            Msg::Replicate { .. } => 2,
-            Msg::Stored { .. } => 3,
-            Msg::Transfer { .. } => 4,
-            Msg::Transferred { .. } => 5,
-        }
+        msg.kind()
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
@@ -298,7 +303,24 @@ impl Protocol for ConsistentHashing {
     }
 
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
-        view::message(msg, names)
+        messages::view(msg, names)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        messages::words(msg)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        card::server(&servers.states[node.index()], servers.states[MANAGER.index()].number())
+    }
+
+    fn shortcuts(&self, state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {
+        let leave = Shortcut::new("Leave the ring", "leave");
+        match state.intent {
+            Intent { member: false, .. } => vec![Shortcut::new("Join the ring", "join")],
+            Intent { weight: 1, .. } => vec![leave, Shortcut::new("Triple its share", "weigh 3")],
+            Intent { .. } => vec![leave, Shortcut::new("Reset its share", "weigh 1")],
+        }
     }
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {

@@ -1,12 +1,12 @@
 //! The properties, checked after every event.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::keys::{Key, Version};
 use super::membership::has;
 use super::state::State;
 use super::{ConsistentHashing, MANAGER};
-use crate::order::SortedMap;
 use crate::sim::protocol::Servers;
 use crate::sim::verdict::Verdicts;
 use crate::types::NodeId;
@@ -17,7 +17,7 @@ pub struct Past {
     /// The state of each server when it was last checked.
     seen: Vec<Seen>,
     /// The latest version of each key that a client was told of.
-    acknowledged: Rc<SortedMap<Key, Version>>,
+    acknowledged: Rc<BTreeMap<Key, Version>>,
     /// The servers that owned keys under the last quiet membership.
     owners: Vec<u32>,
     /// Whether a server was given up since.
@@ -44,7 +44,11 @@ impl Past {
         let (number, dropped) = (state.number(), state.journal.dropped);
         if number < seen.number {
             verdicts.found("memberships_in_order", &[node], || {
-                format!("{} goes from {} back to {number}", servers.names.name(node), seen.number)
+                format!(
+                    "{} went back from membership {} to {number}",
+                    servers.names.name(node),
+                    seen.number
+                )
             });
         }
         let all = state.journal.acknowledged.len();
@@ -66,7 +70,7 @@ impl Past {
         let differs =
             |twin: &NodeId| !state.layout.shares_tables_with(&servers.states[twin.index()].layout);
         let twin = servers.names.servers().find(twin).filter(differs);
-        for (key, version) in self.acknowledged.entries() {
+        for (key, version) in self.acknowledged.iter() {
             kept(servers, node, key, *version, verdicts);
             if let Some(twin) = twin {
                 agreed(servers, (node, twin), key, verdicts);
@@ -90,7 +94,7 @@ impl Past {
     }
 
     fn acknowledge(&mut self, key: &Key, version: Version) {
-        let known = Rc::make_mut(&mut self.acknowledged).or_insert_with(key.clone(), || version);
+        let known = Rc::make_mut(&mut self.acknowledged).entry(key.clone()).or_insert(version);
         *known = version.max(*known);
     }
 
@@ -101,7 +105,7 @@ impl Past {
         if !membership.quiet() {
             return;
         }
-        for (key, version) in self.acknowledged.entries() {
+        for (key, version) in self.acknowledged.iter() {
             copied(servers, MANAGER, key, *version, verdicts);
         }
         let new = membership.owners.iter().find(|server| !self.owners.contains(&server.id));
@@ -131,10 +135,10 @@ fn kept(servers: &All<'_>, node: NodeId, key: &Key, version: Version, verdicts: 
     verdicts.found("acknowledged_writes_kept", &[node], || {
         let (name, number) = (servers.names.name(node), state.number());
         let what = match state.keys.get(key) {
-            Some(_) => "has an older state of it",
+            Some(_) => "has lost its latest write",
             None => "does not have it",
         };
-        format!("{name} owns {} under membership {number} and {what}", key.name)
+        format!("{name} owns {} under membership {number}, but {what}", key.name)
     });
 }
 
@@ -151,7 +155,7 @@ fn copied(servers: &All<'_>, node: NodeId, key: &Key, version: Version, verdicts
     let holders: Vec<NodeId> = holders.collect();
     if (holders.len() as u32) < wanted {
         verdicts.found("copies_kept", &holders, || {
-            format!("{} is on {} servers instead of {wanted}", key.name, holders.len())
+            format!("{} has only {} of its {wanted} copies", key.name, holders.len())
         });
     }
 }
@@ -166,7 +170,12 @@ fn agreed(servers: &All<'_>, (one, other): (NodeId, NodeId), key: &Key, verdicts
                 let holders: Vec<String> = holders.collect();
                 format!("{} says {}", servers.names.name(node), holders.join(" "))
             };
-            format!("who has {}: {}, {}", key.name, says(one), says(other))
+            format!(
+                "two servers disagree on who holds {}: {}, and {}",
+                key.name,
+                says(one),
+                says(other)
+            )
         });
     }
 }

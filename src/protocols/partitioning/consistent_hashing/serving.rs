@@ -31,6 +31,10 @@ impl ConsistentHashing {
             });
             return cx.reply(client, number, Answer::Redirect(owner));
         }
+        if !self.tokens_collide {
+            cx.note("located", || [key.name.clone().into()]);
+        }
+
         let of_client = state.pending.iter().find(|pending| pending.request.client == client);
         if of_client.is_some_and(|pending| pending.request.number > number) {
             return;
@@ -49,6 +53,9 @@ impl ConsistentHashing {
             Some(Lookup { at: cx.clock_for_display(), client, key: key.clone() });
         let others = state.layout.holders(key.hash).into_iter().filter(|&node| node != state.me);
         let missing = others.fold(0, |bits, node| bits | bit(node));
+        if missing != 0 && !self.copies_on_one_server {
+            cx.note("copied", || [key.name.clone().into(), Value::Nodes(nodes(missing))]);
+        }
         state.pending.retain(|pending| pending.request.client != client);
         let pending = Pending { request, key, version, answer, missing, waited: false };
         replicate(state, &pending, cx);
@@ -110,6 +117,7 @@ fn answer_all(state: &mut State, cx: &mut Cx<'_, ConsistentHashing>) {
         return;
     }
     for pending in state.pending.extract_if(.., |pending| ready(pending)) {
+        cx.note("acknowledged", || [pending.key.name.clone().into()]);
         state.journal.acknowledged.push((pending.key, pending.version));
         cx.reply(pending.request.client, pending.request.number, Answer::Done(pending.answer));
     }

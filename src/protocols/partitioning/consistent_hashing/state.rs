@@ -1,12 +1,12 @@
 //! The state of a server, and the messages.
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::keys::{Entry, Key, Keys, Version};
 use super::membership::{Layout, Membership};
 use crate::service::{KeyValueOp, KeyValueOut};
 use crate::sim::chunks::Chunks;
+use crate::sim::declare::Unhashed;
 use crate::sim::protocol::Request;
 use crate::types::{NodeId, Time};
 
@@ -28,7 +28,7 @@ pub struct State {
     /// What the manager knows of the other servers. Only the manager has entries.
     pub peers: Vec<Peer>,
     /// Data for panels and properties only.
-    pub journal: Journal,
+    pub journal: Unhashed<Journal>,
 }
 
 /// Whether a server wants to be on the ring, and with what weight.
@@ -90,47 +90,49 @@ pub struct Report {
     pub intent: Intent,
 }
 
-/// The messages between servers.
-#[derive(Clone, Debug, Hash)]
-pub enum Msg {
-    /// A server reports to the manager, or to a server with a later membership.
-    Report(Report),
-    /// The present membership.
-    Membership(Membership),
-    /// Store this.
-    Replicate {
-        /// The sender's membership.
-        number: u64,
-        /// The key.
-        key: Key,
-        /// What to store.
-        entry: Entry,
-    },
-    /// It is stored.
-    Stored {
-        /// The sender's membership.
-        number: u64,
-        /// The key.
-        key: Key,
-        /// The version of the entry that was sent.
-        version: Version,
-    },
-    /// A chunk of the keys that the receiver is to hold.
-    Transfer {
-        /// The sender's membership.
-        number: u64,
-        /// How many keys were sent before.
-        first: u64,
-        /// The keys with their entries.
-        entries: Rc<[(Key, Entry)]>,
-    },
-    /// The chunk has arrived.
-    Transferred {
-        /// The sender's membership.
-        number: u64,
-        /// How many keys have arrived.
-        arrived: u64,
-    },
+crate::messages! {
+    /// The messages between servers.
+    #[derive(Clone, Debug, Hash)]
+    pub enum Msg {
+        /// I know this membership, and I have handed over my keys or not.
+        Report(Report),
+        /// These servers are on the ring now.
+        Membership(Membership),
+        /// Store this entry.
+        Replicate {
+            /// The sender's membership.
+            number: u64,
+            /// The key.
+            key: Key,
+            /// What to store.
+            entry: Entry,
+        },
+        /// It is stored.
+        Stored {
+            /// The sender's membership.
+            number: u64,
+            /// The key.
+            key: Key,
+            /// The version of the entry that was sent.
+            version: Version,
+        } as reply,
+        /// Store these keys.
+        Transfer {
+            /// The sender's membership.
+            number: u64,
+            /// How many keys were sent before.
+            first: u64,
+            /// The keys with their entries.
+            entries: Rc<[(Key, Entry)]>,
+        },
+        /// They have arrived.
+        Transferred {
+            /// The sender's membership.
+            number: u64,
+            /// How many keys have arrived.
+            arrived: u64,
+        } as reply,
+    }
 }
 
 /// What has happened, for panels and properties only. No handler reads it, so it is not part of a
@@ -158,10 +160,6 @@ pub struct Lookup {
     pub client: NodeId,
     /// The key.
     pub key: Key,
-}
-
-impl Hash for Journal {
-    fn hash<H: Hasher>(&self, _hasher: &mut H) {}
 }
 
 impl Msg {
@@ -192,6 +190,11 @@ impl State {
     /// The number of its membership.
     pub fn number(&self) -> u64 {
         self.layout.membership.number
+    }
+
+    /// The number of keys that it has sent or will send, and that have not arrived.
+    pub fn to_hand_over(&self) -> u64 {
+        self.outboxes.iter().map(|outbox| outbox.keys.len() as u64 - outbox.arrived).sum()
     }
 
     /// Its report.

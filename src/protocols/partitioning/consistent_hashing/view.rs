@@ -1,15 +1,15 @@
-//! The views of servers and messages, and the panels of the ring.
+//! The view of a server, and the panels of the ring.
 //!
 //! A server's number is its colour everywhere: on its badge, its arcs of the ring, its keys, its
 //! bars.
 
 use super::keys::{Entry, Key};
 use super::membership::{Membership, has};
-use super::state::{Lookup, Msg, State};
+use super::state::{Lookup, State};
 use super::{ConsistentHashing, MANAGER, Servers};
 use crate::protocols::blocks::placement::ring::{Ring, position};
 use crate::protocols::blocks::placement::{Scheme, Server};
-use crate::protocols::blocks::quorum::{bit, nodes};
+use crate::protocols::blocks::quorum::bit;
 use crate::view::*;
 
 /// If there are more keys, they have no descriptions.
@@ -22,16 +22,20 @@ const WRITTEN_MAX: usize = 12;
 /// If there are more servers, a plot has no colours for them.
 const COLOURED_MAX: usize = 12;
 
-/// A server.
-pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
+/// What a server is on the ring, by its own membership: as a role, a letter and a tone.
+pub(super) fn standing(state: &State) -> (&'static str, char, Tone) {
     let membership = &state.layout.membership;
-    let (now, next) = (membership.has(state.me.0), has(&membership.next, state.me.0));
-    let (mut role, mut letter, mut tone) = match (now, next) {
+    match (membership.has(state.me.0), has(&membership.next, state.me.0)) {
         (true, true) => ("owner", 'O', Tone::Following),
         (false, true) => ("joining", 'J', Tone::Trying),
         (true, false) => ("leaving", 'L', Tone::Suspect),
         (false, false) => ("spare", 'S', Tone::Neutral),
-    };
+    }
+}
+
+/// A server.
+pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
+    let (mut role, mut letter, mut tone) = standing(state);
     let ring = role;
     if state.me == MANAGER {
         (role, letter, tone) = ("manager", 'M', Tone::Leading);
@@ -39,7 +43,6 @@ pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
     let stable = |name, paper, value| Field { name, paper, value, durable: true };
     let volatile = |name, paper, value| Field { name, paper, value, durable: false };
     let count = |number: u64| Value::Int(number as i64);
-    let left = state.outboxes.iter().map(|outbox| outbox.keys.len() as u64 - outbox.arrived);
     let moved: u64 = state.journal.moved.iter().map(|(_, count)| count).sum();
     let keys = state.keys.len();
     NodeView {
@@ -53,7 +56,7 @@ pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
             stable("ring", "state on the ring", Value::text(ring)),
             stable("weight", "weight", count(u64::from(state.intent.weight))),
             stable("keys", "keys held, copies included", count(keys)),
-            volatile("to_hand_over", "keys to be handed over", count(left.sum())),
+            volatile("to_hand_over", "keys to be handed over", count(state.to_hand_over())),
             volatile("handed_over", "keys handed over so far", count(moved)),
             volatile(
                 "waiting",
@@ -98,85 +101,6 @@ fn quorums(state: &State) -> Vec<Quorum> {
     let members = holders.into_iter().filter(|node| pending.missing & bit(*node) == 0).collect();
     let what = format!("copies of {}", pending.key.name);
     vec![Quorum { what, entry: None, members, needed, of: needed }]
-}
-
-/// A message.
-pub(super) fn message(msg: &Msg, names: NodeNames) -> MessageView {
-    let field = |name, paper, value| Field { name, paper, value, durable: false };
-    let count = |number: u64| Value::Int(number as i64);
-    let under = |number| field("membership", "configuration", count(number));
-    let (kind, reply, summary, fields) = match msg {
-        Msg::Report(report) => {
-            let done = if report.done { "nothing to hand over" } else { "handing over" };
-            let intent = if report.intent.member { "on the ring" } else { "off the ring" };
-            let fields = vec![
-                under(report.number),
-                field("done", "handed over", Value::Bool(report.done)),
-                field("member", "wants to be on the ring", Value::Bool(report.intent.member)),
-                field("weight", "weight", count(u64::from(report.intent.weight))),
-            ];
-            ("Report", false, format!("{}: {done}, wants to be {intent}", report.number), fields)
-        }
-        Msg::Membership(membership) => {
-            let (summary, fields) = describe_membership(membership, names);
-            ("Membership", false, summary, fields)
-        }
-        Msg::Replicate { number, key, entry } => {
-            let value = entry.value.as_ref();
-            let text = value.map_or("absent".to_string(), |value| format!("= {value}"));
-            let value = value.map_or(Value::None, |value| Value::Text(value.clone()));
-            let fields = vec![
-                under(*number),
-                field("key", "key", Value::Text(key.name.clone())),
-                field("value", "value", value),
-                field("version", "version", count(entry.version.1)),
-            ];
-            ("Replicate", false, format!("{} {text}", key.name), fields)
-        }
-        Msg::Stored { number, key, version } => {
-            let fields = vec![
-                under(*number),
-                field("key", "key", Value::Text(key.name.clone())),
-                field("version", "version", count(version.1)),
-            ];
-            ("Stored", true, key.name.to_string(), fields)
-        }
-        Msg::Transfer { number, first, entries } => {
-            let keys: Vec<&str> = entries.iter().map(|(key, _)| &*key.name).collect();
-            let fields = vec![
-                under(*number),
-                field("first", "keys that came before", count(*first)),
-                field("keys", "keys", Value::text(keys.join(" "))),
-            ];
-            ("Transfer", false, format!("{} keys", entries.len()), fields)
-        }
-        Msg::Transferred { number, arrived } => {
-            let fields =
-                vec![under(*number), field("arrived", "keys that arrived", count(*arrived))];
-            ("Transferred", true, format!("{arrived} keys"), fields)
-        }
-    };
-    MessageView { kind, reply, refusal: false, generation: None, summary, fields }
-}
-
-/// Describes a membership.
-fn describe_membership(membership: &Membership, names: NodeNames) -> (String, Vec<Field>) {
-    let field = |name, paper, value| Field { name, paper, value, durable: false };
-    let ids = |servers: &[Server]| servers.iter().fold(0, |bits, it| bits | bit(NodeId(it.id)));
-    let list = |servers: &[Server]| Value::Nodes(nodes(ids(servers)));
-    let (owners, next) = (list(&membership.owners), list(&membership.next));
-    let gone = membership.gone.iter().map(|id| NodeId(*id)).collect();
-    let summary = match membership.quiet() {
-        true => format!("{}: {}", membership.number, next.show(names)),
-        false => format!("{}: keys move to {}", membership.number, next.show(names)),
-    };
-    let fields = vec![
-        field("membership", "configuration", Value::Int(membership.number as i64)),
-        field("owners", "servers whose copies count", owners),
-        field("gone", "owners given up", Value::Nodes(gone)),
-        field("next", "servers that are to own the keys", next),
-    ];
-    (summary, fields)
 }
 
 /// The ring with all keys, how many moved at the last change, and what each server has to do.

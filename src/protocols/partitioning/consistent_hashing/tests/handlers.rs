@@ -2,64 +2,25 @@
 
 use crate::protocols::partitioning::consistent_hashing::state::Report;
 use crate::protocols::partitioning::consistent_hashing::*;
-use crate::service::{KeyValue, KeyValueOut, Service};
-use crate::sim::protocol::{Answer, Effect};
-use crate::sim::rng::Rng;
+use crate::service::KeyValueOut;
+use crate::sim::protocol::Answer;
+use crate::sim::testing::{Lab, Seen, params};
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
 const N3: NodeId = NodeId(2);
 const C1: NodeId = NodeId(4);
 
-/// One of four servers, of which `n4` is a spare, with two copies of each key.
-struct Lab {
-    store: ConsistentHashing,
-    state: State,
-    rng: Rng,
-}
-
-#[derive(Default)]
-struct Seen {
-    sent: Vec<(NodeId, Msg)>,
-    answers: Vec<(u64, Answer<KeyValueOut>)>,
-}
-
-impl Lab {
-    fn new(me: NodeId) -> Lab {
-        let params = Params { servers: 4, ..Params::defaults(ConsistentHashing::INFO) };
-        let store = ConsistentHashing::new(&params);
-        let mut lab = Lab { state: store.init(me), store, rng: Rng::new(1) };
-        lab.act(|store, state, cx| store.on_start(state, cx));
+impl Lab<ConsistentHashing> {
+    /// One of four servers, of which `n4` is a spare, with two copies of each key.
+    fn started(me: NodeId) -> Self {
+        let mut lab = Lab::new(&params::<ConsistentHashing>(4, &[], &[]), me);
+        lab.start();
         lab
     }
 
-    fn act(
-        &mut self,
-        handler: impl FnOnce(&ConsistentHashing, &mut State, &mut Cx<'_, ConsistentHashing>),
-    ) -> Seen {
-        let mut effects = Vec::new();
-        let names = NodeNames { servers: 4, clients: 1 };
-        let mut cx = Cx::new(self.state.me, names, 0, &mut self.rng, true, &mut effects);
-        handler(&self.store, &mut self.state, &mut cx);
-        let mut seen = Seen::default();
-        for effect in effects {
-            match effect {
-                Effect::Send(to, msg) => seen.sent.push((to, msg)),
-                Effect::Reply(_, number, answer) => seen.answers.push((number, answer)),
-                _ => {}
-            }
-        }
-        seen
-    }
-
-    fn receive(&mut self, from: NodeId, msg: Msg) -> Seen {
-        self.act(|store, state, cx| store.on_message(state, from, msg, cx))
-    }
-
-    fn ask(&mut self, number: u64, op: &str) -> Seen {
-        let words: Vec<&str> = op.split(' ').collect();
-        let request = Request { client: C1, number, op: KeyValue::parse(&words).expect(op) };
-        self.act(|store, state, cx| store.on_request(state, request, cx))
+    fn ask(&mut self, number: u64, op: &str) -> Seen<ConsistentHashing> {
+        self.request(C1, number, op)
     }
 
     /// Returns a key with these holders, the first of them its primary.
@@ -68,20 +29,21 @@ impl Lab {
         keys.find(|key| self.state.layout.holders(key.hash) == holders).expect("some key")
     }
 
-    /// Answers every `Replicate` as its receiver would after storing the entry.
-    fn store(&mut self, seen: &Seen) -> Seen {
-        let mut all = Seen::default();
+    /// Acknowledges every `Replicate` as its receiver would, and returns the answers to the client.
+    fn store(&mut self, seen: &Seen<ConsistentHashing>) -> Vec<(u64, Answer<KeyValueOut>)> {
+        let mut all = Vec::new();
         for (to, msg) in &seen.sent {
             let Msg::Replicate { number, key, entry } = msg else { continue };
             let (number, key, version) = (*number, key.clone(), entry.version);
-            all.answers.extend(self.receive(*to, Msg::Stored { number, key, version }).answers);
+            let answers = self.receive(*to, Msg::Stored { number, key, version }).answers;
+            all.extend(answers.into_iter().map(|(_, number, answer)| (number, answer)));
         }
         all
     }
 }
 
 /// The second membership: `n4` joins.
-fn joining(lab: &Lab) -> Membership {
+fn joining(lab: &Lab<ConsistentHashing>) -> Membership {
     let now = lab.state.layout.membership.clone();
     let next = now.next.iter().copied().chain([Server { id: 3, weight: 1 }]).collect();
     Membership { number: 2, next, ..now }
@@ -93,52 +55,52 @@ fn done(text: &str) -> Answer<KeyValueOut> {
 
 #[test]
 fn a_write_is_answered_when_every_holder_has_it() {
-    let mut lab = Lab::new(N1);
+    let mut lab = Lab::started(N1);
     let key = lab.key(&[N1, N2]);
     let seen = lab.ask(1, &format!("put {} 7", key.name));
     assert!(seen.answers.is_empty());
     assert_eq!(seen.sent.len(), 1);
-    assert_eq!(lab.store(&seen).answers, [(1, Answer::Done(KeyValueOut::Ok))]);
+    assert_eq!(lab.store(&seen), [(1, Answer::Done(KeyValueOut::Ok))]);
 }
 
 #[test]
 fn a_read_is_written_back_before_it_is_answered() {
-    let mut lab = Lab::new(N1);
+    let mut lab = Lab::started(N1);
     let key = lab.key(&[N1, N2]);
     let put = lab.ask(1, &format!("put {} 7", key.name));
     let get = lab.ask(2, &format!("get {}", key.name));
     // The client has sent another request, so its write needs no answer any more.
-    assert!(lab.store(&put).answers.is_empty());
-    assert_eq!(lab.store(&get).answers, [(2, done("7"))]);
+    assert!(lab.store(&put).is_empty());
+    assert_eq!(lab.store(&get), [(2, done("7"))]);
 }
 
 #[test]
 fn a_write_that_is_asked_for_twice_takes_effect_once() {
-    let mut lab = Lab::new(N1);
+    let mut lab = Lab::started(N1);
     let key = lab.key(&[N1, N2]);
     let append = format!("append {} a", key.name);
     lab.ask(1, &append);
     let again = lab.ask(1, &append);
-    assert_eq!(lab.store(&again).answers, [(1, Answer::Done(KeyValueOut::Ok))]);
+    assert_eq!(lab.store(&again), [(1, Answer::Done(KeyValueOut::Ok))]);
     let get = lab.ask(2, &format!("get {}", key.name));
-    assert_eq!(lab.store(&get).answers, [(2, done("a"))]);
+    assert_eq!(lab.store(&get), [(2, done("a"))]);
     // A late request changes nothing any more.
     lab.ask(1, &append);
     let get = lab.ask(3, &format!("get {}", key.name));
-    assert_eq!(lab.store(&get).answers, [(3, done("a"))]);
+    assert_eq!(lab.store(&get), [(3, done("a"))]);
 }
 
 #[test]
 fn a_client_is_sent_to_the_owner() {
-    let mut lab = Lab::new(N1);
+    let mut lab = Lab::started(N1);
     let key = lab.key(&[N2, N3]);
     let seen = lab.ask(1, &format!("get {}", key.name));
-    assert_eq!(seen.answers, [(1, Answer::Redirect(Some(N2)))]);
+    assert_eq!(seen.answers, [(C1, 1, Answer::Redirect(Some(N2)))]);
 }
 
 #[test]
 fn a_server_stores_nothing_from_an_older_membership() {
-    let mut lab = Lab::new(N2);
+    let mut lab = Lab::started(N2);
     let key = lab.key(&[N1, N2]);
     let before = lab.state.keys.len();
     let membership = joining(&lab);
@@ -152,7 +114,7 @@ fn a_server_stores_nothing_from_an_older_membership() {
 
 #[test]
 fn an_older_membership_is_not_believed() {
-    let mut lab = Lab::new(N2);
+    let mut lab = Lab::started(N2);
     let (first, second) = (lab.state.layout.membership.clone(), joining(&lab));
     lab.receive(N1, Msg::Membership(second.clone()));
     lab.receive(N1, Msg::Membership(first));
@@ -161,7 +123,7 @@ fn an_older_membership_is_not_believed() {
 
 #[test]
 fn keys_are_dropped_when_the_change_is_done_and_not_before() {
-    let mut lab = Lab::new(N2);
+    let mut lab = Lab::started(N2);
     let before = lab.state.keys.len();
     let moving = joining(&lab);
     let seen = lab.receive(N1, Msg::Membership(moving.clone()));
@@ -177,13 +139,13 @@ fn keys_are_dropped_when_the_change_is_done_and_not_before() {
 
 #[test]
 fn a_crash_leaves_what_is_on_stable_storage() {
-    let mut lab = Lab::new(N2);
+    let mut lab = Lab::started(N2);
     let key = lab.key(&[N2, N3]);
     lab.ask(1, &format!("put {} 7", key.name));
     let moving = joining(&lab);
     lab.receive(N1, Msg::Membership(moving));
     assert!(!lab.state.pending.is_empty() && !lab.state.outboxes.is_empty());
-    let left = lab.store.on_crash(&lab.state, N2);
+    let left = lab.protocol.on_crash(&lab.state, N2);
     assert_eq!(left.number(), 2);
     assert_eq!(left.keys.get(&key), lab.state.keys.get(&key));
     assert_eq!(left.intent, lab.state.intent);
@@ -192,7 +154,7 @@ fn a_crash_leaves_what_is_on_stable_storage() {
 
 #[test]
 fn the_manager_settles_after_all_handovers() {
-    let mut lab = Lab::new(N1);
+    let mut lab = Lab::started(N1);
     let intent = Intent { member: true, weight: 1 };
     let report = |number, done| Msg::Report(Report { number, done, intent });
     lab.receive(NodeId(3), report(1, true));

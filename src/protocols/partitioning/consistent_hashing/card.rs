@@ -1,0 +1,38 @@
+//! The card: how many keys a server holds, and what it is busy with.
+
+use super::MANAGER;
+use super::state::State;
+use super::view::standing;
+use crate::view::{Card, Chip, Icon, Tone};
+
+/// A server. `latest` is the number of the manager's membership.
+pub(super) fn server(state: &State, latest: u64) -> Card {
+    let (role, _, tone) = standing(state);
+    let mut card = match state.me {
+        MANAGER => Card::new(Icon::Store, "manager", Tone::Leading),
+        _ => Card::new(Icon::Store, role, tone),
+    };
+    if state.intent.weight > 1 {
+        card = card.detail(format!("weight {}", state.intent.weight));
+    }
+
+    let held = keys(state.keys.len());
+    card = card.value(match state.layout.membership.has(state.me.0) {
+        false if !state.keys.is_empty() => Chip::tentative(held),
+        _ => Chip::new(held, Tone::Neutral),
+    });
+
+    if state.number() < latest {
+        card = card.text(format!("old ring: {} of {latest}", state.number()), Tone::Suspect);
+    }
+    match (state.to_hand_over(), state.pending.first()) {
+        (0, None) => card,
+        (0, Some(pending)) => card.text(format!("copying {}", pending.key.name), Tone::Trying),
+        (left, _) => card.text(format!("{} to send", keys(left)), Tone::Trying),
+    }
+}
+
+/// A number of keys: `1 key`.
+pub(super) fn keys(count: u64) -> String {
+    format!("{count} key{}", if count == 1 { "" } else { "s" })
+}
