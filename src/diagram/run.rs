@@ -4,7 +4,7 @@ use super::trace::{Delivery, Entry, Host, InFlight, Kind, Message, Reading, Trac
 use crate::sim::action::Action;
 use crate::sim::info::{ClockForm, Importance, Info, MarkKind};
 use crate::sim::navigate;
-use crate::sim::session::Session;
+use crate::sim::session::{Flight, Session};
 use crate::sim::status::Condition;
 use crate::sim::trace::{Event, EventKind, Note};
 use crate::types::{NodeId, NodeNames};
@@ -303,15 +303,14 @@ impl Trace for Recorded<'_> {
     }
 
     fn in_flight(&mut self) -> Vec<InFlight> {
-        let flights = self.run.flights().into_iter();
-        let message = flights.map(|flight| InFlight {
-            sent: flight.sent_step,
-            sent_at: flight.sent_at,
-            due_at: flight.due_at,
-            from: flight.name.from.0,
-            to: flight.to.0,
-        });
-        message.collect()
+        self.run.flights().iter().map(InFlight::from).collect()
+    }
+}
+
+impl From<&Flight> for InFlight {
+    fn from(flight: &Flight) -> InFlight {
+        let Flight { sent_step: sent, sent_at, due_at, name, to, .. } = *flight;
+        InFlight { sent, sent_at, due_at, from: name.from.0, to: to.0 }
     }
 }
 

@@ -5,11 +5,10 @@ use super::command::Command;
 use super::form::{FormCommand, Subject};
 use super::scene::{LinkPair, Scene, Selection, SharedNode};
 use super::stage::{self, PendingCommand};
+use crate::service::{ServiceInfo, Shortcut, title};
 use crate::sim::action::{Action, Delay, Direction, LinkChange, MessageRef, Target};
-use crate::sim::command::example;
-use crate::sim::info::{ArgKind, RoleInfo};
-use crate::sim::session::LinkSnapshot;
-use crate::types::{MessageName, NodeId};
+use crate::sim::session::{Flight, LinkSnapshot, Session};
+use crate::types::NodeId;
 
 /// An action that the user can choose.
 #[derive(Clone, Debug)]
@@ -24,23 +23,30 @@ pub struct Choice {
     pub command: Command,
 }
 
+impl Choice {
+    /// Creates a choice without a key.
+    pub fn new(label: &str, doc: &'static str, command: Command) -> Choice {
+        Choice { label: label.to_string(), doc, key: None, command }
+    }
+}
+
 /// How long a delayed message is delayed, in microseconds.
 pub const DELAY_BY: u64 = 50_000;
 
 /// A list of choices.
 #[derive(Default)]
-struct List(Vec<Choice>);
+pub(super) struct List(pub Vec<Choice>);
 
 impl List {
     #[inline(never)]
     fn add(&mut self, label: &str, doc: &'static str, key: &'static str, command: Command) {
         let key = Some(key).filter(|key| !key.is_empty());
-        self.0.push(Choice { label: label.to_string(), doc, key, command });
+        self.0.push(Choice { key, ..Choice::new(label, doc, command) });
     }
 
     /// Adds an action on the run.
     #[inline(never)]
-    fn act(&mut self, label: &str, doc: &'static str, key: &'static str, action: Action) {
+    pub fn act(&mut self, label: &str, doc: &'static str, key: &'static str, action: Action) {
         self.add(label, doc, key, Command::Act(action));
     }
 
@@ -76,12 +82,46 @@ pub fn choices(scene: &Scene, what: Selection) -> Vec<Choice> {
             }
         }
         Selection::Message(name) => {
-            if scene.flights.iter().any(|flight| flight.name == name) {
-                for_message(&mut list, name);
+            if let Some(flight) = scene.flights.iter().find(|flight| flight.name == name) {
+                for_message(&mut list, flight);
             }
         }
     }
     list.0
+}
+
+/// The requests of a client or the commands of a server, with all their arguments.
+pub fn shortcuts(scene: &Scene, session: &dyn Session, node: NodeId) -> Vec<Choice> {
+    let snapshot = scene.node(node).filter(|it| it.up && !it.paused && !scene.locked);
+    let Some(client) = snapshot.map(|it| it.client) else { return Vec::new() };
+    let cast = session.cast();
+    let choice = |Shortcut { label, words, .. }: Shortcut| {
+        let is_it = |name: &str| words.first().is_some_and(|first| first == name);
+        let op = scene.service.ops.iter().find(|op| client && is_it(op.name));
+        let command = || scene.info.commands.iter().find(|command| is_it(command.id));
+        let doc = op.map(|op| op.doc).or_else(|| Some(command()?.doc)).unwrap_or_default();
+        let action = match client {
+            true => Action::Request { client: node, op: words },
+            false => Action::Command { target: Target::Node(node), words },
+        };
+        Choice::new(&cast.retell(&label), doc, Command::Act(action))
+    };
+    let all = if client { requests(scene, session) } else { session.commands(node) };
+    all.into_iter().map(choice).collect()
+}
+
+/// An example of each request: about the scenario's first key, with a value that no example had before.
+pub fn requests(scene: &Scene, session: &dyn Session) -> Vec<Shortcut> {
+    session.requests(first_key(session, scene.service).unwrap_or("x"), scene.calls as u64 + 1)
+}
+
+fn first_key<'a>(session: &'a dyn Session, service: &ServiceInfo) -> Option<&'a str> {
+    session.setup().script.iter().find_map(|scheduled| {
+        let Action::Request { op: words, .. } = &scheduled.action else { return None };
+        let [name, key, ..] = &words[..] else { return None };
+        let op = service.ops.iter().find(|op| op.name == name)?;
+        matches!(op.args, ["key" | "rows", ..]).then_some(key.as_str())
+    })
 }
 
 fn move_to(list: &mut List, node: NodeId) {
@@ -89,10 +129,9 @@ fn move_to(list: &mut List, node: NodeId) {
     list.add("Move to…", doc, "J", Command::Stage(stage::StageCommand::StartMove(node)));
 }
 
-const LOST: &str =
+pub(super) const LOST: &str =
     "The node loses everything that is not on stable storage. Messages to it are lost.";
-const HEALED: &str = "All links work again.";
-const KEPT: &str = "The node starts again with what is on its stable storage.";
+pub(super) const KEPT: &str = "The node starts again with what is on its stable storage.";
 
 #[inline(never)]
 fn for_node(list: &mut List, scene: &Scene, snapshot: &SharedNode) {
@@ -127,14 +166,14 @@ fn for_node(list: &mut List, scene: &Scene, snapshot: &SharedNode) {
         let command = Command::ActAll(reconnect(scene, node));
         list.add("Reconnect", "All links of the node work again.", "I", command);
     } else {
-        list.act("Isolate", "All links of the node are cut.", "I", Action::Isolate(target()));
+        list.act("Cut off", "All links of the node are cut.", "I", Action::Isolate(target()));
     }
     if snapshot.up {
         for timer in &snapshot.timers {
             let action = Action::Fire { target: target(), timer: timer.name.to_string() };
             let key = if timer.name == snapshot.timers[0].name { "T" } else { "" };
             let doc = "The timer fires now.";
-            list.act(&format!("Fire {} timer", timer.name), doc, key, action);
+            list.act(&format!("Fire {} timer", timer.name.replace('_', " ")), doc, key, action);
         }
         if !snapshot.paused {
             let doc = "The node stops for a time that you choose. Timers and messages wait.";
@@ -149,7 +188,7 @@ fn for_node(list: &mut List, scene: &Scene, snapshot: &SharedNode) {
         for (place, op) in scene.service.ops.iter().enumerate() {
             // The first operation that writes gets the key.
             let key = if op.args.len() == 2 { std::mem::take(&mut free) } else { "" };
-            list.form(&format!("Ask: {}…", op.name), op.doc, key, Subject::Request(node, place));
+            list.form(&format!("{}…", op.title()), op.doc, key, Subject::Request(node, place));
         }
     }
     move_to(list, node);
@@ -162,10 +201,10 @@ fn server_commands(list: &mut List, scene: &Scene, node: NodeId) {
     for (place, command) in scene.info.commands.iter().enumerate() {
         if command.args.is_empty() {
             let (target, words) = (Target::Node(node), vec![command.id.to_string()]);
-            list.act(command.id, command.doc, "", Action::Command { target, words });
+            list.act(&title(command.id), command.doc, "", Action::Command { target, words });
             continue;
         }
-        let label = format!("{}…", command.id);
+        let label = format!("{}…", title(command.id));
         // The first command with an argument gets the key.
         let key = std::mem::take(&mut free);
         match PendingCommand::new(node, command, scene.names) {
@@ -178,14 +217,16 @@ fn server_commands(list: &mut List, scene: &Scene, node: NodeId) {
     }
 }
 
-/// Returns true if every link between a node and the servers is cut.
+/// Returns true if every link between a node and the servers is cut; for the only server, every link
+/// to a client.
 pub fn isolated(scene: &Scene, node: NodeId) -> bool {
-    let servers = scene.names.servers;
-    let mut own = scene.links.iter().filter(|link| {
-        (link.a == node && link.b.0 < servers) || (link.b == node && link.a.0 < servers)
-    });
-    let any = scene.names.all().any(|other| other != node);
-    any && own.all(|link| link.there.cut && link.back.cut)
+    let names = scene.names;
+    let counts = |other: NodeId| names.servers == 1 || !names.is_client(other);
+    let own = scene.links.iter();
+    let own =
+        own.filter(|link| link.a == node && counts(link.b) || link.b == node && counts(link.a));
+    let mut own = own.peekable();
+    own.peek().is_some() && own.all(|link| link.there.cut && link.back.cut)
 }
 
 fn reconnect(scene: &Scene, node: NodeId) -> Vec<Action> {
@@ -271,12 +312,16 @@ fn conditions(list: &mut List, a: NodeId, b: NodeId, way: Direction) {
 }
 
 #[inline(never)]
-fn for_message(list: &mut List, name: MessageName) {
+fn for_message(list: &mut List, flight: &Flight) {
+    let name = flight.name;
     let named = || MessageRef::Named(name);
-    list.act("Deliver now", "The message arrives now.", "V", Action::Deliver(named()));
     list.act("Drop", "The message is lost.", "D", Action::Drop(named()));
+    list.act("Deliver now", "The message arrives now.", "V", Action::Deliver(named()));
     let doc = "Sends a copy, which may arrive earlier or later than the original.";
     list.act("Duplicate", doc, "U", Action::Duplicate(named()));
+    if flight.held || flight.due_at.is_none() {
+        return;
+    }
     list.act(
         "Delay 50 ms",
         "The message takes 50 ms longer.",
@@ -289,146 +334,4 @@ fn for_message(list: &mut List, name: MessageName) {
         "E",
         Subject::Delay(name),
     );
-}
-
-/// Returns whether a link loses or holds its messages.
-fn is_cut(scene: &Scene) -> bool {
-    let shut = |link: &LinkSnapshot| link.cut || link.held;
-    scene.links.iter().any(|link| shut(&link.there) || shut(&link.back))
-}
-
-/// Suggests actions for the current moment, the most instructive first.
-#[inline(never)]
-pub fn suggestions(scene: &Scene) -> Vec<Choice> {
-    let mut list = List::default();
-    if scene.locked {
-        return list.0;
-    }
-    let authority = scene.info.roles.iter().find(|role| role.tone == crate::view::Tone::Leading);
-    if let Some(beside) = &scene.beside {
-        return suggestions_for_pair(scene, beside, authority);
-    }
-    // In protocols without leaders and clients, commands to servers are the most instructive.
-    let commands_first = authority.is_none() && scene.names.clients == 0;
-    if commands_first {
-        suggest_commands(&mut list, scene);
-    }
-    let cut = is_cut(scene);
-    if cut {
-        list.act("Heal the network", HEALED, "", Action::Heal);
-    }
-    let mut newest: Option<&SharedNode> = None;
-    let mut first: Option<&SharedNode> = None;
-    let (mut alive, mut down) = (0, 0);
-    for snapshot in scene.nodes.iter().filter(|snapshot| !snapshot.client) {
-        if !snapshot.up {
-            down += 1;
-            if down <= 2 {
-                let action = Action::Restart(Target::Node(snapshot.id));
-                list.act(&format!("Restart {}", snapshot.name), KEPT, "", action);
-            }
-            continue;
-        }
-        alive += 1;
-        first = first.or(Some(snapshot));
-        let leads = authority.is_some_and(|role| role.id == snapshot.view.role);
-        if leads && newest.is_none_or(|best| snapshot.view.generation > best.view.generation) {
-            newest = Some(snapshot);
-        }
-    }
-    // Crashing the leader is the most instructive. Without such a role, any server will do.
-    let victim = match authority {
-        Some(role) => newest.map(|snapshot| (snapshot, format!("Crash the {}", role.id))),
-        None => first
-            .filter(|_| alive > 1 && !scene.info.roles.is_empty())
-            .map(|snapshot| (snapshot, format!("Crash {}", snapshot.name))),
-    };
-    if let Some((snapshot, label)) = victim {
-        // The line of a role still fits after the author has changed the seed.
-        let role = authority.filter(|role| role.id != role.plural && scene.beside.is_none());
-        let target = role.map_or(Target::Node(snapshot.id), |role| Target::Role(role.id.into()));
-        list.act(&label, LOST, "", Action::Crash(target));
-    }
-    if !commands_first {
-        request(&mut list, scene);
-    }
-    if !cut && scene.names.servers > 2 {
-        let doc = "Cuts off a minority of the servers, including the one that leads.";
-        list.act("Split the network", doc, "", minority(scene, newest.map(|snapshot| snapshot.id)));
-    }
-    list.0
-}
-
-/// The same for two runs side by side: actions that both can execute. The runs may have different
-/// leaders, so the leader is named by its role.
-fn suggestions_for_pair(
-    scene: &Scene,
-    beside: &Scene,
-    authority: Option<&'static RoleInfo>,
-) -> Vec<Choice> {
-    let mut list = List::default();
-    let cut = is_cut(scene) || is_cut(beside);
-    if cut {
-        list.act("Heal the network", HEALED, "", Action::Heal);
-    }
-    if scene.nodes.iter().chain(&beside.nodes).any(|snapshot| !snapshot.up) {
-        list.act("Restart all", KEPT, "", Action::Restart(Target::All));
-    }
-    let role = authority.filter(|role| beside.info.roles.iter().any(|other| other.id == role.id));
-    if let Some(role) = role {
-        let target = Target::Role(role.id.to_string());
-        list.act(&format!("Crash each {}", role.id), LOST, "", Action::Crash(target));
-    }
-    request(&mut list, scene);
-    if let Some(role) = role.filter(|_| !cut) {
-        let target = Target::Role(role.id.to_string());
-        let doc = "The node is cut off from all others.";
-        list.act(&format!("Isolate each {}", role.id), doc, "", Action::Isolate(target));
-    }
-    list.0
-}
-
-/// Adds a request of an idle client: the operation with two arguments, which writes something, or
-/// else the only operation.
-fn request(list: &mut List, scene: &Scene) {
-    let ops = scene.service.ops;
-    let op = ops.iter().find(|op| op.args.len() == 2).or(ops.first());
-    let (Some(client), Some(op)) = (scene.names.clients().next(), op) else {
-        return suggest_commands(list, scene);
-    };
-    let mut words = vec![op.name.to_string()];
-    if op.args.len() == 2 {
-        words.push("x".to_string());
-    }
-    words.push((scene.calls + 1).to_string());
-    let label = format!("{}: {}", scene.name(client), words.join(" "));
-    list.act(&label, op.doc, "", Action::Request { client, op: words });
-}
-
-/// Adds a command to a server, for protocols without clients.
-fn suggest_commands(list: &mut List, scene: &Scene) {
-    let up = scene.nodes.iter().find(|snapshot| snapshot.up && !snapshot.paused);
-    let Some(node) = up.map(|snapshot| snapshot.id) else { return };
-    for command in scene.info.commands.iter().take(2) {
-        if scene.names.servers < 2 && command.args.iter().any(|arg| arg.kind == ArgKind::Other) {
-            continue;
-        }
-        let mut words = vec![command.id.to_string()];
-        words.extend(command.args.iter().map(|arg| example(arg.kind, scene.names, node)));
-        let label = format!("{}: {}", scene.name(node), words.join(" "));
-        list.act(&label, command.doc, "", Action::Command { target: Target::Node(node), words });
-    }
-}
-
-/// A partition that leaves a node and its neighbour on the smaller side.
-fn minority(scene: &Scene, with: Option<NodeId>) -> Action {
-    let count = scene.names.servers;
-    let size = (count - 1) / 2;
-    let start = with.map_or(0, |node| node.0);
-    let small: Vec<u32> = (0..size.max(1)).map(|step| (start + step) % count).collect();
-    let side = |inside: bool| -> Vec<Target> {
-        let nodes = (0..count).filter(|node| small.contains(node) == inside);
-        nodes.map(|node| Target::Node(NodeId(node))).collect()
-    };
-    Action::Partition(vec![side(true), side(false)])
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::analysis::{self, Jump};
-use super::panes::{Context, Dialog, Tab};
+use super::panes::{Context, Dialog, MenuStyle, Tab};
 use super::scene::Selection;
 use super::source::OpenError;
 use super::spacetime::{self, LogText};
@@ -66,8 +66,10 @@ pub enum Command {
     Tab(Tab),
     /// Open a dialog, or close it.
     Dialog(Option<Dialog>),
-    /// Open a menu on the stage, or close it.
+    /// Open the list of all actions on the stage, or close any menu.
     Context(Option<Context>),
+    /// Select an item and open its menu.
+    Menu(Context, MenuStyle),
     /// Close the notice.
     Dismiss,
     /// Undo the last change.
@@ -161,6 +163,7 @@ impl Command {
                 | Command::Tab(_)
                 | Command::Dialog(_)
                 | Command::Context(_)
+                | Command::Menu(..)
                 | Command::Highlight(_)
                 | Command::Dismiss
                 | Command::Notify(..)

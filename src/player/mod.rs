@@ -27,5 +27,9 @@ pub mod effect;
 
 pub mod choices;
 pub mod shell;
+pub mod suggestions;
+pub mod typing;
+
+pub mod menu;
 
 pub mod lab;

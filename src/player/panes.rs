@@ -106,3 +106,27 @@ pub struct Context {
     /// The vertical position, from its top.
     pub y: f64,
 }
+
+/// How a menu is shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct MenuStyle {
+    /// True for the main actions as pills, false for all actions as a list.
+    pub pills: bool,
+    /// True if the menu takes the focus.
+    pub focus: bool,
+    /// True in the diagram under the stage.
+    pub in_diagram: bool,
+    /// True if the run was paused for the menu, and plays on when it closes.
+    pub resumes: bool,
+}
+
+impl MenuStyle {
+    /// All actions as a list.
+    pub const LIST: MenuStyle =
+        MenuStyle { pills: false, focus: true, in_diagram: false, resumes: false };
+
+    /// The main actions as pills.
+    pub fn pills(focus: bool) -> MenuStyle {
+        MenuStyle { pills: true, focus, ..MenuStyle::LIST }
+    }
+}

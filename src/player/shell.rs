@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::analysis::Analysis;
 use super::command::{Command, Highlight};
 use super::form::FormState;
-use super::panes::{Context, Dialog, Tab};
+use super::panes::{Context, Dialog, MenuStyle, Tab};
 use super::query::Query;
 use super::scene::Selection;
 use super::script::Editor;
@@ -89,6 +89,8 @@ pub struct Shell {
     pub dialog: Option<Dialog>,
     /// The open menu on the stage.
     pub context: Option<Context>,
+    /// How that menu is shown.
+    pub menu: MenuStyle,
     /// The notice about the last command.
     pub notice: Option<Notice>,
     /// The progress of a long seek.
@@ -170,6 +172,7 @@ impl Shell {
             pair: false,
             dialog: None,
             context: None,
+            menu: MenuStyle::LIST,
             notice: None,
             progress: None,
             announcement: "".into(),

@@ -8,6 +8,7 @@ pub use crate::draw::network::Plan;
 use crate::draw::network::layout::{Arrangement, EDGE, Layout};
 use crate::draw::stage::{self, Lane};
 use crate::draw::{Point, between, fixed};
+use crate::service::title;
 use crate::sim::action::{Action, Target};
 use crate::sim::info::{ArgKind, CommandInfo, StagePart};
 use crate::sim::session::Session;
@@ -129,9 +130,9 @@ impl PendingCommand {
         Action::Command { target: Target::Node(self.node), words }
     }
 
-    /// `n1 send n2`, as in a scenario.
+    /// `Send from n1 to n2`.
     pub(super) fn text(self, names: NodeNames) -> String {
-        format!("{} {} {}", names.name(self.node), self.what, names.name(self.peer))
+        format!("{} from {} to {}", title(self.what), names.name(self.node), names.name(self.peer))
     }
 }
 
@@ -223,6 +224,11 @@ impl StageState {
         }
     }
 
+    /// Returns true if the stage of a single run is the space-time diagram.
+    pub fn is_diagram(&self) -> bool {
+        self.parts(0).first() == Some(&StagePart::SpaceTime)
+    }
+
     /// Lays out the cluster of a run on a stage of that size.
     pub fn lay_out(&self, lane: usize, names: NodeNames, size: (f64, f64)) -> Layout {
         let (width, height) = (size.0.max(240.0), size.1.max(160.0));
@@ -250,8 +256,10 @@ pub fn hint(tool: &Tool, names: NodeNames) -> String {
         }
         Tool::Pen(_) => "Draw a line across the network, or around some nodes.".to_string(),
         Tool::PickNode(pending) => {
-            let text = pending.text(names);
-            format!("{text}: click on another node, or use the arrow keys and Enter.")
+            format!(
+                "{}: click on another node, or use the arrow keys and Enter.",
+                pending.text(names)
+            )
         }
     }
 }

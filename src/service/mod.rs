@@ -98,6 +98,25 @@ pub struct OpInfo {
     pub doc: &'static str,
 }
 
+impl OpInfo {
+    /// Its name at the beginning of a label: `Put`.
+    pub fn title(&self) -> String {
+        match self.name {
+            "cas" => "Compare and set".to_string(),
+            name => title(name),
+        }
+    }
+}
+
+/// Writes an id as the beginning of a label: `send_all` becomes `Send all`.
+pub fn title(id: &str) -> String {
+    let mut title = id.replace('_', " ");
+    if let Some(first) = title.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    title
+}
+
 /// An operation or a command with all its arguments, which a reader can send with one tap.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]

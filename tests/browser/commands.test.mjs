@@ -15,13 +15,13 @@ const press = (app, name) => halo(app, name).click({ force: true });
 test('a command takes its target node by click', DESK, async ({ open, app, page }) => {
   await open({ query: 'layout=ring', hash: PLAYGROUND });
   await press(app, 'n1');
-  await app().getByRole('button', { name: /^send…/ }).first().click();
-  await hint(app, /^n1 send n2:/).waitFor();
+  await app().getByRole('button', { name: /^Send…/ }).first().click();
+  await hint(app, /^Send from n1 to n2:/).waitFor();
   await halo(app, 'n3').hover({ force: true });
-  await hint(app, /^n1 send n3:/).waitFor();
+  await hint(app, /^Send from n1 to n3:/).waitFor();
   // A server cannot send a message to itself: nothing happens, and the command stays active.
   await press(app, 'n1');
-  await hint(app, /^n1 send n3:/).waitFor();
+  await hint(app, /^Send from n1 to n3:/).waitFor();
   await press(app, 'n4');
   await app().locator('.in-hand').waitFor({ state: 'detached' });
   assert.match(await text(page), /^at 1s\S* n1 send n4$/m);
@@ -33,12 +33,12 @@ test('a command takes its target node by keyboard', DESK, async ({ open, app, pa
   await open({ query: 'layout=ring', hash: PLAYGROUND });
   await halo(app, 'n2').focus();
   await page.keyboard.press('o');
-  await hint(app, /^n2 send n3:/).waitFor();
+  await hint(app, /^Send from n2 to n3:/).waitFor();
   await page.keyboard.press('ArrowRight');
-  await hint(app, /^n2 send n4:/).waitFor();
+  await hint(app, /^Send from n2 to n4:/).waitFor();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
-  await hint(app, /^n2 send n3:/).waitFor();
+  await hint(app, /^Send from n2 to n3:/).waitFor();
   await page.keyboard.press('Enter');
   await app().locator('.in-hand').waitFor({ state: 'detached' });
   assert.match(await text(page), /^at 1s\S* n2 send n3$/m);
@@ -52,7 +52,7 @@ test('a command takes its target node by keyboard', DESK, async ({ open, app, pa
 test('a command takes its target node by touch', PHONE, async ({ open, app, page }) => {
   await open({ query: 'layout=ring', hash: PLAYGROUND });
   await halo(app, 'n3').tap({ force: true });
-  await app().getByRole('button', { name: /^send…/ }).first().tap();
+  await app().getByRole('button', { name: /^Send…/ }).first().tap();
   await halo(app, 'n1').tap({ force: true });
   await app().locator('.in-hand').waitFor({ state: 'detached' });
   assert.match(await text(page), /^at 1s\S* n3 send n1$/m);

@@ -178,7 +178,9 @@ test('panning and zooming do not change the run', async (fixture) => {
   await settled();
   await button(app, 'Time to scale').click();
   await settled();
-  await button(app, 'Fold the lane of n5').click();
+  await button(app, 'n5: actions').click();
+  await app().getByRole('menuitem', { name: 'More…' }).click();
+  await app().getByRole('menuitem', { name: 'Fold the lane' }).click();
   await button(app, 'Unfold n5').waitFor();
   await settled();
   assert.equal(await step(app), before);

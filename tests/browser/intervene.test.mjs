@@ -76,9 +76,9 @@ test('every kind of intervention works by button and replays from a link', async
     await select(app, 'n4');
     await button(app, 'Crash').click();
     await button(app, 'Restart').click();
-    await button(app, 'Isolate').click();
+    await button(app, 'Cut off').click();
     await select(app, 'c2');
-    await button(app, 'Ask: append…').click();
+    await button(app, 'Append…').click();
     await field(app, 'text').fill('zz');
     await doIt(app);
     await button(app, 'More actions…').click();
@@ -145,7 +145,7 @@ test('interventions work from the context menu', async ({ open, app, page }) => 
     await app().locator('#focus-n5').click({ button: 'right', force: true });
     await item(app, /^Fire election timer/).click();
     await app().locator('#focus-c1').click({ button: 'right', force: true });
-    await item(app, /^Ask: get…/).click();
+    await item(app, /^Get…/).click();
     await doIt(app);
     await page.keyboard.press('m');
     await app().locator('.target').first().click({ button: 'right', force: true });

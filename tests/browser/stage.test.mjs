@@ -481,7 +481,7 @@ test('the quorum of a new entry shows until all servers have the entry', DESK,
   async ({ open, app, page }) => {
     await open({ hash: '#/g/raft-first-election&t=1s', query: RING });
     assert.equal(await app().locator('.quorum').count(), 0);
-    await button(app, 'c1: put x 1').click();
+    await button(app, 'c1: Put x = 1').click();
     const seen = new Set();
     for (let step = 0; step < 80 && !(seen.size && seen.has('')); step += 1) {
       await page.keyboard.press('.');

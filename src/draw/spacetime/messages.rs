@@ -4,10 +4,12 @@ use std::fmt::Write;
 
 use super::frame::{Frame, MAX_DOTS, Strokes};
 use super::labels::Line;
+use super::lanes::Lanes;
 use crate::diagram::cone::Relation;
 use crate::diagram::picture::Arrow;
-use crate::diagram::trace::{Delivery, Trace};
+use crate::diagram::trace::{Delivery, InFlight, Trace};
 use crate::draw::{Colour, Element, Point, between};
+use crate::types::Time;
 
 /// With more messages in view their kinds are not written.
 const MAX_KINDS: usize = 24;
@@ -94,17 +96,7 @@ impl Frame<'_> {
         let mut dots = Vec::new();
         for flight in trace.in_flight() {
             let Some(sent) = self.columns.at(flight.sent) else { continue };
-            let (x, part) = match flight.due_at {
-                Some(due) => {
-                    let length = due.saturating_sub(flight.sent_at).max(1);
-                    let gone = now.saturating_sub(flight.sent_at);
-                    (x.max(sent + 22.0), between(gone as f64 / length as f64, 0.0, 1.0))
-                }
-                // A message that awaits delivery by hand stays near its sender.
-                None => (sent + 30.0, 0.3),
-            };
-            let from = self.lanes.at(sent, flight.from);
-            let to = self.lanes.at(x, flight.from).towards(self.lanes.at(x, flight.to), part);
+            let (from, to) = way(self.lanes, &flight, sent, (now, x));
             let edge = from.towards(to, self.radius / from.distance(to).max(self.radius));
             strokes.line((Colour::Link, 1.5, None), edge, to);
             dots.push(Element::circle(to, 3.0).fill(Colour::Ink2));
@@ -150,6 +142,22 @@ impl Frame<'_> {
             }
         }
     }
+}
+
+/// The line of a message in flight, from its sending at `sent` to where it is at the time `now`. The
+/// present is at `x`.
+pub fn way(lanes: &Lanes, flight: &InFlight, sent: f64, (now, x): (Time, f64)) -> (Point, Point) {
+    let (x, part) = match flight.due_at {
+        Some(due) => {
+            let length = due.saturating_sub(flight.sent_at).max(1);
+            let gone = now.saturating_sub(flight.sent_at);
+            (x.max(sent + 22.0), between(gone as f64 / length as f64, 0.0, 1.0))
+        }
+        // A message that awaits delivery by hand stays near its sender.
+        None => (sent + 30.0, 0.3),
+    };
+    let to = lanes.at(x, flight.from).towards(lanes.at(x, flight.to), part);
+    (lanes.at(sent, flight.from), to)
 }
 
 fn cross(strokes: &mut Strokes, at: Point, arm: f64) {

@@ -22,7 +22,7 @@ use super::{Anchor, Colour, Drawing, Element, Point, Subject, between, text};
 use crate::diagram::camera::{Camera, Columns};
 use crate::diagram::cone::{Focus, Relation};
 use crate::diagram::picture::Picture;
-use crate::diagram::trace::Trace;
+use crate::diagram::trace::{InFlight, Trace};
 use crate::diagram::window::Window;
 use crate::sim::info::Info;
 use crate::sim::trace::{Event, EventKind};
@@ -92,6 +92,23 @@ impl Diagram {
         let hosts = lanes.hosts_at(across);
         let near = hosts.filter_map(|host| self.columns.hit(&self.window, host, along, REACH));
         near.min_by(|one, other| one.1.total_cmp(&other.1)).map(|(number, _)| number)
+    }
+
+    /// Returns the distances of a point from the head of a message in flight and from its line, or
+    /// `None` if the message is not drawn.
+    pub fn distance(
+        &self,
+        lanes: &Lanes,
+        view: &View,
+        flight: &InFlight,
+        at: Point,
+    ) -> Option<(f64, f64)> {
+        let (now, sent) = (view.now?, self.columns.at(flight.sent)?);
+        let (from, to) = messages::way(lanes, flight, sent, (now, self.moment(view.position, now)));
+        let along = (at.x - from.x) * (to.x - from.x) + (at.y - from.y) * (to.y - from.y);
+        let length = from.distance(to).max(1.0);
+        let nearest = from.towards(to, between(along / (length * length), 0.0, 1.0));
+        Some((at.distance(to), at.distance(nearest)))
     }
 
     /// Returns the place of the present moment along the time axis.

@@ -7,6 +7,7 @@ use std::rc::Rc;
 use xxhash_rust::xxh64::xxh64;
 
 use super::Lab;
+use crate::player::choices::requests;
 use crate::player::command::Command;
 use crate::player::effect::Effect;
 use crate::player::form::{FormCommand, FormField, FormState, Kind, Subject};
@@ -18,6 +19,7 @@ use crate::scenario::units::{
     DELAY_FORM, SHARE_FORM, TIME_FORM, show_delay, show_share, show_signed,
 };
 use crate::scenario::{Document, LANES, parse};
+use crate::service::{self, Shortcut};
 use crate::sim::action::Direction;
 use crate::sim::command::example;
 use crate::sim::info::ParamKind;
@@ -231,7 +233,8 @@ fn read_head(lab: &mut Lab, form: &mut FormState) -> Option<Command> {
 #[inline(never)]
 fn open(lab: &Lab, subject: Subject) -> Option<FormState> {
     let scene = &*lab.scene;
-    let name = |node| scene.name(node);
+    let session = lab.player.session();
+    let (name, cast) = (|node| scene.name(node), session.cast());
     let mut fields = FormFields::default();
     let (title, doc, words) = match subject {
         Subject::Pause(node) => {
@@ -258,21 +261,24 @@ fn open(lab: &Lab, subject: Subject) -> Option<FormState> {
         }
         Subject::Request(client, op) => {
             let op = scene.service.ops.get(op)?;
-            for arg in op.args {
-                let value = if fields.0.is_empty() { "x" } else { "1" };
-                fields.add("", arg, value.to_string(), "", Kind::Text(&[]));
+            let example = arguments(requests(scene, session), op.name);
+            for (place, arg) in op.args.iter().enumerate() {
+                let value = example.get(place).cloned().unwrap_or_default();
+                fields.add("", arg, value, "", Kind::Text(&[]));
             }
             let words = format!("{} {}", name(client), op.name);
-            (format!("{} asks: {}", name(client), op.name), op.doc, words)
+            (format!("{}: {}", name(client), op.title()), op.doc, words)
         }
         Subject::Command(node, command) => {
             let command = scene.info.commands.get(command)?;
-            for arg in command.args {
-                let value = example(arg.kind, scene.names, node);
+            let known = arguments(session.commands(node), command.id);
+            for (place, arg) in command.args.iter().enumerate() {
+                let value = known.get(place).cloned();
+                let value = value.unwrap_or_else(|| example(arg.kind, scene.names, node));
                 fields.add("", arg.name, value, "", Kind::Text(&[]));
             }
             let words = format!("{} {}", name(node), command.id);
-            (format!("{}: {}", name(node), command.id), command.doc, words)
+            (format!("{}: {}", name(node), service::title(command.id)), command.doc, words)
         }
         Subject::Link(a, b, way) => {
             let both = way == Direction::BothWays;
@@ -290,7 +296,11 @@ fn open(lab: &Lab, subject: Subject) -> Option<FormState> {
         Subject::Delay(message) => {
             let text = message.text(scene.names);
             fields.add("", "by", "50ms".to_string(), TIME_FORM, Kind::Text(SPANS));
-            (format!("Delay {text}"), "Adds this delay to the message.", format!("delay {text}"))
+            (
+                format!("Delay a message of {}", name(message.from)),
+                "Adds this delay to the message.",
+                format!("delay {text}"),
+            )
         }
         Subject::Sides => {
             let doc = "The nodes of each side, with a bar between sides: `n1 n2 | n3 n4 n5`.";
@@ -300,7 +310,6 @@ fn open(lab: &Lab, subject: Subject) -> Option<FormState> {
             ("Partition".to_string(), doc, "partition".to_string())
         }
         Subject::Run => {
-            let session = lab.player.session();
             let mine = (session.info().id, session.setup().clone());
             let other = session.beside().map(|run| (run.info().id, run.setup().clone()));
             let mut lanes = [Some(mine), other];
@@ -316,14 +325,23 @@ fn open(lab: &Lab, subject: Subject) -> Option<FormState> {
             ("The run".to_string(), doc, String::new())
         }
     };
+    let title = cast.retell(&title);
     Some(FormState { title, doc, fields: fields.0, errors: Vec::new(), words, subject })
 }
 
-/// Divides the servers into two halves.
+/// The arguments of the first shortcut for an operation or a command.
+fn arguments(shortcuts: Vec<Shortcut>, name: &str) -> Vec<String> {
+    let found = shortcuts.into_iter().find(|it| it.words.first().is_some_and(|word| word == name));
+    found.map_or_else(Vec::new, |mut shortcut| shortcut.words.split_off(1))
+}
+
+/// Divides the servers into two halves, or the only server from the clients.
 fn halves(scene: &Scene) -> String {
-    let half = scene.names.servers / 2;
+    let half = (scene.names.servers / 2).max(1);
     let mut text = String::new();
-    for node in scene.names.servers() {
+    for node in
+        scene.names.all().filter(|it| scene.names.servers == 1 || !scene.names.is_client(*it))
+    {
         text.push_str(if node.0 == half { " | " } else { " " });
         text.push_str(&scene.name(node));
     }

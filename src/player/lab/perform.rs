@@ -6,7 +6,8 @@ use super::{Lab, forms, stage};
 use crate::player::analysis::{self, Jump};
 use crate::player::command::Command;
 use crate::player::effect::Effect;
-use crate::player::panes::{Dialog, Tab};
+use crate::player::form::{FormCommand, Subject};
+use crate::player::panes::{Context, Dialog, MenuStyle, Tab};
 use crate::player::run::Player;
 use crate::player::scene::{Scene, Selection};
 use crate::player::shell::{Notice, Retry};
@@ -79,7 +80,8 @@ impl Lab {
             // The page around the run.
             Command::Tab(tab) => shell.tab = tab,
             Command::Dialog(dialog) => self.show_dialog(dialog),
-            Command::Context(context) => shell.context = context,
+            Command::Context(context) => (shell.context, shell.menu) = (context, MenuStyle::LIST),
+            Command::Menu(context, style) => self.open_menu(context, style),
             Command::Dismiss => shell.notice = None,
             Command::Notify(text, is_error) => return self.notify(Notice::new(text, is_error)),
             Command::OfferRetry(text, command) => {
@@ -219,7 +221,31 @@ impl Lab {
         self.shell.selection.map(|link| self.scene.describe(link))
     }
 
+    /// Selects an item and opens its menu. The run pauses for a message, which would arrive meanwhile.
+    fn open_menu(&mut self, context: Context, style: MenuStyle) {
+        let was_paused = self.shell.context.is_some() && self.shell.menu.resumes;
+        let pauses = matches!(context.what, Selection::Message(_)) && self.player.playing();
+        if pauses {
+            self.player.pause();
+        }
+        self.select(Some(context.what));
+        self.shell.context = Some(context);
+        self.shell.menu = MenuStyle { resumes: was_paused || pauses, ..style };
+    }
+
     fn arrange(&mut self, change: StageCommand) -> Option<String> {
+        // Without a graph there is no node to point at, so a form asks for it.
+        let has_graph = self.shell.layouts[self.scene.lane].names.servers > 0
+            && (self.shell.pair || !self.shell.stage.is_diagram());
+        if let StageCommand::PickNode(pending) = &change
+            && !has_graph
+        {
+            let command = self.scene.info.commands.iter().position(|it| it.id == pending.what)?;
+            return forms::perform(
+                self,
+                FormCommand::Open(Subject::Command(pending.node, command)),
+            );
+        }
         stage::arrange(&mut self.shell, self.scene.lane, self.scene.names, change)
     }
 }

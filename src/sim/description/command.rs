@@ -7,7 +7,7 @@
 use std::rc::Rc;
 
 use super::info::{ArgKind, CommandInfo, Info};
-use crate::service::{OpError, Shortcut};
+use crate::service::{OpError, Shortcut, title};
 use crate::sim::basics::rng::Rng;
 use crate::types::{NodeId, NodeNames};
 
@@ -145,15 +145,6 @@ pub fn shortcuts(info: &Info, names: NodeNames, me: NodeId) -> Vec<Shortcut> {
         }
     }
     list
-}
-
-/// Writes an id as the beginning of a label: `send_all` becomes `Send all`.
-pub fn title(id: &str) -> String {
-    let mut title = id.replace('_', " ");
-    if let Some(first) = title.get_mut(..1) {
-        first.make_ascii_uppercase();
-    }
-    title
 }
 
 /// A text of a server in which readers type. Each change becomes a command.

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+use crate::player::form::{FormCommand, FormField, FormState, Kind};
 use crate::ui::components::button::SmallButton;
-use crate::ui::state::form::{FormCommand, FormField, FormState, Kind};
 use crate::ui::state::store::{Command, Store, use_store};
 
 /// Properties of [`Form`].

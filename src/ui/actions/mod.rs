@@ -1,19 +1,17 @@
-//! Interventions: suggested actions, the dialog with all of them, and forms for exact values.
+//! Interventions: suggested actions, the dialog with those on the whole run, and forms for exact values.
 
 pub mod form;
 pub mod partition;
-mod request;
 pub mod suggestions;
 
 use yew::prelude::*;
 
-use self::request::Request;
 use super::components::button::SmallButton;
-use super::state::choices::{Choice, choices, suggestions};
-use super::state::form::{FormCommand, Subject};
-use super::state::panes::Dialog;
-use super::state::scene::Selection;
 use super::state::store::{Command, Store, View, use_store};
+use crate::player::choices::Choice;
+use crate::player::form::{FormCommand, Subject};
+use crate::player::panes::Dialog;
+use crate::player::suggestions::suggestions;
 
 /// Returns a callback that closes the dialog and then sends a command.
 fn close_and(store: &Store, command: Command) -> Callback<MouseEvent> {
@@ -34,78 +32,55 @@ pub struct ActionsProps {
     pub view: View,
 }
 
-/// The dialog with everything that can be done to the run.
+/// The dialog with the actions on the whole run. Nodes, links and messages have menus of their own.
 #[component]
 pub fn Actions(props: &ActionsProps) -> Html {
     let ActionsProps { view } = props;
     let store = use_store();
-    let button = |choice: Choice, node: &str| {
-        let label = (!node.is_empty()).then(|| format!("{} {node}", choice.label));
-        html! {
-            <SmallButton title={choice.doc} label={label.map(AttrValue::from)}
-                onclick={close_and(&store, choice.command)}>
-                {choice.label}
-            </SmallButton>
-        }
-    };
+    let suggested = store.read(|run| suggestions(view, run.session()));
+    let dialog = |dialog| store.on(Command::Dialog(Some(dialog)));
     let form = |subject| store.on(Command::Form(FormCommand::Open(subject)));
-    // Client requests have their own form.
-    let is_request = |choice: &Choice| {
-        matches!(choice.command, Command::Form(FormCommand::Open(Subject::Request(..))))
-    };
-    let of_node = |node| {
-        let choices = choices(view, Selection::Node(node)).into_iter();
-        choices.filter(|choice| !is_request(choice))
-    };
-    let asks = view.names.clients > 0 && !view.service.ops.is_empty();
     html! {
         <>
-            <section>
-                <h3>{"Now"}</h3>
-                <div class="actions">
-                    for choice in suggestions(view) {
-                        {button(choice, "")}
-                    }
-                    <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Partition)))}>
-                        {"Choose the sides of a partition…"}
-                    </SmallButton>
-                    <SmallButton onclick={form(Subject::Run)}>{"Change the run…"}</SmallButton>
-                    <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Find)))}>
-                        {"Find a counterexample…"}
-                    </SmallButton>
-                    <SmallButton onclick={form(Subject::Network)}>
-                        {"Network conditions…"}
-                    </SmallButton>
-                    <SmallButton onclick={form(Subject::Sides)}>
-                        {"Type the sides of a partition…"}
-                    </SmallButton>
-                </div>
-            </section>
-            if asks {
+            if !suggested.is_empty() {
                 <section>
-                    <h3>{"A client asks"}</h3>
-                    <Request view={view.clone()} />
+                    <h3>{"Try now"}</h3>
+                    <div class="actions">
+                        for Choice { label, doc, command, .. } in suggested {
+                            <SmallButton title={doc} onclick={close_and(&store, command)}>
+                                {label}
+                            </SmallButton>
+                        }
+                    </div>
                 </section>
             }
             <section>
-                <h3>{"Nodes"}</h3>
-                <table class="act-nodes">
-                    <tbody>
-                        for snapshot in &view.nodes {
-                            <tr key={snapshot.name.clone()}>
-                                <th scope="row">{&snapshot.name}</th>
-                                <td class="actions">
-                                    for choice in of_node(snapshot.id) {
-                                        {button(choice, &snapshot.name)}
-                                    }
-                                </td>
-                            </tr>
-                        }
-                    </tbody>
-                </table>
+                <h3>{"The network"}</h3>
+                <div class="actions">
+                    if view.nodes.len() > 1 {
+                        <SmallButton onclick={dialog(Dialog::Partition)}>
+                            {"Choose the sides of a partition…"}
+                        </SmallButton>
+                        <SmallButton onclick={form(Subject::Sides)}>
+                            {"Type the sides of a partition…"}
+                        </SmallButton>
+                    }
+                    <SmallButton onclick={form(Subject::Network)}>
+                        {"Network conditions…"}
+                    </SmallButton>
+                </div>
+            </section>
+            <section>
+                <h3>{"The run"}</h3>
+                <div class="actions">
+                    <SmallButton onclick={form(Subject::Run)}>{"Change the run…"}</SmallButton>
+                    <SmallButton onclick={dialog(Dialog::Find)}>
+                        {"Find a counterexample…"}
+                    </SmallButton>
+                </div>
             </section>
             <p class="empty">
-                {"Links and messages: select them on the stage, or with the keys L and M."}
+                {"To act on a node, a link or a message, click or tap it on the stage."}
             </p>
         </>
     }

@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use super::close_and;
+use crate::player::form::{FormCommand, Subject};
+use crate::player::panes::Dialog;
 use crate::sim::action::{Action, Direction, Target};
 use crate::types::{NodeId, NodeNames};
 use crate::ui::components::button::SmallButton;
-use crate::ui::state::form::{FormCommand, Subject};
-use crate::ui::state::panes::Dialog;
 use crate::ui::state::store::{Command, use_store};
 
 /// Properties of [`Partition`].
@@ -17,14 +17,17 @@ pub struct PartitionProps {
     pub names: NodeNames,
 }
 
-/// One check box for each server: it stands on the first side or on the second.
+/// One check box for each server: it stands on the first side or on the second. With a single server,
+/// the clients have check boxes too.
 #[component]
 pub fn Partition(props: &PartitionProps) -> Html {
     let PartitionProps { names } = props;
     let store = use_store();
-    let first = use_state(|| (0..names.servers / 2).map(NodeId).collect::<Vec<_>>());
+    let nodes = || names.all().filter(|node| names.servers == 1 || !names.is_client(*node));
+    let cast = store.read(|run| run.session().cast());
+    let first = use_state(|| (0..(names.servers / 2).max(1)).map(NodeId).collect::<Vec<_>>());
     let (inside, outside): (Vec<NodeId>, Vec<NodeId>) =
-        names.servers().partition(|node| first.contains(node));
+        nodes().partition(|node| first.contains(node));
     let disabled = inside.is_empty() || outside.is_empty();
     let targets = |side: &[NodeId]| side.iter().copied().map(Target::Node).collect::<Vec<_>>();
     let cut = Command::Act(Action::Partition(vec![targets(&inside), targets(&outside)]));
@@ -49,11 +52,11 @@ pub fn Partition(props: &PartitionProps) -> Html {
         <>
             <fieldset class="sides">
                 <legend>{"Nodes on the first side; the others are on the second"}</legend>
-                for node in names.servers() {
+                for node in nodes() {
                     <label>
                         <input type="checkbox" checked={first.contains(&node)}
                             onchange={toggle(node)} />
-                        {names.name(node)}
+                        {cast.name(node).to_string()}
                     </label>
                 }
             </fieldset>

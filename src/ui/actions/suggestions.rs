@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::choices::suggestions;
-use crate::ui::state::panes::Dialog;
+use crate::player::panes::Dialog;
+use crate::player::suggestions::suggestions;
 use crate::ui::state::store::{Command, View, use_store};
 
 /// Further suggestions are in the dialog only.
@@ -25,7 +25,8 @@ pub struct SuggestionsProps {
 pub fn Suggestions(props: &SuggestionsProps) -> Html {
     let SuggestionsProps { view, full, chosen } = props;
     let store = use_store();
-    let own = suggestions(view).into_iter().take(match (chosen.is_empty(), full) {
+    let own = store.read(|run| suggestions(view, run.session()));
+    let own = own.into_iter().take(match (chosen.is_empty(), full) {
         (false, _) => 0,
         (true, true) => MAX_SUGGESTIONS,
         (true, false) => 1,

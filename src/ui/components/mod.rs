@@ -7,4 +7,5 @@ pub mod explained;
 pub mod files;
 pub mod icons;
 pub mod lanes;
+pub mod menu;
 pub mod modal;

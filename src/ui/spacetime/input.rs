@@ -1,5 +1,5 @@
 //! Pointer, wheel and keyboard input of the space-time diagram. Moving along the time axis repaints
-//! the canvas and nothing else; only the selection of an event goes through the store.
+//! the canvas and nothing else; only the selection of an event, a node or a message goes through the store.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -12,13 +12,16 @@ use web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent, WheelEven
 use super::live::LiveDiagram;
 use super::text::{self, Direction};
 use crate::draw::{Point, between};
-use crate::ui::state::spacetime::Command;
+use crate::player::panes::MenuStyle;
+use crate::player::spacetime::Command;
+use crate::ui::components::menu;
 use crate::ui::state::store::{self, Store};
 
 /// The factor between two steps of the zoom.
 pub const ZOOM: f64 = 1.6;
 
-const EVENTS: [&str; 7] = [
+const EVENTS: [&str; 8] = [
+    "click",
     "pointerdown",
     "pointermove",
     "pointerup",
@@ -87,12 +90,19 @@ impl Input {
         if let Some(event) = event.dyn_ref::<WheelEvent>() {
             return self.on_wheel(event, at);
         }
-        let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
         let inside = at.x >= 0.0 && at.y >= 0.0;
+        if event.type_() == "click" {
+            let on_canvas = event.target().is_some_and(|target| *target == ***self.canvas);
+            if on_canvas && !self.dragged.get() {
+                self.on_click(mouse, at);
+            }
+            return;
+        }
+        let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
         match &*event.type_() {
             "pointerdown" if pointer.button() == 0 && inside => self.on_down(pointer, at),
             "pointermove" => self.on_move(pointer, at, inside),
-            "pointerup" => self.on_up(pointer, at),
+            "pointerup" => self.pointers.borrow_mut().retain(|(id, _)| *id != pointer.pointer_id()),
             "pointerleave" if self.pointers.borrow().is_empty() => self.live.hover(None),
             "pointercancel" => self.pointers.borrow_mut().clear(),
             _ => {}
@@ -140,15 +150,15 @@ impl Input {
         }
     }
 
-    fn on_up(&self, event: &PointerEvent, at: Point) {
-        let mut pointers = self.pointers.borrow_mut();
-        let count = pointers.len();
-        pointers.retain(|(pointer, _)| *pointer != event.pointer_id());
-        let pressed = count > pointers.len() && !self.dragged.get();
-        drop(pointers);
-        if !pressed {
-            return;
+    /// Opens the menu of a message in flight or of a lane's node, or selects an event.
+    fn on_click(&self, event: &MouseEvent, at: Point) {
+        let acts = self.store.page().diagram.log.is_none() && menu::is_offered(&self.store.query());
+        if let Some(what) = self.live.item_at(at).filter(|_| acts && !event.shift_key()) {
+            self.send(Command::Select(None));
+            let (at, focus) = (menu::pressed_at(event, &self.canvas), menu::takes_focus(event));
+            return menu::open(&self.store, what, &self.canvas, at, MenuStyle::pills(focus));
         }
+        menu::close_with(&self.store, store::Command::Context(None));
         let selected = self.store.page().diagram.selected;
         match self.live.event_at(at) {
             Some(number) if event.shift_key() && selected.is_some() => {

@@ -6,12 +6,15 @@ use web_sys::HtmlCanvasElement;
 
 use crate::diagram::camera::{Axis, Camera};
 use crate::diagram::run::Recorded;
+use crate::diagram::trace::InFlight;
 use crate::draw::spacetime::{Diagram, Lanes, View};
 use crate::draw::{Point, between};
 use crate::player::lab::Reader;
+use crate::player::scene::Selection;
+use crate::player::spacetime::{DiagramState, details};
+use crate::types::NodeId;
 use crate::ui::components::canvas::Canvas;
 use crate::ui::hooks::browser;
-use crate::ui::state::spacetime::{DiagramState, details};
 use crate::ui::state::store::Store;
 
 /// A run that has only begun leaves room for this number of events.
@@ -20,6 +23,10 @@ const FIRST_ROOM: u64 = 24;
 const END: f64 = 8.0;
 /// The duration of a camera transition, in milliseconds.
 const TRANSITION_MS: f64 = 400.0;
+/// A press this near to a lane or to the line of a message is on it, in pixels.
+const REACH: f64 = 22.0;
+/// A press this near to the head of a message is on it, even where an event is.
+const HEAD: f64 = 10.0;
 
 /// A diagram on the page.
 pub struct LiveDiagram {
@@ -234,6 +241,25 @@ impl LiveDiagram {
     /// The event at a point of the canvas.
     pub fn event_at(&self, at: Point) -> Option<u64> {
         self.diagram.borrow().event_at(&self.lanes.borrow(), at)
+    }
+
+    /// The message in flight or the node at a point of the canvas, unless an event is there.
+    pub fn item_at(&self, at: Point) -> Option<Selection> {
+        let (scene, lanes, diagram) =
+            (self.store.scene(), self.lanes.borrow(), self.diagram.borrow());
+        let now = Some(self.store.read(|run| run.shown()) as u64);
+        let view = View { position: scene.step, now, ..View::default() };
+        let on_event = diagram.event_at(&lanes, at).is_some();
+        let near = scene.flights.iter().filter_map(|flight| {
+            let (head, line) = diagram.distance(&lanes, &view, &InFlight::from(flight), at)?;
+            (head <= HEAD || !on_event && line <= REACH).then_some((flight.name, head + line))
+        });
+        if let Some((name, _)) = near.min_by(|one, other| one.1.total_cmp(&other.1)) {
+            return Some(Selection::Message(name));
+        }
+        let (along, across) = lanes.split(at);
+        let host = lanes.hosts_at(across).next().filter(|_| !on_event)?;
+        (lanes.at(along, host).distance(at) <= REACH).then_some(Selection::Node(NodeId(host)))
     }
 
     /// Sets the event under the pointer.

@@ -15,12 +15,15 @@ use crate::diagram::camera::Axis;
 use crate::diagram::trace::Host;
 use crate::draw::spacetime::{self, LEAST_PITCH, Lanes, MARGIN};
 use crate::draw::{between, fixed};
+use crate::player::panes::Dialog;
+use crate::player::scene::Selection;
+use crate::player::shell::Shell;
+use crate::player::spacetime::{Command, DiagramState};
+use crate::types::NodeId;
 use crate::ui::components::button::{IconButton, SmallButton};
 use crate::ui::components::icons::icon;
+use crate::ui::components::menu::{self, Menu};
 use crate::ui::hooks::browser;
-use crate::ui::state::panes::Dialog;
-use crate::ui::state::shell::Shell;
-use crate::ui::state::spacetime::{Command, DiagramState};
 use crate::ui::state::store::{self, Paint, Store, View, use_store};
 
 /// The largest distance of two lanes in the diagram under the stage.
@@ -42,7 +45,8 @@ pub struct SpaceTimeProps {
 }
 
 /// The space-time diagram. It follows the run while that plays. A press or the arrow keys select an
-/// event; Shift with a press, or Enter, compares two.
+/// event; Shift with a press, or Enter, compares two. A press on a lane, its name or a message in
+/// flight opens its menu.
 #[component]
 pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
     let SpaceTimeProps { view, shell, fill } = props;
@@ -59,6 +63,7 @@ pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
             <div class="spacetime fill">
                 {field}
                 <Explanation view={view.clone()} shell={shell.clone()} {selected} />
+                <Menu view={view.clone()} shell={shell.clone()} />
             </div>
         };
     }
@@ -75,6 +80,7 @@ pub fn SpaceTime(props: &SpaceTimeProps) -> Html {
                     <EventDetails {number} compared={state.compared} view={view.clone()} />
                 }
             </div>
+            <Menu view={view.clone()} shell={shell.clone()} in_diagram={true} />
         </section>
     }
 }
@@ -170,6 +176,23 @@ fn Field(props: &FieldProps) -> Html {
         "" => html! { &host.name },
         role => html! { <span>{&host.name}<br />{role}</span> },
     };
+    let acts = state.log.is_none() && menu::is_offered(&shell.query);
+    let actions = |lane: u32, host: &Host| {
+        let (store, id) = (store.clone(), view.name(NodeId(lane)));
+        let onclick = move |event: MouseEvent| {
+            let (what, pressed) = (Selection::Node(NodeId(lane)), event.target_unchecked_into());
+            menu::open_at(&store, what, &pressed, menu::takes_focus(&event));
+        };
+        html! {
+            <li key={id.clone()} style={item.clone()}>
+                <button type="button" class="acts" id={fill.then(|| format!("focus-{id}"))}
+                    aria-haspopup="menu" aria-label={format!("{}: actions", host.name)}
+                    data-lights={format!("node:{id}")} {onclick}>
+                    {name(host)}
+                </button>
+            </li>
+        }
+    };
     let shown = (0..).zip(&hosts).filter(|(lane, _)| !state.folded.contains(lane));
     let names: Vec<&str> =
         state.folded.iter().filter_map(|lane| Some(&*hosts.get(*lane as usize)?.name)).collect();
@@ -181,9 +204,12 @@ fn Field(props: &FieldProps) -> Html {
             aria-keyshortcuts="ArrowLeft ArrowRight ArrowUp ArrowDown Enter W A S D">
             <ul class="lanes" aria-label="Lanes" style={margin}>
                 for (lane, host) in shown {
-                    {fold(format!("Fold the lane of {}", host.name), name(host),
-                        Command::Fold(lane),
-                        state.log.is_none().then(|| format!("node:{}", host.name)))}
+                    {match acts {
+                        true => actions(lane, host),
+                        false => fold(format!("Fold the lane of {}", host.name), name(host),
+                            Command::Fold(lane),
+                            state.log.is_none().then(|| format!("node:{}", view.name(NodeId(lane))))),
+                    }}
                 }
                 if !names.is_empty() {
                     {fold(format!("Unfold {}", names.join(", ")),

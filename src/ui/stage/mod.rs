@@ -4,15 +4,17 @@
 //! can be pressed, focused and read aloud. Each is a component that is rendered again only if it
 //! has changed. Moving parts are painted on a canvas above them by the [`painter`].
 
-mod menu;
+mod overlay;
 mod painter;
 pub mod pointer;
+mod roster;
 pub mod tools;
+mod typing;
 mod unknown;
 
 use std::rc::Rc;
 
-use menu::Menu;
+use overlay::Overlay;
 use painter::Painter;
 use tools::ToolHint;
 use unknown::unknown_events;
@@ -134,8 +136,9 @@ pub fn Stage(props: &StageProps) -> Html {
             if active {
                 <Notes highlights={shell.highlights.clone()} names={view.names} />
                 <ToolHint view={view.clone()} layout={layout.clone()} stage={stage.clone()} />
-                <Menu view={view.clone()} shell={shell.clone()} layout={layout.clone()} />
             }
+            <Overlay view={view.clone()} shell={shell.clone()} layout={layout.clone()}
+                camera={stage.camera} lane={*lane} />
         </div>
     }
 }

@@ -16,13 +16,14 @@ use super::painter::Painter;
 use super::selected_by;
 use crate::draw::network::partition;
 use crate::draw::{Point, between};
+use crate::player::panes::MenuStyle;
+use crate::player::scene::Selection;
+use crate::player::stage::{NUDGE, PendingCommand, StageCommand, Tool};
 use crate::sim::action::{Action, Target};
 use crate::types::NodeId;
+use crate::ui::components::menu;
 use crate::ui::hooks::browser;
 use crate::ui::panel_view::press;
-use crate::ui::state::panes::Context;
-use crate::ui::state::scene::Selection;
-use crate::ui::state::stage::{NUDGE, PendingCommand, StageCommand, Tool};
 use crate::ui::state::store::{Command, Store};
 
 /// The events that the stage handles.
@@ -45,7 +46,7 @@ const SLOP: (f64, f64) = (4.0, 9.0);
 /// After this many milliseconds without movement, a finger opens the menu and can then drag.
 const LONG_PRESS_MS: f64 = 500.0;
 /// Elements on the stage that handle their own clicks.
-const OWN: &str = ".context, .try, .stage-tools, .in-hand";
+const OWN: &str = ".context, .pills, .roster, .typing, .try, .stage-tools, .in-hand";
 
 /// The target of a drag.
 #[derive(Clone, Copy, PartialEq)]
@@ -117,7 +118,7 @@ impl Gestures {
                 (Some(node), Some(key)) => on_arrow_key(&self.store, key, node),
                 (Some(node), None) => self.store.send(Command::TabStop(node)),
                 (None, Some(key)) if matches!(&*key.key(), "Enter" | " ") => {
-                    if press(&self.store, event) {
+                    if self.press_by_key(event, &target) {
                         event.prevent_default();
                     }
                 }
@@ -141,13 +142,22 @@ impl Gestures {
         let Some(mouse) = event.dyn_ref::<MouseEvent>() else { return };
         let at = self.place(mouse);
         match (&*kind, event.dyn_ref::<PointerEvent>()) {
-            ("click", _) => self.click(event, &target, at),
+            ("click", _) => self.click(mouse, &target, at),
             ("contextmenu", _) => self.menu(mouse, &target, at),
             ("pointerdown", Some(pointer)) => self.down(pointer, &target, at),
             ("pointermove", Some(pointer)) => self.drag(pointer, at),
             (_, Some(pointer)) => self.up(pointer, kind == "pointerup"),
             _ => {}
         }
+    }
+
+    /// Opens the menu of the focused element, or goes to its event. Returns false if it has neither.
+    fn press_by_key(&self, event: &Event, target: &Element) -> bool {
+        match selected_by(&self.store, target) {
+            Some(what) => menu::open_at(&self.store, what, target, true),
+            None => return press(&self.store, event),
+        }
+        true
     }
 
     /// The node whose ring has the focus.
@@ -243,21 +253,22 @@ impl Gestures {
             // Before the delay has passed, a finger scrolls the page.
             self.grab.set(Grab::Nothing);
             let (gestures, press, target) = (self.clone(), self.press.get(), target.clone());
+            let anchor = menu::pressed_at(event, &target);
             return browser::later(LONG_PRESS_MS, move || {
-                gestures.long_press(press, &target, at, grab)
+                gestures.long_press(press, &target, (at, anchor), grab)
             });
         }
         self.grab.set(grab);
     }
 
     /// Opens the menu after a finger has rested. From now on it drags the item under it.
-    fn long_press(&self, press: u32, target: &Element, at: Point, grab: Grab) {
+    fn long_press(&self, press: u32, target: &Element, (at, anchor): (Point, Point), grab: Grab) {
         let resting = self.press.get() == press && self.fingers.borrow().len() == 1;
         if !resting || self.tool() != Tool::None || self.moved.get() {
             return;
         }
         self.grab.set(grab);
-        if self.open_menu(target, at) {
+        if self.open_menu(target, at, anchor) {
             self.used.set(true);
         }
     }
@@ -336,7 +347,7 @@ impl Gestures {
         self.store.send(Command::Act(Action::Partition(sides)));
     }
 
-    fn click(&self, event: &Event, target: &Element, at: Point) {
+    fn click(&self, event: &MouseEvent, target: &Element, at: Point) {
         if self.used.replace(false) {
             return;
         }
@@ -354,7 +365,19 @@ impl Gestures {
             Tool::None if target.closest("[data-select^='step:']").ok().flatten().is_some() => {
                 press(&self.store, event);
             }
-            Tool::None => self.store.send(Command::Select(self.what(target, at))),
+            Tool::None => match self.what(target, at) {
+                Some(what) => {
+                    let style = MenuStyle::pills(menu::takes_focus(event));
+                    menu::open(
+                        &self.store,
+                        what,
+                        &self.stage,
+                        menu::pressed_at(event, target),
+                        style,
+                    );
+                }
+                None => menu::close_with(&self.store, Command::Select(None)),
+            },
         }
     }
 
@@ -380,18 +403,16 @@ impl Gestures {
     }
 
     fn menu(&self, event: &MouseEvent, target: &Element, at: Point) {
-        // A menu opened by the keyboard has no pointer position.
-        let keyboard = event.client_x() <= 0 && event.client_y() <= 0;
-        let at = if keyboard { Point { x: 24.0, y: 24.0 } } else { at };
-        if self.tool() != Tool::None || self.open_menu(target, at) {
+        if self.tool() != Tool::None || self.open_menu(target, at, menu::pressed_at(event, target))
+        {
             event.prevent_default();
         }
     }
 
-    fn open_menu(&self, target: &Element, at: Point) -> bool {
+    /// Opens the list of all actions. Returns false if nothing is there.
+    fn open_menu(&self, target: &Element, at: Point, anchor: Point) -> bool {
         let Some(what) = self.what(target, at) else { return false };
-        self.store.send(Command::Select(Some(what)));
-        self.store.send(Command::Context(Some(Context { what, x: at.x, y: at.y })));
+        menu::open(&self.store, what, &self.stage, anchor, MenuStyle::LIST);
         true
     }
 
@@ -416,7 +437,7 @@ fn submit_command(store: &Store, pending: PendingCommand) {
     store.send(Command::Act(action));
 }
 
-/// The arrow keys move the focus from node to node; with Alt they move the node itself. While a
+/// Enter opens the menu of a node. The arrow keys move the focus from node to node; with Alt they move the node itself. While a
 /// tool is in use, they control the tool.
 fn on_arrow_key(store: &Store, event: &KeyboardEvent, node: NodeId) {
     let shell = store.model().shell;
@@ -437,8 +458,9 @@ fn on_arrow_key(store: &Store, event: &KeyboardEvent, node: NodeId) {
             }
         }
         None if key == "Enter" && !event.alt_key() => {
-            store.send(Command::Select(Some(Selection::Node(node))));
-            focus(node);
+            if let Some(card) = event.target().and_then(|it| it.dyn_into::<Element>().ok()) {
+                menu::open_at(store, Selection::Node(node), &card, true);
+            }
         }
         None => return,
     }

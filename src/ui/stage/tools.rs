@@ -7,12 +7,11 @@ use yew::prelude::*;
 
 use crate::draw::network::Layout;
 use crate::draw::network::partition;
-use crate::sim::info::StagePart;
+use crate::player::panes::Dialog;
+use crate::player::query::Controls;
+use crate::player::shell::Shell;
+use crate::player::stage::{Plan, StageCommand, StageState, Tool, WHOLE, ZOOM, hint};
 use crate::ui::components::icons::icon;
-use crate::ui::state::panes::Dialog;
-use crate::ui::state::query::Controls;
-use crate::ui::state::shell::Shell;
-use crate::ui::state::stage::{Plan, StageCommand, StageState, Tool, WHOLE, ZOOM, hint};
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// The tools, without the pen if the run is locked.
@@ -28,9 +27,6 @@ pub fn tools(store: &Store, _: &View, shell: &Shell) -> Html {
     if !offered {
         return Html::default();
     }
-    // If the scenario uses a ring anyway, one button is enough for both.
-    let own = arranged.lanes.iter().any(|lane| lane.parts[..] != [StagePart::Graph]);
-    let ring = arranged.plan.map_or(!own, |plan| plan == Plan::Ring);
     let tool = |change: StageCommand, icon, label, keys, pressed| {
         html! { <ToolButton {icon} {label} {keys} {pressed} onclick={store.on(Command::Stage(change))} /> }
     };
@@ -42,10 +38,8 @@ pub fn tools(store: &Store, _: &View, shell: &Shell) -> Html {
         <div class="stage-tools" role="group" aria-label="Stage tools"
             data-open={arranged.open.to_string()}>
             <div class="set" id="stage-tools">
-                if own {
-                    {plan(None, "rows", "Show the pictures of the scenario", arranged.plan.is_none())}
-                }
-                {plan(Some(Plan::Ring), "ring", "Lay out as a ring", ring)}
+                {plan(None, "rows", "Show the pictures of the scenario", arranged.plan.is_none())}
+                {plan(Some(Plan::Ring), "ring", "Lay out as a ring", chosen(Plan::Ring))}
                 {plan(Some(Plan::Row), "row", "Lay out as a row", chosen(Plan::Row))}
                 {plan(Some(Plan::Tiers), "tiers", "Lay out as tiers", chosen(Plan::Tiers))}
                 <i />
@@ -107,7 +101,8 @@ pub struct ToolHintProps {
 pub fn ToolHint(props: &ToolHintProps) -> Html {
     let store = use_store();
     let ToolHintProps { view, layout, stage } = props;
-    let mut text = hint(&stage.tool, view.names);
+    let cast = store.read(|run| run.session().cast());
+    let mut text = cast.retell(&hint(&stage.tool, view.names));
     let other = match &stage.tool {
         Tool::None => return Html::default(),
         Tool::Move(node, _) if stage.moved(*node) => {
@@ -116,7 +111,7 @@ pub fn ToolHint(props: &ToolHintProps) -> Html {
         Tool::Move(..) | Tool::PickNode(_) => None,
         Tool::Pen(line) => {
             if let Some(sides) = partition::split(layout, line) {
-                text = partition::names(view.names, &sides).join(" | ");
+                text = cast.retell(&partition::names(view.names, &sides).join(" | "));
             }
             Some(("Choose the sides…", Command::Dialog(Some(Dialog::Partition))))
         }

@@ -5,9 +5,9 @@ use std::f64::consts::FRAC_1_SQRT_2;
 use yew::{Html, html};
 
 use crate::draw::{Point, fixed};
+use crate::player::scene::Scene;
+use crate::player::spacetime::DiagramState;
 use crate::types::NodeId;
-use crate::ui::state::scene::Scene;
-use crate::ui::state::spacetime::DiagramState;
 
 /// Draws badges for the stage while an event is selected: how many events of each other node its
 /// node did not know of. `place` returns the centre and the radius of a node.

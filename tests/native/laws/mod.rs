@@ -7,6 +7,7 @@ mod checks_can_fail;
 mod explaining;
 mod fuzzing;
 mod golden;
+mod offers;
 
 use std::collections::BTreeSet;
 
