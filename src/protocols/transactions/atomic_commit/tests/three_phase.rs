@@ -111,7 +111,7 @@ fn the_client_of_an_audit_is_not_told_ok() {
     let mut lab = Lab::prepared("three_phase", N2, "audit");
     lab.get(N1, Msg::PreCommit(1));
     lab.time_out();
-    assert_eq!(lab.time_out(), COMMITS[..3]);
+    assert_eq!(lab.time_out(), COMMITS[1..]);
 }
 
 #[test]
