@@ -63,7 +63,7 @@ pub const RULES: &[RuleGroup] = &[
         on: &[Trigger::Any],
         rules: &[
             Rule::noted(
-                "Record a conflict if it has replaced what a concurrent transaction has read.",
+                "Keep track of writes that replace what a concurrent transaction has read.",
                 &["conflict_recorded"],
             )
             .flaws(&["ssi_edge_missing"]),
