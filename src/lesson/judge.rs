@@ -8,29 +8,49 @@ use crate::sim::session::Session;
 
 /// A condition, parsed for the runs of one scenario.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Condition(Expectation);
+pub struct Condition {
+    what: Expectation,
+    negated: bool,
+}
 
 impl Condition {
-    /// Reads a fact (`count leader = 2`), or `violated PROPERTY`, in the words of a scenario. The
-    /// error is one line that says what was expected.
-    pub fn read(scenario: &str, text: &str) -> Result<Condition, String> {
+    /// Reads a fact (`count leader = 2`), or `violated PROPERTY`, in the words of a scenario, or
+    /// `not` and one of them. The error is one line that says what was expected.
+    pub fn read(scenario: &str, whole: &str) -> Result<Condition, String> {
+        let (text, negated) = whole.strip_prefix("not ").map_or((whole, false), |it| (it, true));
         let head = if text.starts_with("violated ") { "expect" } else { "expect at 0s" };
         let line = format!("{head} {text}");
         let parsed = parse(&format!("{}\n{line}\n", scenario.trim_end()));
         let last = parsed.scenario.as_ref().and_then(|scenario| scenario.expects.last());
         match (parsed.diagnostics.first(), last) {
-            (None, Some(expect)) => Ok(Condition(expect.what.clone())),
-            (Some(diagnostic), _) => Err(format!("`{text}`: {diagnostic}")),
-            (None, None) => Err(format!("`{text}` is not a condition")),
+            (None, Some(expect)) => Ok(Condition { what: expect.what.clone(), negated }),
+            // The position is that of a line which the author has not written.
+            (Some(fault), _) if fault.expected.is_empty() => {
+                Err(format!("`{whole}`: {}", fault.message))
+            }
+            (Some(fault), _) => {
+                Err(format!("`{whole}`: {}; expected {}", fault.message, fault.expected))
+            }
+            (None, None) => Err(format!("`{whole}` is not a condition")),
         }
     }
 
     /// True if the condition holds at the present position.
     pub fn holds(&self, session: &dyn Session) -> bool {
-        match &self.0 {
-            Expectation::Fact(When::At(_), fact) => Scene::new(session).judge(fact).is_ok(),
-            Expectation::Violated(property) => session.verdicts()[*property].broken(),
-            _ => false,
+        self.check(session).is_ok()
+    }
+
+    /// Checks the condition at the present position. The error says what is so instead.
+    pub fn check(&self, session: &dyn Session) -> Result<(), String> {
+        let plain = match &self.what {
+            Expectation::Fact(When::At(_), fact) => Scene::new(session).judge(fact).map(|_| ()),
+            Expectation::Violated(property) if session.verdicts()[*property].broken() => Ok(()),
+            _ => Err("the property holds".to_string()),
+        };
+        match (self.negated, plain) {
+            (false, plain) => plain,
+            (true, Ok(())) => Err("the opposite is true".to_string()),
+            (true, Err(_)) => Ok(()),
         }
     }
 }

@@ -5,6 +5,7 @@
 //! predicts and does is judged by the engine, through the same conditions as `expect` lines of a
 //! scenario ([`judge`]). `docs/lessons.md` describes the format.
 
+pub mod attempt;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod definitions;
 pub mod judge;
@@ -12,6 +13,7 @@ pub mod judge;
 pub mod library;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod read;
+pub mod review;
 
 use serde::{Deserialize, Serialize};
 
@@ -66,6 +68,22 @@ pub struct Step {
     pub play_to: Option<Time>,
     /// What the reader does.
     pub task: Task,
+    /// The claims of the text, as conditions that hold where the run waits for the reader.
+    #[serde(default)]
+    pub facts: Vec<String>,
+    /// The line of its heading in the file.
+    #[serde(default)]
+    pub line: usize,
+    /// The line of the file at which its scenario begins.
+    #[serde(default)]
+    pub scenario_line: usize,
+}
+
+impl Step {
+    /// The time at which the run waits for the reader.
+    pub fn rests_at(&self) -> Time {
+        self.play_to.unwrap_or(self.at)
+    }
 }
 
 /// What a step asks of the reader.
@@ -92,6 +110,9 @@ pub struct Prediction {
     pub answers: Answers,
     /// The explanation of the result, as HTML.
     pub why: String,
+    /// The claims of the explanation, as conditions that hold at `until`.
+    #[serde(default)]
+    pub facts: Vec<String>,
 }
 
 /// The answers to choose from.
@@ -111,10 +132,13 @@ pub struct Choice {
     pub text: String,
     /// The condition, as written after `expect at …`.
     pub when: String,
+    /// Why the sentence is wrong, as HTML; empty for the right one.
+    #[serde(default)]
+    pub why_not: String,
 }
 
 /// A goal for the reader to reach.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Exercise {
     /// The text, as HTML.
     pub goal: String,
@@ -128,6 +152,46 @@ pub struct Exercise {
     pub actions: Vec<Suggestion>,
     /// A solution, as action lines of a scenario. Tests run it, and readers can view it.
     pub solution: Vec<String>,
+    /// Further conditions that must hold together with `done_when`.
+    #[serde(default)]
+    pub also: Vec<String>,
+    /// Conditions that end an attempt as a failure.
+    #[serde(default)]
+    pub fails_when: Vec<Failure>,
+    /// The first words of the actions that the reader must not take: `crash`.
+    #[serde(default)]
+    pub without: Vec<String>,
+    /// The maximum number of faults that the reader may inject.
+    #[serde(default)]
+    pub faults_max: Option<usize>,
+    /// The labels of the buttons that solve the exercise, in order. With them the exercise goes by
+    /// turns: time passes only while a button says `wait`.
+    #[serde(default)]
+    pub moves: Vec<String>,
+    /// Attempts that look right and fail.
+    #[serde(default)]
+    pub wrong: Vec<WrongAttempt>,
+    /// The claims of the explanation, as conditions that hold when the solution reaches the goal.
+    #[serde(default)]
+    pub facts: Vec<String>,
+}
+
+/// A condition that ends an attempt.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Failure {
+    /// What the reader is told, as plain text.
+    pub text: String,
+    /// The condition.
+    pub when: String,
+}
+
+/// An attempt that looks right and fails.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct WrongAttempt {
+    /// The labels of its buttons, in order.
+    pub moves: Vec<String>,
+    /// Why it fails, as HTML.
+    pub why: String,
 }
 
 /// Something to try, as a button.
@@ -135,6 +199,7 @@ pub struct Exercise {
 pub struct Suggestion {
     /// The button's label.
     pub text: String,
-    /// The action, as in a scenario without its time.
+    /// The action, as in a scenario without its time. `;` separates several, and `wait 50ms` among
+    /// them lets time pass.
     pub action: String,
 }

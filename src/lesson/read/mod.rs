@@ -4,22 +4,43 @@
 //! begins a step. Fenced blocks say what the stage does and what the reader is asked: `scenario`,
 //! `stage`, `predict`, `exercise`, `explore`. Everything else is text.
 
-use pulldown_cmark::{
-    CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd, TextMergeStream, html,
-};
+mod blocks;
+mod markup;
 
-use super::definitions::explain;
-use super::{Answers, Choice, Exercise, Lesson, Next, Prediction, Step, Suggestion, Task};
+use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
+
+use self::blocks::read_block;
+use super::{Lesson, Next, Step, Task};
 use crate::protocols::{self, Family};
-use crate::scenario::units::read_time;
 use crate::types::Time;
 
+/// The maximum size of a lesson's file, in bytes.
+pub const BYTES_MAX: usize = 64 * 1024;
+
+/// The maximum number of steps.
+pub const STEPS_MAX: usize = 50;
+
+/// Returns true if a text begins like a lesson: with the line that opens its front matter.
+pub fn is_lesson(text: &str) -> bool {
+    let text = text.trim_start_matches(|letter: char| letter.is_whitespace() || letter == BOM);
+    text.split(['\n', '\r']).next().is_some_and(|line| line.trim_end() == "---")
+}
+
+const BOM: char = '\u{feff}';
+
 /// Returns the lesson that a file holds. The error names the line, and what was expected there.
+///
+/// The file may be a stranger's: the lesson's HTML has only text, plain formatting and links.
 pub fn read(id: &str, text: &str) -> Result<Lesson, String> {
-    let (head, body, first) = split_head(text)?;
+    if text.len() > BYTES_MAX {
+        let (size, most) = (text.len(), BYTES_MAX / 1024);
+        return Err(at(1, &format!("the file has {size} bytes; a lesson has at most {most} KiB")));
+    }
+    let text = text.trim_start_matches(BOM).replace("\r\n", "\n").replace('\r', "\n");
+    let (head, body, first) = split_head(&text)?;
     let about = head.iter().find(|(_, key, _)| *key == "about");
-    let family = match about.map(|(line, _, id)| (line, protocols::find(id))) {
-        Some((_, Some(entry))) => entry.family,
+    let family = match about.map(|(line, _, id)| (line, protocols::listing(id))) {
+        Some((_, Some(listing))) => listing.family,
         Some((line, None)) => return Err(at(*line, "`about` needs the id of a protocol")),
         None => return Err(at(1, "the front matter has no `about`")),
     };
@@ -63,7 +84,10 @@ pub fn read(id: &str, text: &str) -> Result<Lesson, String> {
         None if lesson.steps.is_empty() => {
             Err(at(first, "a lesson needs a step: a heading `## …`"))
         }
-        None => Ok(lesson),
+        None => match lesson.steps.get(STEPS_MAX) {
+            Some(step) => Err(at(step.line, &format!("a lesson has at most {STEPS_MAX} steps"))),
+            None => Ok(lesson),
+        },
     }
 }
 
@@ -83,12 +107,18 @@ type Entry<'a> = (usize, &'a str, &'a str);
 
 /// Splits off the front matter, and returns the line at which the text begins.
 fn split_head(text: &str) -> Result<(Vec<Entry<'_>>, &str, usize), String> {
-    let rest =
-        text.strip_prefix("---\n").ok_or_else(|| at(1, "expected `---` and the front matter"))?;
-    let (head, body) =
-        rest.split_once("\n---\n").ok_or_else(|| at(1, "the front matter has no end: `---`"))?;
-    let lines = head.lines().count();
-    Ok((entries(head, 2)?, body, lines + 3))
+    let mut end = 0;
+    let mut lines = text.split_inclusive('\n').enumerate().map(|(index, line)| {
+        end += line.len();
+        (index + 1, line.trim(), end - line.len()..end)
+    });
+    let opening = lines.find(|(_, line, _)| !line.is_empty()).filter(|(_, line, _)| *line == "---");
+    let (first, _, opening) =
+        opening.ok_or_else(|| at(1, "expected `---` and the front matter"))?;
+    let closing = lines.find(|(_, line, _)| *line == "---");
+    let (last, _, closing) =
+        closing.ok_or_else(|| at(first, "the front matter has no end: `---`"))?;
+    Ok((entries(&text[opening.end..closing.start], first + 1)?, &text[closing.end..], last + 1))
 }
 
 fn entries(block: &str, first: usize) -> Result<Vec<Entry<'_>>, String> {
@@ -101,17 +131,11 @@ fn entries(block: &str, first: usize) -> Result<Vec<Entry<'_>>, String> {
     entries.collect()
 }
 
-/// The step that is being parsed.
-struct Draft {
-    step: Step,
-    line: usize,
-}
-
 fn read_steps(body: &str, first: usize, family: Family) -> Result<Vec<Step>, String> {
     let line_of = |offset: usize| first + body[..offset].matches('\n').count();
-    let mut scenario = String::new();
+    let mut scenario = (0, String::new());
     let mut steps: Vec<Step> = Vec::new();
-    let mut draft: Option<Draft> = None;
+    let mut draft: Option<Step> = None;
     let mut begin = 0;
     let mut text: Vec<Event<'_>> = Vec::new();
     let mut events = Parser::new_ext(body, Options::empty()).into_offset_iter();
@@ -128,15 +152,17 @@ fn read_steps(body: &str, first: usize, family: Family) -> Result<Vec<Step>, Str
                         _ => {}
                     }
                 }
-                let step = Step {
+                draft = Some(Step {
                     title,
                     html: String::new(),
                     scenario: String::new(),
                     at: begin,
                     play_to: None,
                     task: Task::Read,
-                };
-                draft = Some(Draft { step, line: line_of(range.start) });
+                    facts: Vec::new(),
+                    scenario_line: 0,
+                    line: line_of(range.start),
+                });
             }
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(kind)))
                 if KINDS.contains(&&*kind) =>
@@ -153,14 +179,14 @@ fn read_steps(body: &str, first: usize, family: Family) -> Result<Vec<Step>, Str
                 if &*kind == "scenario" {
                     // It ends the step before it, and the next one begins at its start.
                     finish(&mut steps, draft.take(), &mut text, &scenario, family)?;
-                    scenario = block;
+                    scenario = (line, block);
                     begin = 0;
                     continue;
                 }
                 let draft = draft.as_mut();
                 let draft =
                     draft.ok_or_else(|| at(line, "expected a step heading first: `## …`"))?;
-                read_block(&mut draft.step, &kind, &block, line, family)?;
+                read_block(draft, &kind, &block, line, family)?;
             }
             event if draft.is_some() => text.push(event),
             _ => {}
@@ -176,140 +202,31 @@ const KINDS: &[&str] = &["scenario", "stage", "predict", "exercise", "explore"];
 fn end_of(step: &Step) -> Time {
     match &step.task {
         Task::Predict(prediction) => prediction.until,
-        _ => step.play_to.unwrap_or(step.at),
+        _ => step.rests_at(),
     }
 }
 
 /// Adds a finished step, and returns the time of the run after it.
 fn finish(
     steps: &mut Vec<Step>,
-    draft: Option<Draft>,
+    draft: Option<Step>,
     text: &mut Vec<Event<'_>>,
-    scenario: &str,
+    (scenario_line, scenario): &(usize, String),
     family: Family,
 ) -> Result<Option<Time>, String> {
-    let Some(Draft { mut step, line }) = draft else { return Ok(None) };
-    html::push_html(&mut step.html, explain(TextMergeStream::new(text.drain(..)), family));
+    let Some(mut step) = draft else { return Ok(None) };
+    let line = step.line;
+    step.html = markup::html(text.drain(..), family);
     if scenario.is_empty() {
         return Err(at(line, "there is no ```scenario block before the end of this step"));
     }
-    step.scenario = scenario.to_string();
+    (step.scenario_line, step.scenario) = (*scenario_line, scenario.clone());
     if step.play_to.is_some_and(|to| to < step.at) {
         return Err(at(line, "the run cannot play to a time before it begins"));
     }
     let end = end_of(&step);
     steps.push(step);
     Ok(Some(end))
-}
-
-fn read_block(
-    step: &mut Step,
-    kind: &str,
-    block: &str,
-    line: usize,
-    family: Family,
-) -> Result<(), String> {
-    let inline = |text| inline(text, family);
-    let entries = entries(block, line)?;
-    let time = |line, value| read_time(value).map_err(|error| at(line, &error.to_string()));
-    match kind {
-        "stage" => {
-            for (line, key, value) in entries {
-                match key {
-                    "at" => step.at = time(line, value)?,
-                    "play to" => step.play_to = Some(time(line, value)?),
-                    _ => return Err(at(line, &unknown(key, &["at", "play to"]))),
-                }
-            }
-        }
-        "predict" => {
-            let (mut question, mut why, mut until) = (String::new(), String::new(), None);
-            let (mut choices, mut server) = (Vec::new(), None);
-            for (line, key, value) in entries {
-                match key {
-                    "question" => question = inline(value),
-                    "run to" => until = Some(time(line, value)?),
-                    "choice" => {
-                        let (text, when) = parts(line, value)?;
-                        choices.push(Choice { text, when });
-                    }
-                    "server" => server = Some(value.to_string()),
-                    "why" => why = inline(value),
-                    _ => {
-                        let known = ["question", "run to", "choice", "server", "why"];
-                        return Err(at(line, &unknown(key, &known)));
-                    }
-                }
-            }
-            let until = until.ok_or_else(|| at(line, "`run to: TIME` is missing"))?;
-            let answers = match (server, choices.len()) {
-                (Some(condition), 0) => Answers::Server(condition),
-                (None, 2..) => Answers::Choices(choices),
-                _ => {
-                    return Err(at(
-                        line,
-                        "expected at least two `choice` lines, or one `server` line",
-                    ));
-                }
-            };
-            step.task = Task::Predict(Prediction { question, until, answers, why });
-        }
-        "exercise" => {
-            let mut exercise = Exercise {
-                goal: String::new(),
-                done_when: String::new(),
-                why: String::new(),
-                hints: Vec::new(),
-                actions: Vec::new(),
-                solution: Vec::new(),
-            };
-            for (line, key, value) in entries {
-                match key {
-                    "goal" => exercise.goal = inline(value),
-                    "done when" => exercise.done_when = value.to_string(),
-                    "why" => exercise.why = inline(value),
-                    "hint" => exercise.hints.push(inline(value)),
-                    "try" => exercise.actions.push(suggestion(line, value)?),
-                    "solution" => exercise.solution.push(value.to_string()),
-                    _ => {
-                        let known = ["goal", "done when", "why", "hint", "try", "solution"];
-                        return Err(at(line, &unknown(key, &known)));
-                    }
-                }
-            }
-            step.task = Task::Exercise(exercise);
-        }
-        _ => {
-            let mut suggestions = Vec::new();
-            for (line, key, value) in entries {
-                if key != "try" {
-                    return Err(at(line, &unknown(key, &["try"])));
-                }
-                suggestions.push(suggestion(line, value)?);
-            }
-            step.task = Task::Explore(suggestions);
-        }
-    }
-    Ok(())
-}
-
-fn suggestion(line: usize, value: &str) -> Result<Suggestion, String> {
-    let (text, action) = parts(line, value)?;
-    Ok(Suggestion { text, action })
-}
-
-/// Splits `text | condition` at the first bar. A partition or a list of siblings has more of them.
-fn parts(line: usize, value: &str) -> Result<(String, String), String> {
-    let (text, rest) = value.split_once(" | ").ok_or_else(|| at(line, "expected `text | …`"))?;
-    Ok((text.trim().to_string(), rest.trim().to_string()))
-}
-
-/// One line of Markdown as HTML, without the paragraph around it.
-fn inline(text: &str, family: Family) -> String {
-    let mut out = String::new();
-    html::push_html(&mut out, explain(TextMergeStream::new(Parser::new(text)), family));
-    let out = out.trim();
-    out.strip_prefix("<p>").and_then(|rest| rest.strip_suffix("</p>")).unwrap_or(out).to_string()
 }
 
 #[cfg(test)]
@@ -322,7 +239,7 @@ mod tests {
     #[test]
     fn steps_have_texts_and_tasks_and_go_on_where_the_last_ended() {
         let text = format!(
-            "{HEAD}\n```scenario\nraft nodes=3\n```\n\n## One\nSome *text*.\n\n```stage\nplay to: 0.2s\n```\n\
+            "{HEAD}\n```scenario\ninterleave 1\nraft nodes=3\n```\n\n## One\nSome *text*.\n\n```stage\nplay to: 0.2s\n```\n\
              ## Two\n\n```predict\nquestion: Who?\nrun to: 0.5s\nserver: it role leader\nwhy: `n1` did.\n```\n"
         );
         let lesson = read("x", &text).expect("a lesson");
@@ -336,16 +253,29 @@ mod tests {
     }
 
     #[test]
+    fn line_ends_and_a_byte_order_mark_make_no_difference() {
+        let text = format!("{HEAD}```scenario\ninterleave 1\nraft\n```\n## One\nText.\n");
+        let plain = read("x", &text).expect("a lesson");
+        let saved = [text.replace('\n', "\r\n"), text.replace('\n', "\r"), format!("{BOM}{text}")];
+        for text in saved {
+            assert!(is_lesson(&text));
+            assert_eq!(read("x", &text).as_ref(), Ok(&plain));
+        }
+        let long = format!("{text}{}", "a".repeat(BYTES_MAX));
+        assert!(read("x", &long).unwrap_err().contains("at most 64 KiB"));
+    }
+
+    #[test]
     fn errors_name_the_line_and_what_was_expected() {
         let cases = [
             ("## One\n", "line 9: there is no ```scenario"),
             (
-                "```scenario\nraft\n```\n## One\n```stage\nto: 1s\n```\n",
-                "line 14: `to` is not known here; expected at",
+                "```scenario\ninterleave 1\nraft\n```\n## One\n```stage\nto: 1s\n```\n",
+                "line 15: `to` is not known here; expected at",
             ),
             (
-                "```scenario\nraft\n```\n## One\n```predict\nrun to: 1s\nchoice: A | x\n```\n",
-                "line 14: expected at least two",
+                "```scenario\ninterleave 1\nraft\n```\n## One\n```predict\nrun to: 1s\nchoice: A | x\n```\n",
+                "line 15: expected at least two",
             ),
         ];
         for (body, message) in cases {

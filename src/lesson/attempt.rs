@@ -1,0 +1,318 @@
+//! Attempts at an exercise, and their verdicts.
+//!
+//! An attempt is judged by a replay of the lesson's own scenario with the reader's actions. So the
+//! page, the tests and the grading of homework agree, and nothing but actions can solve an exercise.
+
+use std::ops::ControlFlow;
+
+use serde::{Deserialize, Serialize};
+
+use super::judge::Condition;
+use super::{Exercise, Step, Suggestion};
+use crate::scenario::action::{ActionContext, parse_action, print_action, print_scheduled};
+use crate::scenario::limits::MAX_TIME;
+use crate::scenario::units::{read_moment, read_time};
+use crate::scenario::{Scenario, parse};
+use crate::sim::action::{Action, Scheduled};
+use crate::sim::session::{Session, Watch};
+use crate::types::Time;
+
+/// A replay ends after this many events, so that no lesson and no attempt keeps a reader waiting.
+pub const EVENTS_MAX: u64 = 50_000;
+
+/// The number of actions in an attempt.
+const ACTIONS_MAX: usize = 200;
+
+/// What a reader has done in an exercise.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Attempt {
+    /// The actions, as lines of a scenario: `at 0.15s cut n1 > n2`.
+    pub actions: Vec<String>,
+    /// The time that the run has reached.
+    pub until: Time,
+}
+
+/// The result of an attempt.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// The goal is not reached yet.
+    Open,
+    /// The goal was reached at this time.
+    Solved(Time),
+    /// The attempt has broken a rule of the exercise. The sentence says which.
+    Failed(String),
+}
+
+/// One part of what a button does.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Move<'a> {
+    /// An action, as in a scenario without its time.
+    Act(&'a str),
+    /// Time passes.
+    Wait(Time),
+}
+
+impl Suggestion {
+    /// Returns what the button does, in order. The error names a wrong time.
+    pub fn moves(&self) -> Result<Vec<Move<'_>>, String> {
+        let moves =
+            self.action.split(';').map(str::trim).map(|part| match part.strip_prefix("wait ") {
+                Some(time) => {
+                    read_time(time.trim()).map(Move::Wait).map_err(|why| format!("`{part}`: {why}"))
+                }
+                None => Ok(Move::Act(part)),
+            });
+        moves.collect()
+    }
+}
+
+impl Attempt {
+    /// The actions that a reader has taken in a run up to its present position.
+    pub fn of(session: &dyn Session) -> Attempt {
+        let (names, until) = (session.names(), session.now());
+        let script = session.setup().script.iter();
+        let taken = script.filter(|it| it.recorded && it.moment.at <= until);
+        Attempt { actions: taken.map(|it| print_scheduled(it, names)).collect(), until }
+    }
+
+    /// The attempt of a reader who presses the buttons with these labels.
+    pub fn by_buttons(
+        step: &Step,
+        exercise: &Exercise,
+        labels: &[String],
+    ) -> Result<Attempt, String> {
+        let scenario = scenario_of(step)?;
+        let mut session = scenario.start_alone(Watch::PROPERTIES)?;
+        advance(&mut *session, step.rests_at())?;
+        for label in labels {
+            let button = exercise.actions.iter().find(|button| button.text == *label);
+            let button = button.ok_or_else(|| format!("there is no button `{label}`"))?;
+            for part in button.moves()? {
+                match part {
+                    Move::Act(text) => session.act(read_action(&scenario, text)?)?,
+                    Move::Wait(length) => {
+                        let end = session.now().saturating_add(length);
+                        advance(&mut *session, end)?;
+                    }
+                }
+            }
+        }
+        Ok(Attempt::of(&*session))
+    }
+
+    /// The attempt that an exercise gives as its solution.
+    pub fn solution(step: &Step, exercise: &Exercise) -> Result<Attempt, String> {
+        if !exercise.moves.is_empty() {
+            return Attempt::by_buttons(step, exercise, &exercise.moves);
+        }
+        let text = format!("{}\n{}\n", step.scenario.trim_end(), exercise.solution.join("\n"));
+        Ok(Attempt { actions: exercise.solution.clone(), until: read_scenario(&text)?.until })
+    }
+}
+
+impl Exercise {
+    /// Judges an attempt at this exercise of `step`. The error says what cannot be read.
+    pub fn judge(&self, step: &Step, attempt: &Attempt) -> Result<Verdict, String> {
+        self.replay(step, attempt).map(|(verdict, _)| verdict)
+    }
+
+    /// Judges an attempt, and returns the run at the position that has decided it.
+    pub fn replay(
+        &self,
+        step: &Step,
+        attempt: &Attempt,
+    ) -> Result<(Verdict, Box<dyn Session>), String> {
+        if attempt.actions.len() > ACTIONS_MAX {
+            return Err(format!("an attempt has at most {ACTIONS_MAX} actions"));
+        }
+        let mut scenario = scenario_of(step)?;
+        let actions = attempt.actions.iter().map(|line| read_line(&scenario, line));
+        let mut actions: Vec<Scheduled> = actions.collect::<Result<_, _>>()?;
+        actions.sort_by_key(|scheduled| scheduled.moment);
+        let breach = self.breach(step, &scenario, &actions);
+
+        // The goal counts only if it is reached before a forbidden action.
+        let (allowed, until) = match &breach {
+            Some((place, _)) => (*place, actions[*place].moment.at.min(attempt.until)),
+            None => (actions.len(), attempt.until),
+        };
+        scenario.setup.script.extend(actions.into_iter().take(allowed));
+        let mut session = scenario.start_alone(Watch::PROPERTIES)?;
+        let verdict = match (self.watch(step, &mut *session, until)?, breach) {
+            (Verdict::Open, Some((_, why))) => Verdict::Failed(why),
+            (verdict, _) => verdict,
+        };
+        Ok((verdict, session))
+    }
+
+    /// Returns the first action that the exercise does not allow, by its index, with the reason.
+    fn breach(
+        &self,
+        step: &Step,
+        scenario: &Scenario,
+        actions: &[Scheduled],
+    ) -> Option<(usize, String)> {
+        let mut faults = 0;
+        actions.iter().enumerate().find_map(|(place, Scheduled { moment, action, .. })| {
+            faults += usize::from(is_fault(action));
+            let text = print_action(action, scenario.names());
+            let verb = self.without.iter().find(|verb| text.split(' ').next() == Some(verb));
+            let why = match (verb, self.faults_max) {
+                _ if moment.at < step.at => {
+                    "An action comes before the exercise begins.".to_string()
+                }
+                (Some(verb), _) => format!("This exercise does not allow the action “{verb}”."),
+                (_, Some(most)) if faults > most => {
+                    format!("That is fault number {faults}, and this exercise allows {most}.")
+                }
+                _ => return None,
+            };
+            Some((place, why))
+        })
+    }
+
+    /// Runs until the goal is reached, the attempt fails, or the time is over.
+    fn watch(
+        &self,
+        step: &Step,
+        session: &mut dyn Session,
+        until: Time,
+    ) -> Result<Verdict, String> {
+        let read = |text: &String| Condition::read(&step.scenario, text);
+        let goals = std::iter::once(&self.done_when).chain(&self.also).map(read);
+        let goals: Vec<Condition> = goals.collect::<Result<_, _>>()?;
+        let failures =
+            self.fails_when.iter().map(|failure| Ok((read(&failure.when)?, &failure.text)));
+        let failures: Vec<(Condition, &String)> = failures.collect::<Result<_, String>>()?;
+        let decide = |session: &dyn Session| {
+            if let Some((_, text)) = failures.iter().find(|(when, _)| when.holds(session)) {
+                return ControlFlow::Break(Verdict::Failed((*text).clone()));
+            }
+            match goals.iter().all(|goal| goal.holds(session)) {
+                true => ControlFlow::Break(Verdict::Solved(session.now())),
+                false => ControlFlow::Continue(()),
+            }
+        };
+
+        advance(session, step.at.min(until))?;
+        loop {
+            if let ControlFlow::Break(verdict) = decide(session) {
+                return Ok(verdict);
+            }
+            if session.next_at().is_none_or(|at| at > until) {
+                return Ok(Verdict::Open);
+            }
+            if session.step_count() >= EVENTS_MAX {
+                return Ok(Verdict::Failed("The run has gone on for too long.".to_string()));
+            }
+            session.step();
+        }
+    }
+}
+
+/// Returns true for an action that does damage. Requests and repairs do none.
+fn is_fault(action: &Action) -> bool {
+    !matches!(
+        action,
+        Action::Request { .. }
+            | Action::Command { .. }
+            | Action::Restart(_)
+            | Action::Resume(_)
+            | Action::Release(..)
+            | Action::Heal
+            | Action::Deliver(_)
+    )
+}
+
+/// Runs to a time, as the page does.
+pub(super) fn advance(session: &mut dyn Session, time: Time) -> Result<(), String> {
+    let time = time.min(MAX_TIME);
+    session.run_to(time, EVENTS_MAX.saturating_sub(session.step_count()));
+    match session.next_at() {
+        Some(at) if at <= time => Err(format!("the run has more than {EVENTS_MAX} events")),
+        _ => Ok(()),
+    }
+}
+
+pub(super) fn scenario_of(step: &Step) -> Result<Scenario, String> {
+    read_scenario(&step.scenario)
+}
+
+fn read_scenario(text: &str) -> Result<Scenario, String> {
+    let parsed = parse(text);
+    match parsed.diagnostics.first() {
+        Some(fault) => Err(format!("in the scenario, {fault}")),
+        None => parsed.scenario.ok_or_else(|| "the scenario's engine is not loaded".to_string()),
+    }
+}
+
+pub(super) fn read_action(scenario: &Scenario, text: &str) -> Result<Action, String> {
+    let known = ActionContext { entry: scenario.entry, names: scenario.names() };
+    parse_action(text, known).map_err(|fault| format!("`{text}`: {}", fault.message))
+}
+
+/// Reads `at TIME ACTION`, and no other line of a scenario.
+fn read_line(scenario: &Scenario, line: &str) -> Result<Scheduled, String> {
+    let parts = line.trim().strip_prefix("at ").and_then(|rest| rest.trim_start().split_once(' '));
+    let (moment, action) = parts.ok_or_else(|| format!("`{line}`: expected `at TIME ACTION`"))?;
+    let moment = read_moment(moment).map_err(|why| format!("`{line}`: {why}"))?;
+    Ok(Scheduled { moment, action: read_action(scenario, action)?, recorded: true })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lesson::Task;
+    use crate::lesson::read::read;
+
+    const LESSON: &str = "---\ntitle: T\nquestion: Q?\ntopic: T\nabout: raft\ndescription: D.\n---\n\
+        ```scenario\ninterleave 1\nraft nodes=3 clients=1\nseed 1\nuntil 2s\n```\n\
+        ## Two leaders\n```stage\nat: 1s\n```\n```exercise\ngoal: G.\n\
+        done when: count leader = 2\nwithout: crash\nfaults: 2\n\
+        fails when: A server is paused. | count paused = 1\n\
+        try: Cut off | isolate leader\ntry: Wait | wait 1s\nmoves: Cut off; Wait\n```\n";
+
+    fn judge(actions: &[&str]) -> Result<Verdict, String> {
+        let lesson = read("x", LESSON).expect("a lesson");
+        let Task::Exercise(exercise) = &lesson.steps[0].task else { panic!("an exercise") };
+        let actions = actions.iter().map(|line| line.to_string()).collect();
+        exercise.judge(&lesson.steps[0], &Attempt { actions, until: 3_000_000 })
+    }
+
+    #[test]
+    fn buttons_act_and_wait_from_where_the_step_rests() {
+        let lesson = read("x", LESSON).expect("a lesson");
+        let Task::Exercise(exercise) = &lesson.steps[0].task else { panic!("an exercise") };
+        let attempt = Attempt::solution(&lesson.steps[0], exercise).expect("an attempt");
+        assert_eq!(attempt.actions, ["at 1s isolate leader"]);
+        assert_eq!(attempt.until, 2_000_000);
+        assert!(matches!(exercise.judge(&lesson.steps[0], &attempt), Ok(Verdict::Solved(_))));
+    }
+
+    #[test]
+    fn an_attempt_that_breaks_a_rule_fails_with_that_rule() {
+        assert_eq!(judge(&[]), Ok(Verdict::Open));
+        for (actions, why) in [
+            (&["at 1s crash followers", "at 1s isolate leader"][..], "“crash”"),
+            (&["at 0.5s isolate leader"], "before the exercise begins"),
+            (&["at 1s cut n1 c1", "at 1s cut n2 c1", "at 1s isolate leader"], "fault number 3"),
+            (&["at 1s pause n1"], "A server is paused."),
+        ] {
+            let verdict = judge(actions);
+            assert!(matches!(&verdict, Ok(Verdict::Failed(it)) if it.contains(why)), "{verdict:?}");
+        }
+    }
+
+    #[test]
+    fn a_forbidden_action_after_the_goal_does_not_undo_it() {
+        let verdict = judge(&["at 1s isolate leader", "at 2.5s crash n1"]);
+        assert!(matches!(verdict, Ok(Verdict::Solved(_))), "{verdict:?}");
+    }
+
+    #[test]
+    fn an_attempt_holds_nothing_but_actions() {
+        for line in ["flaw quorum_too_small", "at 1s heal\nflaw quorum_too_small", "seed 2"] {
+            assert!(judge(&[line]).is_err(), "{line}");
+        }
+    }
+}

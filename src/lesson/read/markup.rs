@@ -1,0 +1,74 @@
+//! Markdown as HTML that is safe to show, whoever has written it.
+//!
+//! HTML in the source is shown as text. An image becomes a link, so that a lesson makes no request.
+//! A link keeps its target only if that is a page.
+
+use pulldown_cmark::{Event, Parser, Tag, TagEnd, TextMergeStream, html};
+
+use crate::lesson::definitions::explain;
+use crate::protocols::Family;
+
+const SCHEMES: [&str; 3] = ["http", "https", "mailto"];
+
+/// Returns the HTML of a text, with the glossary's terms explained.
+pub fn html<'a>(events: impl Iterator<Item = Event<'a>>, family: Family) -> String {
+    // For each open link, whether it has kept its target.
+    let mut links = Vec::new();
+    let safe = events.filter_map(|event| match event {
+        Event::Html(text) | Event::InlineHtml(text) => Some(Event::Text(text)),
+        Event::Start(Tag::HtmlBlock) => Some(Event::Start(Tag::Paragraph)),
+        Event::End(TagEnd::HtmlBlock) => Some(Event::End(TagEnd::Paragraph)),
+        Event::Start(
+            Tag::Link { link_type, dest_url, title, id }
+            | Tag::Image { link_type, dest_url, title, id },
+        ) => {
+            let is_kept = is_page(&dest_url) && !links.contains(&true);
+            links.push(is_kept);
+            is_kept.then_some(Event::Start(Tag::Link { link_type, dest_url, title, id }))
+        }
+        Event::End(TagEnd::Link | TagEnd::Image) => {
+            links.pop()?.then_some(Event::End(TagEnd::Link))
+        }
+        event => Some(event),
+    });
+    let mut out = String::new();
+    html::push_html(&mut out, explain(TextMergeStream::new(safe), family));
+    out
+}
+
+/// One line of Markdown as HTML, without the paragraph around it.
+pub fn inline(text: &str, family: Family) -> String {
+    let out = html(Parser::new(text), family);
+    let out = out.trim();
+    out.strip_prefix("<p>").and_then(|rest| rest.strip_suffix("</p>")).unwrap_or(out).to_string()
+}
+
+/// Returns true for an address without a scheme, or with one that runs no script.
+fn is_page(address: &str) -> bool {
+    let start = address.split(['/', '?', '#']).next().unwrap_or_default();
+    start
+        .split_once(':')
+        .is_none_or(|(scheme, _)| SCHEMES.iter().any(|it| it.eq_ignore_ascii_case(scheme)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_text_and_links_to_pages_get_through() {
+        for (source, html) in [
+            ("a <b onclick=x>b</b>", "a &lt;b onclick=x&gt;b&lt;/b&gt;"),
+            ("<script>x</script>", "&lt;script&gt;x&lt;/script&gt;"),
+            ("[a](javascript:x)", "a"),
+            ("[a](JaVa&#9;script&#58;x)", "a"),
+            ("[a](data:text/html,x)", "a"),
+            ("<vbscript:x>", "vbscript:x"),
+            ("![a](https://example.org/a.png)", "<a href=\"https://example.org/a.png\">a</a>"),
+            ("[![a](b.png)](c)", "<a href=\"c\">a</a>"),
+            ("[*a*](#/g/b&t=1:2)", "<a href=\"#/g/b&amp;t=1:2\"><em>a</em></a>"),
+        ] {
+            assert_eq!(inline(source, Family::Consensus), html, "{source}");
+        }
+    }
+}
