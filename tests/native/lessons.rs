@@ -1,7 +1,9 @@
 //! Every lesson, played with right answers: predictions have one, exercises can be done, and the
 //! texts keep to the rules for texts.
 
-use interleave::lesson::judge::Condition;
+use interleave::lesson::attempt::{Attempt, Verdict};
+use interleave::lesson::read::read;
+use interleave::lesson::review::{Problem, review, review_step};
 use interleave::lesson::{Answers, Lesson, Step, Task, library};
 use interleave::scenario::narration::{Narrator, Progress};
 use interleave::scenario::{Scenario, parse};
@@ -58,62 +60,81 @@ fn lessons_are_complete() {
     }
 }
 
+/// Facts hold, one answer fits and each other has its explanation. In every exercise doing nothing
+/// fails, the listed wrong attempts fail, and the buttons of the last hint succeed.
 #[test]
-fn every_scenario_reaches_the_moments_of_its_steps() {
+fn no_lesson_gets_an_error_or_advice_from_its_review() {
     each_step(|step| {
-        let scenario = scenario(&step.scenario)?;
-        let last = step.play_to.unwrap_or(step.at);
-        if last > scenario.until {
-            return Err("it plays beyond the end of its scenario".to_string());
-        }
-        Ok(())
+        let problems: Vec<String> = review_step(step).iter().map(Problem::to_string).collect();
+        if problems.is_empty() { Ok(()) } else { Err(problems.join("; ")) }
     });
 }
 
-#[test]
-fn every_prediction_is_decided_by_the_run() {
-    each_step(|step| {
-        let Task::Predict(prediction) = &step.task else { return Ok(()) };
-        if prediction.question.is_empty() || prediction.why.is_empty() {
-            return Err("it needs a question and a why".to_string());
-        }
-        let session = started(&step.scenario, prediction.until)?;
-        let right = prediction.right(&step.scenario, &*session)?;
-        match &prediction.answers {
-            Answers::Choices(_) if right.len() != 1 => {
-                Err(format!("{} answers are right", right.len()))
-            }
-            Answers::Server(_)
-                if right.is_empty() || right.len() == session.names().servers as usize =>
-            {
-                Err(format!("{} servers are right", right.len()))
-            }
-            _ => Ok(()),
-        }
-    });
+/// The review of a small lesson with one line replaced.
+fn review_with(line: &str, replacement: &str) -> String {
+    const LESSON: &str = "---\ntitle: T\nquestion: Q?\ntopic: T\nabout: raft\ndescription: D.\n---\n\
+        ```scenario\ninterleave 1\nraft nodes=3\nuntil 2s\n```\n\
+        ## One\n```stage\nat: 1s\nfact: count leader = 1\n```\n\
+        ```predict\nquestion: Q?\nrun to: 1s\nchoice: Two | count follower = 2\n\
+        choice: None | count follower = 0\nwhy not: N.\nwhy: W.\n```\n\
+        ## Two\n```exercise\ngoal: G.\ndone when: count leader = 2\n\
+        try: Cut | isolate leader\ntry: Crash | crash leader\ntry: Wait | wait 1s\n\
+        moves: Cut; Wait\nwrong: Crash; Wait | W.\nhint: H.\nwhy: W.\n```\n";
+    assert!(LESSON.contains(line), "{line}");
+    let lesson = read("x", &LESSON.replace(line, replacement)).expect("a lesson");
+    review(&lesson).iter().map(Problem::to_string).collect::<Vec<_>>().join("\n")
 }
 
 #[test]
-fn every_exercise_can_be_done_as_its_solution_says_and_is_not_done_before() {
-    each_step(|step| {
-        let Task::Exercise(exercise) = &step.task else { return Ok(()) };
-        if exercise.goal.is_empty() || exercise.why.is_empty() || exercise.hints.is_empty() {
-            return Err("it needs a goal, a hint and a why".to_string());
+fn the_review_finds_each_kind_of_mistake() {
+    assert_eq!(review_with("Q?", "Q?"), "");
+    for (line, replacement, problem) in [
+        ("nodes=3", "nodez=3", "line 10: column 6"),
+        (
+            "fact: count leader = 1",
+            "fact: count leader = 2",
+            "line 13: `count leader = 2` does not",
+        ),
+        ("count follower = 0", "count leader = 1", "2 choices are right"),
+        ("why not: N.\n", "", "has no `why not`"),
+        ("done when: count leader = 2", "done when: count leader = 1", "done before"),
+        ("until 2s", "at 3s isolate leader\nuntil 4s", "solves itself"),
+        ("moves: Cut; Wait", "moves: Cut", "does not reach the goal"),
+        ("wrong: Crash; Wait", "wrong: Cut", "the wrong attempt “Cut” reaches"),
+        ("crash leader", "crash n7", "no node"),
+    ] {
+        let found = review_with(line, replacement);
+        assert!(found.contains(problem), "{replacement}: {found}");
+    }
+}
+
+#[test]
+fn steps_state_their_claims_as_facts() {
+    for lesson in lessons() {
+        let (_recap, steps) = lesson.steps.split_last().expect("a step");
+        for step in steps.iter().filter(|step| !matches!(step.task, Task::Explore(_))) {
+            assert!(!step.facts.is_empty(), "{}: {}", lesson.id, step.title);
         }
-        let condition = Condition::read(&step.scenario, &exercise.done_when)?;
-        if condition.holds(&*started(&step.scenario, step.play_to.unwrap_or(step.at))?) {
-            return Err("it is done before the reader does anything".to_string());
-        }
-        let text = format!("{}\n{}\n", step.scenario, exercise.solution.join("\n"));
-        let solved = scenario(&text)?;
-        let mut session = solved.start(Watch::ALL)?;
-        while session.next_at().is_some_and(|at| at <= solved.until) && session.step() {
-            if session.now() >= step.at && condition.holds(&*session) {
-                return Ok(());
-            }
-        }
-        Err("its solution does not lead to its goal".to_string())
-    });
+    }
+}
+
+#[test]
+fn at_least_half_of_the_exercises_need_two_different_actions() {
+    let (mut all, mut several) = (0, 0);
+    for step in lessons().iter().flat_map(|lesson| &lesson.steps) {
+        let Task::Exercise(exercise) = &step.task else { continue };
+        let solution = Attempt::solution(step, exercise).expect("a solution");
+        let action = |line: &str| line.splitn(3, ' ').last().map(str::to_string);
+        // No single action of the solution is enough, however often the solution takes it.
+        let is_enough = |one: &String| {
+            let mut attempt = solution.clone();
+            attempt.actions.retain(|line| action(line) == action(one));
+            matches!(exercise.judge(step, &attempt), Ok(Verdict::Solved(_)))
+        };
+        all += 1;
+        several += usize::from(!solution.actions.iter().any(is_enough));
+    }
+    assert!(2 * several >= all, "{several} of {all}");
 }
 
 /// How long the run may play before the reader can go on, in milliseconds.
@@ -139,21 +160,6 @@ fn no_run_keeps_the_reader_waiting() {
     });
 }
 
-#[test]
-fn suggestions_are_actions_of_the_scenario() {
-    each_step(|step| {
-        let suggestions = match &step.task {
-            Task::Explore(suggestions) => suggestions,
-            Task::Exercise(exercise) => &exercise.actions,
-            Task::Read | Task::Predict(_) => return Ok(()),
-        };
-        for suggestion in suggestions {
-            scenario(&format!("{}\nat 1s {}\n", step.scenario, suggestion.action))?;
-        }
-        Ok(())
-    });
-}
-
 /// A text without its tags. Items of a list are sentences.
 fn plain(html: &str) -> String {
     let html = html.replace("</li>", ". ").replace("</p>", " ").replace("&amp;", "&");
@@ -171,12 +177,14 @@ fn texts(step: &Step) -> Vec<(&'static str, String)> {
             texts.push(("why", plain(&prediction.why)));
             if let Answers::Choices(choices) = &prediction.answers {
                 texts.extend(choices.iter().map(|choice| ("choice", choice.text.clone())));
+                texts.extend(choices.iter().map(|choice| ("why not", plain(&choice.why_not))));
             }
         }
         Task::Exercise(exercise) => {
             texts.push(("goal", plain(&exercise.goal)));
             texts.push(("why", plain(&exercise.why)));
             texts.extend(exercise.hints.iter().map(|hint| ("hint", plain(hint))));
+            texts.extend(exercise.wrong.iter().map(|wrong| ("wrong", plain(&wrong.why))));
         }
         Task::Explore(suggestions) => {
             texts.extend(suggestions.iter().map(|suggestion| ("try", suggestion.text.clone())));
