@@ -7,6 +7,7 @@ use crate::sim::navigate;
 use crate::sim::session::{Flight, Session};
 use crate::sim::status::Condition;
 use crate::sim::trace::{Event, EventKind, Note};
+use crate::sim::verdict::Finding;
 use crate::types::{NodeId, NodeNames};
 use crate::view::Tone;
 
@@ -144,10 +145,12 @@ fn is_own(event: &Event) -> bool {
 impl Trace for Recorded<'_> {
     fn hosts(&self) -> Vec<Host> {
         let names = self.run.names();
-        let roles = self.roles();
+        let (roles, cast) = (self.roles(), self.run.cast());
+        // A name says more than the role.
+        let role = |node: NodeId| roles.get(node.index()).filter(|_| !cast.is_named(node));
         let host = |node: NodeId| Host {
-            name: names.name(node).into(),
-            role: roles.get(node.index()).copied().unwrap_or_default(),
+            name: cast.name(node).into(),
+            role: role(node).copied().unwrap_or_default(),
             client: names.is_client(node),
         };
         names.all().map(host).collect()
@@ -192,22 +195,23 @@ impl Trace for Recorded<'_> {
 
     fn describe(&mut self, number: u64) -> [String; 2] {
         let (info, names) = (self.run.info(), self.run.names());
-        self.run
-            .event(number)
-            .map_or_else(Default::default, |event| (self.describe)(&event, info, names))
+        let Some(event) = self.run.event(number) else { return Default::default() };
+        let cast = self.run.cast();
+        (self.describe)(&event, info, names).map(|line| cast.retell(&line))
     }
 
     fn captions(&mut self, number: u64) -> Vec<String> {
         let Some(event) = self.run.event(number) else { return Vec::new() };
         let info = self.run.info();
-        let title =
-            |place: &u32| info.properties.get(*place as usize).map(|property| property.title);
-        let mut captions: Vec<String> = event
-            .broke
-            .iter()
-            .filter_map(title)
-            .map(|title| format!("violated: {title}"))
-            .collect();
+        let (cast, verdicts) = (self.run.cast(), self.run.verdicts());
+        // A violation that lies ahead has no finding yet.
+        let findings =
+            event.broke.iter().map(|place| verdicts.get(*place as usize)?.finding.as_ref());
+        let sentence = |found: Option<&Finding>| match found {
+            Some(found) => cast.sentence(&found.because),
+            None => "a violation".to_string(),
+        };
+        let mut captions: Vec<String> = findings.map(sentence).collect();
         let outside = event.node.is_none() || (!is_own(&event) && event.notes.is_empty());
         if outside {
             captions.push(self.describe(number)[0].clone());
@@ -225,7 +229,7 @@ impl Trace for Recorded<'_> {
         captions.extend(alike.map(|note| {
             // The lane already names the node, and the first clause is enough.
             let what = note.plain.strip_prefix(&name).unwrap_or(&note.plain).trim();
-            what.split(", ").next().unwrap_or(what).trim_end_matches('.').to_string()
+            cast.retell(what.split(", ").next().unwrap_or(what).trim_end_matches('.'))
         }));
         captions
     }

@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 
 use super::colour::Colour;
-use super::point::Point;
+use super::point::{Area, Point};
+use super::text;
 use crate::types::{MessageName, NodeId};
 use crate::view::Tone;
 
@@ -168,6 +169,11 @@ impl Element {
         Element::new(Shape::Rect { at, width, height, corner: 0.0 })
     }
 
+    /// The rectangle of an area.
+    pub fn area(area: Area) -> Element {
+        Element::rect(area.at, area.width, area.height)
+    }
+
     /// A circle.
     pub fn circle(at: Point, radius: f64) -> Element {
         Element::new(Shape::Circle { at, radius })
@@ -275,9 +281,36 @@ impl Element {
     pub fn push(&mut self, child: Element) {
         self.children.push(child);
     }
+
+    /// Calls `visit` with each text in the element and the area of its letters, from the top of
+    /// capitals to the end of descenders. `origin` is that of the element's parent.
+    pub fn visit_texts(&self, origin: Point, visit: &mut dyn FnMut(&Element, Area)) {
+        match &self.shape {
+            Shape::Group(at) => {
+                let origin = origin.moved(at.x, at.y);
+                self.children.iter().for_each(|child| child.visit_texts(origin, visit));
+            }
+            Shape::Text { at, text: line, size, bold, anchor } if !line.is_empty() => {
+                let width = text::width(line, *size, *bold);
+                let before = match anchor {
+                    Anchor::Start => 0.0,
+                    Anchor::Middle => width / 2.0,
+                    Anchor::End => width,
+                };
+                let at = origin.moved(at.x - before, at.y - size * 0.73);
+                visit(self, Area { at, width, height: size * 0.93 });
+            }
+            _ => {}
+        }
+    }
 }
 
 impl Tone {
+    /// The colour of text with this meaning.
+    pub fn ink(self) -> Colour {
+        if self == Tone::Neutral { Colour::Ink } else { self.colour() }
+    }
+
     /// The colour of text and outlines with this meaning.
     pub fn colour(self) -> Colour {
         match self {

@@ -10,11 +10,15 @@
 
 mod colour;
 mod element;
+pub mod faults;
 pub mod network;
+pub mod notices;
 mod point;
+pub mod scale;
 pub mod scene;
 pub mod spacetime;
 pub mod stage;
+pub mod still;
 pub mod svg;
 pub mod text;
 mod widths;

@@ -56,6 +56,28 @@ impl Area {
         Area { at: Point::new(0.0, 0.0), width, height }
     }
 
+    /// An area of that size with a point as its middle.
+    pub fn around(middle: Point, width: f64, height: f64) -> Area {
+        Area { at: middle.moved(-width / 2.0, -height / 2.0), width, height }
+    }
+
+    /// The area with a margin on every side.
+    pub fn grown(self, margin: f64) -> Area {
+        self.inset([-margin; 4])
+    }
+
+    /// Whether a point is inside.
+    pub fn contains(self, at: Point) -> bool {
+        (self.at.x..=self.right()).contains(&at.x) && (self.at.y..=self.bottom()).contains(&at.y)
+    }
+
+    /// The point nearest to `at` that is at least `margin` inside.
+    pub fn nearest(self, at: Point, margin: f64) -> Point {
+        let inner = self.grown(-margin);
+        let x = between(at.x, inner.at.x, inner.right());
+        Point::new(x, between(at.y, inner.at.y, inner.bottom()))
+    }
+
     /// The x of its right side.
     pub fn right(self) -> f64 {
         self.at.x + self.width

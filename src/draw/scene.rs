@@ -7,15 +7,21 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
+use super::network::client;
+use super::notices::Notices;
+use crate::sim::action::Delay;
 use crate::sim::info::{Info, StagePart};
 use crate::sim::session::{Call, Flight, LinkSnapshot, Loss, NodeSnapshot, Session};
 use crate::sim::status;
 use crate::sim::verdict::Verdict;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Cell, Panel};
+use crate::view::{Board, Card, Cast, Cell, Panel};
 
 /// A scene holds at most this many messages.
 pub const FLIGHTS_MAX: usize = 1_000;
+
+/// With more messages in flight than this, they are dots without words.
+pub const WORDED_MAX: usize = 24;
 
 /// A run at one moment.
 #[derive(Clone)]
@@ -48,8 +54,16 @@ pub struct Scene {
     pub calls: usize,
     /// The latest call of each client.
     pub last_calls: Rc<Vec<Call>>,
-    /// The protocol's pictures of all servers together.
+    /// The protocol's pictures of all servers together, with names in place of ids.
     pub pictures: Rc<Vec<Panel>>,
+    /// The names under which readers know the nodes.
+    pub cast: Rc<Cast>,
+    /// The cards of the servers and their arrangement, as the protocol wrote them.
+    pub board: Rc<Board>,
+    /// What each of the `flights` says; empty if there are more than [`WORDED_MAX`].
+    pub words: Rc<Vec<String>>,
+    /// How long messages take on a link that is not slowed down.
+    pub usual_delay: Delay,
 }
 
 /// A node at one moment. Two snapshots are equal if they are the same one.
@@ -130,6 +144,13 @@ impl Scene {
             false => status::sides(names.servers, &cut),
         };
         let (calls, last_calls) = session.last_calls();
+        let (cast, flights) = (session.cast(), session.oldest_flights(FLIGHTS_MAX));
+        let worded = if flights.len() <= WORDED_MAX { &flights[..] } else { &[] };
+        let words = worded.iter().map(|flight| words(session, flight, &cast)).collect();
+        let pictures = match cast.has_names() {
+            true => Rc::new(pictures.iter().map(|panel| panel.retold(&cast)).collect()),
+            false => pictures,
+        };
         Scene {
             info: session.info(),
             names,
@@ -137,7 +158,7 @@ impl Scene {
             step: session.step_count(),
             now: session.now(),
             nodes,
-            flights: Rc::new(session.oldest_flights(FLIGHTS_MAX)),
+            flights: Rc::new(flights),
             in_flight: session.in_flight(),
             losses: Rc::new(session.losses()),
             links: Rc::new(links),
@@ -146,7 +167,29 @@ impl Scene {
             calls,
             last_calls: Rc::new(last_calls),
             pictures,
+            cast: Rc::new(cast),
+            board: Rc::new(session.board()),
+            words: Rc::new(words),
+            usual_delay: session.setup().network.delay,
         }
+    }
+
+    /// The card of a server or a client, with names in place of ids.
+    pub fn card(&self, node: NodeId) -> Card {
+        match self.board.cards.get(node.index()) {
+            Some(card) => card.clone().retold(&self.cast),
+            None => client::card(self.last_call(node)),
+        }
+    }
+
+    /// The protocol's remark and the first violation.
+    pub fn notices(&self) -> Notices {
+        Notices::new(self.board.remark.as_ref(), &self.verdicts, &self.cast)
+    }
+
+    /// The messages on their way with their words; none if there are too many.
+    pub fn worded(&self) -> impl Iterator<Item = (&Flight, &str)> {
+        self.flights.iter().zip(self.words.iter().map(String::as_str))
     }
 
     /// The node of that number.
@@ -154,7 +197,7 @@ impl Scene {
         self.nodes.get(id.index())
     }
 
-    /// The name of a node.
+    /// The id of a node: `n1`.
     pub fn name(&self, id: NodeId) -> String {
         self.names.name(id)
     }
@@ -199,6 +242,16 @@ impl Scene {
         let title = part.panel()?;
         let own = self.nodes.iter().flat_map(|node| &node.view.panels);
         self.pictures.iter().chain(own).find(|panel| panel.title() == title)
+    }
+}
+
+/// What a message in flight says, with names in place of ids.
+pub fn words(session: &dyn Session, flight: &Flight, cast: &Cast) -> String {
+    let words = session.message_words(flight.name).unwrap_or_default();
+    match flight.kind {
+        "Request" if session.names().is_client(flight.name.from) => client::request(&words),
+        "Reply" if session.names().is_client(flight.to) => cast.retell(&client::reply(&words)),
+        _ => cast.retell(&words),
     }
 }
 

@@ -1,23 +1,27 @@
 //! The stage: the pictures that show the idea of a protocol, composed in one area.
 
-use super::network::layout::{Arrangement, Layout, Places, Plan};
+use super::network::Cluster;
+use super::network::layout::{Arrangement, Frame, Layout, Places, Plan};
 use super::scene::Scene;
-use super::{Area, Colour, Drawing, Element, Point, between, network, panels, spacetime, text};
-use crate::diagram::run::Recorded;
+use super::still::Still;
+use super::{Area, Colour, Drawing, Element, Point, between, faults, notices, panels};
 use crate::scenario::Scenario;
 use crate::sim::info::{LogWords, StagePart};
 use crate::sim::session::Session;
 use crate::types::NodeNames;
-use crate::view::{Panel, writing};
+use crate::view::Panel;
 
 /// The distance between two pictures.
-const GAP: f64 = 16.0;
+pub(super) const GAP: f64 = 16.0;
 
 /// The part of the stage that the first of two pictures has.
 const SHARE: f64 = 0.58;
 
-/// The height of the name of a run that stands beside another.
-const NAME: f64 = 28.0;
+/// The same if that picture is the network, whose cards need the width.
+const NETWORK_SHARE: f64 = 0.62;
+
+/// The greatest part of a stage's height that notices have.
+const NOTICES: f64 = 0.45;
 
 /// The height of large numbers above a more important picture.
 const STRIP: f64 = 76.0;
@@ -93,9 +97,66 @@ pub fn lay_out(
     names: NodeNames,
     parts: &[StagePart],
     arrangement: &Arrangement,
-    (width, height): (f64, f64),
+    size: (f64, f64),
 ) -> Layout {
-    let whole = Area::new(width, height);
+    arrange(&Cluster::plain(names), parts, arrangement, size, 1.0)
+}
+
+/// Lays out the stage of a cluster. `size` is in units of which each is `scale` pixels.
+pub fn arrange(
+    cluster: &Cluster,
+    parts: &[StagePart],
+    arrangement: &Arrangement,
+    size: (f64, f64),
+    scale: f64,
+) -> Layout {
+    let divided = |faults: bool| {
+        let foot = foot_area(cluster, faults, size);
+        let (area, pictures) = divide(cluster.names, parts, Area::new(size.0, foot.at.y));
+        (area.is_some(), Frame { size, scale, area: area.unwrap_or_default(), pictures, foot })
+    };
+    match divided(cluster.troubled) {
+        (true, frame) => Layout::of(cluster, frame, arrangement),
+        // Without a network, the faults have a line of their own.
+        (false, _) => {
+            let nobody = Cluster::plain(NodeNames { servers: 0, clients: 0 });
+            Layout::of(&nobody, divided(true).1, arrangement)
+        }
+    }
+}
+
+/// Returns the area for notices at the foot of a stage, with or without a line for faults.
+fn foot_area(cluster: &Cluster, faults: bool, (width, height): (f64, f64)) -> Area {
+    let line = if faults { notices::FAULTS } else { 0.0 };
+    let foot = (cluster.needs.notices.height(width) + line).min(height * NOTICES);
+    Area { at: Point::new(0.0, height - foot), width, height: foot }
+}
+
+/// Returns the notices of a scene in their area, with the faults that no network shows.
+pub fn foot(scene: &Scene, area: Area, has_network: bool) -> Vec<Element> {
+    let faults = match has_network {
+        true => Vec::from_iter(faults::of_network(scene)),
+        false => faults::all(scene),
+    };
+    let room = area.height - if faults.is_empty() { 0.0 } else { notices::FAULTS };
+    let mut said = scene.notices();
+    if said.height(area.width) > room + 0.5 {
+        said.remark = None;
+    }
+    let said = (said.height(area.width) <= room + 0.5).then(|| said.element(area));
+    [notices::faults(&faults, area)]
+        .into_iter()
+        .chain(said)
+        .filter(|it| !it.children.is_empty())
+        .collect()
+}
+
+/// Returns the area of the network, if there is one, and those of the other pictures.
+fn divide(
+    names: NodeNames,
+    parts: &[StagePart],
+    whole: Area,
+) -> (Option<Area>, Vec<(StagePart, Area)>) {
     let drawn = parts.iter().map(|part| match *part {
         // The graph stands in for the space-time diagram, which is not part of a scene.
         StagePart::SpaceTime => StagePart::Graph,
@@ -103,25 +164,30 @@ pub fn lay_out(
         part => part,
     });
     let mut parts: Vec<StagePart> = drawn.collect();
+    // The graph, the rows and the columns are forms of the same network.
+    let mut networks = 0;
+    parts.retain(|part| {
+        let is_network =
+            matches!(part, StagePart::Graph | StagePart::Rows(_) | StagePart::Under(_));
+        networks += usize::from(is_network);
+        !is_network || networks == 1
+    });
     parts.dedup();
     // Servers above their columns need no second picture of themselves.
     parts.truncate(if let Some(StagePart::Under(_)) = parts.first() { 1 } else { 2 });
     let mut pictures: Vec<(StagePart, Area)> =
         parts.iter().copied().zip(areas(&parts, whole)).collect();
     let fits = |(part, area): &(StagePart, Area)| match part {
-        StagePart::Around(_) => area.width >= 480.0 && area.height >= 400.0,
+        StagePart::Around(_) => Places::around_fits(names, *area),
         part => plan(&[*part]).is_some(),
     };
     let area = match pictures.iter().position(fits) {
         Some(place) if pictures[place].0.panel().is_some() => pictures[place].1,
         Some(place) => pictures.remove(place).1,
         None if pictures.is_empty() => whole,
-        None => {
-            let none = NodeNames { servers: 0, clients: 0 };
-            return Layout::new(none, (width, height), whole, arrangement, pictures);
-        }
+        None => return (None, pictures),
     };
-    Layout::new(names, (width, height), area, arrangement, pictures)
+    (Some(area), pictures)
 }
 
 /// Returns the areas of the first pictures, as many as fit.
@@ -129,6 +195,11 @@ fn areas(parts: &[StagePart], whole: Area) -> Vec<Area> {
     let Area { width, height, .. } = whole;
     let below = |top: f64| Area { at: Point::new(0.0, top), width, height: height - top };
     let strip = |height: f64| Area { height, ..whole };
+    // A network that is squeezed says less than the picture beside it adds.
+    let (share, least) = match plan(parts.get(..1).unwrap_or_default()) {
+        Some(_) => (NETWORK_SHARE, 520.0),
+        None => (SHARE, 440.0),
+    };
     match parts {
         [] | [_] => vec![whole],
         [StagePart::Counts(_), ..] if height >= BOTH => {
@@ -136,14 +207,15 @@ fn areas(parts: &[StagePart], whole: Area) -> Vec<Area> {
             vec![strip(first), below(first)]
         }
         _ if width >= 640.0 => {
-            let first = (width * SHARE).round();
+            let first =
+                (width * if let [_, StagePart::Graph] = parts { 0.5 } else { share }).round();
             let right =
                 Area { at: Point::new(first + GAP, 0.0), width: width - first - GAP, height };
             vec![Area { width: first, ..whole }, right]
         }
         [_, StagePart::Counts(_), ..] if height >= BOTH => vec![below(STRIP), strip(STRIP)],
-        _ if height >= 440.0 => {
-            let first = (height * SHARE).round();
+        _ if height >= least => {
+            let first = (height * share).round();
             vec![Area { height: first, ..whole }, below(first + GAP)]
         }
         _ => vec![whole],
@@ -188,7 +260,7 @@ pub fn picture(
         _ => panels::large(shown, names, area.width, area.height),
     };
     let (x, y) = (area.width - drawing.width, area.height - drawing.height);
-    let at = area.at.moved(x.max(0.0) / 2.0, if middle { 6.0 } else { y.max(0.0) * 0.4 });
+    let at = area.at.moved(x.max(0.0) / 2.0, y.max(0.0) * 0.4);
     let head = titled.then(|| {
         let title = Element::text(at.moved(0.0, -12.0), 13.0, title).bold();
         title.fill(Colour::Ink2)
@@ -201,65 +273,7 @@ pub fn picture(
 /// Returns the stage of a run, or of two side by side, at the present moment and without anything
 /// around it.
 pub fn stage(session: &mut dyn Session, title: &str, lanes: &[Lane], size: (f64, f64)) -> Drawing {
-    let (width, height) = size;
-    if lanes.len() < 2 {
-        let parts = lanes.first().map_or(&[StagePart::Graph][..], |lane| &lane.parts);
-        return alone(session, title, parts, size);
-    }
-    let beside = width >= 560.0 || width > height * 1.2;
-    let size = match beside {
-        true => ((width - GAP) / 2.0, height - NAME),
-        false => (width, (height - GAP) / 2.0 - NAME),
-    };
-    let mut drawing = Drawing::new(width, height, format!("{title}: two runs side by side"));
-    let active = session.lane();
-    for (number, lane) in lanes.iter().enumerate() {
-        let at = match beside {
-            true => Point::new((size.0 + GAP) * number as f64, 0.0),
-            false => Point::new(0.0, (size.1 + NAME + GAP) * number as f64),
-        };
-        let stage = match session.beside_mut() {
-            Some(other) if number != active => alone(other, title, &lane.parts, size),
-            _ => alone(session, title, &lane.parts, size),
-        };
-        drawing.push(stage.placed(at.moved(0.0, NAME)).label(&*lane.name));
-        let name = text::clip(&lane.name, 14.0, true, size.0 - 2.0 * GAP);
-        drawing.push(Element::text(at.moved(GAP, 18.0), 14.0, name).bold());
-    }
-    let (from, to) = match beside {
-        true => (Point::new(width / 2.0, 4.0), Point::new(width / 2.0, height - 4.0)),
-        false => (Point::new(0.0, height / 2.0), Point::new(width, height / 2.0)),
-    };
-    drawing.push(Element::line(from, to).stroke(Colour::Line, 1.0));
-    drawing
-}
-
-/// Returns the stage of one run.
-fn alone(
-    session: &mut dyn Session,
-    title: &str,
-    parts: &[StagePart],
-    (width, height): (f64, f64),
-) -> Drawing {
-    if parts.first() == Some(&StagePart::SpaceTime) {
-        let (position, now) = (session.step_count(), Some(session.now()));
-        let view = spacetime::View { position, now, ..spacetime::View::default() };
-        let mut trace = Recorded { run: session, describe: spacetime::describe };
-        return spacetime::spacetime(&mut trace, &view, (width, height));
-    }
-    let scene = &Scene::of(session, title);
-    let label = format!("{}: {} nodes", scene.title, scene.nodes.len());
-    let mut drawing = Drawing::new(width, height, label);
-    let plan = plan(parts).unwrap_or_default();
-    let arrangement = Arrangement { plan, ..Arrangement::default() };
-    let layout = lay_out(scene.names, parts, &arrangement, (width, height));
-    for (part, area) in &layout.pictures {
-        drawing.push(picture(scene.part(*part), *part, scene.names, &layout, *area));
-    }
-    if layout.names.servers > 0 {
-        drawing.elements.extend(network::elements(scene, &layout, log_words(parts)));
-    }
-    drawing
+    Still::new(session, title, lanes).stage(session, size)
 }
 
 /// Returns the stage as a figure for a page or a slide: with its title, the time and a caption.
@@ -268,49 +282,7 @@ pub fn figure(
     title: &str,
     lanes: &[Lane],
     caption: &str,
-    (width, height): (f64, f64),
+    size: (f64, f64),
 ) -> Drawing {
-    let margin = 16.0;
-    let size = if width < 600.0 { 14.0 } else { 16.0 };
-    let lines = text::wrap_anywhere(caption, size, false, width - 2.0 * margin);
-    let foot = if lines.is_empty() { 0.0 } else { lines.len() as f64 * size * 1.35 + 20.0 };
-    let time = text::seconds(session.now());
-    let room = width - 3.0 * margin - text::width(&time, 14.0, false);
-    let mut titles = text::wrap_anywhere(title, size, true, room);
-    if titles.len() > 2 {
-        let rest = titles.split_off(1).join(" ");
-        titles.push(text::clip(&rest, size, true, room));
-    }
-    let head = 16.0 + 20.0 * titles.len().max(1) as f64;
-    let stage = stage(session, title, lanes, (width, height - head - foot));
-    let mut figure = Drawing::new(width, height, format!("{title}, at {time}"));
-    figure.push(stage.placed(Point::new(0.0, head)));
-    // Clips everything to the stage.
-    figure.push(Element::rect(Point::default(), width, head).fill(Colour::Paper));
-    for (nth, line) in titles.into_iter().enumerate() {
-        let at = Point::new(margin, 24.0 + 20.0 * nth as f64);
-        figure.push(line_of(title, line, at, size, room).bold());
-    }
-    let time = Element::text(Point::new(width - margin, 24.0), 14.0, time).end();
-    figure.push(time.fill(Colour::Ink2));
-    if !lines.is_empty() {
-        let top = height - foot;
-        figure.push(Element::rect(Point::new(0.0, top), width, foot).fill(Colour::Ground));
-        figure.push(
-            Element::line(Point::new(0.0, top), Point::new(width, top)).stroke(Colour::Line, 1.0),
-        );
-        for (nth, line) in lines.into_iter().enumerate() {
-            let y = top + 10.0 + size * (1.0 + 1.35 * nth as f64);
-            figure.push(line_of(caption, line, Point::new(margin, y), size, width - 2.0 * margin));
-        }
-    }
-    figure
-}
-
-/// Returns a line of a paragraph that is `room` wide, aligned as the paragraph's script requires.
-fn line_of(paragraph: &str, line: String, at: Point, size: f64, room: f64) -> Element {
-    match writing::is_right_to_left(paragraph) {
-        true => Element::text(at.moved(room, 0.0), size, text::right_to_left(&line)).end(),
-        false => Element::text(at, size, line),
-    }
+    Still::new(session, title, lanes).figure(session, caption, size)
 }

@@ -13,6 +13,7 @@ pub mod form;
 pub mod panes;
 pub mod script;
 pub mod stage;
+pub mod fitting;
 
 pub mod seek;
 pub mod source;

@@ -4,16 +4,18 @@ use std::rc::Rc;
 
 use super::analysis::Analysis;
 use super::command::{Command, Highlight};
+use super::fitting::Fitting;
 use super::form::FormState;
 use super::panes::{Context, Dialog, MenuStyle, Tab};
 use super::query::Query;
-use super::scene::Selection;
+use super::scene::{Scene, Selection};
 use super::script::Editor;
 use super::seek::Progress;
 use super::source::OpenError;
 use super::spacetime::{DiagramState, LogText};
 use super::stage::{Plan, StageState, Tool};
 use crate::draw::network::Layout;
+use crate::draw::scale;
 use crate::types::{NodeId, NodeNames};
 
 /// A short message to the user.
@@ -115,6 +117,8 @@ pub struct Shell {
     pub undo: UndoLabels,
     /// The layout of each run's stage, once its size is known. A single run is the first.
     pub layouts: StageOnly<[Layout; 2]>,
+    /// What the layouts were made for.
+    pub fitting: StageOnly<Rc<Fitting>>,
     /// The user's arrangement of the stage.
     pub stage: StageOnly<Rc<StageState>>,
     /// The state that the tools of the stage show.
@@ -183,6 +187,7 @@ impl Shell {
             log: Rc::default(),
             form: None,
             layouts: StageOnly([Layout::default(), Layout::default()]),
+            fitting: StageOnly(Rc::default()),
             tools: stage.shown(),
             stage,
             script: Editor::default(),
@@ -199,10 +204,26 @@ impl Shell {
         self.tools = self.stage.shown();
     }
 
-    /// Lays out the stage for a size.
-    pub fn lay_out(&mut self, names: NodeNames, width: f64, height: f64) {
+    /// Sets the size of the stage, in pixels.
+    pub fn resize(&mut self, width: f64, height: f64) {
+        Rc::make_mut(&mut self.fitting.0).size = (width, height);
+        self.lay_out();
+    }
+
+    /// Lays out the stage again if a scene needs that: a partition moves the nodes.
+    pub fn follow(&mut self, scene: &Scene) {
+        if let Some(fitting) = self.fitting.after(scene) {
+            self.fitting = StageOnly(Rc::new(fitting));
+            self.lay_out();
+        }
+    }
+
+    /// Lays out the stage.
+    pub fn lay_out(&mut self) {
+        let Fitting { size, clusters, .. } = &**self.fitting;
+        let scale = scale::factor(*size, false);
         self.layouts =
-            StageOnly([0, 1].map(|lane| self.stage.lay_out(lane, names, (width, height))));
+            StageOnly([0, 1].map(|lane| self.stage.lay_out(lane, &clusters[lane], *size, scale)));
         self.tools = self.stage.shown();
     }
 }

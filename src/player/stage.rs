@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use crate::draw::network::Cluster;
 pub use crate::draw::network::Plan;
 use crate::draw::network::layout::{Arrangement, EDGE, Layout};
 use crate::draw::stage::{self, Lane};
@@ -13,6 +14,7 @@ use crate::sim::action::{Action, Target};
 use crate::sim::info::{ArgKind, CommandInfo, StagePart};
 use crate::sim::session::Session;
 use crate::types::{NodeId, NodeNames};
+use crate::view;
 
 /// The camera: a point of the layout appears at `k` times its coordinates, shifted by `x` and `y`.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -229,13 +231,16 @@ impl StageState {
         self.parts(0).first() == Some(&StagePart::SpaceTime)
     }
 
-    /// Lays out the cluster of a run on a stage of that size.
-    pub fn lay_out(&self, lane: usize, names: NodeNames, size: (f64, f64)) -> Layout {
-        let (width, height) = (size.0.max(240.0), size.1.max(160.0));
+    /// Lays out the cluster of a run on a stage of that size in pixels, magnified by `scale`.
+    pub fn lay_out(&self, lane: usize, cluster: &Cluster, size: (f64, f64), scale: f64) -> Layout {
+        let size = ((size.0 / scale).max(240.0), (size.1 / scale).max(160.0));
         let parts = self.parts(lane);
         let plan = self.plan.or(stage::plan(parts)).unwrap_or_default();
-        let arrangement = Arrangement { plan, ..self.nodes.clone() };
-        stage::lay_out(names, parts, &arrangement, (width, height))
+        let mut cluster = cluster.clone();
+        if self.plan == Some(Plan::Ring) && cluster.shape != view::Arrangement::Ring {
+            cluster.shape = view::Arrangement::Circle;
+        }
+        stage::arrange(&cluster, parts, &Arrangement { plan, ..self.nodes.clone() }, size, scale)
     }
 
     pub(super) fn put(&mut self, node: NodeId, at: Point, layout: &Layout) {

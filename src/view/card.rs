@@ -66,6 +66,21 @@ impl Card {
         self.timer = Some(id);
         self
     }
+
+    /// Returns the card with every id in its texts replaced by the node's name.
+    pub fn retold(mut self, cast: &Cast) -> Card {
+        let retell = |text: &mut String| *text = cast.retell(text);
+        [&mut self.role, &mut self.detail].into_iter().for_each(retell);
+        for line in &mut self.lines {
+            match line {
+                CardLine::Value(Chip { text, .. }) | CardLine::Text(text, _) => retell(text),
+                CardLine::Sequence(chips) | CardLine::Set(chips) => {
+                    chips.iter_mut().for_each(|chip| retell(&mut chip.text));
+                }
+            }
+        }
+        self
+    }
 }
 
 /// A line of a card. A full card has room for about 22 letters, and a small one for about 12.
@@ -80,6 +95,23 @@ pub enum CardLine {
     Set(Vec<Chip>),
     /// A few words without a box: `no decision in its log`.
     Text(String, Tone),
+}
+
+impl CardLine {
+    /// The line as text, for readers who do not see the picture.
+    pub fn words(&self) -> String {
+        let chip = |chip: &Chip| match chip.tentative {
+            true => format!("{} (not final)", chip.text),
+            false => chip.text.clone(),
+        };
+        match self {
+            CardLine::Value(value) => chip(value),
+            CardLine::Sequence(chips) | CardLine::Set(chips) => {
+                chips.iter().map(chip).collect::<Vec<_>>().join(" ")
+            }
+            CardLine::Text(text, _) => text.clone(),
+        }
+    }
 }
 
 /// A value in a box.
@@ -206,6 +238,11 @@ impl Cast {
         self.ids.find(self.name(node)) != Some(node)
     }
 
+    /// Returns true if any node has a name other than its id.
+    pub fn has_names(&self) -> bool {
+        self.ids.all().any(|node| self.is_named(node))
+    }
+
     /// Replaces the ids in a sentence of an engine by names. Names of messages (`n1#7`) stay.
     pub fn retell(&self, sentence: &str) -> String {
         let is_inside = |letter: char| letter.is_alphanumeric() || matches!(letter, '_' | '#');
@@ -214,6 +251,17 @@ impl Cast {
             [self.ids.find(word).map_or(word, |node| self.name(node)), &piece[word.len()..]]
         });
         pieces.collect()
+    }
+
+    /// Retells a clause so that it can stand alone: a word at its start gets a capital, and an id or
+    /// a key of one letter does not.
+    pub fn sentence(&self, clause: &str) -> String {
+        let mut told = self.retell(clause);
+        let first = told.split(' ').next().unwrap_or_default();
+        if first == "a" || first.len() > 1 && first.bytes().all(|byte| byte.is_ascii_lowercase()) {
+            told[..1].make_ascii_uppercase();
+        }
+        told
     }
 }
 

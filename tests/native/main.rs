@@ -29,6 +29,7 @@ mod other_tools;
 mod panels;
 mod pasted;
 mod paxos_chosen;
+mod legibility;
 mod pictures;
 mod placement;
 mod porcupine_histories;

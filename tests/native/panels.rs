@@ -118,7 +118,7 @@ fn areas(element: &Element, origin: Point, out: &mut Vec<Area>) {
                 Anchor::End => width,
             };
             // From the top of capitals to the baseline.
-            let what = if *size < 11.0 { format!("tiny {text}") } else { text.clone() };
+            let what = if *size < 12.0 { format!("tiny {text}") } else { text.clone() };
             add(what, true, at.moved(-left, -size * 0.73), width, size * 0.73);
         }
         Shape::Path(_) => {}
@@ -137,7 +137,7 @@ fn faults(drawing: &Drawing) -> Vec<String> {
             faults.push(format!("{} leaves the drawing at {from} to {to}", area.what));
         }
         if area.text && area.what.starts_with("tiny ") {
-            faults.push(format!("{} has less than 11 px", area.what));
+            faults.push(format!("{} has less than 12 px", area.what));
         }
     }
     let texts: Vec<&Area> = all.iter().filter(|area| area.text).collect();

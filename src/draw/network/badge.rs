@@ -1,18 +1,19 @@
 //! The badge of a generation: the number of a term or a ballot.
 
+use crate::draw::scale::SMALLEST;
 use crate::draw::{Colour, Element, Point, text};
 use crate::view::show_generation;
 
 /// The width of a generation's badge.
 pub fn badge_width(generation: u64, height: f64) -> f64 {
-    let size = height * 0.72;
+    let size = (height * 0.72).max(SMALLEST);
     (text::width(&show_generation(generation), size, true) + height * 0.5).max(height)
 }
 
 /// The number of a generation (a term, a ballot) in its colour, around a point. Nothing else looks
 /// like this, so that the number is not taken for an index or a value.
 pub fn badge(at: Point, generation: u64, height: f64) -> Element {
-    let (width, size) = (badge_width(generation, height), height * 0.72);
+    let (width, size) = (badge_width(generation, height), (height * 0.72).max(SMALLEST));
     let corner = Point::new(-width / 2.0, -height / 2.0);
     let ground = Element::rect(corner, width, height).corner(height / 2.0);
     let ground = ground.fill(Colour::generation(generation)).stroke(Colour::OnGen, 1.0);

@@ -1,8 +1,10 @@
-//! A link between two nodes. It is faint while idle and stronger while it carries messages. Faults
+//! A link between two nodes. Neighbours in the shape of the system are joined by a hairline. Faults
 //! are always shown.
 
 use super::layout::Layout;
 use super::partition;
+use super::way::{self, point_on};
+use crate::draw::faults::{self, Trouble};
 use crate::draw::scene::{LinkPair, Scene};
 use crate::draw::{Colour, Element, Point};
 use crate::types::NodeId;
@@ -21,6 +23,10 @@ pub struct Link {
     /// Whether the ends are on different sides of a partition. The crack between the sides says
     /// enough, and the link is not drawn.
     pub apart: bool,
+    /// What is wrong with it, unless all links have that fault.
+    pub trouble: Option<Trouble>,
+    /// Whether it is drawn while nothing is wrong with it.
+    pub evident: bool,
 }
 
 /// One direction of a link.
@@ -37,31 +43,38 @@ pub struct Way {
 }
 
 /// With more servers than this, only faulty links are drawn.
-const MANY: u32 = 16;
+const MANY: u32 = 12;
 
 impl Link {
     /// The links of a scene that are drawn.
     pub fn all(scene: &Scene, layout: &Layout) -> Vec<Link> {
-        let sides = partition::sides(scene).unwrap_or_default();
-        let side = |node: NodeId| sides.get(node.index()).copied().flatten();
-        let apart = |link: &LinkPair| {
-            let (a, b) = (side(link.a), side(link.b));
-            link.there.cut && link.back.cut && a.is_some() && b.is_some() && a != b
-        };
-        let links = scene.links.iter().map(|link| Link::new(link, layout, apart(link)));
+        let sides = partition::islands(scene).unwrap_or_default();
+        let common = faults::everywhere(scene);
         let many = layout.crowded || scene.names.servers > MANY;
-        let faulty = |link: &Link| !link.apart && link.ways.iter().any(|way| way.cut || way.held);
-        links.filter(|link| !many || faulty(link)).collect()
-    }
-
-    fn new(link: &LinkPair, layout: &Layout, apart: bool) -> Link {
-        let ways = [link.there, link.back].map(|way| Way {
-            busy: way.in_flight > 0,
-            cut: way.cut,
-            held: way.held,
-            lossy: way.conditions.loss_ppm > 0,
-        });
-        Link { a: link.a, b: link.b, layout: layout.clone(), ways, apart }
+        let link = |link: &LinkPair| {
+            let apart = partition::separates(&sides, link);
+            let trouble = Trouble::of_pair(link, scene).filter(|it| Some(*it) != common);
+            if many && (apart || trouble.is_none()) {
+                return None;
+            }
+            let ways = [link.there, link.back].map(|way| Way {
+                busy: way.in_flight > 0,
+                cut: way.cut,
+                held: way.held,
+                lossy: way.conditions.loss_ppm > 0,
+            });
+            let evident = layout.joins(link.a, link.b, link.there.sent + link.back.sent > 0);
+            Some(Link {
+                a: link.a,
+                b: link.b,
+                layout: layout.clone(),
+                ways,
+                apart,
+                trouble,
+                evident,
+            })
+        };
+        scene.links.iter().filter_map(link).collect()
     }
 
     /// A description in words.
@@ -70,7 +83,7 @@ impl Link {
             [Way { cut: true, .. }, Way { cut: true, .. }] => ", cut",
             [a, b] if a.cut || b.cut => ", cut one way",
             [a, b] if a.held || b.held => ", holds its messages",
-            _ => "",
+            _ => &self.trouble.map(|it| format!(", {}", it.words())).unwrap_or_default(),
         };
         let names = self.layout.names;
         format!("Link between {} and {}{state}", names.name(self.a), names.name(self.b))
@@ -78,48 +91,35 @@ impl Link {
 
     /// The picture.
     pub fn elements(&self) -> Vec<Element> {
-        let mut out = Vec::new();
-        let quiet = |way: &Way| !(way.busy || way.cut || way.held);
-        // Idle links would cover a central picture. Above columns, the links of clients would cover
-        // those of servers.
-        let client = self.layout.columns.is_some() && self.layout.names.is_client(self.b);
-        let covers = (self.layout.has_middle() || client) && self.ways.iter().all(quiet);
-        if self.apart || covers {
-            return out;
-        }
-        // If a link is cut in one direction, the other direction is drawn intact.
-        let is_cut = self.ways.iter().any(|way| way.cut);
-        for (way, (from, to)) in self.ways.iter().zip([(self.a, self.b), (self.b, self.a)]) {
-            // One hairline is enough for a link on which nothing happens.
-            if quiet(way) && !is_cut && (from == self.b || !self.ways.iter().all(quiet)) {
-                continue;
+        let line = self.layout.line(self.a, self.b);
+        let stroke = Element::path(way::path(&line));
+        let trouble = match self.trouble {
+            _ if self.apart => return Vec::new(),
+            None if self.evident => {
+                return vec![stroke.stroke(Colour::Line, 1.25).class("way idle")];
             }
-            // Two broken lines would read as two broken links.
-            if from == self.b && self.ways.iter().all(|way| way.cut) {
-                continue;
-            }
-            let mut line = Element::path(self.layout.path(from, to));
-            line = match way {
-                Way { cut: true, .. } => {
-                    line.stroke(Colour::Violated, 1.25).dashed(3.0, 5.0).class("way cut")
-                }
-                way if quiet(way) && !is_cut => line.stroke(Colour::Line, 1.0).class("way idle"),
-                _ => line.stroke(Colour::Link, 1.5).class("way"),
-            };
-            if way.lossy && !way.cut {
-                line = line.dashed(8.0, 4.0);
-            }
-            out.push(line);
-            if way.cut || way.held {
-                out.push(self.obstacle(from, to, way.cut));
-            }
+            None => return Vec::new(),
+            Some(trouble) => trouble,
+        };
+        let stroke = stroke.stroke(colour(trouble), 1.25).class("way");
+        let (stroke, blocked) = match trouble {
+            Trouble::Cut => (stroke.dashed(3.0, 5.0).class("cut"), self.ways.map(|way| way.cut)),
+            Trouble::Held => (stroke, self.ways.map(|way| way.held)),
+            Trouble::Slow(_) => return vec![stroke.dashed(1.5, 3.5)],
+            Trouble::Lossy(_) | Trouble::Doubling(_) => return vec![stroke.dashed(9.0, 4.0)],
+        };
+        let mut out = vec![stroke, Link::obstacle(&line, trouble == Trouble::Cut)];
+        if blocked[0] != blocked[1] {
+            // An arrow points the way that is blocked.
+            let line = if blocked[0] { line } else { self.layout.line(self.b, self.a) };
+            out.push(Element::path(way::arrowhead(&line)).fill(colour(trouble)));
         }
         out
     }
 
     /// The symbol in the middle of a blocked link.
-    fn obstacle(&self, from: NodeId, to: NodeId, cut: bool) -> Element {
-        let (at, on) = (self.layout.along(from, to, 0.5), self.layout.along(from, to, 0.55));
+    fn obstacle(line: &[Point; 3], cut: bool) -> Element {
+        let (at, on) = (point_on(line, 0.5), point_on(line, 0.55));
         let far = at.distance(on).max(0.01);
         let (ux, uy) = ((on.x - at.x) / far, (on.y - at.y) / far);
         // Along the path, and across it.
@@ -138,5 +138,13 @@ impl Link {
         let strokes =
             [-5.0, 1.0].map(|x| line((x, -6.0), (x + 4.0, 6.0)).stroke(Colour::Violated, 1.75));
         strokes.into_iter().fold(group.class("broken").child(gap), Element::child)
+    }
+}
+
+/// The colour of a link with a fault.
+pub(super) fn colour(trouble: Trouble) -> Colour {
+    match trouble {
+        Trouble::Cut | Trouble::Lossy(_) => Colour::Violated,
+        Trouble::Held | Trouble::Slow(_) | Trouble::Doubling(_) => Colour::Suspect,
     }
 }

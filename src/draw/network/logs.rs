@@ -1,10 +1,11 @@
-//! Logs: in rows, aligned by index; beside the nodes of a graph, their last cells.
+//! Logs in rows, aligned by index.
 //!
 //! Index, generation and value never look alike: the index is a grey number above its column, the
 //! generation a coloured badge, and the value plain text.
 
 use super::badge::{badge, badge_width};
 use super::layout::{Layout, Rows, Side};
+use crate::draw::scale::SMALLEST;
 use crate::draw::scene::{Scene, SharedNode};
 use crate::draw::{Anchor, Colour, Element, Point, between, text};
 use crate::view::{Cell, Tone, show_generation};
@@ -113,7 +114,7 @@ impl Logs {
 fn size(rows: &Rows) -> f64 {
     // In narrow columns, a smaller font is better than omitting the values.
     let most = if rows.right - rows.logs < 240.0 { 13.0 } else { 16.0 };
-    between(rows.pitch * 0.25, 11.0, most)
+    between(rows.pitch * 0.25, SMALLEST, most)
 }
 
 /// The indexes above the columns, and how many come before them. `place` is the protocol's word for
@@ -140,11 +141,12 @@ pub fn head(layout: &Layout, logs: &Logs, place: &str) -> Element {
 
 /// A server's log, relative to the server.
 pub fn row(node: &SharedNode, cells: &[Cell], rows: &Rows, logs: &Logs, own: Point) -> Element {
-    let height = between(rows.pitch * 0.56, 15.0, 46.0);
+    let height = between(rows.pitch * 0.56, 20.0, 42.0);
     let mut row = Element::group(Point::new(rows.logs - own.x, -height / 2.0)).class("log");
     let mut end = None;
     for cell in cells.iter().filter(|cell| cell.index >= logs.first) {
-        let settled = logs.is_settled(cell);
+        // A row shows what its server knows, as the server's own panel does.
+        let settled = cell.tone == Tone::Settled;
         let (start, right) = logs.column(cell.index);
         row.push(entry(cell, start, right - start - 4.0, height, size(rows), settled));
         if settled && end.is_none_or(|(last, _)| last + 1 == cell.index) {
@@ -193,14 +195,14 @@ fn entry(cell: &Cell, x: f64, width: f64, height: f64, size: f64, settled: bool)
     }
     let number = badge_width(cell.generation, size + 3.0);
     let (room, middle) = (width - number - 12.0, height / 2.0 + 0.5);
-    if room < size {
+    if text::width(&cell.label, size, settled) > room {
         return group.child(badge(
             Point::new(width / 2.0 + 0.5, middle),
             cell.generation,
             size + 3.0,
         ));
     }
-    let label = text::clip(&cell.label, size, settled, room);
+    let label = cell.label.clone();
     let all = number + 5.0 + text::width(&label, size, settled);
     let start = ((width - all) / 2.0).max(4.0);
     group.push(badge(Point::new(start + number / 2.0, middle), cell.generation, size + 3.0));
@@ -216,7 +218,8 @@ pub fn legend(layout: &Layout, settled: &str) -> Element {
     let Some(rows) = &layout.rows else { return legend };
     let narrow = layout.narrow();
     let y = rows.foot;
-    let left = if narrow { layout.area.at.x + 16.0 } else { rows.logs };
+    let wide = text::width(settled, 12.0, false) + 92.0;
+    let left = if narrow { layout.area.at.x + 12.0 } else { rows.logs.min(rows.right - wide) };
     let mut x = left;
     let mut item = |sample: Element, width: f64, words: String| {
         legend.push(sample);

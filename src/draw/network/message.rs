@@ -1,11 +1,13 @@
-//! A message: a disc for a request, a diamond for a reply, with a letter for its kind and the
-//! colour of its generation; and its position on the way.
+//! The positions of messages on their way, and heaps of dots where there are too many for words.
+//! For pictures without words, a message can also be a shape with a letter.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 use super::layout::{Layout, Places};
-use crate::draw::scene::Scene;
+use super::pill::{self, Look};
+use super::space::Space;
+use crate::draw::scene::{Scene, WORDED_MAX};
 use crate::draw::{Colour, Element, Point, between, fixed, text};
 use crate::sim::info::Info;
 use crate::sim::session::{Flight, Loss};
@@ -88,16 +90,25 @@ pub fn place(
     now: f64,
     waiting: &Waiting,
 ) -> Point {
+    places.along(flight.name.from, flight.to, progress(places, scene, flight, now, waiting))
+}
+
+/// The same as a fraction of its path.
+pub fn progress(
+    places: &Places,
+    scene: &Scene,
+    flight: &Flight,
+    now: f64,
+    waiting: &Waiting,
+) -> f64 {
     let (from, to) = (flight.name.from, flight.to);
-    if flight.held {
-        let paused = scene.node(to).is_some_and(|node| node.paused);
-        let start = if paused { 0.92 } else { 0.46 };
-        return places.along(from, to, start - waiting.next(from, to) * apart(places, from, to));
-    }
-    let Some(due) = flight.due_at else {
-        return places.along(from, to, 0.62 - waiting.next(from, to) * apart(places, from, to));
+    let first = match flight.due_at {
+        _ if flight.held && scene.node(to).is_some_and(|node| node.paused) => 0.9,
+        _ if flight.held => 0.42,
+        None => 0.62,
+        Some(due) => return travelled(flight.sent_at, due, now),
     };
-    places.along(from, to, travelled(flight.sent_at, due, now))
+    first - waiting.next(from, to) * apart(places, from, to)
 }
 
 /// The gap between two waiting messages, as a fraction of their path. It is larger on short paths.
@@ -170,35 +181,40 @@ pub fn lost_at(loss: &Loss) -> f64 {
     between((loss.lost_at - flight.sent_at) as f64 / length as f64, 0.08, 1.0)
 }
 
+/// The same for the numbers that cover nothing.
+pub fn free_counts(heaps: &[MessageGroup<'_>], reach: f64, mut space: Space) -> Vec<Element> {
+    let is_free = |count: &Element| {
+        let mut free = false;
+        count.visit_texts(Point::default(), &mut |_, area| {
+            free = space.claim(area, (0.0, 0.0)).is_some();
+        });
+        free
+    };
+    counts(heaps, reach).into_iter().filter(is_free).collect()
+}
+
 /// Every message on its way, and the crosses of those that were lost within `recent` microseconds.
 pub fn all(scene: &Scene, layout: &Layout, recent: u64) -> Vec<Element> {
-    let letters = Letters::new(scene.info);
-    let waiting = Waiting::default();
+    within(scene, layout, recent, layout.space())
+}
+
+/// The same, with words only where a space has room for them.
+pub(super) fn within(scene: &Scene, layout: &Layout, recent: u64, space: Space) -> Vec<Element> {
     let now = scene.now as f64;
-    let mut out = Vec::new();
-    for loss in scene.losses.iter().filter(|loss| loss.lost_at + recent >= scene.now) {
-        let flight = &loss.flight;
-        let at = layout.along(flight.name.from, flight.to, lost_at(loss));
-        let faded = picture(flight, letters.letter(flight.kind), layout.message()).opacity(0.5);
-        out.push(Element::group(at).class("lost").child(faded).child(cross()));
+    let losses = scene.losses.iter().filter(|loss| loss.lost_at + recent >= scene.now);
+    let mut out: Vec<Element> = losses.map(|loss| pill::lost(loss, scene, layout)).collect();
+    if scene.flights.len() <= WORDED_MAX {
+        out.extend(pill::elements(&pill::place(scene.worded(), scene, layout, now, space), layout));
+        return out;
     }
+
+    let (waiting, reach) = (Waiting::default(), layout.message());
     let mut heaps = Vec::new();
     for flight in scene.flights.iter() {
-        let at = place(layout, scene, flight, now, &waiting);
-        heap(&mut heaps, flight, at, layout.message());
+        heap(&mut heaps, flight, place(layout, scene, flight, now, &waiting), reach);
     }
-    let counts = counts(&heaps, layout.message());
-    for MessageGroup { flight, at, count } in heaps {
-        let mut picture = picture(flight, letters.letter(flight.kind), layout.message());
-        picture.shape = crate::draw::Shape::Group(at);
-        let (from, to) = (scene.name(flight.name.from), scene.name(flight.to));
-        let label = format!("{} from {from} to {to}", flight.kind);
-        out.push(picture.label(match count {
-            1 => label,
-            count => format!("{label}, {count} times"),
-        }));
-    }
-    out.extend(counts);
+    out.extend(heaps.iter().map(|heap| Look::of(heap.flight, scene).dot(heap.at, reach)));
+    out.extend(free_counts(&heaps, reach, space));
     out
 }
 
@@ -243,5 +259,5 @@ pub fn key(scene: &Scene, layout: &Layout) -> Element {
 
 /// The sign on a message that was lost.
 pub fn cross() -> Element {
-    Element::path("M-8 -8L8 8M8 -8L-8 8").stroke(Colour::Violated, 2.5)
+    Element::path("M-6 -6L6 6M6 -6L-6 6").stroke(Colour::Violated, 2.5)
 }

@@ -5,25 +5,38 @@
 //! picture at once, for files. No protocol is named here: roles, generations and quorums come from
 //! views.
 
+pub mod annotations;
+mod arrange;
 pub mod badge;
+pub mod card;
+pub mod client;
+pub mod cluster;
+mod icon;
+pub mod island;
 pub mod layout;
 pub mod link;
 pub mod logs;
 pub mod message;
 pub mod node;
 pub mod partition;
+pub mod pill;
+mod plans;
 pub mod quorum;
 pub mod roles;
+pub mod space;
+pub mod way;
 
 use std::rc::Rc;
 
+pub use annotations::Annotations;
+pub use cluster::{Cluster, Needs};
 pub use layout::{Arrangement, Layout, Places, Plan};
 pub use link::Link;
 pub use logs::Logs;
 pub use node::Node;
 
 use super::scene::Scene;
-use super::{Element, Point, fixed};
+use super::{Area, Colour, Element};
 use crate::sim::info::LogWords;
 
 /// How long a lost message shows its cross, in microseconds.
@@ -32,40 +45,24 @@ const RECENT: u64 = 40_000;
 /// The whole network, from back to front. `words` are the protocol's for its log.
 pub fn elements(scene: &Scene, layout: &Layout, words: LogWords) -> Vec<Element> {
     let logs = Logs::new(scene, layout).map(Rc::new);
-    let mut out = Vec::new();
-    if let Some(sides) = partition::sides(scene) {
-        out.push(partition::elements(layout, &sides, 0.0));
+    let Annotations { under: mut out, over, space } = Annotations::new(scene, layout, words, 0.0);
+    out.extend(Link::all(scene, layout).iter().flat_map(Link::elements));
+    for id in scene.names.all() {
+        let node = Node::new(scene, id, layout, logs.as_ref());
+        let group = Element::group(layout.at(id)).class(node.class());
+        out.push(Element { children: node.elements(), ..group });
     }
-    let (outlines, counts) = match logs {
-        Some(_) => Default::default(),
-        None => quorum::outlines(scene, layout),
-    };
-    out.extend(outlines);
-    for link in Link::all(scene, layout) {
-        out.extend(link.elements());
-    }
-    if let Some(logs) = &logs {
-        out.extend(rows(scene, layout, logs, words));
-    }
-    for node in scene.names.all() {
-        let node = Node::new(scene, node, layout, logs.as_ref());
-        let mut group = Element::group(layout.at(node.snapshot.id)).class(node.class());
-        group.children = timers(&node, scene.now as f64);
-        group.children.extend(node.elements());
-        out.push(group);
-    }
-    out.extend(counts);
-    out.extend(roles::key(scene, layout));
-    out.push(message::key(scene, layout));
-    out.extend(message::all(scene, layout, RECENT));
+    out.extend(timers(scene, layout, scene.now as f64));
+    out.extend(over);
+    out.extend(message::within(scene, layout, RECENT, space));
     out
 }
 
 /// The annotations around the logs in rows: indexes, notes and the legend.
 pub fn rows(scene: &Scene, layout: &Layout, logs: &Logs, words: LogWords) -> Vec<Element> {
     let mut out = quorum::notes(scene, layout, logs);
-    // On a phone, a note at the foot takes the place of the legend.
-    let taken = layout.narrow() && out.iter().any(|note| note.class.ends_with("foot"));
+    // A note at the foot takes the place of the legend.
+    let taken = out.iter().any(|note| note.class.ends_with("foot"));
     if logs.last > 0 && !taken {
         out.push(logs::legend(layout, words.settled));
     }
@@ -73,25 +70,12 @@ pub fn rows(scene: &Scene, layout: &Layout, logs: &Logs, words: LogWords) -> Vec
     out
 }
 
-/// The timers of a node as arcs around it. The page paints them on its canvas instead.
-fn timers(node: &Node, now: f64) -> Vec<Element> {
-    let mut arcs = Vec::new();
-    let running = node.snapshot.timers.iter().take(node.layout.timers());
-    let running = running.enumerate().filter(|_| node.snapshot.up);
-    for (place, timer) in running {
-        let (radius, left, colour) = node::timer(&node.layout, node.snapshot.id, place, timer, now);
-        let track = Element::circle(Point::default(), radius);
-        arcs.push(track.stroke(super::Colour::Line, 2.5));
-        if left <= 0.0 {
-            continue;
-        }
-        // An SVG arc cannot end where it begins, so it cannot draw a full circle.
-        let turn = left.min(0.999) * std::f64::consts::TAU;
-        let angle = turn - std::f64::consts::FRAC_PI_2;
-        let (start, end) = (Point::new(0.0, -radius), Point::default().at_angle(angle, radius));
-        let (r, large) = (fixed(radius), u8::from(left > 0.5));
-        let arc = Element::path(format!("M{start}A{r} {r} 0 {large} 1 {end}"));
-        arcs.push(arc.stroke(colour, 2.5));
-    }
-    arcs
+/// The bars of the timers that cards show, at a time.
+pub fn timers(scene: &Scene, layout: &Layout, now: f64) -> Vec<Element> {
+    let bars = scene.nodes.iter().filter_map(|node| node::timer_bar(scene, layout, node, now));
+    let draw = |(bar, left, colour): (Area, f64, Colour)| {
+        let part = |width: f64| Element::area(Area { width, ..bar }).corner(bar.height / 2.0);
+        [part(bar.width).fill(Colour::Line), part(bar.width * left).fill(colour)]
+    };
+    bars.flat_map(draw).collect()
 }

@@ -3,7 +3,7 @@
 //! nearest node, which works in every layout.
 
 use super::layout::Places;
-use crate::draw::scene::Scene;
+use crate::draw::scene::{LinkPair, Scene};
 use crate::draw::{Colour, Element, Point};
 use crate::types::{NodeId, NodeNames};
 use crate::view::Value;
@@ -30,21 +30,48 @@ struct Corner {
 
 /// The sides that the cut links make; none if every server can reach every other.
 pub fn sides(scene: &Scene) -> Option<Sides> {
-    if !scene.split() {
+    scene.split().then(|| reached(scene))
+}
+
+/// The same, with a further side for each client that reaches no server.
+pub fn islands(scene: &Scene) -> Option<Sides> {
+    if !scene.links.iter().any(is_severed) {
         return None;
     }
+    let mut sides = reached(scene);
+    let mut last = scene.sides.iter().copied().max().unwrap_or(0);
+    for client in scene.names.clients() {
+        if scene.links.iter().filter(|link| link.b == client).all(is_severed) {
+            last += 1;
+            sides[client.index()] = Some(last);
+        }
+    }
+    (last > 0).then_some(sides)
+}
+
+/// Whether a link is cut and its ends are on different sides.
+pub fn separates(sides: &Sides, link: &LinkPair) -> bool {
+    let side = |node: NodeId| sides.get(node.index()).copied().flatten();
+    is_severed(link) && side(link.a).zip(side(link.b)).is_some_and(|(a, b)| a != b)
+}
+
+fn is_severed(link: &LinkPair) -> bool {
+    link.there.cut && link.back.cut
+}
+
+/// The side of each server, and the one side that each client reaches.
+fn reached(scene: &Scene) -> Sides {
     let servers = scene.sides.iter().copied().map(Some);
     let clients = scene.names.clients().map(|client| {
-        let own = scene.links.iter().filter(|link| link.b == client);
-        let open = own.filter(|link| !link.there.cut || !link.back.cut);
+        let open = scene.links.iter().filter(|link| link.b == client && !is_severed(link));
         let mut reached = open.map(|link| scene.sides[link.a.index()]);
         let first = reached.next()?;
         reached.all(|side| side == first).then_some(first)
     });
-    Some(servers.chain(clients).collect())
+    servers.chain(clients).collect()
 }
 
-/// The sides, tinted and named, and the crack between them. They reach beyond the stage by that part of
+/// The sides, tinted, and the crack between them. They reach beyond the stage by that part of
 /// its size, so that the page can show it from farther away.
 pub fn elements(places: &Places, sides: &Sides, beyond: f64) -> Element {
     let mut group = Element::group(Point::default()).class("rifts");
@@ -66,14 +93,6 @@ pub fn elements(places: &Places, sides: &Sides, beyond: f64) -> Element {
         group.push(Element::path(tint).fill(TINTS[side % 4]).opacity(0.09).class("side"));
     }
     group.push(Element::path(cracks).stroke(Colour::Violated, 2.0).class("rift"));
-    // In rows, sides are bands that need no names.
-    let named = sides.iter().flatten().filter(|_| places.rows.is_none());
-    for side in 0..named.max().map_or(0, |most| most + 1) {
-        if let Some(at) = label_at(places, sides, side) {
-            let name = Element::text(at, 13.0, format!("side {}", side + 1)).middle();
-            group.push(name.fill(Colour::Ink2).stroke(Colour::Paper, 4.0).class("side-name"));
-        }
-    }
     group
 }
 
@@ -119,7 +138,7 @@ fn clip(region: &[Corner], own: Point, other: Point, id: u32) -> Vec<Corner> {
 }
 
 /// A jagged line.
-fn crack(path: &mut String, from: Point, to: Point) {
+pub(super) fn crack(path: &mut String, from: Point, to: Point) {
     let length = from.distance(to).max(1.0);
     let (nx, ny) = ((from.y - to.y) / length, (to.x - from.x) / length);
     let teeth = (length / TOOTH).ceil() as u32;
@@ -136,33 +155,6 @@ fn crack(path: &mut String, from: Point, to: Point) {
 pub fn push_point(path: &mut String, begins: bool, at: Point) {
     path.push(if begins { 'M' } else { 'L' });
     path.push_str(&at.to_string());
-}
-
-/// The place along the edge of the stage where the name of a side has the most room.
-pub(super) fn label_at(places: &Places, sides: &Sides, side: u32) -> Option<Point> {
-    let area = places.area.inset([36.0, 56.0, 36.0, 16.0]);
-    let mut best = None;
-    let mut most = places.radius + 30.0;
-    for place in 0..100 {
-        let part = f64::from(place / 4) / 24.0;
-        let (x, y) = [(part, 0.0), (part, 1.0), (0.0, part), (1.0, part)][place as usize % 4];
-        let at = area.at.moved(area.width * x, area.height * y);
-        let (mut room, mut others) = (f64::MAX, f64::MAX);
-        for node in places.names.all() {
-            let far = places.at(node).distance(at);
-            let nearest = if sides[node.index()] == Some(side) { &mut room } else { &mut others };
-            *nearest = nearest.min(far);
-        }
-        // The crack is equidistant from both.
-        let clear = others - room > 64.0;
-        // Far from every node, no place is better than another.
-        let room = room.min(150.0);
-        if clear && room > most {
-            most = room;
-            best = Some(at);
-        }
-    }
-    best
 }
 
 /// The sides of a line that the user draws: either a loop around some nodes, or a line that is

@@ -1,8 +1,8 @@
 //! Large numbers, each with its bar against a total.
 
-use super::{Room, boxes};
+use super::{Room, SMALLEST, boxes};
 use crate::draw::{Colour, Drawing, Element, Point, text};
-use crate::view::{Count, Tone};
+use crate::view::Count;
 
 const BAR: f64 = 8.0;
 /// The least width of a column, in units of the font size.
@@ -49,7 +49,7 @@ pub(super) fn line(counts: &[Count], room: &Room) -> Drawing {
     let mut drawing = Drawing::new(room.width, room.height, "");
     for (place, count) in counts.iter().take(shown).enumerate() {
         let left = width * place as f64;
-        let (number, colour) = (count.number.to_string(), colour(count));
+        let (number, colour) = (count.number.to_string(), count.tone.ink());
         let large = (room.height * 1.1).min(width * 0.55 / text::width(&number, 1.0, true));
         let x = left + text::width(&number, large, true) + large * 0.15;
         let middle = room.height / 2.0;
@@ -62,7 +62,8 @@ pub(super) fn line(counts: &[Count], room: &Room) -> Drawing {
                 total => format!("of {total} {}", count.label),
             };
             let (label, all) = boxes::wrap(&label, size, true, space);
-            let (detail, too) = boxes::wrap(&count.detail, size - 1.0, false, space);
+            let (detail, too) =
+                boxes::wrap(&count.detail, (size - 1.0).max(SMALLEST), false, space);
             let lines = label.len() + detail.len();
             let fits = all && too && lines as f64 * boxes::step(size) <= room.height;
             ((size, label, detail), fits)
@@ -76,19 +77,15 @@ pub(super) fn line(counts: &[Count], room: &Room) -> Drawing {
             let at = Point::new(x, first + step * nth as f64);
             drawing.push(match bold {
                 true => Element::text(at, size, line).bold(),
-                false => Element::text(at, size - 1.0, line).fill(Colour::Ink2),
+                false => Element::text(at, (size - 1.0).max(SMALLEST), line).fill(Colour::Ink2),
             });
         }
     }
     drawing
 }
 
-fn colour(count: &Count) -> Colour {
-    if count.tone == Tone::Neutral { Colour::Ink } else { count.tone.colour() }
-}
-
 fn one(count: &Count, texts: [Vec<String>; 2], at: Point, size: f64, width: f64) -> Element {
-    let (number, colour) = (count.number.to_string(), colour(count));
+    let (number, colour) = (count.number.to_string(), count.tone.ink());
     // Large, but never wider than its column.
     let large = (size * 3.0).min(width / text::width(&number, 1.0, true));
     let mut y = size * 2.7;

@@ -5,6 +5,7 @@
 
 use super::notes::Notes;
 use super::{Room, boxes};
+use crate::draw::scale::SMALLEST;
 use crate::draw::{Colour, Drawing, Element, Point, between, text};
 use crate::view::{GraphEdge, Spot, Tone};
 
@@ -19,7 +20,7 @@ pub(super) fn graph(nodes: &[Spot], edges: &[GraphEdge], verdict: &str, room: &R
     let words = [Words::All, Words::Cycle, Words::Short];
     let words = if edges.len() > WORDS_MAX { &words[2..] } else { &words[..] };
     'all: for words in words {
-        for size in [largest, (largest + 11.0) / 2.0, 11.0] {
+        for size in [largest, largest.midpoint(SMALLEST), SMALLEST] {
             let layout = Layout::new(nodes, edges, verdict, *words, size.round(), room);
             if best.as_ref().is_none_or(|best| layout.cost < best.cost) {
                 let done = layout.cost == 0;

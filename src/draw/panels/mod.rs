@@ -2,7 +2,7 @@
 //! shared by several kinds.
 //!
 //! A drawing uses the room that it is given. Type is as large as the room allows, up to 16 px, and
-//! never smaller than 11 px. What does not fit even then is left out, and a note says how much; the
+//! never smaller than 12 px. What does not fit even then is left out, and a note says how much; the
 //! end that matters stays: the newest entries of a log, the latest lines of a transcript.
 
 mod boxes;
@@ -18,12 +18,10 @@ mod table;
 mod tree;
 
 use super::network::layout::Columns;
+use super::scale::SMALLEST;
 use super::{Area, Colour, Drawing, Element, Point, Subject, between, text};
 use crate::types::NodeNames;
 use crate::view::{Count, Panel, Pointer};
-
-/// The smallest font size.
-const SMALLEST: f64 = 11.0;
 
 /// The font size where not everything can be shown anyway.
 const READABLE: f64 = 13.0;

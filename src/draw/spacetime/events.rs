@@ -7,7 +7,7 @@ use super::labels::{Line, SIZE};
 use crate::diagram::cone::{Focus, Relation};
 use crate::diagram::picture::EventMark;
 use crate::diagram::window::NO_HOST;
-use crate::draw::{Colour, Element, Point, Subject, between, fixed};
+use crate::draw::{Area, Colour, Element, Point, Subject, between, fixed, text};
 use crate::sim::info::MarkKind;
 
 impl Frame<'_> {
@@ -133,8 +133,17 @@ impl Frame<'_> {
         };
         group.push(shape);
         if let Some(count) = stamps.count.as_ref().filter(|_| size > 8.0) {
-            let size = if count.len() > 2 { 9.0 } else { SIZE };
-            let number = Element::text(Point::new(0.0, size * 0.36), size, count.as_str());
+            let wide = text::width(count, SIZE, true) + 6.0;
+            if wide > size * 2.0 {
+                let ground = Element::area(Area::around(at, wide, size * 2.0)).corner(size);
+                group
+                    .children
+                    .iter_mut()
+                    .rev()
+                    .take(1)
+                    .for_each(|it| it.shape = ground.shape.clone());
+            }
+            let number = Element::text(Point::new(0.0, SIZE * 0.36), SIZE, count.as_str());
             group.push(number.bold().middle().fill(ink));
         }
         group

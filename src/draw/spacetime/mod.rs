@@ -145,7 +145,8 @@ pub fn spacetime(trace: &mut dyn Trace, view: &View, (width, height): (f64, f64)
         [text::width(&host.name, NAME, true), text::width(host.role, ROLE, false)]
     });
     let widest = widths.fold(0.0, f64::max);
-    let roles = hosts.iter().any(|host| !host.role.is_empty());
+    let wraps = widest > (width - 42.0) / hosts.len().max(1) as f64 - 6.0;
+    let roles = wraps || hosts.iter().any(|host| !host.role.is_empty());
     let gutter = match down {
         true if roles => 38.0,
         true => 24.0,
@@ -178,12 +179,16 @@ pub fn spacetime(trace: &mut dyn Trace, view: &View, (width, height): (f64, f64)
             }
             false => (Point::new(12.0, at.y + NAME * 0.35), Anchor::Start, gutter - 16.0),
         };
-        let name = text::clip(&host.name, NAME, true, room);
+        // A long name takes the line of the role.
+        let mut rows = text::wrap_anywhere(&host.name, NAME, true, room).into_iter();
+        let (name, rest) = (rows.next().unwrap_or_default(), rows.collect::<Vec<_>>().join(" "));
         drawing.push(Element::text(at, NAME, name).bold().anchor(anchor).fill(colour));
-        if !host.role.is_empty() {
-            let role = text::clip(host.role, ROLE, false, room);
-            let role = Element::text(at.moved(0.0, 14.0), ROLE, role).anchor(anchor);
-            drawing.push(role.fill(Colour::Ink2));
+        let below =
+            |size: f64, line: String| Element::text(at.moved(0.0, 14.0), size, line).anchor(anchor);
+        if !rest.is_empty() {
+            drawing.push(below(NAME, text::clip(&rest, NAME, true, room)).bold().fill(colour));
+        } else if !host.role.is_empty() && text::width(host.role, ROLE, false) <= room {
+            drawing.push(below(ROLE, host.role.to_string()).fill(Colour::Ink2));
         }
     }
     let mut group = Element::group(corner);

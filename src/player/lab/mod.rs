@@ -69,6 +69,8 @@ impl Lab {
         }
 
         let scene = Rc::new(player.scene(player.source().service));
+        Rc::make_mut(&mut shell.fitting.0).survey(player.session());
+        shell.follow(&scene);
         shell.diagram.follow(&scene);
         Lab {
             player,
@@ -135,6 +137,7 @@ impl Lab {
 
     fn refresh_scene(&mut self) {
         self.scene = Rc::new(self.player.scene(self.player.source().service));
+        self.shell.follow(&self.scene);
         self.shell.diagram.follow(&self.scene);
         self.analyzer.sync_branch(self.player.branch(), &mut self.shell.analysis);
     }

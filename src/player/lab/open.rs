@@ -96,8 +96,8 @@ impl Lab {
             self.shell.pair = pair;
             self.shell.tab = if pair { Tab::Compare } else { Tab::Inspect };
         }
-        let (width, height) = (self.shell.layouts[0].width, self.shell.layouts[0].height);
-        self.shell.lay_out(names, width, height);
+        Rc::make_mut(&mut self.shell.fitting.0).survey(self.player.session());
+        self.shell.lay_out();
     }
 
     /// Discards the user's arrangement of the stage, except for the kind of layout.

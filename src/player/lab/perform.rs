@@ -19,7 +19,7 @@ use crate::types::NodeId;
 impl Lab {
     /// Executes a command. Returns the announcement for screen readers, if there is one.
     pub(super) fn perform(&mut self, command: Command) -> Option<String> {
-        let Lab { player, shell, scene, .. } = self;
+        let Lab { player, shell, .. } = self;
         match command {
             // Playback.
             Command::Continue if player.holds() => player.next_caption(),
@@ -71,7 +71,7 @@ impl Lab {
             Command::Diagram(command) => return shell.diagram.apply(command, player),
             Command::Highlight(things) => shell.highlights = Rc::new(things),
             Command::Stage(change) => return self.arrange(change),
-            Command::Resize(width, height) => shell.lay_out(scene.names, width, height),
+            Command::Resize(width, height) => shell.resize(width, height),
             Command::TabStop(node) => {
                 shell.stop = node;
                 return self.arrange(StageCommand::Reveal(node, false));

@@ -112,7 +112,7 @@ pub fn arrange(
     shell.tools = stage.shown();
     // The camera moves no node.
     if stage.plan != plan || stage.nodes.moved != moved {
-        shell.lay_out(names, size.0, size.1);
+        shell.lay_out();
     }
     message
 }

@@ -23,12 +23,13 @@ use wasm_bindgen::prelude::Closure;
 use web_sys::{Element as DomElement, HtmlCanvasElement, ResizeObserver};
 use yew::prelude::*;
 
-use crate::draw::network::{
-    Layout, Link, Logs, Node, message, node, partition, quorum, roles, rows,
-};
-use crate::draw::{Area, Element, fixed, stage};
+use crate::draw::network::card::CORNER;
+use crate::draw::network::space::Space;
+use crate::draw::network::{Annotations, Layout, Link, Logs, Node, message, partition, pill, way};
+use crate::draw::scene::WORDED_MAX;
+use crate::draw::{Area, Element, Point, fixed, stage};
 use crate::sim::info::StagePart;
-use crate::types::{MessageName, NodeNames};
+use crate::types::{MessageName, NodeId, NodeNames};
 use crate::ui::figure::render;
 use crate::ui::state::command::Highlight;
 use crate::ui::state::describe;
@@ -58,6 +59,8 @@ const TARGETS: usize = 60;
 /// With more messages in flight than this, the node of the last event does not glow: each event
 /// would start a new glow before the last has faded.
 const GLOWS: usize = 20;
+/// The distance of an outline from its node.
+const HALO: f64 = 5.0;
 /// The keys that act on the focused node.
 const KEYS: &str = "C Z I J T E O Alt+ArrowLeft Alt+ArrowRight Alt+ArrowUp Alt+ArrowDown";
 
@@ -111,23 +114,24 @@ pub fn Stage(props: &StageProps) -> Html {
             aria-keyshortcuts="M L R + - 0" data-hand={hand}>
             <svg role="presentation" aria-hidden={(!active).then_some("true")}
                 viewBox={format!("0 0 {} {}", fixed(layout.width), fixed(layout.height))}
-                width={fixed(layout.width).to_string()} height={fixed(layout.height).to_string()}>
+                width={fixed(layout.width * layout.scale).to_string()}
+                height={fixed(layout.height * layout.scale).to_string()}>
                 <g transform={stage.camera.transform()}>
                     for (part, area) in layout.pictures.iter().copied() {
-                        <Picture key={part.name()} panel={view.part(part).cloned()} {part}
+                        <Picture key={part.name()} {part}
+                            panel={view.part(part).map(|panel| panel.retold(&view.cast))}
                             names={view.names} layout={layout.clone()} {area} />
                     }
                     if layout.names.servers > 0 {
                         {network(props, tool, active)}
                     }
+                    <Foot elements={stage::foot(view, layout.foot, layout.names.servers > 0)}
+                        names={view.names} />
                     if active && layout.names.servers > 0 {
                         {unknown_events(view, &shell.diagram, |node| {
-                            (layout.at(node), layout.radius_of(node))
+                            let card = layout.rect(node);
+                            (Point::new(card.at.x + 12.0, card.bottom() - 10.0), 0.0)
                         })}
-                    }
-                    if active && !view.playing && layout.names.servers > 0 {
-                        <Targets view={view.clone()} layout={layout.clone()}
-                            selection={shell.selection} />
                     }
                     <Layer elements={tool_preview(layout, tool)} />
                 </g>
@@ -148,25 +152,14 @@ fn network(props: &StageProps, tool: &Tool, active: bool) -> Html {
     let StageProps { view, shell, layout, stage, .. } = props;
     let scene: &crate::draw::Scene = &view.0;
     let selection = shell.selection.filter(|_| active);
-    let drawn = match tool {
-        Tool::Pen(line) => partition::split(layout, line),
-        _ => None,
-    };
-    let sides = drawn.or_else(|| partition::sides(scene));
-    let sides = sides.map(|sides| partition::elements(layout, &sides, 1.0));
+    let words = stage::log_words(stage.parts(props.lane));
+    let Annotations { mut under, over, space } = Annotations::new(scene, layout, words, 1.0);
+    if let Tool::Pen(line) = tool
+        && let Some(sides) = partition::split(layout, line)
+    {
+        under = vec![partition::elements(layout, &sides, 1.0)];
+    }
     let logs = Logs::new(scene, layout).map(Rc::new);
-    let (outlines, mut counts) = match logs {
-        Some(_) => Default::default(),
-        None => quorum::outlines(scene, layout),
-    };
-    if let Some(logs) = &logs {
-        counts.extend(rows(scene, layout, logs, stage::log_words(stage.parts(props.lane))));
-    }
-    counts.extend(roles::key(scene, layout));
-    // While the run plays, the kinds of messages change too fast to be read.
-    if !view.playing || view.captions.hold.is_some() {
-        counts.push(message::key(scene, layout));
-    }
     let link = |link: Link| {
         let (key, what) = (format!("{}-{}", link.a.0, link.b.0), Selection::Link(link.a, link.b));
         html! { <LinkFigure {key} {link} selected={selection == Some(what)} /> }
@@ -174,8 +167,7 @@ fn network(props: &StageProps, tool: &Tool, active: bool) -> Html {
     let event = view.event.as_ref().filter(|_| scene.flights.len() <= GLOWS);
     html! {
         <>
-            <Layer elements={Vec::from_iter(sides)} />
-            <Layer elements={outlines} />
+            <Layer elements={under} />
             <g>{ for Link::all(scene, layout).into_iter().map(link) }</g>
             <g>
                 for id in view.names.all() {
@@ -184,9 +176,12 @@ fn network(props: &StageProps, tool: &Tool, active: bool) -> Html {
                         changed_at={event.filter(|event| event.node == Some(id)).map(|it| it.step)} />
                 }
             </g>
-            <Layer elements={counts} />
+            <Layer elements={over} />
             if active {
                 <Layer elements={highlights(layout, &shell.highlights)} />
+            }
+            if active && !view.playing {
+                {targets(view, layout, space, selection)}
             }
         </>
     }
@@ -208,6 +203,19 @@ fn Layer(props: &LayerProps) -> Html {
             { for props.elements.iter().map(|element| render(element, names)) }
         </g>
     }
+}
+
+/// Properties of [`Foot`].
+#[derive(Properties, PartialEq)]
+struct FootProps {
+    elements: Vec<Element>,
+    names: NodeNames,
+}
+
+/// The notices and the faults below the pictures. A fault is a link to its node or link.
+#[component]
+fn Foot(props: &FootProps) -> Html {
+    html! { <g>{ for props.elements.iter().map(|element| render(element, props.names)) }</g> }
 }
 
 /// Properties of [`Picture`].
@@ -242,28 +250,51 @@ struct NodeFigureProps {
     changed_at: Option<u64>,
 }
 
-/// A node, with the ring around it that is pressed and focused.
+/// A node, with the halo around it that is pressed and focused.
 #[component]
 fn NodeFigure(props: &NodeFigureProps) -> Html {
     let NodeFigureProps { node, active, selected, tab, changed_at } = props;
     let (snapshot, layout) = (&node.snapshot, &node.layout);
-    let radius = layout.radius_of(snapshot.id);
+    let Area { width, height, .. } = layout.rect(snapshot.id);
+    let halo = Area::around(Point::default(), width, height).grown(HALO);
+    let [x, y, width, height, rx] = [halo.at.x, halo.at.y, halo.width, halo.height, corner(layout)]
+        .map(|length| AttrValue::from(fixed(length).to_string()));
+    let mut elements = node.elements();
+    mark_fresh(&mut elements, &mut use_mut_ref(|| None).borrow_mut());
     let id = |kind: &str| active.then(|| format!("{kind}-{}", snapshot.name));
     html! {
         <g id={id("node")} class={classes!(node.class(), selected.then_some("selected"))}
             transform={format!("translate({})", layout.at(snapshot.id))}
             data-select={format!("node:{}", snapshot.name)} data-role={snapshot.view.role}
             data-up={snapshot.up.to_string()} data-paused={snapshot.paused.to_string()}>
-            <circle class="halo" role="button" id={id("focus")} r={fixed(radius + 12.0).to_string()}
+            <rect class="halo" role="button" id={id("focus")}
+                x={&x} y={&y} width={&width} height={&height} rx={&rx}
                 tabindex={active.then_some(if *tab { "0" } else { "-1" })} aria-label={node.label()}
                 aria-pressed={selected.to_string()} aria-keyshortcuts={KEYS} />
             <g aria-hidden="true">
                 if let Some(step) = changed_at {
-                    <circle key={*step} class="glow" r={fixed(radius + 5.0).to_string()} />
+                    <rect key={*step} class="glow" {x} {y} {width} {height} {rx} />
                 }
-                { for node.elements().iter().map(|element| render(element, layout.names)) }
+                { for elements.iter().map(|element| render(element, layout.names)) }
             </g>
         </g>
+    }
+}
+
+/// The radius of the corners of an outline around a node.
+fn corner(layout: &Layout) -> f64 {
+    HALO + if layout.crowded { layout.radius } else { CORNER }
+}
+
+/// Marks the lines of a card that it did not have at first; `first` remembers those. A line's key is
+/// its contents, so a changed line is a new element, and its highlight plays once.
+fn mark_fresh(card: &mut [Element], first: &mut Option<Vec<Option<String>>>) {
+    let Some(values) = card.iter_mut().find(|part| part.class == "values") else { return };
+    let lines = &mut values.children;
+    let first = first.get_or_insert_with(|| lines.iter().map(|line| line.key.clone()).collect());
+    first.retain(|key| lines.iter().any(|line| line.key == *key));
+    for line in lines.iter_mut().filter(|line| !first.contains(&line.key)) {
+        line.class = "fresh".into();
     }
 }
 
@@ -278,63 +309,66 @@ struct LinkFigureProps {
 #[component]
 fn LinkFigure(props: &LinkFigureProps) -> Html {
     let LinkFigureProps { link, selected } = props;
-    let names = link.layout.names;
+    let (names, elements) = (link.layout.names, link.elements());
     html! {
         <g class={classes!("link", selected.then_some("selected"))} tabindex="-1" role="button"
             data-select={format!("link:{}-{}", names.name(link.a), names.name(link.b))}
             aria-label={link.label()} aria-pressed={selected.to_string()}>
-            <path class="hit" d={link.layout.path(link.a, link.b)} />
+            <path class="hit" d={way::path(&link.layout.line(link.a, link.b))} />
             <g aria-hidden="true">
-                { for link.elements().iter().map(|element| render(element, names)) }
+                { for elements.iter().map(|element| render(element, names)) }
             </g>
         </g>
     }
 }
 
-/// Properties of [`Targets`].
-#[derive(Properties, PartialEq)]
-struct TargetsProps {
-    view: View,
-    layout: Layout,
-    selection: Option<Selection>,
-}
-
 /// The messages of a paused run, which can be focused and pressed one by one.
-#[component]
-fn Targets(props: &TargetsProps) -> Html {
-    let TargetsProps { view, layout, selection } = props;
-    let letters = message::Letters::new(view.info);
+fn targets(view: &View, layout: &Layout, space: Space, selection: Option<Selection>) -> Html {
+    let now = view.now as f64;
     let waiting = message::Waiting::default();
-    let target = |flight: &crate::sim::session::Flight| {
-        let at = message::place(layout, view, flight, view.now as f64, &waiting);
+    let dot = |flight| pill::Pill::new(flight, view, layout, now, &waiting);
+    let pills = match view.flights.len() <= WORDED_MAX {
+        true => pill::place(view.worded(), view, layout, now, space),
+        false => view.flights.iter().take(TARGETS).map(dot).collect(),
+    };
+    let target = |(nth, pill): (usize, &pill::Pill<'_>)| {
+        let (flight, area) = (pill.flight, pill.area().grown(1.0));
+        let [x, y, width, height] =
+            [area.at.x, area.at.y, area.width, area.height].map(|length| fixed(length).to_string());
         let name = flight.name.text(view.names);
         let what = Selection::Message(flight.name);
         let when = match flight.due_at {
             Some(due) if !flight.held => format!("arrives at {}", describe::clock(due)),
             _ => "it waits".to_string(),
         };
-        let label = format!("{}, {when}", view.describe(what));
+        let says = view.words.get(nth).map(|words| format!(", “{words}”")).unwrap_or_default();
+        let label = format!("{}{says}, {when}", view.describe(what));
         html! {
-            <circle key={name.clone()} class="target" r="13" tabindex="-1" role="button"
-                cx={fixed(at.x).to_string()} cy={fixed(at.y).to_string()}
+            <rect key={name.clone()} class="target" tabindex="-1" role="button"
+                {x} {y} {width} {height} rx="12"
                 id={format!("message-{name}")} data-select={format!("message:{name}")}
-                data-letter={letters.letter(flight.kind).to_string()}
-                aria-label={label.clone()} aria-pressed={(*selection == Some(what)).to_string()}>
+                aria-label={label.clone()} aria-pressed={(selection == Some(what)).to_string()}>
                 <title>{label}</title>
-            </circle>
+            </rect>
         }
     };
-    html! { <g>{ for view.flights.iter().take(TARGETS).map(target) }</g> }
+    html! { <g>{ for pills.iter().enumerate().map(target) }</g> }
 }
 
-/// Rings around the marked nodes, and lines along the marked links.
+/// An outline around a node, as if it stood at a point.
+fn outline(layout: &Layout, node: NodeId, at: Point) -> Element {
+    let Area { width, height, .. } = layout.rect(node);
+    Element::area(Area::around(at, width, height).grown(HALO)).corner(corner(layout))
+}
+
+/// Outlines around the marked nodes, and lines along the marked links.
 fn highlights(layout: &Layout, highlights: &[Highlight]) -> Vec<Element> {
-    let path = |highlight: &Highlight| match highlight.what {
-        Selection::Node(node) => Some(node::circle(layout.at(node), layout.radius_of(node) + 7.0)),
-        Selection::Link(a, b) => Some(layout.path(a, b)),
+    let mark = |highlight: &Highlight| match highlight.what {
+        Selection::Node(node) => Some(outline(layout, node, layout.at(node))),
+        Selection::Link(a, b) => Some(Element::path(way::path(&layout.line(a, b)))),
         Selection::Message(_) => None,
     };
-    highlights.iter().filter_map(path).map(|path| Element::path(path).class("marked")).collect()
+    highlights.iter().filter_map(mark).map(|mark| mark.class("marked")).collect()
 }
 
 /// Properties of [`Notes`].
@@ -366,20 +400,15 @@ fn Notes(props: &NotesProps) -> Html {
 
 /// The partition line that is being drawn, or the preview of a moved node.
 fn tool_preview(layout: &Layout, tool: &Tool) -> Vec<Element> {
-    let aim = |path: String| vec![Element::path(path).class("aim")];
     match tool {
         Tool::None => Vec::new(),
-        Tool::Move(moved, at) => aim(node::circle(*at, layout.radius_of(*moved))),
+        Tool::Move(moved, at) => vec![outline(layout, *moved, *at).class("aim")],
         Tool::PickNode(pending) => {
-            let (from, to) = (layout.at(pending.node), layout.at(pending.peer));
-            let room = layout.radius_of(pending.peer) + 8.0;
-            let mut path = node::circle(to, room);
-            let far = from.distance(to).max(1.0);
-            if far > 2.0 * room {
-                partition::push_point(&mut path, true, from.towards(to, room / far));
-                partition::push_point(&mut path, false, to.towards(from, room / far));
-            }
-            aim(path)
+            let (node, peer) = (pending.node, pending.peer);
+            let line = (node != peer).then(|| {
+                Element::path(layout.path(node, peer)).class("aim").attribute("style", "fill:none")
+            });
+            line.into_iter().chain([outline(layout, peer, layout.at(peer)).class("aim")]).collect()
         }
         Tool::Pen(line) => {
             let mut path = String::new();

@@ -6,16 +6,19 @@
 //! how it got there, and it is the same as in a file.
 
 use std::collections::BTreeMap;
-use std::f64::consts::{FRAC_PI_2, TAU};
+use std::rc::Rc;
 
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-use crate::draw::network::Layout;
-use crate::draw::network::layout::{REACH, point_on};
-use crate::draw::network::message::{self, Letters, Waiting, place, travelled};
-use crate::draw::network::node::timer;
-use crate::draw::{Colour, Element, Point};
-use crate::sim::session::{Flight, Loss};
+use crate::draw::network::layout::point_on;
+use crate::draw::network::message::{self, Waiting, place, travelled};
+use crate::draw::network::pill::{self, Look, Pill};
+use crate::draw::network::space::Space;
+use crate::draw::network::{Annotations, Layout, timers};
+use crate::draw::scene::{WORDED_MAX, words};
+use crate::draw::{Area, Colour, Element, Point, stage};
+use crate::sim::info::StagePart;
+use crate::sim::session::{Flight, Loss, Session};
 use crate::types::{MessageName, NodeId};
 use crate::ui::components::canvas::Canvas;
 use crate::ui::hooks::browser;
@@ -31,30 +34,31 @@ const FADE_MS: f64 = 700.0;
 const FADE_SPEED: f64 = 0.2;
 /// With more messages than this, pictures are copied to whole pixels, which takes half the time.
 const SMOOTH: usize = 200;
-/// How near a click must be to a message.
-const HIT: f64 = 14.0;
+/// How near a click must be to a dot.
+const HIT: f64 = 16.0;
+/// How near it must be to a pill.
+const PILL_HIT: f64 = 6.0;
+/// Of the lost messages, only this many are painted, the latest.
+const LOSSES: usize = 24;
 
 /// Paints the canvas of a stage.
 #[derive(Default)]
 pub struct Painter {
     canvas: Option<Canvas>,
     layout: Option<Layout>,
-    sprites: Vec<(Sprite, HtmlCanvasElement)>,
+    /// The dots of messages, each drawn once and then copied.
+    sprites: Vec<(Look, HtmlCanvasElement)>,
     ways: BTreeMap<(NodeId, NodeId), [Point; 3]>,
-    letters: Option<(usize, Letters)>,
-    /// Pixels of the screen for each of the page.
+    /// The scene that was painted last, and the room that its cards and labels leave.
+    space: Option<(Rc<Scene>, Space)>,
+    /// The words of the messages of the last two scenes: a message that is arriving is no longer
+    /// part of the run.
+    said: [Vec<(MessageName, String)>; 2],
+    /// The messages that were painted with words, and where.
+    pills: Vec<(MessageName, Area)>,
+    /// Pixels of the screen for each unit of the layout.
     scale: f64,
     camera: Option<Camera>,
-}
-
-/// Everything on which the picture of a message depends. It is drawn once and then copied.
-#[derive(Clone, Copy, PartialEq, Eq)]
-struct Sprite {
-    /// The address of the kind's name, which all messages of a kind share.
-    kind: usize,
-    reply: bool,
-    refusal: bool,
-    colour: Colour,
 }
 
 impl Painter {
@@ -78,10 +82,30 @@ impl Painter {
         if self.canvas.as_mut().is_some_and(|canvas| canvas.follow_colours(store.colours())) {
             self.sprites.clear();
         }
+        if self.space.as_ref().is_none_or(|(last, _)| !Rc::ptr_eq(last, shown)) {
+            self.take_in(shown, shell.stage.parts(lane));
+        }
         store.read(|player| {
             let (at, arriving) = (player.shown(), if active { player.arriving() } else { &[] });
-            self.paint(shown, at, arriving, selection.filter(|_| active));
+            let selected = match selection {
+                Some(Selection::Message(name)) if active => Some((name, player.session())),
+                _ => None,
+            };
+            self.paint(shown, at, arriving, selected);
         });
+    }
+
+    /// Prepares the frames of a scene.
+    fn take_in(&mut self, scene: &Rc<Scene>, parts: &[StagePart]) {
+        let Some(layout) = self.layout.as_ref().filter(|layout| layout.names.servers > 0) else {
+            return;
+        };
+        let space = Annotations::new(scene, layout, stage::log_words(parts), 0.0).space;
+        self.space = Some((scene.clone(), space));
+        let said: Vec<_> = scene.worded().map(|(it, words)| (it.name, words.to_string())).collect();
+        if said != self.said[0] {
+            self.said[1] = std::mem::replace(&mut self.said[0], said);
+        }
     }
 
     /// Returns the message at a place of the stage, if one is drawn there now.
@@ -97,6 +121,7 @@ impl Painter {
         let reach = self.reach();
         self.layout = Some(layout);
         self.ways.clear();
+        self.space = None;
         // Pictures are made for one size.
         if (self.reach() - reach).abs() > 1e-9 || (self.camera().k - camera.k).abs() > 1e-9 {
             self.sprites.clear();
@@ -111,7 +136,8 @@ impl Painter {
 
     fn resize(&mut self) {
         let (Some(canvas), Some(layout)) = (&self.canvas, &self.layout) else { return };
-        let ratio = canvas.fit(layout.width, layout.height);
+        let ratio =
+            canvas.fit(layout.width * layout.scale, layout.height * layout.scale) * layout.scale;
         if (self.scale - ratio).abs() > 1e-9 {
             self.scale = ratio;
             self.sprites.clear();
@@ -123,38 +149,55 @@ impl Painter {
         scene: &Scene,
         shown: f64,
         arriving: &[Flight],
-        selection: Option<Selection>,
+        selected: Option<(MessageName, &dyn Session)>,
     ) {
         write_clock(shown);
+        self.pills.clear();
         let context = self.canvas.as_ref().map(|canvas| canvas.context().clone());
         let (Some(context), Some(layout)) = (context, self.layout.clone()) else { return };
-        let id = std::ptr::from_ref(scene.info) as usize;
-        if self.letters.as_ref().is_none_or(|(of, _)| *of != id) {
-            self.letters = Some((id, Letters::new(scene.info)));
-            self.sprites.clear();
-        }
         let _ = context.set_transform(self.scale, 0.0, 0.0, self.scale, 0.0, 0.0);
         context.clear_rect(0.0, 0.0, layout.width, layout.height);
-        if layout.names.servers == 0 {
-            // A stage without nodes has nothing that moves.
-            return;
-        }
+        // A stage without nodes has nothing that moves.
+        let Some((_, mut space)) = self.space.clone() else { return };
         self.apply_camera(&context);
-        self.paint_timers(&context, &layout, scene, shown);
-        for loss in scene.losses.iter() {
-            self.paint_loss(&context, &layout, loss, scene, shown);
+        timers(scene, &layout, shown).iter().for_each(|bar| self.draw(bar));
+        for loss in scene.losses.iter().rev().take(LOSSES) {
+            self.paint_loss(&layout, loss, scene, shown);
         }
-        self.paint_flights(&context, &layout, scene, shown, arriving);
-        if let Some(Selection::Message(name)) = selection {
-            let waiting = Waiting::default();
-            for flight in scene.flights.iter() {
-                let at = place(&layout, scene, flight, shown, &waiting);
-                if flight.name == name {
-                    let ring = Element::circle(at, self.reach() + 4.0).stroke(Colour::Focus, 2.0);
-                    self.draw(&ring);
-                }
+
+        let sent = |flight: &&Flight| flight.sent_at as f64 <= shown + 0.5;
+        let flights: Vec<&Flight> =
+            arriving.iter().chain(scene.flights.iter()).filter(sent).collect();
+        let mut pills = Vec::new();
+        if scene.flights.len() > WORDED_MAX || arriving.len() > WORDED_MAX {
+            self.paint_dots(&context, &layout, scene, shown, (&flights, space.clone()));
+        } else {
+            let said = |name| self.said.iter().flatten().find(|(other, _)| *other == name);
+            let worded = flights.iter().map(|it| (*it, said(it.name).map_or("", |said| &said.1)));
+            pills = pill::place(worded, scene, &layout, shown, space.clone());
+        }
+
+        // The selected message has its words, however many there are.
+        let selected = selected.and_then(|(name, session)| {
+            let flight = scene.flights.iter().find(|flight| flight.name == name)?;
+            let placed = pills.iter().position(|pill| pill.flight.name == name);
+            let mut pill = placed.map(|nth| pills.remove(nth)).unwrap_or_else(|| {
+                let waiting = Waiting::default();
+                let earlier = scene.flights.iter().take_while(|other| other.name != name);
+                earlier.for_each(|it| _ = message::progress(&layout, scene, it, shown, &waiting));
+                Pill::new(flight, scene, &layout, shown, &waiting)
+            });
+            if !pill.has_words() {
+                pills.iter().for_each(|other| space.take(other.area()));
+                pill.say(&words(session, flight, &scene.cast), &mut space, true);
             }
-        }
+            let area = pill.area();
+            pills.push(pill);
+            Some(Element::area(area.grown(3.0)).corner(14.0).stroke(Colour::Focus, 2.0))
+        });
+        pill::elements(&pills, &layout).iter().chain(&selected).for_each(|it| self.draw(it));
+        self.pills
+            .extend(pills.iter().filter(|it| it.has_words()).map(|it| (it.flight.name, it.area())));
     }
 
     fn draw(&self, element: &Element) {
@@ -169,27 +212,24 @@ impl Painter {
         let _ = context.set_transform(scale * k, 0.0, 0.0, scale * k, scale * x, scale * y);
     }
 
-    /// Paints the messages. A thousand of them must take only a few milliseconds: this code
+    /// Paints messages as dots. A thousand of them must take only a few milliseconds: this code
     /// measures, formats and allocates nothing for a single message, and copies pictures pixel by
     /// pixel.
-    fn paint_flights(
+    fn paint_dots(
         &mut self,
         context: &CanvasRenderingContext2d,
         layout: &Layout,
         scene: &Scene,
         shown: f64,
-        arriving: &[Flight],
+        (flights, space): (&[&Flight], Space),
     ) {
         let waiting = Waiting::default();
         let Camera { k, x: off_x, y: off_y } = self.camera();
         let scale = self.scale * k;
         let (off_x, off_y) = (off_x * self.scale, off_y * self.scale);
         let reach = self.reach() * scale;
-        let mut heaps = Vec::with_capacity(arriving.len() + scene.flights.len());
-        for flight in arriving.iter().chain(scene.flights.iter()) {
-            if flight.sent_at as f64 > shown + 0.5 {
-                continue;
-            }
+        let mut heaps = Vec::with_capacity(flights.len());
+        for flight in flights {
             let at = match flight.due_at.filter(|_| !flight.held) {
                 None => place(layout, scene, flight, shown, &waiting),
                 Some(due) => {
@@ -203,21 +243,21 @@ impl Painter {
         let _ = context.set_transform(1.0, 0.0, 0.0, 1.0, 0.0, 0.0);
         let whole = heaps.len() > SMOOTH;
         for heap in &heaps {
-            let Some(sprite) = self.sprite(heap.flight) else { return };
+            let Some(sprite) = self.sprite(Look::of(heap.flight, scene)) else { return };
             let (x, y) = (heap.at.x * scale + off_x - reach, heap.at.y * scale + off_y - reach);
             let (x, y) = if whole { (x.round(), y.round()) } else { (x, y) };
             let picture = &self.sprites[sprite].1;
             let _ = context.draw_image_with_html_canvas_element(picture, x, y);
         }
         self.apply_camera(context);
-        for count in message::counts(&heaps, layout.message()) {
+        for count in message::free_counts(&heaps, layout.message(), space) {
             self.draw(&count);
         }
     }
 
-    /// How far the picture of a message reaches from its middle, in CSS pixels.
+    /// How far the dot of a message reaches from its middle, in units of the layout.
     fn reach(&self) -> f64 {
-        self.layout.as_ref().map_or(REACH, |layout| layout.message()) + 2.0
+        self.layout.as_ref().map_or(0.0, |layout| layout.message())
     }
 
     /// The message that is painted nearest to a point of the stage, if one is near enough.
@@ -225,6 +265,16 @@ impl Painter {
         let layout = self.layout.as_ref()?;
         let camera = self.camera();
         let under = camera.under(point);
+        let is_under = |(_, area): &&(MessageName, Area)| area.grown(PILL_HIT).contains(under);
+        let distance =
+            |(_, area): &&(MessageName, Area)| area.nearest(under, 0.0).distance(under) as u32;
+        let in_flight =
+            |(name, _): &&(MessageName, Area)| scene.flights.iter().any(|it| it.name == *name);
+        if let Some((name, _)) =
+            self.pills.iter().filter(is_under).filter(in_flight).min_by_key(distance)
+        {
+            return Some(*name);
+        }
         let waiting = Waiting::default();
         let mut best: Option<(f64, MessageName)> = None;
         for flight in scene.flights.iter() {
@@ -238,82 +288,31 @@ impl Painter {
         best.map(|(_, name)| name)
     }
 
-    fn paint_timers(
-        &self,
-        context: &CanvasRenderingContext2d,
-        layout: &Layout,
-        scene: &Scene,
-        shown: f64,
-    ) {
-        let Some(canvas) = &self.canvas else { return };
-        context.set_line_width(2.5);
-        for node in scene.nodes.iter().filter(|node| node.up) {
-            let at = layout.at(node.id);
-            for (nth, running) in node.timers.iter().take(layout.timers()).enumerate() {
-                let (radius, left, colour) = timer(layout, node.id, nth, running, shown);
-                let end = left * TAU - FRAC_PI_2;
-                // With many nodes, the full circles behind the arcs only add noise and painting
-                // time.
-                let track = (!layout.crowded).then_some((Colour::Line, TAU - FRAC_PI_2));
-                for (colour, end) in track.into_iter().chain([(colour, end)]) {
-                    context.set_stroke_style_str(canvas.colour(colour));
-                    context.begin_path();
-                    let _ = context.arc(at.x, at.y, radius, -FRAC_PI_2, end);
-                    context.stroke();
-                }
-            }
-        }
-    }
-
     /// A lost message fades where it was lost, under a cross.
-    fn paint_loss(
-        &mut self,
-        context: &CanvasRenderingContext2d,
-        layout: &Layout,
-        loss: &Loss,
-        scene: &Scene,
-        shown: f64,
-    ) {
+    fn paint_loss(&self, layout: &Layout, loss: &Loss, scene: &Scene, shown: f64) {
         let fade = FADE_MS * 1_000.0 * scene.speed.min(FADE_SPEED);
         let age = (shown - loss.lost_at as f64) / fade;
         let flight = &loss.flight;
         if age > 1.0 || flight.sent_at as f64 > shown {
             return;
         }
-        let at = match age < 0.0 {
-            true => place(layout, scene, flight, shown, &Waiting::default()),
-            false => layout.along(flight.name.from, flight.to, message::lost_at(loss)),
-        };
-        let reach = self.reach();
-        let Some(sprite) = self.sprite(flight) else { return };
-        context.set_global_alpha(if age < 0.0 { 1.0 } else { (1.0 - age).max(0.15) });
-        let picture = &self.sprites[sprite].1;
-        let (x, y, size) = (at.x - reach, at.y - reach, reach * 2.0);
-        let _ =
-            context.draw_image_with_html_canvas_element_and_dw_and_dh(picture, x, y, size, size);
-        if age >= 0.0 {
-            self.draw(&Element::group(at).child(message::cross()));
-        }
-        context.set_global_alpha(1.0);
+        self.draw(&match age < 0.0 {
+            true => {
+                Pill::new(flight, scene, layout, shown, &Waiting::default()).trail(self.reach())
+            }
+            false => pill::lost(loss, scene, layout).opacity((1.0 - age).max(0.15)),
+        });
     }
 
-    /// The index of a message's picture among the sprites.
-    fn sprite(&mut self, flight: &Flight) -> Option<usize> {
-        let key = Sprite {
-            kind: flight.kind.as_ptr() as usize,
-            reply: flight.reply,
-            refusal: flight.refusal,
-            colour: message::colour(flight),
-        };
-        if let Some(found) = self.sprites.iter().position(|(known, _)| *known == key) {
+    /// The index of a dot among the sprites.
+    fn sprite(&mut self, look: Look) -> Option<usize> {
+        if let Some(found) = self.sprites.iter().position(|(known, _)| *known == look) {
             return Some(found);
         }
-        let letter = self.letters.as_ref()?.1.letter(flight.kind);
-        let reach = self.reach();
-        let element = message::picture(flight, letter, reach - 2.0);
-        let scale = self.scale * self.camera().k;
-        let picture = self.canvas.as_ref()?.sprite(&element, reach, scale)?;
-        self.sprites.push((key, picture));
+        let (reach, scale) = (self.reach(), self.scale * self.camera().k);
+        let picture =
+            self.canvas.as_ref()?.sprite(&look.dot(Point::default(), reach), reach, scale)?;
+        self.sprites.push((look, picture));
         Some(self.sprites.len() - 1)
     }
 }

@@ -3,6 +3,7 @@
 //! A panel contains data and its meaning. [`crate::draw::panels`] draws it in the same way for all
 //! protocols, and [`Panel::text`] describes it in words.
 
+mod retell;
 mod text;
 
 use std::collections::BTreeMap;

@@ -1,0 +1,360 @@
+//! Arranges cards in an area. It tries sizes of cards and ways to place them, and takes the
+//! combination that shows the most and leaves room for messages.
+
+use std::f64::consts::TAU;
+
+use super::card::CardSize;
+use super::cluster::{Cluster, Needs};
+use super::partition;
+use crate::draw::{Area, Point, between};
+use crate::types::NodeId;
+use crate::view::Arrangement;
+
+/// The least and the greatest width of a server's full card.
+const FULL: (f64, f64) = (136.0, 220.0);
+/// The widths of smaller cards.
+const SMALL: [f64; 4] = [172.0, 146.0, 116.0, 96.0];
+/// The width of a card that has only a name.
+const TAG: f64 = 66.0;
+/// The least and the greatest width of a client's card, if servers are as wide.
+const CLIENT: (f64, f64) = (112.0, 156.0);
+
+/// The worth of a card by its number of lines. All scores are in the same unit as distances.
+const LINES_WORTH: [f64; 4] = [0.0, 100.0, 130.0, 146.0];
+/// The worth of a card's full width.
+const WIDTH_WORTH: f64 = 80.0;
+/// The least distance between cards, and the one beyond which messages gain nothing.
+const CLEARANCE: (f64, f64) = (4.0, 48.0);
+/// A message is wider than high, so a gap beside a card is worth less than one below it.
+const PILL_ASPECT: f64 = 2.4;
+/// The cost of a placement that is less natural, and of one that hides the shape of the system.
+const COSTS: (f64, f64) = (5.0, 32.0);
+/// The greatest gap between neighbours in a line, across and down.
+const GAP_MAX: (f64, f64) = (230.0, 150.0);
+
+/// The gap between islands, in which the crack runs.
+pub const STRAIT: f64 = 26.0;
+/// The margins inside an island. Its heading is in the upper one.
+const SHORE: [f64; 4] = [8.0, 30.0, 8.0, 8.0];
+
+/// The places of cards.
+#[derive(Clone, Debug, Default)]
+pub struct Placement {
+    /// The middle of each node.
+    pub places: Vec<(NodeId, Point)>,
+    /// The area of each island, if the nodes stand in islands.
+    pub islands: Vec<Area>,
+    cost: f64,
+}
+
+/// Returns the sizes of the cards of servers and of clients, and their places; `None` if no cards
+/// fit. With `strict`, tiers run from top to bottom even if another way has more room.
+pub fn arrange(cluster: &Cluster, area: Area, strict: bool) -> Option<([CardSize; 2], Placement)> {
+    let mut best: Option<(f64, [CardSize; 2], Placement)> = None;
+    for (worth, size) in sizes(&cluster.needs) {
+        if best.as_ref().is_some_and(|best| best.0 >= worth + CLEARANCE.1) {
+            continue;
+        }
+        let sizes = [size, client_size(size, &cluster.needs)];
+        let job = Job { cluster, sizes, strict };
+        let Some((score, placement)) = job.whole(area) else { continue };
+        if best.as_ref().is_none_or(|best| best.0 < worth + score) {
+            best = Some((worth + score, sizes, placement));
+        }
+    }
+    best.map(|(_, sizes, placement)| (sizes, placement))
+}
+
+/// The width of a card that shows everything.
+pub fn full_width(needs: &Needs) -> f64 {
+    between(needs.values.max(needs.detail), FULL.0, FULL.1).ceil()
+}
+
+/// The size of the clients' cards beside servers of that size.
+pub fn client_size(server: CardSize, needs: &Needs) -> CardSize {
+    let width = between(needs.client, CLIENT.0, CLIENT.1).min(server.width).ceil();
+    CardSize { width, lines: usize::from(server.lines > 0 || server.stacked), stacked: false }
+}
+
+/// The sizes of cards with their worth, roughly from the largest to the smallest.
+fn sizes(needs: &Needs) -> Vec<(f64, CardSize)> {
+    let full = full_width(needs);
+    let mut sizes = Vec::new();
+    for lines in (0..=needs.lines.max(1)).rev() {
+        for width in [full].into_iter().chain(SMALL.into_iter().filter(|width| *width < full)) {
+            // Values matter most, and a role can move below the name.
+            let share = (width / between(needs.values.max(needs.name), FULL.0, full)).min(1.0);
+            let worth = LINES_WORTH[lines] + WIDTH_WORTH * share;
+            let dropped = match width {
+                _ if width < needs.role => 36.0,
+                _ if width < needs.detail => 16.0,
+                _ => 0.0,
+            };
+            sizes.push((worth - dropped, CardSize { width, lines, stacked: false }));
+            if dropped > 0.0 {
+                sizes.push((worth - COSTS.0, CardSize { width, lines, stacked: true }));
+            }
+        }
+    }
+    sizes.push((0.0, CardSize { width: TAG, lines: 0, stacked: false }));
+    sizes
+}
+
+/// A placement with its score.
+type Scored = (f64, Placement);
+
+/// The search for the places of cards of one size.
+struct Job<'a> {
+    cluster: &'a Cluster,
+    sizes: [CardSize; 2],
+    strict: bool,
+}
+
+impl Job<'_> {
+    fn whole(&self, area: Area) -> Option<Scored> {
+        let names = self.cluster.names;
+        let Some(sides) = &self.cluster.islands else {
+            return self.group(&names.all().collect::<Vec<_>>(), area);
+        };
+        let islands = partition::members(sides);
+        let free: Vec<NodeId> = names.clients().filter(|it| sides[it.index()].is_none()).collect();
+        self.best(self.with_clients(&free, area, &|area| self.islands(&islands, area)))
+    }
+
+    /// Places servers and their clients.
+    fn group(&self, nodes: &[NodeId], area: Area) -> Option<Scored> {
+        let (clients, servers): (Vec<NodeId>, Vec<NodeId>) =
+            nodes.iter().partition(|node| self.cluster.names.is_client(**node));
+        if servers.is_empty() {
+            return self.best(self.grids(&clients, area, 0.0));
+        }
+        let Arrangement::Tiers(tiers) = &self.cluster.shape else {
+            return self
+                .best(self.with_clients(&clients, area, &|area| self.peers(&servers, area)));
+        };
+
+        let present =
+            |tier: &Vec<NodeId>| tier.iter().copied().filter(|it| nodes.contains(it)).collect();
+        let tiers: Vec<Vec<NodeId>> = tiers.iter().map(present).collect();
+        let mut all = self.with_clients(&clients, area, &|area| self.tiers(&tiers, area));
+        if !clients.is_empty() && !self.strict {
+            // Clients mostly talk to the first tier, so above it they cross no other.
+            all.iter_mut().for_each(|placement| placement.cost += COSTS.0 * 2.0);
+            all.extend(self.tiers(&[&[clients], &tiers[..]].concat(), area));
+        }
+        self.best(all)
+    }
+
+    /// Puts clients to the left of what `rest` places, or below it.
+    fn with_clients(
+        &self,
+        clients: &[NodeId],
+        area: Area,
+        rest: &dyn Fn(Area) -> Vec<Placement>,
+    ) -> Vec<Placement> {
+        if clients.is_empty() {
+            return rest(area);
+        }
+        let (width, height) = (self.sizes[1].width, self.sizes[1].height());
+        let mut all = Vec::new();
+        let mut add = |own: Option<Placement>, margins: [f64; 4], cost: f64| {
+            let Some(own) = own else { return };
+            for mut placement in rest(area.inset(margins)) {
+                placement.places.extend(&own.places);
+                placement.cost += cost;
+                all.push(placement);
+            }
+        };
+
+        for gap in [116.0, 64.0, 20.0].into_iter().filter(|_| !self.strict) {
+            let column = self.lines(&[clients.to_vec()], Area { width, ..area }, true, 0.0);
+            add(column, [width + gap, 0.0, 0.0, 0.0], 0.0);
+        }
+        let in_row = (((area.width + 12.0) / (width + 12.0)) as usize).max(1);
+        let rows: Vec<Vec<NodeId>> = clients.chunks(in_row).map(<[NodeId]>::to_vec).collect();
+        let high = rows.len() as f64 * (height + 8.0) - 8.0;
+        for gap in [48.0, 30.0, 12.0].into_iter().filter(|_| high < area.height) {
+            let strip = area.inset([0.0, area.height - high, 0.0, 0.0]);
+            add(self.lines(&rows, strip, false, 0.0), [0.0, 0.0, 0.0, high + gap], COSTS.0);
+        }
+        all
+    }
+
+    /// Divides an area into islands, beside or below each other.
+    fn islands(&self, islands: &[Vec<NodeId>], area: Area) -> Vec<Placement> {
+        let divide = |(across, in_line): (bool, usize)| {
+            let weight = |members: &Vec<NodeId>| members.len().div_ceil(in_line) as f64 + 0.15;
+            let length = if across { area.width } else { area.height };
+            let length = length - STRAIT * (islands.len() - 1) as f64;
+            let unit = length / islands.iter().map(weight).sum::<f64>();
+            let (mut whole, mut at) = (Placement::default(), area.at);
+            for members in islands {
+                let own = unit * weight(members);
+                let (island, next) = match across {
+                    true => (Area { at, width: own, ..area }, at.moved(own + STRAIT, 0.0)),
+                    false => (Area { at, height: own, ..area }, at.moved(0.0, own + STRAIT)),
+                };
+                let (_, placement) = self.group(members, island.inset(SHORE))?;
+                whole.places.extend(placement.places);
+                whole.cost = whole.cost.max(placement.cost / 4.0);
+                whole.islands.push(island);
+                at = next;
+            }
+            Some(whole)
+        };
+        let across = area.width > area.height;
+        let ways =
+            [across, !across].into_iter().flat_map(|across| [2, 3, 1].map(|it| (across, it)));
+        ways.filter_map(divide).collect()
+    }
+
+    fn peers(&self, nodes: &[NodeId], area: Area) -> Vec<Placement> {
+        let forms = [(0.0, false), (0.5, false), (0.0, true), (0.5, true)];
+        let mut all: Vec<Placement> =
+            forms.into_iter().filter_map(|form| self.circle(nodes, area, form)).collect();
+        all.extend(self.grids(nodes, area, COSTS.1));
+        all
+    }
+
+    fn grids(&self, nodes: &[NodeId], area: Area, cost: f64) -> Vec<Placement> {
+        let grid = |columns: usize| {
+            let rows: Vec<Vec<NodeId>> = nodes.chunks(columns).map(<[NodeId]>::to_vec).collect();
+            self.lines(&rows, area, false, cost)
+        };
+        (1..=nodes.len().min(8)).filter_map(grid).collect()
+    }
+
+    fn tiers(&self, tiers: &[Vec<NodeId>], area: Area) -> Vec<Placement> {
+        let wrapped = |most: usize| -> Vec<Vec<NodeId>> {
+            tiers.iter().flat_map(|tier| tier.chunks(most)).map(<[NodeId]>::to_vec).collect()
+        };
+        let longest = tiers.iter().map(Vec::len).max().unwrap_or(0).max(1);
+        let mut all = Vec::from_iter(self.lines(&wrapped(longest), area, false, 0.0));
+        if !self.strict {
+            all.extend(self.lines(&wrapped(longest), area, true, COSTS.0 / 2.0));
+        }
+        let cost = if self.strict { LINES_WORTH[3] } else { COSTS.1 };
+        let shorter = (2..longest.min(9)).map(wrapped);
+        all.extend(shorter.filter_map(|rows| self.lines(&rows, area, false, cost)));
+        all
+    }
+
+    /// Nodes around an ellipse that fills the area. It is turned by a part of a step, and `square`
+    /// pushes the nodes towards the corners.
+    fn circle(
+        &self,
+        nodes: &[NodeId],
+        area: Area,
+        (turn, square): (f64, bool),
+    ) -> Option<Placement> {
+        let (width, height) = (self.sizes[0].width, self.sizes[0].height());
+        if area.width < width || area.height < height {
+            return None;
+        }
+        let count = nodes.len() as f64;
+        let unit = |nth: usize| {
+            let at = Point::default().at_angle(((nth as f64 - turn) / count - 0.25) * TAU, 1.0);
+            let push = if square { at.x.abs().max(at.y.abs()) } else { 1.0 };
+            Point::new(at.x / push, at.y / push)
+        };
+        let units: Vec<Point> = (0..nodes.len()).map(unit).collect();
+
+        // Stretches one coordinate of the unit circle over the room for it.
+        let stretch = |of: fn(&Point) -> f64, at: &Point, room: f64| {
+            let low = units.iter().map(of).fold(f64::MAX, f64::min);
+            let high = units.iter().map(of).fold(f64::MIN, f64::max);
+            if high - low < 0.01 { 0.0 } else { ((of(at) - low) / (high - low) - 0.5) * room }
+        };
+        let most = (count / 2.0).max(1.0);
+        let across = (area.width - width).min((width + GAP_MAX.0) * most);
+        let down = (area.height - height).min((height + GAP_MAX.1) * most);
+        let place = |at: &Point| {
+            area.middle().moved(stretch(|it| it.x, at, across), stretch(|it| it.y, at, down))
+        };
+        let places = nodes.iter().copied().zip(units.iter().map(place)).collect();
+        // A pair stands along the longer side.
+        let turned = (turn > 0.0) != (nodes.len() == 2 && area.width > area.height);
+        let cost = COSTS.0 * (f64::from(turned) + f64::from(square));
+        Some(Placement { places, islands: Vec::new(), cost })
+    }
+
+    /// Lines of nodes from top to bottom or, with `across`, columns from left to right.
+    fn lines(
+        &self,
+        lines: &[Vec<NodeId>],
+        area: Area,
+        across: bool,
+        cost: f64,
+    ) -> Option<Placement> {
+        let extent = |node: &NodeId| {
+            let size = self.size(*node);
+            if across { (size.height(), size.width) } else { (size.width, size.height()) }
+        };
+        let (room, gap_max) = match across {
+            true => ((area.height, area.width), (GAP_MAX.1, GAP_MAX.0)),
+            false => ((area.width, area.height), GAP_MAX),
+        };
+        let depths =
+            lines.iter().map(|line| line.iter().map(|it| extent(it).1).fold(0.0, f64::max));
+        let mut places = Vec::new();
+        for (line, depth) in lines.iter().zip(spread(depths.collect(), room.1, gap_max.1)?) {
+            let lengths = line.iter().map(|node| extent(node).0).collect();
+            for (node, along) in line.iter().zip(spread(lengths, room.0, gap_max.0)?) {
+                let (x, y) = if across { (depth, along) } else { (along, depth) };
+                places.push((*node, area.middle().moved(x, y)));
+            }
+        }
+        Some(Placement { places, islands: Vec::new(), cost })
+    }
+
+    fn size(&self, node: NodeId) -> CardSize {
+        self.sizes[usize::from(self.cluster.names.is_client(node))]
+    }
+
+    /// The first of the placements with the highest score.
+    fn best(&self, placements: Vec<Placement>) -> Option<Scored> {
+        let scored = placements.into_iter().filter_map(|it| Some((self.score(&it)?, it)));
+        scored.reduce(|best, other| if other.0 > best.0 + 0.01 { other } else { best })
+    }
+
+    /// The room between the closest cards that talk to each other, less the cost; `None` if cards
+    /// touch.
+    fn score(&self, placement: &Placement) -> Option<f64> {
+        let mut least = CLEARANCE.1;
+        for (nth, (a, here)) in placement.places.iter().enumerate() {
+            for (b, there) in &placement.places[..nth] {
+                let (one, other) = (self.size(*a), self.size(*b));
+                let across = (here.x - there.x).abs() - (one.width + other.width) / 2.0;
+                let down = (here.y - there.y).abs() - (one.height() + other.height()) / 2.0;
+                let gap = (across / PILL_ASPECT).max(down);
+                if gap < CLEARANCE.0 {
+                    return None;
+                }
+                least =
+                    least.min(if self.are_alike(*a, *b) { gap + CLEARANCE.1 * 0.7 } else { gap });
+            }
+        }
+        Some(least - placement.cost)
+    }
+
+    /// Returns true for two clients, or two servers of one tier: few messages pass between them.
+    fn are_alike(&self, a: NodeId, b: NodeId) -> bool {
+        let names = self.cluster.names;
+        let in_one = |tier: &Vec<NodeId>| tier.contains(&a) && tier.contains(&b);
+        names.is_client(a) && names.is_client(b)
+            || matches!(&self.cluster.shape, Arrangement::Tiers(tiers) if tiers.iter().any(in_one))
+    }
+}
+
+/// The middles of items with equal gaps, relative to the middle of their room; `None` if they do not
+/// fit.
+fn spread(lengths: Vec<f64>, room: f64, gap_max: f64) -> Option<Vec<f64>> {
+    let (sum, gaps) = (lengths.iter().sum::<f64>(), lengths.len().saturating_sub(1) as f64);
+    let gap = ((room - sum) / gaps.max(1.0)).min(gap_max);
+    let mut end = -(sum + gap * gaps) / 2.0 - gap;
+    let middle = |length: f64| {
+        end += gap + length;
+        end - length / 2.0
+    };
+    (gap > -0.01).then(|| lengths.into_iter().map(middle).collect())
+}

@@ -1,0 +1,46 @@
+//! The words for clients: their cards, their requests and the replies to them.
+
+use crate::sim::session::{Call, Outcome};
+use crate::view::{Card, Icon, Tone};
+
+/// The card of a client, from its last call. The lines are alternatives, the fullest first: a
+/// client's card has room for one.
+pub fn card(call: Option<&Call>) -> Card {
+    let card = Card::new(Icon::Person, "", Tone::Neutral);
+    let Some(call) = call else { return card.text("no request yet", Tone::Down) };
+    let (state, tone) = outcome(call);
+    let verb = call.op.split(' ').next().unwrap_or_default();
+    let brief = if matches!(call.outcome, Outcome::Done { .. }) { "answered" } else { &state };
+    card.text(format!("{}: {state}", request(&call.op)), tone)
+        .text(format!("{verb}: {state}"), tone)
+        .text(brief, tone)
+}
+
+/// What has become of a call.
+pub fn outcome(call: &Call) -> (String, Tone) {
+    match &call.outcome {
+        Outcome::Open => ("waiting".to_string(), Tone::Neutral),
+        Outcome::Done { out, .. } if out == "ok" => (reply(out), Tone::Settled),
+        // Whether an answer is good news is for the properties to say.
+        Outcome::Done { out, .. } => (reply(out), Tone::Client),
+        Outcome::Refused { .. } => ("refused".to_string(), Tone::Trying),
+        Outcome::Unknown { .. } => ("no answer".to_string(), Tone::Trying),
+    }
+}
+
+/// An operation as it is read aloud: `put x = 1` for `put x 1`.
+pub fn request(op: &str) -> String {
+    match op.split(' ').collect::<Vec<_>>()[..] {
+        [verb @ ("put" | "write" | "insert" | "set"), key, value] => {
+            format!("{verb} {key} = {value}")
+        }
+        ["cas", key, old, new] => format!("set {key} = {new} if {old}"),
+        ["transfer", from, to, amount] => format!("{amount} from {from} to {to}"),
+        _ => op.to_string(),
+    }
+}
+
+/// An answer as it is read aloud.
+pub fn reply(out: &str) -> String {
+    if out == "ok" { "done" } else { out }.to_string()
+}

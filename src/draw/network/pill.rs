@@ -1,0 +1,181 @@
+//! Messages as pills with their words. A pill has a solid line behind it and a dashed arrow ahead,
+//! so that a still picture shows its direction. A request is filled, and a reply is outlined.
+
+use super::layout::Places;
+use super::message::{self, Waiting};
+use super::space::Space;
+use super::way::{self, point_on};
+use crate::draw::scale::SMALLEST;
+use crate::draw::scene::Scene;
+use crate::draw::{Area, Colour, Element, Point, text};
+use crate::sim::session::{Flight, Loss};
+use crate::view::Tone;
+
+/// The height of a row of text.
+const ROW: f64 = 14.0;
+/// The width and the height that a pill adds to its text.
+const PADDING: (f64, f64) = (16.0, 8.0);
+/// The widest row of text.
+const WIDEST: f64 = 190.0;
+/// The greatest distance of a pill's edge from the place of its message.
+const LEASH: f64 = 34.0;
+/// The side of the square that is kept free for the head of an arrow.
+const ARROWHEAD: f64 = 9.0;
+
+/// The look of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Look {
+    colour: Colour,
+    reply: bool,
+}
+
+impl Look {
+    /// The look of a message: it has the colour of its sender, unless it is a refusal.
+    pub fn of(flight: &Flight, scene: &Scene) -> Look {
+        let colour = match scene.board.cards.get(flight.name.from.index()).map(|card| card.tone) {
+            _ if flight.refusal => Colour::Violated,
+            None => Colour::Client,
+            Some(tone @ (Tone::Leading | Tone::Trying)) => tone.colour(),
+            Some(_) => Colour::Following,
+        };
+        Look { colour, reply: flight.reply }
+    }
+
+    /// The message as a dot around a point. `reach` is the room that it has.
+    pub fn dot(self, at: Point, reach: f64) -> Element {
+        self.paint(Element::circle(at, reach * 0.6))
+    }
+
+    fn paint(self, shape: Element) -> Element {
+        match self.reply {
+            true => shape.fill(Colour::Paper).stroke(self.colour, 1.75),
+            false => shape.fill(self.colour).stroke(Colour::Paper, 1.0),
+        }
+    }
+}
+
+/// A message at one moment.
+#[derive(Clone, Debug)]
+pub struct Pill<'a> {
+    /// The message.
+    pub flight: &'a Flight,
+    look: Look,
+    way: [Point; 3],
+    part: f64,
+    /// The rows of its words and their area, if there is room for them.
+    words: Option<(Vec<String>, Area)>,
+}
+
+impl<'a> Pill<'a> {
+    /// A message without words, at its place at a time.
+    pub fn new(
+        flight: &'a Flight,
+        scene: &Scene,
+        places: &Places,
+        now: f64,
+        waiting: &Waiting,
+    ) -> Pill<'a> {
+        let way = places.way(flight.name.from, flight.to);
+        let part = message::progress(places, scene, flight, now, waiting);
+        Pill { flight, look: Look::of(flight, scene), way, part, words: None }
+    }
+
+    /// The place of the message on its path.
+    pub fn at(&self) -> Point {
+        point_on(&self.way, self.part)
+    }
+
+    /// Returns true if the message is shown with its words.
+    pub fn has_words(&self) -> bool {
+        self.words.is_some()
+    }
+
+    /// The area that shows the message.
+    pub fn area(&self) -> Area {
+        let dot = Area::around(self.at(), ROW + PADDING.1, ROW + PADDING.1);
+        self.words.as_ref().map_or(dot, |(_, area)| *area)
+    }
+
+    /// The area of the head of its arrow.
+    pub fn arrowhead(&self) -> Area {
+        Area::around(self.way[2], ARROWHEAD, ARROWHEAD)
+    }
+
+    /// Gives the message its words, in one row or in a few, if there is room near it. With `insist`,
+    /// they may stand anywhere.
+    pub fn say(&mut self, words: &str, space: &mut Space, insist: bool) {
+        let whole = text::width(words, SMALLEST, true);
+        let leash = if insist { f64::MAX } else { LEASH };
+        let attempt = |room: f64| {
+            let rows = text::wrap(words, SMALLEST, true, room.min(WIDEST));
+            let width = rows.iter().map(|row| text::width(row, SMALLEST, true)).reduce(f64::max)?;
+            let (width, height) = (width + PADDING.0, rows.len() as f64 * ROW + PADDING.1);
+            let reach = (width / 2.0 + leash, height / 2.0 + leash);
+            let wanted = Area::around(self.at(), width, height);
+            (rows.len() <= 3).then(|| Some((rows, space.claim(wanted, reach)?)))?
+        };
+        self.words = [whole + 1.0, whole * 0.66].into_iter().find_map(attempt);
+    }
+
+    /// The line behind the message and the arrow ahead of it, and its dot if the pill is elsewhere.
+    pub fn trail(&self, reach: f64) -> Element {
+        let ([behind, ahead], colour) = (way::split(&self.way, self.part), self.look.colour);
+        let mut trail = Element::group(Point::default())
+            .child(Element::path(way::path(&behind)).stroke(colour, 1.75))
+            .child(Element::path(way::path(&ahead)).stroke(colour, 1.25).dashed(3.0, 3.5))
+            .child(Element::path(way::arrowhead(&self.way)).fill(colour));
+        let pill = self.words.as_ref().map(|(_, area)| *area);
+        if pill.is_none_or(|pill| !pill.grown(4.0).contains(self.at())) {
+            let leash =
+                pill.map(|pill| Element::line(self.at(), pill.nearest(self.at(), ROW / 2.0)));
+            trail.children.extend(leash.map(|leash| leash.stroke(colour, 1.0)));
+            trail.push(self.look.dot(self.at(), reach));
+        }
+        trail
+    }
+
+    /// The pill, if the message has words.
+    pub fn element(&self) -> Option<Element> {
+        let (rows, area) = self.words.clone()?;
+        let ground = Element::area(area).corner((ROW + PADDING.1) / 2.0);
+        let mut pill =
+            Element::group(Point::default()).class("pill").child(self.look.paint(ground));
+        let ink = if self.look.reply { self.look.colour } else { Colour::Paper };
+        let rows = text::centred(rows, area.middle(), (SMALLEST, ROW), true);
+        pill.children.extend(rows.into_iter().map(|row| row.fill(ink)));
+        Some(pill)
+    }
+}
+
+/// Places messages with their words, the first ones first. Those without room remain dots.
+pub fn place<'a>(
+    flights: impl Iterator<Item = (&'a Flight, &'a str)>,
+    scene: &Scene,
+    places: &Places,
+    now: f64,
+    mut space: Space,
+) -> Vec<Pill<'a>> {
+    let waiting = Waiting::default();
+    let (mut pills, words): (Vec<Pill<'a>>, Vec<&str>) =
+        flights.map(|(it, words)| (Pill::new(it, scene, places, now, &waiting), words)).unzip();
+    pills.iter().for_each(|pill| space.take(pill.arrowhead()));
+    pills.iter_mut().zip(words).for_each(|(pill, words)| pill.say(words, &mut space, false));
+    pills
+}
+
+/// The pills from back to front: no line or dot covers any words.
+pub fn elements(pills: &[Pill<'_>], places: &Places) -> Vec<Element> {
+    let trails = pills.iter().map(|pill| pill.trail(places.message()));
+    trails.chain(pills.iter().filter_map(Pill::element)).collect()
+}
+
+/// A lost message: its line ends at a cross.
+pub fn lost(loss: &Loss, scene: &Scene, places: &Places) -> Element {
+    let flight = &loss.flight;
+    let way = places.way(flight.name.from, flight.to);
+    let part = places.crossing(&way).unwrap_or(message::lost_at(loss).min(0.94));
+    let [behind, _] = way::split(&way, part);
+    let line = Element::path(way::path(&behind)).stroke(Look::of(flight, scene).colour, 1.25);
+    let cross = Element::group(behind[2]).child(message::cross());
+    Element::group(Point::default()).class("lost").child(line.opacity(0.5)).child(cross)
+}

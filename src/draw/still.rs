@@ -1,0 +1,199 @@
+//! Still pictures of a run, for files, posters and thumbnails.
+
+use super::network::{self, Arrangement, Cluster, Needs};
+use super::notices::FAULTS;
+use super::scene::Scene;
+use super::stage::{self, GAP, Lane};
+use super::{Area, Colour, Drawing, Element, Point, faults, scale, spacetime, text};
+use crate::diagram::run::Recorded;
+use crate::sim::info::StagePart;
+use crate::sim::session::Session;
+use crate::view::writing;
+
+/// The height of the name of a run that stands beside another.
+const NAME: f64 = 28.0;
+
+/// Draws moments of one run, or of two side by side. All of them have cards of the same size.
+pub struct Still<'a> {
+    title: &'a str,
+    lanes: &'a [Lane],
+    /// The needs of the selected run, and of the one beside it.
+    needs: [Needs; 2],
+    /// True for the large type of a presentation.
+    pub presenting: bool,
+}
+
+impl<'a> Still<'a> {
+    /// Prepares the pictures of a run.
+    pub fn new(session: &dyn Session, title: &'a str, lanes: &'a [Lane]) -> Still<'a> {
+        let needs =
+            [Needs::survey(session), session.beside().map(Needs::survey).unwrap_or_default()];
+        Still { title, lanes, needs, presenting: false }
+    }
+
+    /// Returns the stage at the present moment, without anything around it.
+    pub fn stage(&self, session: &mut dyn Session, size: (f64, f64)) -> Drawing {
+        self.magnified(size, |size| self.runs(session, size))
+    }
+
+    /// Returns the stage as a figure for a page or a slide: with its title, the time and a caption.
+    pub fn figure(&self, session: &mut dyn Session, caption: &str, size: (f64, f64)) -> Drawing {
+        self.magnified(size, |size| self.framed(session, caption, size))
+    }
+
+    fn magnified(&self, size: (f64, f64), draw: impl FnOnce((f64, f64)) -> Drawing) -> Drawing {
+        let by = scale::factor(size, self.presenting);
+        draw((size.0 / by, size.1 / by)).scaled(by)
+    }
+
+    fn runs(&self, session: &mut dyn Session, (width, height): (f64, f64)) -> Drawing {
+        if self.lanes.len() < 2 {
+            let parts = self.lanes.first().map_or(&[StagePart::Graph][..], |lane| &lane.parts);
+            return self.run(session, parts, &self.needs[0], (width, height));
+        }
+        let beside = width >= 560.0 || width > height * 1.2;
+        let size = match beside {
+            true => ((width - GAP) / 2.0, height - NAME),
+            false => (width, (height - GAP) / 2.0 - NAME),
+        };
+        let mut drawing =
+            Drawing::new(width, height, format!("{}: two runs side by side", self.title));
+        let active = session.lane();
+        for (number, lane) in self.lanes.iter().enumerate() {
+            let at = match beside {
+                true => Point::new((size.0 + GAP) * number as f64, 0.0),
+                false => Point::new(0.0, (size.1 + NAME + GAP) * number as f64),
+            };
+            let stage = match session.beside_mut() {
+                Some(other) if number != active => {
+                    self.run(other, &lane.parts, &self.needs[1], size)
+                }
+                _ => self.run(session, &lane.parts, &self.needs[0], size),
+            };
+            drawing.push(stage.placed(at.moved(0.0, NAME)).label(&*lane.name));
+            drawing.elements.extend(lane_name(&lane.name, at, size.0 - 2.0 * GAP));
+        }
+        let (from, to) = match beside {
+            true => (Point::new(width / 2.0, 4.0), Point::new(width / 2.0, height - 4.0)),
+            false => (Point::new(0.0, height / 2.0), Point::new(width, height / 2.0)),
+        };
+        drawing.push(Element::line(from, to).stroke(Colour::Line, 1.0));
+        drawing
+    }
+
+    fn run(
+        &self,
+        session: &mut dyn Session,
+        parts: &[StagePart],
+        needs: &Needs,
+        size: (f64, f64),
+    ) -> Drawing {
+        let scene = &Scene::of(session, self.title);
+        if parts.first() == Some(&StagePart::SpaceTime) {
+            return diagram(session, scene, size);
+        }
+        let label = format!("{}: {} nodes", scene.title, scene.nodes.len());
+        let mut drawing = Drawing::new(size.0, size.1, label);
+        let plan = stage::plan(parts).unwrap_or_default();
+        let arrangement = Arrangement { plan, ..Arrangement::default() };
+        let layout = stage::arrange(&Cluster::new(scene, needs), parts, &arrangement, size, 1.0);
+        for (part, area) in &layout.pictures {
+            let panel = scene.part(*part).map(|panel| panel.retold(&scene.cast));
+            drawing.push(stage::picture(panel.as_ref(), *part, scene.names, &layout, *area));
+        }
+        let has_network = layout.names.servers > 0;
+        if has_network {
+            drawing.elements.extend(network::elements(scene, &layout, stage::log_words(parts)));
+        }
+        drawing.elements.extend(stage::foot(scene, layout.foot, has_network));
+        drawing
+    }
+
+    fn framed(
+        &self,
+        session: &mut dyn Session,
+        caption: &str,
+        (width, height): (f64, f64),
+    ) -> Drawing {
+        let title = self.title;
+        let margin = 16.0;
+        let size = if width < 600.0 { 14.0 } else { 16.0 };
+        let lines = text::wrap_anywhere(caption, size, false, width - 2.0 * margin);
+        let foot = if lines.is_empty() { 0.0 } else { lines.len() as f64 * size * 1.35 + 20.0 };
+        let time = text::seconds(session.now());
+        let room = width - 3.0 * margin - text::width(&time, 14.0, false);
+        let titles = two_lines(title, size, room);
+        let head = 16.0 + 20.0 * titles.len().max(1) as f64;
+        let stage = self.runs(session, (width, height - head - foot));
+        let mut figure = Drawing::new(width, height, format!("{title}, at {time}"));
+        figure.push(stage.placed(Point::new(0.0, head)));
+        // Clips everything to the stage.
+        figure.push(Element::rect(Point::default(), width, head).fill(Colour::Paper));
+        for (nth, line) in titles.into_iter().enumerate() {
+            let at = Point::new(margin, 24.0 + 20.0 * nth as f64);
+            figure.push(line_of(title, line, at, size, room).bold());
+        }
+        let time = Element::text(Point::new(width - margin, 24.0), 14.0, time).end();
+        figure.push(time.fill(Colour::Ink2));
+        if !lines.is_empty() {
+            let top = height - foot;
+            figure.push(Element::rect(Point::new(0.0, top), width, foot).fill(Colour::Ground));
+            figure.push(
+                Element::line(Point::new(0.0, top), Point::new(width, top))
+                    .stroke(Colour::Line, 1.0),
+            );
+            for (nth, line) in lines.into_iter().enumerate() {
+                let y = top + 10.0 + size * (1.0 + 1.35 * nth as f64);
+                figure.push(line_of(
+                    caption,
+                    line,
+                    Point::new(margin, y),
+                    size,
+                    width - 2.0 * margin,
+                ));
+            }
+        }
+        figure
+    }
+}
+
+/// The space-time diagram, with the faults and the notices of its last moment below it.
+fn diagram(session: &mut dyn Session, scene: &Scene, (width, height): (f64, f64)) -> Drawing {
+    let line = if faults::all(scene).is_empty() { 0.0 } else { FAULTS };
+    let foot = (scene.notices().height(width) + line).min(height / 3.0);
+    let (position, now) = (session.step_count(), Some(session.now()));
+    let view = spacetime::View { position, now, ..spacetime::View::default() };
+    let mut trace = Recorded { run: session, describe: spacetime::describe };
+    let mut drawing = spacetime::spacetime(&mut trace, &view, (width, height - foot));
+    let area = Area { at: Point::new(0.0, height - foot), width, height: foot };
+    drawing.elements.extend(stage::foot(scene, area, false));
+    Drawing { height, ..drawing }
+}
+
+/// The name of a run above its stage, in two small lines if one is too short.
+fn lane_name(name: &str, at: Point, room: f64) -> Vec<Element> {
+    if text::width(name, 14.0, true) <= room {
+        return vec![Element::text(at.moved(GAP, 18.0), 14.0, name).bold()];
+    }
+    let size = scale::SMALLEST;
+    let line = |(y, line): (f64, String)| Element::text(at.moved(GAP, y), size, line).bold();
+    [12.0, 26.0].into_iter().zip(two_lines(name, size, room)).map(line).collect()
+}
+
+/// Breaks a heading into one or two lines. What does not fit even then is cut.
+fn two_lines(heading: &str, size: f64, room: f64) -> Vec<String> {
+    let mut lines = text::wrap_anywhere(heading, size, true, room);
+    if lines.len() > 2 {
+        let rest = lines.split_off(1).join(" ");
+        lines.push(text::clip(&rest, size, true, room));
+    }
+    lines
+}
+
+/// Returns a line of a paragraph that is `room` wide, aligned as the paragraph's script requires.
+fn line_of(paragraph: &str, line: String, at: Point, size: f64, room: f64) -> Element {
+    match writing::is_right_to_left(paragraph) {
+        true => Element::text(at.moved(room, 0.0), size, text::right_to_left(&line)).end(),
+        false => Element::text(at, size, line),
+    }
+}
