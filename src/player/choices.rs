@@ -94,7 +94,6 @@ pub fn choices(scene: &Scene, what: Selection) -> Vec<Choice> {
 pub fn shortcuts(scene: &Scene, session: &dyn Session, node: NodeId) -> Vec<Choice> {
     let snapshot = scene.node(node).filter(|it| it.up && !it.paused && !scene.locked);
     let Some(client) = snapshot.map(|it| it.client) else { return Vec::new() };
-    let cast = session.cast();
     let choice = |Shortcut { label, words, .. }: Shortcut| {
         let is_it = |name: &str| words.first().is_some_and(|first| first == name);
         let op = scene.service.ops.iter().find(|op| client && is_it(op.name));
@@ -104,7 +103,7 @@ pub fn shortcuts(scene: &Scene, session: &dyn Session, node: NodeId) -> Vec<Choi
             true => Action::Request { client: node, op: words },
             false => Action::Command { target: Target::Node(node), words },
         };
-        Choice::new(&cast.retell(&label), doc, Command::Act(action))
+        Choice::new(&scene.cast.retell(&label), doc, Command::Act(action))
     };
     let all = if client { requests(scene, session) } else { session.commands(node) };
     all.into_iter().map(choice).collect()

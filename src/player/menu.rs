@@ -10,7 +10,6 @@ use super::stage::StageCommand;
 use crate::draw::{Area, Point};
 use crate::sim::session::Session;
 use crate::types::NodeId;
-use crate::view::Cast;
 
 /// The number of requests or commands among the main actions.
 const MAIN_SHORTCUTS: usize = 3;
@@ -73,7 +72,7 @@ pub fn items(
     list.splice(..0, further);
     if !has_graph {
         list.retain(|choice| !matches!(choice.command, Command::Stage(StageCommand::StartMove(_))));
-        list.extend(surroundings(scene, &session.cast(), (context, style), node));
+        list.extend(surroundings(scene, (context, style), node));
     } else if shell.stage.moved(node) {
         let command = Command::Stage(StageCommand::ResetPosition(node));
         let doc = "Moves the node back to its place in the layout.";
@@ -87,12 +86,7 @@ pub fn items(
 }
 
 /// Items that lead to the menus of a node's messages and links.
-fn surroundings(
-    scene: &Scene,
-    cast: &Cast,
-    menu: (Context, MenuStyle),
-    node: NodeId,
-) -> Vec<Choice> {
+fn surroundings(scene: &Scene, menu: (Context, MenuStyle), node: NodeId) -> Vec<Choice> {
     let item = |label: String, what: Selection| {
         let command =
             Command::Menu(Context { what, ..menu.0 }, MenuStyle { pills: true, ..menu.1 });
@@ -100,12 +94,12 @@ fn surroundings(
     };
     let flights = scene.flights.iter().filter(|flight| flight.name.from == node);
     let messages = flights.take(LISTED_MAX).map(|flight| {
-        item(format!("Message to {}…", cast.name(flight.to)), Selection::Message(flight.name))
+        item(format!("Message to {}…", scene.cast.name(flight.to)), Selection::Message(flight.name))
     });
     let links = scene.links.iter().filter(|link| link.a == node || link.b == node);
     let links = links.take(LISTED_MAX).map(|link| {
         let other = if link.a == node { link.b } else { link.a };
-        item(format!("Link to {}…", cast.name(other)), Selection::Link(link.a, link.b))
+        item(format!("Link to {}…", scene.cast.name(other)), Selection::Link(link.a, link.b))
     });
     messages.chain(links).collect()
 }

@@ -6,7 +6,6 @@ use crate::sim::action::{Action, Target};
 use crate::sim::info::RoleInfo;
 use crate::sim::session::{LinkSnapshot, Session};
 use crate::types::NodeId;
-use crate::view::Cast;
 
 const HEALED: &str = "All links work again.";
 
@@ -19,11 +18,11 @@ fn is_cut(scene: &Scene) -> bool {
 /// Suggests actions for the current moment, the most instructive first.
 #[inline(never)]
 pub fn suggestions(scene: &Scene, session: &dyn Session) -> Vec<Choice> {
-    suggest(scene, &session.cast(), first_shortcuts(scene, session))
+    suggest(scene, first_shortcuts(scene, session))
 }
 
 /// Puts the faults that suit the moment around some requests or commands.
-pub(crate) fn suggest(scene: &Scene, cast: &Cast, mut shortcuts: Vec<Choice>) -> Vec<Choice> {
+pub(crate) fn suggest(scene: &Scene, mut shortcuts: Vec<Choice>) -> Vec<Choice> {
     let mut list = List::default();
     if scene.locked {
         return list.0;
@@ -49,7 +48,7 @@ pub(crate) fn suggest(scene: &Scene, cast: &Cast, mut shortcuts: Vec<Choice>) ->
             down += 1;
             if down <= 2 {
                 let action = Action::Restart(Target::Node(snapshot.id));
-                list.act(&format!("Restart {}", cast.name(snapshot.id)), KEPT, "", action);
+                list.act(&format!("Restart {}", scene.cast.name(snapshot.id)), KEPT, "", action);
             }
             continue;
         }
@@ -67,7 +66,7 @@ pub(crate) fn suggest(scene: &Scene, cast: &Cast, mut shortcuts: Vec<Choice>) ->
         }
         None => first
             .filter(|_| alive > 1 && !scene.info.roles.is_empty())
-            .map(|snapshot| (snapshot, format!("Crash {}", cast.name(snapshot.id)))),
+            .map(|snapshot| (snapshot, format!("Crash {}", scene.cast.name(snapshot.id)))),
     };
     if let Some((snapshot, label)) = victim {
         // The line of a role still fits after the author has changed the seed.
@@ -136,8 +135,7 @@ fn first_shortcuts(scene: &Scene, session: &dyn Session) -> Vec<Choice> {
         return Vec::new();
     };
     list.truncate(if scene.names.is_client(node) { 1 } else { 2 });
-    let cast = session.cast();
-    list.iter_mut().for_each(|it| it.label = format!("{}: {}", cast.name(node), it.label));
+    list.iter_mut().for_each(|it| it.label = format!("{}: {}", scene.cast.name(node), it.label));
     list
 }
 

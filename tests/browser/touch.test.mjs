@@ -12,7 +12,7 @@ const focused = (page) => page.evaluate(() => document.activeElement.id);
 
 /** Taps the middle of an element, whatever lies over it. */
 async function tap(page, locator) {
-  await locator.scrollIntoViewIfNeeded();
+  await locator.evaluate((element) => element.scrollIntoView({ block: 'center' }));
   const { x, y, width, height } = await locator.boundingBox();
   await page.touchscreen.tap(x + width / 2, y + height / 2);
 }
@@ -63,14 +63,14 @@ for (const [kind, address, request, line] of STAGES) {
   });
 }
 
-test('lanes and their messages take two taps', PHONE, async ({ open, page }) => {
+test('lanes and their messages take two taps', { ...PHONE, viewport: { width: 390, height: 700 } }, async ({ open, page }) => {
   await open({ hash: '#/g/clocks-playground&t=450ms' });
   const [one, other, canvas] = await Promise.all(['#focus-n1', '#focus-n2', '.stage canvas']
     .map((selector) => page.locator(selector).boundingBox()));
   // The only thing between the first two lanes is the message.
-  const between = (one.x + one.width / 2 + other.x + other.width / 2) / 2;
-  for (let y = canvas.y + 4; y < canvas.y + canvas.height && await pill(page, 'Drop').count() === 0; y += 20) {
-    await page.touchscreen.tap(between, y);
+  const between = (one.y + one.height / 2 + other.y + other.height / 2) / 2;
+  for (let x = canvas.x + 30; x < canvas.x + canvas.width && await pill(page, 'Drop').count() === 0; x += 20) {
+    await page.touchscreen.tap(x, between);
   }
   await choose(page, 'Drop', / drop n1#1$/);
   await act(page, 'n3', 'Send to n1', / n3 send n1$/);
@@ -145,7 +145,8 @@ test('what readers type and erase reaches the other copy, and the link', PHONE, 
   await page.locator('.notice').getByText('cannot take the invisible character U+202E').waitFor();
   assert.equal(await alice.inputValue(), typed);
 
-  await page.evaluate(() => globalThis.interleave.pause());
+  await alice.blur();
+  if (await page.locator('#app[data-status=playing]').count() > 0) await page.keyboard.press('k');
   const friend = await fresh();
   await eventually(async () => {
     await friend.open({ hash: new URL(page.url()).hash });

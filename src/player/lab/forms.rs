@@ -234,7 +234,7 @@ fn read_head(lab: &mut Lab, form: &mut FormState) -> Option<Command> {
 fn open(lab: &Lab, subject: Subject) -> Option<FormState> {
     let scene = &*lab.scene;
     let session = lab.player.session();
-    let (name, cast) = (|node| scene.name(node), session.cast());
+    let name = |node| scene.name(node);
     let mut fields = FormFields::default();
     let (title, doc, words) = match subject {
         Subject::Pause(node) => {
@@ -325,7 +325,7 @@ fn open(lab: &Lab, subject: Subject) -> Option<FormState> {
             ("The run".to_string(), doc, String::new())
         }
     };
-    let title = cast.retell(&title);
+    let title = scene.cast.retell(&title);
     Some(FormState { title, doc, fields: fields.0, errors: Vec::new(), words, subject })
 }
 

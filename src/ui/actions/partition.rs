@@ -24,7 +24,7 @@ pub fn Partition(props: &PartitionProps) -> Html {
     let PartitionProps { names } = props;
     let store = use_store();
     let nodes = || names.all().filter(|node| names.servers == 1 || !names.is_client(*node));
-    let cast = store.read(|run| run.session().cast());
+    let cast = &store.scene().cast;
     let first = use_state(|| (0..(names.servers / 2).max(1)).map(NodeId).collect::<Vec<_>>());
     let (inside, outside): (Vec<NodeId>, Vec<NodeId>) =
         nodes().partition(|node| first.contains(node));

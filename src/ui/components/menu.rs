@@ -118,7 +118,7 @@ pub fn Menu(props: &MenuProps) -> Html {
     let Some(context) = context else { return Html::default() };
 
     let list = store.read(|run| items(view, run.session(), shell, context, *has_graph));
-    let title = store.read(|run| run.session().cast()).retell(&view.describe(context.what));
+    let title = view.cast.retell(&view.describe(context.what));
     let hint = match () {
         () if view.locked => "This page is read-only.",
         () if list.is_empty() => "This message has arrived, so you can no longer change it.",

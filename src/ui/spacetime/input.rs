@@ -84,8 +84,8 @@ impl Input {
         let Some(mouse) = event.dyn_ref::<MouseEvent>() else { return };
         let bounds = self.canvas.get_bounding_client_rect();
         let at = Point::new(
-            f64::from(mouse.client_x()) - bounds.left(),
-            f64::from(mouse.client_y()) - bounds.top(),
+            (f64::from(mouse.client_x()) - bounds.left()) / self.live.scale(),
+            (f64::from(mouse.client_y()) - bounds.top()) / self.live.scale(),
         );
         if let Some(event) = event.dyn_ref::<WheelEvent>() {
             return self.on_wheel(event, at);

@@ -34,6 +34,8 @@ pub struct LiveDiagram {
     canvas: RefCell<Option<Canvas>>,
     diagram: RefCell<Diagram>,
     lanes: RefCell<Lanes>,
+    /// The pixels for each unit of the lanes.
+    scale: Cell<f64>,
     /// The trace and the axis that the camera was fitted to.
     fitted: Cell<Option<Fitted>>,
     /// The position of the run in the last frame.
@@ -71,6 +73,7 @@ impl LiveDiagram {
             canvas: RefCell::default(),
             diagram: RefCell::default(),
             lanes: RefCell::default(),
+            scale: Cell::new(1.0),
             fitted: Cell::new(None),
             position: Cell::new(0),
             follows: Cell::new(true),
@@ -86,8 +89,14 @@ impl LiveDiagram {
         self.store.schedule_frame();
     }
 
-    /// Sets the places of the lanes.
-    pub fn lay_out(&self, lanes: Lanes) {
+    /// The magnification: the pixels for each unit of the diagram.
+    pub fn scale(&self) -> f64 {
+        self.scale.get()
+    }
+
+    /// Sets the places of the lanes, and the magnification.
+    pub fn lay_out(&self, lanes: Lanes, scale: f64) {
+        self.scale.set(scale);
         *self.lanes.borrow_mut() = lanes;
         self.store.schedule_frame();
     }
@@ -115,7 +124,9 @@ impl LiveDiagram {
                 elements
             })
         });
-        canvas.paint(&elements, self.store.colours());
+        canvas.paint(&[], self.store.colours());
+        let _ = canvas.context().scale(self.scale(), self.scale());
+        elements.iter().for_each(|element| canvas.draw(element));
     }
 
     /// The visible part of the trace at this moment.

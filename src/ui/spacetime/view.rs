@@ -13,6 +13,7 @@ use super::read;
 use super::text::{EventDetails, EventTable, Search, describe_event};
 use crate::diagram::camera::Axis;
 use crate::diagram::trace::Host;
+use crate::draw::scale;
 use crate::draw::spacetime::{self, LEAST_PITCH, Lanes, MARGIN};
 use crate::draw::{between, fixed};
 use crate::player::panes::Dialog;
@@ -144,8 +145,18 @@ fn Field(props: &FieldProps) -> Html {
         let here = here.map(|number| describe_event(trace, number));
         (trace.hosts(), here.unwrap_or_else(|| "Nothing has happened yet".to_string()))
     });
-    let lanes = Lanes::new(hosts.len(), &state.folded, size);
-    use_effect_with((live.clone(), lanes.clone()), |(live, lanes)| live.lay_out(lanes.clone()));
+    let stage = canvas.cast::<Element>().and_then(|it| it.closest(".stage").ok().flatten());
+    let scale = stage.as_ref().map_or(1.0, |stage| {
+        let size = (f64::from(stage.client_width()), f64::from(stage.client_height()));
+        scale::factor(size, false)
+    });
+    let lanes = Lanes::new(hosts.len(), &state.folded, (size.0 / scale, size.1 / scale));
+    use_effect_with((live.clone(), lanes.clone(), scale), |(live, lanes, scale)| {
+        live.lay_out(lanes.clone(), *scale);
+        if let Some(diagram) = stage.and_then(|stage| stage.first_element_child()) {
+            let _ = diagram.set_attribute("style", &format!("--scale:{}", fixed(*scale)));
+        }
+    });
 
     let style = (!fill).then(|| {
         let rows = hosts.len() - state.folded.len() + usize::from(!state.folded.is_empty());
@@ -155,12 +166,12 @@ fn Field(props: &FieldProps) -> Html {
         format!("height:{}px", fixed(height))
     });
     let item = match lanes.down {
-        true => format!("width:{}px", fixed(lanes.pitch())),
-        false => format!("height:{}px", fixed(lanes.pitch())),
+        true => format!("width:{}px", fixed(lanes.pitch() * scale)),
+        false => format!("height:{}px", fixed(lanes.pitch() * scale)),
     };
     let margin = match lanes.down {
-        true => format!("padding-left:{}px", fixed(lanes.margin())),
-        false => format!("padding-top:{}px", fixed(lanes.margin())),
+        true => format!("padding-left:{}px", fixed(lanes.margin() * scale)),
+        false => format!("padding-top:{}px", fixed(lanes.margin() * scale)),
     };
     let fold = |label: String, text: Html, command: Command, lights: Option<String>| {
         html! {

@@ -184,11 +184,12 @@ impl Gestures {
         }
     }
 
-    /// The position of an event on the stage.
+    /// The position of an event on the stage, in the units of the layout.
     fn place(&self, event: &MouseEvent) -> Point {
         let bounds = self.stage.get_bounding_client_rect();
         let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-        Point { x: x - bounds.left(), y: y - bounds.top() }
+        let scale = self.store.page().layouts[self.lane].scale;
+        Point { x: (x - bounds.left()) / scale, y: (y - bounds.top()) / scale }
     }
 
     fn send(&self, change: StageCommand) {

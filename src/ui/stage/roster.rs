@@ -26,7 +26,7 @@ pub struct RosterProps {
 pub fn Roster(props: &RosterProps) -> Html {
     let RosterProps { view, lane, active } = props;
     let store = use_store();
-    let cast = store.read(|run| run.session().cast());
+    let cast = &view.cast;
     let button = |what: Selection, key: String, class: &'static str, text: String| {
         let (store, lane) = (store.clone(), *lane);
         let onclick = move |event: MouseEvent| {

@@ -101,7 +101,7 @@ pub struct ToolHintProps {
 pub fn ToolHint(props: &ToolHintProps) -> Html {
     let store = use_store();
     let ToolHintProps { view, layout, stage } = props;
-    let cast = store.read(|run| run.session().cast());
+    let cast = &view.cast;
     let mut text = cast.retell(&hint(&stage.tool, view.names));
     let other = match &stage.tool {
         Tool::None => return Html::default(),

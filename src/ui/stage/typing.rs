@@ -49,12 +49,7 @@ pub fn TextFields(props: &TextFieldsProps) -> Html {
         if !wanted && shell.selection != Some(Selection::Node(node)) {
             return None;
         }
-        let radius = layout.radius_of(node);
-        let card = crate::draw::Area {
-            at: layout.at(node).moved(-radius, -radius),
-            width: 2.0 * radius,
-            height: 2.0 * radius,
-        };
+        let card = layout.rect(node);
         let (corner, width) = (camera.to_screen(card.at), card.width * camera.k);
         let below = corner.y + card.height * camera.k;
         let (edge, y) = match below + HEIGHT <= layout.height || corner.y < HEIGHT {
@@ -64,13 +59,14 @@ pub fn TextFields(props: &TextFieldsProps) -> Html {
         let middle = Point::new(corner.x + width / 2.0, y);
         let percent = |part: f64, whole: f64| fixed(100.0 * part / whole);
         let style = format!(
-            "--x:{}%;--width:{}%;{edge}:{}%",
+            "--scale:{};--x:{}%;--width:{}%;{edge}:{}%",
+            fixed(layout.scale),
             percent(middle.x, layout.width),
             percent(width, layout.width),
             percent(middle.y, layout.height),
         );
         let stopped = view.node(node).is_none_or(|it| !it.up || it.paused);
-        let name = store.read(|run| run.session().cast().name(node).to_string());
+        let name = view.cast.name(node).to_string();
         Some(html! { <Field key={node.0} {node} {name} text={field.text()} {style} {stopped} /> })
     };
     html! { <>{ for layout.names.servers().filter_map(field) }</> }

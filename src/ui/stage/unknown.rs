@@ -41,7 +41,7 @@ pub fn unknown_events(
                 <rect x={fixed(-width / 2.0).to_string()} y="-9" width={fixed(width).to_string()}
                     height="18" rx="9" />
                 <text dy="0.35em">{text}</text>
-                <title>{format!("{} knows {what} of {}", scene.name(here), node.name)}</title>
+                <title>{format!("{} knows {what} of {}", scene.cast.name(here), scene.cast.name(node.id))}</title>
             </g>
         })
     });

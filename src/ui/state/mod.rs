@@ -15,7 +15,6 @@ pub mod choices {
     #[doc(hidden)]
     #[deprecated = "use `player::suggestions::suggestions`, which also has requests and commands"]
     pub fn suggestions(scene: &super::scene::Scene) -> Vec<Choice> {
-        let cast = crate::view::Cast::new(scene.names, |_| None);
-        crate::player::suggestions::suggest(scene, &cast, Vec::new())
+        crate::player::suggestions::suggest(scene, Vec::new())
     }
 }
