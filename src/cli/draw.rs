@@ -3,6 +3,7 @@
 use std::fs;
 
 use super::{Options, Out, Verdict, input, remark};
+use crate::draw::still::Still;
 use crate::draw::{Drawing, Theme, stage, svg};
 use crate::exchange::picture;
 use crate::narration::pacing::{self, Narrator, Progress, reading_time};
@@ -73,9 +74,10 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         "" => scenario.entry.info.title,
         title => title,
     };
+    let still = Still::new(&*session, title, &lanes);
     let figure = |session: &mut dyn Session| {
         let caption = scenario.caption_at(session.now()).map_or("", |say| &say.text);
-        stage::figure(session, title, &lanes, caption, size)
+        still.figure(session, caption, size)
     };
     let link_to = |at| {
         let fragment = link::encode(scenario, &input.text, Some(Position { at, events: None }));

@@ -37,7 +37,8 @@ impl Drawing {
     }
 }
 
-fn scale(element: &mut Element, by: f64) {
+/// Magnifies an element around the origin of its parent.
+pub(super) fn scale(element: &mut Element, by: f64) {
     let place = |at: &mut Point| *at = Point::new(at.x * by, at.y * by);
     match &mut element.shape {
         Shape::Group(at) => place(at),

@@ -13,6 +13,9 @@ use crate::view::writing;
 /// The height of the name of a run that stands beside another.
 const NAME: f64 = 28.0;
 
+/// The magnification of a thumbnail.
+const THUMBNAIL: f64 = 1.5;
+
 /// Draws moments of one run, or of two side by side. All of them have cards of the same size.
 pub struct Still<'a> {
     title: &'a str,
@@ -41,6 +44,17 @@ impl<'a> Still<'a> {
         self.magnified(size, |size| self.framed(session, caption, size))
     }
 
+    /// Returns a picture of that size that can be read at two thirds of it: the first picture of the
+    /// selected run, without notices.
+    pub fn thumbnail(&self, session: &mut dyn Session, size: (f64, f64)) -> Drawing {
+        let parts = self.lanes.get(session.lane()).map_or(&[][..], |lane| &lane.parts);
+        let part =
+            parts.iter().find(|part| !matches!(part, StagePart::Counts(_))).or(parts.first());
+        let parts = [part.copied().unwrap_or(StagePart::Graph)];
+        let size = (size.0 / THUMBNAIL, size.1 / THUMBNAIL);
+        self.run(session, &parts, None, size).scaled(THUMBNAIL)
+    }
+
     fn magnified(&self, size: (f64, f64), draw: impl FnOnce((f64, f64)) -> Drawing) -> Drawing {
         let by = scale::factor(size, self.presenting);
         draw((size.0 / by, size.1 / by)).scaled(by)
@@ -49,7 +63,7 @@ impl<'a> Still<'a> {
     fn runs(&self, session: &mut dyn Session, (width, height): (f64, f64)) -> Drawing {
         if self.lanes.len() < 2 {
             let parts = self.lanes.first().map_or(&[StagePart::Graph][..], |lane| &lane.parts);
-            return self.run(session, parts, &self.needs[0], (width, height));
+            return self.run(session, parts, Some(&self.needs[0]), (width, height));
         }
         let beside = width >= 560.0 || width > height * 1.2;
         let size = match beside {
@@ -66,9 +80,9 @@ impl<'a> Still<'a> {
             };
             let stage = match session.beside_mut() {
                 Some(other) if number != active => {
-                    self.run(other, &lane.parts, &self.needs[1], size)
+                    self.run(other, &lane.parts, Some(&self.needs[1]), size)
                 }
-                _ => self.run(session, &lane.parts, &self.needs[0], size),
+                _ => self.run(session, &lane.parts, Some(&self.needs[0]), size),
             };
             drawing.push(stage.placed(at.moved(0.0, NAME)).label(&*lane.name));
             drawing.elements.extend(lane_name(&lane.name, at, size.0 - 2.0 * GAP));
@@ -81,14 +95,19 @@ impl<'a> Still<'a> {
         drawing
     }
 
+    /// Draws one run. Without needs, it is the selected run without its notices.
     fn run(
         &self,
         session: &mut dyn Session,
         parts: &[StagePart],
-        needs: &Needs,
+        needs: Option<&Needs>,
         size: (f64, f64),
     ) -> Drawing {
         let scene = &Scene::of(session, self.title);
+        let mut cluster = Cluster::new(scene, needs.unwrap_or(&self.needs[0]));
+        if needs.is_none() {
+            (cluster.needs.notices, cluster.troubled) = Default::default();
+        }
         if parts.first() == Some(&StagePart::SpaceTime) {
             return diagram(session, scene, size);
         }
@@ -96,7 +115,7 @@ impl<'a> Still<'a> {
         let mut drawing = Drawing::new(size.0, size.1, label);
         let plan = stage::plan(parts).unwrap_or_default();
         let arrangement = Arrangement { plan, ..Arrangement::default() };
-        let layout = stage::arrange(&Cluster::new(scene, needs), parts, &arrangement, size, 1.0);
+        let layout = stage::arrange(&cluster, parts, &arrangement, size, 1.0);
         for (part, area) in &layout.pictures {
             let panel = scene.part(*part).map(|panel| panel.retold(&scene.cast));
             drawing.push(stage::picture(panel.as_ref(), *part, scene.names, &layout, *area));
@@ -105,7 +124,9 @@ impl<'a> Still<'a> {
         if has_network {
             drawing.elements.extend(network::elements(scene, &layout, stage::log_words(parts)));
         }
-        drawing.elements.extend(stage::foot(scene, layout.foot, has_network));
+        if needs.is_some() {
+            drawing.elements.extend(stage::foot(scene, layout.foot, has_network));
+        }
         drawing
     }
 

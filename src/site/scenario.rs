@@ -7,6 +7,7 @@ use maud::html;
 use super::pages::{Page, header, picture, system_address};
 use crate::draw::Drawing;
 use crate::draw::stage::{self, Lane};
+use crate::draw::still::Still;
 use crate::lesson::definitions::explained;
 use crate::scenario::Scenario;
 use crate::scenario::library::LibraryEntry;
@@ -78,7 +79,7 @@ pub fn drawn(
 /// Returns the stage of a scenario at a time, without title and caption: a thumbnail.
 pub fn thumbnail(scenario: &Scenario, at: Time) -> Option<Drawing> {
     let (mut session, lanes) = session(scenario, at)?;
-    Some(stage::stage(&mut *session, &scenario.title, &lanes, (520.0, 300.0)))
+    Some(Still::new(&*session, &scenario.title, &lanes).thumbnail(&mut *session, (520.0, 300.0)))
 }
 
 fn session(scenario: &Scenario, at: Time) -> Option<(Box<dyn Session>, Vec<Lane>)> {

@@ -96,6 +96,6 @@ pub(super) fn label(
 ) -> Option<Element> {
     let wanted = Area::around(at, text::width(words, SIZE, bold), HEIGHT);
     let at = space.claim(wanted, reach)?.middle().moved(0.0, SIZE * 0.36);
-    let line = Element::text(at, SIZE, words).middle().stroke(Colour::Paper, 3.0);
+    let line = Element::text(at, SIZE, words).middle().stroke(Colour::Paper, 5.0);
     Some(if bold { line.bold() } else { line })
 }

@@ -8,7 +8,7 @@ use super::cluster::{Cluster, Needs};
 use super::partition;
 use crate::draw::{Area, Point, between};
 use crate::types::NodeId;
-use crate::view::Arrangement;
+use crate::view::{Arrangement, Card};
 
 /// The least and the greatest width of a server's full card.
 const FULL: (f64, f64) = (136.0, 220.0);
@@ -20,15 +20,22 @@ const TAG: f64 = 66.0;
 const CLIENT: (f64, f64) = (112.0, 156.0);
 
 /// The worth of a card by its number of lines. All scores are in the same unit as distances.
-const LINES_WORTH: [f64; 4] = [0.0, 100.0, 130.0, 146.0];
+const LINES_WORTH: [f64; 4] = [0.0, 110.0, 136.0, 148.0];
 /// The worth of a card's full width.
 const WIDTH_WORTH: f64 = 80.0;
-/// The least distance between cards, and the one beyond which messages gain nothing.
-const CLEARANCE: (f64, f64) = (4.0, 48.0);
+/// The worth of each unit of width beyond what the values need.
+const SPARE_WORTH: f64 = 0.12;
+/// The magnifications of cards that have room to spare, and the worth of each step.
+const ZOOMS: ([f64; 3], f64) = ([1.2, 1.4, 1.6], 3.0);
+/// The least distance between cards, the one that a message needs, and the one beyond which it
+/// gains nothing.
+const CLEARANCE: (f64, f64, f64) = (4.0, 46.0, 84.0);
+/// The worth of each unit of distance, up to what a message needs and beyond.
+const ROOM_WORTH: (f64, f64) = (1.5, 0.4);
 /// A message is wider than high, so a gap beside a card is worth less than one below it.
 const PILL_ASPECT: f64 = 2.4;
 /// The cost of a placement that is less natural, and of one that hides the shape of the system.
-const COSTS: (f64, f64) = (5.0, 32.0);
+const COSTS: (f64, f64) = (5.0, 48.0);
 /// The greatest gap between neighbours in a line, across and down.
 const GAP_MAX: (f64, f64) = (230.0, 150.0);
 
@@ -52,7 +59,7 @@ pub struct Placement {
 pub fn arrange(cluster: &Cluster, area: Area, strict: bool) -> Option<([CardSize; 2], Placement)> {
     let mut best: Option<(f64, [CardSize; 2], Placement)> = None;
     for (worth, size) in sizes(&cluster.needs) {
-        if best.as_ref().is_some_and(|best| best.0 >= worth + CLEARANCE.1) {
+        if best.as_ref().is_some_and(|best| best.0 >= worth + room_worth(CLEARANCE.2)) {
             continue;
         }
         let sizes = [size, client_size(size, &cluster.needs)];
@@ -67,36 +74,50 @@ pub fn arrange(cluster: &Cluster, area: Area, strict: bool) -> Option<([CardSize
 
 /// The width of a card that shows everything.
 pub fn full_width(needs: &Needs) -> f64 {
-    between(needs.values.max(needs.detail), FULL.0, FULL.1).ceil()
+    between(needs.chips.max(needs.values).max(needs.detail), FULL.0, FULL.1).ceil()
 }
 
 /// The size of the clients' cards beside servers of that size.
 pub fn client_size(server: CardSize, needs: &Needs) -> CardSize {
-    let width = between(needs.client, CLIENT.0, CLIENT.1).min(server.width).ceil();
-    CardSize { width, lines: usize::from(server.lines > 0 || server.stacked), stacked: false }
+    let lines = usize::from(server.lines > 0 || server.stacked);
+    let most = server.width / server.zoom + if lines > 0 { 24.0 } else { 0.0 };
+    CardSize::new(between(needs.client, CLIENT.0, CLIENT.1).min(most).ceil(), lines)
+        .zoomed(server.zoom)
+}
+
+fn room_worth(clearance: f64) -> f64 {
+    clearance.min(CLEARANCE.1) * ROOM_WORTH.0 + (clearance - CLEARANCE.1).max(0.0) * ROOM_WORTH.1
 }
 
 /// The sizes of cards with their worth, roughly from the largest to the smallest.
 fn sizes(needs: &Needs) -> Vec<(f64, CardSize)> {
     let full = full_width(needs);
     let mut sizes = Vec::new();
-    for lines in (0..=needs.lines.max(1)).rev() {
+    let needed = needs.lines.max(1);
+    let most = (needed + usize::from(needs.open)).min(Card::LINES_MAX);
+    for lines in (0..=most).rev() {
         for width in [full].into_iter().chain(SMALL.into_iter().filter(|width| *width < full)) {
             // Values matter most, and a role can move below the name.
             let share = (width / between(needs.values.max(needs.name), FULL.0, full)).min(1.0);
-            let worth = LINES_WORTH[lines] + WIDTH_WORTH * share;
+            let worth = LINES_WORTH[lines.min(needed)] + f64::from(lines > needed) * ZOOMS.1;
+            let worth = worth + WIDTH_WORTH * share + SPARE_WORTH * width;
+            let size = CardSize::new(width, lines);
             let dropped = match width {
                 _ if width < needs.role => 36.0,
                 _ if width < needs.detail => 16.0,
                 _ => 0.0,
             };
-            sizes.push((worth - dropped, CardSize { width, lines, stacked: false }));
+            sizes.push((worth - dropped, size));
             if dropped > 0.0 {
-                sizes.push((worth - COSTS.0, CardSize { width, lines, stacked: true }));
+                sizes.push((worth - COSTS.0, size.stacked(true)));
+            }
+            if (lines, width) == (needed, full) {
+                let steps = (1..).map(|step| worth - dropped + ZOOMS.1 * f64::from(step));
+                sizes.extend(steps.zip(ZOOMS.0.map(|by| size.zoomed(by))));
             }
         }
     }
-    sizes.push((0.0, CardSize { width: TAG, lines: 0, stacked: false }));
+    sizes.push((0.0, CardSize::new(TAG, 0)));
     sizes
 }
 
@@ -129,8 +150,9 @@ impl Job<'_> {
             return self.best(self.grids(&clients, area, 0.0));
         }
         let Arrangement::Tiers(tiers) = &self.cluster.shape else {
-            return self
-                .best(self.with_clients(&clients, area, &|area| self.peers(&servers, area)));
+            let mut all = self.with_clients(&clients, area, &|area| self.peers(&servers, area));
+            all.extend(self.in_corners(&clients, area, self.peers(&servers, area)));
+            return self.best(all);
         };
 
         let present =
@@ -140,6 +162,7 @@ impl Job<'_> {
         if !clients.is_empty() && !self.strict {
             // Clients mostly talk to the first tier, so above it they cross no other.
             all.iter_mut().for_each(|placement| placement.cost += COSTS.0 * 2.0);
+            all.extend(self.in_corners(&clients, area, self.tiers(&tiers, area)));
             all.extend(self.tiers(&[&[clients], &tiers[..]].concat(), area));
         }
         self.best(all)
@@ -180,6 +203,26 @@ impl Job<'_> {
         all
     }
 
+    /// Adds a few clients to placements, in the corners that a circle or a star leaves free.
+    fn in_corners(
+        &self,
+        clients: &[NodeId],
+        area: Area,
+        mut all: Vec<Placement>,
+    ) -> Vec<Placement> {
+        let (width, height) = (self.sizes[1].width, self.sizes[1].height());
+        let (x, y) = ((area.width - width) / 2.0, (area.height - height) / 2.0);
+        let corners = [(-x, -y), (x, -y), (-x, y), (x, y)].map(|(x, y)| area.middle().moved(x, y));
+        if clients.is_empty() || clients.len() > corners.len() || x < 0.0 || y < 0.0 {
+            return Vec::new();
+        }
+        for placement in &mut all {
+            placement.places.extend(clients.iter().copied().zip(corners));
+            placement.cost += COSTS.0 / 2.0;
+        }
+        all
+    }
+
     /// Divides an area into islands, beside or below each other.
     fn islands(&self, islands: &[Vec<NodeId>], area: Area) -> Vec<Placement> {
         let divide = |(across, in_line): (bool, usize)| {
@@ -200,6 +243,7 @@ impl Job<'_> {
                 whole.islands.push(island);
                 at = next;
             }
+            whole.cost += if across == (area.width > area.height) { 0.0 } else { COSTS.0 * 2.0 };
             Some(whole)
         };
         let across = area.width > area.height;
@@ -320,7 +364,7 @@ impl Job<'_> {
     /// The room between the closest cards that talk to each other, less the cost; `None` if cards
     /// touch.
     fn score(&self, placement: &Placement) -> Option<f64> {
-        let mut least = CLEARANCE.1;
+        let mut least = CLEARANCE.2;
         for (nth, (a, here)) in placement.places.iter().enumerate() {
             for (b, there) in &placement.places[..nth] {
                 let (one, other) = (self.size(*a), self.size(*b));
@@ -330,19 +374,27 @@ impl Job<'_> {
                 if gap < CLEARANCE.0 {
                     return None;
                 }
-                least =
-                    least.min(if self.are_alike(*a, *b) { gap + CLEARANCE.1 * 0.7 } else { gap });
+                least = least.min(gap + self.slack(*a, *b));
             }
         }
-        Some(least - placement.cost)
+        Some(room_worth(least) - placement.cost)
     }
 
-    /// Returns true for two clients, or two servers of one tier: few messages pass between them.
-    fn are_alike(&self, a: NodeId, b: NodeId) -> bool {
-        let names = self.cluster.names;
+    /// How much less room two nodes need between them, because few messages pass there.
+    fn slack(&self, a: NodeId, b: NodeId) -> f64 {
+        let Cluster { names, shape, islands, needs, .. } = self.cluster;
         let in_one = |tier: &Vec<NodeId>| tier.contains(&a) && tier.contains(&b);
-        names.is_client(a) && names.is_client(b)
-            || matches!(&self.cluster.shape, Arrangement::Tiers(tiers) if tiers.iter().any(in_one))
+        let side = |node: NodeId| islands.as_ref().and_then(|sides| sides[node.index()]);
+        match (names.is_client(a), names.is_client(b)) {
+            _ if side(a).zip(side(b)).is_some_and(|(a, b)| a != b) => CLEARANCE.2,
+            (true, true) => CLEARANCE.2,
+            (false, false) => match shape {
+                Arrangement::Tiers(tiers) if tiers.iter().any(in_one) => CLEARANCE.1,
+                _ => 0.0,
+            },
+            _ if needs.client == 0.0 => CLEARANCE.1 * 0.7,
+            _ => CLEARANCE.1 * 0.2,
+        }
     }
 }
 

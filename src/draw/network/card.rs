@@ -4,7 +4,7 @@
 //! least important first; none is cut.
 
 use super::icon;
-use crate::draw::scale::SMALLEST;
+use crate::draw::scale::{SMALLEST, scale};
 use crate::draw::{Area, Colour, Element, Point, text};
 use crate::view::{Card, CardLine, Chip, Tone};
 
@@ -42,16 +42,34 @@ pub struct CardSize {
     pub lines: usize,
     /// True if the role stands below the name.
     pub stacked: bool,
+    /// The magnification of its contents, where a few cards have much room.
+    pub zoom: f64,
 }
 
 impl CardSize {
+    /// A card with its role beside the name.
+    pub fn new(width: f64, lines: usize) -> CardSize {
+        CardSize { width, lines, stacked: false, zoom: 1.0 }
+    }
+
+    /// The same card with its role below the name, or beside it.
+    pub fn stacked(self, stacked: bool) -> CardSize {
+        CardSize { stacked, ..self }
+    }
+
+    /// The same card, magnified.
+    pub fn zoomed(self, by: f64) -> CardSize {
+        CardSize { width: self.width * by, zoom: self.zoom * by, ..self }
+    }
+
     /// The height.
     pub fn height(self) -> f64 {
-        match self.lines {
+        let height = match self.lines {
             0 if self.stacked => self.head() + FOOT,
             0 => HEAD - 2.0,
             _ => self.head() + self.body() + FOOT,
-        }
+        };
+        height * self.zoom
     }
 
     fn head(self) -> f64 {
@@ -65,7 +83,8 @@ impl CardSize {
     /// The bar of a timer, relative to the middle of the card.
     pub fn timer(self) -> Area {
         let (y, height) = if self.height() < HEAD { (2.5, 2.0) } else { (5.0, 3.0) };
-        Area::around(Point::new(0.0, self.height() / 2.0 - y), self.width - 2.0 * PAD, height)
+        let middle = Point::new(0.0, self.height() / 2.0 - y * self.zoom);
+        Area::around(middle, self.width - 2.0 * PAD * self.zoom, height)
     }
 }
 
@@ -104,13 +123,13 @@ pub fn head_width(name: &str, words: &str) -> f64 {
         + text::width(words, SMALLEST, true)
 }
 
-/// The width of a card that shows a line without wrapping it.
-pub fn line_width(line: &CardLine) -> f64 {
+/// The width of a card that shows a line without wrapping it, with at most so many of its chips.
+pub fn line_width(line: &CardLine, most: usize) -> f64 {
     let chip = |chip: &Chip| text::width(&chip.text, VALUE_SIZES[2], true) + CHIP + GAPS.1;
     let contents = match line {
         CardLine::Value(value) => chip(value),
         CardLine::Text(words, _) => text::width(words, VALUE_SIZES[2], true),
-        CardLine::Sequence(chips) | CardLine::Set(chips) => chips.iter().take(4).map(chip).sum(),
+        CardLine::Sequence(chips) | CardLine::Set(chips) => chips.iter().take(most).map(chip).sum(),
     };
     contents + 2.0 * PAD
 }
@@ -124,12 +143,21 @@ pub fn role_in_full(role: &str, detail: &str) -> String {
 impl Face {
     /// The card, with its middle as the origin.
     pub fn elements(&self, size: CardSize) -> Vec<Element> {
+        let (zoom, size) = (size.zoom, size.zoomed(1.0 / size.zoom));
         let area = Area::around(Point::default(), size.width, size.height());
         let mut head = Element::group(area.at).class("caption");
         self.head(&mut head, size);
-        let mut body = Element::group(area.at.moved(PAD, size.head())).class("values");
-        body.children = self.body(size);
-        vec![self.frame(area), head, body]
+
+        // The values get the row of a role that says nothing.
+        let is_stopped = matches!(self.condition, Condition::Paused | Condition::Crashed);
+        let has_role = is_stopped || !self.card.role.is_empty() || !self.card.detail.is_empty();
+        let top = if has_role { size.head() } else { HEAD };
+        let mut body = Element::group(area.at.moved(PAD, top)).class("values");
+        body.children = self.body(size, size.body() + size.head() - top);
+
+        let mut card = vec![self.frame(area), head, body];
+        card.iter_mut().filter(|_| zoom != 1.0).for_each(|part| scale(part, zoom));
+        card
     }
 
     /// The colour of the border, the icon and the role; `None` for a node without special meaning.
@@ -204,16 +232,16 @@ impl Face {
     }
 
     /// The lines that fit, in the middle of the body. Each has its contents as its key.
-    fn body(&self, size: CardSize) -> Vec<Element> {
+    fn body(&self, size: CardSize, height: f64) -> Vec<Element> {
         let lines = &self.card.lines;
-        let roomy = lines.len() < size.lines;
+        let roomy = lines.len() == 1 && size.lines > 1;
         let pale = self.condition == Condition::Crashed;
         let pen = Pen { width: size.width - 2.0 * PAD, roomy, pale };
-        let (mut drawn, mut left) = (Vec::new(), size.body());
+        let (mut drawn, mut left) = (Vec::new(), height);
         for (nth, line) in lines.iter().enumerate() {
-            if let Some((children, height)) = pen.line(line, left).filter(|it| it.1 <= left) {
-                drawn.push((children, size.body() - left, format!("{nth} {}", line.words())));
-                left -= height;
+            if let Some((children, own)) = pen.line(line, left).filter(|it| it.1 <= left) {
+                drawn.push((children, height - left, format!("{nth} {}", line.words())));
+                left -= own;
             }
         }
         let place = |(children, top, key): (Vec<Element>, f64, String)| Element {
@@ -301,7 +329,8 @@ impl Pen {
         let spare = self.width - more_width(count);
         let larger = VALUE_SIZES[1..].iter().find(|size| total(kept(count), **size) <= spare);
         let size = larger.copied().unwrap_or(SMALLEST);
-        let mut x = if keep_last { more_width(count) } else { 0.0 };
+        let centred = (spare - total(kept(count), size)) / 2.0;
+        let mut x = if keep_last { more_width(count) } else { centred };
         let mut out = Vec::new();
         for chip in kept(count) {
             let area =

@@ -1,5 +1,6 @@
 //! The words for clients: their cards, their requests and the replies to them.
 
+use crate::sim::explain::capitalized;
 use crate::sim::session::{Call, Outcome};
 use crate::view::{Card, Icon, Tone};
 
@@ -30,12 +31,15 @@ pub fn outcome(call: &Call) -> (String, Tone) {
 
 /// An operation as it is read aloud: `put x = 1` for `put x 1`.
 pub fn request(op: &str) -> String {
+    let owner = |account: &str| capitalized(account.to_string());
     match op.split(' ').collect::<Vec<_>>()[..] {
         [verb @ ("put" | "write" | "insert" | "set"), key, value] => {
             format!("{verb} {key} = {value}")
         }
         ["cas", key, old, new] => format!("set {key} = {new} if {old}"),
-        ["transfer", from, to, amount] => format!("{amount} from {from} to {to}"),
+        ["transfer", from, to, amount] => format!("{amount} from {} to {}", owner(from), owner(to)),
+        ["order", customer] => format!("order for {}", owner(customer)),
+        ["balance", account] => format!("balance of {}", owner(account)),
         _ => op.to_string(),
     }
 }

@@ -16,6 +16,9 @@ use crate::view::{Arrangement, Card, Cast};
 /// With more nodes than this, all of them are dots.
 pub const CARDS_MAX: u32 = 24;
 
+/// A row with this many of its chips tells its story.
+const FEW_CHIPS: usize = 2;
+
 /// A survey looks at the run after each of this many events.
 const CLOSELY: u32 = 120;
 /// After those, it looks once in this many events.
@@ -31,8 +34,12 @@ const BUSY: usize = 200;
 pub struct Needs {
     /// The number of lines of a server's card.
     pub lines: usize,
-    /// The width for a server's values.
+    /// True if the user's requests may bring lines that the run has not shown.
+    pub open: bool,
+    /// The width for a server's values, with a few of many chips.
     pub values: f64,
+    /// The width for all of them.
+    pub chips: f64,
     /// The width for its name alone.
     pub name: f64,
     /// The width for its name and role in one row.
@@ -49,9 +56,7 @@ impl Needs {
     /// Finds the needs of a run. The result does not depend on the run's position.
     pub fn survey(session: &dyn Session) -> Needs {
         let (names, cast) = (session.names(), session.cast());
-        // Without a script, everything that the cards will show is up to the user.
-        let lines = if session.setup().script.is_empty() { 2 } else { 0 };
-        let mut needs = Needs { lines, ..Needs::default() };
+        let mut needs = Needs { open: session.setup().script.is_empty(), ..Needs::default() };
         if names.servers + names.clients > CARDS_MAX {
             return needs;
         }
@@ -75,14 +80,17 @@ impl Needs {
         for (node, card) in run.names().servers().zip(&board.cards) {
             let name = cast.name(node);
             self.lines = self.lines.max(card.lines.len()).min(Card::LINES_MAX);
-            self.values = card.lines.iter().map(line_width).fold(self.values, f64::max);
+            for line in &card.lines {
+                self.values = self.values.max(line_width(line, FEW_CHIPS));
+                self.chips = self.chips.max(line_width(line, usize::MAX));
+            }
             self.name = self.name.max(head_width(name, ""));
             self.role = self.role.max(head_width(name, &card.role));
             self.detail =
                 self.detail.max(head_width(name, &role_in_full(&card.role, &card.detail)));
         }
         for call in run.last_calls().1 {
-            let line = client::card(Some(&call)).lines.first().map_or(0.0, line_width);
+            let line = client::card(Some(&call)).lines.first().map_or(0.0, |it| line_width(it, 0));
             self.client = self.client.max(line).max(head_width(cast.name(call.client), "c1"));
         }
         self.notices.widen(Notices::new(board.remark.as_ref(), &run.verdicts(), cast));

@@ -332,14 +332,14 @@ impl Places {
     }
 
     /// Whether the picture shows the link between two nodes while nothing is wrong with it: links
-    /// of the system's shape, and those that a client has `used`.
+    /// of the system's shape, and the straight ones that a client has `used`.
     pub fn joins(&self, a: NodeId, b: NodeId, used: bool) -> bool {
         // In these layouts, links would only clutter the little room that messages have.
         if self.has_middle() || self.rows.is_some() || self.columns.is_some() {
             return false;
         }
         match &self.shape {
-            _ if self.names.is_client(b) => used,
+            _ if self.names.is_client(b) => used && self.bends.iter().all(|it| it.0 != (a, b)),
             view::Arrangement::Circle => true,
             view::Arrangement::Ring => b.0 - a.0 == 1 || b.0 - a.0 + 1 == self.names.servers,
             view::Arrangement::Tiers(tiers) => {
@@ -351,7 +351,7 @@ impl Places {
 
     /// The area of the network, without its nodes, logs and pictures.
     pub fn space(&self) -> Space {
-        let mut space = Space::new(self.area.grown(-2.0));
+        let mut space = Space::new(self.area.inset([6.0, 2.0, 6.0, 2.0]));
         self.names.all().for_each(|node| space.take(self.rect(node)));
         let logs =
             self.rows.map(|rows| self.area.inset([rows.logs - self.area.at.x, 0.0, 0.0, 0.0]));

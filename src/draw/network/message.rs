@@ -201,7 +201,7 @@ pub fn all(scene: &Scene, layout: &Layout, recent: u64) -> Vec<Element> {
 /// The same, with words only where a space has room for them.
 pub(super) fn within(scene: &Scene, layout: &Layout, recent: u64, space: Space) -> Vec<Element> {
     let now = scene.now as f64;
-    let losses = scene.losses.iter().filter(|loss| loss.lost_at + recent >= scene.now);
+    let losses = pill::losses(scene).into_iter().filter(|loss| loss.lost_at + recent >= scene.now);
     let mut out: Vec<Element> = losses.map(|loss| pill::lost(loss, scene, layout)).collect();
     if scene.flights.len() <= WORDED_MAX {
         out.extend(pill::elements(&pill::place(scene.worded(), scene, layout, now, space), layout));

@@ -53,8 +53,8 @@ pub fn elements(scene: &Scene, layout: &Layout, words: LogWords) -> Vec<Element>
         out.push(Element { children: node.elements(), ..group });
     }
     out.extend(timers(scene, layout, scene.now as f64));
-    out.extend(over);
     out.extend(message::within(scene, layout, RECENT, space));
+    out.extend(over);
     out
 }
 

@@ -141,8 +141,13 @@ impl Node {
         let mut out = toned(node, tone, !self.breaks.is_empty(), radius);
         if node.up {
             out.pop();
-            let fits = |id: &&str| text::width(id, SMALLEST, true) <= radius * 2.0 - 2.0;
-            let id = [&node.name[..], &node.name[1..]].into_iter().find(fits);
+            // All dots of a kind are labelled alike, so the widest label decides.
+            let digits = if self.layout.names.servers < 10 { "0" } else { "00" };
+            let fits = |letter: &str| {
+                text::width(&[letter, digits].concat(), SMALLEST, true) <= radius * 2.0 - 3.0
+            };
+            let forms = [(&node.name[..1], &node.name[..]), ("", &node.name[1..])];
+            let id = forms.into_iter().find(|(letter, _)| fits(letter)).map(|(_, id)| id);
             let id = id.map(|id| Element::text(middle(SMALLEST), SMALLEST, id).bold().middle());
             out.extend(id.map(|id| id.fill(NodeStyle::of(node, tone, false).ink).class("name")));
         }

@@ -6,7 +6,7 @@ use super::message::{self, Waiting};
 use super::space::Space;
 use super::way::{self, point_on};
 use crate::draw::scale::SMALLEST;
-use crate::draw::scene::Scene;
+use crate::draw::scene::{Scene, WORDED_MAX};
 use crate::draw::{Area, Colour, Element, Point, text};
 use crate::sim::session::{Flight, Loss};
 use crate::view::Tone;
@@ -15,10 +15,12 @@ use crate::view::Tone;
 const ROW: f64 = 14.0;
 /// The width and the height that a pill adds to its text.
 const PADDING: (f64, f64) = (16.0, 8.0);
+/// Words narrower than this stay in one row.
+const SHORT: f64 = 64.0;
 /// The widest row of text.
 const WIDEST: f64 = 190.0;
 /// The greatest distance of a pill's edge from the place of its message.
-const LEASH: f64 = 34.0;
+const LEASH: f64 = 48.0;
 /// The side of the square that is kept free for the head of an arrow.
 const ARROWHEAD: f64 = 9.0;
 
@@ -112,9 +114,11 @@ impl<'a> Pill<'a> {
             let (width, height) = (width + PADDING.0, rows.len() as f64 * ROW + PADDING.1);
             let reach = (width / 2.0 + leash, height / 2.0 + leash);
             let wanted = Area::around(self.at(), width, height);
-            (rows.len() <= 3).then(|| Some((rows, space.claim(wanted, reach)?)))?
+            (rows.len() <= 2 + usize::from(whole > WIDEST))
+                .then(|| Some((rows, space.claim(wanted, reach)?)))?
         };
-        self.words = [whole + 1.0, whole * 0.66].into_iter().find_map(attempt);
+        let rooms = [whole + 1.0, whole * 0.6, whole * 0.8].into_iter();
+        self.words = rooms.take(if whole < SHORT { 1 } else { 3 }).find_map(attempt);
     }
 
     /// The line behind the message and the arrow ahead of it, and its dot if the pill is elsewhere.
@@ -167,6 +171,18 @@ pub fn place<'a>(
 pub fn elements(pills: &[Pill<'_>], places: &Places) -> Vec<Element> {
     let trails = pills.iter().map(|pill| pill.trail(places.message()));
     trails.chain(pills.iter().filter_map(Pill::element)).collect()
+}
+
+/// The losses worth showing: the latest on each way, and only a few.
+pub fn losses(scene: &Scene) -> Vec<&Loss> {
+    let ends = |loss: &Loss| (loss.flight.name.from, loss.flight.to);
+    let mut latest: Vec<&Loss> = Vec::new();
+    for loss in scene.losses.iter().rev() {
+        if latest.len() < WORDED_MAX && latest.iter().all(|other| ends(other) != ends(loss)) {
+            latest.push(loss);
+        }
+    }
+    latest
 }
 
 /// A lost message: its line ends at a cross.

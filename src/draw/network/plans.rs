@@ -114,19 +114,18 @@ impl Places {
         let row = |place: usize| top + pitch * (place as f64 + 0.5);
 
         let width = between(needs.name, if narrow { 104.0 } else { 124.0 }, area.width * 0.3);
-        let size = CardSize { width, lines: 0, stacked: true };
+        let size = CardSize::new(width, 0).stacked(true);
         let size = CardSize { stacked: size.height() + 2.0 <= pitch, ..size };
         let aside = names.clients > 0 && !narrow;
         let apart = if aside { room / f64::from(names.clients) } else { pitch };
-        let client =
-            CardSize { width: if aside { 112.0 } else { width }, lines: 1, stacked: false };
+        let client = CardSize::new(if aside { 112.0 } else { width }, 1);
         let fitting = [client, CardSize { stacked: true, lines: 0, ..client }];
         let client = fitting.into_iter().find(|it| it.height() + 2.0 <= apart);
         let client = client.unwrap_or(CardSize { lines: 0, ..fitting[0] });
         self.cards = Some([size, client]);
 
         let clients = if aside { MARGIN + client.width } else { 0.0 };
-        self.arcs = between((area.width - clients) * 0.25, 60.0, 220.0);
+        self.arcs = between((area.width - clients) * 0.25, 60.0, 190.0);
         let x = area.at.x + clients + self.arcs + width / 2.0;
         let mut order: Vec<NodeId> = names.servers().collect();
         for (node, _, y) in moved.iter().filter(|(node, ..)| node.0 < names.servers) {
@@ -150,7 +149,7 @@ impl Places {
             logs: x + width / 2.0 + 10.0,
             right: area.right() - 8.0,
             head: top - 6.0,
-            foot: (top + pitch * count + 18.0).min(area.bottom() - 6.0),
+            foot: area.bottom() - 7.0,
         });
     }
 
@@ -176,8 +175,8 @@ impl Places {
 
         let width = pitch - 10.0;
         let lines = usize::from(area.height >= 330.0 && width >= 96.0);
-        let size = CardSize { width, lines, stacked: width < needs.role && area.height >= 280.0 };
-        self.arcs = between(area.height * 0.16, 40.0, 84.0).max(if narrow {
+        let size = CardSize::new(width, lines).stacked(width < needs.role && area.height >= 280.0);
+        self.arcs = between(area.height * 0.4 - 60.0, 40.0, 120.0).max(if narrow {
             0.0
         } else {
             clients * 28.0 - size.height()
@@ -189,7 +188,7 @@ impl Places {
             ),
             false => (head - 20.0, (self.arcs + size.height()) / clients),
         };
-        let client = CardSize { width: client_width, lines: 1, stacked: false };
+        let client = CardSize::new(client_width, 1);
         let client = CardSize { lines: usize::from(client.height() < room), ..client };
         self.cards = Some([size, client]);
 
@@ -225,13 +224,11 @@ impl Places {
         let in_column = self.nodes.len().div_ceil(2);
         let pitch = area.height / in_column as f64;
         let width = full_width(needs).min(area.width * 0.2);
-        let sizes = (0..=needs.lines.max(1)).rev().map(|lines| CardSize {
-            width,
-            lines,
-            stacked: width < needs.role,
-        });
+        let sizes = (0..=needs.lines.max(1))
+            .rev()
+            .map(|lines| CardSize::new(width, lines).stacked(width < needs.role));
         let size = sizes.into_iter().find(|size| size.height() + 24.0 <= pitch);
-        let size = size.unwrap_or(CardSize { width, lines: 0, stacked: false });
+        let size = size.unwrap_or(CardSize::new(width, 0));
         self.cards = Some([size, client_size(CardSize { stacked: false, ..size }, needs)]);
 
         for (nth, place) in self.nodes.iter_mut().enumerate() {

@@ -72,6 +72,8 @@ pub(super) fn counts(scene: &Scene, places: &Places, space: &mut Space) -> Vec<E
 /// A quorum in few words: `1 vote, needs 3`, `entry 2: 3 of 5, enough`.
 fn tally(quorum: &Quorum) -> String {
     let Quorum { what, members, needed, of, .. } = quorum;
+    // The card of the node says which round it is: `promises for ballot 2.1`.
+    let what = what.split(" for ").next().unwrap_or(what);
     let so_far = match (what.strip_suffix('s').filter(|_| !what.contains(' ')), members.len()) {
         (Some(one), 1) => format!("1 {one}"),
         (Some(_), count) => format!("{count} {what}"),

@@ -15,13 +15,16 @@ pub(super) fn chain(rows: &[ChainRow], room: &Room) -> Drawing {
         let heads = rows.iter().map(|row| text::width(&row.head.label, size, true));
         let head = heads.fold(0.0, f64::max).min(room.width * 0.3).ceil();
         let left = if head > 0.0 { head + 12.0 } else { 0.0 };
-        let step = boxes::height(1, size) + GAP;
+        // Behind each box is room for an arrow.
+        let most = room.width - left - ARROW;
+        let spots = rows.iter().flat_map(|row| &row.spots);
+        let wraps = spots.map(|spot| boxes::lines(spot, size, most).0.len()).max().unwrap_or(1);
+        let height = boxes::height(wraps, size);
+        let step = height + GAP;
         let mut notes = Notes::new(size, room);
         let mut lines = 0;
         let mut places = Vec::new();
         for row in rows {
-            // Behind each box is room for an arrow.
-            let most = room.width - left - ARROW;
             let width = |spot| boxes::width(spot, size).min(most);
             let widths: Vec<f64> = row.spots.iter().map(width).collect();
             let line = flow(&widths, ARROW, most);
@@ -42,10 +45,10 @@ pub(super) fn chain(rows: &[ChainRow], room: &Room) -> Drawing {
                 _ => format!("← {hidden} earlier"),
             });
         }
-        ((size, left, places, first..last, notes), last - first == lines)
+        ((size, (left, height), places, first..last, notes), last - first == lines)
     };
-    let ((size, left, places, shown, notes), _) = room.fit(lay);
-    let (height, mut drawing) = (boxes::height(1, size), Drawing::new(0.0, 0.0, ""));
+    let ((size, (left, height), places, shown, notes), _) = room.fit(lay);
+    let mut drawing = Drawing::new(0.0, 0.0, "");
     let y = |line: usize| (line - shown.start) as f64 * (height + GAP);
     for (row, (top, widths, line)) in rows.iter().zip(places) {
         let baseline = height / 2.0 + size * 0.36;

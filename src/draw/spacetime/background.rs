@@ -14,8 +14,6 @@ use crate::types::{MILLISECOND, SECOND, Time};
 const TIMES_APART: f64 = 72.0;
 /// The same where time runs down.
 const TIMES_APART_DOWN: f64 = 28.0;
-/// The widest description of an intervention.
-const FAULT: f64 = 340.0;
 
 impl Frame<'_> {
     pub fn spans(&mut self) {
@@ -109,7 +107,6 @@ impl Frame<'_> {
             self.out.push(line.subject(Subject::Step(event.number)).key(event.number));
             if event.number <= self.view.position {
                 let words = trace.describe(event.number)[0].clone();
-                let words = text::clip(&words, SIZE, false, FAULT);
                 let at = match self.lanes.down {
                     true => from.moved(-16.0, -5.0),
                     false => from.moved(4.0, SIZE * 0.35),

@@ -22,6 +22,8 @@ const MAX_LABELS: usize = 120;
 const MAX_CAPTIONS: usize = 16;
 /// The widest caption of an event.
 const CAPTION: f64 = 170.0;
+/// The most rows of a caption.
+const CAPTION_ROWS: usize = 3;
 
 /// A frame that is being drawn.
 pub struct Frame<'a> {
@@ -170,26 +172,37 @@ impl<'a> Frame<'a> {
         order.sort_by_key(|(rank, event, _)| (*rank, Reverse(event.number)));
         let few = order.len() <= MAX_CAPTIONS || self.view.now.is_none();
         for (_, event, mut lines) in order {
+            // The numbers of lines at which the label can end.
+            let mut ends: Vec<usize> = (1..=lines.len()).collect();
             if few || event.importance == Importance::Turn {
                 let broken = event.mark == Some(MarkKind::Violation);
                 for (place, text) in trace.captions(event.number).into_iter().enumerate() {
                     let bold = broken && place == 0;
-                    let text = text::clip(&text, SIZE, bold, CAPTION);
                     let colour = if bold { Colour::Violated } else { Colour::Ink2 };
-                    lines.push(Line { text, bold, colour });
+                    let rows = caption_rows(&text, bold, self.view.now.is_none());
+                    lines.extend(rows.into_iter().map(|text| Line { text, bold, colour }));
+                    ends.push(lines.len());
                 }
             }
             let at = self.lanes.at(event.x, event.host);
             let clear = self.radius + if self.is_compared(event) { 7.0 } else { 0.0 };
-            while !lines.is_empty() {
-                if let Some(label) = self.labels.beside(at, clear, &lines, usize::MAX) {
-                    self.out.extend(label);
-                    break;
-                }
-                lines.pop();
-            }
+            let mut labels = ends.into_iter().rev().filter(|end| *end > 0).map(|end| &lines[..end]);
+            let label = labels.find_map(|lines| self.labels.beside(at, clear, lines, usize::MAX));
+            self.out.extend(label.into_iter().flatten());
         }
     }
+}
+
+/// Returns the rows of a caption: all of it, or else its first clause, or nothing. The line of a log
+/// is shortened instead, because it need not have clauses.
+fn caption_rows(caption: &str, bold: bool, of_log: bool) -> Vec<String> {
+    if of_log {
+        return vec![text::clip(caption, SIZE, bold, CAPTION)];
+    }
+    let first = |end: &str| caption.split(end).next().unwrap_or(caption);
+    let forms = [first(". "), first(": "), first(", ")].into_iter();
+    let mut rows = forms.map(|form| text::wrap_anywhere(form, SIZE, bold, CAPTION));
+    rows.find(|rows| rows.len() <= CAPTION_ROWS).unwrap_or_default()
 }
 
 /// Returns the timestamps of events as they are written.

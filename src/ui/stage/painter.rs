@@ -38,8 +38,6 @@ const SMOOTH: usize = 200;
 const HIT: f64 = 16.0;
 /// How near it must be to a pill.
 const PILL_HIT: f64 = 6.0;
-/// Of the lost messages, only this many are painted, the latest.
-const LOSSES: usize = 24;
 
 /// Paints the canvas of a stage.
 #[derive(Default)]
@@ -51,6 +49,8 @@ pub struct Painter {
     ways: BTreeMap<(NodeId, NodeId), [Point; 3]>,
     /// The scene that was painted last, and the room that its cards and labels leave.
     space: Option<(Rc<Scene>, Space)>,
+    /// The labels of that scene, which are elements under the canvas.
+    labels: Vec<Area>,
     /// The words of the messages of the last two scenes: a message that is arriving is no longer
     /// part of the run.
     said: [Vec<(MessageName, String)>; 2],
@@ -100,7 +100,12 @@ impl Painter {
         let Some(layout) = self.layout.as_ref().filter(|layout| layout.names.servers > 0) else {
             return;
         };
-        let space = Annotations::new(scene, layout, stage::log_words(parts), 0.0).space;
+        let Annotations { space, over, .. } =
+            Annotations::new(scene, layout, stage::log_words(parts), 0.0);
+        self.labels.clear();
+        for label in &over {
+            label.visit_texts(Point::default(), &mut |_, area| self.labels.push(area.grown(1.5)));
+        }
         self.space = Some((scene.clone(), space));
         let said: Vec<_> = scene.worded().map(|(it, words)| (it.name, words.to_string())).collect();
         if said != self.said[0] {
@@ -161,7 +166,7 @@ impl Painter {
         let Some((_, mut space)) = self.space.clone() else { return };
         self.apply_camera(&context);
         timers(scene, &layout, shown).iter().for_each(|bar| self.draw(bar));
-        for loss in scene.losses.iter().rev().take(LOSSES) {
+        for loss in pill::losses(scene) {
             self.paint_loss(&layout, loss, scene, shown);
         }
 
@@ -196,6 +201,9 @@ impl Painter {
             Some(Element::area(area.grown(3.0)).corner(14.0).stroke(Colour::Focus, 2.0))
         });
         pill::elements(&pills, &layout).iter().chain(&selected).for_each(|it| self.draw(it));
+        for Area { at, width, height } in &self.labels {
+            context.clear_rect(at.x, at.y, *width, *height);
+        }
         self.pills
             .extend(pills.iter().filter(|it| it.has_words()).map(|it| (it.flight.name, it.area())));
     }
