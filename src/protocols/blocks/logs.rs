@@ -57,7 +57,7 @@ pub fn aligned(rows: &[LogRow<'_>], settled: &'static str, names: NodeNames) -> 
 }
 
 /// Adds the end of a log to a card. `entry` returns the command at an index, and whether it is settled.
-pub(crate) fn with_tail(card: Card, last: u64, entry: &dyn Fn(u64) -> (String, bool)) -> Card {
+pub fn with_tail(card: Card, last: u64, entry: &dyn Fn(u64) -> (String, bool)) -> Card {
     if last == 0 {
         return card.text("empty log", Tone::Neutral);
     }
@@ -70,7 +70,7 @@ pub(crate) fn with_tail(card: Card, last: u64, entry: &dyn Fn(u64) -> (String, b
 
 /// The remark for servers that act as `leaders` at the same time. `generations` has the `period` of
 /// each, such as its term.
-pub(crate) fn rivals(leaders: &str, period: &str, generations: &[u64]) -> Option<Remark> {
+pub fn rivals(leaders: &str, period: &str, generations: &[u64]) -> Option<Remark> {
     let newest = *generations.iter().max().filter(|_| generations.len() > 1)?;
     let text = format!("{} {leaders}", generations.len());
     let shared = generations.iter().enumerate().find(|&(at, it)| generations[..at].contains(it));

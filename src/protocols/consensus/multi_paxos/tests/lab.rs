@@ -25,28 +25,39 @@ pub type Lab = testing::Lab<MultiPaxos>;
 /// The effects of an event.
 pub type Seen = testing::Seen<MultiPaxos>;
 
-impl Lab {
+/// The states in which tests begin.
+pub trait Setups {
     /// A fresh server of five, with these flaws.
-    pub fn fresh(flaws: &[&str]) -> Lab {
+    fn fresh(flaws: &[&str]) -> Lab;
+    /// A fresh server of a cluster of that size.
+    fn among(servers: u32, flaws: &[&str]) -> Lab;
+    /// A leader of ballot 1.1 whose phase 1 found no accepted proposals.
+    fn leader(flaws: &[&str]) -> Lab;
+    /// Runs phase 1 with the promises of `n2` and `n3`, which report these accepted proposals.
+    fn lead(&mut self, of_n2: &[(Slot, Proposal)], of_n3: &[(Slot, Proposal)]) -> Seen;
+    /// The acceptances of `n2` and `n3` for a slot of the leader's own ballot.
+    fn choose(&mut self, slot: Slot) -> Seen;
+    fn value(&self) -> Option<&str>;
+}
+
+impl Setups for Lab {
+    fn fresh(flaws: &[&str]) -> Lab {
         Lab::among(5, flaws)
     }
 
-    /// A fresh server of a cluster of that size.
-    pub fn among(servers: u32, flaws: &[&str]) -> Lab {
+    fn among(servers: u32, flaws: &[&str]) -> Lab {
         let values = [("window", ParamValue::Count(3)), ("batch", ParamValue::Count(2))];
         let params = testing::params::<MultiPaxos>(servers, &values, flaws);
         Lab::new(&Params { clients: 2, ..params }, N1)
     }
 
-    /// A leader of ballot 1.1 whose phase 1 found no accepted proposals.
-    pub fn leader(flaws: &[&str]) -> Lab {
+    fn leader(flaws: &[&str]) -> Lab {
         let mut lab = Lab::fresh(flaws);
         lab.lead(&[], &[]);
         lab
     }
 
-    /// Runs phase 1 with the promises of `n2` and `n3`, which report these accepted proposals.
-    pub fn lead(&mut self, of_n2: &[(Slot, Proposal)], of_n3: &[(Slot, Proposal)]) -> Seen {
+    fn lead(&mut self, of_n2: &[(Slot, Proposal)], of_n3: &[(Slot, Proposal)]) -> Seen {
         self.timer(Timer::Election);
         let ballot = self.state.promised;
         self.receive(N2, promise(ballot, of_n2));
@@ -55,21 +66,31 @@ impl Lab {
         seen
     }
 
-    /// The acceptances of `n2` and `n3` for a slot of the leader's own ballot.
-    pub fn choose(&mut self, slot: Slot) -> Seen {
+    fn choose(&mut self, slot: Slot) -> Seen {
         let ballot = self.state.promised;
         self.receive(N2, Msg::Accepted(Accepted { ballot, slot }));
         self.receive(N3, Msg::Accepted(Accepted { ballot, slot }))
     }
 
-    pub fn value(&self) -> Option<&str> {
+    fn value(&self) -> Option<&str> {
         self.state.machine.store.get("x")
     }
 }
 
-impl Seen {
+/// What tests read from the effects of an event.
+pub trait Readings {
     /// The changes of timers, in order; a cancelled one has a minus. Checks the length of each.
-    pub fn timer_changes(&self) -> Vec<String> {
+    fn timer_changes(&self) -> Vec<String>;
+    /// The only message that was sent.
+    fn only(&self) -> &Msg;
+    /// The Accepts that were sent: to whom, ballot, slot, value.
+    fn accepts(&self) -> Vec<String>;
+    /// The Accepts that were sent to `n2`: slot and value.
+    fn proposed(&self) -> Vec<String>;
+}
+
+impl Readings for Seen {
+    fn timer_changes(&self) -> Vec<String> {
         let MultiPaxos { election, heartbeat_us, .. } = Lab::fresh(&[]).protocol;
         let change = |&(id, after): &(&str, Option<Time>)| {
             let Some(after) = after else { return format!("-{id}") };
@@ -80,14 +101,12 @@ impl Seen {
         self.timers.iter().map(change).collect()
     }
 
-    /// The only message that was sent.
-    pub fn only(&self) -> &Msg {
+    fn only(&self) -> &Msg {
         assert_eq!(self.sent.len(), 1, "{:?}", self.sent);
         &self.sent[0].1
     }
 
-    /// The Accepts that were sent: to whom, ballot, slot, value.
-    pub fn accepts(&self) -> Vec<String> {
+    fn accepts(&self) -> Vec<String> {
         let accept = |(to, msg): &(NodeId, Msg)| match msg {
             Msg::Accept(Accept { ballot, slot, command, .. }) => {
                 Some(format!("{} {ballot} {slot} {}", NAMES.name(*to), command.text(NAMES)))
@@ -97,8 +116,7 @@ impl Seen {
         self.sent.iter().filter_map(accept).collect()
     }
 
-    /// The Accepts that were sent to `n2`: slot and value.
-    pub fn proposed(&self) -> Vec<String> {
+    fn proposed(&self) -> Vec<String> {
         let to_n2 = |text: String| Some(text.strip_prefix("n2 ")?.split_once(' ')?.1.to_string());
         self.accepts().into_iter().filter_map(to_n2).collect()
     }

@@ -23,29 +23,38 @@ pub type Lab = testing::Lab<Raft>;
 /// The effects of an event.
 pub type Seen = testing::Seen<Raft>;
 
-impl Lab {
+/// The states in which tests begin.
+pub trait Setups {
     /// A fresh server of a cluster of that size, with these flaws.
-    pub fn among(servers: u32, flaws: &[&str]) -> Lab {
+    fn among(servers: u32, flaws: &[&str]) -> Lab;
+    /// A server of five with this current term and entries of these terms.
+    fn with(term: Term, log: &[Term]) -> Lab;
+    /// A leader of five in `term`, elected with these entries. Its log then also has a no-op.
+    fn leader(term: Term, log: &[Term]) -> Lab;
+    /// Gives the server the votes of `n2` and `n3`.
+    fn lead(&mut self) -> Seen;
+    fn terms(&self) -> Vec<Term>;
+}
+
+impl Setups for Lab {
+    fn among(servers: u32, flaws: &[&str]) -> Lab {
         let params = testing::params::<Raft>(servers, &[("batch", ParamValue::Count(3))], flaws);
         Lab::new(&Params { clients: 2, ..params }, N1)
     }
 
-    /// A server of five with this current term and entries of these terms.
-    pub fn with(term: Term, log: &[Term]) -> Lab {
+    fn with(term: Term, log: &[Term]) -> Lab {
         let mut lab = Lab::among(5, &[]);
         lab.state = State::restored(N1, term, None, entries(log));
         lab
     }
 
-    /// A leader of five in `term`, elected with these entries. Its log then also has a no-op.
-    pub fn leader(term: Term, log: &[Term]) -> Lab {
+    fn leader(term: Term, log: &[Term]) -> Lab {
         let mut lab = Lab::with(term - 1, log);
         lab.lead();
         lab
     }
 
-    /// Gives the server the votes of `n2` and `n3`.
-    pub fn lead(&mut self) -> Seen {
+    fn lead(&mut self) -> Seen {
         self.timer(Timer::Election);
         let term = self.state.current_term;
         self.receive(N2, vote(term, true));
@@ -54,14 +63,27 @@ impl Lab {
         seen
     }
 
-    pub fn terms(&self) -> Vec<Term> {
+    fn terms(&self) -> Vec<Term> {
         self.state.log.entries().iter().map(|entry| entry.term).collect()
     }
 }
 
-impl Seen {
+/// What tests read from the effects of an event.
+pub trait Readings {
     /// The changes of timers, in order; a cancelled one has a minus. Checks the length of each.
-    pub fn timer_changes(&self) -> Vec<String> {
+    fn timer_changes(&self) -> Vec<String>;
+    /// The only message that was sent.
+    fn only(&self) -> &Msg;
+    /// Returns true if the only message grants a vote.
+    fn granted(&self) -> bool;
+    /// The outcome in the only message.
+    fn outcome(&self) -> AppendOutcome;
+    /// The AppendEntries that were sent: receiver, prevLogIndex, the entries' terms, leaderCommit.
+    fn appends(&self) -> Vec<(u32, Index, Vec<Term>, Index)>;
+}
+
+impl Readings for Seen {
+    fn timer_changes(&self) -> Vec<String> {
         let Raft { election, heartbeat_us, .. } = Lab::among(5, &[]).protocol;
         let change = |&(id, after): &(&str, Option<Time>)| {
             let Some(after) = after else { return format!("-{id}") };
@@ -72,30 +94,26 @@ impl Seen {
         self.timers.iter().map(change).collect()
     }
 
-    /// The only message that was sent.
-    pub fn only(&self) -> &Msg {
+    fn only(&self) -> &Msg {
         assert_eq!(self.sent.len(), 1, "{:?}", self.sent);
         &self.sent[0].1
     }
 
-    /// Returns true if the only message grants a vote.
-    pub fn granted(&self) -> bool {
+    fn granted(&self) -> bool {
         match self.only() {
             Msg::RequestVoteReply(reply) => reply.vote_granted,
             other => panic!("{other:?}"),
         }
     }
 
-    /// The outcome in the only message.
-    pub fn outcome(&self) -> AppendOutcome {
+    fn outcome(&self) -> AppendOutcome {
         match self.only() {
             Msg::AppendEntriesReply(reply) => reply.outcome,
             other => panic!("{other:?}"),
         }
     }
 
-    /// The AppendEntries that were sent: receiver, prevLogIndex, the entries' terms, leaderCommit.
-    pub fn appends(&self) -> Vec<(u32, Index, Vec<Term>, Index)> {
+    fn appends(&self) -> Vec<(u32, Index, Vec<Term>, Index)> {
         let request = |(to, msg): &(NodeId, Msg)| match msg {
             Msg::AppendEntries(request) => {
                 let entries = request.entries.as_deref().unwrap_or_default();
