@@ -7,20 +7,15 @@ use super::{Msg, MultiPaxos, Timer};
 use crate::protocols::blocks::logs::{rivals, with_tail};
 use crate::protocols::blocks::quorum::majority;
 use crate::sim::protocol::Servers;
-use crate::types::NodeNames;
 use crate::view::{Card, Icon, Remark, Tone};
 
-/// A server's role, ballot and log. Until it hears from a leader, its promise stands for its role.
-pub(super) fn card(state: &State, names: NodeNames) -> Card {
+/// A server's role, ballot and log.
+pub(super) fn card(state: &State) -> Card {
     let ballot = state.promised;
-    let is_waiting = state.leader.is_none() && !ballot.is_none() && ballot.node() != state.me;
     let (role, tone) = match state.role {
-        Role::Leader => ("leader".to_string(), Tone::Leading),
-        Role::Candidate => ("candidate".to_string(), Tone::Trying),
-        Role::Follower if is_waiting => {
-            (format!("promised {}", names.name(ballot.node())), Tone::Following)
-        }
-        Role::Follower => ("follower".to_string(), Tone::Following),
+        Role::Leader => ("leader", Tone::Leading),
+        Role::Candidate => ("candidate", Tone::Trying),
+        Role::Follower => ("follower", Tone::Following),
     };
     let mut card = Card::new(Icon::Store, role, tone);
     if !ballot.is_none() {

@@ -340,7 +340,7 @@ impl Protocol for MultiPaxos {
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
-        card::card(&servers.states[node.index()], servers.names)
+        card::card(&servers.states[node.index()])
     }
 
     fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {

@@ -6,35 +6,37 @@ use crate::protocols::blocks::quorum::majority;
 use crate::sim::protocol::Servers;
 use crate::view::{Card, Chip, Icon, Remark, Tone};
 
-/// What a node knows or wants, then what it has accepted, then what it has promised.
+/// What a node has learned or wants, above its state as an acceptor.
 pub(super) fn card(paxos: &Paxos, state: &State) -> Card {
-    let mut card = role(paxos, state);
+    let card = role(paxos, state);
     let goal = match state.phase {
         Phase::Idle => None,
         Phase::Prepare => state.client_value.as_ref().map(|value| format!("wants {value}")),
         Phase::Accept => state.proposed.as_ref().map(|value| format!("proposes {value}")),
     };
-    if let Some(value) = &state.learned {
-        card = card.value(Chip::new(format!("learned {value}"), Tone::Settled));
-    } else if let Some(goal) = goal {
-        let tone = card.tone;
-        card = card.value(Chip::new(goal, tone));
-    }
+    let learned = state.learned.as_ref().map(|value| format!("learned {value}"));
+    let headline = learned.map(|text| Chip::new(text, Tone::Settled));
+    let headline = headline.or(goal.map(|text| Chip::new(text, card.tone)));
+    let promise = (!state.promised.is_none()).then(|| format!("promised {}", state.promised));
 
-    if let Some(Proposal { ballot, value }) = &state.accepted {
-        let words = [format!("accepted {value}"), format!("in {ballot}")];
-        card = card.set(words.map(|text| match state.learned.as_ref() == Some(value) {
-            true => Chip::new(text, Tone::Neutral),
-            false => Chip::tentative(text),
-        }));
-    }
-    if !state.promised.is_none() {
-        return card.value(Chip::new(format!("promised {}", state.promised), Tone::Neutral));
-    }
-    match card.lines.is_empty() {
-        true if state.me.0 < paxos.acceptors => card.text("no promise", Tone::Neutral),
-        true => card.text("knows no value", Tone::Neutral),
-        false => card,
+    match (headline, &state.accepted, promise) {
+        (Some(chip), Some(Proposal { ballot, value }), _) => {
+            card.value(chip).text(format!("accepted {value} in {ballot}"), Tone::Neutral)
+        }
+        (Some(chip), None, Some(promise)) => card.value(chip).text(promise, Tone::Neutral),
+        (Some(chip), None, None) => card.value(chip),
+        (None, Some(Proposal { ballot, value }), promise) => {
+            let when = match promise.filter(|_| state.promised != *ballot) {
+                Some(promise) => format!("in {ballot}, {promise}"),
+                None => format!("in ballot {ballot}"),
+            };
+            card.value(Chip::tentative(format!("accepted {value}"))).text(when, Tone::Neutral)
+        }
+        (None, None, Some(promise)) => card.value(Chip::new(promise, Tone::Neutral)),
+        (None, None, None) if state.me.0 < paxos.acceptors => {
+            card.text("no promise", Tone::Neutral)
+        }
+        (None, None, None) => card.text("knows no value", Tone::Neutral),
     }
 }
 

@@ -26,9 +26,10 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, AtomicRegister>) -> Card 
         true => Card::new(Icon::Store, "behind", Tone::Suspect),
         false => Card::new(Icon::Store, "replica", Tone::Following),
     };
-    card = match keys.first() {
-        Some(key) => card.detail(format!("version {}", show(state.copy(key).version))),
-        None => card.text("no data yet", Tone::Neutral),
+    card = match keys[..] {
+        [] => card.text("no data yet", Tone::Neutral),
+        [key] => card.detail(format!("version {}", show(state.copy(key).version))),
+        _ => card,
     };
     card = copies.into_iter().fold(card, Card::value);
 

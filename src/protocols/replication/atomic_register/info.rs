@@ -39,7 +39,7 @@ pub(super) static INFO: Info = Info {
     messages: Msg::INFOS,
     timers: Timer::INFOS,
     commands: &[],
-    stage: &[StagePart::Graph, StagePart::Picture("copies"), StagePart::Picture("answers")],
+    stage: &[StagePart::Graph, StagePart::Picture("answers"), StagePart::Picture("copies")],
     clocks: &[],
     properties: &[
         PropertyInfo::always(

@@ -23,8 +23,8 @@ pub(super) fn card(state: &State) -> Card {
     };
     card = match state.shared.open.len() {
         0 => card,
-        1 => card.text("1 edit not ordered", Tone::Trying),
-        open => card.text(format!("{open} edits not ordered"), Tone::Trying),
+        1 => card.text("1 edit unconfirmed", Tone::Trying),
+        open => card.text(format!("{open} edits unconfirmed"), Tone::Trying),
     };
     match state.lists.siblings.values.len() {
         0 | 1 => card,

@@ -37,7 +37,11 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, PrimaryReplica>) -> Card 
         Role::Replica if is_behind => ("behind", Tone::Suspect),
         Role::Replica => ("replica", Tone::Following),
     };
-    let mut card = Card::new(Icon::Store, role, tone).detail(format!("epoch {}", state.epoch));
+    let mut card = Card::new(Icon::Store, role, tone);
+    // Epochs matter from the first failover on.
+    if servers.states.iter().any(|state| state.epoch > 1) {
+        card = card.detail(format!("epoch {}", state.epoch));
+    }
     if !state.is_primary() {
         card = card.timer(Timer::Patience.id());
     }
@@ -49,8 +53,8 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, PrimaryReplica>) -> Card 
 
 /// Adds the reads that wait for newer data, or else the writes that are not applied yet.
 fn waiting(card: Card, state: &State) -> Card {
-    if let Some(read) = state.reads.first() {
-        return card.text(format!("read of {} waits", read.key), Tone::Trying);
+    if !state.reads.is_empty() {
+        return card.text("a read waits", Tone::Trying);
     }
     let last = state.log.len();
     let open = state.log.range(state.applied.max(last.saturating_sub(TAIL)), last);

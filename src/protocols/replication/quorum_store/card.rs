@@ -43,7 +43,7 @@ pub(super) fn card(engine: &QuorumStore, node: NodeId, servers: &Servers<'_, Quo
     };
     let card = match overlap.key {
         _ if !copies.is_empty() => copies.into_iter().fold(card, Card::value),
-        Some(key) => card.text(format!("not for {key}"), Tone::Neutral),
+        Some(_) => card.text("for other keys", Tone::Neutral),
         None => card.text("no data yet", Tone::Neutral),
     };
     match overlap.membership(node) {
@@ -74,7 +74,7 @@ pub(super) fn words(msg: &Msg, names: NodeNames) -> String {
         },
         Msg::Stored(_) => "stored".to_string(),
         Msg::Fetch(_, key) => format!("your {key}?"),
-        Msg::Found(_, copy) => format!("I have {}", values(copy).as_deref().unwrap_or("no value")),
+        Msg::Found(_, copy) => format!("found {}", values(copy).as_deref().unwrap_or("nothing")),
         Msg::Compare(_, hashes) if hashes.len() == 1 => "same hash?".to_string(),
         Msg::Compare(_, hashes) => format!("same {} hashes?", hashes.len()),
         Msg::Exchange(copies, _) => match &copies[..] {

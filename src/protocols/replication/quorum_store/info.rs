@@ -66,9 +66,9 @@ pub(super) static INFO: Info = Info {
     commands: &[],
     stage: &[
         StagePart::Graph,
+        StagePart::Picture("answers"),
         StagePart::Picture("copies"),
         StagePart::Picture("hash trees"),
-        StagePart::Picture("answers"),
     ],
     clocks: &[],
     properties: PROPERTIES,
