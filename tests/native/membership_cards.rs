@@ -28,7 +28,7 @@ fn card(session: &dyn Session, number: u32) -> String {
 #[test]
 fn cards_show_the_turning_point_of_each_story() {
     for (id, at, server, expected) in [
-        ("detectors-crash", 810, 1, "Monitor: suspects n3; 0 mistakes so far"),
+        ("detectors-crash", 810, 1, "Monitor: suspects n3; 0 known mistakes"),
         ("detectors-crash", 1_970, 2, "n2: wrongly suspected; may be silent 250ms"),
         ("gossip-flaw-versions-ignored", 1_220, 4, "n4: old version 1; heard from n2"),
         ("gossip-withdraw", 1_500, 1, "n1: withdrawn; its own news"),
@@ -39,20 +39,20 @@ fn cards_show_the_turning_point_of_each_story() {
         ("locks-two-writers", 510, 2, "Storage: file = 1; ignores tokens; 1 update lost"),
         ("split-brain-partition", 1_010, 1, "n1: 5 writes finished; 3 unfinished; may lack writes"),
         ("coordination-paused-leader", 980, 2, "Client A: lost node 1"),
-        ("mutual-exclusion-silence", 1_240, 1, "n1: must hear n4; queue: n1; asked at time 7"),
-        ("broadcast-causal", 720, 3, "Carol: nothing delivered; holds back yes!"),
+        ("mutual-exclusion-silence", 1_240, 1, "n1: no answer from n4; queue: n1; asked at time 7"),
+        ("broadcast-causal", 720, 3, "Carol: nothing delivered; holds back “yes!”"),
     ] {
         assert_eq!(card(&*run(id, at), server), expected, "{id} at {at} ms");
     }
 }
 
 #[test]
-fn remarks_point_out_two_leaders_and_two_histories() {
+fn remarks_point_out_two_leaders_and_two_active_servers() {
     let remark =
         |id, at| run(id, at).board().remark.map(|it| format!("{}: {}", it.text, it.detail));
     let split = remark("split-brain-flaw-no-arbiter", 1_200);
-    assert_eq!(split.as_deref(), Some("Two histories: they differ from write 6 on"));
-    assert_eq!(remark("split-brain-partition", 1_010), None, "unfinished writes may differ");
+    assert_eq!(split.as_deref(), Some("Both are active: each accepts writes"));
+    assert_eq!(remark("split-brain-partition", 1_010), None, "n1 has given way");
     let leaders = remark("election-slow-leader", 950);
     assert_eq!(leaders.as_deref(), Some("2 leaders: n3, n4 lead at once"));
     assert_eq!(remark("election-bully", 800), None, "a crashed leader does not count");

@@ -66,7 +66,7 @@ fn one_client(client: &Client, nodes: &[Ephemeral]) -> Card {
         Step::Waits(node) if exists(node) => {
             card.text(format!("watches node {node}"), Tone::Neutral)
         }
-        Step::Waits(node) => card.text(format!("watches deleted node {node}"), Tone::Suspect),
+        Step::Waits(node) => card.text(format!("node {node} is gone"), Tone::Suspect),
         Step::Lists | Step::Looks(_) => card.text("looks for its place", Tone::Neutral),
         Step::Connects | Step::Creates | Step::Leads | Step::Resigns => card,
     }
@@ -90,7 +90,7 @@ pub(super) fn words(msg: &Msg) -> String {
         Msg::Found(_, node, false) => format!("there is no node {node}"),
         Msg::Delete(_, node) => format!("delete node {node}"),
         Msg::Deleted(_, node) => format!("deleted node {node}"),
-        Msg::Event(_, node) => format!("wake: node {node} is gone"),
+        Msg::Event(_, node) => format!("node {node} is gone"),
         Msg::Expired(_) => "session has ended".to_string(),
     }
 }

@@ -143,7 +143,7 @@ pub(super) fn picture(servers: &Servers<'_, Coordination>) -> Vec<Panel> {
         let label = match tone {
             Tone::Trying => format!("{name} woken"),
             _ if numbered && client.is_none() => format!("node {} stays", node.number),
-            _ if numbered => format!("node {}: {name}", node.number),
+            _ if numbered => format!("{}: {name}", node.number),
             _ => name.clone(),
         };
         let spot = Spot::new(node.number, label)

@@ -48,6 +48,6 @@ fn monitor(protocol: &Detectors, state: &State, names: NodeNames) -> Card {
             Chip::new(format!("suspects {}", listed(&suspects, "server", names)), Tone::Suspect)
         }
     };
-    let mistakes = format!("{} so far", counted(state.mistakes, "mistake"));
+    let mistakes = counted(state.mistakes, "known mistake");
     card.value(opinion).text(mistakes, Tone::Neutral).timer(Timer::Silence.id())
 }

@@ -170,7 +170,7 @@ fn suspicion(protocol: &Detectors, servers: &Servers<'_, Detectors>) -> Panel {
     };
     Panel::Plot {
         title: "suspicion",
-        x: Axis::from("time at n1", Unit::Time, start as i64, (start + SHOWN) as i64),
+        x: Axis::from("time at the monitor", Unit::Time, start as i64, (start + SHOWN) as i64),
         y: Axis::from(label, unit, 0, most as i64),
         series,
         levels: vec![Level { label: word.to_string(), at: threshold as i64, tone: Tone::Suspect }],

@@ -32,7 +32,7 @@ pub(super) fn card(protocol: &Gossip, node: NodeId, servers: &Servers<'_, Gossip
     let text = match news.version {
         _ if news.withdrawn => "withdrawn".to_string(),
         version if version < latest(of) => format!("old version {version}"),
-        1 => "has the news".to_string(),
+        1 => "has news".to_string(),
         version => format!("version {version}"),
     };
     let source = match state.heard(of).map(|heard| heard.from).filter(|from| *from != node) {

@@ -18,7 +18,7 @@ pub(super) fn name(protocol: &SplitBrain, node: NodeId) -> Option<String> {
 
 pub(super) fn card(protocol: &SplitBrain, node: NodeId, servers: &Servers<'_, SplitBrain>) -> Card {
     match &*servers.states[node.index()] {
-        State::Server(server) => one_server(server, split(servers).is_some()),
+        State::Server(server) => one_server(server, is_split(servers)),
         State::Arbiter(config) => third(protocol.arbiter, config, servers.names),
     }
 }
@@ -64,19 +64,16 @@ fn pair<'a>(servers: &Servers<'a, SplitBrain>) -> Option<[&'a Server; 2]> {
     }
 }
 
-/// The first write, counted from 1, that the two servers have finished differently.
-fn split(servers: &Servers<'_, SplitBrain>) -> Option<u64> {
-    let [one, other] = pair(servers)?;
-    let place = one.log.first_difference(&other.log)?;
-    (place < one.finished.min(other.finished)).then_some(place + 1)
+/// Returns true if the two servers have finished different writes at the same place.
+fn is_split(servers: &Servers<'_, SplitBrain>) -> bool {
+    pair(servers).is_some_and(|[one, other]| {
+        let place = one.log.first_difference(&other.log);
+        place.is_some_and(|place| place < one.finished.min(other.finished))
+    })
 }
 
-/// Points out that there are two histories, or two servers that write.
+/// Points out that two servers write.
 pub(super) fn remark(servers: &Servers<'_, SplitBrain>) -> Option<Remark> {
-    if let Some(write) = split(servers) {
-        let detail = format!("they differ from write {write} on");
-        return Some(Remark::new("Two histories", detail, Tone::Violated));
-    }
     let both_write = pair(servers)?.into_iter().all(Server::writes);
     both_write.then(|| Remark::new("Both are active", "each accepts writes", Tone::Suspect))
 }

@@ -36,7 +36,7 @@ pub(super) fn card(engine: &Broadcast, node: NodeId, servers: &Servers<'_, Broad
         Payload::SetOrder(_) => None,
     });
     let words = early.chain(state.unordered.iter().map(|(_, word)| word)).take(WAITING_MAX);
-    let words: Vec<&str> = words.map(|word| &**word).collect();
+    let words: Vec<String> = words.map(|word| format!("“{word}”")).collect();
     match state.waiting.len() + state.unordered.len() {
         0 => card,
         all if all == words.len() => {

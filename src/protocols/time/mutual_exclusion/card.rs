@@ -22,9 +22,9 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, MutualExclusion>) -> Card
         }
         (None, Some(own)) => card.value(Chip::tentative(match queue.first() {
             Some(&first) if first != node => format!("waits behind {}", names.name(first)),
-            _ => format!("must hear {}", listed(&state.awaited(own), "other", names)),
+            _ => format!("no answer from {}", listed(&state.awaited(own), "other", names)),
         })),
-        (None, None) => card.text("does not ask", Tone::Neutral),
+        (None, None) => card.text("does not want it", Tone::Neutral),
     };
     let card = match queue.is_empty() {
         true => card.text("queue is empty", Tone::Neutral),
