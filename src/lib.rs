@@ -2,6 +2,7 @@
 //!
 //! The modules in reading order; each uses only those above it.
 
+#[doc(hidden)]
 pub mod order;
 
 pub mod types;

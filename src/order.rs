@@ -1,8 +1,6 @@
-//! Sorting by numbers, and maps in the order of their keys.
-//!
-//! The standard library adds five kilobytes of code to the page for each type that it sorts, and
-//! for each pair of types in a B-tree. Here all types share one sort by numeric keys, and a sorted
-//! list needs very little code.
+//! A sort and a map that releases have made public. New code uses those of the standard library.
+
+#![allow(deprecated, reason = "the deprecated type is defined here")]
 
 use std::borrow::Borrow;
 
@@ -10,26 +8,14 @@ use std::borrow::Borrow;
 pub type Key = [u64; 3];
 
 /// Sorts by a numeric key. The sort is stable.
+#[deprecated = "use `slice::sort_by_key`"]
 pub fn sort_by_key<T>(items: &mut [T], key: impl Fn(&T) -> Key) {
-    let mut order: Vec<(Key, usize)> = items.iter().map(key).zip(0..).collect();
-    sort(&mut order);
-    // Each place gets its item by swaps; an item that was swapped away is found by following
-    // where the swaps took it.
-    for place in 0..items.len() {
-        let mut from = order[place].1;
-        while from < place {
-            from = order[from].1;
-        }
-        items.swap(place, from);
-    }
-}
-
-fn sort(order: &mut [(Key, usize)]) {
-    order.sort_unstable();
+    items.sort_by_key(key);
 }
 
 /// A map in the order of its keys, for a few hundred entries: a sorted list.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[deprecated = "use `BTreeMap`"]
 pub struct SortedMap<K, V>(Vec<(K, V)>);
 
 impl<K, V> Default for SortedMap<K, V> {
@@ -113,15 +99,6 @@ mod tests {
     use super::SortedMap;
 
     proptest! {
-        #[test]
-        fn it_sorts_as_the_standard_library_does(keys in prop::collection::vec(0..20u64, 0..80)) {
-            let mut items: Vec<(u64, usize)> = keys.into_iter().zip(0..).collect();
-            let mut expected = items.clone();
-            expected.sort_by_key(|item| item.0);
-            super::sort_by_key(&mut items, |item| [item.0, 0, 0]);
-            prop_assert_eq!(items, expected);
-        }
-
         #[test]
         fn a_map_answers_as_a_tree_does(
             steps in prop::collection::vec((0..3u8, 0..12u64, 0..9u64), 0..60),
