@@ -11,6 +11,7 @@ var boot = {
     // A program that has shown its own card has not started.
     if (root.boot) return;
     root.boot = 'ready';
+    if (root.slide) focus();
     boot.keep().catch(() => {});
   },
 
@@ -50,7 +51,13 @@ var boot = {
 {
   const asked = new URLSearchParams(location.search);
   const root = document.documentElement.dataset;
-  const theme = asked.get('theme');
+  let theme = asked.get('theme');
+  try {
+    // The reader's own choice applies to a whole page, not to a figure in another one.
+    if (top === self) theme ??= localStorage.getItem('interleave-theme');
+  } catch {
+    // The browser stores nothing.
+  }
   if (theme === 'dark' || theme === 'light') root.theme = theme;
   const strong = matchMedia('(prefers-contrast: more)');
   const mark = () => {
@@ -66,9 +73,24 @@ var boot = {
   const named = () => location.hash.startsWith('#/') || root.embed === '1';
   if (!root.place) {
     root.place = named() ? 'lab' : 'home';
-    addEventListener('hashchange', () => {
-      const moved = root.place === 'home' ? named() : !named() && !location.hash;
-      if (moved) location.reload();
+    addEventListener('hashchange', (event) => {
+      const isHome = ['', '#course', '#lessons', '#systems'].includes(location.hash);
+      const moved = root.place === 'home' ? named() : isHome && !named();
+      if (!moved) return;
+      // The program must not take the new address for a run.
+      event.stopImmediatePropagation();
+      history.scrollRestoration = 'manual';
+      location.reload();
+    });
+  }
+
+  // reveal.js announces a slide to its frames, often before the program has started. A frame that
+  // presents then takes the keys.
+  if (asked.get('present') === '' || asked.get('present') === '1') {
+    addEventListener('message', ({ source, data }) => {
+      if (source !== parent || data !== 'slide:start') return;
+      root.slide = '1';
+      if (root.boot === 'ready') focus();
     });
   }
 }

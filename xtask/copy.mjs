@@ -65,7 +65,7 @@ const before = `<style>.needs-site { display: none !important }</style>
 <script type="importmap">${JSON.stringify({ imports })}</script>
 <script>(${inline(answerFromDocument.toString())})(${JSON.stringify(files)});</script>`;
 const html = read('index.html')
-  .replace('<html lang="en"', '<html lang="en" data-place="lab"')
+  .replace('<html lang="en"', '<html lang="en" data-place="lab" data-alone="1"')
   .replaceAll(/<link rel="stylesheet" href="(?:\.\/)?([^"]+)"\s*\/?>/g, (_, name) => `<style>${style(name)}</style>`)
   .replaceAll(/<link rel="(?:modulepreload|preload)"[^>]*>/g, '')
   .replace(/import\(new URL\('[^']+interleave\.js', document\.baseURI\)\.href\)/, "import('interleave')")

@@ -20,6 +20,10 @@ pub fn with_captions(scenario: &Scenario, violation: &Violation) -> Result<Scena
     let mut says = vec![Say { at: 0, text: introduction(scenario) }];
     says.extend(story(scenario, violation.at)?);
     says.push(Say { at: violation.at, text: statement(violation, scenario.entry.info) });
+    let cast = scenario.start_alone(Watch::PROPERTIES)?.cast();
+    for say in &mut says {
+        say.text = fitting(cast.retell(&say.text)).unwrap_or_else(|| say.text.clone());
+    }
     Ok(Scenario { says, ..scenario.clone() })
 }
 
@@ -39,9 +43,8 @@ pub fn statement(violation: &Violation, info: &Info) -> String {
     match violation.kind {
         ViolationKind::Property(place) => {
             let title = info.properties[place].title;
-            let reason = violation.because.trim_end_matches('.');
-            let text = fitting(format!("{title} is violated: {reason}."));
-            text.unwrap_or_else(|| format!("{title} is violated."))
+            let text = fitting(explain::as_sentence(&violation.because));
+            text.unwrap_or_else(|| format!("The run breaks the property “{title}”."))
         }
         ViolationKind::History(promise) => {
             format!("The clients' history is not {}.", promise.info().title)

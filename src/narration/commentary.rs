@@ -4,6 +4,7 @@
 //! each kind, a second leader, and the reason why a client waits.
 
 use super::pacing::Caption;
+use crate::sim::action::Action;
 use crate::sim::explain;
 use crate::sim::info::Importance;
 use crate::sim::session::{NodeSnapshot, Session};
@@ -36,6 +37,8 @@ enum Topic {
     Note(&'static str),
     /// A client that waits.
     Waiting(NodeId),
+    /// The end of its wait.
+    Answered(NodeId),
 }
 
 impl Commentary {
@@ -43,7 +46,7 @@ impl Commentary {
     pub fn new(run: &dyn Session, action: &str, enough: &dyn Fn() -> bool) -> Commentary {
         let mut captions: Vec<Caption> = vec![(run.now(), action.into())];
         let mut told = Vec::new();
-        let mut ahead = run.fork();
+        let (mut ahead, cast) = (run.fork(), run.cast());
         for _ in 0..EVENTS {
             let near = ahead.next_at().is_some_and(|at| at <= run.now() + HORIZON);
             let step = ahead.step_count() + 1;
@@ -54,8 +57,11 @@ impl Commentary {
             let Some(event) = ahead.event(step).filter(|_| ahead.step_count() == step) else {
                 continue;
             };
-            let comment = comment(&*ahead, &event).filter(|(topic, _)| !told.contains(topic));
-            let Some((topic, text)) = comment else { continue };
+            let comment = answered(&*ahead, &event, &told).or_else(|| comment(&*ahead, &event));
+            let Some((topic, text)) = comment.filter(|(topic, _)| !told.contains(topic)) else {
+                continue;
+            };
+            let text = cast.retell(&text);
             match captions.last_mut().filter(|(at, _)| *at == event.at) {
                 Some((_, other)) if matches!(topic, Topic::Event(_)) => *other = text.into(),
                 Some(_) => continue,
@@ -72,7 +78,18 @@ fn comment(run: &dyn Session, event: &Event) -> Option<(Topic, String)> {
     let (info, names) = (run.info(), run.names());
     let once = Topic::Event(event.step);
     if !event.broke.is_empty() {
-        return Some((once, explain::sentence(event, info)?));
+        return Some((once, explain::violation(event, &run.verdicts())?));
+    }
+    // These events may end what an earlier caption says.
+    match &event.kind {
+        EventKind::Wake => return Some((once, format!("{} continues.", names.name(event.node?)))),
+        EventKind::Action {
+            action: action @ (Action::Heal | Action::Release(..)),
+            no_effect: None,
+        } => {
+            return Some((once, explain::action(action, names) + "."));
+        }
+        _ => {}
     }
     let client = event.node.filter(|node| names.is_client(*node));
     if let (Some(client), EventKind::Timer("timeout")) = (client, &event.kind) {
@@ -91,6 +108,14 @@ fn comment(run: &dyn Session, event: &Event) -> Option<(Topic, String)> {
         matches!(event.kind, EventKind::Timer(_) | EventKind::Receive { kind: "Request", .. });
     let least = if is_cause { Importance::Step } else { Importance::Turn };
     (importance >= least).then_some((Topic::Note(note.id), text))
+}
+
+/// Ends the caption that says why a client waits.
+fn answered(run: &dyn Session, event: &Event, told: &[Topic]) -> Option<(Topic, String)> {
+    let client = event.node.filter(|node| told.contains(&Topic::Waiting(*node)))?;
+    let EventKind::Receive { message, .. } = &event.kind else { return None };
+    let [to, from] = [client, message.from].map(|node| run.names().name(node));
+    Some((Topic::Answered(client), format!("{to} gets an answer from {from}.")))
 }
 
 /// Names another server that still has the leading role which `node` has just taken.
@@ -162,6 +187,13 @@ mod tests {
         let captions = after(&["crash n1", "c1 put x 1"]);
         assert_eq!(count(&captions, "from n1, which has crashed"), 1, "{captions:#?}");
         assert_eq!((count(&captions, "so it leads"), count(&captions, "still acts")), (1, 0));
+    }
+
+    #[test]
+    fn the_end_of_a_wait_is_told() {
+        let captions = after(&["crash n1", "c1 put x 1"]);
+        assert_eq!(count(&captions, "c1 gets an answer from"), 1, "{captions:#?}");
+        assert_eq!(count(&after(&["pause n5 for 50ms"]), "n5 continues."), 1);
     }
 
     #[test]

@@ -10,13 +10,14 @@ use super::describe;
 use super::run::{Player, UPDATE_BACKOFF};
 use super::scene::{Scene, Selection};
 use super::seek::{BATCH_SIZE, Progress, Slice};
+use super::teller::Teller;
 use crate::check::turns::{Work, turn};
 use crate::check::{Judgement, Limits};
-use crate::sim::info::{Info, MarkKind};
+use crate::sim::info::MarkKind;
 use crate::sim::navigate::{self, Kind};
 use crate::sim::session::Call;
 use crate::sim::trace::Event;
-use crate::types::{NodeId, NodeNames};
+use crate::types::NodeId;
 
 /// The length of one slice of the search, in milliseconds.
 const SLICE_MS: f64 = 7.0;
@@ -83,16 +84,12 @@ impl Filter {
     }
 
     /// Whether an event passes. `needle` is that of the filter.
-    fn fits(&self, needle: &str, event: &Event, info: &Info, names: NodeNames) -> bool {
+    fn fits(&self, needle: &str, event: &Event, teller: &Teller) -> bool {
         self.node.is_none_or(|node| event.node == Some(node))
             && self.kind.fits(event)
             && (needle.is_empty() || {
-                let text = format!(
-                    "{} {} {}",
-                    event.step,
-                    describe::short(event, names),
-                    describe::details_line(event, info, names)
-                );
+                let text =
+                    format!("{} {} {}", event.step, teller.short(event), teller.details(event));
                 text.to_ascii_lowercase().contains(needle)
             })
     }
@@ -177,8 +174,9 @@ impl Analyzer {
     fn search_slice(&mut self, player: &mut Player, analysis: &mut Analysis) -> Option<String> {
         let slice = player.slice();
         let begin = slice.begun_at();
+        let teller = player.teller();
         let session = player.session_mut();
-        let (info, names, head) = (session.info(), session.names(), session.head());
+        let head = session.head();
         let needle = analysis.filter.needle();
         while self.searched < head {
             if self.searched % 32 == 31 && slice.is_longer_than(SLICE_MS) {
@@ -194,7 +192,7 @@ impl Analyzer {
                 continue;
             };
             self.searched += 1;
-            if analysis.filter.fits(&needle, &event, info, names) {
+            if analysis.filter.fits(&needle, &event, &teller) {
                 self.found.push(self.searched);
             }
         }
@@ -301,7 +299,7 @@ pub fn perform(
             let effects = navigate::effects(session, step, EFFECTS_WITHIN);
             let message = match chain.last().filter(|_| chain.len() > 1) {
                 Some(root) => {
-                    let root = describe::short(root, session.names());
+                    let root = player.teller().short(root);
                     format!(
                         "{} events led to event {}. It began with: {root}.",
                         chain.len() - 1,
@@ -333,7 +331,7 @@ pub fn jump(
     let to = match jump {
         Jump::Node => {
             let node = node_of(scene, selection).ok_or("Select a node first.")?;
-            let not_found = not_found(format!("event at {}", scene.name(node)));
+            let not_found = not_found(format!("event at {}", scene.teller.name(node)));
             player.jump(move |event| event.node == Some(node), forward, JUMP_WITHIN, not_found);
             return Ok(());
         }

@@ -8,6 +8,7 @@ use super::scene::Selection;
 use super::source::OpenError;
 use super::spacetime::{self, LogText};
 use super::stage::StageCommand;
+use super::tuning::Setting;
 use super::{form, script};
 use crate::lesson::Step;
 use crate::sim::action::Action;
@@ -22,6 +23,10 @@ pub enum Command {
     Continue,
     /// Go on to the next caption: play if the run is paused, or from the start if it has ended.
     NextCaption,
+    /// Go to the next step of a talk (`true`), or to the previous one: a caption, or else a mark.
+    Turn(bool),
+    /// Start or end presenting.
+    Presenting(bool),
     /// Play, after time to read the current caption.
     Watch,
     /// Let playback continue beyond the end of the scenario.
@@ -52,6 +57,8 @@ pub enum Command {
     Act(Action),
     /// Take several actions at the same time.
     ActAll(Vec<Action>),
+    /// Change a parameter or a flaw, and return to the current moment.
+    Tune(Setting),
     /// Switch to another branch.
     SwitchBranch(u32),
     /// Select one of two runs side by side.
@@ -185,7 +192,7 @@ impl Command {
     /// Returns true if the command changes the run, or starts a change. Opening another run does
     /// not count.
     pub(super) fn changes(&self) -> bool {
-        use Command::{Act, ActAll, Form, Redo, Rerun, Script, Undo};
+        use Command::{Act, ActAll, Form, Redo, Rerun, Script, Tune, Undo};
         let dialog = match self {
             // Users can change a shared run where they open it.
             Command::Dialog(Some(dialog)) => {
@@ -194,6 +201,10 @@ impl Command {
             }
             _ => false,
         };
-        dialog || matches!(self, Act(_) | ActAll(_) | Form(_) | Redo | Rerun(_) | Script(_) | Undo)
+        dialog
+            || matches!(
+                self,
+                Act(_) | ActAll(_) | Form(_) | Redo | Rerun(_) | Script(_) | Tune(_) | Undo
+            )
     }
 }

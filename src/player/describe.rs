@@ -1,19 +1,23 @@
 //! Descriptions of events, times and places. The list of events, the captions and the live region
 //! all take their words from here.
 
-use crate::draw::spacetime::intervention;
-use crate::sim::action::Action;
 use crate::sim::explain;
 use crate::sim::info::Info;
 use crate::sim::navigate::Kind;
 use crate::sim::session::LossReason;
 use crate::sim::trace::{Event, EventKind};
+use crate::sim::verdict::Verdict;
 use crate::types::{NodeNames, Time};
 use crate::view::{Quorum, Value};
 
 /// Formats a virtual time with a fixed number of digits: `1.234 s`.
 pub fn clock(at: Time) -> String {
     format!("{}.{:03} s", at / 1_000_000, at % 1_000_000 / 1_000)
+}
+
+/// Formats a virtual time with no more digits than it needs, up to milliseconds: `1.5 s`.
+pub fn seconds(at: Time) -> String {
+    format!("{} s", (at / 1_000) as f64 / 1_000.0)
 }
 
 /// Formats a virtual time to the microsecond, to tell apart events that are close together.
@@ -24,6 +28,11 @@ pub fn exact(at: Time) -> String {
 /// Formats a short duration: `12.3 ms`.
 pub fn millis(us: Time) -> String {
     format!("{}.{} ms", us / 1_000, us % 1_000 / 100)
+}
+
+/// Writes an id as words: `payment_service` becomes `payment service`.
+pub fn words(id: &str) -> String {
+    id.replace('_', " ")
 }
 
 /// Describes the answers that a node gathers, with the nodes that gave them.
@@ -43,10 +52,10 @@ pub fn short(event: &Event, names: NodeNames) -> String {
             let from = names.name(message.from);
             format!("{node} is down: {kind} from {from} is lost")
         }
-        EventKind::Timer(timer) => format!("{node}: {timer} timer fires"),
+        EventKind::Timer(timer) => format!("{node}: {} timer fires", words(timer)),
         EventKind::Wake => format!("{node} resumes"),
         EventKind::Action { action, no_effect } => {
-            let what = super::source::action_line(action, names);
+            let what = explain::action(action, names);
             match no_effect {
                 Some(why) => format!("{what} (no effect: {why})"),
                 None => what,
@@ -75,27 +84,32 @@ pub fn summary(event: &Event) -> Option<&str> {
 /// what the event was.
 pub fn sentence(event: &Event, info: &Info, names: NodeNames) -> String {
     let action = || match &event.kind {
-        EventKind::Action { action, no_effect: None } => action_sentence(action, names),
+        EventKind::Action { action, no_effect: None } => explain::fault(action, names),
         _ => None,
     };
-    explain::sentence(event, info).or_else(action).unwrap_or_else(|| self::event(event, names))
-}
-
-/// Describes an intervention in a full sentence. `None` if the line of the scenario says it best.
-fn action_sentence(action: &Action, names: NodeNames) -> Option<String> {
-    if let Action::Request { client, op } = action {
-        return Some(format!("{} makes the request “{}”.", names.name(*client), op.join(" ")));
-    }
-    let other = || Some(explain::capitalized(format!("{}.", intervention(action, names)?)));
-    explain::fault(action, names).or_else(other)
+    explain::sentence(event, info)
+        .or_else(action)
+        .unwrap_or_else(|| self::event(event, names) + ".")
 }
 
 /// Returns the details of an event: violated properties, notes of the protocol, the content of the
 /// message and the messages that were lost.
 pub fn details_line(event: &Event, info: &Info, names: NodeNames) -> String {
-    let broke = event.broke.iter().filter_map(|at| info.properties.get(*at as usize));
-    let mut parts: Vec<String> =
-        broke.map(|property| format!("{} violated", property.title)).collect();
+    details(event, info, names, &[])
+}
+
+/// The same with the reasons that the verdicts give for violations.
+pub(super) fn details(
+    event: &Event,
+    info: &Info,
+    names: NodeNames,
+    verdicts: &[Verdict],
+) -> String {
+    let mut parts = Vec::new();
+    if !event.broke.is_empty() {
+        parts
+            .extend(explain::violation(event, verdicts).or_else(|| explain::sentence(event, info)));
+    }
     for &place in &event.reached {
         parts.extend(info.properties.get(place as usize).map(|reached| reached.title.to_string()));
     }
@@ -116,27 +130,24 @@ pub fn because(cause: &Event, effect: &Event, names: NodeNames) -> String {
         }
         EventKind::Timer(timer) => {
             let node = effect.node.map(|node| names.name(node)).unwrap_or_default();
-            format!("{node} started its {timer} timer {ago} earlier, when:")
+            format!("{node} started its {} timer {ago} earlier, when:", words(timer))
         }
         _ => format!("This follows from an event {ago} earlier:"),
     }
 }
 
 /// Names a kind of event, as the filter of the events does.
-pub fn kind(kind: Kind, info: &Info) -> String {
+pub fn kind(kind: Kind, _: &Info) -> String {
     match kind {
         Kind::Any => "All kinds".to_string(),
         Kind::Message(id) => id.to_string(),
-        Kind::Timer(id) => format!("{id} timer"),
+        Kind::Timer(id) => format!("{} timer", words(id)),
         Kind::Wake => "resumes".to_string(),
         Kind::Request => "Client requests".to_string(),
         Kind::Fault => "Interventions".to_string(),
         Kind::Lost => "Lost messages".to_string(),
         Kind::Note("") => "All notes".to_string(),
-        Kind::Note(id) => {
-            let note = info.notes.iter().find(|note| note.id == id);
-            note.map_or(id, |note| note.id).replace('_', " ")
-        }
+        Kind::Note(id) => words(id),
         Kind::Violation => "Violations".to_string(),
     }
 }

@@ -19,6 +19,8 @@ pub enum Effect {
     Opened,
     /// A command could not open another run.
     NotOpened,
+    /// Presenting starts, in full screen, or ends.
+    Presenting(bool),
     /// Close the open dialog, and return the focus.
     CloseDialog,
     /// Focus the element with this id, once it is rendered.

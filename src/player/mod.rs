@@ -7,6 +7,9 @@
 pub mod query;
 
 pub mod describe;
+pub mod teller;
+
+pub mod rules;
 pub mod scene;
 
 pub mod form;
@@ -22,6 +25,7 @@ pub mod run;
 
 pub mod analysis;
 pub mod spacetime;
+pub mod tuning;
 
 pub mod command;
 pub mod effect;

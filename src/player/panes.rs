@@ -20,11 +20,14 @@ pub enum Tab {
     Branches,
     /// The editor of the scenario's text.
     Script,
+    /// The rules of the protocol.
+    Rules,
 }
 
 impl Tab {
     /// Every panel, in the order of the tabs.
-    pub const ALL: [Tab; 7] = [
+    pub const ALL: [Tab; 8] = [
+        Tab::Rules,
         Tab::Compare,
         Tab::Inspect,
         Tab::Events,
@@ -49,6 +52,7 @@ impl Tab {
     /// The text of the tab.
     pub fn title(self) -> &'static str {
         match self {
+            Tab::Rules => "Rules",
             Tab::Compare => "Compare",
             Tab::Inspect => "Inspect",
             Tab::Events => "Events",
@@ -62,6 +66,7 @@ impl Tab {
     /// The name of the panel in ids.
     pub fn word(self) -> &'static str {
         match self {
+            Tab::Rules => "rules",
             Tab::Compare => "compare",
             Tab::Inspect => "inspect",
             Tab::Events => "events",

@@ -61,8 +61,8 @@ pub const PARAMS: &[Param] = &[
     param("controls", "full, min, none", "full; min with embed", Kind::Words(CONTROLS)),
     param(
         "panels",
-        "a list of state, log, timeline, narration, diagram, properties, clients, compare, \
-         branches, script",
+        "a list of rules, knobs, state, log, timeline, narration, diagram, properties, clients, \
+         compare, branches, script",
         "all; timeline,narration with embed",
         Kind::Free,
     ),
@@ -78,6 +78,7 @@ pub const PARAMS: &[Param] = &[
     param("layout", "auto, ring, row, tiers", "auto", Kind::Words(LAYOUTS)),
     param("motion", "auto, reduce", "auto", Kind::Words(&["auto", "reduce"])),
     param("palette", "default, contrast", "default", Kind::Words(&["default", "contrast"])),
+    param("present", FLAG, "0", Kind::Flag),
     param("api", FLAG, "0", Kind::Flag),
     param("autosize", FLAG, "0", Kind::Flag),
 ];
@@ -128,6 +129,8 @@ pub struct Query {
     pub reduced_motion: bool,
     /// `default` or `contrast`.
     pub palette: &'static str,
+    /// Whether the page starts by presenting, as on a slide.
+    pub present: bool,
     /// Whether the embedding page may send commands.
     pub api: bool,
     /// Whether to send the page's desired height to the embedding page.
@@ -189,6 +192,7 @@ impl Query {
             layout: word(LAYOUTS, value_of("layout")),
             reduced_motion: value_of("motion") == Some("reduce"),
             palette: word(&["default", "contrast"], value_of("palette")),
+            present: on("present") == Some(true),
             api: on("api") == Some(true),
             autosize: on("autosize") == Some(true),
         };
@@ -270,4 +274,18 @@ fn unescape(value: &str) -> String {
         });
     }
     String::from_utf8_lossy(&bytes).into_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_wrong_value_is_reported_and_the_others_apply() {
+        let (query, errors) = Query::parse("?present&speed=inf&panels=rules%2Cknobs");
+        assert!(query.present && query.speed.is_none());
+        assert!(query.shows("knobs", false) && !query.shows("log", true));
+        assert_eq!(errors.len(), 1);
+        assert!(errors[0].contains("`speed=inf`"), "{errors:?}");
+    }
 }

@@ -4,6 +4,7 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
+use super::teller::Teller;
 use crate::draw::scene;
 pub use crate::draw::scene::{LinkPair, SharedNode};
 use crate::narration::pacing;
@@ -12,7 +13,7 @@ use crate::sim::info::MarkKind;
 use crate::sim::session::{Mark, NodeSnapshot};
 use crate::sim::trace::Event;
 use crate::sim::tree::BranchId;
-use crate::types::{MessageName, NodeId};
+use crate::types::{MessageName, NodeId, Time};
 
 /// A run at one position, with further data for the page. Components compare it by pointer.
 #[derive(Clone)]
@@ -21,8 +22,12 @@ pub struct Scene {
     pub drawing: scene::Scene,
     /// The service that its clients use.
     pub service: &'static ServiceInfo,
+    /// The words for its events.
+    pub teller: Rc<Teller>,
     /// The number of known events.
     pub head: u64,
+    /// The end of the scenario, or the latest time that the run has reached beyond it.
+    pub end: Time,
     /// Whether it plays.
     pub playing: bool,
     /// True if this is the preview picture of a run that has not started.
@@ -137,15 +142,15 @@ impl Scene {
     /// Describes a selected item.
     pub fn describe(&self, what: Selection) -> String {
         match what {
-            Selection::Node(node) => self.name(node),
+            Selection::Node(node) => self.teller.name(node),
             Selection::Link(a, b) => {
-                format!("Link between {} and {}", self.name(a), self.name(b))
+                format!("Link between {} and {}", self.teller.name(a), self.teller.name(b))
             }
             Selection::Message(name) => {
                 let text = name.text(self.names);
                 match self.flights.iter().find(|flight| flight.name == name) {
                     Some(flight) => {
-                        let (from, to) = (self.name(name.from), self.name(flight.to));
+                        let (from, to) = (self.teller.name(name.from), self.teller.name(flight.to));
                         format!("{} {text} from {from} to {to}", flight.kind)
                     }
                     None => text,

@@ -87,6 +87,8 @@ pub struct Shell {
     pub tab: Tab,
     /// True if there are two runs side by side.
     pub pair: bool,
+    /// True while the page shows only stage and caption, in large type.
+    pub presenting: bool,
     /// The open dialog.
     pub dialog: Option<Dialog>,
     /// The open menu on the stage.
@@ -164,7 +166,7 @@ impl Shell {
 
     /// The initial state of the page.
     pub fn new(query: Query, reduced_motion: bool) -> Shell {
-        let keys = query.keys;
+        let (keys, presenting) = (query.keys, query.present);
         let reduced_motion = reduced_motion || query.reduced_motion;
         let stage = StageOnly(Rc::new(StageState::empty(Plan::find(query.layout))));
         Shell {
@@ -172,7 +174,8 @@ impl Shell {
             query,
             selection: None,
             highlights: Rc::default(),
-            tab: Tab::Compare,
+            tab: Tab::Rules,
+            presenting,
             pair: false,
             dialog: None,
             context: None,

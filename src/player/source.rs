@@ -124,7 +124,7 @@ impl Source {
 }
 
 /// Returns true if a run, or the one beside it, has actions that its scenario does not contain.
-fn acted(session: &dyn Session) -> bool {
+pub(super) fn acted(session: &dyn Session) -> bool {
     let own = session.setup().script.iter().any(|scheduled| scheduled.recorded);
     own || session.beside().is_some_and(acted)
 }

@@ -179,7 +179,7 @@ pub const BINDINGS: &[Binding] = &[
     shifted(&["i", "I"], "Shift I", "Choose the sides of a partition…", || {
         Command::Dialog(Some(Dialog::Partition))
     }),
-    key(&["i", "I"], "I", "Node: isolate, or reconnect", KeyAction::Choose),
+    key(&["i", "I"], "I", "Node: cut off, or reconnect", KeyAction::Choose),
     shifted(&["x", "X"], "Shift X", "Heal the network", || Command::Act(Action::Heal)),
     key(&["x", "X"], "X", "Link: cut, or restore", KeyAction::Choose),
     key(&["h", "H"], "H", "Link: hold, or release", KeyAction::Choose),
@@ -214,6 +214,14 @@ pub const BINDINGS: &[Binding] = &[
     ),
     key(&["0"], "0", "Show the whole stage", KeyAction::Send(|| Command::Stage(StageCommand::Fit))),
     named(&[], None, "Alt + arrows", "Move the focused node", KeyAction::PassThrough),
+    shifted(&["f", "F"], "Shift F", "Present", || Command::Presenting(true)),
+    named(
+        &[],
+        None,
+        "PageDown, PageUp",
+        "While presenting, like the arrows: next or previous caption, or step of a lesson",
+        KeyAction::PassThrough,
+    ),
     key(&["f", "F"], "F", "Scroll the selection into view", KeyAction::Reveal),
     with_ctrl(
         &["z", "Z"],

@@ -26,10 +26,12 @@ pub mod events;
 pub mod find;
 pub mod help;
 pub mod inspector;
+pub mod knobs;
 pub mod lesson;
 pub mod library;
 pub mod progress;
 pub mod properties;
+pub mod rules;
 pub mod script;
 pub mod share;
 pub mod spacetime;
@@ -55,7 +57,7 @@ use crate::player::shell::{Notice, Shell};
 use crate::player::source::{self, Opened};
 use crate::scenario::units::read_time;
 use crate::types::Time;
-use hooks::browser;
+use hooks::{browser, presentation};
 use state::store::{Command, Store, address, loading};
 
 /// Starts the page in place of the static shell of `index.html`. In a worker, starts the task that
@@ -74,8 +76,11 @@ pub fn main() {
 /// Starts with the scenario of the address, if everything that it needs is loaded.
 fn start(is_loaded: bool) {
     let (mut query, wrong) = Query::parse(&browser::query());
-    // The document itself applies the palette, which can also come from the system's settings.
-    browser::set_root_attribute("data-theme", query.theme);
+    // The document itself applies the palette and a theme that the reader has chosen.
+    if browser::root_attribute("data-theme").is_empty() {
+        browser::set_root_attribute("data-theme", query.theme);
+    }
+    presentation::mark(query.present);
     browser::set_root_attribute("lang", &query.lang);
     let reduced_motion = browser::media("(prefers-reduced-motion: reduce)");
     let found = address::open(is_loaded);
@@ -109,9 +114,11 @@ fn start(is_loaded: bool) {
         shell.broken = Some(std::rc::Rc::new(error));
     }
     // Links, frames and reduced motion all start paused.
-    let autoplay = shell.query.autoplay.unwrap_or(!shell.query.embed && !linked);
+    let autoplay =
+        shell.query.autoplay.unwrap_or(!shell.query.embed && !shell.presenting && !linked);
     let plays = autoplay && !shell.reduced_motion && shell.broken.is_none();
-    if shell.query.embed && !plays && browser::root_attribute_is("data-place", "lab") {
+    let has_poster = shell.query.embed && !plays && !shell.presenting;
+    if has_poster && browser::root_attribute_is("data-place", "lab") {
         opened.poster = Some(poster(&mut shell, &opened));
     }
     browser::set_title(&opened.source.title);
@@ -124,7 +131,7 @@ fn start(is_loaded: bool) {
     host::attach(&store);
     paste::watch();
     store.load_for_draft();
-    if !linked && !store.query().looped {
+    if !linked && !store.query().looped && !store.query().present {
         store.send(Command::RunOn);
     }
     // The address names the scenario.

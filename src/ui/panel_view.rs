@@ -16,7 +16,7 @@ use crate::view::Panel;
 const HEIGHT: f64 = 600.0;
 
 /// The width before the first measurement: that of the side panel.
-const WIDTH: f64 = 340.0;
+const WIDTH: f64 = 387.0;
 
 /// Properties of [`PanelView`].
 #[derive(Properties, PartialEq)]

@@ -2,7 +2,7 @@
 // The criteria are WCAG 2.2 AA.
 
 import { openWithStoppedClock } from './clock.mjs';
-import { assert, eventually, test } from './support.mjs';
+import { assert, eventually, inspect, more, test } from './support.mjs';
 
 /** A partition, a candidate, messages in flight, a waiting client. */
 const PARTITIONED = '#/g/raft-minority-leader&t=830ms';
@@ -12,7 +12,7 @@ const WCAG = {
     values: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22a', 'wcag22aa', 'best-practice'],
   },
 };
-const TABS = ['Inspect', 'Events', 'Properties', 'Clients', 'Branches', 'Script'];
+const TABS = ['Rules', 'Inspect', 'Events', 'Properties', 'Clients', 'Branches', 'Script'];
 const DIALOGS = ['Scenarios', 'Share', 'Help', 'More actions…'];
 
 const button = (app, name) => app().getByRole('button', { name, exact: true });
@@ -41,6 +41,7 @@ for (const [mode, options] of Object.entries(MODES)) {
       await clean(tab, mode === 'light' || tab === TABS[0] ? undefined : '.side');
     }
     for (const dialog of DIALOGS) {
+      await more(app);
       await button(app, dialog).click();
       await app().getByRole('dialog').waitFor();
       await clean(dialog);
@@ -195,6 +196,7 @@ function compare() {
 for (const id of ['raft-minority-leader', 'raft-split-vote', 'raft-leader-crash-before-commit']) {
   test(`the text alternative matches the stage: ${id}`, async ({ open, app, page }) => {
     await open({ hash: `#/g/${id}&t=400ms` });
+    await inspect(app);
     for (let stop = 0; stop < 12; stop += 1) {
       // Picture and table are updated together, shortly after the action.
       await eventually(async () => assert.equal(await page.evaluate(compare), undefined));
@@ -222,6 +224,7 @@ test('the single live region limits its announcements and can be turned off', as
   const faults = Array.from({ length: 60 }, (_, at) => `at ${at + 1}s crash leader\nat ${at + 1}.5s restart all\n`);
   await page.evaluate((text) => interleave.open(text), `interleave 1\nraft nodes=3\n${faults.join('')}until 600s\n`);
   assert.equal(await app().locator('[aria-live], [role=status], [role=log]').count(), 1);
+  await more(app);
   await app().getByRole('combobox', { name: 'Speed' }).selectOption({ label: '10×' });
   await page.evaluate(() => {
     globalThis.spoken = 0;
@@ -246,6 +249,7 @@ test('with reduced motion, playback has no animations',
   { reducedMotion: 'reduce' }, async ({ open, app, page }) => {
     await open();
     await status(app, 'paused');
+    await more(app);
     await app().getByRole('combobox', { name: 'Speed' }).selectOption({ label: '1×' });
     await button(app, 'Play').click();
     await button(app, 'Pause').waitFor();
@@ -316,11 +320,6 @@ test('roles and messages differ in more than colour', async ({ open, app, page }
   }));
   const byRole = new Map(forms);
   assert.equal(new Set(byRole.values()).size, byRole.size, JSON.stringify(forms));
-  const legend = await page.evaluate(() =>
-    [...document.querySelectorAll('.legend .glyph')].map((glyph) =>
-      `${glyph.classList.contains('reply') ? 'diamond' : 'circle'} ${glyph.textContent.trim()}`));
-  assert.ok(legend.length >= 4);
-  assert.equal(new Set(legend).size, legend.length, legend.join(', '));
 });
 
 /** Targets that are too small, and text that is cut off. */
@@ -357,6 +356,7 @@ for (const [size, options] of Object.entries(SIZES)) {
       assert.deepEqual(await page.evaluate(layoutProblems), nothing, tab);
     }
     for (const dialog of DIALOGS) {
+      await more(app);
       await button(app, dialog).click();
       await app().getByRole('dialog').waitFor();
       assert.deepEqual(await page.evaluate(layoutProblems), nothing, dialog);
@@ -375,17 +375,18 @@ test('the scrubber is a native slider that describes its position', async ({ ope
   await open({ hash: PARTITIONED });
   const slider = app().getByRole('slider', { name: 'Position' });
   assert.equal(await slider.evaluate((element) => `${element.tagName} ${element.type}`), 'INPUT range');
-  assert.match(await slider.getAttribute('aria-valuetext'), /^event 139 of 139, 0\.8\d* s$/i);
+  assert.match(await slider.getAttribute('aria-valuetext'), /^0\.830 s of [\d.]+ s, event 139, caption \d+ of \d+$/);
   await slider.focus();
   await page.keyboard.press('ArrowLeft');
   await app().locator('#app[data-step="138"]').waitFor();
-  assert.match(await slider.getAttribute('aria-valuetext'), /^event 138 of 139, /i);
+  assert.match(await slider.getAttribute('aria-valuetext'), /, event 138, /);
 });
 
 test('nothing flashes, at the highest speed', async ({ open, app, page, context }) => {
   await openWithStoppedClock({ open, page }, { query: 'autoplay=0' });
   // No caption pauses this run.
   await page.evaluate(() => interleave.open('interleave 1\nraft nodes=5 clients=1\nuntil 600s\n'));
+  await more(app);
   await app().getByRole('combobox', { name: 'Speed' }).selectOption({ label: '100×' });
   const cdp = await context.newCDPSession(page);
   const frames = [];

@@ -1,7 +1,7 @@
 // Analysis of a run: searching events, their causes, the clients' history, violations, and branches.
 
 import { setFrameMs } from './clock.mjs';
-import { assert, test } from './support.mjs';
+import { assert, more, test } from './support.mjs';
 
 const state = (app) =>
   app().locator('#app').evaluate(({ dataset }) => ({
@@ -30,6 +30,7 @@ async function run(open, app, page, text) {
   await tab(app, 'Script');
   await app().locator('#script-text').fill(text);
   await app().locator('#node-c2').waitFor();
+  await more(app);
   await app().locator('#speed').selectOption('1');
   await setFrameMs(page, 100);
   await button(app, 'Play').click();
@@ -215,6 +216,7 @@ test('a violated property shows its first event, its reason and its nodes', asyn
   assert.match(await broken.innerText(), /violated since event \d+[\s\S]*both lead/);
   await broken.hover();
   assert.equal(await app().locator('.stage .node[data-lit]').count(), 2);
+  await more(app);
   await button(app, 'To the start').click();
   await app().getByRole('button', { name: /^Go to the first violation: event \d+, still to come/ })
     .click();

@@ -1,6 +1,6 @@
 // What authors rely on: figures on paper, locks, readable lines, and safe code blocks.
 
-import { assert, test } from './support.mjs';
+import { assert, inspect, more, test } from './support.mjs';
 
 const button = (app, name) => app().getByRole('button', { name, exact: true });
 const runText = (page) => page.evaluate(() => globalThis.interleave.text());
@@ -20,12 +20,14 @@ test('the printed page has only the title, the stage and the caption', async ({ 
 
 test('an action is recorded with a round time and a role', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election&t=1.234567s' });
+  await more(app);
   await button(app, 'Crash the leader').click();
   assert.match(await runText(page), /^at 1\.2\d\d?s +crash leader$/m);
 });
 
 test('one click puts the run without its flaw beside it', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-flaw-quorum-too-small' });
+  await inspect(app);
   await button(app, 'Compare with and without the flaw').click();
   await app().locator('.lane-name', { hasText: 'Without the flaw' }).waitFor();
   assert.match(await runText(page), /^first flaw quorum_too_small$/m);

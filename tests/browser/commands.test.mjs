@@ -1,6 +1,6 @@
 // Commands to servers: after choosing a command about another node, the user clicks that node.
 
-import { assert, test } from './support.mjs';
+import { assert, inspect, test } from './support.mjs';
 
 const PLAYGROUND = '#/g/clocks-playground&t=1s';
 const DESK = { viewport: { width: 1280, height: 860 } };
@@ -61,6 +61,7 @@ test('a command takes its target node by touch', PHONE, async ({ open, app, page
 test('panels list and compare the Lamport, vector and hybrid times of recent events', DESK,
   async ({ open, app }) => {
     await open({ hash: '#/g/clocks-smaller-not-earlier&t=1.2s' });
+    await inspect(app);
     const lines = async (title) => {
       const panel = app().locator(`.whole [data-panel="${title}"]`);
       await panel.getByText('In words').click();

@@ -1,7 +1,7 @@
 // The page finds a counterexample: a run in which the protocol violates a property.
 
 import { waitForFrames } from './clock.mjs';
-import { assert, eventually, test } from './support.mjs';
+import { assert, eventually, inspect, test } from './support.mjs';
 
 const CORRECT = `interleave 1
 raft nodes=3 clients=0
@@ -14,16 +14,17 @@ async function openSearch({ open, app, page }, text) {
   await open({ query: 'motion=reduce' });
   await page.evaluate((scenario) => globalThis.interleave.open(scenario), text);
   await app().getByRole('tab', { name: /^Properties/ }).click();
+  await inspect(app);
   await button(app, 'Find a counterexample…').click();
 }
 
 test('the search finds the violation of a flaw, and Back leaves its run', async (fixture) => {
   const { app, page, axe } = fixture;
   await openSearch(fixture, CORRECT);
-  await app().getByLabel('vote_not_persisted').check();
+  await app().getByLabel('Vote not persisted').check();
   assert.deepEqual(await axe(), []);
   await button(app, 'Find a counterexample').click();
-  await answer(app).getByText('Election safety is violated').waitFor();
+  await answer(app).getByText(/both lead term \d/).waitFor();
   assert.deepEqual(await axe(), []);
   await button(app, 'Watch this run').click();
   await app().getByRole('dialog').waitFor({ state: 'detached' });

@@ -2,7 +2,7 @@
 // the stage, and the text alternative.
 
 import { waitForFrames } from './clock.mjs';
-import { assert, eventually, test } from './support.mjs';
+import { assert, eventually, more, test } from './support.mjs';
 
 /** A leader in the minority, a partition, and messages that it lost. */
 const PARTITIONED = '#/g/raft-minority-leader&t=830ms';
@@ -66,6 +66,7 @@ test('it opens under the stage, which keeps a third of the window', async (fixtu
   assert.ok(stage.height >= page.viewportSize().height / 3, `${stage.height}`);
   await button(app, 'Close the diagram').click();
   await lanes(app).waitFor({ state: 'detached' });
+  await more(app);
   const opener = app().locator('.opens-diagram');
   assert.equal(await opener.getAttribute('aria-expanded'), 'false');
   await opener.click();
@@ -191,7 +192,7 @@ test('a tap selects an event on a phone',
   async (fixture) => {
     const { app, page } = fixture;
     await fixture.open({ hash: PARTITIONED });
-    await app().locator('#timeline').tap();
+    await app().locator('#controls').tap();
     await app().locator('.opens-diagram').tap();
     const canvas = app().locator('.spacetime canvas');
     // The controls stay at the bottom of the window, above everything else.

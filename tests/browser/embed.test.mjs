@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text as read } from 'node:stream/consumers';
-import { assert, dist, project, test } from './support.mjs';
+import { assert, dist, more, project, test } from './support.mjs';
 
 const button = (app, name) => app().getByRole('button', { name, exact: true });
 const state = (app) => app().locator('#app').evaluate(({ dataset }) => ({ ...dataset }));
@@ -185,7 +185,7 @@ test('a slide starts playback only with autoplay=1, and stops it', { sandbox: 'a
   async ({ open, app, post }) => {
     await open({ query: 'embed=1', hash: START });
     await post('slide:start');
-    await button(app, 'Timeline').click();
+    await button(app, 'More').click();
     await button(app, 'Next event').click();
     assert.equal((await state(app)).status, 'paused');
     await open({ query: 'embed=1&autoplay=1', hash: START });
@@ -309,9 +309,10 @@ test('keys work without visible controls', async ({ open, app, page }) => {
 
 test('with edit=0, a run can be watched but not changed', async ({ open, app, page }) => {
   await open({ query: 'edit=0', hash: '#/g/raft-first-election&t=0.5s' });
-  assert.equal(await app().locator('.try').count(), 0);
+  await more(app);
+  assert.equal(await app().locator('.try, .knobs, .switch:enabled, .top a').count(), 0);
   assert.deepEqual(await app().getByRole('tab').allInnerTexts(),
-    ['Inspect', 'Events', 'Properties', 'Clients']);
+    ['Rules', 'Inspect', 'Events', 'Properties', 'Clients']);
   const { digest } = await state(app);
   await app().locator('#focus-n1').focus();
   for (const key of ['c', 'z', 'i', 'a', 'Control+z']) await page.keyboard.press(key);
@@ -415,6 +416,7 @@ const strict = { base: '/a/b/', headers: { 'content-security-policy': policy() }
 test('below a path and under the policy that the documentation gives', strict, async (fixture) => {
   const { open, app, page, server } = fixture;
   await open({ query: 'speed=1' });
+  await more(app);
   await button(app, 'Crash the leader').click();
   await button(app, 'Share').click();
   const [download] = await Promise.all([
@@ -427,7 +429,7 @@ test('below a path and under the policy that the documentation gives', strict, a
 
 test('in a sandbox under the same policy', { ...strict, sandbox: 'allow-scripts' }, async ({ open, app }) => {
   await open({ query: 'embed=1', hash: START });
-  await button(app, 'Timeline').click();
+  await button(app, 'More').click();
   await button(app, 'Next event').click();
   await app().locator('#app[data-step="1"]').waitFor();
 });

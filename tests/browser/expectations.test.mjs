@@ -1,6 +1,6 @@
 // The `expect` lines of a scenario show their state while the run is watched.
 
-import { assert, eventually, test } from './support.mjs';
+import { assert, eventually, more, test } from './support.mjs';
 
 const tab = (app, name) => app().getByRole('tab', { name: new RegExp(`^${name}`) }).click();
 const listed = (app, state) => app().locator(`[data-expectation][data-state=${state}]`);
@@ -35,6 +35,7 @@ test('expectations are pending until their time, and again after a step back',
     assert.deepEqual([await marked(app, 'met').count(), await marked(app, 'pending').count()],
       [met, pending]);
     assert.deepEqual(await axe(), []);
+    await more(app);
     await app().getByRole('button', { name: 'To the start' }).click();
     await marked(app, 'met').first().waitFor({ state: 'detached' });
     assert.equal(await marked(app, 'pending').count(), met + pending);
@@ -44,6 +45,7 @@ test('an intervention shows at once which expectations fail, and why', async (fi
   const { app, page } = fixture;
   await write(fixture, SCENARIO);
   await marked(app, 'pending').nth(2).waitFor();
+  await more(app);
   await app().locator('#speed').selectOption('10');
   await app().getByRole('button', { name: 'Play', exact: true }).click();
   await marked(app, 'met').nth(2).waitFor();

@@ -1,12 +1,13 @@
 // The ring of a store whose servers join and leave: arcs, moving keys, and the cost of a change.
 
-import { assert, test } from './support.mjs';
+import { assert, inspect, test } from './support.mjs';
 
 const JOIN = '#/g/consistent-hashing-join';
 const ring = (app) => app().locator('.whole [data-panel="ring"]').first();
 
 test('every owner has its arcs, and every key is a dot', async ({ open, app }) => {
   await open({ hash: `${JOIN}&t=900ms` });
+  await inspect(app);
   assert.equal(await ring(app).locator('.arc').count(), 4);
   assert.equal(await ring(app).locator('.glide').count(), 42);
   assert.equal(await ring(app).getByText('on the move').count(), 0);
@@ -14,8 +15,10 @@ test('every owner has its arcs, and every key is a dot', async ({ open, app }) =
 
 test('keys that move stand out, and have a new owner in the end', async ({ open, app }) => {
   await open({ hash: `${JOIN}&t=1.05s` });
+  await inspect(app);
   const moving = await ring(app).getByText(/^\d+ keys on the move$/).textContent();
   await open({ hash: `${JOIN}&t=2s` });
+  await inspect(app);
   assert.equal(await ring(app).locator('.arc').count(), 5);
   const moved = await ring(app).getByText(/^\d+ keys moved/).textContent();
   assert.equal(parseInt(moved), parseInt(moving));
@@ -26,12 +29,14 @@ test('keys that move stand out, and have a new owner in the end', async ({ open,
 
 test('a press on an arc or a key selects its owner', async ({ open, app }) => {
   await open({ hash: `${JOIN}&t=900ms` });
+  await inspect(app);
   await ring(app).locator('.glide[data-select="node:n2"]').first().click();
   await app().locator('[data-inspect=n2]').waitFor();
 });
 
 test('ten thousand keys on 64 servers are drawn by owner', async ({ open, app }) => {
   await open({ hash: '#/g/consistent-hashing-large&t=3s' });
+  await inspect(app);
   assert.equal(await ring(app).locator('.arc').count(), 64);
   assert.equal(await ring(app).locator('.glide').count(), 0);
   assert.equal(await ring(app).locator('li').count(), 64);
@@ -51,6 +56,7 @@ test('two placement methods run side by side, each with its panels', async ({ op
 test('the ring fits a phone', { viewport: { width: 375, height: 720 }, hasTouch: true },
   async ({ open, page }) => {
     await open({ hash: `${JOIN}&t=1.05s` });
+    await inspect(app);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
     assert.ok(wide <= 375, `${wide} px wide`);
   });

@@ -1,7 +1,7 @@
 // All interventions: by button, menu, key and touch, and with exact values. The link to the changed
 // run gives the same run everywhere.
 
-import { assert, test } from './support.mjs';
+import { assert, inspect, more, test } from './support.mjs';
 
 const WRITING = '#/g/raft-minority-leader&t=515ms';
 const QUIET = '#/g/raft-first-election&t=1s';
@@ -81,6 +81,7 @@ test('every kind of intervention works by button and replays from a link', async
     await button(app, 'Append…').click();
     await field(app, 'text').fill('zz');
     await doIt(app);
+    await more(app);
     await button(app, 'More actions…').click();
     await button(app, 'Type the sides of a partition…').click();
     await field(app, 'sides').fill('n1 c1 | n2 n3 | n4 n5');
@@ -203,6 +204,7 @@ test('an invalid value shows an error at its field and changes nothing', async (
     await app().getByText(/a share cannot exceed 100%|150%/).waitFor();
     await page.keyboard.press('Escape');
     await dialogClosed(app);
+    await more(app);
     await button(app, 'More actions…').click();
     await button(app, 'Type the sides of a partition…').click();
     await field(app, 'sides').fill('n1 n2 | n9');
@@ -236,6 +238,7 @@ test('new settings keep the actions, comments and position of the run', async (f
   assert.notEqual((await state(app)).digest, before.digest);
   assert.equal(await app().locator('#node-n2.down').count(), 1);
   await button(app, 'Clear selection').click();
+  await inspect(app);
   await button(app, 'Change the run…').click();
   await button(app, 'Another seed').click();
   assert.notEqual(await field(app, 'seed').inputValue(), '12');

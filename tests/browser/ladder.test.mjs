@@ -1,7 +1,7 @@
 // The ladder of ballots: each acceptor's promises and accepted values, and a chosen rung before any
 // node knows the choice.
 
-import { assert, test } from './support.mjs';
+import { assert, inspect, test } from './support.mjs';
 
 const ladder = (app) => app().getByRole('group', { name: 'ballots' });
 const state = (app) => app().locator('#app').evaluate(({ dataset }) => ({ ...dataset }));
@@ -18,6 +18,7 @@ const field = (app, name) => app().locator('.fields tr').filter({ hasText: name 
 
 test('a rung says chosen although no node has learned it', async ({ open, app, page }) => {
   await open({ hash: '#/g/paxos-chosen-unknown&t=0.135s' });
+  await inspect(app);
   const before = await rungs(app);
   assert.equal(before.length, 1);
   assert.match(before[0][0], /^1\.1: x$/);
@@ -45,6 +46,7 @@ test('a rung says chosen although no node has learned it', async ({ open, app, p
 
 test('the head of a rung leads to its proposer, a cell to its acceptor', async ({ open, app }) => {
   await open({ hash: '#/g/paxos-chosen-unknown&t=0.2s' });
+  await inspect(app);
   await ladder(app).getByRole('button', { name: 'ballot 1.1: x chosen' }).first().click();
   await app().locator('#node-n1.selected').waitFor();
   await unselect(app);
@@ -54,6 +56,7 @@ test('the head of a rung leads to its proposer, a cell to its acceptor', async (
 
 test('a duel grows rung by rung, and two quorums are gathered at once', async ({ open, app, page }) => {
   await open({ hash: '#/g/paxos-duel&t=1s' });
+  await inspect(app);
   const heads = (await rungs(app)).map(([head]) => head.split(':')[0]);
   assert.ok(heads.length >= 10, `${heads}`);
   const order = heads.map((head) => head.split('.').map(Number));
@@ -75,6 +78,7 @@ test('a duel grows rung by rung, and two quorums are gathered at once', async ({
 
 test('two chosen rungs break agreement', async ({ open, app, axe }) => {
   await open({ hash: '#/g/paxos-flaw-promise-forgotten&t=150ms' });
+  await inspect(app);
   const chosen = (await rungs(app)).filter(([head]) => head.includes('chosen'));
   assert.deepEqual(chosen.map(([head]) => head), ['1.2: y chosen', '1.1: x chosen']);
   await app().getByRole('tab', { name: 'Properties' }).click();
@@ -85,6 +89,7 @@ test('two chosen rungs break agreement', async ({ open, app, axe }) => {
 for (const width of [375, 1440]) {
   test(`a rung is one line at ${width} px`, { viewport: { width, height: 860 } }, async ({ open, app }) => {
     await open({ hash: '#/g/paxos-duel&t=1s' });
+    await inspect(app);
     const heights = await ladder(app).locator('tbody tr').evaluateAll((rows) =>
       rows.map((row) => row.getBoundingClientRect().height));
     assert.ok(heights.every((height) => height < 36), `${heights}`);

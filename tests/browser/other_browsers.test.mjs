@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { BROWSERS } from './drivers.mjs';
 import { FRAME_PATH, library } from './site.mjs';
-import { assert, dist, eventually, test } from './support.mjs';
+import { assert, dist, eventually, more, test } from './support.mjs';
 
 const LESSONS = readdirSync(join(dist, 'lessons')).sort();
 const STARTED = 'html[data-boot=failed], html[data-boot][data-status]:not([data-status=seeking])';
@@ -91,6 +91,7 @@ const CHECKS = {
 
   async 'a link that Chromium has shared opens the same moment'(browser, { open: openInChromium, page }) {
     await openInChromium({ hash: '#/g/raft-first-election&t=1s' });
+    await more(() => page);
     await page.getByRole('button', { name: 'Crash the leader' }).click();
     await page.getByRole('button', { name: 'Share', exact: true }).click();
     const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue();

@@ -1,7 +1,7 @@
 // What a user does with the page: watch, inject faults, rewind, try alternatives, share.
 
 import { waitForAddress } from './clock.mjs';
-import { assert, test } from './support.mjs';
+import { assert, inspect, more, test } from './support.mjs';
 
 /** The state of the run according to the page. */
 const state = (app) =>
@@ -47,6 +47,7 @@ test('it opens with a cluster that runs, and elects a leader', { clock: { holdCa
   assert.equal(await app().locator('.stage .node').count(), 6);
   // The first caption is held until it is read, or until the user continues.
   await skipToLeader(app);
+  await more(app);
   await button(app, 'Crash the leader').waitFor();
 });
 
@@ -76,6 +77,7 @@ test('the shell and the poster are in the document itself', async ({ server }) =
 test('a leader crashes by click, restarts by key, pauses by menu', async ({ open, app, page }) => {
   await open(ELECTED);
   const name = await elected(app);
+  await more(app);
   await button(app, 'Crash the leader').click();
   assert.equal(await node(app, name).getAttribute('data-up'), 'false');
   await app().locator(`#focus-${name}`).focus();
@@ -92,6 +94,7 @@ test('a leader crashes by click, restarts by key, pauses by menu', async ({ open
 test('a new leader follows a crash, and all properties hold', async ({ open, app }) => {
   await open({ query: 'speed=1' });
   const first = await elected(app);
+  await more(app);
   await button(app, 'Crash the leader').click();
   await app().locator(`.stage .node.tone-leading:not(.down):not(#node-${first})`).waitFor();
   await app().getByRole('tab', { name: /^Properties/ }).click();
@@ -101,6 +104,7 @@ test('a new leader follows a crash, and all properties hold', async ({ open, app
 
 test('a partition is drawn until it heals', async ({ open, app }) => {
   await open(ELECTED);
+  await more(app);
   await button(app, 'More actions…').click();
   await button(app, 'Choose the sides of a partition…').click();
   await app().getByRole('checkbox', { name: 'n3' }).check();
@@ -137,6 +141,7 @@ test('stepping back and forth finds the same states', async ({ open, app, page }
   await open(ELECTED);
   await page.keyboard.press('ArrowRight');
   const there = await state(app);
+  await more(app);
   await button(app, 'Previous event').click();
   await page.keyboard.press('Shift+ArrowLeft');
   const before = await state(app);
@@ -144,12 +149,8 @@ test('stepping back and forth finds the same states', async ({ open, app, page }
   assert.notEqual(before.digest, there.digest);
   for (let step = before.step; step < there.step; step += 1) await page.keyboard.press('.');
   assert.deepEqual(await state(app), there);
-  await app().locator('#scrubber').fill(String(before.step));
+  await app().locator('#scrubber').fill(String(before.time));
   assert.deepEqual(await state(app), before);
-  assert.match(
-    await app().locator('#scrubber').getAttribute('aria-valuetext'),
-    /^event \d+ of \d+, \d+\.\d s$/,
-  );
 });
 
 test('acting in the past begins a branch and keeps the old one', async ({ open, app, page }) => {
@@ -172,6 +173,7 @@ test('acting in the past begins a branch and keeps the old one', async ({ open, 
 test('a client writes and is answered', async ({ open, app }) => {
   await open({ query: 'speed=1' });
   await elected(app);
+  await more(app);
   await button(app, 'More actions…').click();
   await app().locator('#ask-op').selectOption('put');
   await button(app, 'Send').click();
@@ -182,6 +184,7 @@ test('a client writes and is answered', async ({ open, app }) => {
 test('a shared link replays exactly what was seen', async ({ open, app, fresh }) => {
   await open(FAST);
   await elected(app);
+  await more(app);
   await button(app, 'Crash the leader').click();
   await button(app, 'More actions…').click();
   await app().getByRole('dialog').getByRole('button', { name: 'Split the network' }).click();
@@ -226,7 +229,7 @@ test('the embedded page is paused and shows a title, a stage and a caption', asy
   assert.ok((await page.title()).startsWith(title) && title.length > 0);
   const paper = await app().locator('.stage').evaluate((e) => getComputedStyle(e).backgroundColor);
   assert.equal(paper, 'rgb(19, 21, 24)');
-  await button(app, 'Timeline').click();
+  await button(app, 'More').click();
   await button(app, 'Next event').click();
   await button(app, 'Next event').click();
   const here = await state(app);
@@ -284,6 +287,7 @@ for (const width of [320, 375, 1440]) {
 for (const colorScheme of ['light', 'dark']) {
   test(`axe finds nothing, ${colorScheme}`, { colorScheme }, async ({ open, app, axe, page }) => {
     await open(ELECTED);
+    await more(app);
     await button(app, 'Crash the leader').click();
     assert.deepEqual(await axe(), []);
     for (const tab of ['Events', 'Properties', 'Clients', 'Branches', 'Script']) {
@@ -335,6 +339,7 @@ test('with reduced motion, the page starts paused and requests no frames',
   { reducedMotion: 'reduce' }, async ({ open, app, page }) => {
     await open(FAST);
     assert.equal((await state(app)).status, 'paused');
+    await more(app);
     await button(app, 'Next event').click();
     const frames = () => page.evaluate(() => globalThis.interleave.frames());
     const rests = async () => {
@@ -351,6 +356,7 @@ test('the text alternative matches the stage', async ({ open, app }) => {
   await pause(app);
   const picture = await app().locator('.stage .node').evaluateAll((nodes) =>
     nodes.map((node) => `${node.id.replace('node-', '')} ${node.dataset.role}`));
+  await inspect(app);
   const table = await app().locator('.twin tr[data-node]').evaluateAll((rows) =>
     rows.map((row) => `${row.dataset.node} ${row.children[1].textContent}`));
   assert.deepEqual(table, picture);

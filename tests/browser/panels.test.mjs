@@ -1,6 +1,6 @@
 // Panels: the logs, tables, rings and graphs of protocols, of one node and of the whole cluster.
 
-import { assert, test } from './support.mjs';
+import { assert, inspect, more, test } from './support.mjs';
 
 const WRITING = '#/g/raft-minority-leader&t=515ms';
 const panel = (app, title) => app().locator(`[data-panel="${title}"]`);
@@ -11,6 +11,7 @@ const clear = (app) => app().getByRole('button', { name: 'Clear selection' }).cl
 test('the logs are aligned and show terms, commands and the commit index',
   async ({ open, app }) => {
     await open({ hash: WRITING });
+    await inspect(app);
     const lines = await words(app, 'all logs');
     assert.equal(lines.length, 5);
     assert.match(lines[0], /^n1: 1 no-op, term 1, settled, committed; 2 put x old .*term 1$/);
@@ -22,6 +23,8 @@ test('the logs are aligned and show terms, commands and the commit index',
 
 test('an entry stays committed when the leader crashes', async ({ open, app }) => {
   await open({ hash: WRITING });
+  await inspect(app);
+  await more(app);
   await app().getByRole('button', { name: 'Crash the leader' }).click();
   const crashed = (await words(app, 'all logs'))[0];
   assert.match(crashed, /^n1 crashed: 1 no-op, term 1, settled, committed; 2 put x old/);
@@ -31,6 +34,7 @@ test('an entry stays committed when the leader crashes', async ({ open, app }) =
 
 test('the name of a node in a panel selects it, by click and by key', async ({ open, app, page }) => {
   await open({ hash: WRITING });
+  await inspect(app);
   const logs = panel(app, 'all logs');
   await logs.getByRole('button', { name: 'n3', exact: true }).click();
   await app().locator('[data-inspect=n3]').waitFor();
@@ -42,6 +46,7 @@ test('the name of a node in a panel selects it, by click and by key', async ({ o
 
 test('a leader shows what it knows of the others', async ({ open, app }) => {
   await open({ hash: WRITING });
+  await inspect(app);
   await select(app, 'n1');
   await panel(app, 'what it knows of the others').waitFor();
   const known = await words(app, 'what it knows of the others');
@@ -53,6 +58,7 @@ test('a leader shows what it knows of the others', async ({ open, app }) => {
 
 test('ping draws its questions as a chain and its round trips as a plot', async ({ open, app }) => {
   await open({ hash: '#/g/ping-first&t=0.9s' });
+  await inspect(app);
   assert.match((await words(app, 'questions'))[0], /then question 9 to n4, no answer yet/);
   await select(app, 'n1');
   const plot = panel(app, 'round trips');
@@ -62,6 +68,7 @@ test('ping draws its questions as a chain and its round trips as a plot', async 
 
 test('panels keep up while the run plays', async ({ open, app }) => {
   await open({ query: 'speed=2' });
+  await inspect(app);
   await panel(app, 'all logs').getByText('settled').first().waitFor({ state: 'attached' });
   assert.equal((await words(app, 'all logs')).length, 5);
 });
@@ -78,6 +85,7 @@ for (const options of [{ colorScheme: 'light' }, { colorScheme: 'dark' }, { forc
   test(`axe finds nothing in panels, ${Object.values(options)}`, options, async ({ open, app, axe }) => {
     for (const [scenario, title] of SHOWN) {
       await open({ hash: `#/g/${scenario}` });
+      await inspect(app);
       await panel(app, title).locator('svg[role=group]').waitFor();
       assert.deepEqual(await axe(), [], title);
     }
@@ -89,6 +97,7 @@ for (const width of [320, 375]) {
     async ({ open, app, page }) => {
       for (const [scenario, title] of SHOWN) {
         await open({ hash: `#/g/${scenario}` });
+        await inspect(app);
         await panel(app, title).locator('svg[role=group]').waitFor();
         const wide = await page.evaluate(() => document.documentElement.scrollWidth);
         assert.ok(wide <= width, `${title}: ${wide} px wide`);

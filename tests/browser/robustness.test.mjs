@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { openWithStoppedClock, waitForAddress } from './clock.mjs';
 import { copyOfPage, publish } from './site.mjs';
-import { assert, test } from './support.mjs';
+import { assert, more, test } from './support.mjs';
 
 // Five million events up to its position.
 const SLOW = '#/s/1.VyeW5t8BQ9GUnJ9XDAxuUIkGLN8zQMkcpsECZoQZyDtAAwyAAJibslPzgMkdKJqcX5AJtqIotSC_qASU7hSSM4B1ka2hQm5mMbACAlqKlp5LEUUA1BvGZgYGxVwA&t=3600s';
@@ -54,6 +54,7 @@ test('a run ends with a notice at the memory limit',
 test('an intervention during playback survives a reload', { clock: { holdCaptions: true } }, async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election&t=0.3s' });
   await button(app, 'Play').click();
+  await more(app);
   await button(app, 'Crash the leader').click();
   assert.equal(await app().locator('#app').getAttribute('data-status'), 'playing');
   await page.waitForFunction(() => location.hash.startsWith('#/s/'));
@@ -123,6 +124,7 @@ const FIELDS = [
 
 test('five megabytes that are pasted into any field are refused at once', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-figure-8&t=0.2s' });
+  await more(app);
   const seen = new Set();
   const paste = async () => {
     const answers = await app().locator('#app').evaluate(() => {
@@ -247,6 +249,7 @@ test('a reopened tab restores its interventions, even if the text is too long fo
       await page.evaluate(() => globalThis.interleave.seek(40));
       // The page shows the current position after the next step.
       await page.keyboard.press('ArrowRight');
+      await more(app);
       await button(app, 'Crash the leader').click();
       const text = await runText(page);
       assert.match(text, /crash leader/);
@@ -301,6 +304,7 @@ test('an old tab without cached files keeps the work and offers the new version'
     expectProblem(/\.wasm: 404/);
     expectProblem(/console: /);
     await open({ hash: '#/g/raft-first-election&t=1s' });
+    await more(app);
     await button(app, 'Crash the leader').click();
     const text = await runText(page);
     const program = publish(uncached);

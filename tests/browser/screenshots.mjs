@@ -23,7 +23,10 @@ const RIFT = '#/g/raft-minority-leader&t=830ms';
 const PAIR = '#/g/raft-beside-multi-paxos&t=1.35s';
 /** A server joins a ring, and keys are on their way to it. */
 const RING = '#/g/consistent-hashing-join&t=1.05s';
-const toRing = (page) => page.locator('[data-panel="ring"]').first().evaluate((ring) => ring.scrollIntoView({ block: 'nearest' }));
+async function toRing(page) {
+  await tab(page, 'Inspect');
+  await page.locator('[data-panel="ring"]').first().evaluate((ring) => ring.scrollIntoView({ block: 'nearest' }));
+}
 const DESK = { width: 1440, height: 900 };
 
 const shots = [

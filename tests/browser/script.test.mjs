@@ -216,11 +216,11 @@ test('undo and redo by key and by button bring back the very same run', async ({
   await note();
   assert.equal(seen[3].branches, 2);
   await page.keyboard.press('Control+z');
-  await says(app, /Undone: isolate n3/);
+  await says(app, /Undone: n3 is cut off/);
   assert.equal(await text(app).inputValue(), texts[2]);
   assert.equal((await state(app)).branches, 2, 'the branch is kept');
   await page.keyboard.press('Control+z');
-  await says(app, /Undone: crash n3/);
+  await says(app, /Undone: n3 crashes/);
   assert.equal(await text(app).inputValue(), texts[1]);
   await button(app, 'Undo').click();
   const first = await state(app);

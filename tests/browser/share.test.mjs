@@ -2,7 +2,7 @@
 
 import { buffer as bytes, text as read } from 'node:stream/consumers';
 import { FRAME_PATH } from './site.mjs';
-import { assert, ready, test } from './support.mjs';
+import { assert, more, ready, test } from './support.mjs';
 
 const button = (app, name) => app().getByRole('button', { name, exact: true });
 const state = (app) => app().locator('#app').evaluate(({ dataset }) => ({ ...dataset }));
@@ -10,6 +10,7 @@ const state = (app) => app().locator('#app').evaluate(({ dataset }) => ({ ...dat
 /** A paused run with an action of the user. */
 async function openWithCrash({ open, app, page }) {
   await open({ hash: '#/g/raft-first-election&t=0.21s' });
+  await more(app);
   await button(app, 'Crash the leader').click();
   await app().locator('#app[data-status=paused]').waitFor();
   const { step } = await state(app);

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, eventually, project, test } from './support.mjs';
+import { assert, eventually, more, project, test } from './support.mjs';
 
 const PAIR = '#/g/raft-two-timeouts&t=1.2s';
 /** The titles of the runs are their differences. */
@@ -94,6 +94,7 @@ test('a crash of each leader hits both, is one line, and its link replays', asyn
   const { open, app, page, fresh } = fixture;
   await open({ hash: PAIR });
   const before = await roles(app);
+  await more(app);
   await button(app, 'Crash each leader').click();
   const after = await roles(app);
   for (const lane of [0, 1]) {

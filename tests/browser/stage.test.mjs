@@ -2,7 +2,7 @@
 // dragged also works by click and by key.
 
 import { waitForAddress, waitForFrames } from './clock.mjs';
-import { assert, eventually, test } from './support.mjs';
+import { assert, eventually, inspect, more, test } from './support.mjs';
 
 const WRITING = '#/g/raft-minority-leader&t=515ms';
 // The graph of the nodes, which is not the default of every scenario.
@@ -456,6 +456,7 @@ test('an outline encloses the nodes that voted', DESK, async ({ open, app, page 
       const part = await app().locator('.quorum').evaluate((quorum) =>
         quorum.querySelector('.line').getTotalLength() / quorum.querySelector('.rest').getTotalLength());
       assert.ok(Math.abs(part - 2 / 3) < 0.02, `${part} of the line`);
+      await inspect(app);
       await app().locator('.twin').getByText('n1: votes: 2 of 5 servers, majority is 3').waitFor();
     }
   }
@@ -481,6 +482,7 @@ test('the quorum of a new entry shows until all servers have the entry', DESK,
   async ({ open, app, page }) => {
     await open({ hash: '#/g/raft-first-election&t=1s', query: RING });
     assert.equal(await app().locator('.quorum').count(), 0);
+    await more(app);
     await button(app, 'c1: Put x = 1').click();
     const seen = new Set();
     for (let step = 0; step < 80 && !(seen.size && seen.has('')); step += 1) {

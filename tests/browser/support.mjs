@@ -114,6 +114,19 @@ export async function eventually(check) {
   }
 }
 
+/** Opens the controls behind *More*, unless they are open. The focus stays where it is. */
+export async function more(app) {
+  const opener = app().locator('#controls');
+  if ((await opener.getAttribute('aria-expanded')) === 'false') await opener.dispatchEvent('click');
+  await app().locator('#transport').waitFor();
+}
+
+/** Opens the inspector instead of the rules. The focus stays where it is. */
+export async function inspect(app) {
+  await app().locator('#tab-inspect').dispatchEvent('click');
+  await app().locator('#tab-inspect[aria-selected=true]').waitFor();
+}
+
 let launched;
 
 /** Ends the process if the browser crashes or a signal closes it. */
@@ -170,7 +183,7 @@ async function newUser(t, server, options, watch, cleanups) {
     expectProblem: (pattern) => watch.expected.push(pattern),
     received: () => page.evaluate(() => globalThis.received),
     post: (message) => page.evaluate((sent) => globalThis.send(sent), message),
-    fresh: (more = {}) => newUser(t, server, { ...options, ...more }, watch, cleanups),
+    fresh: (others = {}) => newUser(t, server, { ...options, ...others }, watch, cleanups),
     open: (where) => open(page, sandbox, url(where), where?.wait ?? true),
     axe: (rules, within) => axe(page, sandbox, isRecoloured(options) ? COLOUR_RULES : rules, within),
   };

@@ -1,7 +1,7 @@
 // Navigation in time: jumps by kind, node and mark, with keys, mouse and touch.
 
 import { playFor } from './clock.mjs';
-import { assert, eventually, test } from './support.mjs';
+import { assert, eventually, more, test } from './support.mjs';
 
 const state = (app) =>
   app().locator('#app').evaluate(({ dataset }) => ({
@@ -29,6 +29,7 @@ test('to the next event of the same kind and back, by key and by button',
     assert.ok(second.step > first.step);
     await page.keyboard.press('Shift+P');
     assert.deepEqual(await state(app), first);
+    await more(app);
     await app().locator('.jumps summary').click();
     await button(app, 'Next: Event of this kind: election timer').click();
     assert.deepEqual(await state(app), second);
@@ -47,6 +48,7 @@ test('to the next event of a node, the selected one or that of the present event
     await page.keyboard.press('n');
     assert.match(await currentEvent(app), /^n4/);
     const { step } = await state(app);
+    await more(app);
     await app().locator('.jumps summary').click();
     await button(app, 'Next: Event at n4').click();
     assert.ok((await state(app)).step > step);
@@ -93,18 +95,19 @@ for (const hasTouch of [false, true]) {
   test(`a mark shows its tooltip and seeks its event by ${hasTouch ? 'finger' : 'mouse'}`, { hasTouch },
     async ({ open, app, page }) => {
       await open({ hash: MINORITY });
-      const box = await app().locator('#marks path.fault').boundingBox();
+      const box = await app().locator('#marks path.fault').first().boundingBox();
       const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
       if (hasTouch) await page.touchscreen.tap(x, y);
       else await page.mouse.move(x, y);
       await app().getByRole('tooltip').getByText(/^Intervention, event \d+.*The network splits/).waitFor();
       if (!hasTouch) await page.mouse.click(x, y);
-      assert.match(await currentEvent(app), /partition/);
+      assert.match(await currentEvent(app), /The network splits/);
     });
 }
 
 test('a button and a key jump to the first violation', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-flaw-vote-not-persisted&t=500ms' });
+  await more(app);
   await app().getByRole('button', { name: /^Violated.*first violation, at event \d+/ }).click();
   const { step } = await state(app);
   assert.ok(step > 0);
@@ -112,6 +115,7 @@ test('a button and a key jump to the first violation', async ({ open, app, page 
   await page.keyboard.press('!');
   assert.equal((await state(app)).step, step);
   await open({ hash: '#/g/raft-first-election&t=1s' });
+  await more(app);
   assert.equal(await app().getByRole('button', { name: /first violation/ }).count(), 0);
   await page.keyboard.press('!');
   await app().getByText('No property is violated in the known part of the run.').first().waitFor();
@@ -122,7 +126,7 @@ test('the jump menu works on a phone', {
 }, async ({ open, app, page }) => {
   await open({ hash: MINORITY });
   const { step } = await state(app);
-  await button(app, 'Timeline').tap();
+  await button(app, 'More').tap();
   await app().locator('.jumps summary').tap();
   await button(app, 'Previous: Ten events').tap();
   assert.equal((await state(app)).step, step - 10);
@@ -134,6 +138,7 @@ test('the jump menu works on a phone', {
 
 test('the speeds reach from a hundredth to a hundredfold', async ({ open, app, page }) => {
   await open({ hash: MINORITY });
+  await more(app);
   const speeds = await app().locator('#speed option').allInnerTexts();
   assert.deepEqual([speeds[0], speeds[1], speeds.at(-1)], ['Narrated', '0.01×', '100×']);
   await app().locator('#speed').selectOption('0.01');
@@ -143,10 +148,7 @@ test('the speeds reach from a hundredth to a hundredfold', async ({ open, app, p
 });
 
 /** The number of captions that have appeared. */
-const captionNumber = async (app) => {
-  const label = await app().locator('.progress').getAttribute('aria-label');
-  return Number(/^Caption (\d+) of \d+$/.exec(label)[1]);
-};
+const captionNumber = (app) => app().locator('#app').getAttribute('data-caption').then(Number);
 const caption = (app) => app().locator('#narration p').innerText();
 
 test('the run holds at each caption, and goes on at once with Next or Space',
@@ -174,6 +176,7 @@ test('the run holds at each caption, and goes on at once with Next or Space',
 test('a caption ends after its reading time, unless it waits for the reader',
   { clock: { frameMs: 100 } }, async ({ open, app, page }) => {
     await open({ hash: '#/g/ping-first' });
+    await more(app);
     await app().getByRole('switch', { name: 'Wait for me' }).click();
     await button(app, 'Next').click();
     await app().locator('.countdown.full').waitFor();
@@ -188,16 +191,15 @@ test('a caption ends after its reading time, unless it waits for the reader',
 test('keys and buttons step by caption, and the scrubber marks captions', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election' });
   const time = () => app().locator('#app').getAttribute('data-time').then(Number);
-  const arrive = (count) => app().locator(`.progress[aria-label^="Caption ${count} "]`).waitFor();
+  const arrive = (count) => app().locator(`#app[data-caption="${count}"]`).waitFor();
   await page.keyboard.press(']');
   await arrive(2);
   await page.keyboard.press(']');
   await arrive(3);
   const third = await time();
-  await button(app, 'Previous caption').click();
+  await button(app, 'Back').click();
   await arrive(2);
   assert.ok((await time()) < third);
-  assert.equal(await app().locator('#marks path.says').count(), 3);
   const mark = await app().locator('#marks path.says').first().boundingBox();
   await page.mouse.click(mark.x + mark.width / 2, mark.y + mark.height / 2);
   await arrive(1);
@@ -223,10 +225,11 @@ for (const viewport of [{ width: 905, height: 700 }, { width: 390, height: 800 }
 
 test('the transport fits at every width, also with a violation', async ({ open, page }) => {
   await open({ hash: '#/g/raft-flaw-apply-twice' });
+  await more(() => page);
   while (!(await page.locator('.alarm').count())) await page.keyboard.press('Shift+ArrowRight');
   for (let width = 920; width <= 1440; width += 20) {
     await page.setViewportSize({ width, height: 720 });
-    const overflow = await page.locator('#transport').evaluate((bar) => bar.scrollWidth - bar.clientWidth);
+    const overflow = await page.locator('.control-bar').evaluate((bar) => bar.scrollWidth - bar.clientWidth);
     assert.equal(overflow, 0, `at ${width} px`);
   }
 });

@@ -19,19 +19,19 @@ impl Lab {
         let (mut branched, mut failed) = (false, None);
         let (mut done, mut written) = (Vec::new(), Vec::new());
         for action in actions {
-            let line = source::action_line(&action, self.player.session().names());
             match self.player.act(action.clone()) {
                 Ok(new) => branched |= new,
                 Err(why) => {
+                    let line = source::action_line(&action, self.player.session().names());
                     failed = Some(format!("{line}: {why}"));
                     break;
                 }
             }
-            done.push(line);
+            done.push(self.scene.teller.action(&action));
             written.extend(source::recorded_line(self.player.session(), &action));
         }
 
-        let what = done.join(", ");
+        let what = done.join(". ");
         if !done.is_empty() {
             self.player.comment();
             self.undo.remember(&what, checkpoint, draft);
@@ -56,5 +56,75 @@ impl Lab {
     pub(super) fn action_context(&self) -> Option<ActionContext> {
         let entry = crate::protocols::find(self.player.session().info().id)?;
         Some(ActionContext { entry, names: self.player.session().names() })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::player::command::{Command, WATCH_ONLY};
+    use crate::player::lab::testing::{SILENT, STORY};
+
+    #[test]
+    fn a_locked_run_refuses_actions() {
+        let mut lab = Lab::of(SILENT, "edit=0");
+        lab.take("crash n1");
+        assert_eq!(lab.player.text(), SILENT);
+        assert_eq!(lab.shell.notice.map(|notice| notice.text).as_deref(), Some(WATCH_ONLY));
+    }
+
+    #[test]
+    fn the_authors_captions_leave_after_an_action_and_after_the_end() {
+        let mut lab = Lab::of(STORY, "");
+        lab.seek_ms(501);
+        assert!(lab.scene.caption.iter().all(|caption| !caption.written));
+        lab.seek_ms(250);
+        assert_eq!(lab.caption(), "Second.");
+        lab.take("cut n1 > n3");
+        assert_eq!(lab.caption(), "The link from n1 to n3 is cut.");
+        lab.send(Command::Undo);
+        assert_eq!(lab.caption(), "Second.");
+    }
+
+    #[test]
+    fn the_caption_of_a_fault_leaves_when_the_fault_ends() {
+        let mut lab = Lab::of(&format!("{SILENT}at 230ms pause n3 for 40ms\n"), "");
+        lab.seek_ms(260);
+        assert_eq!(lab.caption(), "n3 pauses for 40ms.");
+        lab.seek_ms(280);
+        assert_eq!(lab.caption(), "");
+    }
+
+    #[test]
+    fn a_violation_says_what_happened_also_in_the_future() {
+        let mut lab = Lab::of(&format!("{SILENT}flaw answer_unasked\n"), "");
+        lab.seek_ms(125);
+        let sentence = "Answer 2 arrived, but no question has that number.";
+        assert_eq!(lab.caption(), sentence);
+        let event = lab.scene.event.clone().expect("an event");
+        lab.send(Command::Seek(0));
+        assert!(lab.scene.teller.details(&event).starts_with(sentence));
+    }
+
+    #[test]
+    fn captions_use_the_names_of_nodes() {
+        let mut lab = Lab::of(&format!("{SILENT}given n2 name Bob\n"), "");
+        lab.take("isolate n2");
+        assert_eq!(lab.caption(), "Bob is cut off.");
+    }
+
+    #[test]
+    fn no_action_of_the_library_is_told_as_its_line() {
+        for entry in crate::scenario::library::all() {
+            let lab = Lab::of(entry.text, "");
+            for done in &lab.player.session().setup().script {
+                let told = lab.scene.teller.action(&done.action);
+                let line = source::action_line(&done.action, lab.scene.names);
+                let is_typed =
+                    matches!(done.action, Action::Request { .. } | Action::Command { .. });
+                let is_plain = is_typed || !told.contains(['_', '>', '|', '=', '#']);
+                assert!(is_plain && told != line, "{}: {told}", entry.id);
+            }
+        }
     }
 }

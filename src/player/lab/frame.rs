@@ -1,7 +1,6 @@
 //! The passing of time: playback, and long work in slices.
 
 use super::Lab;
-use crate::player::describe;
 use crate::player::scene::Scene;
 use crate::sim::info::MarkKind;
 use crate::sim::memory;
@@ -121,6 +120,68 @@ impl Lab {
         }
         self.announced_at = now;
         let event = self.player.session_mut().event(mark.step)?;
-        Some(describe::sentence(&event, scene.info, scene.names))
+        Some(scene.teller.sentence(&event))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::player::command::Command;
+    use crate::player::lab::testing::{SILENT, STORY};
+
+    #[test]
+    fn a_fixed_speed_sets_the_virtual_time_and_the_end_stops_it() {
+        let mut lab = Lab::of(SILENT, "speed=0.5");
+        lab.send(Command::Toggle);
+        lab.advance(210.0);
+        assert_eq!(lab.ms(), 105);
+        lab.settle();
+        assert_eq!((lab.ms(), lab.scene.playing), (500, false));
+        assert!(!lab.advance(16.0).more, "a paused run needs no frames");
+    }
+
+    #[test]
+    fn a_caption_is_held_until_it_is_read() {
+        let mut lab = Lab::of(STORY, "");
+        lab.send(Command::Watch);
+        lab.advance(1_900.0);
+        assert_eq!((lab.ms(), lab.caption()), (0, "First."));
+        lab.settle();
+        assert_eq!((lab.ms(), lab.caption(), lab.scene.captions.ended), (500, "Third.", true));
+    }
+
+    #[test]
+    fn a_looped_run_starts_again() {
+        let mut lab = Lab::of(SILENT, "loop=1&speed=1");
+        lab.send(Command::Toggle);
+        lab.advance(600.0);
+        assert_eq!((lab.ms(), lab.scene.playing), (0, true));
+    }
+
+    #[test]
+    fn a_talk_goes_by_caption_and_knows_its_ends() {
+        let mut lab = Lab::of(STORY, "present=1");
+        assert!(!lab.player.can_turn(false));
+        for (forward, ms) in [(true, 150), (true, 350), (true, 500), (false, 350), (false, 150)] {
+            assert!(lab.player.can_turn(forward));
+            lab.send(Command::Turn(forward));
+            lab.settle();
+            assert_eq!(lab.ms(), ms);
+            assert_eq!(lab.player.can_turn(true), ms < 500);
+        }
+    }
+
+    #[test]
+    fn a_talk_without_captions_goes_by_mark() {
+        let mut lab = Lab::of(&format!("{SILENT}at 250ms crash n3\n"), "present=1");
+        let mut times = Vec::new();
+        while lab.player.can_turn(true) && times.len() < 10 {
+            lab.send(Command::Turn(true));
+            times.push(lab.ms());
+        }
+        assert!(times.ends_with(&[250, 500]), "{times:?}");
+        lab.send(Command::Turn(false));
+        assert_eq!(lab.ms(), 250);
     }
 }

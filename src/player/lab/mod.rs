@@ -8,18 +8,22 @@ mod perform;
 mod reader;
 mod script;
 mod stage;
+#[cfg(test)]
+mod testing;
+mod tune;
 mod undo;
 
 use std::rc::Rc;
 
 pub use self::frame::Frame;
 pub use self::reader::Reader;
+use self::tune::Untuned;
 use self::undo::Undo;
 use super::analysis::{self, Analyzer};
 use super::command::{Command, WATCH_ONLY};
 use super::describe;
 use super::effect::Effect;
-use super::panes::Dialog;
+use super::panes::{Dialog, Tab};
 use super::run::Player;
 use super::scene::Scene;
 use super::shell::{Notice, Shell, StageOnly};
@@ -36,6 +40,10 @@ pub struct Lab {
     scene: Rc<Scene>,
     /// The effects of the current command.
     effects: Vec<Effect>,
+    /// The text before knobs and switches changed it.
+    untuned: Option<Untuned>,
+    /// True if a selection has replaced the rules by the inspector.
+    left_rules: bool,
     /// Whether the user already knows where to find the branches.
     knows_branches: bool,
     /// Whether to continue playing when the open dialog closes.
@@ -53,6 +61,9 @@ impl Lab {
         let stage = StageState::new(shell.stage.plan, opened.tree.session(), &opened.source.lanes);
         shell.stage = StageOnly(Rc::new(stage));
         shell.pair = opened.tree.session().beside().is_some();
+        if shell.pair {
+            shell.tab = Tab::Compare;
+        }
         if let Some(text) = opened.remark {
             shell.notice = Some(Notice::new(text, false));
         }
@@ -79,6 +90,8 @@ impl Lab {
             undo: Undo::default(),
             scene,
             effects: Vec::new(),
+            untuned: None,
+            left_rules: false,
             knows_branches: false,
             resume: false,
             announced_at: 0.0,
@@ -192,9 +205,8 @@ impl Lab {
         }
         let session = self.player.session_mut();
         let (step, now) = (session.step_count(), session.now());
-        let (info, names) = (session.info(), session.names());
         let what = if step == 0 { None } else { session.event(step) };
-        let what = what.map(|event| describe::sentence(&event, info, names)).unwrap_or_default();
+        let what = what.map(|event| self.player.teller().sentence(&event)).unwrap_or_default();
         format!("Event {step}, {}. {what}", describe::clock(now))
     }
 }

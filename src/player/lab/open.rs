@@ -94,7 +94,7 @@ impl Lab {
         }
         if pair != self.shell.pair {
             self.shell.pair = pair;
-            self.shell.tab = if pair { Tab::Compare } else { Tab::Inspect };
+            self.shell.tab = if pair { Tab::Compare } else { Tab::Rules };
         }
         Rc::make_mut(&mut self.shell.fitting.0).survey(self.player.session());
         self.shell.lay_out();

@@ -26,6 +26,9 @@ impl Lab {
             Command::Continue | Command::Toggle => return self.toggle(),
             Command::Watch => return self.watch(),
             Command::NextCaption => return self.next_caption(),
+            Command::Turn(forward) if !player.can_turn(forward) => {}
+            Command::Turn(true) => player.turn_forward(),
+            Command::Turn(false) => return self.go(Player::turn_back),
             Command::RunOn => player.clear_stop_time(),
             Command::Speed(speed) => player.set_speed(speed),
             Command::Narrate => player.set_narrated(true),
@@ -49,6 +52,7 @@ impl Lab {
             // Changes of the run.
             Command::Act(action) => return self.act(vec![action]),
             Command::ActAll(actions) => return self.act(actions),
+            Command::Tune(setting) => return self.tune(&setting),
             Command::Undo => return Some(self.undo(true)),
             Command::Redo => return Some(self.undo(false)),
             Command::Script(input) => return self.edit_script(input),
@@ -78,7 +82,8 @@ impl Lab {
             }
 
             // The page around the run.
-            Command::Tab(tab) => shell.tab = tab,
+            Command::Tab(tab) => (shell.tab, self.left_rules) = (tab, false),
+            Command::Presenting(on) => self.set_presenting(on),
             Command::Dialog(dialog) => self.show_dialog(dialog),
             Command::Context(context) => (shell.context, shell.menu) = (context, MenuStyle::LIST),
             Command::Menu(context, style) => self.open_menu(context, style),
@@ -202,8 +207,28 @@ impl Lab {
         self.shell.context = None;
         self.shell.analysis.why = None;
         if what.is_some() {
-            self.shell.tab = Tab::Inspect;
+            self.inspect();
+        } else if std::mem::take(&mut self.left_rules) {
+            self.shell.tab = Tab::Rules;
         }
+    }
+
+    /// Opens the inspector. The rules return when the selection is cleared.
+    fn inspect(&mut self) {
+        self.left_rules |= self.shell.tab == Tab::Rules;
+        self.shell.tab = Tab::Inspect;
+    }
+
+    /// While presenting, the speaker sets the pace: each caption waits.
+    fn set_presenting(&mut self, on: bool) {
+        if std::mem::replace(&mut self.shell.presenting, on) == on {
+            return;
+        }
+        self.player.wait_at_captions(on || self.shell.reduced_motion);
+        if on {
+            self.player.set_narrated(true);
+        }
+        self.effects.push(Effect::Presenting(on));
     }
 
     fn select_next_message(&mut self) -> Option<String> {
@@ -211,13 +236,13 @@ impl Lab {
             return Some("No message is in flight.".into());
         };
         self.shell.selection = Some(next);
-        self.shell.tab = Tab::Inspect;
+        self.inspect();
         Some(self.scene.describe(next))
     }
 
     fn select_next_link(&mut self) -> Option<String> {
         self.shell.selection = next_link(&self.scene, self.shell.selection);
-        self.shell.tab = Tab::Inspect;
+        self.inspect();
         self.shell.selection.map(|link| self.scene.describe(link))
     }
 
@@ -275,4 +300,61 @@ fn next_link(scene: &Scene, selection: Option<Selection>) -> Option<Selection> {
     };
     let link = links.get(at).or_else(|| links.first())?;
     Some(Selection::Link(link.a, link.b))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::player::lab::testing::{SILENT, STORY};
+
+    #[test]
+    fn seeking_back_and_forth_gives_the_same_run() {
+        let mut lab = Lab::of(SILENT, "");
+        lab.seek_ms(325);
+        let (step, head) = (lab.scene.step, lab.scene.head);
+        assert_eq!((step, head), (9, 9), "three questions, with three events each");
+        lab.send(Command::Seek(step));
+        let digest = lab.scene.digest;
+        lab.send(Command::Step(-4));
+        assert_eq!((lab.scene.step, lab.scene.head, lab.ms()), (5, 9, 210));
+        lab.send(Command::End);
+        assert_eq!((lab.scene.step, lab.scene.digest), (step, digest));
+    }
+
+    #[test]
+    fn the_timeline_spans_the_scenario_and_keeps_what_lies_beyond() {
+        let mut lab = Lab::of(SILENT, "");
+        assert_eq!(lab.scene.end, 500_000);
+        lab.seek_ms(900);
+        lab.seek_ms(100);
+        assert_eq!(lab.scene.end, 900_000);
+    }
+
+    #[test]
+    fn a_dialog_pauses_the_run_until_it_closes() {
+        let mut lab = Lab::of(STORY, "");
+        for (dialog, resumes) in [(Dialog::Help, true), (Dialog::Share, false)] {
+            lab.send(Command::Watch);
+            lab.send(Command::Dialog(Some(dialog)));
+            assert!(!lab.scene.playing);
+            lab.send(Command::Dialog(None));
+            assert_eq!(lab.scene.playing, resumes);
+        }
+    }
+
+    #[test]
+    fn a_text_with_errors_leaves_the_run_alone() {
+        let mut lab = Lab::of(STORY, "");
+        lab.send(Command::OpenText("interleave 1\npong\n".into()));
+        assert_eq!((lab.shell.dialog, lab.player.text().as_str()), (Some(Dialog::Repair), STORY));
+    }
+
+    #[test]
+    fn the_rules_return_when_the_selection_is_cleared() {
+        let mut lab = Lab::of(SILENT, "");
+        lab.send(Command::Select(Some(Selection::Node(NodeId(1)))));
+        assert_eq!(lab.shell.tab, Tab::Inspect);
+        lab.send(Command::Select(None));
+        assert_eq!(lab.shell.tab, Tab::Rules);
+    }
 }

@@ -7,6 +7,7 @@ use super::Lab;
 use crate::diagram::trace::Trace;
 use crate::draw::{Drawing, stage};
 use crate::player::analysis::CheckedHistory;
+use crate::player::rules::{self, Occasion};
 use crate::player::run::Player;
 use crate::player::script::ParsedScript;
 use crate::player::source::Shared;
@@ -14,6 +15,7 @@ use crate::scenario::action::parse_action;
 use crate::sim::action::Action;
 use crate::sim::tally::Tally;
 use crate::sim::trace::Event;
+use crate::types::NodeId;
 
 /// Access to a run that can change neither the run nor its position.
 pub struct Reader<'a>(pub(super) &'a mut Lab);
@@ -30,6 +32,11 @@ impl Reader<'_> {
     /// The event of a step. `None` if it is unknown, or must be computed again first.
     pub fn event(&mut self, step: u64) -> Option<Rc<Event>> {
         self.0.player.session_mut().event(step)
+    }
+
+    /// The latest event in which a server has followed rules: this server, or any.
+    pub fn occasion(&mut self, server: Option<NodeId>) -> Option<Occasion> {
+        rules::latest(self.0.player.session_mut(), server)
     }
 
     /// A link to the run, to its start or to its current position.
@@ -84,5 +91,28 @@ impl Reader<'_> {
     pub fn action(&self, text: &str) -> Result<Action, String> {
         let context = self.0.action_context().ok_or("unknown protocol")?;
         parse_action(text, context).map_err(|error| error.text())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::player::lab::testing::SILENT;
+
+    #[test]
+    fn the_rules_of_the_latest_event_are_lit_unless_they_are_off() {
+        let lit = |text: &str, ms, server| {
+            let mut lab = Lab::of(text, "");
+            lab.seek_ms(ms);
+            let Occasion { groups, fired, .. } = lab.read().occasion(server)?;
+            Some((groups, fired.into_iter().map(|it| it.values).collect::<Vec<_>>()))
+        };
+        assert_eq!(lit(SILENT, 50, None), None);
+        assert_eq!(lit(SILENT, 125, None), Some((vec![2], vec!["answer to question 1".into()])));
+        assert_eq!(lit(SILENT, 125, Some(NodeId(1))), Some((vec![1], vec![String::new()])));
+        assert_eq!(
+            lit(&format!("{SILENT}flaw answer_unasked\n"), 115, None),
+            Some((vec![1], vec![]))
+        );
     }
 }

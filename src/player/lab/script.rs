@@ -118,11 +118,7 @@ impl Lab {
             }
         };
 
-        let at = self.player.position();
-        let left = self.player.replace(opened.tree, opened.source, true);
-        if let Some(at) = at {
-            self.player.seek_position(at);
-        }
+        let left = self.player.replace_here(opened);
         self.shell.script.draft = ran;
         self.undo.remember_edit(left);
         self.adapt_to_run();

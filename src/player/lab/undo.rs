@@ -116,3 +116,54 @@ impl Lab {
         shell.undo = UndoLabels { back: draft.or(last(&undo.done)), forth: last(&undo.undone) };
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::player::command::Command;
+    use crate::player::lab::testing::SILENT;
+    use crate::player::script::Input;
+
+    #[test]
+    fn undo_and_redo_restore_text_and_digest() {
+        let mut lab = Lab::of(SILENT, "");
+        lab.seek_ms(250);
+        let before = (lab.player.text(), lab.scene.digest);
+        lab.take("crash n2");
+        let after = (lab.player.text(), lab.scene.digest);
+        assert!(after.0.contains("at 250ms crash n2") && after.1 != before.1);
+        assert_eq!(lab.shell.undo.back.as_deref(), Some("n2 crashes"));
+        lab.send(Command::Undo);
+        assert_eq!((lab.player.text(), lab.scene.digest), before);
+        lab.send(Command::Redo);
+        assert_eq!((lab.player.text(), lab.scene.digest), after);
+    }
+
+    #[test]
+    fn an_action_in_the_past_starts_a_branch_that_undo_keeps() {
+        let mut lab = Lab::of(SILENT, "");
+        lab.seek_ms(450);
+        lab.seek_ms(250);
+        lab.take("isolate n3");
+        let rows = |lab: &Lab| -> Vec<(String, bool)> {
+            lab.scene.branches.iter().map(|row| (row.label.to_string(), row.current)).collect()
+        };
+        assert_eq!(rows(&lab), [("original run".into(), false), ("n3 is cut off".into(), true)]);
+        lab.send(Command::Undo);
+        assert_eq!(rows(&lab), [("original run".into(), true), ("n3 is cut off".into(), false)]);
+        lab.send(Command::SwitchBranch(1));
+        assert!(lab.player.text().contains("isolate n3"));
+    }
+
+    #[test]
+    fn continued_typing_is_one_change() {
+        let mut lab = Lab::of(SILENT, "");
+        for nodes in ["nodes=4", "nodes=5"] {
+            let text = SILENT.replace("nodes=3", nodes);
+            lab.send(Command::Script(Input::Write(text.into(), (2, 1), false)));
+        }
+        assert_eq!(lab.scene.names.servers, 5);
+        lab.send(Command::Undo);
+        assert_eq!((lab.scene.names.servers, lab.shell.undo.back.clone()), (3, None));
+    }
+}

@@ -6,6 +6,7 @@
 mod narrator;
 mod playback;
 mod scene;
+mod talk;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -19,7 +20,8 @@ use super::query::Query;
 use super::scene::SharedNode;
 use super::script::ParsedScript;
 use super::seek::{BATCH_SIZE, Progress, Seek, Slice, Stage, prepare};
-use super::source::{Shared, Source};
+use super::source::{Opened, Shared, Source};
+use super::teller::Teller;
 use crate::scenario::limits::MAX_TIME;
 use crate::scenario::link::Position;
 use crate::sim::action::Action;
@@ -84,6 +86,10 @@ pub struct Player {
     /// The costs of both runs, and the earliest time of their next update.
     tallies: (f64, [Tally; 2]),
     script: Option<Rc<ParsedScript>>,
+    /// The words for the run, and the run that they belong to.
+    teller: Option<((u32, u32), Rc<Teller>)>,
+    /// The latest time that the run has reached, and the run.
+    furthest: ((u32, u32), Time),
     /// The number of runs so far.
     runs: u32,
     clock: fn() -> f64,
@@ -133,6 +139,8 @@ impl Player {
             delay_caches: Default::default(),
             tallies: Default::default(),
             script: None,
+            teller: None,
+            furthest: Default::default(),
             runs: 0,
             clock,
             seek: None,
@@ -186,6 +194,25 @@ impl Player {
         let stop_at = source.until.filter(|_| !same || self.stop_at.is_some());
         let source = Rc::new(source);
         self.restore(Checkpoint { tree: opened, source, labels: BTreeMap::default(), stop_at })
+    }
+
+    /// Replaces the run by a changed one, at the same moment. Returns a snapshot of the old run.
+    pub(super) fn replace_here(&mut self, opened: Opened) -> Checkpoint {
+        let at = self.position();
+        let left = self.replace(opened.tree, opened.source, true);
+        if let Some(at) = at {
+            self.seek_position(at);
+        }
+        left
+    }
+
+    /// Returns the words for the run.
+    pub(super) fn teller(&mut self) -> Rc<Teller> {
+        let (run, session) = (self.run(), self.tree.session());
+        match &self.teller {
+            Some((of, teller)) if *of == run && teller.knows(&session.verdicts()) => teller.clone(),
+            _ => self.teller.insert((run, Rc::new(Teller::new(session)))).1.clone(),
+        }
     }
 
     /// Clears caches that belong to the previous run.
@@ -348,7 +375,7 @@ impl Player {
     /// the end, and whether the run may be changed.
     pub fn follow(&mut self, query: &Query, reduced_motion: bool) {
         self.smooth = !reduced_motion;
-        self.wait_at_captions(reduced_motion);
+        self.wait_at_captions(reduced_motion || query.present);
         self.looped = query.looped;
         self.locked = !query.edit;
     }
@@ -435,7 +462,7 @@ impl Player {
         self.transition = None;
         self.seek = None;
         self.poster = false;
-        let label = super::source::action_line(&action, self.session().names());
+        let label = self.teller().action(&action);
         self.session().check_action(&action)?;
         self.round_time();
         let branched = self.tree.act(action)?;

@@ -7,7 +7,6 @@ use std::rc::Rc;
 use super::{MAX_RECOMPUTED, Player};
 use crate::narration::commentary::Commentary;
 use crate::narration::pacing::{self, Caption, Narrator, Progress};
-use crate::player::describe;
 use crate::player::scene::Captions;
 use crate::player::seek::{BATCH_SIZE, Slice, Stage};
 use crate::scenario::limits::MAX_TIME;
@@ -40,11 +39,11 @@ impl Player {
     /// Writes captions for the action that the user has just taken, and for its consequences.
     pub fn comment(&mut self) {
         let Some(event) = self.present_event() else { return };
+        let action = self.teller().sentence(&event);
         let (run, slice) = (self.session(), Slice::begin(self.clock));
         if run.setup().manual {
             return;
         }
-        let action = describe::sentence(&event, run.info(), run.names());
         let commentary = Commentary::new(run, &action, &|| slice.is_longer_than(LOOK_AHEAD_MS));
         self.narration.commentary = Some((self.version(), commentary));
         if self.playing {
@@ -66,6 +65,11 @@ impl Player {
     fn held_captions(&self) -> Vec<Caption> {
         let commentary = self.commentary().filter(|_| !self.narration.guided);
         [self.says(), commentary.map_or(&[], |commentary| &commentary.captions)].concat()
+    }
+
+    /// Returns the next caption at which playback holds.
+    pub(super) fn next_held_caption(&self) -> Option<Caption> {
+        pacing::next(&self.held_captions(), self.session().now()).cloned()
     }
 
     /// Returns how many captions have appeared.
@@ -138,9 +142,8 @@ impl Player {
             return self.replan();
         }
         let end = self.stop_at;
-        let captions = &self.held_captions();
-        let caption = pacing::next(captions, self.session().now());
-        let Some(to) = caption.map(|(at, _)| *at).or(end) else { return };
+        let caption = self.next_held_caption();
+        let Some(to) = caption.as_ref().map(|(at, _)| *at).or(end) else { return };
         let playing = self.playing;
         self.start_seek(vec![Stage::Time(to)]);
         if self.seeking() {
@@ -148,7 +151,7 @@ impl Player {
         }
         self.playing = playing;
         if let Some((_, text)) = caption.filter(|_| self.narrated()) {
-            self.narration.narrator.read(text);
+            self.narration.narrator.read(&text);
         }
     }
 

@@ -5,15 +5,16 @@ use std::rc::Rc;
 use super::{MAX_RECOMPUTED, Player, UPDATE_BACKOFF};
 use crate::draw::{self, scene::refresh};
 use crate::narration::commentary::Commentary;
-use crate::player::describe;
 use crate::player::scene::{BranchRow, Caption, Captions, Scene, SharedNode};
 use crate::player::seek::{BATCH_SIZE, Slice};
+use crate::player::teller::Teller;
 use crate::service::ServiceInfo;
 use crate::sim::session::{Mark, NodeSnapshot, Session};
 use crate::sim::tally::Tally;
-use crate::sim::trace::Event;
+use crate::sim::trace::{Event, EventKind};
 use crate::sim::tree::BranchId;
 use crate::sim::{explain, memory};
+use crate::types::Time;
 use crate::view::Panel;
 
 /// The digest covers the whole state. For a longer run it would take longer than a frame.
@@ -34,7 +35,8 @@ impl Player {
     pub fn scene(&mut self, service: &'static ServiceInfo) -> Scene {
         self.refresh_snapshots();
         let event = self.present_event();
-        let caption = self.caption();
+        let (teller, end) = (self.teller(), self.end_time());
+        let caption = self.caption(&teller);
         let captions = self.caption_state();
         let branches = self.branch_rows();
         let marks = self.marks();
@@ -55,11 +57,13 @@ impl Player {
                 playing.then_some(self.clock),
             );
             let cached = (&self.beside[..], &self.pictures[1].panels);
-            Rc::new(Scene { playing, ..lane_scene(run, service, title.clone(), cached) })
+            let teller = Rc::new(Teller::new(run));
+            Rc::new(Scene { playing, ..lane_scene(run, service, title.clone(), teller, cached) })
         });
         Scene {
             playing,
             poster,
+            end,
             seeking,
             locked,
             speed,
@@ -73,7 +77,13 @@ impl Player {
             digest,
             lane: session.lane(),
             beside,
-            ..lane_scene(session, service, title, (&self.snapshots, &self.pictures[0].panels))
+            ..lane_scene(
+                session,
+                service,
+                title,
+                teller,
+                (&self.snapshots, &self.pictures[0].panels),
+            )
         }
     }
 
@@ -94,6 +104,15 @@ impl Player {
         let end = (self.clock)();
         self.tallies = (end + UPDATE_BACKOFF * (end - begin), tallies.clone());
         tallies
+    }
+
+    /// The end of the scenario, or the latest time that the branch has reached beyond it.
+    fn end_time(&mut self) -> Time {
+        let run = self.tree.session();
+        let marked = run.marks().last().map_or(0, |mark| mark.at);
+        let before = if self.furthest.0 == self.run() { self.furthest.1 } else { marked };
+        self.furthest = (self.run(), before.max(run.now()));
+        self.furthest.1.max(self.source.until.unwrap_or(0))
     }
 
     /// The marks of the present branch. They only grow: most frames add none.
@@ -154,23 +173,31 @@ impl Player {
     }
 
     /// The author's caption at this time, or else a description of the last notable event.
-    fn caption(&mut self) -> Option<Caption> {
+    fn caption(&mut self, teller: &Teller) -> Option<Caption> {
         let now = self.session().now();
-        // After an intervention, the author's captions may no longer be true.
+        // The author's captions know neither the user's actions nor what follows the scenario's end.
         let script = &self.session().setup().script;
         let own = script.iter().any(|done| done.recorded && done.moment.at <= now);
-        let written = self.source.says.iter().rev().find(|(at, _)| *at <= now);
-        if let Some((_, text)) = written.filter(|_| !own) {
+        let written = self.source.says.iter().rfind(|(at, _)| *at <= now);
+        let is_true =
+            |(at, _): &&(Time, _)| !own && now <= self.source.until.unwrap_or(now).max(*at);
+        if let Some((_, text)) = written.filter(is_true) {
             return Some(Caption { text: text.clone(), written: true });
         }
-        let session = self.tree.session_mut();
-        let (info, names) = (session.info(), session.names());
-        let event = explain::latest(session);
+
+        let event = explain::latest(self.tree.session_mut());
         let covers = |span: &&Commentary| event.as_ref().is_none_or(|event| event.at <= span.until);
         let comments = self.commentary().filter(covers).map_or(&[][..], |span| &span.captions);
-        let text = match comments.iter().rfind(|(at, _)| *at <= now) {
-            Some((_, text)) => text.clone(),
-            None => describe::sentence(&*event?, info, names).into(),
+        let comment = comments.iter().rfind(|(at, _)| *at <= now);
+        // A fault or violation after the last comment is newer information.
+        let is_newer = |event: &Rc<Event>| {
+            let is_news = !event.broke.is_empty() || matches!(event.kind, EventKind::Action { .. });
+            comment.is_none_or(|(at, _)| is_news && event.at > *at)
+        };
+        let text = match event.filter(is_newer) {
+            Some(event) if explain::is_over(&event, self.session()) => return None,
+            Some(event) => teller.sentence(&event).into(),
+            None => comment?.1.clone(),
         };
         Some(Caption { text, written: false })
     }
@@ -208,6 +235,7 @@ fn lane_scene(
     session: &dyn Session,
     service: &'static ServiceInfo,
     title: Rc<str>,
+    teller: Rc<Teller>,
     (snapshots, pictures): (&[SharedNode], &Rc<Vec<Panel>>),
 ) -> Scene {
     let flags = &session.setup().params.flaws;
@@ -215,7 +243,9 @@ fn lane_scene(
     Scene {
         drawing: draw::Scene::new(session, title, snapshots.to_vec(), pictures.clone()),
         service,
+        teller,
         head: session.head(),
+        end: session.now(),
         playing: false,
         poster: false,
         seeking: false,

@@ -1,22 +1,19 @@
-//! The controls under the stage: the caption, the next step, and the full transport on request.
+//! The controls under the stage: the caption, one row of controls, and the rest behind *More*.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::player::describe;
 use crate::player::query::Controls;
 use crate::player::shell::Shell;
 use crate::protocols::{self, Family};
 use crate::ui::actions::suggestions::Suggestions;
 use crate::ui::caption::Caption;
-use crate::ui::components::button::IconButton;
-use crate::ui::hooks::browser;
 use crate::ui::state::store::View;
 use crate::ui::transport::Transport;
 use crate::ui::transport::playback::Playback;
-
-/// On a smaller page the transport is folded at first.
-const SMALL: &str = "(max-width: 900px), (max-height: 500px)";
+use crate::ui::transport::scrubber::Scrubber;
 
 /// Properties of [`ControlBar`].
 #[derive(Properties, PartialEq)]
@@ -34,15 +31,25 @@ pub struct ControlBarProps {
 pub fn ControlBar(props: &ControlBarProps) -> Html {
     let ControlBarProps { view, shell, guided } = props;
     let query = &shell.query;
-    let unfolded = use_state(|| !query.embed && !browser::media(SMALL));
+    let open = use_state(|| false);
     let toggle = {
-        let unfolded = unfolded.clone();
-        move |_| unfolded.set(!*unfolded)
+        let open = open.clone();
+        move |_| open.set(!*open)
     };
-    let controls = query.controls != Controls::None;
-    // Without captions to step through, the transport is always shown.
-    let foldable = *guided || view.captions.count > 0;
-    let open = !foldable || *unfolded;
+
+    let full = query.controls == Controls::Full;
+    let suggestions = html! {
+        if query.edit && !guided {
+            <Suggestions view={view.clone()} {full} chosen={query.tries.clone()} />
+        }
+    };
+    // A figure in another page invites the reader with one action, or with those of its author.
+    let invites = !query.tries.is_empty() || !full && !shell.presenting;
+    let (invitation, further) = match invites {
+        true => (suggestions, Html::default()),
+        false => (Html::default(), suggestions),
+    };
+
     let family = protocols::find(view.info.id).map_or(Family::Consensus, |entry| entry.family);
     html! {
         <section class="control-bar" aria-label="Story and time">
@@ -50,22 +57,29 @@ pub fn ControlBar(props: &ControlBarProps) -> Html {
                 <Caption caption={view.caption.clone()} playing={view.playing} begun={view.step > 0}
                     all={view.captions.all.clone()} family={family} />
             }
-            if controls {
+            if query.controls != Controls::None {
                 <div class="guide">
-                    <Playback view={view.clone()} />
-                    if query.edit && !guided {
-                        <Suggestions view={view.clone()} full={query.controls == Controls::Full}
-                            chosen={query.tries.clone()} />
+                    <Playback view={view.clone()} guided={*guided} />
+                    if query.shows("timeline", true) {
+                        <Scrubber view={view.clone()} />
                     }
-                    if foldable {
-                        <IconButton icon="controls" id="timeline" label="Timeline"
-                            controls="transport" expanded={*unfolded} onclick={toggle} />
-                    }
+                    <p class="clock" aria-hidden="true">
+                        <span id="clock">{describe::clock(view.now)}</span>
+                        <span class="total">{format!(" of {}", describe::seconds(view.end))}</span>
+                    </p>
+                    {invitation}
+                    <button type="button" id="controls" class="chip" aria-controls="transport"
+                        aria-expanded={open.to_string()} onclick={toggle}>
+                        {"More"}
+                    </button>
                 </div>
-                if open {
-                    <Transport view={view.clone()} selection={shell.selection}
-                        diagram={query.shows("diagram", !query.embed).then_some(shell.diagram.open)}
-                        timeline={query.shows("timeline", true)} />
+                if *open {
+                    <div class="further">
+                        <Transport view={view.clone()} selection={shell.selection}
+                            diagram={query.shows("diagram", !query.embed).then_some(shell.diagram.open)}
+                            timeline={query.shows("timeline", true)} />
+                        {further}
+                    </div>
                 }
             }
         </section>

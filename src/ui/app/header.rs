@@ -1,4 +1,4 @@
-//! The top of the page: the title, and the buttons for the whole page.
+//! The top of the page: the title, links to the site, and the buttons for the whole page.
 
 use std::rc::Rc;
 
@@ -10,9 +10,9 @@ use crate::player::panes::Dialog;
 use crate::player::query::Controls;
 use crate::player::shell::Shell;
 use crate::player::shell::{UndoLabel, UndoLabels};
-use crate::ui::components::button::IconButton;
+use crate::ui::components::button::{IconButton, SmallButton};
 use crate::ui::components::icons::icon;
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, presentation};
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// Properties of [`Header`].
@@ -24,12 +24,14 @@ pub struct HeaderProps {
     pub undo: UndoLabels,
     /// Whether the run may be changed.
     pub edit: bool,
+    /// Whether there are links to the rest of the site.
+    pub links: bool,
 }
 
 /// The header.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { title, undo, edit } = props;
+    let HeaderProps { title, undo, edit, links } = props;
     let store = use_store();
     let step = |icon, label, keys, what: &UndoLabel, command| {
         let title = what.as_ref().map(|what| AttrValue::from(format!("{label}: {what} ({keys})")));
@@ -46,27 +48,64 @@ pub fn Header(props: &HeaderProps) -> Html {
             </IconButton>
         }
     };
+    let brand = html! {
+        <>
+            <svg viewBox="0 0 24 24" width="24" height="24" aria-hidden="true">
+                <path d="M3 6c7 0 11 12 18 12M3 12h18M3 18c7 0 11-12 18-12" />
+            </svg>
+            {"Interleave"}
+        </>
+    };
+    // The laboratory as one file has no site around it.
+    let links = *links && !browser::root_attribute_is("data-alone", "1");
     html! {
         <header class="top">
-            <span class="brand">
-                <svg viewBox="0 0 24 24" width="24" height="24" aria-hidden="true">
-                    <path d="M3 6c7 0 11 12 18 12M3 12h18M3 18c7 0 11-12 18-12" />
-                </svg>
-                {"Interleave"}
-            </span>
+            if links {
+                <a class="brand" href="./" title="Home">{brand}</a>
+            } else {
+                <span class="brand">{brand}</span>
+            }
             <h1>{title.clone()}</h1>
+            if links {
+                <nav class="places" aria-label="Site">
+                    <a href="./#course">{"Course"}</a>
+                    <a href="./#systems">{"Systems"}</a>
+                </nav>
+            }
             <nav aria-label="Page">
-                if *edit {
-                    {step("undo", "Undo", "Control+Z", &undo.back, Command::Undo)}
-                    {step("redo", "Redo", "Control+Shift+Z", &undo.forth, Command::Redo)}
-                }
                 {opener("book", "library", "Scenarios", Dialog::Library)}
+                <IconButton icon="present" id="present" label="Present" keys="Shift+F" class="wide"
+                    onclick={store.on(Command::Presenting(true))}>
+                    <span aria-hidden="true">{"Present"}</span>
+                </IconButton>
                 if *edit {
                     {opener("share", "share", "Share", Dialog::Share)}
                 }
                 {opener("help", "help", "Help", Dialog::Help)}
+                if *edit {
+                    {step("undo", "Undo", "Control+Z", &undo.back, Command::Undo)}
+                    {step("redo", "Redo", "Control+Shift+Z", &undo.forth, Command::Redo)}
+                }
+                <ThemeSwitch />
             </nav>
         </header>
+    }
+}
+
+#[component]
+fn ThemeSwitch() -> Html {
+    let store = use_store();
+    let update = use_force_update();
+    let onclick = move |_| {
+        presentation::set_dark(!presentation::is_dark());
+        store.repaint();
+        update.force_update();
+    };
+    html! {
+        <button type="button" class="tool" role="switch" aria-label="Dark mode" title="Dark mode"
+            aria-checked={presentation::is_dark().to_string()} {onclick}>
+            {icon("moon")}
+        </button>
     }
 }
 
@@ -79,7 +118,7 @@ pub struct FrameHeaderProps {
     pub shell: Rc<Shell>,
 }
 
-/// The header of a page with few controls, as other pages embed it.
+/// The header of a page with few controls: in a frame, beside a lesson, or while presenting.
 #[component]
 pub fn FrameHeader(props: &FrameHeaderProps) -> Html {
     let FrameHeaderProps { view, shell } = props;
@@ -89,7 +128,16 @@ pub fn FrameHeader(props: &FrameHeaderProps) -> Html {
     html! {
         <header class="frame-head">
             <h1>{view.title.clone()}</h1>
-            <output class="clock" aria-hidden="true">{describe::clock(view.now)}</output>
+            if query.controls == Controls::None {
+                <output class="clock" aria-hidden="true">{describe::clock(view.now)}</output>
+            } else if shell.presenting && !query.present {
+                <SmallButton onclick={store.on(Command::Presenting(false))}>
+                    {"Stop presenting"}
+                </SmallButton>
+            } else if !shell.presenting && browser::root_attribute_is("data-place", "lesson") {
+                <IconButton icon="present" id="present" label="Present" keys="Shift+F"
+                    onclick={store.on(Command::Presenting(true))} />
+            }
             if query.controls == Controls::Min {
                 <IconButton icon="help" label="Help" title="Help (?)" opens_dialog={true}
                     onclick={store.on(Command::Dialog(Some(Dialog::Help)))} />

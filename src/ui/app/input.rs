@@ -13,11 +13,12 @@ use web_sys::{
 };
 use yew::TargetCast;
 
+use super::present;
 use crate::player::analysis;
 use crate::player::scene::Selection;
 use crate::player::stage::StageCommand;
 use crate::ui::components::files::open_file;
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, presentation};
 use crate::ui::host;
 use crate::ui::keys::{self, KeyAction};
 use crate::ui::stage::{pointer, selected_by};
@@ -33,6 +34,11 @@ pub fn listen(store: &Store) -> Vec<EventListener> {
         on(&document, "keydown", store, on_key),
         on(&document, "dragover", store, on_file),
         on(&document, "drop", store, on_file),
+        on(&document, "fullscreenchange", store, |store, _| {
+            if !presentation::is_full_screen() {
+                store.send(Command::Presenting(false));
+            }
+        }),
         on(&window, "hashchange", store, |store, _| {
             let fragment = browser::fragment();
             if fragment.len() > 1 {
@@ -122,6 +128,12 @@ fn on_key(store: &Store, event: &Event) {
     if inside.is_none() && browser::root_attribute_is("data-place", "home") {
         return;
     }
+    // A clicker must work wherever the focus is, but a knob keeps its arrows.
+    let is_knob = target.as_ref().is_some_and(|it| it.matches(".knob input").unwrap_or(false));
+    let is_free = !ctrl && !event.shift_key() && !(is_knob && event.key().starts_with("Arrow"));
+    if store.page().presenting && is_free && present::on_key(store, event) {
+        return event.prevent_default();
+    }
     let button = target.as_ref().is_some_and(|element| element.tag_name() == "BUTTON");
     if pointer::key(store, event, button) {
         return event.prevent_default();
@@ -191,6 +203,8 @@ fn perform(
                 store.send(Command::Analysis(analysis::Request::Why(None)));
             } else if model.shell.selection.is_some() {
                 store.send(Command::Select(None));
+            } else if model.shell.presenting && !model.shell.query.present {
+                store.send(Command::Presenting(false));
             } else {
                 return false;
             }

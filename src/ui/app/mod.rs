@@ -4,6 +4,7 @@ mod control_bar;
 mod dialogs;
 mod header;
 mod input;
+mod present;
 mod repair;
 mod side;
 
@@ -19,6 +20,7 @@ use super::components::button::{IconButton, SmallButton};
 use super::components::lanes::LaneHead;
 use super::hooks::browser;
 use super::host;
+use super::knobs::Knobs;
 use super::lesson::{LessonPane, Outcome};
 use super::progress::ProgressBar;
 use super::spacetime::SpaceTime;
@@ -65,8 +67,9 @@ pub fn App(props: &AppProps) -> Html {
     );
     use_effect(browser::focus_new_menu);
     let query = &shell.query;
-    let full = query.controls == Controls::Full;
-    let panels = !shell.tabs().is_empty();
+    let full = query.controls == Controls::Full && !shell.presenting;
+    // A frame shows the panels that its author has asked for, also on a slide.
+    let panels = !shell.tabs().is_empty() && (query.embed || !shell.presenting);
     let class = match (full, panels) {
         _ if lesson.is_some() => "app guided",
         (true, true) => "app",
@@ -80,9 +83,11 @@ pub fn App(props: &AppProps) -> Html {
                 data-timeline={if query.shows("timeline", true) { "1" } else { "0" }}
                 data-step={view.step.to_string()} data-head={view.head.to_string()}
                 data-time={view.now.to_string()} data-branches={view.branches.len().to_string()}
+                data-caption={view.captions.shown.to_string()}
                 data-digest={view.digest.map(|digest| format!("{digest:016x}"))}>
                 if full {
-                    <Header title={view.title.clone()} undo={shell.undo.clone()} edit={query.edit} />
+                    <Header title={view.title.clone()} undo={shell.undo.clone()} edit={query.edit}
+                        links={query.edit && query.links && !query.embed} />
                 }
                 if let Some(lesson) = lesson {
                     <LessonPane lesson={lesson.clone()} view={view.clone()}
@@ -96,6 +101,9 @@ pub fn App(props: &AppProps) -> Html {
                         <Stages model={model.clone()} />
                         <StageTools view={throttled.clone()} shell={shell.clone()} />
                     </section>
+                    if query.edit && query.shows("knobs", !query.embed) {
+                        <Knobs view={throttled.clone()} />
+                    }
                     if shell.diagram.open {
                         <SpaceTime view={throttled.clone()} shell={shell.clone()} />
                     }

@@ -13,6 +13,7 @@ use crate::ui::events::Events;
 use crate::ui::hooks::browser;
 use crate::ui::inspector::Inspector;
 use crate::ui::properties::PropertyList;
+use crate::ui::rules::Rules;
 use crate::ui::script::Script;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
@@ -77,6 +78,7 @@ fn warnings(store: &Store) -> Html {
 fn panel(store: &Store, tab: Tab, view: &View, shell: &Rc<Shell>) -> Html {
     let analysis = &shell.analysis;
     match tab {
+        Tab::Rules => html! { <Rules view={view.clone()} selection={shell.selection} /> },
         Tab::Compare => html! { <Compare view={view.clone()} /> },
         Tab::Inspect => html! {
             <Inspector view={view.clone()} selection={shell.selection} why={analysis.why.clone()} />

@@ -57,7 +57,7 @@ pub fn Clients(props: &ClientsProps) -> Html {
     let selected = selected.filter(|at| *at < history.calls.len());
     html! {
         <>
-            {verdict(&store, history)}
+            {verdict(&store, view, history)}
             if let Some(at) = selected {
                 {details(&store, view, &history.calls[at], findings[at])}
             }
@@ -133,7 +133,7 @@ fn request_button(store: &Store, view: &Scene) -> Html {
 }
 
 /// Whether some order of the calls explains the results, and why not.
-fn verdict(store: &Store, history: &CheckedHistory) -> Html {
+fn verdict(store: &Store, view: &Scene, history: &CheckedHistory) -> Html {
     let Some(judgement) = &history.verdict else {
         return html! {
             <p class="verdict open">{"Pause the run to check the history for consistency."}</p>
@@ -153,13 +153,13 @@ fn verdict(store: &Store, history: &CheckedHistory) -> Html {
     let relevant = wrong || !judgement.shown.is_empty();
     html! {
             <section class={classes!("verdict", class)} data-verdict={judgement.title()}>
-                <p><i class="dot" aria-hidden="true" />{headline}{hint}</p>
+                <p><i class="dot" aria-hidden="true" />{view.teller.retell(headline)}{hint}</p>
                 if !reasons.is_empty() {
                     <details open={relevant && reasons.len() <= UNFOLDED}>
                         <summary>{if wrong { "Explanation" } else { "Details" }}</summary>
                         <ol class="plain">
                             for reason in reasons {
-                                <li>{reason.trim_start()}</li>
+                                <li>{view.teller.retell(reason.trim_start())}</li>
                             }
                         </ol>
                     </details>
@@ -178,7 +178,7 @@ fn details(store: &Store, view: &Scene, call: &Call, finding: Finding) -> Html {
     let answered = end(call).and_then(|(_, step)| step);
     html! {
             <section class="picked" aria-label="Selected call">
-                <p>{format!("{} {}", view.name(call.client), describe_call(view, call, finding))}</p>
+                <p>{format!("{} {}", view.teller.name(call.client), describe_call(view, call, finding))}</p>
                 <div class="actions">
                     <SmallButton onclick={store.on(Command::Seek(call.called_step))}>
     {"Go to the call"}
@@ -201,7 +201,7 @@ fn row(store: &Store, view: &Scene, call: &Call, finding: Finding) -> Html {
     let seek = end(call).and_then(|(_, step)| step).unwrap_or(call.called_step);
     html! {
         <tr {class}>
-            <td>{view.name(call.client)}</td>
+            <td>{view.teller.name(call.client)}</td>
             <td>
                 <code>{&call.op}</code>
                 if call.attempts > 1 {

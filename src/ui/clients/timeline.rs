@@ -48,7 +48,7 @@ pub fn timeline(
             style={format!("--lanes:{lanes}")}>
             <div class="lanes" aria-hidden="true">
                 for client in &clients {
-                    <b>{view.name(*client)}</b>
+                    <b>{view.teller.name(*client)}</b>
                 }
             </div>
             <div class="time" style={format!("height:{:.1}px", axis.height())}>
@@ -100,7 +100,7 @@ impl Axis {
         let marks = marks.filter(|mark| mark.kind == MarkKind::Fault && mark.at >= begin);
         for mark in marks.take(INTERVENTIONS) {
             let event = store.read(|player| player.event(mark.step));
-            let text = event.map(|event| describe::short(&event, view.names));
+            let text = event.map(|event| view.teller.short(&event));
             axis.add(mark.at, mark.step, text);
         }
         axis.add(view.now, view.step, None);

@@ -33,6 +33,8 @@ const ICONS: &[(&str, &str)] = &[
     ("open", "M14 4h6v6h-2V7.4l-7.3 7.3-1.4-1.4L16.6 6H14zM4 6h6v2H6v10h10v-4h2v6H4z"),
     ("undo", "M9 4v4h5a6 6 0 0 1 0 12H8v-2h6a4 4 0 0 0 0-8H9v4L3 9z"),
     ("redo", "M15 4v4h-5a6 6 0 0 0 0 12h6v-2h-6a4 4 0 0 1 0-8h5v4l6-5z"),
+    ("present", "M3 4h18v13h-8v2h4v2H7v-2h4v-2H3zm2 2v9h14V6zm5 1.5l5 3-5 3z"),
+    ("moon", "M11 3a7.5 7.5 0 0 0 10 10A9 9 0 1 1 11 3z"),
     ("flag", "M6 3h2v1h10l-2.5 4L18 12H8v9H6z"),
     (
         "ring",
@@ -64,7 +66,6 @@ const ICONS: &[(&str, &str)] = &[
     ("in", "M5 11h6V5h2v6h6v2h-6v6h-2v-6H5z"),
     ("fit", "M4 4h6v2H6v4H4zM14 4h6v6h-2V6h-4zM4 14h2v4h4v2H4zM18 14h2v6h-6v-2h4z"),
     ("rift", "M12 1l-3 6 5 4-5 5 3 7h2l-3-7 5-5-5-4 3-6zM2 10h4v2H2zM18 10h4v2h-4z"),
-    ("controls", "M4 7h9v2H4zM15 5h2v2h3v2h-3v2h-2zM4 15h3v-2h2v6H7v-2H4zM11 15h9v2h-9z"),
     (
         "tools",
         "M6 10a2 2 0 1 1 0 4 2 2 0 0 1 0-4zm6 0a2 2 0 1 1 0 4 2 2 0 0 1 0-4zm6 0a2 2 0 1 1 0 \

@@ -9,3 +9,4 @@ pub mod icons;
 pub mod lanes;
 pub mod menu;
 pub mod modal;
+pub mod switch;

@@ -43,7 +43,7 @@ pub fn FilterBar(props: &FilterBarProps) -> Html {
             <select id="find-node" aria-label="Node" onchange={on_node}>
                 <option selected={filter.node.is_none()}>{"All nodes"}</option>
                 for node in view.names.all() {
-                    <option selected={filter.node == Some(node)}>{view.name(node)}</option>
+                    <option selected={filter.node == Some(node)}>{view.teller.name(node)}</option>
                 }
             </select>
             <select id="find-kind" aria-label="Kind" onchange={on_kind}>

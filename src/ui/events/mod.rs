@@ -14,7 +14,7 @@ use yew::prelude::*;
 use crate::player::analysis::{Filter, Request};
 use crate::player::describe;
 use crate::player::scene::Scene;
-use crate::sim::info::Info;
+use crate::player::teller::Teller;
 use crate::sim::navigate::Kind;
 use crate::sim::trace::{self, EventKind};
 use crate::types::NodeNames;
@@ -72,7 +72,7 @@ pub fn Events(props: &EventsProps) -> Html {
                 }
                 <ol start={(range.start + 1).to_string()} style={format!("height:{height:.1}px")}>
                     for (place, event) in events(&store, filter, range) {
-                        <Row key={event.step} event={event.clone()} info={view.info}
+                        <Row key={event.step} event={event.clone()} teller={view.teller.clone()}
                             names={view.names} top={place as f64 * ROW + shift}
                             present={event.step.cmp(&view.step)} />
                     }
@@ -164,7 +164,7 @@ fn empty(store: &Store, view: &Scene, filter: &Filter, searched: u64) -> Html {
         text += &format!(" of the kind “{}”", describe::kind(filter.kind, view.info));
     }
     if let Some(node) = filter.node {
-        text += &format!(" at {}", view.name(node));
+        text += &format!(" at {}", view.teller.name(node));
     }
     if !filter.text.trim().is_empty() {
         text += &format!(" with “{}”", filter.text.trim());
@@ -182,7 +182,7 @@ fn empty(store: &Store, view: &Scene, filter: &Filter, searched: u64) -> Html {
 #[derive(Properties)]
 struct RowProps {
     event: Rc<trace::Event>,
-    info: &'static Info,
+    teller: Rc<Teller>,
     names: NodeNames,
     /// The distance from the top of the list, in pixels.
     top: f64,
@@ -194,6 +194,7 @@ impl PartialEq for RowProps {
     /// An event never changes, and its run has one protocol and the same nodes all along.
     fn eq(&self, other: &RowProps) -> bool {
         Rc::ptr_eq(&self.event, &other.event)
+            && Rc::ptr_eq(&self.teller, &other.teller)
             && self.top == other.top
             && self.present == other.present
     }
@@ -202,7 +203,7 @@ impl PartialEq for RowProps {
 /// An event. A click goes there; the present one can be explained.
 #[component]
 fn Row(props: &RowProps) -> Html {
-    let RowProps { event, info, names, top, present } = props;
+    let RowProps { event, teller, names, top, present } = props;
     let store = use_store();
     let step = event.step;
     let kind = match &event.kind {
@@ -227,8 +228,8 @@ fn Row(props: &RowProps) -> Html {
                 title={format!("Event {step}, {}", describe::exact(event.at))}
                 onclick={store.on(Command::Seek(step))}>
                 <span class="at">{describe::clock(event.at)}</span>
-                <span class="what">{describe::short(event, *names)}</span>
-                <span class="notes">{describe::details_line(event, info, *names)}</span>
+                <span class="what">{teller.short(event)}</span>
+                <span class="notes">{teller.details(event)}</span>
             </button>
             if present {
                 <button type="button" class="small why" aria-keyshortcuts="Q"

@@ -1,4 +1,4 @@
-//! The help: keys, settings, and what the shapes of the picture mean.
+//! The help: keys, settings, and how to read the picture.
 
 use yew::prelude::*;
 
@@ -8,18 +8,17 @@ use super::state::store::{Command, use_store};
 const ABOUT: &str = "A real protocol runs on a simulated network. Watch it, break it, step back and \
                      try something else. Every run can be repeated exactly and shared as a link.";
 
-const PICTURE: [&str; 8] = [
-    "The shape and letter of a node show its role: a hexagon leads, a diamond is a candidate, a \
-     circle follows, a square is a client.",
-    "The badge shows the latest number that the node knows. Log entries and messages with the same \
-     number have the same colour.",
-    "The arc around a node shows how much time its timer has left.",
-    "Requests are round, replies are diamonds, and a red rim marks a refusal. A lost message bursts \
-     where it was lost.",
-    "Log entries with a solid rim above the line are committed. Dashed ones may still be lost.",
-    "A crack through the picture is a partition. Each side has its own tint.",
-    "An outline around nodes is a quorum in progress. It closes when enough nodes have answered.",
-    "Drag a node, or use its menu, to move it. This changes the picture, not the run.",
+const PICTURE: [&str; 7] = [
+    "A card shows a node: its name, its role, and the values that matter. A dashed value may still \
+     be undone.",
+    "A message says what it carries. Select it to see its name in the paper and all its fields.",
+    "A partition moves the nodes into islands.",
+    "Press a node, a link or a message to see what you can do to it.",
+    "The Rules tab lights the rules that a server has just followed. Switch a rule off to see why \
+     it exists.",
+    "A slider or switch repeats the run with the new value. The author's captions return when all \
+     values are back.",
+    "Drag a node to move it. This changes the picture, not the run.",
 ];
 
 /// Properties of [`Help`].

@@ -3,4 +3,5 @@
 pub mod browser;
 pub mod frames;
 pub mod number;
+pub mod presentation;
 pub mod scroll;

@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{KeyboardEvent, MessageEvent};
+use web_sys::{KeyboardEvent, MessageEvent, Window};
 
 use self::message::{get, limited, post_to, short};
 use self::updates::{Sent, Watched};
@@ -88,6 +88,9 @@ pub fn report(lesson: &str, step: usize, task: &str, right: bool) {
 pub fn forward_key(event: &KeyboardEvent) {
     let Some(host) = HOST.with(|host| host.borrow().clone()) else { return };
     let key = event.key();
+    if let Some(deck) = deck().filter(|_| key == "Escape") {
+        let _ = deck.focus();
+    }
     let way = match &*key {
         "Escape" | "PageUp" => Some("up"),
         "PageDown" => Some("down"),
@@ -101,6 +104,20 @@ pub fn forward_key(event: &KeyboardEvent) {
         ("shiftKey", event.shift_key().into()),
     ];
     host.post(if way.is_some() { "leave" } else { "key" }, &fields);
+}
+
+/// Hands the keys back to the slides around the page, and turns one. In reveal.js the page does that
+/// itself; any other page gets the key.
+pub fn turn_slide(event: &KeyboardEvent, forward: bool) {
+    let Some(deck) = deck() else { return forward_key(event) };
+    let method = if forward { "next" } else { "prev" };
+    let _ = deck.focus();
+    let _ = deck.post_message(&format!(r#"{{"method":"{method}","args":[]}}"#).into(), "*");
+}
+
+/// The embedding page, if it has told `boot.js` that this frame is on a slide of reveal.js.
+fn deck() -> Option<Window> {
+    browser::window()?.parent().ok()?.filter(|_| browser::root_attribute_is("data-slide", "1"))
 }
 
 impl Host {

@@ -9,7 +9,6 @@ use web_sys::HtmlElement;
 use super::Host;
 use super::message::post_to;
 use crate::lesson::judge::Condition;
-use crate::player::describe;
 use crate::player::scene::Scene;
 use crate::types::NodeNames;
 use crate::ui::hooks::browser;
@@ -157,7 +156,7 @@ impl Host {
                     ("simTimeUs", (event.at as f64).into()),
                     ("node", node.map_or(JsValue::NULL, JsValue::from)),
                     ("cause", event.cause.map_or(JsValue::NULL, |cause| (cause as f64).into())),
-                    ("text", describe::sentence(&event, scene.info, scene.names).into()),
+                    ("text", scene.teller.sentence(&event).into()),
                 ],
             );
         }
@@ -207,7 +206,7 @@ impl Host {
         // In a narrow frame, two runs stand below each other.
         let least = if self.store.scene().beside.is_some() { 560.0 } else { 240.0 };
         let mut height = (f64::from(width) * 0.5625).clamp(least, 560.0);
-        for part in [".top", ".frame-head", ".control-bar", ".side"] {
+        for part in [".top", ".frame-head", ".knobs", ".control-bar", ".side"] {
             let part = document.query_selector(part).ok().flatten();
             let Some(part) = part.and_then(|part| part.dyn_into::<HtmlElement>().ok()) else {
                 continue;

@@ -55,7 +55,7 @@ fn direction(
     let order = if conditions.fifo { "as sent" } else { "any" };
     html! {
         <>
-            <h3>{format!("{} → {}", view.name(from), view.name(to))}</h3>
+            <h3>{format!("{} → {}", view.teller.name(from), view.teller.name(to))}</h3>
             if !view.locked {
                 {actions(store, this_way(from, to, link))}
             }

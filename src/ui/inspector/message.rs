@@ -55,7 +55,7 @@ pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
             <Header kind={text}>{content.kind}</Header>
             <p class="state">
                 {node_button(&store, view, name.from)}{" → "}
-                {node_button(&store, view, flight.to)}{format!(" · {}", content.summary)}
+                {node_button(&store, view, flight.to)}{format!(" · {}", view.teller.retell(&content.summary))}
             </p>
             if let Some(doc) = doc {
                 <p class="doc">{doc.doc}</p>
@@ -64,7 +64,7 @@ pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
             <h3>{"Delivery"}</h3>
             {table(rows)}
             <h3>{"Content"}</h3>
-            {fields(&content.fields, &[], None, view.names)}
+            {fields(&content.fields, &[], None, view)}
         </article>
     }
 }

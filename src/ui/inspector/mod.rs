@@ -13,8 +13,9 @@ use yew::prelude::*;
 
 use crate::player::analysis::Why;
 use crate::player::choices::Choice;
+use crate::player::describe;
 use crate::player::scene::{Scene, Selection};
-use crate::types::{NodeId, NodeNames};
+use crate::types::NodeId;
 use crate::ui::components::button::IconButton;
 use crate::ui::components::icons::DurableMark;
 use crate::ui::state::store::{Command, Store, View, use_store};
@@ -99,7 +100,7 @@ fn node_button(store: &Store, view: &Scene, node: NodeId) -> Html {
     html! {
         <button type="button" class="link"
             onclick={store.on(Command::Select(Some(Selection::Node(node))))}>
-            {view.name(node)}
+            {view.teller.name(node)}
         </button>
     }
 }
@@ -119,7 +120,8 @@ fn table(rows: impl IntoIterator<Item = (&'static str, Html)>) -> Html {
 
 /// Fields by the names of the paper. `before` holds the fields before the present event, and
 /// `lights` what to highlight on the stage for those that have changed.
-fn fields(now: &[Field], before: &[Field], lights: Option<&str>, names: NodeNames) -> Html {
+fn fields(now: &[Field], before: &[Field], lights: Option<&str>, view: &Scene) -> Html {
+    let show = |field: &Field| view.teller.retell(&field.value.show(view.names));
     let rows = now.iter().map(|field| {
         let old = before.iter().find(|old| old.name == field.name);
         (field, old.filter(|old| old.value != field.value))
@@ -132,15 +134,15 @@ fn fields(now: &[Field], before: &[Field], lights: Option<&str>, names: NodeName
                         class={old.map(|_| "changed")}
                         data-lights={old.and(lights).map(str::to_string)}>
                         <th scope="row" title={field.name}>
-                            {field.paper}
+                            {describe::words(field.paper)}
                             if field.durable {
                                 <DurableMark />
                             }
                         </th>
                         <td>
-                            {field.value.show(names)}
+                            {show(field)}
                             if let Some(old) = old {
-                                {was(old.value.show(names))}
+                                {was(show(old))}
                             }
                         </td>
                     </tr>

@@ -10,7 +10,6 @@ use crate::player::scene::{Scene, Selection};
 use crate::sim::session::{NodeSnapshot, TimerSnapshot};
 use crate::sim::trace::Event;
 use crate::types::NodeId;
-use crate::ui::figure::node_shape;
 use crate::ui::panel_view::PanelView;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
@@ -35,9 +34,13 @@ pub fn NodeDetails(props: &NodeDetailsProps) -> Html {
     let lights = event.map(|event| describe::highlight_targets(event, view.names));
     let lights = lights.as_deref();
     let old_fields = before.map_or(&[][..], |before| &before.view.fields);
+    let name = view.teller.name(*node);
+    // A scenario refers to a named node by its id.
+    let id = if name == snapshot.name { String::new() } else { format!("{}, ", snapshot.name) };
+    let kind = id + &describe::words(snapshot.view.role);
     html! {
         <article class="inspect" data-inspect={snapshot.name.clone()}>
-            <Header kind={snapshot.view.role}>{node_shape(snapshot)}{&snapshot.name}</Header>
+            <Header {kind}>{name}</Header>
             <p class="state">
                 if !snapshot.up {
                     <b class="chip-down">{"crashed"}</b>
@@ -45,7 +48,7 @@ pub fn NodeDetails(props: &NodeDetailsProps) -> Html {
                 if snapshot.paused {
                     <b class="chip-paused">{"paused"}</b>
                 }
-                {&snapshot.view.headline}
+                {view.teller.retell(&snapshot.view.headline)}
             </p>
             if let Some(role) = role {
                 <p class="doc">{role.doc}</p>
@@ -55,9 +58,9 @@ pub fn NodeDetails(props: &NodeDetailsProps) -> Html {
                 {last_event(&store, view, event)}
             }
             <h3>{"State"}</h3>
-            {fields(&snapshot.view.fields, old_fields, lights, view.names)}
+            {fields(&snapshot.view.fields, old_fields, lights, view)}
             for quorum in &snapshot.view.quorums {
-                <p class="gathered">{describe::gathered(quorum, view.names)}</p>
+                <p class="gathered">{view.teller.retell(&describe::gathered(quorum, view.names))}</p>
             }
             {panels(snapshot, before, lights)}
             {timers(view, snapshot, before, lights)}
@@ -71,7 +74,7 @@ fn last_event(store: &Store, view: &Scene, event: &Event) -> Html {
     html! {
         <p class="just">
             <b>{"Last event: "}</b>
-            {describe::sentence(event, view.info, view.names)}{" "}
+            {view.teller.sentence(event)}{" "}
             <button type="button" class="link" aria-keyshortcuts="Q"
                 onclick={store.on(Command::Analysis(Request::Why(Some(event.step))))}>
                 {"Why?"}
@@ -144,7 +147,7 @@ fn timer_row(
     html! {
         <tr key={name} title={known.map(|known| known.doc)} class={changed.then_some("changed")}
             data-lights={lights.filter(|_| changed).map(str::to_string)}>
-            <th scope="row">{name}</th>
+            <th scope="row">{describe::words(name)}</th>
             <td>
                 {match now {
                     Some(timer) => format!("fires at {}", describe::clock(timer.due_at)),
@@ -165,7 +168,7 @@ fn clocks(view: &Scene, snapshot: &NodeSnapshot) -> Html {
     }
     let counts = view.names.all().zip(&snapshot.vector);
     let vector: Vec<String> =
-        counts.map(|(node, count)| format!("{}:{count}", view.name(node))).collect();
+        counts.map(|(node, count)| format!("{}:{count}", view.teller.name(node))).collect();
     let mut rows = vec![
         ("local clock", html! { local }),
         ("Lamport clock", html! { snapshot.lamport }),

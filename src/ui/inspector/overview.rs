@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use crate::draw::network::message::Letters;
 use crate::draw::network::partition;
 use crate::player::describe;
 use crate::player::form::{FormCommand, Subject};
@@ -11,7 +10,6 @@ use crate::player::scene::{LinkPair, Scene, Selection};
 use crate::scenario::Document;
 use crate::sim::session::NodeSnapshot;
 use crate::ui::components::button::SmallButton;
-use crate::ui::figure::role_shape;
 use crate::ui::panel_view::PanelView;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
@@ -91,14 +89,14 @@ fn nodes(store: &Store, view: &Scene) -> Html {
             </thead>
             <tbody>
                 for snapshot in &view.nodes {
-                    {node(store, snapshot)}
+                    {node(store, view, snapshot)}
                 }
             </tbody>
         </table>
     }
 }
 
-fn node(store: &Store, snapshot: &NodeSnapshot) -> Html {
+fn node(store: &Store, view: &Scene, snapshot: &NodeSnapshot) -> Html {
     let role = match snapshot.view.role {
         _ if !snapshot.up => "crashed".to_string(),
         role if snapshot.paused => format!("{role}, paused"),
@@ -113,12 +111,12 @@ fn node(store: &Store, snapshot: &NodeSnapshot) -> Html {
             <th scope="row">
                 <button type="button" class="link"
                     onclick={store.on(Command::Select(Some(Selection::Node(snapshot.id))))}>
-                    {&snapshot.name}
+                    {view.teller.name(snapshot.id)}
                 </button>
             </th>
-            <td>{role}</td>
-            <td>{&snapshot.view.headline}</td>
-            <td>{timers.join(", ")}</td>
+            <td>{describe::words(&role)}</td>
+            <td>{view.teller.retell(&snapshot.view.headline)}</td>
+            <td>{describe::words(&timers.join(", "))}</td>
         </tr>
     }
 }
@@ -141,7 +139,7 @@ fn conditions(view: &Scene) -> Html {
     html! {
         <ul class="plain">
             for line in lines {
-                <li>{line}</li>
+                <li>{view.teller.retell(&line)}</li>
             }
         </ul>
     }
@@ -176,8 +174,8 @@ fn messages(store: &Store, view: &Scene) -> Html {
                     <li key={flight.name.text(view.names)}>
                         <button type="button" class="link" onclick={store.on(
                             Command::Select(Some(Selection::Message(flight.name))))}>
-                            {format!("{} {} → {}", flight.kind, view.name(flight.name.from),
-                                view.name(flight.to))}
+                            {format!("{} {} → {}", flight.kind, view.teller.name(flight.name.from),
+                                view.teller.name(flight.to))}
                         </button>
                         <span class="num">
                             {match flight.due_at {
@@ -204,44 +202,38 @@ impl PartialEq for LegendProps {
     }
 }
 
-/// The protocol's roles, messages and timers, with their shapes on the stage.
+/// The protocol's roles, messages and timers.
 #[component]
 fn Legend(props: &LegendProps) -> Html {
     let LegendProps { view } = props;
     let info = view.info;
-    let glyphs = Letters::new(info);
-    let mut messages: Vec<(&str, bool, &str)> =
-        info.messages.iter().map(|kind| (kind.id, kind.reply, kind.doc)).collect();
+    let mut messages: Vec<(&str, &str)> =
+        info.messages.iter().map(|kind| (kind.id, kind.doc)).collect();
     if view.names.clients > 0 {
-        messages.push(("Request", false, "The request of a client."));
-        messages.push(("Reply", true, "The answer to a client."));
+        messages.push(("Request", "The request of a client."));
+        messages.push(("Reply", "The answer to a client."));
     }
     html! {
         <>
             <h3>{"Nodes"}</h3>
             <dl class="legend">
                 for role in info.roles {
-                    <dt>{role_shape(role.tone)}{role.id}</dt>
+                    <dt>{describe::words(role.id)}</dt>
                     <dd>{role.doc}</dd>
                 }
             </dl>
             <h3>{"Messages"}</h3>
             <dl class="legend">
-                for (id, reply, doc) in messages {
-                    <dt>
-                        <i class={classes!("glyph", reply.then_some("reply"))} aria-hidden="true">
-                            <b>{glyphs.letter(id)}</b>
-                        </i>
-                        {id}
-                    </dt>
+                for (id, doc) in messages {
+                    <dt>{id}</dt>
                     <dd>{doc}</dd>
                 }
             </dl>
             if !info.timers.is_empty() {
-                <h3>{"Timers, the arcs around a node"}</h3>
+                <h3>{"Timers"}</h3>
                 <dl class="legend">
                     for timer in info.timers {
-                        <dt>{timer.id}</dt>
+                        <dt>{describe::words(timer.id)}</dt>
                         <dd>{timer.doc}</dd>
                     }
                 </dl>

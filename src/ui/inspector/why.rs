@@ -88,7 +88,7 @@ fn causes(store: &Store, view: &Scene, events: &[Rc<Event>]) -> Html {
 /// An event of the chain, and how its cause, which follows, led to it.
 fn cause(store: &Store, view: &Scene, event: &Event) -> Html {
     let cause = event.cause.and_then(|step| store.read(|player| player.event(step)));
-    let details = describe::details_line(event, view.info, view.names);
+    let details = view.teller.details(event);
     html! {
         <li>
             {entry(store, view, event)}
@@ -96,7 +96,7 @@ fn cause(store: &Store, view: &Scene, event: &Event) -> Html {
                 <p class="told">{details}</p>
             }
             if let Some(cause) = cause {
-                <p class="how">{describe::because(&cause, event, view.names)}</p>
+                <p class="how">{view.teller.retell(&describe::because(&cause, event, view.names))}</p>
             }
         </li>
     }
@@ -110,7 +110,7 @@ fn entry(store: &Store, view: &Scene, event: &Event) -> Html {
             data-lights={describe::highlight_targets(event, view.names)}
             onclick={store.on(Command::Seek(event.step))}>
             <span class="at">{describe::clock(event.at)}</span>
-            <span>{describe::short(event, view.names)}</span>
+            <span>{view.teller.short(event)}</span>
         </button>
     }
 }

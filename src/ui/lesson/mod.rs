@@ -115,7 +115,8 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
             </div>
             <nav class="lesson-nav" aria-label="Lesson">
                 if progress.step > 0 {
-                    <button type="button" class="small" onclick={go(progress.step - 1)}>{"Back"}</button>
+                    <button type="button" id="lesson-back" class="small"
+                        onclick={go(progress.step - 1)}>{"Back"}</button>
                 }
                 if !progress.last() {
                     <button type="button" id="lesson-next"

@@ -29,7 +29,10 @@ pub fn PropertyList(props: &PropertyListProps) -> Html {
         <>
             if !view.flaws.is_empty() {
                 <p class="remark">
-                    {"This run has a deliberate flaw: "}<code>{view.flaws.join(", ")}</code>
+                    <b>{"This run has a deliberate flaw."}</b>
+                    for flaw in view.info.flaws.iter().filter(|flaw| view.flaws.contains(&flaw.id)) {
+                        {" "}{flaw.doc}
+                    }
                 </p>
             }
             {first_violation(&store, view)}
@@ -125,9 +128,10 @@ fn property(store: &Store, view: &Scene, verdict: &Verdict) -> Html {
 /// The reason of a finding, with links to its event and its nodes.
 fn reason(store: &Store, view: &Scene, finding: &Finding) -> Html {
     let Finding { step, at, .. } = *finding;
+    let because = view.teller.reason(&finding.because);
     html! {
             <>
-                <p class="because">{&finding.because}</p>
+                <p class="because">{because}</p>
                 <div class="actions">
                     <SmallButton onclick={store.on(Command::Seek(step))}>
     {format!("Event {step}, {}", describe::clock(at))}
@@ -136,8 +140,8 @@ fn reason(store: &Store, view: &Scene, finding: &Finding) -> Html {
     {"Why?"}
     </SmallButton>
                     for &node in &finding.nodes {
-                        <SmallButton label={format!("Inspect {}", view.name(node))} onclick={store.on(Command::Select(Some(Selection::Node(node))))}>
-    {view.name(node)}
+                        <SmallButton label={format!("Inspect {}", view.teller.name(node))} onclick={store.on(Command::Select(Some(Selection::Node(node))))}>
+    {view.teller.name(node)}
     </SmallButton>
                     }
                 </div>

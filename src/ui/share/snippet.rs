@@ -19,7 +19,7 @@ pub enum Kind {
     Picture,
     /// A frame in JSX, which Docusaurus reads in Markdown.
     Mdx,
-    /// A frame that reveal.js loads with its slide.
+    /// A frame that reveal.js loads with its slide, and that takes its turn with the keys.
     Reveal,
     /// A cell of a Jupyter notebook.
     Notebook,
@@ -49,13 +49,15 @@ pub const CONTROLS: &[&str] = &["min", "full", "none"];
 /// The panels that a frame can show beside its stage, with their names in an address.
 pub const PANELS: &[(&str, &str)] = &[
     ("none", ""),
+    ("rules", "rules"),
+    ("parameters", "knobs"),
     ("state of the nodes", "state"),
     ("events", "log"),
     ("space-time diagram", "diagram"),
     ("properties", "properties"),
     ("clients", "clients"),
     ("script", "script"),
-    ("all", "state,log,properties,clients,compare,branches,script"),
+    ("all", "rules,knobs,state,log,properties,clients,compare,branches,script"),
 ];
 /// The spans of a sequence diagram, each of which ends at the present moment.
 pub const SPANS: &[(&str, Option<Time>)] = &[
@@ -127,6 +129,9 @@ impl Format {
         }
         if self.readers > 0 {
             framed.push_str("&edit=0");
+        }
+        if self.kind == Kind::Reveal {
+            framed.push_str("&present=1");
         }
         if let Some(at) = self.poster {
             framed.push_str(&format!("&poster={}", Span(at)));

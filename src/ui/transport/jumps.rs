@@ -24,7 +24,7 @@ pub struct JumpsProps {
 pub fn Jumps(props: &JumpsProps) -> Html {
     let JumpsProps { view, selection } = props;
     let store = use_store();
-    let node = node_of(view, *selection).map_or("this node".into(), |node| view.name(node));
+    let node = node_of(view, *selection).map_or("this node".into(), |node| view.teller.name(node));
     let kind = view.event.as_ref().map(|event| describe::kind(Kind::of(event), view.info));
     let kind = kind.unwrap_or_else(|| "this kind".to_string());
     let by = |jump| [Command::Jump(jump, false), Command::Jump(jump, true)];

@@ -6,10 +6,12 @@
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::player::analysis::{Jump, marks};
+use crate::player::analysis::Jump;
 use crate::player::describe;
 use crate::player::scene::Scene;
+use crate::sim::action::{Action, Scheduled};
 use crate::sim::info::MarkKind;
+use crate::sim::session;
 use crate::types::Time;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
@@ -50,21 +52,44 @@ fn shape_of(kind: MarkKind) -> Shape {
 
 #[derive(Clone, PartialEq)]
 struct Mark {
-    step: u64,
-    /// The time, if it is not that of the event.
-    at: Option<Time>,
+    at: Time,
+    /// Its event, or the last one before it. `None` if the run has not been computed that far.
+    step: Option<u64>,
     shape: Shape,
     /// The text, if it does not come from the event.
     text: Option<String>,
 }
 
-/// Returns every mark: captions, those of the run, and the places where branches left it.
-fn all(view: &Scene) -> Vec<Mark> {
+impl Mark {
+    fn of(mark: &session::Mark) -> Mark {
+        Mark { at: mark.at, step: Some(mark.step), shape: shape_of(mark.kind), text: None }
+    }
+
+    /// Returns how far along the scrubber it stands, from 0 to 1.
+    fn share(&self, view: &Scene) -> f64 {
+        (self.at as f64 / view.end.max(1) as f64).min(1.0)
+    }
+
+    /// The command that goes there.
+    fn seek(&self) -> Command {
+        let step = self.step.filter(|_| self.shape != CAPTION);
+        step.map_or(Command::SeekTime(self.at), Command::Seek)
+    }
+}
+
+/// Returns the marks of the run: all but those of the clients' calls.
+fn marks(view: &Scene) -> impl Iterator<Item = &session::Mark> {
+    view.marks.iter().filter(|mark| mark.kind != MarkKind::Client)
+}
+
+/// Returns every mark: those of the run, the faults to come, captions, and where branches leave.
+fn all(store: &Store, view: &Scene) -> Vec<Mark> {
     let every = marks(view).count() / MAX_MARKS + 1;
-    let of_run = marks(view).enumerate().filter_map(|(at, (step, kind))| {
-        let kept = (at + 1) % every == 0 || matches!(kind, MarkKind::Fault | MarkKind::Violation);
-        kept.then(|| Mark { step, at: None, shape: shape_of(kind), text: None })
+    let of_run = marks(view).enumerate().filter_map(|(at, mark)| {
+        let rare = matches!(mark.kind, MarkKind::Fault | MarkKind::Violation);
+        (rare || (at + 1) % every == 0).then(|| Mark::of(mark))
     });
+
     let current = view.branches.iter().find(|row| row.current).map(|row| row.id);
     let forks = view.branches.iter().filter_map(|row| {
         let text = match () {
@@ -72,21 +97,40 @@ fn all(view: &Scene) -> Vec<Mark> {
             () if row.current => format!("this branch begins: {}", row.label),
             () => return None,
         };
-        Some(Mark { step: row.from?, at: None, shape: FORK, text: Some(text) })
+        let step = row.from?;
+        let at = if step == 0 { 0 } else { store.read(|run| run.event(step))?.at };
+        Some(Mark { at, step: Some(step), shape: FORK, text: Some(text) })
     });
-    let captions = view.captions.all.iter().zip(&*view.captions.steps);
-    let captions = captions.map(|((at, text), step)| Mark {
-        step: *step,
-        at: Some(*at),
+
+    let captions = view.captions.all.iter().take(view.captions.count).enumerate();
+    let captions = captions.map(|(place, (at, text))| Mark {
+        at: *at,
+        step: view.captions.steps.get(place).copied(),
         shape: CAPTION,
         text: Some(text.to_string()),
     });
-    captions.chain(of_run).chain(forks).collect()
+    captions.chain(planned(store, view)).chain(of_run).chain(forks).collect()
 }
 
-/// Returns how far along the scrubber an event stands, from 0 to 1.
-fn share(step: u64, view: &Scene) -> f64 {
-    step as f64 / view.head.max(1) as f64
+/// Returns the faults of the scenario that the run has not reached yet.
+fn planned(store: &Store, view: &Scene) -> Vec<Mark> {
+    let known = view.marks.last().filter(|_| view.head > 0).map(|mark| mark.at);
+    let is_fault = |action: &Action| match action {
+        Action::Request { .. } | Action::Command { .. } => false,
+        Action::Deliver(_) | Action::Fire { .. } => !view.manual,
+        _ => true,
+    };
+    store.read(|run| {
+        let ahead = run.session().setup().script.iter().filter(|done| {
+            let at = done.moment.at;
+            Some(at) > known && (view.now..=view.end).contains(&at) && is_fault(&done.action)
+        });
+        let mark = |done: &Scheduled| {
+            let text = Some(view.teller.action(&done.action));
+            Mark { at: done.moment.at, step: None, shape: FAULT, text }
+        };
+        ahead.take(MAX_MARKS).map(mark).collect()
+    })
 }
 
 /// Properties of [`Marks`].
@@ -103,14 +147,12 @@ pub fn Marks(props: &MarksProps) -> Html {
     let store = use_store();
     // The mark under the pointer.
     let read = use_state_eq(|| None::<Mark>);
-    let shown = all(view);
+    let shown = all(&store, view);
     let count = marks(view).count();
-    let passed = marks(view).filter(|(step, _)| *step <= view.step);
+    let passed = marks(view).filter(|mark| mark.step <= view.step);
     let (passed, last) = passed.fold((0, None), |(count, _), mark| (count + 1, Some(mark)));
     let text = match last {
-        Some((step, kind)) => {
-            describe(&store, view, &Mark { step, at: None, shape: shape_of(kind), text: None })
-        }
+        Some(mark) => describe(&store, view, &Mark::of(mark)),
         None if count == 0 => "No marks yet".to_string(),
         None => format!("Before the first of {count}"),
     };
@@ -120,7 +162,7 @@ pub fn Marks(props: &MarksProps) -> Html {
             let strip: Element = event.target_dyn_into::<Element>()?.closest(".marks").ok()??;
             let bounds = strip.get_bounding_client_rect();
             let at = (f64::from(event.client_x()) - bounds.left()).clamp(0.0, bounds.width());
-            let away = |mark: &Mark| (share(mark.step, &view) * bounds.width() - at).abs();
+            let away = |mark: &Mark| (mark.share(&view) * bounds.width() - at).abs();
             // The topmost mark takes precedence.
             let near = shown.iter().rev().filter(|mark| away(mark) <= REACH);
             near.min_by(|one, other| away(one).total_cmp(&away(other))).cloned()
@@ -135,7 +177,7 @@ pub fn Marks(props: &MarksProps) -> Html {
         move |event: MouseEvent| {
             let mark = nearest(&event);
             if let Some(mark) = &mark {
-                store.send(mark.at.map_or(Command::Seek(mark.step), Command::SeekTime));
+                store.send(mark.seek());
             }
             read.set(mark);
         }
@@ -145,7 +187,7 @@ pub fn Marks(props: &MarksProps) -> Html {
         move |_| read.set(None)
     };
     let tip = read.as_ref().filter(|mark| shown.contains(mark)).map(|mark| {
-        let at = share(mark.step, view) * 100.0;
+        let at = mark.share(view) * 100.0;
         html! {
             <p class="tip" role="tooltip" style={format!("--at:{at:.1}%")}>
                 {describe(&store, view, mark)}
@@ -154,6 +196,7 @@ pub fn Marks(props: &MarksProps) -> Html {
     });
     let onkeydown = move |event: KeyboardEvent| {
         let forward = match event.key().as_str() {
+            _ if store.page().presenting => return,
             "ArrowRight" | "ArrowUp" => true,
             "ArrowLeft" | "ArrowDown" => false,
             _ => return,
@@ -170,7 +213,7 @@ pub fn Marks(props: &MarksProps) -> Html {
                 {onkeydown} {onclick} {onmousemove} {onmouseleave}>
                 <svg width="100%" height="12" aria-hidden="true">
                     for mark in &shown {
-                        <svg style="overflow:visible" x={format!("{:.1}%", share(mark.step, view) * 100.0)}>
+                        <svg style="overflow:visible" x={format!("{:.1}%", mark.share(view) * 100.0)}>
                             {draw(mark.shape)}
                         </svg>
                     }
@@ -188,12 +231,12 @@ fn draw(shape: Shape) -> Html {
 /// Returns what happened at a mark, in words.
 fn describe(store: &Store, view: &Scene, mark: &Mark) -> String {
     let Mark { step, at, shape, text } = mark;
-    let event = store.read(|player| player.event(*step));
-    let at = at.or_else(|| Some(event.as_ref()?.at));
-    let at = at.map_or(String::new(), |at| format!(", {}", describe::clock(at)));
-    let text =
-        text.clone().or_else(|| Some(describe::sentence(event.as_ref()?, view.info, view.names)));
-    format!("{}, event {step}{at}: {}", shape.name, text.unwrap_or_default())
+    let text = text.clone().or_else(|| {
+        let event = store.read(|run| run.event((*step)?))?;
+        Some(view.teller.sentence(&event))
+    });
+    let step = step.map_or(String::new(), |step| format!(", event {step}"));
+    format!("{}{step}, {}: {}", shape.name, describe::clock(*at), text.unwrap_or_default())
 }
 
 /// The legend of the shapes.

@@ -1,18 +1,18 @@
-//! Transport controls: step, seek, and the speed. The play button is in [`playback`].
+//! The controls of time. [`playback`] and [`scrubber`] are always in sight; this file has those
+//! behind *More*: single events, jumps and the speed.
 
 mod jumps;
 mod marks;
 pub mod playback;
+pub mod scrubber;
 
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use self::jumps::Jumps;
-use self::marks::Marks;
 use super::components::button::IconButton;
 use super::components::icons::icon;
 use super::state::store::{Command, View, use_store};
-use crate::player::describe;
 use crate::player::run::SPEEDS;
 use crate::player::scene::Captions;
 use crate::player::scene::Selection;
@@ -30,7 +30,7 @@ pub struct TransportProps {
     pub selection: Option<Selection>,
     /// Whether the space-time diagram is open; `None` if the page has none.
     pub diagram: Option<bool>,
-    /// Whether there is a scrubber.
+    /// Whether the events are counted.
     pub timeline: bool,
 }
 
@@ -58,11 +58,9 @@ pub fn Transport(props: &TransportProps) -> Html {
                 </span>
                 {button("end", "To the last known event", "End", view.step == view.head, Command::End)}
             </div>
-            <output id="clock" class="clock" aria-hidden="true">{describe::clock(view.now)}</output>
             if *timeline {
-                <Scrubber view={view.clone()} />
                 <span class="count" aria-hidden="true">
-                    <b>{view.step}</b>{format!(" / {}", view.head)}
+                    {"Event "}<b>{view.step}</b>{format!(" of {}", view.head)}
                 </span>
             }
             if let Some(step) = view.violation() {
@@ -135,36 +133,4 @@ fn Speed(props: &SpeedProps) -> Html {
             </label>
         </>
     }
-}
-
-#[derive(Properties, PartialEq)]
-struct ScrubberProps {
-    view: View,
-}
-
-/// The scrubber: a native range over the events, with marks above it.
-#[component]
-fn Scrubber(props: &ScrubberProps) -> Html {
-    let ScrubberProps { view } = props;
-    let store = use_store();
-    let oninput = move |event: InputEvent| {
-        let range: HtmlInputElement = event.target_unchecked_into();
-        if let Ok(step) = range.value().parse() {
-            store.send(Command::Seek(step));
-        }
-    };
-    html! {
-        <div class="scrubber">
-            <Marks view={view.clone()} />
-            <input type="range" id="scrubber" min="0" step="1" aria-label="Position"
-                max={view.head.to_string()} value={view.step.to_string()}
-                aria-valuetext={format!("event {} of {}, {}", view.step, view.head, seconds(view.now))}
-                {oninput} />
-        </div>
-    }
-}
-
-/// A time for screen readers: `1.8 s`.
-fn seconds(at: u64) -> String {
-    format!("{}.{} s", at / 1_000_000, at % 1_000_000 / 100_000)
 }

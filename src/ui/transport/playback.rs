@@ -1,66 +1,47 @@
-//! The basic controls: next caption, play and pause, and the progress through the captions.
+//! The basic controls: *Back*, *Play* and *Next*.
 
 use yew::prelude::*;
 
-use crate::player::analysis::Jump;
 use crate::player::scene::Captions;
-use crate::ui::components::button::IconButton;
-use crate::ui::components::icons::icon;
 use crate::ui::state::store::{Command, View, use_store};
-
-/// With more captions than this, numbers take the place of the dots.
-const DOTS: usize = 12;
 
 /// Properties of [`Playback`].
 #[derive(Properties, PartialEq)]
 pub struct PlaybackProps {
     /// The run.
     pub view: View,
+    /// True beside a lesson, whose own *Back* and *Next* go from step to step.
+    #[prop_or_default]
+    pub guided: bool,
 }
 
-/// *Next*, play and pause, and the progress through the captions.
+/// *Back* and *Next* go by caption, or by event in a run without captions.
 #[component]
 pub fn Playback(props: &PlaybackProps) -> Html {
-    let PlaybackProps { view } = props;
+    let PlaybackProps { view, guided } = props;
     let store = use_store();
-    let Captions { count, shown, .. } = view.captions;
-    let (face, play) = if view.playing { ("pause", "Pause") } else { ("play", "Play") };
-    let has_captions = count > 0;
-    if view.poster {
-        return html! {
-            <div class="steps" role="group" aria-label="Story">
-                <button type="button" id="play" class="next" title="Play from the start (Space)"
-                    aria-keyshortcuts="K Space" onclick={store.on(Command::Toggle)}>
-                    {"Play"}{icon("play")}
-                </button>
-            </div>
-        };
-    }
+    let by_caption = view.captions.count > 0 || view.captions.hold.is_some();
+    let (back, title, at_start) = match view.captions.count > 0 {
+        true => (Command::Turn(false), "Previous caption ([)", view.now == 0),
+        false => (Command::Step(-1), "Previous event (←)", view.step == 0),
+    };
+    // The picture of a frame that has not started offers only to start.
+    let steps = !guided && !view.poster;
+    let play = if view.playing { "Pause" } else { "Play" };
     html! {
         <div class="steps" role="group" aria-label="Story">
-            if has_captions {
-                <IconButton icon="up" class="previous" label="Previous caption" keys="["
-                    disabled={view.now == 0}
-                    onclick={store.on(Command::Jump(Jump::Caption, false))} />
+            if steps {
+                <button type="button" id="back" class="chip" {title}
+                    aria-disabled={at_start.then_some("true")} onclick={store.on(back)}>
+                    {"Back"}
+                </button>
             }
-            if has_captions || view.captions.hold.is_some() {
-                <Next captions={view.captions.clone()} />
-            }
-            <button type="button" id="play" aria-label={play} title={format!("{play} (K)")}
-                class={classes!("tool", "play", has_captions.then_some("secondary"))}
+            <button type="button" id="play" class="chip play" title={format!("{play} (K)")}
                 aria-keyshortcuts="K Space" onclick={store.on(Command::Toggle)}>
-                {icon(face)}
+                {play}
             </button>
-            if has_captions {
-                <span class="progress" role="img" aria-label={format!("Caption {shown} of {count}")}>
-                    if count <= DOTS {
-                        for place in 0..count {
-                            <i class={(place < shown).then_some("told")} />
-                        }
-                    } else {
-                        {format!("{shown} / {count}")}
-                    }
-                </span>
+            if steps {
+                <Next captions={view.captions.clone()} {by_caption} more={view.more} />
             }
         </div>
     }
@@ -69,6 +50,9 @@ pub fn Playback(props: &PlaybackProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct NextProps {
     captions: Captions,
+    by_caption: bool,
+    /// Whether there is a further event.
+    more: bool,
 }
 
 /// The *Next* button. While a caption is held, a ring around it shows the time that is left.
@@ -85,16 +69,16 @@ fn Next(props: &NextProps) -> Html {
             </svg>
         }
     });
-    let (text, title) = match ended {
-        true => ("Replay", "Start again"),
-        false => ("Next", "Go on to the next caption (Space)"),
+    let (text, title, command) = match (props.by_caption, ended) {
+        (true, true) => ("Replay", "Start again", Command::NextCaption),
+        (true, false) => ("Next", "Go on to the next caption (Space)", Command::NextCaption),
+        (false, _) => ("Next", "Next event (→)", Command::Step(1)),
     };
     html! {
-        <button type="button" id="next" class="next" {title}
-            onclick={store.on(Command::NextCaption)}>
+        <button type="button" id="next" class="chip" {title} onclick={store.on(command)}
+            aria-disabled={(!props.by_caption && !props.more).then_some("true")}>
             {countdown}
             {text}
-            {icon(if ended { "undo" } else { "play" })}
         </button>
     }
 }

@@ -6,7 +6,7 @@ use crate::player::analysis::Request;
 use crate::player::effect::Effect;
 use crate::player::panes::Tab;
 use crate::ui::crash_screen;
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, presentation};
 use crate::ui::state::script::{TEXT, scroll_into_view, scroll_suggestions};
 
 impl Store {
@@ -23,6 +23,12 @@ impl Store {
                 browser::set_title(&run.source().title);
                 crash_screen::set_scenario(run.text());
             }),
+            Effect::Presenting(on) => {
+                presentation::mark(on);
+                presentation::set_full_screen(on);
+                // The button that had the focus is gone.
+                browser::later(0.0, move || browser::focus(if on { "play" } else { "present" }));
+            }
             Effect::CloseDialog => browser::close_dialog(),
             Effect::Focus(id) => browser::later(0.0, || browser::focus(id)),
             Effect::ClearHighlights => browser::later(0.0, || browser::highlight(None)),

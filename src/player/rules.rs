@@ -1,0 +1,50 @@
+//! Which of the protocol's rules a server has just followed.
+
+use std::rc::Rc;
+
+use crate::sim::rules::{self, Fired, Trigger};
+use crate::sim::session::Session;
+use crate::sim::trace::Event;
+use crate::types::NodeId;
+
+/// The number of recent events among which an occasion is searched.
+const RECENT: u64 = 200;
+
+/// An event in which a server has followed rules.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Occasion {
+    /// The event.
+    pub event: Rc<Event>,
+    /// The indices of the groups whose rules have fired, or else of those that it has triggered.
+    pub groups: Vec<usize>,
+    /// The rules that have fired. A rule that a flaw switches off never does.
+    pub fired: Vec<Fired>,
+}
+
+/// Returns the latest occasion up to the present position: at one server, or at any.
+pub fn latest(run: &mut dyn Session, server: Option<NodeId>) -> Option<Occasion> {
+    let (step, names) = (run.step_count(), run.names());
+    (step.saturating_sub(RECENT) + 1..=step).rev().find_map(|step| {
+        let event = run.event(step)?;
+        let at_client = event.node.is_some_and(|node| names.is_client(node));
+        let is_wanted = !at_client && (server.is_none() || event.node == server);
+        is_wanted.then(|| occasion(run, event))?
+    })
+}
+
+fn occasion(run: &dyn Session, event: Rc<Event>) -> Option<Occasion> {
+    let all = run.rules();
+    let flaws = run.info().flaws.iter().zip(&run.setup().params.flaws);
+    let active: Vec<&str> = flaws.filter(|(_, on)| **on).map(|(flaw, _)| flaw.id).collect();
+    let mut fired = rules::fired(all, &event);
+    fired.retain(|it| !all[it.group].rules[it.rule].flaws.iter().any(|id| active.contains(id)));
+
+    let mut groups: Vec<usize> = fired.iter().map(|it| it.group).collect();
+    groups.dedup();
+    if groups.is_empty() {
+        // The server has found no rule to apply.
+        let matches = |trigger: &Trigger| *trigger != Trigger::Any && trigger.matches(&event);
+        groups.extend((0..all.len()).filter(|group| all[*group].on.iter().any(matches)));
+    }
+    (!groups.is_empty()).then_some(Occasion { event, groups, fired })
+}

@@ -1,0 +1,102 @@
+//! Knobs and switches: changes of one parameter or flaw in the text of a run.
+
+use super::run::Player;
+use crate::protocols;
+use crate::scenario::lex::lex;
+use crate::scenario::revise::HeadPlace;
+use crate::scenario::{Document, LANES, parse};
+use crate::sim::info::{Knob, ParamKind, ParamValue};
+
+/// A change of the selected run.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Setting {
+    /// Give a parameter a value, as a scenario writes it.
+    Param(&'static str, String),
+    /// Switch a flaw on or off.
+    Flaw(&'static str, bool),
+}
+
+/// A knob with the values that it can take in a run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Dial {
+    /// The parameter.
+    pub param: &'static str,
+    /// Its name for readers.
+    pub label: &'static str,
+    /// The values with which the scenario is valid, in rising order.
+    pub stops: Vec<ParamValue>,
+    /// The index of the present value.
+    pub at: usize,
+}
+
+/// Returns the knobs of the selected run that have more than one valid value.
+pub fn dials(player: &Player) -> Vec<Dial> {
+    let knobs = protocols::find(player.session().info().id).map_or(&[][..], |entry| entry.knobs);
+    let document = without_story(&Document::parse(&player.text()));
+    knobs.iter().filter_map(|knob| dial(player, &document, knob)).collect()
+}
+
+fn dial(player: &Player, document: &Document, knob: &Knob) -> Option<Dial> {
+    let run = player.session();
+    let index = run.info().params.iter().position(|param| param.name == knob.param)?;
+    let present = run.setup().params.values[index];
+    let offered = match run.info().params[index].kind {
+        ParamKind::Flag { .. } => &["off", "on"],
+        ParamKind::Choice { words } if knob.stops.is_empty() => words,
+        _ => knob.stops,
+    };
+
+    let accepted = |stop: &&str| {
+        let changed = apply(player, document, &Setting::Param(knob.param, stop.to_string()));
+        let scenario = parse(&changed.to_string()).scenario?;
+        Some(scenario.lanes().nth(player.lane())?.setup.params.values[index])
+    };
+    let mut stops: Vec<ParamValue> = offered.iter().filter_map(accepted).collect();
+    let at = stops.iter().position(|stop| *stop == present).unwrap_or_else(|| {
+        let at = stops.partition_point(|stop| size(*stop) < size(present));
+        stops.insert(at, present);
+        at
+    });
+    (stops.len() > 1).then_some(Dial { param: knob.param, label: knob.label, stops, at })
+}
+
+/// The place of a value on a slider.
+fn size(value: ParamValue) -> (u64, u64) {
+    match value {
+        ParamValue::Count(number) | ParamValue::Duration(number) => (number, number),
+        ParamValue::Range(least, most) => (least, most),
+        ParamValue::Flag(_) | ParamValue::Choice(_) => (0, 0),
+    }
+}
+
+/// Returns the text of a run with a setting changed.
+pub(super) fn apply(player: &Player, document: &Document, setting: &Setting) -> Document {
+    let (run, lane) = (player.session(), player.lane());
+    match setting {
+        Setting::Param(name, value) => {
+            let line = format!("{}{}", ["", "beside "][lane], run.info().id);
+            document.with_head(HeadPlace { line: &line, name }, Some(value))
+        }
+        Setting::Flaw(name, on) if run.beside().is_some() => {
+            let line = format!("{} flaw", LANES[lane]);
+            document
+                .with_flaws_apart()
+                .with_head(HeadPlace { line: &line, name }, on.then_some(name))
+        }
+        Setting::Flaw(name, on) => {
+            document.with_head(HeadPlace { line: "flaw", name }, on.then_some(name))
+        }
+    }
+}
+
+/// Turns the captions and expectations into comments, because they are about another run.
+pub(super) fn without_story(document: &Document) -> Document {
+    let is_story = |line: &str| {
+        let tokens = lex(line).tokens;
+        let first = tokens.iter().find(|token| !LANES.contains(&&*token.text));
+        first.is_some_and(|token| matches!(&*token.text, "say" | "expect"))
+    };
+    let lines = document.lines().iter();
+    let lines = lines.map(|line| format!("{}{line}\n", if is_story(line) { "# " } else { "" }));
+    Document::parse(&lines.collect::<String>())
+}
