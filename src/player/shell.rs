@@ -224,7 +224,7 @@ impl Shell {
     /// Lays out the stage.
     pub fn lay_out(&mut self) {
         let Fitting { size, clusters, .. } = &**self.fitting;
-        let scale = scale::factor(*size, false);
+        let scale = scale::factor(*size, self.presenting);
         self.layouts =
             StageOnly([0, 1].map(|lane| self.stage.lay_out(lane, &clusters[lane], *size, scale)));
         self.tools = self.stage.shown();

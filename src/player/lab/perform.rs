@@ -228,6 +228,7 @@ impl Lab {
         if on {
             self.player.set_narrated(true);
         }
+        self.shell.lay_out();
         self.effects.push(Effect::Presenting(on));
     }
 

@@ -194,7 +194,7 @@ fn bar(
     let wrong = finding == Finding::Conflict;
     let future = (call.called_at > view.now).then_some("future");
     let client = view.name(call.client);
-    let label = format!("{client}: {}", describe_call(view, call, finding));
+    let label = format!("{}: {}", view.cast.name(call.client), describe_call(view, call, finding));
     html! {
         <button type="button" class={classes!("bar", kind, wrong.then_some("wrong"), future)}
             {style} aria-pressed={selected.to_string()} aria-label={label.clone()}

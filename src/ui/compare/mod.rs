@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::player::describe;
 use crate::scenario::Document;
+use crate::sim::session::Session;
 use crate::sim::tally::{ROWS, Tally};
 use crate::types::Time;
 use crate::ui::components::button::SmallButton;
@@ -132,8 +133,11 @@ fn outages(title: &str, outages: &[(Time, Time)], now: Time) -> Html {
 fn pictures(store: &Store, titles: &[String; 2]) -> Vec<(String, Panel)> {
     let [first, second] = store.read(|player| {
         let session = player.session();
-        let active = session.picture();
-        let other = session.beside().map(|other| other.picture()).unwrap_or_default();
+        let pictures = |run: &dyn Session| -> Vec<Panel> {
+            run.picture().iter().map(|panel| panel.retold(&run.cast())).collect()
+        };
+        let (active, other) =
+            (pictures(session), session.beside().map(pictures).unwrap_or_default());
         if session.lane() == 0 { [active, other] } else { [other, active] }
     });
     let longest = first.len().max(second.len());

@@ -9,7 +9,7 @@ use super::browser;
 /// The key of the reader's theme in the storage. `boot.js` applies it before the first paint.
 const THEME: &str = "interleave-theme";
 
-/// Tells the style sheets and the stage whether the page is presenting.
+/// Tells the style sheets whether the page is presenting.
 pub fn mark(presenting: bool) {
     if let Some(root) = browser::first(":root") {
         let _ = root.toggle_attribute_with_force("data-presenting", presenting);

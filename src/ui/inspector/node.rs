@@ -62,7 +62,7 @@ pub fn NodeDetails(props: &NodeDetailsProps) -> Html {
             for quorum in &snapshot.view.quorums {
                 <p class="gathered">{view.teller.retell(&describe::gathered(quorum, view.names))}</p>
             }
-            {panels(snapshot, before, lights)}
+            {panels(view, snapshot, before, lights)}
             {timers(view, snapshot, before, lights)}
             <h3>{"Clocks"}</h3>
             {clocks(view, snapshot)}
@@ -84,7 +84,12 @@ fn last_event(store: &Store, view: &Scene, event: &Event) -> Html {
 }
 
 /// The panels that the protocol composes for the node.
-fn panels(snapshot: &NodeSnapshot, before: Option<&NodeSnapshot>, lights: Option<&str>) -> Html {
+fn panels(
+    view: &Scene,
+    snapshot: &NodeSnapshot,
+    before: Option<&NodeSnapshot>,
+    lights: Option<&str>,
+) -> Html {
     let changed = |place: usize| {
         let old = before.and_then(|before| before.view.panels.get(place));
         old.is_some_and(|old| *old != snapshot.view.panels[place])
@@ -93,11 +98,11 @@ fn panels(snapshot: &NodeSnapshot, before: Option<&NodeSnapshot>, lights: Option
         for (place, panel) in snapshot.view.panels.iter().enumerate() {
             if changed(place) {
                 <div class="news" data-lights={lights.map(str::to_string)}>
-                    <PanelView panel={panel.clone()} />
+                    <PanelView panel={panel.retold(&view.cast)} />
                     <span class="sr">{"changed by the last event"}</span>
                 </div>
             } else {
-                <div><PanelView panel={panel.clone()} /></div>
+                <div><PanelView panel={panel.retold(&view.cast)} /></div>
             }
         }
     }

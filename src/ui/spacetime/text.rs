@@ -7,9 +7,9 @@ use yew::prelude::*;
 use super::read;
 use crate::diagram::cone::{Focus, Relation, compare, contradicts, explain};
 use crate::diagram::trace::{Delivery, Entry, Reading, Trace};
+use crate::player::describe;
 use crate::player::spacetime::Command;
 use crate::ui::components::button::{IconButton, SmallButton};
-use crate::ui::state::describe;
 use crate::ui::state::store::{self, Store, View, use_store};
 
 /// The number of events that are searched for the next one.

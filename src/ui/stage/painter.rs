@@ -17,14 +17,14 @@ use crate::draw::network::space::Space;
 use crate::draw::network::{Annotations, Layout, timers};
 use crate::draw::scene::{WORDED_MAX, words};
 use crate::draw::{Area, Colour, Element, Point, stage};
+use crate::player::describe;
+use crate::player::scene::{Scene, Selection};
+use crate::player::stage::{Camera, WHOLE};
 use crate::sim::info::StagePart;
 use crate::sim::session::{Flight, Loss, Session};
 use crate::types::{MessageName, NodeId};
 use crate::ui::components::canvas::Canvas;
 use crate::ui::hooks::browser;
-use crate::ui::state::describe;
-use crate::ui::state::scene::{Scene, Selection};
-use crate::ui::state::stage::{Camera, WHOLE};
 use crate::ui::state::store::Store;
 
 /// How long a lost message fades, in milliseconds at the speed of the run.
