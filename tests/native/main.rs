@@ -50,4 +50,5 @@ mod spacetime;
 mod tidy;
 mod time_travel_fuzz;
 mod traces;
+mod transaction_cards;
 mod write_ahead_log;

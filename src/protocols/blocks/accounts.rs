@@ -66,13 +66,18 @@ impl Total {
         Total::of(balances).into_iter().find(|total| total.now != total.at_start)
     }
 
-    /// Says how a changed total differs from the start: `30 is missing`.
-    pub fn difference(&self) -> String {
-        let (what, verb) = match (self.name, (self.now - self.at_start).abs()) {
+    /// By how much a changed total differs from the start, with the verb for it.
+    fn amount(&self) -> (String, &'static str) {
+        match (self.name, (self.now - self.at_start).abs()) {
             (BOOKS, 1) => ("1 book".to_string(), "is"),
             (BOOKS, books) => (format!("{books} books"), "are"),
             (_, amount) => (amount.to_string(), "is"),
-        };
+        }
+    }
+
+    /// Says how a changed total differs from the start: `30 is missing`.
+    pub fn difference(&self) -> String {
+        let (what, verb) = self.amount();
         match self.now < self.at_start {
             true => format!("{what} {verb} missing"),
             false => format!("{what} came from nowhere"),
@@ -93,13 +98,14 @@ impl Total {
             let money: i64 = Account::people().map(Account::opening).sum();
             return Remark::new(format!("All money: {money}"), "as at the start", Tone::Neutral);
         };
-        let Total { name, at_start, now } = total;
-        let what = if name == BOOKS { "All books" } else { "All money" };
-        let (text, detail) = match under_way {
-            true => (format!("{what}: {now}"), format!("not {at_start}: half done")),
-            false => (total.difference(), format!("{now} instead of {at_start}")),
+
+        let ((what, verb), Total { at_start, now, .. }) = (total.amount(), &total);
+        let text = match under_way {
+            true if now < at_start => format!("{what} {verb} in transit"),
+            true => format!("{what} {verb} counted twice"),
+            false => total.difference(),
         };
-        Remark::new(text, detail, total.tone(under_way))
+        Remark::new(text, format!("the total is {now}, not {at_start}"), total.tone(under_way))
     }
 }
 
@@ -128,7 +134,7 @@ mod tests {
     #[test]
     fn money_is_missing_only_after_its_transaction_has_ended() {
         let remark = |under_way| Total::remark(&balances([70, 100, 100, 2, 0]), under_way);
-        assert_eq!((&*remark(true).text, remark(true).tone), ("All money: 270", Tone::Trying));
+        assert_eq!((&*remark(true).text, remark(true).tone), ("30 is in transit", Tone::Trying));
         assert_eq!((&*remark(false).text, remark(false).tone), ("30 is missing", Tone::Violated));
     }
 }

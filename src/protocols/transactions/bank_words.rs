@@ -3,6 +3,7 @@
 use crate::protocols::blocks::accounts::{home, is_person};
 use crate::service::{Account, BankOp};
 use crate::types::NodeId;
+use crate::view::{Card, Chip, Tone};
 
 /// From this many servers on, each step of an order has a server of its own.
 const SHOP_SERVERS: u32 = 4;
@@ -31,6 +32,15 @@ pub fn featured(server: NodeId, servers: u32, latest: Option<&BankOp>) -> Vec<Ac
         }
     }
     accounts
+}
+
+/// Adds a line of balances to a card. A single balance has the whole line.
+pub fn with_balances(card: Card, balances: impl IntoIterator<Item = Chip>) -> Card {
+    match <[Chip; 1]>::try_from(Vec::from_iter(balances)) {
+        Ok([only]) => card.value(only),
+        Err(none) if none.is_empty() => card.text("no accounts", Tone::Neutral),
+        Err(several) => card.set(several),
+    }
 }
 
 /// The owner of an account: `Alice`.

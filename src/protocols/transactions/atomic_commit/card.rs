@@ -1,10 +1,11 @@
 //! The cards: what the coordinator has decided, and what each participant has promised and locked.
 
-use super::state::{Coordinated, Id, Joined, Phase, Proposal, Stage, State};
+use super::state::{Coordinated, Id, Joined, Outcome, Phase, Proposal, Stage, State};
 use super::view::ended;
 use super::{AtomicCommit, COORDINATOR, Timer, Variant, verb};
+use crate::protocols::blocks::accounts::is_person;
 use crate::protocols::transactions::bank_words;
-use crate::service::Account;
+use crate::service::{Account, BankOp};
 use crate::sim::protocol::Servers;
 use crate::view::{Card, Chip, Icon, Tone};
 
@@ -86,7 +87,7 @@ fn proposed(proposal: &Proposal, servers: u32) -> (Chip, String) {
 pub fn participant(state: &State, servers: &All<'_>) -> Card {
     let count = servers.names.servers;
     let holder = state.joined.iter().find(|joined| joined.stage != Stage::Waiting);
-    let last = state.live.ended.last().and_then(|id| state.live.outcome(*id));
+    let last = last_outcome(state);
     let task = holder.map(|joined| &joined.task).or(last.map(|outcome| &outcome.task));
 
     let (role, tone) = match (holder, last) {
@@ -102,16 +103,37 @@ pub fn participant(state: &State, servers: &All<'_>) -> Card {
         (None, None) => ("", Tone::Following),
     };
 
-    let accounts = bank_words::featured(state.me, count, task.map(|task| &task.op));
+    let mut accounts = bank_words::featured(state.me, count, task.map(|task| &task.op));
+    if is_about_money(servers) {
+        accounts.retain(|account| is_person(*account));
+    }
     let chip = |account: Account| {
         let tone = if state.lock(account, count).is_some() { Tone::Trying } else { Tone::Settled };
         Chip::new(bank_words::balance(account, state.live.balance(account)), tone)
     };
-    let card = Card::new(Icon::Store, role, tone).set(accounts.into_iter().map(chip));
+    let card = bank_words::with_balances(
+        Card::new(Icon::Store, role, tone),
+        accounts.into_iter().map(chip),
+    );
     match holder {
         Some(joined) => with_lock(card, state, joined, servers),
         None => card,
     }
+}
+
+/// Returns true if there are transactions, and none of the open or latest ones is an order.
+fn is_about_money(servers: &All<'_>) -> bool {
+    let tasks = servers.states.iter().flat_map(|state| {
+        let open = state.led.iter().map(|led| &led.task);
+        let open = open.chain(state.joined.iter().map(|joined| &joined.task));
+        open.chain(last_outcome(state).map(|outcome| &outcome.task))
+    });
+    let mut tasks = tasks.peekable();
+    tasks.peek().is_some() && tasks.all(|task| !matches!(task.op, BankOp::Order(_)))
+}
+
+fn last_outcome(state: &State) -> Option<&Outcome> {
+    state.live.outcome(*state.live.ended.last()?)
 }
 
 fn stage(stage: Stage) -> (&'static str, Tone) {

@@ -14,10 +14,11 @@ const CHIPS_MAX: usize = 4;
 /// The payment service.
 pub fn payment(protocol: &Idempotence, state: &State, names: NodeNames) -> Card {
     let payments = latest(state);
-    let is_twice = payments
-        .split_last()
-        .is_some_and(|(last, earlier)| earlier.iter().any(|payment| payment.call == last.call));
-    let (card, tone) = match is_twice {
+    let twice = payments.split_last().and_then(|(last, earlier)| {
+        Some((earlier.iter().rfind(|payment| payment.call == last.call)?, last))
+    });
+    let has_new_key = twice.is_some_and(|(first, second)| first.request != second.request);
+    let (card, tone) = match twice.is_some() {
         true => (Card::new(Icon::Store, "paid twice", Tone::Violated), Tone::Violated),
         false => (Card::new(Icon::Store, "", Tone::Leading), Tone::Settled),
     };
@@ -38,6 +39,7 @@ pub fn payment(protocol: &Idempotence, state: &State, names: NodeNames) -> Card 
     };
     let card = match state.keys.len() {
         0 => card.text("knows no key", Tone::Neutral),
+        _ if has_new_key => card.text("each try looked new", Tone::Suspect),
         count => card.sequence(state.keys.range(count.saturating_sub(CHIPS_MAX)..).map(key)),
     };
 

@@ -53,24 +53,25 @@ pub fn service(state: &State, servers: u32) -> Card {
         let tone = if state.surplus(account) == 0 { Tone::Settled } else { Tone::Violated };
         Chip::new(bank_words::balance(account, state.balance(account)), tone)
     });
+    let card = |role, tone| bank_words::with_balances(Card::new(Icon::Store, role, tone), chips);
     let Some((task, outcome)) = task.and_then(|task| Some((task, state.outcome(task.id)?))) else {
-        return Card::new(Icon::Store, "", Tone::Following).set(chips);
+        return card("", Tone::Following);
     };
 
     let (role, tone) = match outcome {
-        StepOutcome::Done => ("done", Tone::Following),
+        StepOutcome::Done => ("step done", Tone::Following),
         StepOutcome::Refused(_) => ("refused", Tone::Suspect),
         StepOutcome::Undone => ("undone", Tone::Following),
     };
     if let Some(&wrong) = accounts.iter().find(|account| state.surplus(**account) != 0) {
-        let card = Card::new(Icon::Store, role, Tone::Violated).set(chips);
+        let card = card(role, Tone::Violated);
         return card.text(too_much(wrong, state.surplus(wrong)), Tone::Violated);
     }
 
     // Of a refused step, the change that was not possible.
     let is_telling = |own: Account| !matches!(outcome, StepOutcome::Refused(short) if short != own);
     let change = task.changes(state.me, servers).into_iter().find(|(own, _)| is_telling(*own));
-    let card = Card::new(Icon::Store, role, tone).set(chips);
+    let card = card(role, tone);
     match change {
         Some((account, change)) => card.text(in_words(account, change, outcome), Tone::Neutral),
         None => card,

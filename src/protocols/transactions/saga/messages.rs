@@ -9,8 +9,8 @@ use crate::view::{Field, MessageView, Value};
 /// What a message says on the stage.
 pub fn words(msg: &Msg, servers: u32) -> String {
     match msg {
-        Msg::Do(task, step) => instruction(task, *step, servers),
-        Msg::Undo(task, step) => format!("undo: {}", instruction(task, *step, servers)),
+        Msg::Do(task, step) => instructions(task, *step, servers).0,
+        Msg::Undo(task, step) => instructions(task, *step, servers).1,
         Msg::Finished(_, true) => "all steps done".into(),
         Msg::Finished(_, false) => "all steps undone".into(),
         Msg::Done(ordered, ok) => match **ordered {
@@ -24,14 +24,20 @@ pub fn words(msg: &Msg, servers: u32) -> String {
     }
 }
 
-/// What a step does, by its first change: `charge Alice 30`.
-fn instruction(task: &Task, step: u32, servers: u32) -> String {
+/// What a step does and what undoes it, by its first change: `charge Alice 30`, `refund Alice 30`.
+fn instructions(task: &Task, step: u32, servers: u32) -> (String, String) {
     let server = task.steps.get(step as usize);
-    match server.and_then(|server| task.changes(*server, servers).first().copied()) {
-        Some((account, change)) if !is_person(account) => bank_words::change(account, change),
-        Some((account, change @ ..0)) => format!("charge {} {}", owner(account), -change),
-        Some((account, change)) => format!("pay {} {change}", owner(account)),
-        None => format!("step {}", step + 1),
+    let Some((account, change)) =
+        server.and_then(|server| task.changes(*server, servers).first().copied())
+    else {
+        return (format!("step {}", step + 1), format!("undo step {}", step + 1));
+    };
+    let money = |verb| format!("{verb} {} {}", owner(account), change.abs());
+    match (is_person(account), change < 0) {
+        (true, true) => (money("charge"), money("refund")),
+        (true, false) => (money("pay"), format!("take back {change}")),
+        (false, true) => (bank_words::change(account, change), "put the book back".into()),
+        (false, false) => (bank_words::change(account, change), "cancel the parcel".into()),
     }
 }
 
