@@ -13,10 +13,10 @@ test('the transcript has a column for each session and a line for each statement
     await open({ hash: '#/g/mvcc-lost-update-stopped&t=700ms' });
     await inspect(app);
     const lines = await words(app, 'transcript');
-    assert.match(lines[0], /: c1: T1 read stock → 10$/);
-    assert.match(lines[3], /: c2: T2 write stock 9: waits, trying$/);
-    assert.match(lines[4], /: c1: T1 commit ✓, settled$/);
-    assert.match(lines[5], /: c2: T2 → failed: concurrent update, violated$/);
+    assert.match(lines[0], /: Shop A: T1 read stock → 10$/);
+    assert.match(lines[3], /: Shop B: T2 write stock 9: waits, trying$/);
+    assert.match(lines[4], /: Shop A: T1 commit ✓, settled$/);
+    assert.match(lines[5], /: Shop B: T2 → failed: concurrent update, violated$/);
   });
 
 test('a snapshot is a line across the versions', async ({ open, app }) => {
