@@ -19,11 +19,12 @@
 //! The length distinguishes a truncated link from a corrupted one. Published links must stay
 //! readable: a change of this format needs a new version next to this one.
 
-mod base64url;
 mod extract;
 
 use std::fmt;
 
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use base64::{DecodeError, Engine};
 use miniz_oxide::deflate::CompressionLevel;
 use miniz_oxide::deflate::core as deflate;
 use miniz_oxide::inflate::TINFLStatus;
@@ -191,7 +192,7 @@ pub fn encode_text(text: &str, revision: u32, at: Option<Position>) -> Result<St
     payload.extend(checksum(revision, text).to_le_bytes());
     put_number(&mut payload, revision);
     payload.extend(packed);
-    let mut link = format!("#/s/{VERSION}.{}", base64url::encode(&payload));
+    let mut link = format!("#/s/{VERSION}.{}", URL_SAFE_NO_PAD.encode(&payload));
     put_position(&mut link, at);
     if link.len() > MAX_LINK { Err(LinkError::TooLarge) } else { Ok(link) }
 }
@@ -420,7 +421,7 @@ fn split_payload(text: &str) -> Result<(String, &str), LinkError> {
     let mut payload: String = letters.iter().map(|(_, letter)| letter).collect();
 
     let header = &payload[..HEADER.min(payload.len() / 4 * 4)];
-    let length = base64url::decode(header).ok().and_then(|header| declared_length(&header));
+    let length = URL_SAFE_NO_PAD.decode(header).ok().and_then(|header| declared_length(&header));
     payload.truncate(length.unwrap_or(payload.len()));
     let end = payload.len().checked_sub(1).map_or(0, |last| letters[last].0 + 1);
     let rest = &text[end..];
@@ -449,9 +450,11 @@ fn declared_length(header: &[u8]) -> Option<usize> {
 }
 
 fn read_payload(payload: &str) -> Result<Target, LinkError> {
-    let bytes = base64url::decode(payload).map_err(|error| match error {
-        base64url::Error::Alphabet => LinkError::Garbled("it contains an invalid character"),
-        base64url::Error::End => LinkError::CutOff,
+    let bytes = URL_SAFE_NO_PAD.decode(payload).map_err(|error| match error {
+        DecodeError::InvalidByte(..) | DecodeError::InvalidPadding => {
+            LinkError::Garbled("it contains an invalid character")
+        }
+        DecodeError::InvalidLength(_) | DecodeError::InvalidLastSymbol(..) => LinkError::CutOff,
     })?;
     if bytes.is_empty() {
         return Err(LinkError::CutOff);
@@ -512,15 +515,10 @@ fn take_number(rest: &mut &[u8]) -> Result<u32, LinkError> {
 
 /// CRC-32 as in Ethernet and zip files, over the revision and the text.
 fn checksum(revision: u32, text: &str) -> u32 {
-    let mut crc = u32::MAX;
-    for byte in revision.to_le_bytes().into_iter().chain(text.bytes()) {
-        crc ^= u32::from(byte);
-        for _ in 0..8 {
-            let carry = 0u32.wrapping_sub(crc & 1);
-            crc = (crc >> 1) ^ (0xedb8_8320 & carry);
-        }
-    }
-    !crc
+    let mut crc = crc32fast::Hasher::new();
+    crc.update(&revision.to_le_bytes());
+    crc.update(text.as_bytes());
+    crc.finalize()
 }
 
 /// Deflates a text that may refer back into [`DICTIONARY`].
