@@ -81,6 +81,7 @@ export class Figure extends EventTarget {
     listener: (event: CustomEvent<FigureEvents[Name]>) => void,
     options?: boolean | AddEventListenerOptions,
   ): void;
+  addEventListener(...other: globalThis.Parameters<EventTarget['addEventListener']>): void;
 }
 
 /** Returns the address of a frame for a scenario's text, or for the address of a scenario. */

@@ -7,7 +7,10 @@
 // `embed.js?manual` nothing happens until the page calls `render`. docs/embedding.md describes both
 // the parameters and the messages; embed.d.ts has the types.
 
-const HOME = new URL('./', import.meta.url).href;
+// A bundler moves this script away from the site. Then the page says where the site is:
+// `<meta name="interleave-site" content="/lab/">`. A renderer on a server has no document.
+const SITE = globalThis.document?.head?.querySelector('meta[name="interleave-site"]')?.content;
+const HOME = new URL(SITE?.replace(/([^/])$/, '$1/') ?? './', SITE === undefined ? import.meta.url : document.baseURI).href;
 const DEFAULTS = new URL(import.meta.url).searchParams;
 
 /** The elements that documentation tools generate for a code block marked `interleave`. */
@@ -162,7 +165,7 @@ function isDark(element) {
   return false;
 }
 
-if (!DEFAULTS.has('manual')) {
+if (globalThis.document && !DEFAULTS.has('manual')) {
   // Modules run after the document is parsed.
   render();
 }

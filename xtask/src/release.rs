@@ -51,7 +51,8 @@ fn refuse_published(folder: &Path, version: &str) -> Result<(), Failure> {
         false => Ok(()),
         true => Err(Failure::new(format!(
             "version {version} has been published, and its figures must stay as they are.\n  \
-             Raise `version` in Cargo.toml, or replace only the newest page with --update."
+             Raise `version` in Cargo.toml and package.json, or replace only the newest page with \
+             --update."
         ))),
     }
 }

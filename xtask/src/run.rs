@@ -28,7 +28,9 @@ pub fn say(line: &str) {
 
 /// The directory of the workspace, independent of the current directory.
 pub fn project_root() -> PathBuf {
-    let here = Path::new(env!("CARGO_MANIFEST_DIR"));
+    // Checkouts that share a target directory share this program, so the running Cargo knows best.
+    let here = std::env::var_os("CARGO_MANIFEST_DIR").unwrap_or(env!("CARGO_MANIFEST_DIR").into());
+    let here = Path::new(&here);
     here.parent().unwrap_or(here).to_path_buf()
 }
 

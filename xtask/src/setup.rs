@@ -181,7 +181,9 @@ fn npm_packages() -> Result<(), Failure> {
     }
     run::say("installing the npm packages of package-lock.json");
     let mut command = Command::new(npm());
-    command.args(["ci", "--ignore-scripts", "--no-audit", "--no-fund"]).current_dir(root);
+    command
+        .args(["ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund"])
+        .current_dir(root);
     run::run(&mut command)?;
     fs::write(&stamp, &lock)
         .map_err(|error| Failure::new(format!("{} cannot be written: {error}", stamp.display())))
