@@ -47,6 +47,9 @@ mod parallel;
 mod raster;
 
 #[cfg(not(target_arch = "wasm32"))]
+mod reference;
+
+#[cfg(not(target_arch = "wasm32"))]
 mod site;
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -1,29 +1,54 @@
 //! `interleave anomalies`: finds the anomalies that each isolation level allows.
 
+use clap::Args;
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict, with_nearest};
-use crate::fuzz::anomalies::{self, SEEDS, Table};
+use super::progress::Progress;
+use super::values::{self, with_nearest};
+use super::{Out, Verdict};
+use crate::fuzz::anomalies::{self, Level, SEEDS, Table};
 use crate::parallel;
 use crate::protocols::{self, CATALOG, Entry};
-use crate::scenario::diagnostic::{one_of, quote, words_of};
+use crate::scenario::diagnostic::{one_of, quote};
+
+const EXAMPLES: &str = "\
+Example:
+  interleave anomalies mvcc --seeds 20";
+
+/// Runs a protocol to find the anomalies that each isolation level allows
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Options {
+    /// A protocol: one with isolation levels
+    protocol: String,
+    /// The number of runs at each level
+    #[arg(long, value_name = "N", value_parser = values::positive, default_value_t = SEEDS)]
+    seeds: u64,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
 
 /// Runs every level of a protocol and prints the table.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    let word = options.only("a protocol")?;
+    let word = options.protocol.as_str();
     let levels = |entry: &&Entry| entry.service.promise.info().transactions;
     let known: Vec<&str> = CATALOG.iter().filter(levels).map(|entry| entry.info.id).collect();
     let entry = protocols::find(word).ok_or_else(|| {
-        let ids = words_of(CATALOG, |entry| entry.info.id);
+        let ids = values::protocol_ids();
         with_nearest(format!("there is no protocol {}", quote(word)), word, &ids, &one_of(&known))
     })?;
-    let seeds = options.seeds.unwrap_or(SEEDS);
+    let seeds = options.seeds;
     let levels = Some(entry).filter(levels).and_then(anomalies::levels);
     let levels = levels.ok_or_else(|| {
         format!("{} has no isolation levels; expected {}", entry.info.id, one_of(&known))
     })?;
     let mut table = Table { param: levels.param, rows: Vec::new() };
-    parallel::for_each(&levels.levels, |level| level.run(seeds), |row| table.rows.push(row));
+    let runs = seeds.saturating_mul(levels.levels.len() as u64);
+    let progress = Progress::bar("Finding anomalies", runs, "runs");
+    let run = |level: &Level| level.run_seeds((0..seeds).inspect(|_| progress.advance()));
+    parallel::for_each(&levels.levels, run, |row| table.rows.push(row));
+
     match options.json {
         true => out.json(&to_json(&table, seeds)),
         false => out.text(&table.to_markdown()),

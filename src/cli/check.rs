@@ -2,10 +2,29 @@
 
 use std::path::{Path, PathBuf};
 
+use clap::Args;
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict, input, remark};
+use super::progress::Progress;
+use super::{Out, Verdict, input, remark};
 use crate::scenario::run::{self, Report};
+
+const EXAMPLES: &str = "\
+Examples:
+  interleave check ping-first
+  interleave check homework/ --json";
+
+/// Runs scenarios and checks their properties and expectations
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Options {
+    /// A scenario or a folder: of a folder, every `.scenario` file in it or below it
+    #[arg(value_name = "SCENARIO|DIR", required = true)]
+    scenarios: Vec<String>,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
 
 /// The maximum number of files from folders.
 const MAX_FILES: usize = 10_000;
@@ -16,11 +35,8 @@ type Found = (String, Option<String>);
 /// Checks every given scenario, and every `.scenario` file of a given folder. An invalid one does
 /// not stop the others.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    if options.words.is_empty() {
-        return Err("a scenario or a folder is missing".to_string());
-    }
     let mut found = Vec::new();
-    for word in &options.words {
+    for word in &options.scenarios {
         if !Path::new(word).is_dir() {
             found.push((word.clone(), None));
             continue;
@@ -34,6 +50,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
 
     let (mut failed, mut invalid) = (0, 0);
     let mut reports: Vec<Value> = Vec::new();
+    let progress = Progress::bar("Checking", found.len() as u64, "scenarios");
     for (name, why) in &found {
         let checked = match why {
             Some(why) => Err(vec![format!("{name}: {why}")]),
@@ -43,8 +60,6 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
             Ok(report) => failed += usize::from(!report.failures().is_empty()),
             Err(errors) => {
                 invalid += 1;
-                // Keeps the order of the files where both streams go to one terminal.
-                out.finish()?;
                 errors.iter().for_each(|error| remark(error));
             }
         }
@@ -53,6 +68,8 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
             (false, Ok(report)) => print(name, report, out),
             (false, Err(_)) => {}
         }
+        out.finish()?;
+        progress.advance();
     }
 
     if options.json {

@@ -2,7 +2,9 @@
 
 use std::fs;
 
-use super::{Options, Out, Verdict, input, remark};
+use clap::{Args, ValueEnum};
+
+use super::{Out, Verdict, input, progress, remark, values};
 use crate::draw::still::Still;
 use crate::draw::{Drawing, Theme, stage, svg};
 use crate::exchange::picture;
@@ -22,37 +24,78 @@ const SIZE: (u64, u64) = (720, 480);
 /// The minimum and maximum side length of a picture.
 const SIDES: std::ops::RangeInclusive<u64> = 240..=4_000;
 
-/// The themes by their names.
-const THEMES: [(&str, Theme); 3] =
-    [("light", Theme::Light), ("dark", Theme::Dark), ("print", Theme::Print)];
+const EXAMPLES: &str = "\
+Examples:
+  interleave draw ping-first --at 100ms --theme dark --output ping.png
+  interleave draw ping-first --only spacetime > ping.svg
+  interleave draw ping-first --from 100ms --at 110ms --output ping.gif";
+
+/// Draws a moment of a scenario as a picture, or a span of time as an animation
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Options {
+    #[arg(help = values::SCENARIO)]
+    scenario: String,
+    /// The moment, or the end of an animation [default: the link's, or the scenario's poster]
+    #[arg(long, value_name = "T", value_parser = units::read_time)]
+    at: Option<Time>,
+    /// The width in pixels; a .png has twice as many
+    #[arg(long, value_name = "W", value_parser = values::positive, default_value_t = SIZE.0)]
+    width: u64,
+    /// The height in pixels
+    #[arg(long, value_name = "H", value_parser = values::positive, default_value_t = SIZE.1)]
+    height: u64,
+    /// The colours
+    #[arg(
+        long,
+        value_name = "light|dark|print",
+        default_value = "light",
+        hide_possible_values = true
+    )]
+    theme: ThemeName,
+    /// Draw one picture: `graph`, `rows`, `spacetime` or the title of a picture
+    #[arg(long, value_name = "PICTURE")]
+    only: Option<String>,
+    /// The start of an animation
+    #[arg(long, value_name = "T", value_parser = units::read_time)]
+    from: Option<Time>,
+    /// The address of the laboratory, for the link that the file contains
+    #[arg(long, value_name = "URL")]
+    url: Option<String>,
+    /// The file to write [default: SVG on standard output]
+    #[arg(long, value_name = "FILE.svg|.png|.gif")]
+    pub output: Option<String>,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum ThemeName {
+    Light,
+    Dark,
+    Print,
+}
 
 /// Runs a scenario up to a time and draws the stage, with title, time and caption.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    let input = input::load(options.only("a scenario")?)?;
+    let input = input::load(&options.scenario)?;
     let scenario = &input.scenario;
-    let at = match (&options.at, input.position) {
-        (Some(word), _) => units::read_time(word).map_err(|why| format!("--at {word}: {why}"))?,
+    let at = match (options.at, input.position) {
+        (Some(at), _) => at,
         (None, Some(position)) => position.at,
         (None, None) => scenario.highlight().0,
     };
-    let theme = match &options.theme {
-        None => Theme::Light,
-        Some(word) => {
-            let found = THEMES.iter().find(|(name, _)| name == word);
-            let names = THEMES.map(|(name, _)| name);
-            found.map(|(_, theme)| *theme).ok_or_else(|| {
-                format!("{} is not a theme; expected {}", quote(word), one_of(&names))
-            })?
-        }
+    let theme = match options.theme {
+        ThemeName::Light => Theme::Light,
+        ThemeName::Dark => Theme::Dark,
+        ThemeName::Print => Theme::Print,
     };
-    let side = |flag: &str, given: Option<u64>, otherwise: u64| match given.unwrap_or(otherwise) {
+    let side = |flag: &str, given: u64| match given {
         side if SIDES.contains(&side) => Ok(side as f64),
         side => {
             let (least, most) = (SIDES.start(), SIDES.end());
             Err(format!("`--{flag}` is {side}; expected {least} to {most} pixels"))
         }
     };
-    let size = (side("width", options.width, SIZE.0)?, side("height", options.height, SIZE.1)?);
+    let size = (side("width", options.width)?, side("height", options.height)?);
     let mut session = scenario.start(Watch::ALL)?;
     let mut lanes = stage::lanes(scenario, &*session);
     if let Some(word) = &options.only {
@@ -86,11 +129,12 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
             .map(|fragment| options.url.clone().unwrap_or_default() + &fragment)
             .unwrap_or_default()
     };
-    if let (Some(("gif", path)), Some(from)) = (ending(&options.output), &options.from) {
-        let from = units::read_time(from).map_err(|why| format!("--from {from}: {why}"))?;
+    if let (Some(("gif", path)), Some(from)) = (ending(&options.output), options.from) {
         let frames = film(&mut *session, scenario, (from, at), figure)?;
         warn_of_missing_letters(frames.iter().map(|(drawing, _)| drawing));
-        return save(path, picture::into_gif(&raster::gif(&frames, theme)?, &link_to(from)));
+        let progress = progress::Progress::bar("Drawing", frames.len() as u64, "frames");
+        let file = raster::gif(frames.iter().inspect(|_| progress.advance()), theme)?;
+        return save(path, picture::into_gif(&file, &link_to(from)));
     }
     advance(&mut *session, at).map_err(|why| format!("the run was ended early: {why}"))?;
     let drawing = figure(&mut *session);

@@ -4,9 +4,11 @@
 
 use std::time::Instant;
 
+use clap::Args;
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict, input, remark};
+use super::progress::Progress;
+use super::{Out, Verdict, input, remark, values};
 use crate::explore::schedules::{Bounds, Schedules};
 use crate::explore::{End, Gap, Gaps, Limits, Search};
 use crate::parallel;
@@ -14,18 +16,57 @@ use crate::scenario::Scenario;
 use crate::sim::info::Faults;
 
 /// The default maximum number of states.
-const STATES: u32 = 2_000_000;
+const STATES: u64 = 2_000_000;
 /// The number of ranges that are expanded before their results are combined, and the number of
 /// states in a range. The result does not depend on the number of processors.
 const AT_ONCE: (usize, u32) = (16, 512);
 
+const EXAMPLES: &str = "\
+Example:
+  interleave explore ping-first --timeouts 2 --crashes 0";
+
+/// Searches every order of events within bounds, and prints the shortest violation as a scenario
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Options {
+    #[arg(help = values::SCENARIO)]
+    scenario: String,
+    /// Stop after this many steps
+    #[arg(long, value_name = "N", value_parser = values::positive)]
+    depth: Option<u64>,
+    /// Stop after this many distinct states
+    #[arg(long, value_name = "N", value_parser = values::positive, default_value_t = STATES)]
+    states: u64,
+    /// The most timeouts of servers in a run
+    #[arg(long, value_name = "N", value_parser = values::number, default_value_t = Bounds::default().timeouts.into())]
+    timeouts: u64,
+    /// The most timeouts of clients, which then ask again
+    #[arg(long, value_name = "N", value_parser = values::number, default_value_t = Bounds::default().retries.into())]
+    retries: u64,
+    /// The most crashes
+    #[arg(long, value_name = "N", value_parser = values::number, default_value_t = Bounds::default().crashes.into())]
+    crashes: u64,
+    /// The most lost messages
+    #[arg(long, value_name = "N", value_parser = values::number, default_value_t = Bounds::default().losses.into())]
+    losses: u64,
+    /// The most duplicated messages
+    #[arg(long, value_name = "N", value_parser = values::number, default_value_t = Bounds::default().duplicates.into())]
+    duplicates: u64,
+    /// Also find states from which the cluster cannot recover
+    #[arg(long)]
+    progress: bool,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
 /// Searches a scenario.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    let input = input::load(options.only("a scenario")?)?;
+    let input = input::load(&options.scenario)?;
     let bounds = bounds(&options);
     let limits = Limits {
         depth: options.depth.map_or(u32::MAX, as_u32),
-        states: options.states.map_or(STATES, as_u32),
+        states: as_u32(options.states),
         ..Limits::default()
     };
     let mut model = Schedules::new(&input.scenario, bounds)?;
@@ -38,7 +79,10 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     }
     let start = Instant::now();
     let mut search = Search::new(model, limits);
+    let progress = Progress::bar("Exploring", options.states, "states at most");
     while search.end().is_none() {
+        progress.describe(|| format!("Exploring depth {}", search.depth()));
+        progress.reach(search.distinct().into());
         let (count, size) = AT_ONCE;
         let mut expansions = Vec::with_capacity(count);
         let expand = |range: &std::ops::Range<u32>| search.expand(range.clone());
@@ -56,14 +100,12 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
 }
 
 fn bounds(options: &Options) -> Bounds {
-    let usual = Bounds::default();
-    let or = |given: Option<u64>, usual: u32| given.map_or(usual, as_u32);
     Bounds {
-        timeouts: or(options.timeouts, usual.timeouts),
-        retries: or(options.retries, usual.retries),
-        crashes: or(options.crashes, usual.crashes),
-        losses: or(options.losses, usual.losses),
-        duplicates: or(options.duplicates, usual.duplicates),
+        timeouts: as_u32(options.timeouts),
+        retries: as_u32(options.retries),
+        crashes: as_u32(options.crashes),
+        losses: as_u32(options.losses),
+        duplicates: as_u32(options.duplicates),
     }
 }
 

@@ -1,13 +1,13 @@
 //! `run --shiviz`, `--jsonl`, `--mermaid`: a run in the formats of other tools.
 
-use super::{Options, Out, Verdict, input, remark};
+use super::{Out, Verdict, remark};
 use crate::exchange::walk::Window;
 use crate::exchange::{json_lines, mermaid, shiviz};
 use crate::narration::pacing;
+use crate::scenario::Scenario;
 use crate::scenario::run::advance;
-use crate::scenario::units;
 use crate::sim::session::{Session, Watch};
-use crate::types::{Span, Time};
+use crate::types::Span;
 
 /// An export format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,28 +20,14 @@ pub enum Format {
     Mermaid,
 }
 
-impl Format {
-    /// Every format, with its option.
-    pub const ALL: [(&str, Format); 3] = [
-        ("--shiviz", Format::Shiviz),
-        ("--jsonl", Format::JsonLines),
-        ("--mermaid", Format::Mermaid),
-    ];
-}
-
 /// Runs a scenario to its end and writes the events in the requested window.
-pub fn run(options: &Options, format: Format, out: &mut Out) -> Result<Verdict, String> {
-    if options.json || options.trace {
-        return Err("a run is written in one format; leave out `--json` and `--trace`".to_string());
-    }
-    let input = input::load(options.only("a scenario")?)?;
-    let scenario = &input.scenario;
-    let time = |flag: &str, word: &Option<String>, otherwise: Time| match word {
-        Some(word) => units::read_time(word).map_err(|why| format!("{flag} {word}: {why}")),
-        None => Ok(otherwise),
-    };
-    let until = time("--until", &options.until, scenario.until)?;
-    let window = Window { from: time("--from", &options.from, 0)?, until };
+pub fn run(
+    scenario: &Scenario,
+    window: Window,
+    format: Format,
+    out: &mut Out,
+) -> Result<Verdict, String> {
+    let until = window.until;
     if window.from > window.until {
         return Err(format!("`--from` is {}, after the end {}", Span(window.from), Span(until)));
     }

@@ -2,14 +2,17 @@
 
 use std::panic::{self, AssertUnwindSafe};
 
+use clap::Args;
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict, remark, with_nearest};
+use super::progress::Progress;
+use super::values::{self, with_nearest};
+use super::{Out, Verdict, remark};
 use crate::fuzz;
 use crate::fuzz::shrink;
 use crate::fuzz::{Examination, Violation};
 use crate::parallel;
-use crate::protocols::{self, CATALOG, Entry};
+use crate::protocols::{CATALOG, Entry};
 use crate::scenario::diagnostic::{one_of, quote, words_of};
 use crate::scenario::{Scenario, run};
 use crate::sim::info::{Info, PropertyKind};
@@ -22,27 +25,58 @@ const AT_ONCE: u64 = 64;
 /// At most this many of their violations are shrunk. The shortest one is reported.
 const MAX_SHRUNK: usize = 4;
 
+/// The word for every protocol.
+pub const ALL: &str = "all";
+
+const EXAMPLES: &str = "\
+Examples:
+  interleave fuzz all --seeds 10
+  interleave fuzz ping --flaw answer_unasked > found.scenario";
+
+/// Injects random faults, and prints a violation as a minimal scenario
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Options {
+    /// A protocol or `all`
+    #[arg(value_name = "PROTOCOL|all")]
+    protocol: String,
+    #[arg(long, value_name = "N", value_parser = values::positive, help = format!(
+        "The number of runs of each protocol [default: {}; with --long, {}]",
+        fuzz::SEEDS,
+        fuzz::LONG_SEEDS,
+    ))]
+    seeds: Option<u64>,
+    /// The first seed
+    #[arg(long, value_name = "S", value_parser = values::number, default_value_t = 0)]
+    first: u64,
+    /// Leave out a rule of the protocol; `list PROTOCOL` names the flaws
+    #[arg(long, value_name = "F")]
+    flaw: Option<String>,
+    /// Give each run 1,000 requests or more, and keep a node away for most of them
+    #[arg(long)]
+    long: bool,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
 /// Fuzzes one protocol or all.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    let word = options.only("a protocol, or `all`")?;
-    let ids = words_of(CATALOG, |entry| entry.info.id);
-    let entries: Vec<&'static Entry> = match protocols::find(word) {
-        Some(entry) => vec![entry],
-        None if word == "all" => CATALOG.iter().collect(),
-        None => {
-            let message = format!("there is no protocol {}", quote(word));
-            return Err(with_nearest(message, word, &[&ids[..], &["all"]].concat(), &one_of(&ids)));
-        }
+    let entries = match options.protocol.as_str() {
+        ALL => CATALOG,
+        word => std::slice::from_ref(values::protocol(word, &[ALL])?),
     };
-    let flaw = match (&options.flaw, entries.as_slice()) {
+    let flaw = match (&options.flaw, entries) {
         (None, _) => None,
         (Some(flaw), [entry]) => Some(find_flaw(entry.info, flaw)?),
         (Some(_), _) => return Err("`--flaw` needs one protocol, not `all`".to_string()),
     };
     let mut bad = false;
     let mut reports = Vec::new();
+    let seeds = options.seeds.unwrap_or(if options.long { fuzz::LONG_SEEDS } else { fuzz::SEEDS });
+    let progress = Progress::bar("", seeds.saturating_mul(entries.len() as u64), "seeds");
     for entry in entries {
-        let campaign = Campaign::run(entry, &options, flaw)?;
+        let campaign = Campaign::run(entry, &options, flaw, seeds, &progress)?;
         bad |= campaign.counterexample.is_some();
         for warning in campaign.counterexample.iter().flat_map(|found| &found.warnings) {
             remark(&format!("{}: warning: {warning}", entry.info.id));
@@ -51,6 +85,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
             true => reports.push(campaign.to_json()),
             false => campaign.print(out),
         }
+        out.finish()?;
     }
     if options.json {
         out.json(&Value::Array(reports));
@@ -134,8 +169,11 @@ impl Campaign {
         entry: &'static Entry,
         options: &Options,
         flaw: Option<usize>,
+        count: u64,
+        progress: &Progress,
     ) -> Result<Campaign, String> {
         let info = entry.info;
+        progress.describe(|| format!("Fuzzing {}", info.id));
         let mut campaign = Campaign {
             info,
             long: options.long,
@@ -148,17 +186,16 @@ impl Campaign {
             reached: 0,
             counterexample: None,
         };
-        let first = options.first.unwrap_or(0);
         let generate = |seed: u64| match options.long {
             true => fuzz::long_scenario(entry, seed, flaw),
             false => fuzz::scenario(entry, seed, flaw),
         };
-        let work = |seed: &u64| try_seed(info.id, *seed, generate);
-        let default = if options.long { fuzz::LONG_SEEDS } else { fuzz::SEEDS };
-        let (mut done, count) = (0, options.seeds.unwrap_or(default));
+        let work = |seed: &u64| try_seed(info.id, *seed, generate).inspect(|_| progress.advance());
+        let mut done = 0;
         while done < count && campaign.counterexample.is_none() {
             let end = count.min(done + AT_ONCE);
-            let seeds: Vec<u64> = (done..end).map(|place| first.wrapping_add(place)).collect();
+            let seeds: Vec<u64> =
+                (done..end).map(|place| options.first.wrapping_add(place)).collect();
             let mut violations = Vec::new();
             for (seed, result) in seeds.iter().zip(parallel::map(&seeds, work)) {
                 let examination = result?;
@@ -167,6 +204,7 @@ impl Campaign {
             }
             violations.truncate(MAX_SHRUNK);
             let shrink = |(seed, violation): &(u64, Violation)| {
+                progress.describe(|| format!("Shrinking a violation of {}", info.id));
                 Counterexample::of(&generate(*seed), violation)
             };
             parallel::for_each(&violations, shrink, |found| {

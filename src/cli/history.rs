@@ -4,10 +4,12 @@ use std::rc::Rc;
 use std::sync::Arc;
 use std::time::Duration;
 
+use clap::{Args, ValueEnum};
 use serde_json::{Value, json};
 
+use super::values::with_nearest;
 use super::watch::Watch;
-use super::{Options, Out, Verdict, input, with_nearest};
+use super::{Out, Verdict, input};
 use crate::check::isolation::{Anomaly, Kind, Report};
 use crate::check::{Judgement, Limits};
 use crate::exchange::jepsen::judge::{
@@ -28,17 +30,59 @@ const MAX_BYTES: usize = 256 << 20;
 const READING_MEMORY: usize = 1 << 30;
 const CHECKING_MEMORY: usize = 3 << 29;
 
+const EXAMPLES: &str = "\
+Examples:
+  interleave history history.edn
+  interleave history history.edn --promise sequential --initial 0 --timeout 60s";
+
+/// Checks histories of Jepsen, Elle or Porcupine against an isolation level or a consistency model
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Options {
+    /// A recorded history: a file, or `-` for standard input
+    file: String,
+    /// The model to check, such as `causal` [default: linearizable; for transactions, serializable]
+    #[arg(long, value_name = "LEVEL")]
+    promise: Option<String>,
+    /// The value that all keys, or one, had before the test
+    #[arg(long, value_name = "[KEY=]VALUE")]
+    initial: Vec<String>,
+    /// What a failed compare-and-set means
+    #[arg(
+        long,
+        value_name = "no-effect|mismatch",
+        default_value = "no-effect",
+        hide_possible_values = true
+    )]
+    failed_cas: FailedCas,
+    /// The service that the operations belong to, such as `key-value` [default: by the operations]
+    #[arg(long, value_name = "SERVICE")]
+    service: Option<String>,
+    /// Give up after this time, as undecided; a number alone means seconds
+    #[arg(long, value_name = "T", value_parser = read_timeout)]
+    timeout: Option<Duration>,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum FailedCas {
+    NoEffect,
+    Mismatch,
+}
+
 /// Checks every history of a file.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    let file = options.only("a recorded history, or `-` for standard input")?;
-    let watch = Arc::new(Watch::new(read_timeout(options.timeout.as_deref())?));
+    let file = options.file.as_str();
+    let watch = Arc::new(Watch::new(options.timeout));
     let question = Question {
         promise: read_promise(options.promise.as_deref())?,
         service: read_service(options.service.as_deref())?.map(|judge| judge.info),
         limits: LIMITS,
         runner: Some(on_all_processors(watch.clone())),
     };
-    let reading = read_reading(&options)?;
+    let reading = reading(&options);
     let named = |error: String| format!("{file}: {error}");
     let recordings = read(file, &watch)?;
 
@@ -114,7 +158,6 @@ fn check(
     if let (None, Some(limit)) = (promised.judgement.kept, watch.take_limit()) {
         promised.judgement.explanation.push(format!("The check ended early: {limit}."));
     }
-    watch.erase();
     let wants_others = show(&promised);
     let Some(rest) = rest.filter(|_| wants_others) else {
         return Ok((promised, Others::default()));
@@ -125,7 +168,6 @@ fn check(
         remarks: vec![format!("Other models were not checked: {limit}.")],
         report: None,
     });
-    watch.erase();
     Ok((promised, others))
 }
 
@@ -158,28 +200,19 @@ fn headline(judgement: &Judgement) -> String {
     why.cloned().unwrap_or_else(|| judgement.title())
 }
 
-fn read_reading(options: &Options) -> Result<Reading, String> {
-    let failed_cas_mismatches = match options.failed_cas.as_deref() {
-        None | Some("no-effect") => false,
-        Some("mismatch") => true,
-        Some(word) => {
-            let expected = "expected `no-effect` or `mismatch`";
-            return Err(format!("{} is not a meaning of a failed cas; {expected}", quote(word)));
-        }
-    };
+fn reading(options: &Options) -> Reading {
+    let failed_cas_mismatches = options.failed_cas == FailedCas::Mismatch;
     let mut reading = Reading { failed_cas_mismatches, ..Reading::default() };
     options.initial.iter().for_each(|word| reading.add_initial(word));
-    Ok(reading)
+    reading
 }
 
 /// Reads a time such as `90s`. A number alone means seconds.
-fn read_timeout(word: Option<&str>) -> Result<Option<Duration>, String> {
-    let Some(word) = word else { return Ok(None) };
+fn read_timeout(word: &str) -> Result<Duration, String> {
     let time = if word.parse::<f64>().is_ok() { format!("{word}s") } else { word.to_string() };
-    match units::read_time(&time) {
-        Ok(0) => Err("`--timeout` needs a time above zero".to_string()),
-        Ok(microseconds) => Ok(Some(Duration::from_micros(microseconds))),
-        Err(why) => Err(format!("--timeout {word}: {why}")),
+    match units::read_time(&time)? {
+        0 => Err("this option needs a time above zero".to_string()),
+        microseconds => Ok(Duration::from_micros(microseconds)),
     }
 }
 

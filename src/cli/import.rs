@@ -1,8 +1,9 @@
 //! `interleave import`: reads and checks logs with vector clocks.
 
+use clap::Args;
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict, input, remark};
+use super::{Out, Verdict, input, remark};
 use crate::diagram::trace::{Log, Trace};
 use crate::exchange::expression::{Execution, Expression, FORMATS, Source};
 use crate::exchange::read::{self, Fault};
@@ -15,6 +16,32 @@ const MAX_BYTES: usize = 128 << 20;
 const LIMITS: LogLimits = LogLimits { events: 500_000, hosts: 256, clock_entries: 32_000_000 };
 /// The maximum number of characters of a line that a remark quotes.
 const QUOTED_MAX: usize = 60;
+
+const EXAMPLES: &str = "\
+Examples:
+  interleave run ping-first --shiviz > ping.log
+  interleave import ping.log --trace";
+
+/// Reads a log with vector clocks, in ShiViz or GoVector format, and checks it
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Options {
+    /// A log: one file, a file for each process, or `-` for standard input
+    #[arg(value_name = "LOG", required = true)]
+    logs: Vec<String>,
+    /// A regular expression for an event, with the groups `host`, `clock` and `event`
+    #[arg(long, value_name = "E")]
+    expression: Option<String>,
+    /// A regular expression for the line between two executions
+    #[arg(long, value_name = "D")]
+    delimiter: Option<String>,
+    /// Print every event
+    #[arg(long)]
+    trace: bool,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
 
 /// The files of one log, read as if each followed the previous one.
 #[derive(Default)]
@@ -32,11 +59,8 @@ struct Files<'a> {
 
 /// Reads a log and prints its contents or its errors, one line each.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    if options.words.is_empty() {
-        return Err("a log is missing".to_string());
-    }
     let mut files = Files::default();
-    for word in &options.words {
+    for word in &options.logs {
         files.add(word, &options)?;
     }
     if let Some(fault) = files.executions.iter().find_map(|one| read::exceeded(one, &LIMITS)) {
@@ -87,7 +111,7 @@ impl<'a> Files<'a> {
         let source = Source::new(&decode_lossy(&bytes));
         drop(bytes);
         if source.text.trim().is_empty() {
-            if options.words.len() == 1 {
+            if options.logs.len() == 1 {
                 return Err(named("the log is empty".to_string()));
             }
             // A process may end before its first event.
@@ -105,7 +129,7 @@ impl<'a> Files<'a> {
         if found.is_empty() {
             return Err(named(format!("the expression matches no event: {}", expression.event)));
         }
-        let file = if options.words.len() > 1 { format!("{word}: ") } else { String::new() };
+        let file = if options.logs.len() > 1 { format!("{word}: ") } else { String::new() };
         self.skipped += report_unread(&file, &source, &expression, &found)?;
 
         for event in found.iter_mut().flat_map(|execution| &mut execution.events) {

@@ -5,9 +5,11 @@
 
 use std::time::Instant;
 
+use clap::Args;
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict};
+use super::progress::Progress;
+use super::{Out, Verdict, values};
 use crate::protocols::blocks::placement::measure::{Bound, Figures, Rival, Trial};
 use crate::protocols::blocks::placement::{Server, hash};
 
@@ -28,6 +30,25 @@ const LEGEND: [&str; 5] = [
     "",
 ];
 
+const EXAMPLES: &str = "\
+Example:
+  interleave placement --keys 10000 --servers 10";
+
+/// Compares consistent hashing with its alternatives: keys moved, balance and cost
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Options {
+    /// The number of keys
+    #[arg(long, value_name = "N", value_parser = values::positive, default_value_t = KEYS)]
+    keys: u64,
+    /// The number of servers
+    #[arg(long, value_name = "N", value_parser = values::positive, default_value_t = SERVERS)]
+    servers: u64,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
 /// A scheme with its measurements.
 struct Measured {
     rival: Rival,
@@ -39,15 +60,12 @@ struct Measured {
 
 /// Measures all schemes. The check fails if one of them exceeds its bounds.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    if let Some(word) = options.words.first() {
-        return Err(format!("`{word}` is unexpected: `placement` takes no arguments"));
-    }
-    let within = |flag, requested: Option<u64>, default, most| match requested.unwrap_or(default) {
+    let within = |flag, requested: u64, most| match requested {
         number if (2..=most).contains(&number) => Ok(number),
         number => Err(format!("`{flag} {number}`: expected 2 to {most}")),
     };
-    let keys = within("--keys", options.keys, KEYS, KEYS_MAX)?;
-    let servers = within("--servers", options.servers, SERVERS, SERVERS_MAX)? as u32;
+    let keys = within("--keys", options.keys, KEYS_MAX)?;
+    let servers = within("--servers", options.servers, SERVERS_MAX)? as u32;
     // The bounds assume many keys on each server.
     let least = u64::from(servers) * KEYS_EACH;
     if keys < least {
@@ -61,7 +79,9 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         fullest: rival.fullest_at_most(trial),
         nanoseconds: lookup(rival, trial),
     };
-    let all = Rival::ALL.map(measure);
+    let progress = Progress::bar("Measuring", Rival::ALL.len() as u64, "schemes");
+    let all: Vec<Measured> =
+        Rival::ALL.into_iter().map(measure).inspect(|_| progress.advance()).collect();
     match options.json {
         true => {
             let schemes: Vec<Value> = all.iter().map(Measured::json).collect();

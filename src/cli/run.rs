@@ -1,9 +1,12 @@
 //! `interleave run`: runs a scenario and prints its events.
 
+use clap::Args;
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict, export, input, remark};
+use super::export::{self, Format};
+use super::{Out, Verdict, input, remark, values};
 use crate::exchange::json_lines;
+use crate::exchange::walk::Window;
 use crate::scenario::run::check_limits;
 use crate::scenario::{Scenario, trace, units};
 use crate::sim::pair::Pair;
@@ -12,21 +15,75 @@ use crate::sim::tally::{ROWS, Tally};
 use crate::sim::verdict::Finding;
 use crate::types::{Span, Time};
 
+const EXAMPLES: &str = "\
+Examples:
+  interleave run ping-first --trace
+  interleave run ping-first --mermaid --from 100ms --until 300ms";
+
+/// Runs a scenario and prints its steps, virtual time and digest, or exports the run
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Options {
+    #[arg(help = values::SCENARIO)]
+    scenario: String,
+    /// Print every event
+    #[arg(long)]
+    trace: bool,
+    /// Run up to this time, such as `1.5s`, instead of the scenario's end
+    #[arg(long, value_name = "T", value_parser = units::read_time)]
+    until: Option<Time>,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+    /// Export a log for ShiViz
+    #[arg(long)]
+    shiviz: bool,
+    /// Export a line of JSON for each event
+    #[arg(long)]
+    jsonl: bool,
+    /// Export a Mermaid sequence diagram
+    #[arg(long)]
+    mermaid: bool,
+    /// Export only the events from this time on
+    #[arg(long, value_name = "T", value_parser = units::read_time)]
+    from: Option<Time>,
+}
+
+impl Options {
+    /// The format to export, if any.
+    fn format(&self) -> Result<Option<Format>, String> {
+        let formats = [
+            (self.shiviz, Format::Shiviz),
+            (self.jsonl, Format::JsonLines),
+            (self.mermaid, Format::Mermaid),
+        ];
+        let mut chosen = formats.into_iter().filter_map(|(on, format)| on.then_some(format));
+        let why = match (chosen.next(), chosen.next()) {
+            (Some(_), Some(_)) => "a run is written in one format at a time",
+            (Some(_), None) if self.json || self.trace => {
+                "a run is written in one format; leave out `--json` and `--trace`"
+            }
+            (None, _) if self.from.is_some() => {
+                "`--from` is for `--shiviz`, `--jsonl` and `--mermaid`"
+            }
+            (format, _) => return Ok(format),
+        };
+        Err(why.to_string())
+    }
+}
+
 /// Runs a scenario and prints what happens. For two protocols side by side, the events of both are
 /// in order of time, and a comparison of their costs follows at the end.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    if let Some(format) = options.format {
-        return export::run(&options, format, out);
-    }
-    if options.from.is_some() {
-        return Err("`--from` is for `--shiviz`, `--jsonl` and `--mermaid`".to_string());
-    }
-    let input = input::load(options.only("a scenario")?)?;
+    let format = options.format()?;
+    let input = input::load(&options.scenario)?;
     let scenario = &input.scenario;
-    let until = match &options.until {
-        Some(word) => units::read_time(word).map_err(|why| format!("--until {word}: {why}"))?,
-        None => scenario.until,
-    };
+    let until = options.until.unwrap_or(scenario.until);
+    if let Some(format) = format {
+        let window = Window { from: options.from.unwrap_or(0), until };
+        return export::run(scenario, window, format, out);
+    }
+
     for warning in scenario.warnings() {
         remark(&format!("warning: {warning}"));
     }

@@ -2,22 +2,15 @@
 
 #![expect(clippy::disallowed_types, reason = "a time limit needs the host's clock")]
 
-use std::io::{IsTerminal, Write, stderr};
 use std::pin::pin;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::task::Poll;
 use std::time::{Duration, Instant};
 
+use super::progress::Progress;
 use crate::check::turns::turn;
 use crate::sim::memory;
-
-/// Work that ends sooner shows no progress.
-const QUIET: Duration = Duration::from_millis(500);
-/// The time between two updates of the progress.
-const UPDATE: Duration = Duration::from_millis(200);
-/// Moves to the start of a terminal's line and erases it.
-const ERASE: &str = "\r\x1b[K";
 
 /// The limits and the progress of a command. Threads can share it.
 pub struct Watch {
@@ -27,24 +20,14 @@ pub struct Watch {
     memory: AtomicUsize,
     /// The last limit that has ended some work.
     reached: Mutex<Option<String>>,
-    /// `None` if standard error is not a terminal.
-    line: Option<Mutex<Line>>,
-}
-
-/// The line that shows the progress.
-struct Line {
-    text: String,
-    due: Instant,
-    is_shown: bool,
+    progress: Progress,
 }
 
 impl Watch {
     /// Starts the clock.
     pub fn new(timeout: Option<Duration>) -> Watch {
-        let start = Instant::now();
-        let line = Line { text: String::new(), due: start + QUIET, is_shown: false };
-        let line = stderr().is_terminal().then(|| Mutex::new(line));
-        Watch { start, timeout, memory: usize::MAX.into(), reached: Mutex::default(), line }
+        let (start, progress) = (Instant::now(), Progress::spinner());
+        Watch { start, timeout, memory: usize::MAX.into(), reached: Mutex::default(), progress }
     }
 
     /// Sets the number of bytes that the program may have in use.
@@ -54,16 +37,7 @@ impl Watch {
 
     /// Says what the work is doing.
     pub fn describe(&self, text: impl FnOnce() -> String) {
-        if let Some(mut line) = self.line() {
-            line.text = text();
-        }
-    }
-
-    /// Removes the progress from the terminal, before other output.
-    pub fn erase(&self) {
-        if self.line().is_some_and(|mut line| std::mem::take(&mut line.is_shown)) {
-            let _ = write!(stderr(), "{ERASE}");
-        }
+        self.progress.describe(text);
     }
 
     /// Does work to its end. The error says which limit has ended it earlier.
@@ -74,7 +48,6 @@ impl Watch {
                 *lock(&self.reached) = Some(limit.clone());
                 return Err(limit);
             }
-            self.show();
             if let Poll::Ready(done) = turn(work.as_mut()) {
                 return Ok(done);
             }
@@ -98,27 +71,8 @@ impl Watch {
             _ => None,
         }
     }
-
-    fn show(&self) {
-        let now = Instant::now();
-        if let Some(mut line) = self.line().filter(|line| now >= line.due) {
-            let seconds = (now - self.start).as_secs();
-            let _ = write!(stderr(), "{ERASE}{} ({seconds} s)", line.text);
-            (line.due, line.is_shown) = (now + UPDATE, true);
-        }
-    }
-
-    fn line(&self) -> Option<MutexGuard<'_, Line>> {
-        self.line.as_ref().map(lock)
-    }
 }
 
 fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
     shared.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
-impl Drop for Watch {
-    fn drop(&mut self) {
-        self.erase();
-    }
 }

@@ -105,9 +105,14 @@ fn scenario(entry: &'static Entry, place: usize, word: &'static str, seed: u64) 
 impl Level {
     /// Runs that many seeds.
     pub fn run(&self, seeds: u64) -> Row {
+        self.run_seeds(0..seeds)
+    }
+
+    /// Runs these seeds.
+    pub fn run_seeds(&self, seeds: impl Iterator<Item = u64>) -> Row {
         let Level { entry, place, word, promise } = *self;
         let mut row = Row { word, promise, shown: Vec::new(), broken: None };
-        for seed in 0..seeds {
+        for seed in seeds {
             let scenario = scenario(entry, place, word, seed);
             let Ok(mut session) = scenario.start(Watch::RAW) else { continue };
             let _ = run::advance(&mut *session, scenario.until);

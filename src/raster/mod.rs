@@ -47,9 +47,13 @@ pub fn png(drawing: &Drawing, theme: Theme, scale: f32) -> Result<Vec<u8>, Strin
 
 /// Returns drawings as an animated GIF file that repeats, each shown for `delay` hundredths of a
 /// second. The colours of a drawing are few, so one palette serves all frames.
-pub fn gif(frames: &[(Drawing, u16)], theme: Theme) -> Result<Vec<u8>, String> {
+pub fn gif<'a>(
+    frames: impl IntoIterator<Item = &'a (Drawing, u16)>,
+    theme: Theme,
+) -> Result<Vec<u8>, String> {
     let wrong = |error: gif::EncodingError| error.to_string();
-    let (first, _) = frames.first().ok_or("an animation needs at least one frame")?;
+    let mut frames = frames.into_iter().peekable();
+    let (first, _) = frames.peek().ok_or("an animation needs at least one frame")?;
     let (width, height) = (first.width as u16, first.height as u16);
     let mut file = Vec::new();
     let mut encoder = gif::Encoder::new(&mut file, width, height, &[]).map_err(wrong)?;

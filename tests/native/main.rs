@@ -6,6 +6,7 @@
 mod atomic_commit;
 mod captions;
 mod client_histories;
+mod command_line;
 mod compatibility;
 mod completion;
 mod coordinator_crash;
@@ -26,6 +27,7 @@ mod manual;
 mod membership;
 mod membership_cards;
 mod other_tools;
+mod package;
 mod panels;
 mod pasted;
 mod paxos_chosen;

@@ -187,7 +187,17 @@ fn wrong_input_gets_one_line_with_the_nearest_word() {
         (&["open", "#/s/1.AAAA"], "cut off"),
         (&["link", "-", "--at", "9s"], "after the end of the run"),
         (&["open", "hello"], "not a link"),
-        (&["list", "x"], "is unexpected"),
+        (&["list", "rfat"], "did you mean `raft`?"),
+        (&["list", "raft", "x"], "`x` is unexpected"),
+        (&["list", "--json=yes", "-x"], "`--json` takes no value"),
+        (&["list", "-x"], "`list` has no option `-x`"),
+        (&["help", "chekc"], "did you mean `check`?"),
+        (&["--json"], "there is no command `--json`"),
+        (&["completions"], "a shell is missing"),
+        (&["completions", "zhs"], "did you mean `zsh`?"),
+        (&["draw", "-", "--theme", "sepia"], "expected `light`, `dark` or `print`"),
+        (&["history", "-", "--timeout", "0"], "a time above zero"),
+        (&["import"], "a log is missing"),
         (&["bench", "x"], "there is no protocol"),
         (&["placement", "x"], "is unexpected"),
         (&["placement", "--servers", "1"], "expected 2 to 500"),
@@ -285,7 +295,9 @@ fn open_prints_the_lesson_of_a_link() {
 
 #[test]
 fn help_is_printed_on_request() {
-    for args in [&["help"][..], &["--help"], &["run", "--help"], &["--version"]] {
+    for args in
+        [&["help"][..], &["--help"], &["help", "--help"], &["run", "--help"], &["--version"]]
+    {
         let output = interleave(args);
         assert_eq!(output.status.code(), Some(0), "{args:?}");
         assert!(out(&output).starts_with(['I', 'i']), "{args:?}");

@@ -28,6 +28,7 @@ const LAYERS: &[&str] = &[
     "player",
     "parallel",
     "raster",
+    "reference",
     "site",
     "cli",
     "ui",

@@ -2,8 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::seconds;
-use crate::cli::{Options, Out, Verdict};
+use super::{Options, seconds};
+use crate::cli::progress::Progress;
+use crate::cli::{Out, Verdict};
 use crate::fuzz;
 use crate::protocols::Entry;
 use crate::scenario::Scenario;
@@ -42,6 +43,7 @@ pub fn run(entries: &'static [Entry], options: &Options, out: &mut Out) -> Resul
         return Err("`--events` cannot be combined with `--growth`".to_string());
     }
     let (mut rows, mut verdict) = (Vec::new(), Verdict::Good);
+    let progress = Progress::bar("Measuring", (entries.len() * LOADS.len()) as u64, "loads");
     for (entry, (load, absence)) in entries.iter().flat_map(|entry| LOADS.map(|it| (entry, it))) {
         let short = measure(&fuzz::steady(entry, REQUESTS, absence))?;
         let long = measure(&fuzz::steady(entry, FACTOR * REQUESTS, absence))?;
@@ -72,6 +74,8 @@ pub fn run(entries: &'static [Entry], options: &Options, out: &mut Out) -> Resul
                  {memory:.1} times the memory ({megabytes:.1} MB){failure}"
             ));
         }
+        out.finish()?;
+        progress.advance();
     }
     if options.json {
         out.json(&Value::Array(rows));

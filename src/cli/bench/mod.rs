@@ -6,12 +6,13 @@ mod growth;
 
 use std::time::Instant;
 
+use clap::Args;
 use serde_json::{Value, json};
 
-use super::{Options, Out, Verdict, with_nearest};
+use super::progress::Progress;
+use super::{Out, Verdict, values};
 use crate::fuzz::bench::{LOADS, MODES, PROTOCOL, Workload, bare_loop};
 use crate::protocols::{self, CATALOG, Entry};
-use crate::scenario::diagnostic::{one_of, quote, words_of};
 use crate::sim::rng::{Rng, Stream};
 use crate::sim::session::Watch;
 use crate::types::Time;
@@ -26,24 +27,38 @@ const MEMORY_EVENTS: u64 = 1_000_000;
 const SEEK_EVENTS: u64 = 100_000;
 const SEEKS: usize = 2_000;
 
+const EXAMPLES: &str = "\
+Examples:
+  interleave bench ping --events 1000
+  interleave bench ping --growth";
+
+/// Measures events per second, with and without property checks
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Options {
+    #[arg(help = format!("A protocol [default: {PROTOCOL}; with --growth, all]"))]
+    protocol: Option<String>,
+    #[arg(long, value_name = "N", value_parser = values::positive)]
+    #[arg(help = format!("The number of events of a measurement [default: {EVENTS}]"))]
+    events: Option<u64>,
+    /// Compare the time and memory of 10,000 requests with those of 1,000
+    #[arg(long)]
+    growth: bool,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
 /// Times steady workloads in each mode, then memory and time travel.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    let named = match options.words.as_slice() {
-        [] => None,
-        _ => {
-            let word = options.only("a protocol")?;
-            let ids = words_of(CATALOG, |entry| entry.info.id);
-            Some(protocols::find(word).ok_or_else(|| {
-                let message = format!("there is no protocol {}", quote(word));
-                with_nearest(message, word, &ids, &one_of(&ids))
-            })?)
-        }
-    };
+    let named = options.protocol.as_ref().map(|word| values::protocol(word, &[])).transpose()?;
     if options.growth {
         return growth::run(named.map_or(CATALOG, std::slice::from_ref), &options, out);
     }
     let entry = named.or(protocols::find(PROTOCOL)).unwrap_or(&CATALOG[0]);
-    let events = options.events.unwrap_or(EVENTS).max(1);
+    let events = options.events.unwrap_or(EVENTS);
+    let progress = Progress::spinner();
+    progress.describe(|| format!("Measuring {}", entry.info.id));
     // This comes first, because the system reports the peak of the whole program.
     let memory = memory(entry)?;
     let mut rates = Vec::new();
