@@ -8,9 +8,11 @@ use pulldown_cmark::{CowStr, Event, HeadingLevel, Options, Parser, Tag, TagEnd, 
 use super::pages::{Page, header};
 
 /// The names of the files in `docs/`, with their texts.
-const PARTS: [(&str, &str); 4] = [
+const PARTS: &[(&str, &str)] = &[
     ("scenario-format", include_str!("../../docs/scenario-format.md")),
     ("embedding", include_str!("../../docs/embedding.md")),
+    ("hosting", include_str!("../../docs/hosting.md")),
+    ("command-line", include_str!("../../docs/command-line.md")),
     ("client-histories", include_str!("../../docs/client-histories.md")),
     ("traces", include_str!("../../docs/traces.md")),
 ];

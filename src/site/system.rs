@@ -1,12 +1,12 @@
-//! The page of a system: its purpose, its lessons and its scenarios.
+//! The page of a system: its purpose, its lessons, its rules, its scenarios and their words.
 
 use std::collections::BTreeMap;
 
 use maud::html;
 
-use super::lesson;
 use super::pages::{Page, header, picture, system_address};
 use super::scenario::{self, poster};
+use super::{description, lesson};
 use crate::draw::Drawing;
 use crate::lesson::Lesson;
 use crate::protocols::Entry;
@@ -24,13 +24,13 @@ pub fn page(entry: &Entry, lessons: &[Lesson]) -> Result<Page, String> {
     let first = scenarios.first().map(|(known, _)| *known);
     let before = html! {
         (header("../../", false))
-        main.text-page {
+        main.text-page.system {
             p { (entry.family.title()) }
             h1 { (info.title) }
             p { (info.summary) }
             @if let Some(first) = first {
                 @let run = scenario::run_address("../../", first);
-                a.poster-link href=(run) aria-label={ "Run " (info.title) } {
+                a.poster-link href=(run) {
                     @if let Some(drawing) = poster(first, 960.0, 540.0) { (picture(&drawing)) }
                 }
                 p { a.start href=(run) { "Open it in the laboratory" } }
@@ -46,6 +46,7 @@ pub fn page(entry: &Entry, lessons: &[Lesson]) -> Result<Page, String> {
                     }
                 }
             }
+            (description::rules(entry, &scenarios))
             h2 { "Scenarios" }
             ul.linked {
                 @for (known, scenario) in &scenarios {
@@ -55,6 +56,7 @@ pub fn page(entry: &Entry, lessons: &[Lesson]) -> Result<Page, String> {
                     }
                 }
             }
+            (description::tables(entry))
             h2 { "References" }
             p { cite { (info.reference) } }
         }
