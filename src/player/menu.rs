@@ -66,10 +66,10 @@ pub fn items(
 
     let mut list = choices(scene, what);
     let Selection::Node(node) = what else { return list };
-    let further = shortcuts(scene, session, node).into_iter().skip(MAIN_SHORTCUTS);
-    let further: Vec<Choice> = further.take(LISTED_MAX).collect();
-    list.retain(|choice| further.iter().all(|other| other.label != choice.label));
-    list.splice(..0, further);
+    let mut ready = shortcuts(scene, session, node);
+    ready.truncate(LISTED_MAX);
+    list.retain(|choice| !ready.iter().any(|other| is_same_action(choice, other)));
+    list.splice(..0, ready);
     if !has_graph {
         list.retain(|choice| !matches!(choice.command, Command::Stage(StageCommand::StartMove(_))));
         list.extend(surroundings(scene, (context, style), node));
@@ -83,6 +83,10 @@ pub fn items(
         list.push(Choice::new("Fold the lane", "Moves the lane into the last row.", command));
     }
     list
+}
+
+fn is_same_action(one: &Choice, other: &Choice) -> bool {
+    matches!((&one.command, &other.command), (Command::Act(one), Command::Act(other)) if one == other)
 }
 
 /// Items that lead to the menus of a node's messages and links.

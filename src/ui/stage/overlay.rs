@@ -36,7 +36,8 @@ pub fn Overlay(props: &OverlayProps) -> Html {
     html! {
         <>
             if offered && !has_graph {
-                <Roster view={view.clone()} lane={*lane} {active} />
+                <Roster view={view.clone()} lane={*lane} {active}
+                    open={shell.context.map(|context| context.what)} />
             }
             if offered && has_graph && active {
                 <TextFields view={view.clone()} shell={shell.clone()} layout={layout.clone()}

@@ -19,12 +19,14 @@ pub struct RosterProps {
     pub lane: usize,
     /// True for the selected run.
     pub active: bool,
+    /// The subject of the open menu.
+    pub open: Option<Selection>,
 }
 
 /// A button for each node and, while the run is paused, for each message. It opens their actions.
 #[component]
 pub fn Roster(props: &RosterProps) -> Html {
-    let RosterProps { view, lane, active } = props;
+    let RosterProps { view, lane, active, open } = props;
     let store = use_store();
     let cast = &view.cast;
     let button = |what: Selection, key: String, class: &'static str, text: String| {
@@ -36,6 +38,7 @@ pub fn Roster(props: &RosterProps) -> Html {
         };
         html! {
             <button type="button" key={key.clone()} id={active.then_some(key)} {class}
+                aria-expanded={(*active && *open == Some(what)).to_string()}
                 aria-haspopup="menu" aria-label={format!("{text}: actions")} {onclick}>
                 {text}
             </button>

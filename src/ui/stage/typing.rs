@@ -35,7 +35,7 @@ pub struct TextFieldsProps {
     pub camera: Camera,
 }
 
-/// A field under each card if the scenario is about typing, and otherwise under the selected card.
+/// A field at each card if the scenario is about typing, and otherwise at the selected card.
 #[component]
 pub fn TextFields(props: &TextFieldsProps) -> Html {
     let TextFieldsProps { view, shell, layout, camera } = props;
@@ -52,9 +52,12 @@ pub fn TextFields(props: &TextFieldsProps) -> Html {
         let card = layout.rect(node);
         let (corner, width) = (camera.to_screen(card.at), card.width * camera.k);
         let below = corner.y + card.height * camera.k;
-        let (edge, y) = match below + HEIGHT <= layout.height || corner.y < HEIGHT {
-            true => ("top", below.min(layout.height - HEIGHT)),
-            false => ("bottom", layout.height - corner.y),
+        // Messages travel through the middle of the stage, so a card in the upper half has its field
+        // above it.
+        let prefers_above = below < layout.height / 2.0 || below + HEIGHT > layout.height;
+        let (edge, y) = match prefers_above && corner.y >= HEIGHT {
+            true => ("bottom", layout.height - corner.y),
+            false => ("top", below.min(layout.height - HEIGHT)),
         };
         let middle = Point::new(corner.x + width / 2.0, y);
         let percent = |part: f64, whole: f64| fixed(100.0 * part / whole);

@@ -110,16 +110,28 @@ fn change(Change { update, neighbour, .. }: &Change) -> String {
     }
 }
 
-/// The edits that a device offers. Letters are typed in its text field.
+/// The edits that a device offers, beginning with a part of the document that has been edited.
 pub(super) fn shortcuts(state: &State) -> Vec<Shortcut> {
-    let turn = state.me.index() % TAGS.len();
-    let tag = match state.document.tags().first() {
+    let (document, turn) = (&state.document, state.me.index() % TAGS.len());
+    let tag = match document.tags().first() {
         Some(tag) => Shortcut::new(&format!("Remove #{tag}"), &format!("untag {tag}")),
         None => Shortcut::new(&format!("Add #{}", TAGS[turn]), &format!("tag {}", TAGS[turn])),
     };
     let title = TITLES[turn];
     let title = Shortcut::new(&format!("Call it “{title}”"), &format!("title {title}"));
-    vec![Shortcut::new("Like", "like"), tag, title, Shortcut::new("Remove a like", "unlike")]
+    let mut list = vec![Shortcut::new("Like", "like"), tag, title];
+    if !has_likes(document) && document.tags.seen != Seen::default() {
+        list.rotate_left(1);
+    } else if !has_likes(document) && !document.title.1.is_empty() {
+        list.rotate_right(1);
+    }
+
+    let length = document.letters().count();
+    if length > 0 && document.has_room() {
+        list.insert(0, Shortcut::new("Type “?”", &format!("type {length} ?")));
+    }
+    list.push(Shortcut::new("Remove a like", "unlike"));
+    list
 }
 
 fn has_likes(document: &Document) -> bool {
