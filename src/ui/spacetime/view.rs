@@ -148,7 +148,7 @@ fn Field(props: &FieldProps) -> Html {
     let stage = canvas.cast::<Element>().and_then(|it| it.closest(".stage").ok().flatten());
     let scale = stage.as_ref().map_or(1.0, |stage| {
         let size = (f64::from(stage.client_width()), f64::from(stage.client_height()));
-        scale::factor(size, false)
+        scale::factor(size, shell.presenting)
     });
     let lanes = Lanes::new(hosts.len(), &state.folded, (size.0 / scale, size.1 / scale));
     use_effect_with((live.clone(), lanes.clone(), scale), |(live, lanes, scale)| {
