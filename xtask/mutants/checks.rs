@@ -9,8 +9,9 @@ mod golden;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use crate::fuzz;
 use crate::protocols::Entry;
-use crate::scenario::{Scenario, fuzz, library, parse, run};
+use crate::scenario::{Scenario, library, parse, run};
 
 const SHORT_SEEDS: u64 = 120;
 const LONG_SEEDS: u64 = 1;

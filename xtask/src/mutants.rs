@@ -16,6 +16,9 @@ use std::process::Command;
 /// The folder of the engines.
 const PROTOCOLS: &str = "src/protocols";
 
+/// Where build.rs finds the source, seen from the crate `kernel`.
+const SOURCE: (&str, &str) = ("INTERLEAVE_SOURCE", "../../../src");
+
 /// The exit codes of cargo-mutants after a complete run: all caught, some missed, some timed out.
 const COMPLETE: [i32; 3] = [0, 2, 3];
 
@@ -36,21 +39,27 @@ md-5 = { version = "*", default-features = false }
 /// The layers up to the scenarios, and the checks of a mutant.
 const KERNEL_ROOT: &str = r#"
 extern crate self as interleave;
-#[path = "../../../src"]
-mod source {
-    pub mod check;
-    pub mod diagram;
-    pub mod fuzz;
-    pub mod narration;
-    pub mod order;
-    pub mod protocols;
-    pub mod scenario;
-    pub mod service;
-    pub mod sim;
-    pub mod types;
-    pub mod view;
-}
-pub use source::*;
+#[path = "../../../src/check/mod.rs"]
+pub mod check;
+#[path = "../../../src/diagram/mod.rs"]
+pub mod diagram;
+#[path = "../../../src/fuzz/mod.rs"]
+pub mod fuzz;
+#[path = "../../../src/narration/mod.rs"]
+pub mod narration;
+#[path = "../../../src/order.rs"]
+pub mod order;
+pub mod protocols;
+#[path = "../../../src/scenario/mod.rs"]
+pub mod scenario;
+#[path = "../../../src/service/mod.rs"]
+pub mod service;
+#[path = "../../../src/sim/mod.rs"]
+pub mod sim;
+#[path = "../../../src/types.rs"]
+pub mod types;
+#[path = "../../../src/view/mod.rs"]
+pub mod view;
 #[path = "../../../xtask/mutants/checks.rs"]
 pub mod checks;
 "#;
@@ -64,7 +73,7 @@ kernel = { path = "../kernel" }
 "#;
 
 /// Gives every module the same path as in the real crate. The memory limit stops mutants that
-/// allocate in an endless loop.
+/// allocate in an endless loop. Tests add methods to the harness, so it must be in their crate.
 const ENGINE_ROOT: &str = r#"
 pub use kernel::*;
 #[path = "mod.rs"]
@@ -72,6 +81,15 @@ pub mod ENGINE;
 #[cfg(test)]
 #[path = "../../../src/protocols/blocks/faults.rs"]
 pub mod faults;
+#[cfg(test)]
+#[path = "../../../src/sim/contract/testing.rs"]
+pub mod testing;
+pub use kernel::{protocols::FOLDER::*, sim::protocol};
+pub mod sim {
+    #[cfg(test)]
+    pub use crate::testing;
+    pub use kernel::sim::{self as basics, self as description, *};
+}
 pub mod protocols {
     pub mod blocks {
         #[cfg(test)]
@@ -80,6 +98,7 @@ pub mod protocols {
     }
     pub mod FOLDER {
         pub use crate::ENGINE;
+        pub use kernel::protocols::FOLDER::*;
     }
 }
 #[global_allocator]
@@ -165,8 +184,7 @@ fn test_engine(
     command.args(iterate.then_some("--iterate"));
     // Most mutants make tests panic, and backtraces are slow.
     command.current_dir(workspace).env("RUST_BACKTRACE", "0");
-    // Where build.rs finds the source, seen from the crate `kernel`.
-    command.env("INTERLEAVE_SOURCE", "../../../src");
+    command.envs([SOURCE]);
     let line = run::line_of(&command);
     let failed = |error| Failure::new(format!("{line} failed: {error}"));
     let status = command.status().map_err(failed)?;
@@ -187,6 +205,7 @@ fn assemble(workspace: &Path, engines: &[Engine]) -> io::Result<()> {
     fs::copy(root.join("Cargo.lock"), workspace.join("Cargo.lock"))?;
     update(&workspace.join("kernel/Cargo.toml"), &format!("{KERNEL_MANIFEST}{dependencies}"))?;
     update(&workspace.join("kernel/lib.rs"), KERNEL_ROOT)?;
+    copy_opened(&root.join(PROTOCOLS), &workspace.join("kernel/protocols"))?;
 
     for Engine { folder, id } in engines {
         let (source, copy) = (root.join(PROTOCOLS).join(folder).join(id), workspace.join(id));
@@ -208,6 +227,31 @@ fn assemble(workspace: &Path, engines: &[Engine]) -> io::Result<()> {
     Ok(())
 }
 
+/// Copies source files, and makes public what they share only within the crate. An engine in a crate
+/// of its own still uses the blocks and the helpers of its family.
+fn copy_opened(from: &Path, to: &Path) -> io::Result<()> {
+    fs::create_dir_all(to)?;
+    for entry in fs::read_dir(from)? {
+        let entry = entry?;
+        let (source, copy) = (entry.path(), to.join(entry.file_name()));
+        if source.is_dir() {
+            copy_opened(&source, &copy)?;
+        } else {
+            update(&copy, &fs::read_to_string(source)?.lines().map(opened).collect::<String>())?;
+        }
+    }
+    Ok(())
+}
+
+fn opened(line: &str) -> String {
+    match line {
+        _ if line.starts_with("mod ") => format!("pub {line}\n"),
+        // A macro cannot be re-exported from its crate.
+        _ if line.contains(") use ") => format!("{line}\n"),
+        _ => line.replace("pub(crate) ", "pub ").replace("pub(super) ", "pub ") + "\n",
+    }
+}
+
 /// The lines of a manifest's dependencies for all targets.
 fn dependencies(manifest: &str) -> String {
     let section = manifest.lines().skip_while(|line| *line != "[dependencies]").skip(1);
@@ -225,6 +269,18 @@ fn update(path: &Path, text: &str) -> io::Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// Mutation testing runs rarely, so nothing else would notice an engine that needs more of the
+    /// project than its crate has.
+    #[test]
+    fn the_crates_of_all_engines_compile() {
+        let workspace = run::project_root().join("target/mutants-check");
+        assemble(&workspace, &engines().unwrap()).unwrap();
+        let mut check = Command::new("cargo");
+        check.args(["check", "--quiet", "--offline", "--workspace", "--tests", "--keep-going"]);
+        let output = check.current_dir(workspace).envs([SOURCE]).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    }
 
     #[test]
     fn dependencies_end_at_the_next_section() {
