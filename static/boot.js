@@ -124,6 +124,14 @@ if (globalThis.WebAssembly) {
   };
 }
 
+// A press on the home page's button before the program has arrived is carried out when it has.
+addEventListener('click', ({ target }) => {
+  if (target instanceof Element && target.matches('.stand-in #invitation')) {
+    document.documentElement.dataset.invited = '1';
+    target.setAttribute('aria-disabled', 'true');
+  }
+});
+
 setTimeout(boot.slow, 10_000);
 addEventListener('DOMContentLoaded', () => {
   // The laboratory has no use for the texts of the home page.

@@ -146,6 +146,12 @@ impl Shell {
         (self.tools, self.context.is_some(), self.stop, analysis.found, analysis.searched)
     }
 
+    /// The open tab: the first one if the chosen one is not there.
+    pub fn open_tab(&self) -> Option<Tab> {
+        let tabs = self.tabs();
+        if tabs.contains(&self.tab) { Some(self.tab) } else { tabs.first().copied() }
+    }
+
     /// The panels that the address allows and that have contents.
     pub fn tabs(&self) -> Vec<Tab> {
         let there = |tab: &Tab| self.pair || *tab != Tab::Compare;

@@ -202,7 +202,7 @@ impl Transactions {
             TransactionsOp::Add(rows, more) => self.change(rows, |old| sum(old, *more).map(Some)),
             TransactionsOp::Delete(rows) => self.change(rows, |_| Ok(None)),
             TransactionsOp::Insert(key, value) => {
-                if self.rows.get(key).is_some() {
+                if self.rows.contains_key(key) {
                     return Err(DUPLICATE_KEY);
                 }
                 self.rows.insert(key.clone(), value.clone());

@@ -45,11 +45,12 @@ fn thumbnails(lessons: &[&Lesson]) -> BTreeMap<String, Drawing> {
 fn before(lessons: &[Lesson]) -> Markup {
     html! {
         (header("", true))
+        (super::hero::data())
         section.hero-text aria-label="About" {
             h1 { "See how distributed systems work. Then break them." }
             p { "Real protocols run here, in your browser. Crash a server, cut the network, step back in time, and find out why each rule exists." }
             @if let Some(first) = lessons.first() {
-                p { a.start href=(lesson::address(first)) { "Start: " (first.title.to_lowercase()) } }
+                p { a.begin href=(lesson::address(first)) { "Start: " (first.title.to_lowercase()) } }
             }
         }
     }

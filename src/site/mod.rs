@@ -8,6 +8,7 @@
 //! A lesson's steps travel in its page as JSON, and the program shows them one at a time.
 
 mod description;
+mod hero;
 mod home;
 mod lesson;
 mod manual;

@@ -2,12 +2,15 @@
 
 use maud::{Markup, html};
 
+use super::hero;
 use super::pages::Page;
 
 /// Markers in `index.html` that each page replaces by its own parts.
 const HEAD: &str = "<!-- site: head -->";
 const BEFORE: &str = "<!-- site: before the stage -->";
 const AFTER: &str = "<!-- site: after the stage -->";
+/// The marker for the picture of the home page's cluster.
+const HOME: &str = "<!-- site: home -->";
 
 /// `index.html`, as Trunk has written it.
 pub struct Template {
@@ -52,7 +55,7 @@ impl Template {
         let text = self.text.replace(HEAD, &head);
         let text = text.replace(BEFORE, &page.before.0).replace(AFTER, &page.after.0);
         match page.root() {
-            root if root.is_empty() => text,
+            root if root.is_empty() => text.replace(HOME, &hero::stand_in().unwrap_or_default().0),
             // All files of the program are in the folder of the home page.
             root => {
                 let text = text.replacen(

@@ -25,6 +25,7 @@ pub mod compare;
 pub mod events;
 pub mod find;
 pub mod help;
+mod home;
 pub mod inspector;
 pub mod knobs;
 pub mod lesson;
@@ -100,7 +101,7 @@ fn start(is_loaded: bool) {
             broken = Some(error);
             source::open_default()
         }
-        None => source::open_default(),
+        None => home::open().map_or_else(source::open_default, Ok),
     };
     let mut opened = match opened {
         Ok(opened) => opened,
@@ -121,7 +122,9 @@ fn start(is_loaded: bool) {
     if has_poster && browser::root_attribute_is("data-place", "lab") {
         opened.poster = Some(poster(&mut shell, &opened));
     }
-    browser::set_title(&opened.source.title);
+    if !home::is_here() {
+        browser::set_title(&opened.source.title);
+    }
     let store = Store::new(opened, shell);
     if !is_loaded {
         store.protect_address();
@@ -142,6 +145,7 @@ fn start(is_loaded: bool) {
     if plays {
         store.send(Command::Watch);
     }
+    home::start(&store, reduced_motion);
     if !is_loaded {
         // This loads what is missing, or offers to try again.
         store.send(Command::OpenFragment(browser::fragment()));

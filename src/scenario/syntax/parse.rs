@@ -422,7 +422,7 @@ impl Reader {
     /// The words that may begin a line here, given the lines before it.
     fn starts(&self, known: Option<ActionContext>) -> Vec<String> {
         let free = |word: &str| {
-            self.seen.get(word).is_none()
+            !self.seen.contains_key(word)
                 && !(word == "beside" && self.manual)
                 && !(word == "clients" && known.is_some_and(|known| known.names.clients == 0))
         };

@@ -96,9 +96,11 @@ fn on_file(store: &Store, event: &Event) {
     }
 }
 
-/// Stops the animation while the page is a frame that is scrolled out of sight.
+/// Stops the animation while a frame, or the cluster of the home page, is scrolled out of sight.
 fn watch_scrolling(store: &Store, document: &Document, on_screen: Rc<Cell<bool>>) {
-    let Some(root) = document.document_element().filter(|_| browser::is_framed()) else { return };
+    let frame = document.document_element().filter(|_| browser::is_framed());
+    let cluster = document.get_element_by_id("root").filter(|_| crate::ui::home::is_here());
+    let Some(root) = cluster.or(frame) else { return };
     let (store, document) = (store.clone(), document.clone());
     let callback = Closure::<dyn FnMut(js_sys::Array)>::new(move |entries: js_sys::Array| {
         let last = entries.pop().dyn_into::<IntersectionObserverEntry>();

@@ -1,9 +1,11 @@
 //! The page as a whole: header, stage, controls, panels and dialogs.
 
 mod control_bar;
+mod deferred;
 mod dialogs;
 mod header;
 mod input;
+mod panels;
 mod present;
 mod repair;
 mod side;
@@ -13,11 +15,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use self::control_bar::ControlBar;
-use self::dialogs::Dialogs;
 use self::header::{FrameHeader, Header};
 use self::side::Side;
 use super::components::button::{IconButton, SmallButton};
 use super::components::lanes::LaneHead;
+use super::home::{self, HomeBar};
 use super::hooks::browser;
 use super::host;
 use super::knobs::Knobs;
@@ -66,7 +68,8 @@ pub fn App(props: &AppProps) -> Html {
         },
     );
     use_effect(browser::focus_new_menu);
-    let query = &shell.query;
+    let is_loading = deferred::use_loading(store, shell);
+    let (query, is_home) = (&shell.query, home::is_here());
     let full = query.controls == Controls::Full && !shell.presenting;
     // A frame shows the panels that its author has asked for, also on a slide.
     let panels = !shell.tabs().is_empty() && (query.embed || !shell.presenting);
@@ -79,7 +82,7 @@ pub fn App(props: &AppProps) -> Html {
     };
     html! {
         <ContextProvider<Store> context={store.clone()}>
-            <div id="app" {class} data-status={status}
+            <div id="app" {class} data-status={status} data-loading={is_loading.then_some("")}
                 data-timeline={if query.shows("timeline", true) { "1" } else { "0" }}
                 data-step={view.step.to_string()} data-head={view.head.to_string()}
                 data-time={view.now.to_string()} data-branches={view.branches.len().to_string()}
@@ -94,12 +97,14 @@ pub fn App(props: &AppProps) -> Html {
                         selection={shell.selection} onoutcome={Callback::from(report)} />
                 }
                 <main class="lab">
-                    if !full {
+                    if !full && !is_home {
                         <FrameHeader view={throttled.clone()} shell={shell.clone()} />
                     }
                     <section class="scene" aria-label="Stage">
                         <Stages model={model.clone()} />
-                        <StageTools view={throttled.clone()} shell={shell.clone()} />
+                        if !is_home {
+                            <StageTools view={throttled.clone()} shell={shell.clone()} />
+                        }
                     </section>
                     if query.edit && query.shows("knobs", !query.embed) {
                         <Knobs view={throttled.clone()} />
@@ -107,11 +112,16 @@ pub fn App(props: &AppProps) -> Html {
                     if shell.diagram.open {
                         <SpaceTime view={throttled.clone()} shell={shell.clone()} />
                     }
-                    <ControlBar view={throttled.clone()} shell={shell.clone()}
-                        guided={lesson.is_some()} />
+                    if is_home {
+                        <HomeBar view={throttled.clone()} />
+                    } else {
+                        <ControlBar view={throttled.clone()} shell={shell.clone()}
+                            guided={lesson.is_some()} />
+                    }
                 </main>
                 if panels {
-                    <Side view={throttled.clone()} shell={shell.clone()} />
+                    <Side view={throttled.clone()} shell={shell.clone()}
+                        is_loaded={deferred::get().is_some()} />
                 }
                 if let Some(notice) = &shell.notice {
                     <section class={classes!("notice", notice.is_error.then_some("wrong"))}
@@ -128,7 +138,7 @@ pub fn App(props: &AppProps) -> Html {
                     </section>
                 }
                 <ProgressBar progress={shell.progress.clone()} />
-                <Dialogs view={throttled.clone()} shell={shell.clone()} />
+                {deferred::get().map(|later| (later.dialog)(throttled.clone(), shell.clone()))}
                 <p class="sr" role="status" aria-live="polite" id="spoken">
                     {shell.announcement.clone()}
                 </p>

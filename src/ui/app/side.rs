@@ -4,17 +4,11 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::deferred;
 use crate::player::panes::Tab;
 use crate::player::shell::Shell;
-use crate::ui::branches::Branches;
-use crate::ui::clients::Clients;
-use crate::ui::compare::Compare;
-use crate::ui::events::Events;
 use crate::ui::hooks::browser;
-use crate::ui::inspector::Inspector;
-use crate::ui::properties::PropertyList;
 use crate::ui::rules::Rules;
-use crate::ui::script::Script;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// Properties of [`Side`].
@@ -24,16 +18,18 @@ pub struct SideProps {
     pub view: View,
     /// The state of the page.
     pub shell: Rc<Shell>,
+    /// True once the panels behind the other tabs have arrived.
+    pub is_loaded: bool,
 }
 
 /// The tabs and the open panel. Empty if the address asks for no panel.
 #[component]
 pub fn Side(props: &SideProps) -> Html {
-    let SideProps { view, shell } = props;
+    let SideProps { view, shell, is_loaded } = props;
     let store = use_store();
     let onkeydown = use_callback(store.clone(), |event, store| on_key(store, &event));
     let tabs = shell.tabs();
-    let Some(current) = current(&tabs, shell) else { return Html::default() };
+    let Some(current) = shell.open_tab() else { return Html::default() };
     html! {
         <aside class="side" aria-label="Panels">
             <div class="tabs" role="tablist" aria-label="Panels" {onkeydown}>
@@ -49,7 +45,11 @@ pub fn Side(props: &SideProps) -> Html {
             </div>
             <div class="panel" role="tabpanel" id="panel" tabindex="0"
                 aria-labelledby={id(current)}>
-                {panel(&store, current, view, shell)}
+                if current == Tab::Rules {
+                    <Rules view={view.clone()} selection={shell.selection} />
+                } else if let Some(later) = deferred::get().filter(|_| *is_loaded) {
+                    {(later.panel)(&store, current, view, shell)}
+                }
             </div>
             {warnings(&store)}
         </aside>
@@ -75,39 +75,8 @@ fn warnings(store: &Store) -> Html {
     }
 }
 
-fn panel(store: &Store, tab: Tab, view: &View, shell: &Rc<Shell>) -> Html {
-    let analysis = &shell.analysis;
-    match tab {
-        Tab::Rules => html! { <Rules view={view.clone()} selection={shell.selection} /> },
-        Tab::Compare => html! { <Compare view={view.clone()} /> },
-        Tab::Inspect => html! {
-            <Inspector view={view.clone()} selection={shell.selection} why={analysis.why.clone()} />
-        },
-        Tab::Events => html! {
-            <Events view={view.clone()} filter={analysis.filter.clone()} found={analysis.found}
-                searched={analysis.searched} />
-        },
-        Tab::Properties => html! { <PropertyList view={view.clone()} /> },
-        Tab::Clients => {
-            let history = store.read(|run| run.history());
-            html! { <Clients view={view.clone()} {history} selected={analysis.call} /> }
-        }
-        Tab::Branches => html! { <Branches branches={view.branches.clone()} /> },
-        Tab::Script => html! {
-            <Script view={view.clone()} script={store.read(|run| run.edited_script())}
-                editor={shell.script.clone()} />
-        },
-    }
-}
-
 fn id(tab: Tab) -> String {
     format!("tab-{}", tab.word())
-}
-
-/// The open tab: the first one if the chosen one is not there.
-fn current(tabs: &[Tab], shell: &Shell) -> Option<Tab> {
-    let first = tabs.first().copied()?;
-    Some(if tabs.contains(&shell.tab) { shell.tab } else { first })
 }
 
 /// The number on a tab: violated properties, or branches if there are several.
@@ -130,7 +99,7 @@ fn count(tab: Tab, view: &View) -> Html {
 fn on_key(store: &Store, event: &KeyboardEvent) {
     let shell = store.model().shell;
     let tabs = shell.tabs();
-    let Some(current) = current(&tabs, &shell) else { return };
+    let Some(current) = shell.open_tab() else { return };
     let at = tabs.iter().position(|tab| *tab == current).unwrap_or(0);
     let to = match event.key().as_str() {
         "ArrowRight" => (at + 1) % tabs.len(),
