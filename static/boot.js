@@ -79,7 +79,6 @@ var boot = {
       if (!moved) return;
       // The program must not take the new address for a run.
       event.stopImmediatePropagation();
-      history.scrollRestoration = 'manual';
       location.reload();
     });
   }
@@ -133,6 +132,12 @@ addEventListener('click', ({ target }) => {
 });
 
 setTimeout(boot.slow, 10_000);
+// A link of the laboratory leads to a section of the home page by a reload, which stays at the top.
+addEventListener('load', () => {
+  const section = document.getElementById(location.hash.slice(1));
+  if (document.documentElement.dataset.place !== 'home') return;
+  setTimeout(() => scrollY === 0 && section?.scrollIntoView());
+});
 addEventListener('DOMContentLoaded', () => {
   // The laboratory has no use for the texts of the home page.
   if (document.documentElement.dataset.place === 'lab') {

@@ -138,8 +138,8 @@ test('a commit is explained back to the client that asked', async ({ open, app, 
   const links = app().locator('.causes.stay .entry');
   const texts = await links.allInnerTexts();
   assert.match(texts[0], /receives AppendEntriesReply/);
-  assert.match(texts.at(-2), /receives Request from c1/);
-  assert.match(texts.at(-1), /c1 put x old/);
+  assert.match(texts.at(-2), /receives Request from Alice/);
+  assert.match(texts.at(-1), /Alice asks to set x to old/);
   assert.match(await app().locator('.causes .how').first().innerText(), /^n\d sent this AppendEntriesReply \d+\.\d ms earlier/);
   await app().getByText(/This intervention is the first cause/).waitFor();
   // The nodes involved are highlighted on the stage, and each button leads to its event.
@@ -147,11 +147,11 @@ test('a commit is explained back to the client that asked', async ({ open, app, 
   assert.equal(await app().locator('#node-c2[data-lit]').count(), 0);
   await links.last().click();
   const { step } = await state(app);
-  assert.match(await app().locator('.entry[aria-current=step]').innerText(), /c1 put x old/);
+  assert.match(await app().locator('.entry[aria-current=step]').innerText(), /Alice asks to set x to old/);
   // The effects of the request.
   await page.keyboard.press('q');
   await app().getByRole('heading', { name: `Causes of event ${step}` }).waitFor();
-  await app().getByRole('button', { name: /receives Request from c1/ }).click();
+  await app().getByRole('button', { name: /receives Request from Alice/ }).click();
   assert.ok((await state(app)).step > step);
   await button(app, 'Close the explanation').click();
   assert.equal(await app().locator('.causes').count(), 0);
@@ -201,7 +201,7 @@ test('the history shows open calls, faults and the current time', async ({ open,
   await open({ hash: '#/g/raft-minority-leader&t=2s' });
   await tab(app, 'Clients');
   await app().locator('.bar.open', { hasText: 'put x stale' }).waitFor();
-  await app().locator('.tick.fault', { hasText: 'partition' }).getByRole('button').click();
+  await app().locator('.tick.fault', { hasText: 'The network splits' }).getByRole('button').click();
   assert.match(await app().locator('#narration').innerText(), /can no longer reach/);
   const now = await app().locator('.chart .moment').boundingBox();
   const bar = await app().locator('.bar', { hasText: 'put x new' }).boundingBox();
@@ -246,9 +246,9 @@ test('arrow keys navigate the tree of branches', async ({ open, app, page }) => 
   for (const key of ['ArrowUp', 'ArrowUp']) await page.keyboard.press(key);
   await arrive(/original run/);
   await page.keyboard.press('ArrowRight');
-  await arrive(/crash n1\s*after event \d+ of/);
+  await arrive(/n1 crashes\s*after event \d+ of/);
   await page.keyboard.press('ArrowDown');
-  await arrive(/crash n2/);
+  await arrive(/n2 crashes/);
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('ArrowUp');
   await arrive(/original run/);

@@ -68,7 +68,7 @@ test('without workers, the page searches by itself', { clock: { realSlices: true
   const { app, page } = fixture;
   await page.addInitScript(() => delete globalThis.Worker);
   await openSearch(fixture, CORRECT);
-  await app().getByLabel('quorum_too_small').check();
+  await app().getByLabel('Quorum too small').check();
   await button(app, 'Find a counterexample').click();
   await answer(app).getByText(/It takes 2 steps/).waitFor();
   assert.deepEqual(page.workers(), []);

@@ -234,6 +234,7 @@ test('the address opens it in a frame', async ({ open, app }) => {
   await open({ query: 'embed=1&panels=timeline,diagram', hash: PARTITIONED });
   await lanes(app).waitFor();
   await open({ query: 'embed=1', hash: PARTITIONED });
+  await more(app);
   assert.equal(await app().locator('.spacetime, .opens-diagram').count(), 0);
 });
 

@@ -175,8 +175,7 @@ test('a client writes and is answered', async ({ open, app }) => {
   await elected(app);
   await more(app);
   await button(app, 'More actions…').click();
-  await app().locator('#ask-op').selectOption('put');
-  await button(app, 'Send').click();
+  await app().getByRole('dialog').getByRole('button', { name: 'c1: Put x = 1' }).click();
   await app().getByRole('tab', { name: /^Clients/ }).click();
   await app().locator('tr.done', { hasText: 'put x 1' }).waitFor();
 });

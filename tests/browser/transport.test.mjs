@@ -95,7 +95,7 @@ for (const hasTouch of [false, true]) {
   test(`a mark shows its tooltip and seeks its event by ${hasTouch ? 'finger' : 'mouse'}`, { hasTouch },
     async ({ open, app, page }) => {
       await open({ hash: MINORITY });
-      const box = await app().locator('#marks path.fault').first().boundingBox();
+      const box = await app().locator('#marks path.fault').last().boundingBox();
       const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
       if (hasTouch) await page.touchscreen.tap(x, y);
       else await page.mouse.move(x, y);
