@@ -46,7 +46,7 @@ test('a command takes its target node by keyboard', DESK, async ({ open, app, pa
   await page.keyboard.press('o');
   await page.keyboard.press('Escape');
   await app().locator('.in-hand').waitFor({ state: 'detached' });
-  assert.equal((await text(page)).match(/ send /g).length, 2);
+  assert.equal((await text(page)).match(/^at .* send /gm).length, 2);
 });
 
 test('a command takes its target node by touch', PHONE, async ({ open, app, page }) => {

@@ -90,6 +90,26 @@ test('a node in a lesson takes two taps', PHONE, async ({ open, page }) => {
   await act(page, 'n2', 'Cut off', / isolate n2$/);
 });
 
+test('a tap on a moving message pauses the run until the reader has chosen', PHONE, async ({ open, page }) => {
+  await open({ query: 'speed=0.01', hash: '#/' });
+  await page.evaluate(() => globalThis.interleave.open([
+    'interleave 1', 'ping nodes=2 interval=60s', 'network delay=50s', 'at 0s n1 ask n2', 'at 25s n2 ask n1',
+    'until 60s', ''].join('\n')));
+  const message = page.locator('[id="message-n1#1"]');
+  await eventually(async () => {
+    await page.keyboard.press('.');
+    assert.equal(await page.locator('[id="message-n2#1"]').count(), 1);
+  });
+  const { x, y, width, height } = await message.boundingBox();
+  await page.keyboard.press('<');
+  await page.keyboard.press('k');
+  await page.locator('#app[data-status=playing]').waitFor();
+  await page.touchscreen.tap(x + width / 2, y + height / 2);
+  await page.locator('#app[data-status=paused]').waitFor();
+  await choose(page, 'Drop', / drop n1#1$/);
+  await page.locator('#app[data-status=playing]').waitFor();
+});
+
 test('a link shows its actions where it is pressed', async ({ open, page }) => {
   await open({ query: 'layout=ring', hash: '#/g/raft-first-election&t=1ms' });
   await page.locator('[data-select="link:n1-n2"]').click({ force: true });
