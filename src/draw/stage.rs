@@ -20,6 +20,9 @@ const SHARE: f64 = 0.58;
 /// The same if that picture is the network, whose cards need the width.
 const NETWORK_SHARE: f64 = 0.62;
 
+/// The same if it is a picture with the network around it.
+const AROUND_SHARE: f64 = 0.68;
+
 /// The greatest part of a stage's height that notices have.
 const NOTICES: f64 = 0.45;
 
@@ -197,6 +200,7 @@ fn areas(parts: &[StagePart], whole: Area) -> Vec<Area> {
     let strip = |height: f64| Area { height, ..whole };
     // A network that is squeezed says less than the picture beside it adds.
     let (share, least) = match plan(parts.get(..1).unwrap_or_default()) {
+        Some(Plan::Around) => (AROUND_SHARE, 440.0),
         Some(_) => (NETWORK_SHARE, 520.0),
         None => (SHARE, 440.0),
     };

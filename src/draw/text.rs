@@ -2,7 +2,6 @@
 //! same on every machine, and a native test can tell whether a text fits.
 
 use super::widths::{REGULAR, SEMIBOLD, SIGNS};
-use super::{Element, Point};
 use crate::types::Time;
 use crate::view::writing;
 
@@ -87,16 +86,6 @@ pub fn wrap(text: &str, size: f64, bold: bool, room: f64) -> Vec<String> {
 /// Breaks a text into lines that are at most `room` wide, within a word if necessary.
 pub fn wrap_anywhere(text: &str, size: f64, bold: bool, room: f64) -> Vec<String> {
     writing::wrap_anywhere(text, |line| width(line, size, bold) <= room)
-}
-
-/// Rows of text of one size, `step` apart, with a point as their middle.
-pub fn centred(rows: Vec<String>, at: Point, (size, step): (f64, f64), bold: bool) -> Vec<Element> {
-    let first = size * 0.36 - (rows.len() as f64 - 1.0) * step / 2.0;
-    let row = |(nth, row): (usize, String)| {
-        let row = Element::text(at.moved(0.0, first + step * nth as f64), size, row).middle();
-        if bold { row.bold() } else { row }
-    };
-    rows.into_iter().enumerate().map(row).collect()
 }
 
 /// A virtual time in seconds: `0.9 s`.

@@ -3,11 +3,8 @@
 use yew::virtual_dom::{Key, VNode, VTag};
 use yew::{Html, Properties, component, html};
 
-use crate::draw::network::node;
 use crate::draw::{Anchor, Colour, Drawing, Element, Shape, Subject, fixed};
-use crate::sim::session::NodeSnapshot;
 use crate::types::NodeNames;
-use crate::view::Tone;
 
 /// Properties of [`Figure`].
 #[derive(Properties, PartialEq)]
@@ -135,24 +132,5 @@ pub fn selector(subject: Subject, names: NodeNames) -> String {
         Subject::Link(a, b) => format!("link:{}-{}", names.name(a), names.name(b)),
         Subject::Message(name) => format!("message:{}", name.text(names)),
         Subject::Step(step) => format!("step:{step}"),
-    }
-}
-
-/// The shape of a node, in small size, next to its name in a text.
-pub fn node_shape(snapshot: &NodeSnapshot) -> Html {
-    mini(node::form(snapshot, false, 10.0), 26)
-}
-
-/// The form of a role, for the legend.
-pub fn role_shape(tone: Tone) -> Html {
-    mini(vec![node::role(tone, 10.0)], 20)
-}
-
-fn mini(elements: Vec<Element>, size: u32) -> Html {
-    let (size, names) = (size.to_string(), NodeNames { servers: 0, clients: 0 });
-    html! {
-        <svg class="mini" viewBox="-13 -13 26 26" width={size.clone()} height={size} aria-hidden="true">
-            { for elements.iter().map(|element| render(element, names)) }
-        </svg>
     }
 }

@@ -176,7 +176,8 @@ function compare() {
   const label = (element) => element.getAttribute('aria-label');
   const drawn = {
     nodes: texts('.stage .node', (node) => {
-      const [name, ...said] = label(node.querySelector('[aria-label]') ?? node).split(', ');
+      const [called, ...said] = label(node.querySelector('[aria-label]') ?? node).split(', ');
+      const name = /\((\w+)\)$/.exec(called)?.[1] ?? called;
       return `${name} ${said.find((word) => word === 'crashed') ?? said[0]}`;
     }),
     cut: texts('.stage [aria-label^="Link between"]', label)
@@ -311,15 +312,14 @@ for (const query of ['theme=light', 'theme=dark', 'theme=light&palette=contrast'
   });
 }
 
-test('roles and messages differ in more than colour', async ({ open, app, page }) => {
+test('roles differ in more than colour', async ({ open, app, page }) => {
   await open({ hash: PARTITIONED });
-  const forms = await app().locator('.stage .node').evaluateAll((nodes) => nodes.map((node) => {
-    const shape = node.querySelector('.shape');
-    const corners = (shape.getAttribute('d') ?? '').replaceAll(/[^A-Z]/gi, '');
-    return [node.dataset.role, `${shape.tagName} ${corners} ${node.querySelector('.letter').textContent}`];
-  }));
-  const byRole = new Map(forms);
-  assert.equal(new Set(byRole.values()).size, byRole.size, JSON.stringify(forms));
+  const words = await app().locator('.stage .node:not(.client)').evaluateAll((nodes) =>
+    nodes.map((node) => [node.dataset.role, node.querySelector('.role').textContent]));
+  assert.ok(new Set(words.map(([role]) => role)).size > 1, JSON.stringify(words));
+  for (const [role, word] of words) {
+    assert.ok(words.every(([other, said]) => other === role || said !== word), JSON.stringify(words));
+  }
 });
 
 /** Targets that are too small, and text that is cut off. */

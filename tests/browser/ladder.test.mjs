@@ -64,13 +64,10 @@ test('a duel grows rung by rung, and two quorums are gathered at once', async ({
     assert.ok(higher[0] > lower[0] || (higher[0] === lower[0] && higher[1] > lower[1]), `${heads}`);
   }
   assert.ok((await rungs(app)).every(([head]) => !head.includes('chosen')));
-  // At some moment both proposers wait for promises: the line below the servers counts for both.
-  const counts = [];
-  for (let step = 0; step < 60 && !/n1: .*n\d: /.test(counts.at(-1)); step += 1) {
-    counts.push((await app().locator('.quorum').allTextContents()).join());
-    await page.keyboard.press('ArrowRight');
-  }
-  assert.match(counts.at(-1), /n1 received promises .*\d of 5 .*; n\d received promises .*\d of 5 /, counts.join('\n'));
+  // At some moment both proposers wait for promises, and each has its count.
+  const counts = () => app().locator('#stage .count', { hasText: /^\d promises?, / }).count();
+  for (let step = 0; step < 60 && await counts() < 2; step += 1) await page.keyboard.press('ArrowRight');
+  assert.equal(await counts(), 2);
   // A column for each acceptor.
   assert.equal(await ladder(app).getByRole('button').first().locator('title').first().textContent(), 'n1');
   assert.equal((await state(app)).status, 'paused');

@@ -121,10 +121,10 @@ test('a link is cut one way from the inspector', async ({ open, app, page }) => 
   await button(app, 'Cut this way').first().click();
   assert.equal(await app().locator('.way.cut').count(), 1);
   assert.match(await app().locator('.inspect').innerText(), /cut: messages are lost/);
-  assert.equal(await app().locator('.link.selected .way:not(.cut)').count(), 1);
+  assert.equal(await app().locator('.link.selected .one-way').count(), 1);
   await page.keyboard.press('x');
   assert.match(await app().locator('.link.selected').getAttribute('aria-label'), /, cut$/);
-  assert.equal(await app().locator('.link.selected .way:not(.cut)').count(), 0);
+  assert.equal(await app().locator('.link.selected .one-way').count(), 0);
 });
 
 test('a message is selected and dropped by key', async ({ open, app, page }) => {

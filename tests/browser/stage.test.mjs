@@ -20,6 +20,10 @@ async function at(app, name) {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
+/** The pixels for each unit of the layout. */
+const magnification = (app) => app().locator('#stage > svg')
+  .evaluate((svg) => svg.getBoundingClientRect().width / svg.viewBox.baseVal.width);
+
 const inHand = (app, text) => app().locator('.in-hand').getByText(text);
 const near = (a, b, reach = 3) => Math.hypot(a.x - b.x, a.y - b.y) <= reach;
 const places = (app, names) => Promise.all(names.map((name) => at(app, name)));
@@ -108,7 +112,8 @@ test('Alt and arrows move the node that has the focus', DESK, async ({ open, app
   await page.keyboard.press('Alt+ArrowRight');
   await page.keyboard.press('Alt+ArrowRight');
   await page.keyboard.press('Alt+ArrowUp');
-  await waitForPosition(app, 'n3', { x: from.x + 32, y: from.y - 16 }, 1.5);
+  const step = 16 * await magnification(app);
+  await waitForPosition(app, 'n3', { x: from.x + 2 * step, y: from.y - step }, 1.5);
   assert.equal(await app().locator('#focus-n3:focus').count(), 1);
   // Without Alt, the arrow keys move the focus.
   await page.keyboard.press('ArrowLeft');
@@ -146,7 +151,8 @@ test('a node is moved by keys alone, and Escape leaves it where it was', DESK,
     await page.keyboard.press('Shift+ArrowRight');
     const step = await app().locator('#app').getAttribute('data-step');
     await page.keyboard.press('Enter');
-    await waitForPosition(app, 'n5', { x: from.x + 64, y: from.y + 16 }, 1.5);
+    const nudge = 16 * await magnification(app);
+    await waitForPosition(app, 'n5', { x: from.x + 4 * nudge, y: from.y + nudge }, 1.5);
     // The arrow keys moved the node, not the run.
     assert.equal(await app().locator('#app').getAttribute('data-step'), step);
   });
@@ -210,7 +216,7 @@ test('ring, row and tiers, by button and by address', DESK, async ({ open, app }
 
 test('servers as rows: logs are aligned, and a server is dragged to another row', DESK,
   async ({ open, app, page }) => {
-    await open({ hash: '#/g/raft-minority-leader&t=900ms' });
+    await open({ hash: '#/g/raft-minority-leader&t=900ms', query: 'layout=rows' });
     const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
     const rows = await places(app, servers);
     assert.ok(rows.every(({ x, y }, row) => near({ x, y }, { x: rows[0].x, y })
@@ -230,8 +236,9 @@ test('servers as rows: logs are aligned, and a server is dragged to another row'
     assert.ok(near(await at(app, 'n2'), rows[0]));
     await button(app, 'Lay out as a ring').click();
     await app().locator('.stage .log').first().waitFor({ state: 'detached' });
+    await open({ hash: '#/g/raft-figure-8&t=0.16s', query: RING });
     await button(app, 'Show the pictures of the scenario').click();
-    await waitForPosition(app, 'n1', rows[0]);
+    await app().locator('.stage .log').first().waitFor();
   });
 
 test('a scenario chooses its pictures, and they lead to nodes and events', DESK,
@@ -368,36 +375,28 @@ test('a partition is drawn with the pointer and becomes a line of the script', D
     await app().locator('.stage .link[aria-label$=", cut"]').first().waitFor();
     assert.match(await text(page), /partition n1 n2 n5 c1 \| n3 n4/);
     assert.equal(await app().locator('.stroke').count(), 0);
-    assert.deepEqual((await app().locator('.side-name').allTextContents()).sort(), ['side 1', 'side 2']);
+    assert.deepEqual(await app().locator('.side-name').allTextContents(), ['3 of 5 servers', '2 of 5 servers']);
     // The text alternative shows the same sides.
     await app().getByText('side 2: n3 n4').waitFor();
-    // The partition line follows the nodes.
+    const strays = () => app().locator('.rifts').evaluate((rifts) => {
+      const sides = [...rifts.querySelectorAll('.side')];
+      return [['n1', 'n2', 'n5', 'c1'], ['n3', 'n4']].flatMap((names, side) => names.filter((name) => {
+        const [x, y] = document.getElementById(`node-${name}`).getAttribute('transform')
+          .match(/-?[\d.]+/g).map(Number);
+        return sides.findIndex((ground) => ground.isPointInFill(new DOMPoint(x, y))) !== side;
+      }));
+    });
+    assert.deepEqual(await strays(), []);
+    // The crack follows a node that is moved.
     const crack = await app().locator('.rift').getAttribute('d');
     const from = await at(app, 'n4');
-    await drag(page, from, { x: from.x + 40, y: from.y - 40 });
+    await drag(page, from, { x: from.x - 40, y: from.y - 40 });
     assert.notEqual(await app().locator('.rift').getAttribute('d'), crack);
+    assert.deepEqual(await strays(), []);
     for (const layout of ['Lay out as a row', 'Lay out as tiers', 'Lay out as a ring']) {
       await button(app, layout).click();
       assert.equal(await app().locator('.rifts .side').count(), 2);
-      // Every node is in the tint of its side, and so is the name of every side.
-      const wrong = await app().locator('.rifts').evaluate((rifts) => {
-        const sides = [...rifts.querySelectorAll('.side')];
-        const among = (x, y) => sides.findIndex((side) => side.isPointInFill(new DOMPoint(x, y)));
-        const found = [];
-        for (const [at, names] of [['n1', 'n2', 'n5', 'c1'], ['n3', 'n4']].entries()) {
-          for (const name of names) {
-            const [x, y] = document.getElementById(`node-${name}`).getAttribute('transform')
-              .match(/-?[\d.]+/g).map(Number);
-            if (among(x, y) !== at) found.push(name);
-          }
-        }
-        for (const label of rifts.querySelectorAll('.side-name')) {
-          const side = among(Number(label.getAttribute('x')), Number(label.getAttribute('y')));
-          if (label.textContent !== `side ${side + 1}`) found.push(label.textContent);
-        }
-        return found;
-      });
-      assert.deepEqual(wrong, [], layout);
+      assert.deepEqual(await strays(), [], layout);
     }
   });
 
@@ -443,7 +442,7 @@ const quorumText = (app) => app().locator('#stage').evaluate((shown) => {
   return said[0] ?? '';
 });
 
-test('an outline encloses the nodes that voted', DESK, async ({ open, app, page }) => {
+test('the nodes that voted have rings, and the candidate counts them', DESK, async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election', query: RING });
   assert.equal(await app().locator('.quorum').count(), 0);
   const told = [];
@@ -453,29 +452,17 @@ test('an outline encloses the nodes that voted', DESK, async ({ open, app, page 
     if (now && now !== told.at(-1)) told.push(now);
     if (now === 'votes: 2 of 5') {
       assert.equal(await app().locator('.quorum.reached').count(), 0);
-      const part = await app().locator('.quorum').evaluate((quorum) =>
-        quorum.querySelector('.line').getTotalLength() / quorum.querySelector('.rest').getTotalLength());
-      assert.ok(Math.abs(part - 2 / 3) < 0.02, `${part} of the line`);
+      assert.deepEqual(await app().locator('#stage .count').allTextContents(), ['2 votes, needs 3']);
       await inspect(app);
       await app().locator('.twin').getByText('n1: votes: 2 of 5 servers, majority is 3').waitFor();
     }
   }
   assert.deepEqual(told, ['votes: 1 of 5', 'votes: 2 of 5', 'votes: 3 of 5']);
-  assert.equal(await app().locator('.quorum.reached .rest').count(), 0);
+  assert.equal(await app().locator('.quorum.reached [stroke-dasharray]').count(), 0);
   assert.match(await halo(app, 'n1').getAttribute('aria-label'), /votes: 3 of 5/);
-  // The outline encloses its members in every layout, and no other nodes.
-  for (const layout of ['Lay out as a row', 'Lay out as tiers', 'Lay out as a ring']) {
-    await button(app, layout).click();
-    const wrong = await app().locator('.quorum .area').evaluate((area) => {
-      const members = ['n1', 'n4', 'n5'];
-      return ['n1', 'n2', 'n3', 'n4', 'n5'].filter((name) => {
-        const [x, y] = document.getElementById(`node-${name}`).getAttribute('transform')
-          .match(/-?[\d.]+/g).map(Number);
-        return area.isPointInFill(new DOMPoint(x, y)) !== members.includes(name);
-      });
-    });
-    assert.deepEqual(wrong, [], layout);
-  }
+  const members = await app().locator('.quorum.reached rect').evaluateAll((rings) =>
+    rings.map((ring) => ring.dataset.member).sort());
+  assert.deepEqual(members, ['n1', 'n4', 'n5']);
 });
 
 test('the quorum of a new entry shows until all servers have the entry', DESK,
@@ -494,10 +481,10 @@ test('the quorum of a new entry shows until all servers have the entry', DESK,
     assert.ok(seen.has(''));
   });
 
-test('nodes that violate a property are marked, and the property is named once', DESK, async ({ open, app }) => {
+test('nodes that violate a property are marked, and a sentence says what happened', DESK, async ({ open, app }) => {
   await open({ hash: '#/g/raft-flaw-vote-not-persisted&t=500ms', query: RING });
   assert.equal(await app().locator('.node.violating').count(), 2);
-  assert.deepEqual(await app().locator('.node .flag').allTextContents(), ['violated: Election safety']);
+  assert.deepEqual(await app().locator('#stage .flag').allTextContents(), ['n1 and n2 both lead term 1']);
   assert.match(await halo(app, 'n2').getAttribute('aria-label'), /breaks: Election safety/);
 });
 
@@ -520,6 +507,41 @@ test('a changed node glows briefly; with reduced motion the mark stays', DESK,
     assert.equal(still.name, 'none');
     assert.ok(still.opacity > 0.5);
   });
+
+test('a changed value is highlighted, and the others are not', DESK, async ({ open, app, page }) => {
+  await open({ hash: '#/g/ping-first&t=0s' });
+  assert.equal(await app().locator('.fresh').count(), 0);
+  const fresh = app().locator('#node-n1 .fresh text');
+  for (let step = 0; step < 10 && await fresh.count() === 0; step += 1) await page.keyboard.press('.');
+  assert.equal(await fresh.evaluate((line) => getComputedStyle(line).animationName), 'fresh-text');
+  assert.ok(await app().locator('.fresh').count() < await app().locator('.node').count());
+});
+
+test('a message says what it carries, and all of its pill can be pressed', DESK, async ({ open, app, page }) => {
+  await open({ hash: '#/g/raft-first-election&t=185ms' });
+  const target = app().locator('.target[aria-label*="“vote for me? term 1”"]').first();
+  const box = await target.boundingBox();
+  assert.ok(box.width > 100, `${box.width} px`);
+  await page.mouse.click(box.x + 8, box.y + box.height / 2);
+  assert.equal(await target.getAttribute('aria-pressed'), 'true');
+});
+
+test('a fault is named on a stage without a graph', DESK, async ({ open, app, page }) => {
+  await open({ query: 'autoplay=0' });
+  await page.evaluate(() => globalThis.interleave.open(
+    'interleave 1\nmvcc clients=2\nstage "transcript"\ngiven c1 name Alice\nat 0s isolate c1\n'));
+  await app().locator('#stage .picture').waitFor({ state: 'attached' });
+  await stage(app).focus();
+  await page.keyboard.press('.');
+  await app().locator('.fault-line [data-select="node:c1"] text', { hasText: 'Alice is cut off' }).waitFor();
+});
+
+test('text grows with the stage', DESK, async ({ open, app, page }) => {
+  await open({ hash: WRITING, query: RING });
+  const before = await magnification(app);
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await eventually(async () => assert.ok(await magnification(app) > Math.max(1.4, before * 1.2)));
+});
 
 const MANY = 'interleave 1\ntitle "Many"\nping nodes=16 interval=20ms\nseed 1\nuntil 1s\n';
 
@@ -550,10 +572,10 @@ function overlaps(boxes) {
   return found;
 }
 
-test('names and nodes do not overlap on a phone in landscape',
+test('cards do not overlap on a phone in landscape',
   { viewport: { width: 667, height: 375 }, hasTouch: true }, async ({ open, app }) => {
     await open({ hash: WRITING, query: RING });
-    const boxes = await app().locator('.stage .caption .name, .stage .node .shape')
+    const boxes = await app().locator('.stage .node .shape')
       .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
     assert.deepEqual(overlaps(boxes), []);
   });

@@ -1,22 +1,18 @@
 //! Everything on the network that is not a node, a link or a message: islands, quorums, the heads
 //! of logs, and the words on faulty links.
 
+use super::arrange::STRAIT;
 use super::layout::Layout;
 use super::link::Link;
 use super::logs::Logs;
-use super::space::Space;
-use super::way::point_on;
+use super::space::{LABEL_HEIGHT, LABEL_SIZE, Space};
+use super::way::{beside, point_on};
 use super::{island, partition, quorum, rows};
 use crate::draw::faults::Trouble;
-use crate::draw::scale::SMALLEST;
 use crate::draw::scene::Scene;
-use crate::draw::{Area, Colour, Element, Point, text};
+use crate::draw::{Element, Point, text};
 use crate::sim::info::LogWords;
 
-/// The font size of labels.
-pub(super) const SIZE: f64 = SMALLEST + 1.0;
-/// The height of a label.
-const HEIGHT: f64 = 16.0;
 /// Of many links with the same fault, only this many say it in words.
 const LABELLED: usize = 3;
 
@@ -52,19 +48,21 @@ impl Annotations {
     fn islands(&mut self, scene: &Scene, layout: &Layout, beyond: f64) {
         let Some(sides) = partition::islands(scene) else { return };
         self.under.push(island::grounds(layout, &sides, beyond));
+        // No text stands on a crack.
+        island::straits(layout).for_each(|strait| self.space.take(strait.grown(-STRAIT / 3.0)));
         for (side, members) in partition::members(&sides).iter().enumerate() {
             let Some(first) = members.first().map(|node| layout.rect(*node)) else { continue };
             let (at, room) = match layout.islands.get(side) {
                 Some(island) => (Point::new(island.middle().x, island.at.y + 15.0), island.width),
                 None if layout.rows.is_some() => {
-                    (first.at.moved(-layout.arcs, HEIGHT / 2.0), layout.arcs)
+                    (first.at.moved(-layout.arcs, LABEL_HEIGHT / 2.0), layout.arcs)
                 }
                 None => (first.middle(), layout.area.width),
             };
             let Some((words, colour)) = island::heading(members, scene.names, room) else {
                 continue;
             };
-            let heading = label(&mut self.space, &words, true, at, (first.width, first.height));
+            let heading = self.space.label(&words, true, at, (first.width, first.height));
             self.over.extend(heading.map(|heading| heading.fill(colour).class("side-name")));
         }
     }
@@ -77,25 +75,18 @@ impl Annotations {
                 continue;
             }
             said.push(trouble);
-            let middle = point_on(&layout.line(link.a, link.b), 0.5);
-            // The sign on the link stays visible.
-            self.space.take(Area::around(middle, 10.0, 10.0));
-            let words = label(&mut self.space, &trouble.words(), false, middle, (60.0, 40.0));
+            let (line, words) = (layout.line(link.a, link.b), trouble.words());
+            // The words stand beside the link, on its outer side, and leave it to its messages.
+            let [one, other] = [1.0, -1.0].map(|side| {
+                let normal = beside(line[0], line[2], Point::default(), side);
+                let across = text::width(&words, LABEL_SIZE, false) / 2.0 + LABEL_HEIGHT;
+                point_on(&line, 0.5).moved(normal.x * across, normal.y * LABEL_HEIGHT * 1.4)
+            });
+            let centre = layout.area.middle();
+            let at = if one.distance(centre) > other.distance(centre) { one } else { other };
+            let words = self.space.label(&words, false, at, (70.0, 50.0));
             self.over.extend(words.map(|words| words.fill(super::link::colour(trouble))));
         }
     }
 }
 
-/// A line of text at the free place nearest to a point, if there is one within `reach`.
-pub(super) fn label(
-    space: &mut Space,
-    words: &str,
-    bold: bool,
-    at: Point,
-    reach: (f64, f64),
-) -> Option<Element> {
-    let wanted = Area::around(at, text::width(words, SIZE, bold), HEIGHT);
-    let at = space.claim(wanted, reach)?.middle().moved(0.0, SIZE * 0.36);
-    let line = Element::text(at, SIZE, words).middle().stroke(Colour::Paper, 5.0);
-    Some(if bold { line.bold() } else { line })
-}

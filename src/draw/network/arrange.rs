@@ -20,7 +20,9 @@ const TAG: f64 = 66.0;
 const CLIENT: (f64, f64) = (112.0, 156.0);
 
 /// The worth of a card by its number of lines. All scores are in the same unit as distances.
-const LINES_WORTH: [f64; 4] = [0.0, 110.0, 136.0, 148.0];
+const LINES_WORTH: [f64; 4] = [0.0, 130.0, 152.0, 164.0];
+/// The worth of the line of the clients' cards.
+const CLIENT_WORTH: f64 = 70.0;
 /// The worth of a card's full width.
 const WIDTH_WORTH: f64 = 80.0;
 /// The worth of each unit of width beyond what the values need.
@@ -31,11 +33,11 @@ const ZOOMS: ([f64; 3], f64) = ([1.2, 1.4, 1.6], 3.0);
 /// gains nothing.
 const CLEARANCE: (f64, f64, f64) = (4.0, 46.0, 84.0);
 /// The worth of each unit of distance, up to what a message needs and beyond.
-const ROOM_WORTH: (f64, f64) = (1.5, 0.4);
+const ROOM_WORTH: (f64, f64) = (1.8, 0.4);
 /// A message is wider than high, so a gap beside a card is worth less than one below it.
 const PILL_ASPECT: f64 = 2.4;
 /// The cost of a placement that is less natural, and of one that hides the shape of the system.
-const COSTS: (f64, f64) = (5.0, 48.0);
+const COSTS: (f64, f64) = (5.0, 56.0);
 /// The greatest gap between neighbours in a line, across and down.
 const GAP_MAX: (f64, f64) = (230.0, 150.0);
 
@@ -58,11 +60,17 @@ pub struct Placement {
 /// fit. With `strict`, tiers run from top to bottom even if another way has more room.
 pub fn arrange(cluster: &Cluster, area: Area, strict: bool) -> Option<([CardSize; 2], Placement)> {
     let mut best: Option<(f64, [CardSize; 2], Placement)> = None;
-    for (worth, size) in sizes(&cluster.needs) {
+    let needs = &cluster.needs;
+    let servers = sizes(needs).into_iter();
+    let full = servers.clone().map(|(worth, size)| (worth, [size, client_size(size, needs)]));
+    // Clients give up their line before servers give up theirs.
+    let small = servers.filter(|_| cluster.names.clients > 0).map(|(worth, size)| {
+        (worth - CLIENT_WORTH, [size, CardSize::new(size.width.min(SMALL[3]), 0)])
+    });
+    for (worth, sizes) in full.chain(small) {
         if best.as_ref().is_some_and(|best| best.0 >= worth + room_worth(CLEARANCE.2)) {
             continue;
         }
-        let sizes = [size, client_size(size, &cluster.needs)];
         let job = Job { cluster, sizes, strict };
         let Some((score, placement)) = job.whole(area) else { continue };
         if best.as_ref().is_none_or(|best| best.0 < worth + score) {

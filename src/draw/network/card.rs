@@ -149,8 +149,8 @@ impl Face {
         self.head(&mut head, size);
 
         // The values get the row of a role that says nothing.
-        let is_stopped = matches!(self.condition, Condition::Paused | Condition::Crashed);
-        let has_role = is_stopped || !self.card.role.is_empty() || !self.card.detail.is_empty();
+        let has_role =
+            self.is_stopped() || !self.card.role.is_empty() || !self.card.detail.is_empty();
         let top = if has_role { size.head() } else { HEAD };
         let mut body = Element::group(area.at.moved(PAD, top)).class("values");
         body.children = self.body(size, size.body() + size.head() - top);
@@ -158,6 +158,10 @@ impl Face {
         let mut card = vec![self.frame(area), head, body];
         card.iter_mut().filter(|_| zoom != 1.0).for_each(|part| scale(part, zoom));
         card
+    }
+
+    fn is_stopped(&self) -> bool {
+        matches!(self.condition, Condition::Paused | Condition::Crashed)
     }
 
     /// The colour of the border, the icon and the role; `None` for a node without special meaning.
@@ -196,10 +200,19 @@ impl Face {
 
         let (name, id) = (&*self.name, &*self.id);
         let forms = [(name, NAME_SIZE, ICON), (name, SMALLEST, ICON), (name, SMALLEST, 0.0)];
-        let fits =
-            |(name, size, icon): &(&str, f64, f64)| icon + text::width(name, *size, true) <= room;
+        // That a node has stopped matters more than the size of its name.
+        let word = if self.is_stopped() && !size.stacked {
+            GAPS.0 + text::width(role, SMALLEST, true)
+        } else {
+            0.0
+        };
+        let fitting = |room: f64| {
+            forms
+                .into_iter()
+                .find(|(name, size, icon)| icon + text::width(name, *size, true) <= room)
+        };
         let (name, name_size, indent) =
-            forms.into_iter().find(fits).unwrap_or((id, NAME_SIZE, ICON));
+            fitting(room - word).or(fitting(room)).unwrap_or((id, NAME_SIZE, ICON));
         if indent > 0.0 {
             let colour = self.accent().unwrap_or(Colour::Ink3);
             out.push(icon::icon(sign, Point::new(PAD + 8.0, middle), colour));
@@ -367,7 +380,7 @@ impl Pen {
         area: Area,
     ) -> Vec<Element> {
         let colour = if self.pale { Colour::Ink2 } else { tone.ink() };
-        let mut rows = text::centred(rows, area.middle(), (size, ROW), bold);
+        let mut rows = Element::rows(rows, area.middle(), (size, ROW), bold);
         rows.iter_mut().for_each(|row| row.fill = Some(colour));
         rows
     }

@@ -32,7 +32,7 @@ pub fn grounds(places: &Places, sides: &Sides, beyond: f64) -> Element {
 }
 
 /// The gaps between neighbouring islands.
-fn straits(places: &Places) -> impl Iterator<Item = Area> {
+pub(super) fn straits(places: &Places) -> impl Iterator<Item = Area> {
     places.islands.windows(2).map(|pair| match (pair[0], pair[1].at.x > pair[0].at.x) {
         (one, true) => Area { at: Point::new(one.right(), one.at.y), width: STRAIT, ..one },
         (one, false) => Area { at: Point::new(one.at.x, one.bottom()), height: STRAIT, ..one },
@@ -54,7 +54,7 @@ impl Places {
 pub fn heading(members: &[NodeId], names: NodeNames, room: f64) -> Option<(String, Colour)> {
     let (all, own) =
         (names.servers, members.iter().filter(|it| !names.is_client(**it)).count() as u32);
-    let colour = if own * 2 > all { Colour::Ink2 } else { Colour::Violated };
+    let colour = if own > 0 { Colour::Ink2 } else { Colour::Violated };
     let forms = match own {
         0 => vec!["cut off".to_string()],
         _ if own == all => return None,

@@ -112,7 +112,7 @@ impl Link {
         if blocked[0] != blocked[1] {
             // An arrow points the way that is blocked.
             let line = if blocked[0] { line } else { self.layout.line(self.b, self.a) };
-            out.push(Element::path(way::arrowhead(&line)).fill(colour(trouble)));
+            out.push(Element::path(way::arrowhead(&line)).fill(colour(trouble)).class("one-way"));
         }
         out
     }

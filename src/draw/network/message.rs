@@ -8,7 +8,7 @@ use super::layout::{Layout, Places};
 use super::pill::{self, Look};
 use super::space::Space;
 use crate::draw::scene::{Scene, WORDED_MAX};
-use crate::draw::{Colour, Element, Point, between, fixed, text};
+use crate::draw::{Area, Colour, Element, Point, between, fixed, text};
 use crate::sim::info::Info;
 use crate::sim::session::{Flight, Loss};
 use crate::types::NodeId;
@@ -181,16 +181,17 @@ pub fn lost_at(loss: &Loss) -> f64 {
     between((loss.lost_at - flight.sent_at) as f64 / length as f64, 0.08, 1.0)
 }
 
-/// The same for the numbers that cover nothing.
+/// The same, each at a place near its heap where it covers nothing.
 pub fn free_counts(heaps: &[MessageGroup<'_>], reach: f64, mut space: Space) -> Vec<Element> {
-    let is_free = |count: &Element| {
-        let mut free = false;
-        count.visit_texts(Point::default(), &mut |_, area| {
-            free = space.claim(area, (0.0, 0.0)).is_some();
-        });
-        free
+    let several = heaps.iter().filter(|heap| heap.count > 1);
+    if !(1..=NUMBERED).contains(&several.clone().count()) {
+        return Vec::new();
+    }
+    heaps.iter().for_each(|heap| space.take(Area::around(heap.at, reach, reach)));
+    let number = |heap: &MessageGroup<'_>| {
+        space.label(&format!("{}×", heap.count), true, heap.at, (3.0 * reach, 2.0 * reach))
     };
-    counts(heaps, reach).into_iter().filter(is_free).collect()
+    several.filter_map(number).collect()
 }
 
 /// Every message on its way, and the crosses of those that were lost within `recent` microseconds.

@@ -47,13 +47,13 @@ pub fn elements(scene: &Scene, layout: &Layout, words: LogWords) -> Vec<Element>
     let logs = Logs::new(scene, layout).map(Rc::new);
     let Annotations { under: mut out, over, space } = Annotations::new(scene, layout, words, 0.0);
     out.extend(Link::all(scene, layout).iter().flat_map(Link::elements));
+    out.extend(message::within(scene, layout, RECENT, space));
     for id in scene.names.all() {
         let node = Node::new(scene, id, layout, logs.as_ref());
         let group = Element::group(layout.at(id)).class(node.class());
         out.push(Element { children: node.elements(), ..group });
     }
     out.extend(timers(scene, layout, scene.now as f64));
-    out.extend(message::within(scene, layout, RECENT, space));
     out.extend(over);
     out
 }

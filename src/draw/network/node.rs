@@ -99,8 +99,9 @@ impl Node {
         let role = if node.client { "client" } else { node.view.role };
         let Face { name, id, card, .. } = &self.face;
         let name = if name == id { id.clone() } else { format!("{name} ({id})") };
-        let role = if node.client || card.role.is_empty() { role } else { &card.role };
-        let mut parts = vec![name, role_in_full(role, &card.detail)];
+        let mut parts = vec![name, role.replace('_', " ")];
+        let said = role_in_full(if card.role == parts[1] { "" } else { &card.role }, &card.detail);
+        parts.extend((!said.is_empty()).then_some(said));
         let lines = card.lines.iter().filter(|_| !node.client).map(CardLine::words);
         parts.extend(lines.filter(|words| !words.is_empty()));
         parts.extend((!node.up).then(|| "crashed".to_string()));

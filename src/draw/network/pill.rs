@@ -19,8 +19,8 @@ const PADDING: (f64, f64) = (16.0, 8.0);
 const SHORT: f64 = 64.0;
 /// The widest row of text.
 const WIDEST: f64 = 190.0;
-/// The greatest distance of a pill's edge from the place of its message.
-const LEASH: f64 = 48.0;
+/// The greatest distance of a pill's edge from the place of its message, across and down.
+const LEASH: (f64, f64) = (48.0, 72.0);
 /// The side of the square that is kept free for the head of an arrow.
 const ARROWHEAD: f64 = 9.0;
 
@@ -107,12 +107,12 @@ impl<'a> Pill<'a> {
     /// they may stand anywhere.
     pub fn say(&mut self, words: &str, space: &mut Space, insist: bool) {
         let whole = text::width(words, SMALLEST, true);
-        let leash = if insist { f64::MAX } else { LEASH };
+        let leash = if insist { (f64::MAX, f64::MAX) } else { LEASH };
         let attempt = |room: f64| {
             let rows = text::wrap(words, SMALLEST, true, room.min(WIDEST));
             let width = rows.iter().map(|row| text::width(row, SMALLEST, true)).reduce(f64::max)?;
             let (width, height) = (width + PADDING.0, rows.len() as f64 * ROW + PADDING.1);
-            let reach = (width / 2.0 + leash, height / 2.0 + leash);
+            let reach = (width / 2.0 + leash.0, height / 2.0 + leash.1);
             let wanted = Area::around(self.at(), width, height);
             (rows.len() <= 2 + usize::from(whole > WIDEST))
                 .then(|| Some((rows, space.claim(wanted, reach)?)))?
@@ -145,7 +145,7 @@ impl<'a> Pill<'a> {
         let mut pill =
             Element::group(Point::default()).class("pill").child(self.look.paint(ground));
         let ink = if self.look.reply { self.look.colour } else { Colour::Paper };
-        let rows = text::centred(rows, area.middle(), (SMALLEST, ROW), true);
+        let rows = Element::rows(rows, area.middle(), (SMALLEST, ROW), true);
         pill.children.extend(rows.into_iter().map(|row| row.fill(ink)));
         Some(pill)
     }
@@ -189,7 +189,7 @@ pub fn losses(scene: &Scene) -> Vec<&Loss> {
 pub fn lost(loss: &Loss, scene: &Scene, places: &Places) -> Element {
     let flight = &loss.flight;
     let way = places.way(flight.name.from, flight.to);
-    let part = places.crossing(&way).unwrap_or(message::lost_at(loss).min(0.94));
+    let part = places.crossing(&way).unwrap_or(message::lost_at(loss).min(0.88));
     let [behind, _] = way::split(&way, part);
     let line = Element::path(way::path(&behind)).stroke(Look::of(flight, scene).colour, 1.25);
     let cross = Element::group(behind[2]).child(message::cross());

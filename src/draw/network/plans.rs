@@ -18,8 +18,12 @@ const ROWS_HEAD_AND_FOOT: (f64, f64) = (22.0, 24.0);
 const COLUMN: (f64, f64) = (66.0, 170.0);
 /// The width for the clients and the heads of rows, to the left of columns.
 const COLUMNS_HEAD: f64 = 136.0;
+/// The least width of a card with values. A role needs a little less.
+const WORDY: f64 = 96.0;
 /// The least size of a network around a picture.
-const AROUND: (f64, f64) = (620.0, 300.0);
+const AROUND: (f64, f64) = (480.0, 300.0);
+/// The width that the picture keeps, unless its nodes would be narrower than a column.
+const MIDDLE: f64 = 340.0;
 
 impl Places {
     /// Places the nodes by a plan, or by the next best if it does not fit.
@@ -174,8 +178,9 @@ impl Places {
         let left = area.at.x + (area.width - head - pitch * servers) / 2.0;
 
         let width = pitch - 10.0;
-        let lines = usize::from(area.height >= 330.0 && width >= 96.0);
-        let size = CardSize::new(width, lines).stacked(width < needs.role && area.height >= 280.0);
+        let lines = usize::from(area.height >= 330.0 && width >= WORDY);
+        let size = CardSize::new(width, lines)
+            .stacked((WORDY * 0.8..needs.role).contains(&width) && area.height >= 280.0);
         self.arcs = between(area.height * 0.4 - 60.0, 40.0, 120.0).max(if narrow {
             0.0
         } else {
@@ -223,10 +228,10 @@ impl Places {
         let area = self.area.grown(-MARGIN);
         let in_column = self.nodes.len().div_ceil(2);
         let pitch = area.height / in_column as f64;
-        let width = full_width(needs).min(area.width * 0.2);
-        let sizes = (0..=needs.lines.max(1))
-            .rev()
-            .map(|lines| CardSize::new(width, lines).stacked(width < needs.role));
+        let width = between((area.width - MIDDLE) / 2.0, COLUMN.0, full_width(needs));
+        let sizes = (0..=needs.lines.max(1) * usize::from(width >= WORDY)).rev().map(|lines| {
+            CardSize::new(width, lines).stacked((WORDY * 0.8..needs.role).contains(&width))
+        });
         let size = sizes.into_iter().find(|size| size.height() + 24.0 <= pitch);
         let size = size.unwrap_or(CardSize::new(width, 0));
         self.cards = Some([size, client_size(CardSize { stacked: false, ..size }, needs)]);

@@ -2,17 +2,16 @@
 //! colour of the quorum, so a node in two quorums has two; a label at the waiting node counts them.
 //! In rows, a note at the end of the row counts them.
 
-use super::annotations::{SIZE, label};
 use super::card::CORNER;
 use super::layout::Places;
 use super::logs::Logs;
-use super::space::Space;
+use super::space::{LABEL_SIZE as SIZE, Space};
 use crate::draw::scene::{Scene, SharedNode};
 use crate::draw::{Colour, Element, Point, text};
 use crate::view::{Cell, Quorum};
 
 /// The width of a ring.
-const RING: f64 = 4.0;
+const RING: f64 = 3.5;
 /// A node has at most this many rings.
 const RINGS: usize = 3;
 
@@ -59,11 +58,17 @@ pub(super) fn rings(scene: &Scene, places: &Places) -> Vec<Element> {
 pub(super) fn counts(scene: &Scene, places: &Places, space: &mut Space) -> Vec<Element> {
     let count = |(nth, (node, quorum)): (usize, (&SharedNode, &Quorum))| {
         let (card, words) = (places.rect(node.id), tally(quorum));
-        let reach = (card.width / 2.0 + 70.0, card.height + 36.0);
-        let above = Point::new(card.middle().x, card.at.y - 4.0 * RING);
-        let below = Point::new(card.middle().x, card.bottom() + 4.0 * RING);
-        let mut wishes = [(above, (30.0, 4.0)), (below, (30.0, 4.0)), (above, reach)].into_iter();
-        let count = wishes.find_map(|(at, reach)| label(space, &words, true, at, reach))?;
+        let (away, middle) = (RING * RINGS as f64, card.middle());
+        let aside = (card.width + text::width(&words, SIZE, true)) / 2.0 + away;
+        let above = Point::new(middle.x, card.at.y - away - SIZE / 2.0);
+        let top = card.at.y + SIZE / 2.0;
+        // Below a card is where most of its messages leave.
+        let near = [above, Point::new(middle.x + aside, top), Point::new(middle.x - aside, top)];
+        let anywhere = (above, (card.width / 2.0 + 70.0, card.height + 44.0));
+        let wishes = near.map(|at| (at, (30.0, 4.0))).into_iter();
+        let count = wishes
+            .chain([anywhere])
+            .find_map(|(at, reach)| space.label(&words, true, at, reach))?;
         Some(count.fill(colour(nth)).class("count"))
     };
     gathered(scene).enumerate().filter_map(count).collect()
@@ -79,7 +84,11 @@ fn tally(quorum: &Quorum) -> String {
         (Some(_), count) => format!("{count} {what}"),
         (None, count) => format!("{what}: {count} of {of}"),
     };
-    if quorum.reached() { format!("{so_far}, enough") } else { format!("{so_far}, needs {needed}") }
+    match () {
+        () if needed == of && so_far.contains(':') => so_far,
+        () if quorum.reached() => format!("{so_far}, enough"),
+        () => format!("{so_far}, needs {needed}"),
+    }
 }
 
 /// Notes about the rows, each behind the end of its log: the answers that a server is waiting for,

@@ -1,6 +1,11 @@
 //! Finds room for labels and messages, so that no text covers another.
 
-use crate::draw::{Area, Element, Point, between};
+use crate::draw::{Area, Colour, Element, Point, between, text};
+
+/// The font size of labels.
+pub const LABEL_SIZE: f64 = 13.0;
+/// The height of a label.
+pub const LABEL_HEIGHT: f64 = 16.0;
 
 /// The distance that a placed item keeps from others.
 const CLEAR: f64 = 3.0;
@@ -37,6 +42,14 @@ impl Space {
         self.search(wanted, wanted.at, reach, PUSHES, &mut best);
         self.taken.extend(best);
         best
+    }
+
+    /// Puts a line of text at the free place nearest to a point, if there is one within `reach`.
+    pub fn label(&mut self, words: &str, bold: bool, at: Point, reach: (f64, f64)) -> Option<Element> {
+        let wanted = Area::around(at, text::width(words, LABEL_SIZE, bold), LABEL_HEIGHT);
+        let at = self.claim(wanted, reach)?.middle().moved(0.0, LABEL_SIZE * 0.36);
+        let line = Element::text(at, LABEL_SIZE, words).middle().stroke(Colour::Paper, 5.0);
+        Some(if bold { line.bold() } else { line })
     }
 
     fn search(

@@ -109,7 +109,7 @@ impl Places {
 }
 
 /// Moves a point to the right of the direction from `a` to `b`.
-fn beside(a: Point, b: Point, at: Point, by: f64) -> Point {
+pub(super) fn beside(a: Point, b: Point, at: Point, by: f64) -> Point {
     let share = by / a.distance(b).max(1.0);
     at.moved((a.y - b.y) * share, (b.x - a.x) * share)
 }

@@ -260,7 +260,8 @@ fn NodeFigure(props: &NodeFigureProps) -> Html {
     let [x, y, width, height, rx] = [halo.at.x, halo.at.y, halo.width, halo.height, corner(layout)]
         .map(|length| AttrValue::from(fixed(length).to_string()));
     let mut elements = node.elements();
-    mark_fresh(&mut elements, &mut use_mut_ref(|| None).borrow_mut());
+    let first = use_mut_ref(|| None);
+    mark_fresh(&mut elements, layout, &mut first.borrow_mut());
     let id = |kind: &str| active.then(|| format!("{kind}-{}", snapshot.name));
     html! {
         <g id={id("node")} class={classes!(node.class(), selected.then_some("selected"))}
@@ -286,12 +287,17 @@ fn corner(layout: &Layout) -> f64 {
     HALO + if layout.crowded { layout.radius } else { CORNER }
 }
 
-/// Marks the lines of a card that it did not have at first; `first` remembers those. A line's key is
-/// its contents, so a changed line is a new element, and its highlight plays once.
-fn mark_fresh(card: &mut [Element], first: &mut Option<Vec<Option<String>>>) {
+/// A layout, and the keys of the lines that a card has had ever since it was drawn in that layout.
+type Unchanged = Option<(Layout, Vec<Option<String>>)>;
+
+/// Marks the lines of a card that have changed. A line's key is its contents, so a changed line is a
+/// new element, and its highlight plays once.
+fn mark_fresh(card: &mut [Element], layout: &Layout, unchanged: &mut Unchanged) {
     let Some(values) = card.iter_mut().find(|part| part.class == "values") else { return };
     let lines = &mut values.children;
-    let first = first.get_or_insert_with(|| lines.iter().map(|line| line.key.clone()).collect());
+    unchanged.take_if(|(drawn_in, _)| drawn_in != layout);
+    let keys = || (layout.clone(), lines.iter().map(|line| line.key.clone()).collect());
+    let (_, first) = unchanged.get_or_insert_with(keys);
     first.retain(|key| lines.iter().any(|line| line.key == *key));
     for line in lines.iter_mut().filter(|line| !first.contains(&line.key)) {
         line.class = "fresh".into();

@@ -49,7 +49,7 @@ pub struct Painter {
     ways: BTreeMap<(NodeId, NodeId), [Point; 3]>,
     /// The scene that was painted last, and the room that its cards and labels leave.
     space: Option<(Rc<Scene>, Space)>,
-    /// The labels of that scene, which are elements under the canvas.
+    /// The labels of that scene.
     labels: Vec<Area>,
     /// The words of the messages of the last two scenes: a message that is arriving is no longer
     /// part of the run.
@@ -165,7 +165,6 @@ impl Painter {
         // A stage without nodes has nothing that moves.
         let Some((_, mut space)) = self.space.clone() else { return };
         self.apply_camera(&context);
-        timers(scene, &layout, shown).iter().for_each(|bar| self.draw(bar));
         for loss in pill::losses(scene) {
             self.paint_loss(&layout, loss, scene, shown);
         }
@@ -201,9 +200,12 @@ impl Painter {
             Some(Element::area(area.grown(3.0)).corner(14.0).stroke(Colour::Focus, 2.0))
         });
         pill::elements(&pills, &layout).iter().chain(&selected).for_each(|it| self.draw(it));
-        for Area { at, width, height } in &self.labels {
-            context.clear_rect(at.x, at.y, *width, *height);
+        // Cards and labels are elements under the canvas, and nothing may cover them.
+        let cards = layout.names.all().filter(|_| !layout.crowded).map(|node| layout.rect(node));
+        for Area { at, width, height } in cards.chain(self.labels.iter().copied()) {
+            context.clear_rect(at.x, at.y, width, height);
         }
+        timers(scene, &layout, shown).iter().for_each(|bar| self.draw(bar));
         self.pills
             .extend(pills.iter().filter(|it| it.has_words()).map(|it| (it.flight.name, it.area())));
     }
