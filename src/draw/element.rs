@@ -185,15 +185,20 @@ impl Element {
         Element::new(Shape::Text { at, text, size, bold: false, anchor }).fill(Colour::Ink)
     }
 
-/// Rows of text of one size, `step` apart, with a point as their middle.
-pub fn rows(rows: Vec<String>, at: Point, (size, step): (f64, f64), bold: bool) -> Vec<Element> {
-    let first = size * 0.36 - (rows.len() as f64 - 1.0) * step / 2.0;
-    let row = |(nth, row): (usize, String)| {
-        let row = Element::text(at.moved(0.0, first + step * nth as f64), size, row).middle();
-        if bold { row.bold() } else { row }
-    };
-    rows.into_iter().enumerate().map(row).collect()
-}
+    /// Rows of text of one size, `step` apart, with a point as their middle.
+    pub fn rows(
+        rows: Vec<String>,
+        at: Point,
+        (size, step): (f64, f64),
+        bold: bool,
+    ) -> Vec<Element> {
+        let first = size * 0.36 - (rows.len() as f64 - 1.0) * step / 2.0;
+        let row = |(nth, row): (usize, String)| {
+            let row = Element::text(at.moved(0.0, first + step * nth as f64), size, row).middle();
+            if bold { row.bold() } else { row }
+        };
+        rows.into_iter().enumerate().map(row).collect()
+    }
 
     /// Centres a text at its point.
     pub fn middle(self) -> Element {

@@ -45,7 +45,13 @@ impl Space {
     }
 
     /// Puts a line of text at the free place nearest to a point, if there is one within `reach`.
-    pub fn label(&mut self, words: &str, bold: bool, at: Point, reach: (f64, f64)) -> Option<Element> {
+    pub fn label(
+        &mut self,
+        words: &str,
+        bold: bool,
+        at: Point,
+        reach: (f64, f64),
+    ) -> Option<Element> {
         let wanted = Area::around(at, text::width(words, LABEL_SIZE, bold), LABEL_HEIGHT);
         let at = self.claim(wanted, reach)?.middle().moved(0.0, LABEL_SIZE * 0.36);
         let line = Element::text(at, LABEL_SIZE, words).middle().stroke(Colour::Paper, 5.0);
