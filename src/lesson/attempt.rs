@@ -295,7 +295,7 @@ mod tests {
         for (actions, why) in [
             (&["at 1s crash followers", "at 1s isolate leader"][..], "“crash”"),
             (&["at 0.5s isolate leader"], "before the exercise begins"),
-            (&["at 1s cut n1 c1", "at 1s cut n2 c1", "at 1s isolate leader"], "fault number 3"),
+            (&["at 1s cut n1 > c1", "at 1s cut n2 > c1", "at 1s isolate leader"], "fault number 3"),
             (&["at 1s pause n1"], "A server is paused."),
         ] {
             let verdict = judge(actions);

@@ -85,10 +85,10 @@ mod tests {
     fn a_name_stands_for_its_node_and_never_for_a_value() {
         let read = |lines: &str| parse(&format!("{HEAD}{lines}")).scenario.expect(lines);
         let named = read(
-            "at 1s Zoë put city Rome\nat 2s cut rome Zoë\nexpect at 3s Rome.current_term = 1\n",
+            "at 1s Zoë put city Rome\nat 2s cut rome > Zoë\nexpect at 3s Rome.current_term = 1\n",
         );
         let plain =
-            read("at 1s c1 put city Rome\nat 2s cut n2 c1\nexpect at 3s n2.current_term = 1\n");
+            read("at 1s c1 put city Rome\nat 2s cut n2 > c1\nexpect at 3s n2.current_term = 1\n");
         assert_eq!(named.setup.script, plain.setup.script);
         assert_eq!(named.expects.len(), 1);
 
