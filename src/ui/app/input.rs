@@ -132,8 +132,8 @@ fn on_key(store: &Store, event: &Event) {
     }
     // A clicker must work wherever the focus is, but a knob keeps its arrows.
     let is_knob = target.as_ref().is_some_and(|it| it.matches(".knob input").unwrap_or(false));
-    let is_free = !ctrl && !event.shift_key() && !(is_knob && event.key().starts_with("Arrow"));
-    if store.page().presenting && is_free && present::on_key(store, event) {
+    let is_taken = ctrl || event.shift_key() || is_knob && event.key().starts_with("Arrow");
+    if store.page().presenting && !is_taken && present::on_key(store, event) {
         return event.prevent_default();
     }
     let button = target.as_ref().is_some_and(|element| element.tag_name() == "BUTTON");
