@@ -45,7 +45,21 @@ export interface FigureEvents {
   /** A watched condition began or ceased to hold. */
   condition: { condition: string; holds: boolean; step: number; simTimeUs: number };
   /** On the page of a lesson: a prediction was decided, or an exercise is done. Steps count from 1. */
-  outcome: { lesson: string; step: number; task: 'prediction' | 'exercise'; right: boolean };
+  outcome: {
+    lesson: string;
+    step: number;
+    task: 'prediction' | 'exercise';
+    /** The answer is right, or the reader has solved the exercise without its solution being shown. */
+    right: boolean;
+    /** The index of the choice in the lesson's file, or of the server, from 0. Null for an exercise. */
+    answer: number | null;
+    answerText: string | null;
+    /** The number of answers to this prediction, or of attempts up to the first solution. */
+    attempts: number;
+    hints: number;
+    /** The solution was shown since the page was opened. */
+    shown: boolean;
+  };
   resize: { height: number };
 }
 

@@ -8,7 +8,7 @@ use std::ops::ControlFlow;
 use serde::{Deserialize, Serialize};
 
 use super::judge::Condition;
-use super::{Exercise, Step, Suggestion};
+use super::{Answers, Exercise, Prediction, Step, Suggestion};
 use crate::scenario::action::{ActionContext, parse_action, print_action, print_scheduled};
 use crate::scenario::limits::MAX_TIME;
 use crate::scenario::units::{read_moment, read_time};
@@ -33,9 +33,10 @@ pub struct Attempt {
 }
 
 /// The result of an attempt.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Verdict {
     /// The goal is not reached yet.
+    #[default]
     Open,
     /// The goal was reached at this time.
     Solved(Time),
@@ -89,7 +90,14 @@ impl Attempt {
             let button = button.ok_or_else(|| format!("there is no button `{label}`"))?;
             for part in button.moves()? {
                 match part {
-                    Move::Act(text) => session.act(read_action(&scenario, text)?)?,
+                    Move::Act(text) => {
+                        session.act(read_action(&scenario, text)?)?;
+                        // Without a clock, what follows at once from an action is part of it.
+                        if scenario.setup.manual {
+                            let now = session.now();
+                            advance(&mut *session, now)?;
+                        }
+                    }
                     Move::Wait(length) => {
                         let end = session.now().saturating_add(length);
                         advance(&mut *session, end)?;
@@ -105,12 +113,40 @@ impl Attempt {
         if !exercise.moves.is_empty() {
             return Attempt::by_buttons(step, exercise, &exercise.moves);
         }
-        let text = format!("{}\n{}\n", step.scenario.trim_end(), exercise.solution.join("\n"));
-        Ok(Attempt { actions: exercise.solution.clone(), until: read_scenario(&text)?.until })
+        let until = read_scenario(&exercise.solved_scenario(step))?.until;
+        Ok(Attempt { actions: exercise.solution.clone(), until })
+    }
+}
+
+impl Prediction {
+    /// Returns every answer to this prediction of `step` in words, and whether it is right.
+    pub fn options(&self, step: &Step) -> Result<Vec<(String, bool)>, String> {
+        let mut session = scenario_of(step)?.start_alone(Watch::PROPERTIES)?;
+        advance(&mut *session, step.ends_at())?;
+        let right = self.right(&step.scenario, &*session)?;
+        let texts: Vec<String> = match &self.answers {
+            Answers::Choices(choices) => choices.iter().map(|choice| choice.text.clone()).collect(),
+            Answers::Server(_) => {
+                let cast = session.cast();
+                session.names().servers().map(|node| cast.name(node).to_string()).collect()
+            }
+        };
+        Ok(texts.into_iter().enumerate().map(|(at, text)| (text, right.contains(&at))).collect())
     }
 }
 
 impl Exercise {
+    /// The buttons that `moves` names, in order.
+    pub fn solving_buttons(&self) -> Vec<Suggestion> {
+        let button = |label: &String| self.actions.iter().find(|button| button.text == *label);
+        self.moves.iter().filter_map(button).cloned().collect()
+    }
+
+    /// The scenario of `step` with the lines of the `solution`.
+    pub fn solved_scenario(&self, step: &Step) -> String {
+        format!("{}\n{}\n", step.scenario.trim_end(), self.solution.join("\n"))
+    }
+
     /// Judges an attempt at this exercise of `step`. The error says what cannot be read.
     pub fn judge(&self, step: &Step, attempt: &Attempt) -> Result<Verdict, String> {
         self.replay(step, attempt).map(|(verdict, _)| verdict)
@@ -126,7 +162,7 @@ impl Exercise {
             return Err(format!("an attempt has at most {ACTIONS_MAX} actions"));
         }
         let mut scenario = scenario_of(step)?;
-        let actions = attempt.actions.iter().map(|line| read_line(&scenario, line));
+        let actions = attempt.actions.iter().map(|line| read_line(step, &scenario, line));
         let mut actions: Vec<Scheduled> = actions.collect::<Result<_, _>>()?;
         actions.sort_by_key(|scheduled| scheduled.moment);
         let breach = self.breach(step, &scenario, &actions);
@@ -251,12 +287,30 @@ pub(super) fn read_action(scenario: &Scenario, text: &str) -> Result<Action, Str
     parse_action(text, known).map_err(|fault| format!("`{text}`: {}", fault.message))
 }
 
-/// Reads `at TIME ACTION`, and no other line of a scenario.
-fn read_line(scenario: &Scenario, line: &str) -> Result<Scheduled, String> {
+/// Reads `at TIME ACTION` or `from TIME to TIME RULE`, and no other line of a scenario.
+fn read_line(step: &Step, scenario: &Scenario, line: &str) -> Result<Scheduled, String> {
+    if line.starts_with("from ") && !line.contains(char::is_control) {
+        return read_rule(step, scenario, line);
+    }
     let parts = line.trim().strip_prefix("at ").and_then(|rest| rest.trim_start().split_once(' '));
     let (moment, action) = parts.ok_or_else(|| format!("`{line}`: expected `at TIME ACTION`"))?;
     let moment = read_moment(moment).map_err(|why| format!("`{line}`: {why}"))?;
     Ok(Scheduled { moment, action: read_action(scenario, action)?, recorded: true })
+}
+
+/// Reads a rule as the one line by which a scenario differs from that of the step.
+fn read_rule(step: &Step, scenario: &Scenario, line: &str) -> Result<Scheduled, String> {
+    // A reader may act after the scenario's end.
+    let lines = step.scenario.lines().filter(|own| !own.trim_start().starts_with("until "));
+    let text = lines.chain([line]).collect::<Vec<_>>().join("\n");
+    let mut script = read_scenario(&text)?.setup.script;
+    for own in &scenario.setup.script {
+        if let Some(place) = script.iter().position(|other| other == own) {
+            script.remove(place);
+        }
+    }
+    let rule = script.pop().ok_or_else(|| format!("`{line}` is not an action"))?;
+    Ok(Scheduled { recorded: true, ..rule })
 }
 
 #[cfg(test)]
@@ -307,6 +361,13 @@ mod tests {
     fn a_forbidden_action_after_the_goal_does_not_undo_it() {
         let verdict = judge(&["at 1s isolate leader", "at 2.5s crash n1"]);
         assert!(matches!(verdict, Ok(Verdict::Solved(_))), "{verdict:?}");
+    }
+
+    #[test]
+    fn a_rule_is_an_action_also_beyond_the_end_of_the_scenario() {
+        let verdict = judge(&["from 1s to 3s drop leader > all"]);
+        assert!(matches!(verdict, Ok(Verdict::Solved(_))), "{verdict:?}");
+        assert!(judge(&["from 1s to 3s drop n1 > n2\nflaw quorum_too_small"]).is_err());
     }
 
     #[test]

@@ -11,9 +11,13 @@ pub mod definitions;
 pub mod judge;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod library;
+pub mod progress;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod read;
+pub mod results;
 pub mod review;
+#[cfg(test)]
+pub(crate) mod testing;
 
 use serde::{Deserialize, Serialize};
 
@@ -83,6 +87,19 @@ impl Step {
     /// The time at which the run waits for the reader.
     pub fn rests_at(&self) -> Time {
         self.play_to.unwrap_or(self.at)
+    }
+
+    /// The time at which the step ends: where its prediction is decided, or else where it rests.
+    pub fn ends_at(&self) -> Time {
+        match &self.task {
+            Task::Predict(prediction) => prediction.until.max(self.rests_at()),
+            _ => self.rests_at(),
+        }
+    }
+
+    /// Returns true for an exercise in which time passes only while a button says `wait`.
+    pub fn goes_by_turns(&self) -> bool {
+        matches!(&self.task, Task::Exercise(exercise) if !exercise.moves.is_empty())
     }
 }
 

@@ -30,6 +30,10 @@ const QUIET_MS: f64 = 1_000.0;
 const SPAN_MS: f64 = 8_000.0;
 /// The part of that time which kinds of messages may take that the reader has not seen yet.
 const NEW_MS: f64 = 6_000.0;
+/// In a hurry, a span takes this part of its usual time, ...
+const HURRIED_PART: f64 = 0.7;
+/// ... and at most this long.
+const HURRIED_MS: f64 = 2_500.0;
 /// After the last caption, the pace is chosen for this much virtual time at once, ...
 const HORIZON: Time = 1_000_000;
 /// ... or up to the end, if that is not further away.
@@ -246,6 +250,15 @@ impl Narrator {
     /// Goes on from the present moment: the caption is read, or the run has changed.
     pub fn resume(&mut self) {
         self.phase = Phase::Ready;
+    }
+
+    /// Chooses a brisk pace from the present moment up to `end`, however far that is.
+    pub fn hurry(&mut self, run: &dyn Session, end: Time, enough: &dyn Fn() -> bool) {
+        let mut pace = Pace::new(run.now(), end, &travels(run, end, enough));
+        let usual = pace.points.last().map_or(0.0, |(ms, _)| *ms);
+        let part = HURRIED_PART.min(HURRIED_MS / usual);
+        pace.points.iter_mut().for_each(|(ms, _)| *ms *= part);
+        self.phase = Phase::Pass { pace, ms: 0.0 };
     }
 
     /// Lets `ms` of the reader's milliseconds pass, in which the run does at most `limit` events.

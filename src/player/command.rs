@@ -10,7 +10,7 @@ use super::spacetime::{self, LogText};
 use super::stage::StageCommand;
 use super::tuning::Setting;
 use super::{form, script};
-use crate::lesson::Step;
+use crate::lesson::{Step, Suggestion};
 use crate::sim::action::Action;
 use crate::types::{NodeId, Time};
 
@@ -123,6 +123,8 @@ pub enum Command {
     Repair(OpenError),
     /// Show a moment of a lesson.
     Present(Presentation),
+    /// Press buttons of a lesson, one after the other.
+    Press(Vec<Suggestion>, Pressing),
     /// Mark nodes and links for the embedding page.
     Highlight(Vec<Highlight>),
 }
@@ -145,13 +147,31 @@ pub struct Presentation {
     pub at: Time,
     /// The time up to which it plays; `None`: it stays paused.
     pub play_to: Option<Time>,
+    /// True if the run must reach `play_to` before a button acts.
+    pub by_turns: bool,
+}
+
+/// Who presses buttons of a lesson, and what follows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pressing {
+    /// The reader; then the run plays on.
+    Free,
+    /// The reader; then the run pauses.
+    Turn,
+    /// The lesson, to show its solution; then the run pauses. A read-only page allows this.
+    Solution,
 }
 
 impl Presentation {
     /// The beginning of a step.
     pub fn of(step: &Step) -> Presentation {
         let scenario = step.scenario.as_str().into();
-        Presentation { scenario, at: step.at, play_to: step.play_to }
+        Presentation {
+            scenario,
+            at: step.at,
+            play_to: step.play_to,
+            by_turns: step.goes_by_turns(),
+        }
     }
 }
 
@@ -189,6 +209,23 @@ impl Command {
         ) || matches!(self, Command::Script(input) if input.is_ui_only())
     }
 
+    /// Returns true if the command takes the run to another position.
+    pub(super) fn navigates(&self) -> bool {
+        matches!(
+            self,
+            Command::Step(_)
+                | Command::Jump(..)
+                | Command::Seek(_)
+                | Command::SeekTime(_)
+                | Command::End
+                | Command::Turn(_)
+                | Command::CancelSeek
+                | Command::SwitchBranch(_)
+                | Command::Undo
+                | Command::Redo
+        )
+    }
+
     /// Returns true if the command changes the run, or starts a change. Opening another run does
     /// not count.
     pub(super) fn changes(&self) -> bool {
@@ -202,6 +239,7 @@ impl Command {
             _ => false,
         };
         dialog
+            || matches!(self, Command::Press(_, Pressing::Free | Pressing::Turn))
             || matches!(
                 self,
                 Act(_) | ActAll(_) | Form(_) | Redo | Rerun(_) | Script(_) | Tune(_) | Undo

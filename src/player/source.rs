@@ -87,9 +87,16 @@ impl Source {
         Source { title, says, until, lanes, service, id, warnings, scenario, document }
     }
 
-    /// The time of the preview picture.
+    /// The time of the preview picture of a frame. A scenario that opens with a question shows that
+    /// moment, unless its author has named another. The library's `poster` lines show answers.
     pub fn highlight(&self) -> Time {
-        self.scenario.highlight().0
+        let asks = |text: &str| text.contains(['?', '？', '؟']);
+        let (at, caption) = self.says.first().map_or((0, ""), |(at, text)| (*at, &**text));
+        let is_chosen = self.scenario.poster.is_some() && self.id.is_none();
+        match asks(caption) || asks(&self.title) {
+            true if !is_chosen => at,
+            _ => self.scenario.highlight().0,
+        }
     }
 
     /// The text with all actions of a run.
@@ -276,5 +283,27 @@ pub fn digest_of(text: &str) -> String {
             format!("{steps} {} {:016x}", session.now(), session.digest())
         }
         Err(why) => why,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_poster_does_not_answer_the_opening_question() {
+        let poster = |lines: &str| {
+            let rest = "say 200ms \"It does.\"\nsay 300ms \"The end.\"\nuntil 1s\n";
+            let opened = open_text(&format!("interleave 1\nping\n{lines}\n{rest}"));
+            opened.expect("a scenario").source.highlight()
+        };
+        assert_eq!(poster("say 50ms \"It asks.\""), 200_000);
+        assert_eq!(poster("say 50ms \"Does it answer? Watch.\""), 50_000);
+        assert_eq!(poster("title \"Does it answer?\"\nsay 50ms \"It asks.\""), 50_000);
+        assert_eq!(poster("poster 250ms\nsay 50ms \"Does it answer?\""), 250_000);
+
+        let source = open_library("raft-paused-leader").expect("a scenario").source;
+        assert!(source.says[0].1.ends_with('?') && source.scenario.highlight().0 > 0);
+        assert_eq!(source.highlight(), 0);
     }
 }

@@ -77,12 +77,22 @@ pub fn thumbnail(lesson: &Lesson) -> Option<Drawing> {
     super::scenario::thumbnail(&scenario, at)
 }
 
-/// Returns the moment that represents a lesson: where its first prediction is decided.
+/// Returns the moment that represents a lesson and gives no answer away: where its first task is set.
 fn moment(lesson: &Lesson) -> Option<(Scenario, Time)> {
-    let asks = lesson.steps.iter().find_map(|step| match &step.task {
-        Task::Predict(prediction) => Some((step, prediction.until)),
-        _ => None,
-    });
-    let (step, at) = asks.or_else(|| lesson.steps.last().map(|step| (step, step.at)))?;
-    Some((parse(&step.scenario).scenario?, at))
+    let step = lesson.tasks().next().map(|place| &lesson.steps[place]).or(lesson.steps.last())?;
+    Some((parse(&step.scenario).scenario?, step.rests_at()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lesson::read::read;
+    use crate::lesson::testing::LESSON;
+
+    #[test]
+    fn the_poster_shows_the_moment_of_the_question() {
+        let text = LESSON.replace("```predict", "```stage\nplay to: 0.1s\n```\n```predict");
+        let lesson = read("x", &text).expect("a lesson");
+        assert_eq!(moment(&lesson).map(|(_, at)| at), Some(100_000));
+    }
 }

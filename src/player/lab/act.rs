@@ -13,7 +13,7 @@ impl Lab {
         self.effects.push(Effect::ClaimAddress);
         // A valid draft becomes the run before the action.
         self.run_draft();
-        let checkpoint = self.player.checkpoint();
+        let (checkpoint, before) = (self.player.checkpoint(), self.here());
         let (was, draft) = (self.edited_script(), self.shell.script.pending_draft());
 
         let (mut branched, mut failed) = (false, None);
@@ -34,6 +34,7 @@ impl Lab {
         let what = done.join(". ");
         if !done.is_empty() {
             self.player.comment();
+            self.note_move(before, &what);
             self.undo.remember(&what, checkpoint, draft);
             self.update_undo_labels();
             self.show_written(&was, &written);

@@ -32,7 +32,8 @@ impl Lab {
         if !sought {
             self.make_room();
         }
-        let advance = self.player.advance(dt_ms);
+        let mut advance = self.player.advance(dt_ms);
+        advance.changed |= self.take_turns();
         if self.player.seeking() {
             // The picture does not change until the run has arrived.
             return Frame { noted: self.show_progress(), more: true, ..Frame::default() };

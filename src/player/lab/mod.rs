@@ -11,6 +11,7 @@ mod stage;
 #[cfg(test)]
 mod testing;
 mod tune;
+mod turns;
 mod undo;
 
 use std::rc::Rc;
@@ -18,6 +19,7 @@ use std::rc::Rc;
 pub use self::frame::Frame;
 pub use self::reader::Reader;
 use self::tune::Untuned;
+use self::turns::Turns;
 use self::undo::Undo;
 use super::analysis::{self, Analyzer};
 use super::command::{Command, WATCH_ONLY};
@@ -36,6 +38,7 @@ pub struct Lab {
     shell: Shell,
     analyzer: Analyzer,
     undo: Undo,
+    turns: Turns,
     /// The run at its present position.
     scene: Rc<Scene>,
     /// The effects of the current command.
@@ -88,6 +91,7 @@ impl Lab {
             shell,
             analyzer: Analyzer::default(),
             undo: Undo::default(),
+            turns: Turns::default(),
             scene,
             effects: Vec::new(),
             untuned: None,
@@ -128,14 +132,18 @@ impl Lab {
         let (was, played) = (self.shell.fast_changing(), self.player.playing());
 
         self.make_room();
+        if command.navigates() {
+            self.turns.cancel();
+        }
         let announcement = self.perform(command);
+        let has_moved = self.take_turns();
         let announcement = self.report_failure().or(announcement);
 
         if !self.player.seeking() {
             self.shell.progress = None;
         }
         self.shell.stamp += u32::from(!often || self.shell.fast_changing() != was);
-        if !ui_only || self.player.playing() != played {
+        if !ui_only || has_moved || self.player.playing() != played {
             self.refresh_scene();
         }
         self.announce(announcement);

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::Lab;
+use super::turns::Turns;
 use crate::player::analysis::{Analysis, Analyzer};
 use crate::player::command::Presentation;
 use crate::player::effect::Effect;
@@ -59,18 +60,20 @@ impl Lab {
         self.player.replace(opened.tree, opened.source, false);
         self.player.guide();
         self.player.seek_time(shown.at);
-        if let Some(time) = shown.play_to {
-            self.player.play_to(time);
-        }
         self.shell.selection = None;
+        self.shell.context = None;
         self.shell.notice = None;
         self.adapt_to_run();
+        if let Some(time) = shown.play_to.filter(|time| *time > shown.at) {
+            self.play_until(time, shown.by_turns);
+        }
         None
     }
 
     /// Adapts the state of the page to a run that has replaced the one of the scene.
     pub(super) fn adapt_to_run(&mut self) {
         self.effects.push(Effect::TextChanged);
+        self.turns = Turns::default();
         let session = self.player.session();
         let (names, was) = (session.names(), self.scene.names);
         let is_alike = names == was && session.info().id == self.scene.info.id;

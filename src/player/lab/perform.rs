@@ -66,6 +66,7 @@ impl Lab {
             Command::Repair(broken) => return self.open(Err(broken)),
             Command::Rerun(text) => return self.rerun(&text),
             Command::Present(shown) => return self.present(&shown),
+            Command::Press(buttons, how) => return self.press(&buttons, how),
 
             // Views of the run.
             Command::Select(what) => self.select(what),

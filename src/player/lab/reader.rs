@@ -87,6 +87,16 @@ impl Reader<'_> {
         stage::figure(player.session_mut(), &scene.title, &shell.stage.lanes, caption, size)
     }
 
+    /// The moves in a lesson that have led to the present position.
+    pub fn moves(&self) -> Vec<String> {
+        self.0.moves()
+    }
+
+    /// Returns true until the run has played all that a lesson's step or button asks for.
+    pub fn is_in_turn(&self) -> bool {
+        self.0.turns.is_pending()
+    }
+
     /// Parses an action in the format of a scenario: `crash n1`.
     pub fn action(&self, text: &str) -> Result<Action, String> {
         let context = self.0.action_context().ok_or("unknown protocol")?;

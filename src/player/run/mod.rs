@@ -485,9 +485,11 @@ impl Player {
     /// Lets time pass up to a round number if no event comes first, so that the line of an action is
     /// easy to read: `at 1.24s` instead of `at 1.234567s`.
     fn round_time(&mut self) {
+        // A lesson has chosen the time at which its run rests.
+        let is_exact = self.is_guided() && !self.playing;
         let session = self.tree.session_mut();
         let (now, next) = (session.now(), session.next_at().unwrap_or(MAX_TIME));
-        if now.is_multiple_of(MILLISECOND) || session.setup().manual {
+        if now.is_multiple_of(MILLISECOND) || session.setup().manual || is_exact {
             return;
         }
         let rounded = [10 * MILLISECOND, MILLISECOND].map(|unit| now.next_multiple_of(unit));

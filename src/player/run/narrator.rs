@@ -64,7 +64,11 @@ impl Player {
     /// Returns the captions at which playback holds. A lesson sets its own pace.
     fn held_captions(&self) -> Vec<Caption> {
         let commentary = self.commentary().filter(|_| !self.narration.guided);
-        [self.says(), commentary.map_or(&[], |commentary| &commentary.captions)].concat()
+        let mut captions = [self.says(), commentary.map_or(&[], |it| &it.captions)].concat();
+        if let Some(end) = self.stop_at.filter(|_| self.narration.guided) {
+            captions.retain(|(at, _)| *at <= end);
+        }
+        captions
     }
 
     /// Returns the next caption at which playback holds.
@@ -103,6 +107,21 @@ impl Player {
     pub fn guide(&mut self) {
         self.set_narrated(true);
         self.narration.guided = true;
+        self.looped = false;
+    }
+
+    /// Returns true beside a lesson.
+    pub fn is_guided(&self) -> bool {
+        self.narration.guided
+    }
+
+    /// Plays the way to the time at which playback stops briskly.
+    pub fn hurry(&mut self) {
+        let slice = Slice::begin(self.clock);
+        if let Some(end) = self.stop_at.filter(|_| self.playing) {
+            let enough = || slice.is_longer_than(LOOK_AHEAD_MS);
+            self.narration.narrator.hurry(self.tree.session(), end, &enough);
+        }
     }
 
     /// Plays up to a time, but not beyond the end of the scenario. A current seek is completed first.

@@ -23,7 +23,7 @@ use super::home::{self, HomeBar};
 use super::hooks::browser;
 use super::host;
 use super::knobs::Knobs;
-use super::lesson::{LessonPane, Outcome};
+use super::lesson::LessonPane;
 use super::progress::ProgressBar;
 use super::spacetime::SpaceTime;
 use super::stage::Stage;
@@ -94,7 +94,7 @@ pub fn App(props: &AppProps) -> Html {
                 }
                 if let Some(lesson) = lesson {
                     <LessonPane lesson={lesson.clone()} view={view.clone()}
-                        selection={shell.selection} onoutcome={Callback::from(report)} />
+                        selection={shell.selection} onoutcome={Callback::from(host::report)} />
                 }
                 <main class="lab">
                     if !full && !is_home {
@@ -145,10 +145,6 @@ pub fn App(props: &AppProps) -> Html {
             </div>
         </ContextProvider<Store>>
     }
-}
-
-fn report(Outcome { lesson, step, task, right }: Outcome) {
-    host::report(&lesson, step, task, right);
 }
 
 /// Subscribes to the store, and tells the embedding page of each change.

@@ -19,6 +19,7 @@ use self::message::{get, limited, post_to, short};
 use self::updates::{Sent, Watched};
 use super::hooks::browser;
 use super::state::store::{Store, loading};
+use crate::lesson::progress::Outcome;
 use crate::player::scene::Scene;
 use crate::scenario::limits::MAX_TEXT;
 
@@ -70,14 +71,20 @@ pub fn changed(scene: &Scene) {
 }
 
 /// Sends the outcome of a lesson's task, so that the embedding page can count it.
-pub fn report(lesson: &str, step: usize, task: &str, right: bool) {
+pub fn report(outcome: Outcome) {
     let Some(host) = HOST.with(|host| host.borrow().clone()) else { return };
     if host.store.query().api {
+        let (answer, text) = outcome.answer.unzip();
         let fields = [
-            ("lesson", lesson.into()),
-            ("step", (step as f64).into()),
-            ("task", task.into()),
-            ("right", right.into()),
+            ("lesson", outcome.lesson.into()),
+            ("step", outcome.step.into()),
+            ("task", outcome.task.into()),
+            ("right", outcome.right.into()),
+            ("answer", answer.map_or(JsValue::NULL, JsValue::from)),
+            ("answerText", text.map_or(JsValue::NULL, JsValue::from)),
+            ("attempts", outcome.attempts.into()),
+            ("hints", outcome.hints.into()),
+            ("shown", outcome.shown.into()),
         ];
         host.post("outcome", &fields);
     }

@@ -1,32 +1,60 @@
-//! Stores the reader's progress in each lesson, in the browser only. It is sent nowhere.
+//! Stores the reader's step and results in each lesson, in the browser only. They are sent nowhere.
 
 use web_sys::Storage;
 
+use crate::lesson::progress::Progress;
+use crate::lesson::results::Results;
 use crate::ui::hooks::browser;
 
+/// The kind of entry that holds the step, or [`DONE`].
+const STEP: &str = "lesson";
+/// The kind of entry that holds the results, as JSON.
+const RESULTS: &str = "results";
 /// The value for a lesson that was read to its end. The home page looks for it.
 const DONE: &str = "done";
 
-fn key(lesson: &str) -> String {
-    format!("interleave.lesson.{lesson}")
-}
-
-fn storage() -> Option<Storage> {
-    browser::window()?.local_storage().ok().flatten()
-}
-
 /// Returns the step at which the reader left a lesson, or the first one if it was finished.
 pub fn step(lesson: &str) -> usize {
-    let stored = storage().and_then(|storage| storage.get_item(&key(lesson)).ok().flatten());
-    stored.and_then(|step| step.parse().ok()).unwrap_or(0)
+    read(STEP, lesson).and_then(|step| step.parse().ok()).unwrap_or(0)
+}
+
+/// Returns the results of earlier visits.
+pub fn results(lesson: &str) -> Option<Results> {
+    serde_json::from_str(&read(RESULTS, lesson)?).ok()
 }
 
 /// Stores the reader's current step. A finished lesson stays finished.
-pub fn save(lesson: &str, step: usize, last: bool) {
-    let Some(storage) = storage() else { return };
-    let done = matches!(storage.get_item(&key(lesson)), Ok(Some(stored)) if stored == DONE);
-    if !done {
-        let step = if last { DONE.to_string() } else { step.to_string() };
-        let _ = storage.set_item(&key(lesson), &step);
+pub fn save_step(progress: &Progress) {
+    let lesson = &progress.lesson().id;
+    if read(STEP, lesson).as_deref() != Some(DONE) {
+        let step = if progress.is_last() { DONE.to_string() } else { progress.place().to_string() };
+        write(STEP, lesson, &step);
     }
+}
+
+/// Stores the results.
+pub fn save_results(progress: &Progress) {
+    let json = serde_json::to_string(progress.results()).unwrap_or_default();
+    write(RESULTS, &progress.lesson().id, &json);
+}
+
+fn read(kind: &str, lesson: &str) -> Option<String> {
+    let (storage, key) = entry(kind, lesson)?;
+    storage.get_item(&key).ok()?
+}
+
+fn write(kind: &str, lesson: &str, value: &str) {
+    if let Some((storage, key)) = entry(kind, lesson) {
+        // Without storage, the results last as long as the page.
+        let _ = storage.set_item(&key, value);
+    }
+}
+
+/// A draft has no id and no entries. A learning platform names the learner, so that students who
+/// share a computer do not share their results.
+fn entry(kind: &str, lesson: &str) -> Option<(Storage, String)> {
+    let storage = browser::window()?.local_storage().ok()?.filter(|_| !lesson.is_empty())?;
+    let learner = browser::root_attribute("data-learner");
+    let dot = if learner.is_empty() { "" } else { "." };
+    Some((storage, format!("interleave.{kind}.{lesson}{dot}{learner}")))
 }

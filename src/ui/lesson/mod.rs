@@ -1,25 +1,22 @@
 //! A lesson next to the stage, one step at a time. The engine checks predictions and exercises.
 
 mod bookmark;
-mod progress;
 mod task;
+mod visit;
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 use yew::virtual_dom::AttrValue;
 
-pub use self::progress::Outcome;
-use self::progress::{Progress, ProgressAction};
-use self::task::TaskView;
+use self::visit::Visit;
 use super::hooks::browser;
 use super::hooks::scroll::{self, Edge};
-use super::state::store::{Command, Store, View, use_store};
-use crate::lesson::judge::Condition;
-use crate::lesson::{Answers, Lesson, Task};
-use crate::player::command::Presentation;
+use super::state::store::{View, use_store};
+use crate::lesson::Lesson;
+use crate::lesson::attempt::Verdict;
+use crate::lesson::progress::Outcome;
 use crate::player::scene::Selection;
-use crate::scenario::parse::protocols_in;
 
 /// Returns the lesson that the document carries, if it is the page of one.
 pub fn of_document() -> Option<Lesson> {
@@ -30,8 +27,11 @@ pub fn of_document() -> Option<Lesson> {
 /// Properties of [`LessonPane`].
 #[derive(Properties, PartialEq)]
 pub struct LessonPaneProps {
-    /// The lesson.
+    /// The lesson. If its id is empty, it is a draft: nothing is stored, and the focus stays.
     pub lesson: Rc<Lesson>,
+    /// The step to show, from 0, instead of the one at which the reader was.
+    #[prop_or_default]
+    pub step: Option<usize>,
     /// The run beside it.
     pub view: View,
     /// The selection on the stage.
@@ -43,141 +43,125 @@ pub struct LessonPaneProps {
 /// The text of the present step with its task, and the lesson's navigation.
 #[component]
 pub fn LessonPane(props: &LessonPaneProps) -> Html {
-    let LessonPaneProps { lesson, view, selection, onoutcome } = props;
-    let store = use_store();
-    let progress = use_reducer(|| Progress::new(lesson.clone(), bookmark::step(&lesson.id)));
-    let step = progress.current().clone();
-    let begun = use_mut_ref(|| false);
-    {
-        let (store, id, last) = (store.clone(), lesson.id.clone(), progress.last());
-        use_effect_with((progress.step, step.clone()), move |(place, step)| {
-            // The summary shows the run as the reader left it.
-            let summary = last && step.task == Task::Read && step.play_to.is_none();
-            let first = !begun.replace(true);
-            if first || !summary {
-                store.send(Command::Present(Presentation::of(step)));
-            }
-            browser::focus_in_place("lesson-step");
-            if let Some(head) = browser::first(".lesson-head").filter(|_| !first) {
-                scroll::align(&head, Edge::Top);
-            }
-            bookmark::save(&id, *place, last);
-        });
-    }
-    {
-        let (store, progress) = (store.clone(), progress.clone());
-        let position = (view.clone(), *selection, progress.answer);
-        use_effect_with(position, move |(view, selection, _)| {
-            if let Some(found) = judge(&store, &progress, view, *selection) {
-                if found == ProgressAction::Done {
-                    // The exercise is solved at this position.
-                    store.send(Command::Pause);
-                }
-                progress.dispatch(found);
-            }
-        });
-    }
-    {
-        let onoutcome = onoutcome.clone();
-        use_effect_with(progress.outcome(), move |outcome| {
-            if let Some(outcome) = outcome {
-                onoutcome.emit(outcome.clone());
-            }
-        });
-    }
-    let go = |step: usize| {
-        let progress = progress.clone();
-        Callback::from(move |_: MouseEvent| progress.dispatch(ProgressAction::Go(step)))
-    };
+    let visit = use_visit(props);
+    use_attention(&visit);
+
+    let progress = visit.progress();
+    let (lesson, step, place) = (progress.lesson(), progress.step(), progress.place());
+    let go = |step: usize| visit.on(move |visit| visit.go(step));
     let count = lesson.steps.len();
+    let text = html! { <div class="lesson-body">{raw(&step.html)}</div> };
     html! {
         <section class="lesson" aria-label="Lesson">
             <header class="lesson-head">
                 <h1>{lesson.title.clone()}</h1>
-                <span>{format!("{} of {count}", progress.step + 1)}</span>
+                <span>{format!("{} of {count}", place + 1)}</span>
             </header>
             <ol class="lesson-steps" aria-label="Steps">
-                for (place, known) in lesson.steps.iter().enumerate() {
-                    <li class={classes!((place < progress.step).then_some("done"))}>
-                        <button type="button" onclick={go(place)} title={known.title.clone()}
-                            aria-label={format!("Step {} of {count}: {}", place + 1, known.title)}
-                            aria-current={(place == progress.step).then_some("step")} />
+                for (other, known) in lesson.steps.iter().enumerate() {
+                    <li class={classes!((other < place).then_some("done"))}>
+                        <button type="button" onclick={go(other)} title={known.title.clone()}
+                            aria-label={format!("Step {} of {count}: {}", other + 1, known.title)}
+                            aria-current={(other == place).then_some("step")} />
                     </li>
                 }
             </ol>
             <div id="lesson-step" tabindex="-1">
                 <h2>{step.title.clone()}</h2>
-                <div class="lesson-body">{raw(&step.html)}</div>
-                <TaskView progress={(*progress).clone()} dispatch={
-                    let progress = progress.clone();
-                    Callback::from(move |action| progress.dispatch(action))
-                } />
+                // After an answer the run moves on, and the text describes an earlier picture.
+                if progress.task().answer.is_none() {
+                    {text}
+                } else if !step.html.is_empty() {
+                    <details class="lesson-before">
+                        <summary>{"The situation before"}</summary>
+                        {text}
+                    </details>
+                }
+                {task::view(&visit)}
             </div>
             <nav class="lesson-nav" aria-label="Lesson">
-                if progress.step > 0 {
+                if place > 0 {
                     <button type="button" id="lesson-back" class="small"
-                        onclick={go(progress.step - 1)}>{"Back"}</button>
+                        onclick={go(place - 1)}>{"Back"}</button>
                 }
-                if !progress.last() {
+                if !progress.is_last() {
                     <button type="button" id="lesson-next"
-                        class={if progress.complete() { "primary" } else { "small" }}
-                        onclick={go(progress.step + 1)}>
-                        {if progress.complete() { "Next" } else { "Skip" }}
+                        class={if progress.is_complete() { "primary" } else { "small" }}
+                        onclick={go(place + 1)}>
+                        {if progress.is_complete() { "Next" } else { "Skip" }}
                     </button>
                 } else if let Some(next) = &lesson.next {
-                    <a class="primary" href={format!("lessons/{}/", next.id)}>
+                    <a class="primary needs-site" href={format!("lessons/{}/", next.id)}>
                         <small>{"Next question"}</small>
                         <span>{next.question.clone()}</span>
                     </a>
                 } else {
-                    <a class="primary" href="./#lessons">{"All lessons"}</a>
+                    <a class="primary needs-site" href="./#lessons">{"All lessons"}</a>
                 }
             </nav>
         </section>
     }
 }
 
-/// HTML of the lesson's own file, made when the site was built.
-pub(super) fn raw(html: &str) -> Html {
-    Html::from_html_unchecked(AttrValue::from(html.to_string()))
+/// Returns the visit to the lesson, and keeps it in step with the run.
+#[hook]
+fn use_visit(props: &LessonPaneProps) -> Rc<Visit> {
+    let LessonPaneProps { lesson, step, view, selection, onoutcome } = props;
+    let (store, redraw) = (use_store(), use_force_update());
+    // A lesson that is being edited stays at its step.
+    let place = use_mut_ref(|| bookmark::step(&lesson.id));
+    let visit = use_memo((lesson.clone(), *step), |(lesson, step)| {
+        Visit::new(store, lesson.clone(), step.unwrap_or(*place.borrow()), redraw)
+    });
+    *place.borrow_mut() = visit.progress().place();
+
+    let begun = visit.clone();
+    use_effect_with((lesson.clone(), *step), move |_| begun.begin());
+    let observer = visit.clone();
+    use_effect_with((view.clone(), *selection), move |_| observer.observe());
+    let (reporter, onoutcome) = (visit.clone(), onoutcome.clone());
+    let outcome = visit.progress().outcome();
+    use_effect_with(outcome, move |outcome| {
+        if let Some(outcome) = outcome {
+            onoutcome.emit(outcome.clone());
+            reporter.report();
+        }
+    });
+    visit
 }
 
-/// Returns the decisions of the run since the last call.
-fn judge(
-    store: &Store,
-    progress: &Progress,
-    view: &View,
-    selection: Option<Selection>,
-) -> Option<ProgressAction> {
-    let step = progress.current();
-    if protocols_in(&step.scenario).iter().all(|listing| listing.id != view.info.id) {
-        // The engine of this step is still loading, and the present run belongs to the previous step.
-        return None;
-    }
-    match &step.task {
-        Task::Predict(prediction) if progress.right.is_none() => {
-            let chosen = match (&prediction.answers, selection) {
-                (Answers::Server(_), Some(Selection::Node(node)))
-                    if !view.names.is_client(node) && progress.answer.is_none() =>
-                {
-                    Some(ProgressAction::Answer(node.index()))
-                }
-                _ => None,
-            };
-            // A run without further events has also decided the prediction.
-            let over = view.now >= prediction.until || !view.more;
-            let decided = progress.answer.is_some() && over;
-            chosen.or_else(|| {
-                let right = decided.then(|| {
-                    store.read(|player| prediction.right(&step.scenario, player.session()))
-                });
-                right?.ok().map(ProgressAction::Decide)
-            })
+/// Brings a new step, a result or a hint into view.
+#[hook]
+fn use_attention(visit: &Visit) {
+    let progress = visit.progress();
+    let is_draft = progress.lesson().id.is_empty();
+    use_effect_with(visit.turns.get(), move |turns| {
+        if *turns > 0 || !is_draft {
+            browser::focus_in_place("lesson-step");
         }
-        Task::Exercise(exercise) if !progress.done => {
-            let condition = Condition::read(&step.scenario, &exercise.done_when).ok()?;
-            store.read(|player| condition.holds(player.session())).then_some(ProgressAction::Done)
+        if let Some(head) = browser::first(".lesson-head").filter(|_| *turns > 0) {
+            scroll::align(&head, Edge::Top);
         }
-        _ => None,
-    }
+    });
+
+    let state = progress.task();
+    let has_result =
+        state.right.is_some() || state.verdict != Verdict::Open || task::mistake(visit).is_some();
+    use_effect_with((has_result, state.hints), |&(has_result, hints)| {
+        let Some(result) = browser::element(task::RESULT).filter(|_| has_result || hints > 0)
+        else {
+            return;
+        };
+        // Its end comes to lie above the button for the next step.
+        scroll::align(&result, Edge::Bottom);
+        // The button that had the focus may be gone.
+        if browser::unfocused() {
+            browser::focus_in_place(task::RESULT);
+        }
+    });
+}
+
+/// HTML that the reader of lessons has made, which lets no markup of the author through.
+fn raw(html: &str) -> Html {
+    Html::from_html_unchecked(AttrValue::from(html.to_string()))
 }

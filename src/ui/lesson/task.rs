@@ -1,225 +1,222 @@
 //! The task of a step: a prediction, an exercise, or suggestions.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
-use super::progress::{Progress, ProgressAction};
 use super::raw;
+use super::visit::Visit;
+use crate::lesson::attempt::Verdict;
+use crate::lesson::progress::Progress;
 use crate::lesson::{Answers, Exercise, Prediction, Suggestion, Task};
-use crate::player::command::Presentation;
-use crate::types::Time;
-use crate::ui::hooks::browser;
-use crate::ui::hooks::scroll::{self, Edge};
-use crate::ui::state::store::{Command, Store, use_store};
 
-/// Properties of [`TaskView`].
-#[derive(Properties, PartialEq)]
-pub struct TaskViewProps {
-    /// The reader's progress.
-    pub progress: Progress,
-    /// Changes it.
-    pub dispatch: Callback<ProgressAction>,
-}
+/// The id of the element that holds the result of a task.
+pub const RESULT: &str = "lesson-result";
 
 /// The task of the present step.
-#[component]
-pub fn TaskView(props: &TaskViewProps) -> Html {
-    let TaskViewProps { progress, dispatch } = props;
-    let store = use_store();
-    match &progress.current().task {
+pub fn view(visit: &Rc<Visit>) -> Html {
+    match &visit.progress().step().task {
         Task::Read => Html::default(),
-        Task::Predict(prediction) => {
-            let (progress, dispatch) = (progress.clone(), dispatch.clone());
-            html! { <Predict prediction={prediction.clone()} {progress} {dispatch} /> }
-        }
-        Task::Exercise(exercise) => {
-            let (progress, dispatch) = (progress.clone(), dispatch.clone());
-            html! { <Try exercise={exercise.clone()} {progress} {dispatch} /> }
-        }
+        Task::Predict(prediction) => predict(visit, prediction),
+        Task::Exercise(it) => exercise(visit, it),
         Task::Explore(suggestions) => html! {
             <div class="task" role="group" aria-label="Try it">
-                {actions(&store, suggestions)}
-                <p>
-                    <button type="button" class="small"
-                        onclick={store.on(Command::Present(Presentation::of(progress.current())))}>
-                        {"Start again"}
-                    </button>
-                </p>
+                {buttons(visit, suggestions)}
+                <p class="more">{restart(visit, false)}</p>
             </div>
         },
     }
 }
 
-/// Actions as buttons. The run continues after them, so that the reader sees the effect.
-fn actions(store: &Store, suggestions: &[Suggestion]) -> Html {
-    let buttons = suggestions.iter().map(|suggestion| {
-        let (store, action) = (store.clone(), suggestion.action.clone());
-        let onclick = move |_: MouseEvent| store.try_action(&action);
-        html! {
-            <button type="button" class="choice act" {onclick}>{suggestion.text.clone()}</button>
-        }
-    });
-    buttons.collect()
-}
-
-#[derive(Properties, PartialEq)]
-struct PredictProps {
-    prediction: Prediction,
-    progress: Progress,
-    dispatch: Callback<ProgressAction>,
+/// Returns the explanation of a listed wrong attempt, once its last wait is over.
+pub fn mistake(visit: &Visit) -> Option<String> {
+    let moves = visit.store.read(|run| (!run.is_in_turn()).then(|| run.moves()))?;
+    visit.progress().mistake(&moves).map(|wrong| wrong.why.clone())
 }
 
 /// A question, the answers to choose from, and the result once the run has decided.
-#[component]
-fn Predict(props: &PredictProps) -> Html {
-    let PredictProps { prediction, progress, dispatch } = props;
-    let store = use_store();
-    let decided = progress.right.as_ref();
-    let answered = progress.answer.is_some();
-    let until = prediction.until;
-    {
-        // The run continues automatically as soon as there is an answer.
-        let (store, step) = (store.clone(), progress.current().clone());
-        use_effect_with(answered, move |answered| {
-            if *answered {
-                let on = Presentation { play_to: Some(until), ..Presentation::of(&step) };
-                store.send(Command::Present(on));
-            }
-        });
-    }
-    use_effect_with(decided.is_some(), |decided| {
-        if let Some(result) = browser::first(".task [role=status]").filter(|_| *decided) {
-            // Scroll to its end, which is above the button for the next step.
-            scroll::align(&result, Edge::Bottom);
-        }
-    });
-    let watch = |at| {
-        let (store, step) = (store.clone(), progress.current().clone());
-        move |_: MouseEvent| {
-            let on = Presentation { at, play_to: Some(until), ..Presentation::of(&step) };
-            store.send(Command::Present(on));
-        }
-    };
-    let names = store.read(|player| player.session().names());
-    let server = |place: usize| names.servers().nth(place).map(|node| names.name(node));
-    let (kind, answers): (_, Vec<String>) = match &prediction.answers {
+fn predict(visit: &Rc<Visit>, prediction: &Prediction) -> Html {
+    let (progress, scene) = (visit.progress(), visit.store.scene());
+    let (task, step) = (progress.task(), progress.step());
+    let (kind, answers): (_, Vec<(usize, String)>) = match &prediction.answers {
         Answers::Choices(choices) => {
-            ("choices", choices.iter().map(|choice| choice.text.clone()).collect())
+            let order = progress.order().into_iter();
+            ("choices", order.map(|place| (place, choices[place].text.clone())).collect())
         }
-        Answers::Server(_) => ("servers", names.servers().map(|node| names.name(node)).collect()),
+        Answers::Server(_) => {
+            let servers = scene.names.servers();
+            ("servers", servers.map(|node| (node.index(), scene.teller.name(node))).collect())
+        }
     };
-    let result = decided.zip(progress.verdict()).map(|(right, verdict)| {
-        let named = right.iter().filter_map(|place| server(*place)).collect::<Vec<_>>().join(", ");
-        match (&prediction.answers, verdict) {
-            (_, true) => "Correct.".to_string(),
-            (Answers::Server(_), false) => format!("Not quite: it was {named}."),
-            (Answers::Choices(_), false) => "Not quite.".to_string(),
+
+    let is_right = |place: &usize| task.right.as_ref().is_some_and(|right| right.contains(place));
+    let result = match (task.answer.filter(|_| task.right.is_some()), &prediction.answers) {
+        (None, _) => None,
+        (Some(answer), _) if is_right(&answer) => Some(verdict("right", "Correct.")),
+        (Some(answer), Answers::Choices(choices)) => Some(html! {
+            <>
+                {verdict("wrong", "Not quite.")}
+                {paragraph("why-not", &choices[answer].why_not)}
+            </>
+        }),
+        (Some(_), Answers::Server(_)) => {
+            let right = answers.iter().filter(|(place, _)| is_right(place));
+            let names: Vec<&str> = right.map(|(_, name)| name.as_str()).collect();
+            Some(verdict("wrong", &format!("Not quite: it was {}.", names.join(", "))))
         }
-    });
+    };
+    let mark = |place: usize| match task.answer == Some(place) {
+        _ if is_right(&place) => Some("right"),
+        is_chosen => (is_chosen && task.right.is_some()).then_some("wrong"),
+    };
+
+    let is_closed = task.answer.is_some() || !visit.is_ready();
+    let is_repeated =
+        progress.record().is_some_and(|it| it.answer.is_some() && it.answer != task.answer);
+    let (label, from) = match task.right {
+        Some(_) => ("Watch again", step.at),
+        None => ("Show the result now", step.ends_at()),
+    };
     html! {
         <div class="task predict" role="group" aria-label="Predict">
             <p class="kind">{"Predict"}</p>
             <p class="question">{raw(&prediction.question)}</p>
             <div class={kind} role="group" aria-label="Answers">
-                for (place, text) in answers.into_iter().enumerate() {
-                    <button type="button" class={classes!("choice", mark(progress, place))}
-                        aria-pressed={(progress.answer == Some(place)).to_string()}
-                        disabled={answered}
-                        onclick={dispatch.reform(move |_| ProgressAction::Answer(place))}>
+                for (place, text) in answers {
+                    <button type="button" class={classes!("choice", mark(place))}
+                        aria-pressed={(task.answer == Some(place)).to_string()}
+                        disabled={is_closed} onclick={visit.on(move |visit| visit.answer(place))}>
                         {text}
                     </button>
                 }
             </div>
-            <div role="status">
+            if is_repeated {
+                <p class="aside">{"You have answered this before. Your first answer counts."}</p>
+            }
+            <div id={RESULT} role="status" tabindex="-1">
                 if let Some(result) = result {
-                    <p class={if progress.verdict() == Some(true) { "right" } else { "wrong" }}>
-                        <strong>{result}</strong>
-                    </p>
-                    <p>{raw(&prediction.why)}</p>
-                } else if answered {
+                    {result}
+                    {paragraph("why", &prediction.why)}
+                } else if let Verdict::Failed(why) = &task.verdict {
+                    <p class="wrong">{why.clone()}</p>
+                } else if task.answer.is_some() {
                     <p>{"Watch the run: it decides."}</p>
                 }
             </div>
-            if decided.is_some() {
-                <button type="button" class="small" onclick={watch(progress.current().at)}>
-                    {"Watch again"}
-                </button>
-            } else if answered {
-                <button type="button" class="small" onclick={watch(until)}>
-                    {"Show the result now"}
-                </button>
+            if task.answer.is_some() {
+                <button type="button" class="small"
+                    onclick={visit.on(move |visit| visit.play_to_result(from))}>{label}</button>
             }
         </div>
     }
 }
 
-/// Marks the right answers, and a wrong one that was chosen.
-fn mark(progress: &Progress, place: usize) -> Option<&'static str> {
-    let right = progress.right.as_ref()?.contains(&place);
-    match (right, progress.answer == Some(place)) {
-        (true, _) => Some("right"),
-        (false, true) => Some("wrong"),
-        (false, false) => None,
-    }
-}
+/// A goal, the buttons to reach it, the moves so far, and help on request.
+fn exercise(visit: &Rc<Visit>, exercise: &Exercise) -> Html {
+    let progress = visit.progress();
+    let task = progress.task();
+    let moves = visit.store.read(|run| run.moves());
+    let is_solved = matches!(task.verdict, Verdict::Solved(_));
 
-#[derive(Properties, PartialEq)]
-struct TryProps {
-    exercise: Exercise,
-    progress: Progress,
-    dispatch: Callback<ProgressAction>,
-}
-
-/// A goal, with hints on request. The engine notices when it is reached.
-#[component]
-fn Try(props: &TryProps) -> Html {
-    let TryProps { exercise, progress, dispatch } = props;
-    let store = use_store();
-    let begin = Command::Present(Presentation::of(progress.current()));
-    let solve = {
-        // The solution is a scenario of its own, which the reader watches.
-        let (store, step) = (store.clone(), progress.current().clone());
-        let solution = exercise.solution.join("\n");
-        move |_: MouseEvent| {
-            let scenario = format!("{}\n{solution}\n", step.scenario.trim_end()).into();
-            let on = Presentation { scenario, play_to: Some(Time::MAX), ..Presentation::of(&step) };
-            store.send(Command::Present(on));
+    let mistake = mistake(visit);
+    let has_failed = mistake.is_some() || matches!(task.verdict, Verdict::Failed(_));
+    let result = match &task.verdict {
+        Verdict::Solved(_) if progress.is_shown() => {
+            verdict("shown", "That is the way. It does not count as solved, because it was shown.")
         }
+        Verdict::Solved(_) => verdict("right", "Done."),
+        Verdict::Failed(why) => verdict("wrong", why),
+        Verdict::Open if has_failed => verdict("wrong", "That did not reach the goal."),
+        Verdict::Open if task.is_demonstration => html! { <p>{"Watch the solution."}</p> },
+        Verdict::Open => Html::default(),
     };
-    let shown = progress.hints.min(exercise.hints.len());
+    let why = if is_solved { &exercise.why } else { mistake.as_deref().unwrap_or_default() };
+
     html! {
         <div class="task exercise" role="group" aria-label="Exercise">
             <p class="kind">{"Try it"}</p>
             <p class="question">{raw(&exercise.goal)}</p>
-            if !progress.done {
-                {actions(&store, &exercise.actions)}
+            if task.verdict == Verdict::Open && !task.is_demonstration {
+                {buttons(visit, &exercise.actions)}
             }
-            <div role="status">
-                if progress.done {
-                    <p class="right"><strong>{"Done."}</strong></p>
-                    <p>{raw(&exercise.why)}</p>
-                } else {
-                    for hint in &exercise.hints[..shown] {
-                        <p class="hint">{raw(hint)}</p>
+            if !moves.is_empty() {
+                <ol class="moves" aria-label="Moves so far">
+                    for words in moves {
+                        <li>{words}</li>
                     }
+                </ol>
+            }
+            <div id={RESULT} role="status" tabindex="-1">
+                {result}
+                {paragraph("why", why)}
+                if !is_solved {
+                    {hints(exercise, task.hints)}
                 }
             </div>
-            if !progress.done {
-                <p class="more">
-                    if shown < exercise.hints.len() {
-                        <button type="button" class="small" id="lesson-hint"
-                            onclick={dispatch.reform(|_| ProgressAction::Hint)}>
-                            {"Give me a hint"}
-                        </button>
-                    } else {
-                        <button type="button" class="small" id="lesson-solution" onclick={solve}>
-                            {"Show me how"}
-                        </button>
-                    }
-                    <button type="button" class="small" onclick={store.on(begin)}>
-                        {"Start again"}
-                    </button>
+            <p class="more">
+                {restart(visit, has_failed)}
+                if !is_solved && !task.is_demonstration {
+                    {help(visit, exercise)}
+                }
+            </p>
+        </div>
+    }
+}
+
+/// The first hints. After those of the author comes one that names the moves.
+fn hints(exercise: &Exercise, count: usize) -> Html {
+    html! {
+        <>
+            for hint in exercise.hints.iter().take(count) {
+                {paragraph("hint", hint)}
+            }
+            if count > exercise.hints.len() {
+                <p class="hint">
+                    {format!("From the start, press “{}”.", exercise.moves.join("”, then “"))}
                 </p>
             }
-        </div>
+        </>
+    }
+}
+
+/// The button for the next hint, or after the last one for the solution.
+fn help(visit: &Rc<Visit>, exercise: &Exercise) -> Html {
+    let (id, label, onclick) = if visit.progress().has_hint() {
+        ("lesson-hint", "Give me a hint", visit.on(|visit| visit.change(Progress::hint)))
+    } else if exercise.moves.is_empty() && exercise.solution.is_empty() {
+        return Html::default();
+    } else {
+        let exercise = exercise.clone();
+        ("lesson-solution", "Show me how", visit.on(move |visit| visit.demonstrate(&exercise)))
+    };
+    html! { <button type="button" class="small" {id} {onclick}>{label}</button> }
+}
+
+fn buttons(visit: &Rc<Visit>, suggestions: &[Suggestion]) -> Html {
+    let disabled = !visit.is_ready();
+    let buttons = suggestions.iter().cloned().map(|button| {
+        let label = button.text.clone();
+        let onclick = visit.on(move |visit| visit.press(&button));
+        html! { <button type="button" class="choice act" {disabled} {onclick}>{label}</button> }
+    });
+    buttons.collect()
+}
+
+fn restart(visit: &Rc<Visit>, is_advised: bool) -> Html {
+    html! {
+        <button type="button" class={classes!("small", is_advised.then_some("primary"))}
+            onclick={visit.on(Visit::restart)}>{"Start again"}</button>
+    }
+}
+
+fn verdict(class: &'static str, text: &str) -> Html {
+    html! { <p {class}><strong>{text}</strong></p> }
+}
+
+fn paragraph(class: &'static str, html: &str) -> Html {
+    html! {
+        if !html.is_empty() {
+            <p {class}>{raw(html)}</p>
+        }
     }
 }

@@ -1,0 +1,162 @@
+//! What a reader has achieved in a lesson. The browser keeps it, and a result link carries it.
+
+use serde::{Deserialize, Serialize};
+use xxhash_rust::xxh64::xxh64;
+
+use super::attempt::Attempt;
+use super::{Answers, Lesson, Task};
+
+/// A reader's results in one version of a lesson.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Results {
+    /// The title of the lesson.
+    pub title: String,
+    /// The [`Lesson::fingerprint`].
+    pub fingerprint: String,
+    /// The name that the reader has entered.
+    pub name: String,
+    /// True once the reader has reached the last step.
+    pub finished: bool,
+    /// A record for each task, in order.
+    pub records: Vec<Record>,
+}
+
+/// What a reader has done in a prediction or an exercise.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Record {
+    /// The step, from 0.
+    pub step: usize,
+    /// Its title.
+    pub title: String,
+    /// The first answer to a prediction: the index of a choice in the file, or of a server.
+    pub answer: Option<usize>,
+    /// The first attempt that has solved an exercise.
+    pub solution: Option<Attempt>,
+    /// That answer, or the moves of that attempt, as the reader saw them.
+    pub words: Vec<String>,
+    /// The verdict of the reader's page. Grading ignores it.
+    pub right: bool,
+    /// The number of answers, or of attempts up to the solution.
+    pub attempts: usize,
+    /// The number of hints that the reader has seen before the solution.
+    pub hints: usize,
+    /// True if the page has shown the lesson's solution before the reader had one.
+    pub shown: bool,
+}
+
+impl Record {
+    /// Returns true if the task has a result, right or wrong.
+    pub fn is_answered(&self) -> bool {
+        self.answer.is_some() || self.solution.is_some() || self.shown
+    }
+}
+
+impl Results {
+    /// The results of a reader who has not begun.
+    pub fn new(lesson: &Lesson) -> Results {
+        let records = lesson.tasks().map(|step| Record {
+            step,
+            title: lesson.steps[step].title.clone(),
+            ..Record::default()
+        });
+        Results {
+            title: lesson.title.clone(),
+            fingerprint: lesson.fingerprint(),
+            records: records.collect(),
+            ..Results::default()
+        }
+    }
+
+    /// Returns true if these are results in this version of a lesson.
+    pub fn is_of(&self, lesson: &Lesson) -> bool {
+        self.fingerprint == lesson.fingerprint()
+            && self.records.iter().map(|record| record.step).eq(lesson.tasks())
+    }
+
+    /// The number of tasks that have a result.
+    pub fn answered(&self) -> usize {
+        self.records.iter().filter(|record| record.is_answered()).count()
+    }
+
+    /// The number of tasks that the reader's page has judged right.
+    pub fn score(&self) -> usize {
+        self.records.iter().filter(|record| record.right).count()
+    }
+}
+
+impl Lesson {
+    /// The indices of the steps with a prediction or an exercise.
+    pub fn tasks(&self) -> impl Iterator<Item = usize> {
+        let is_task =
+            |step: &usize| matches!(self.steps[*step].task, Task::Predict(_) | Task::Exercise(_));
+        (0..self.steps.len()).filter(is_task)
+    }
+
+    /// A hash of the tasks: what they ask, and all that decides them. The id, the texts of steps,
+    /// hints and explanations are no part of it, so correcting them leaves results valid.
+    pub fn fingerprint(&self) -> String {
+        let mut parts: Vec<String> = Vec::new();
+        for (place, step) in self.tasks().map(|place| (place, &self.steps[place])) {
+            parts.push(format!("{place} {} {}", step.at, step.rests_at()));
+            parts.extend(step.scenario.trim().lines().map(|line| line.trim().to_string()));
+            match &step.task {
+                Task::Predict(prediction) => {
+                    parts.extend([untagged(&prediction.question), prediction.until.to_string()]);
+                    match &prediction.answers {
+                        Answers::Server(condition) => parts.push(condition.clone()),
+                        Answers::Choices(choices) => parts
+                            .extend(choices.iter().map(|it| format!("{} | {}", it.text, it.when))),
+                    }
+                }
+                Task::Exercise(exercise) => {
+                    parts.extend([
+                        untagged(&exercise.goal),
+                        exercise.done_when.clone(),
+                        exercise.also.join(" | "),
+                        exercise.without.join(" "),
+                        exercise.faults_max.map(|most| most.to_string()).unwrap_or_default(),
+                    ]);
+                    parts.extend(exercise.fails_when.iter().map(|failure| failure.when.clone()));
+                    parts.extend(exercise.actions.iter().map(|button| button.action.clone()));
+                }
+                Task::Read | Task::Explore(_) => {}
+            }
+        }
+        format!("{:016x}", xxh64(parts.join("\n").as_bytes(), 0))
+    }
+}
+
+/// Removes the tags of HTML, and with them the glossary's definitions, which vary between releases.
+fn untagged(html: &str) -> String {
+    html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::lesson::read::read;
+    use crate::lesson::testing::LESSON;
+
+    fn fingerprint(id: &str, text: &str) -> String {
+        read(id, text).expect("a lesson").fingerprint()
+    }
+
+    #[test]
+    fn the_fingerprint_changes_with_the_tasks_alone() {
+        let original = fingerprint("a", LESSON);
+        assert_eq!(fingerprint("b", &LESSON.replace('\n', "\r\n")), original);
+        for (old, new, is_same) in [
+            ("Three servers.", "3 servers.", true),
+            ("hint: Keep it running.", "hint: Think.", true),
+            ("How many leaders", "How many *leaders*", true),
+            ("How many leaders", "How many followers", false),
+            ("seed 1", "seed 2", false),
+            ("choice: Two", "choice: Three", false),
+            ("run to: 1s", "run to: 0.9s", false),
+            ("without: crash", "without: pause", false),
+            ("wait 1s", "wait 2s", false),
+        ] {
+            assert!(LESSON.contains(old), "{old}");
+            assert_eq!(fingerprint("a", &LESSON.replace(old, new)) == original, is_same, "{new}");
+        }
+    }
+}

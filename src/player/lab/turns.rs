@@ -1,0 +1,292 @@
+//! Plays what a lesson asks for: up to an exact time, and the actions and waits of its buttons.
+//!
+//! The run arrives at the same positions as [`crate::lesson::attempt::Attempt::by_buttons`], however
+//! quickly the reader presses and however long a frame takes.
+
+use std::collections::VecDeque;
+
+use super::Lab;
+use crate::lesson::Suggestion;
+use crate::lesson::attempt::Move;
+use crate::player::command::Pressing;
+use crate::player::shell::Notice;
+use crate::scenario::limits::MAX_TIME;
+use crate::types::Time;
+
+/// What is left to play, and what the reader has done.
+#[derive(Default)]
+pub(super) struct Turns {
+    cues: VecDeque<Cue>,
+    target: Option<Target>,
+    /// The reader's moves in words, each with the position before it.
+    made: Vec<(Position, String)>,
+}
+
+/// A time and a number of events.
+type Position = (Time, u64);
+
+/// The time up to which the run is playing.
+#[derive(Clone, Copy)]
+struct Target {
+    time: Time,
+    /// False if the reader may take over before that time.
+    is_binding: bool,
+}
+
+enum Cue {
+    /// The button with this label begins.
+    Begin(String),
+    Act(String),
+    Wait(Time),
+    /// A wait that a later press has overtaken.
+    Skip(Time),
+    Pause,
+    PlayOn,
+}
+
+impl Turns {
+    /// Gives up what is left to play.
+    pub(super) fn cancel(&mut self) {
+        self.cues.clear();
+        self.target = None;
+    }
+
+    /// Returns true while something is left to play.
+    pub(super) fn is_pending(&self) -> bool {
+        self.target.is_some() || !self.cues.is_empty()
+    }
+}
+
+impl Lab {
+    /// Plays up to a time, and rests after all its events.
+    pub(super) fn play_until(&mut self, time: Time, is_binding: bool) {
+        let time = time.min(MAX_TIME);
+        self.turns.target = Some(Target { time, is_binding });
+        self.player.clear_stop_time();
+        self.player.play_to(time);
+    }
+
+    /// Presses buttons in order. The waits of earlier presses are completed at once.
+    pub(super) fn press(&mut self, buttons: &[Suggestion], how: Pressing) -> Option<String> {
+        let Turns { cues, target, .. } = &mut self.turns;
+        for cue in cues.iter_mut() {
+            if let Cue::Wait(length) = *cue {
+                *cue = Cue::Skip(length);
+            }
+        }
+        if let Some(target) = target.take().filter(|target| target.is_binding) {
+            self.player.seek_time(target.time);
+        }
+
+        for button in buttons {
+            let moves = match button.moves() {
+                Ok(moves) => moves,
+                Err(why) => return self.notify(Notice::new(why, true)),
+            };
+            self.turns.cues.push_back(Cue::Begin(button.text.clone()));
+            self.turns.cues.extend(moves.into_iter().map(|part| match part {
+                Move::Act(text) => Cue::Act(text.to_string()),
+                Move::Wait(length) => Cue::Wait(length),
+            }));
+        }
+        self.turns.cues.push_back(if how == Pressing::Free { Cue::PlayOn } else { Cue::Pause });
+        None
+    }
+
+    /// Plays the cues that are due. Returns true if that has changed anything.
+    pub(super) fn take_turns(&mut self) -> bool {
+        let mut has_changed = false;
+        while !self.player.seeking() {
+            if let Some(Target { time, .. }) = self.turns.target {
+                let run = self.player.session_mut();
+                if run.now() < time && run.next_at().is_some() {
+                    // An action on the stage has perhaps cleared the time at which playback stops.
+                    self.player.stop_at = Some(time);
+                    break;
+                }
+                // Playback ends at the first event of the last microsecond, or at the last event.
+                self.turns.target = None;
+                self.player.seek_time(time);
+            } else if let Some(cue) = self.turns.cues.pop_front() {
+                let announcement = self.play_cue(cue);
+                self.announce(announcement);
+            } else {
+                break;
+            }
+            has_changed = true;
+        }
+        self.shell.stamp += u32::from(has_changed);
+        has_changed
+    }
+
+    /// Notes an action that the reader has taken at a position.
+    pub(super) fn note_move(&mut self, before: Position, words: &str) {
+        if self.player.is_guided() {
+            let Turns { made, target, .. } = &mut self.turns;
+            *target = target.filter(|target| target.is_binding);
+            made.retain(|(position, _)| *position < before);
+            made.push((before, words.to_string()));
+        }
+    }
+
+    /// The moves that have led to the present position: labels of buttons, and other actions in words.
+    pub(super) fn moves(&self) -> Vec<String> {
+        let (here, is_pending) = (self.here(), self.turns.is_pending());
+        let made = self.turns.made.iter().filter(|(before, _)| is_pending || *before < here);
+        made.map(|(_, words)| words.clone()).collect()
+    }
+
+    pub(super) fn here(&self) -> Position {
+        (self.player.session().now(), self.player.session().step_count())
+    }
+
+    fn play_cue(&mut self, cue: Cue) -> Option<String> {
+        let now = self.player.session().now();
+        let after = |length: Time| now.saturating_add(length).min(MAX_TIME);
+        match cue {
+            Cue::Begin(label) => self.note_move(self.here(), &label),
+            Cue::Act(text) => return self.act_for_button(&text),
+            Cue::Wait(length) => {
+                self.play_until(after(length), true);
+                self.player.hurry();
+            }
+            Cue::Skip(length) => self.player.seek_time(after(length)),
+            Cue::Pause => self.player.pause(),
+            Cue::PlayOn => {
+                self.player.clear_stop_time();
+                self.player.play();
+            }
+        }
+        None
+    }
+
+    /// Takes an action of a button. If it fails, the reader sees why, and nothing more is played.
+    fn act_for_button(&mut self, text: &str) -> Option<String> {
+        // The label stands for the action.
+        let made = std::mem::take(&mut self.turns.made);
+        let action = self.read().action(text);
+        let announcement = match action {
+            Ok(action) => self.act(vec![action]),
+            Err(why) => self.notify(Notice::new(why, true)),
+        };
+        self.turns.made = made;
+        if self.shell.notice.as_ref().is_some_and(|notice| notice.is_error) {
+            self.turns.cancel();
+        }
+        announcement
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lesson::attempt::Attempt;
+    use crate::lesson::{Exercise, Step, Task, library};
+    use crate::player::command::{Command, Presentation};
+    use crate::player::lab::testing::{SILENT, STORY};
+    use crate::sim::session::Watch;
+
+    fn present(text: &str, play_to: Time, by_turns: bool) -> Lab {
+        let mut lab = Lab::of(SILENT, "");
+        let scenario = text.into();
+        lab.send(Command::Present(Presentation {
+            scenario,
+            at: 0,
+            play_to: Some(play_to),
+            by_turns,
+        }));
+        lab
+    }
+
+    fn press(lab: &mut Lab, action: &str, how: Pressing) {
+        let button = Suggestion { text: action.to_uppercase(), action: action.to_string() };
+        lab.send(Command::Press(vec![button], how));
+    }
+
+    #[test]
+    fn a_step_rests_after_all_events_of_its_time() {
+        let idle = format!("{SILENT}at 150ms crash all\n");
+        let crowded = format!("{SILENT}at 150ms cut n1 n2\nat 150ms cut n1 n3\n");
+        for text in [SILENT, STORY, &idle, &crowded] {
+            for time in [0, 150_000, 200_500, 900_000] {
+                let mut lab = present(text, time, false);
+                lab.settle();
+                let scenario = crate::scenario::parse(text).scenario.expect("a scenario");
+                let mut run = scenario.start(Watch::ALL).expect("a run");
+                run.run_to(time, u64::MAX);
+                assert_eq!(lab.here(), (time, run.step_count()), "{text}");
+                assert!(!lab.scene.playing);
+            }
+        }
+    }
+
+    fn exercises() -> Vec<(Step, Exercise)> {
+        let steps = library::all().expect("lessons").into_iter().flat_map(|lesson| lesson.steps);
+        let small = crate::lesson::read::read("x", crate::lesson::testing::LESSON);
+        let exercises = steps.chain(small.expect("a lesson").steps).map(|step| match &step.task {
+            Task::Exercise(it) if !it.moves.is_empty() => Some((step.clone(), it.clone())),
+            _ => None,
+        });
+        exercises.flatten().collect()
+    }
+
+    #[test]
+    fn quick_and_patient_readers_make_the_attempt_that_the_review_checks() {
+        for (step, exercise) in exercises() {
+            for frames in [0, 3, 200] {
+                let mut lab = Lab::of(SILENT, "");
+                lab.send(Command::Present(Presentation::of(&step)));
+                for button in exercise.solving_buttons() {
+                    (0..frames).for_each(|_| _ = lab.advance(100.0));
+                    lab.send(Command::Press(vec![button], Pressing::Turn));
+                }
+                lab.settle();
+                let made = Attempt::of(lab.player.session());
+                assert_eq!(Ok(made), Attempt::solution(&step, &exercise), "{}", step.title);
+                assert_eq!(lab.moves(), exercise.moves, "{}", step.title);
+            }
+        }
+    }
+
+    #[test]
+    fn a_long_wait_is_brisk_and_does_not_round_the_time() {
+        let mut lab = present(SILENT, 0, true);
+        press(&mut lab, "wait 30.0005s; crash n2", Pressing::Turn);
+        lab.advance(100.0);
+        assert!(lab.scene.playing && lab.ms() < 30_000);
+        (0..30).for_each(|_| _ = lab.advance(100.0));
+        assert!(!lab.scene.playing);
+        assert_eq!(Attempt::of(lab.player.session()).until, 30_000_500);
+    }
+
+    #[test]
+    fn an_action_on_the_stage_is_a_move_and_the_wait_still_ends() {
+        let mut lab = present(SILENT, 0, true);
+        press(&mut lab, "wait 300ms", Pressing::Turn);
+        lab.advance(100.0);
+        lab.take("crash n2");
+        lab.settle();
+        assert_eq!((lab.ms(), lab.moves().len()), (300, 2));
+        lab.seek_ms(0);
+        assert_eq!(lab.moves().len(), 0);
+    }
+
+    #[test]
+    fn free_play_acts_at_once_and_plays_on() {
+        let mut lab = present(SILENT, 400_000, false);
+        press(&mut lab, "crash n2; wait 50ms; restart n2", Pressing::Free);
+        (0..30).for_each(|_| _ = lab.advance(100.0));
+        let actions = Attempt::of(lab.player.session()).actions;
+        assert_eq!(actions, ["at 0s crash n2", "at 50ms restart n2"]);
+        assert!(lab.scene.playing);
+    }
+
+    #[test]
+    fn a_seek_ends_the_turn() {
+        let mut lab = present(SILENT, 0, true);
+        press(&mut lab, "wait 300ms; crash n2", Pressing::Turn);
+        lab.seek_ms(100);
+        lab.settle();
+        assert_eq!((lab.ms(), lab.player.text().as_str()), (100, SILENT));
+    }
+}

@@ -1,0 +1,200 @@
+//! Connects the reader's progress to the run, to the browser's storage and to the page around it.
+
+use std::cell::{Cell, Ref, RefCell};
+use std::rc::Rc;
+
+use js_sys::{Object, Reflect};
+use web_sys::{CustomEvent, MouseEvent};
+use yew::Callback;
+use yew::functional::UseForceUpdateHandle;
+
+use super::bookmark;
+use crate::lesson::attempt::Attempt;
+use crate::lesson::progress::Progress;
+use crate::lesson::{Answers, Exercise, Lesson, Suggestion, Task};
+use crate::player::command::{Presentation, Pressing};
+use crate::player::scene::Selection;
+use crate::scenario::parse::protocols_in;
+use crate::types::Time;
+use crate::ui::hooks::browser;
+use crate::ui::state::store::{Command, Store};
+
+/// While the run plays, it is judged at most this often, in milliseconds, ...
+const JUDGE_EVERY_MS: f64 = 150.0;
+/// ... and only after this many times the duration of the last judgement. Each is a replay.
+const JUDGE_BACKOFF: f64 = 10.0;
+
+/// A visit to a lesson. The pane renders it, and its buttons call its methods.
+pub struct Visit {
+    pub store: Store,
+    progress: RefCell<Progress>,
+    redraw: UseForceUpdateHandle,
+    /// How often the reader has gone to another step.
+    pub turns: Cell<u32>,
+    /// The earliest time at which a playing run is judged again.
+    judge_at: Cell<f64>,
+}
+
+impl Visit {
+    pub fn new(
+        store: Store,
+        lesson: Rc<Lesson>,
+        step: usize,
+        redraw: UseForceUpdateHandle,
+    ) -> Visit {
+        let seed = js_sys::Math::random().to_bits();
+        let stored = bookmark::results(&lesson.id);
+        let progress = RefCell::new(Progress::new(lesson, step, stored, seed));
+        Visit { store, progress, redraw, turns: Cell::new(0), judge_at: Cell::new(0.0) }
+    }
+
+    pub fn progress(&self) -> Ref<'_, Progress> {
+        self.progress.borrow()
+    }
+
+    /// Returns a click handler.
+    pub fn on(self: &Rc<Self>, act: impl Fn(&Visit) + 'static) -> Callback<MouseEvent> {
+        let visit = self.clone();
+        Callback::from(move |_| act(&visit))
+    }
+
+    /// Changes the progress, stores changed results, and renders the pane.
+    pub fn change<T>(&self, change: impl FnOnce(&mut Progress) -> T) -> T {
+        let before = self.progress().results().clone();
+        let value = change(&mut self.progress.borrow_mut());
+        if *self.progress().results() != before {
+            bookmark::save_results(&self.progress());
+        }
+        self.redraw.force_update();
+        value
+    }
+
+    /// Shows the first step of the visit.
+    pub fn begin(&self) {
+        self.present();
+        bookmark::save_step(&self.progress());
+        self.report();
+    }
+
+    pub fn go(&self, step: usize) {
+        self.turns.set(self.turns.get() + 1);
+        if self.change(|progress| progress.go(step)) {
+            self.present();
+        }
+        bookmark::save_step(&self.progress());
+        if self.progress().is_last() {
+            self.report();
+        }
+    }
+
+    /// Returns false while the step's engines are loading, and the run belongs to another step.
+    pub fn is_ready(&self) -> bool {
+        let protocols = protocols_in(&self.progress().step().scenario);
+        protocols.iter().all(|listing| listing.entry().is_some())
+            && protocols.iter().any(|listing| listing.id == self.store.scene().info.id)
+    }
+
+    pub fn answer(&self, answer: usize) {
+        if self.change(|progress| progress.answer(answer)) {
+            let asked_at = self.progress().step().rests_at();
+            self.play_to_result(asked_at);
+        }
+    }
+
+    /// Plays from a time to the result of the prediction.
+    pub fn play_to_result(&self, at: Time) {
+        let step = self.progress().step().clone();
+        let shown = Presentation { at, play_to: Some(step.ends_at()), ..Presentation::of(&step) };
+        self.store.send(Command::Present(shown));
+    }
+
+    pub fn press(&self, button: &Suggestion) {
+        let how =
+            if self.progress().step().goes_by_turns() { Pressing::Turn } else { Pressing::Free };
+        self.store.send(Command::Press(vec![button.clone()], how));
+    }
+
+    pub fn restart(&self) {
+        self.change(Progress::restart);
+        let step = self.progress().step().clone();
+        let start = Presentation::of(&step);
+        // The reader has seen the way to the first turn.
+        let at = if start.by_turns { step.rests_at() } else { step.at };
+        self.store.send(Command::Present(Presentation { at, ..start }));
+    }
+
+    /// Plays the solution of the exercise.
+    pub fn demonstrate(&self, exercise: &Exercise) {
+        self.change(Progress::demonstrate);
+        let step = self.progress().step().clone();
+        let start = Presentation::of(&step);
+        if start.by_turns {
+            self.store.send(Command::Present(Presentation { at: step.rests_at(), ..start }));
+            return self.store.send(Command::Press(exercise.solving_buttons(), Pressing::Solution));
+        }
+        let scenario = exercise.solved_scenario(&step).into();
+        let play_to = Attempt::solution(&step, exercise).ok().map(|attempt| attempt.until);
+        self.store.send(Command::Present(Presentation { scenario, play_to, ..start }));
+    }
+
+    /// Judges the run and the selection as they are now.
+    pub fn observe(&self) {
+        let (scene, begin) = (self.store.scene(), browser::now_ms());
+        if scene.seeking || !self.is_ready() {
+            return;
+        }
+        if let Some(server) = self.picked_server() {
+            return self.answer(server);
+        }
+        if scene.playing && begin < self.judge_at.get() {
+            return;
+        }
+
+        let rest = self.store.read(|run| {
+            // A lesson is about the first of two runs.
+            let first = run.session().beside().filter(|_| run.lane() == 1);
+            self.change(|progress| progress.observe(first.unwrap_or(run.session()), &run.moves()))
+        });
+        let end = browser::now_ms();
+        self.judge_at.set(end + JUDGE_EVERY_MS.max((end - begin) * JUDGE_BACKOFF));
+        if let Some(step) = rest {
+            self.store.send(Command::SelectLane(0));
+            self.store.send(Command::Seek(step));
+        }
+    }
+
+    /// Tells scripts of this document how far the reader is.
+    pub fn report(&self) {
+        const EVENT: &str = "interleave-progress";
+        let (results, detail) = (self.progress().results().clone(), Object::new());
+        for (name, value) in [
+            ("answered", results.answered().into()),
+            ("tasks", results.records.len().into()),
+            ("score", results.score().into()),
+            ("finished", results.finished.into()),
+        ] {
+            let _ = Reflect::set(&detail, &name.into(), &value);
+        }
+        if let (Some(window), Ok(event)) = (browser::window(), CustomEvent::new(EVENT)) {
+            event.init_custom_event_with_can_bubble_and_cancelable_and_detail(
+                EVENT, false, false, &detail,
+            );
+            let _ = window.dispatch_event(&event);
+        }
+    }
+
+    fn present(&self) {
+        let start = Presentation::of(self.progress().step());
+        self.store.send(Command::Present(start));
+    }
+
+    /// The server that is selected on the stage, while a prediction asks for one.
+    fn picked_server(&self) -> Option<usize> {
+        let progress = self.progress();
+        let Task::Predict(prediction) = &progress.step().task else { return None };
+        let Some(Selection::Node(node)) = self.store.page().selection else { return None };
+        let asks =
+            matches!(prediction.answers, Answers::Server(_)) && progress.task().answer.is_none();
+        (asks && !self.store.scene().names.is_client(node)).then_some(node.index())
+    }
+}
