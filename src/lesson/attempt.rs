@@ -365,8 +365,11 @@ mod tests {
 
     #[test]
     fn a_rule_is_an_action_also_beyond_the_end_of_the_scenario() {
-        let verdict = judge(&["from 1s to 3s drop leader > all"]);
-        assert!(matches!(verdict, Ok(Verdict::Solved(_))), "{verdict:?}");
+        let verdict = judge(&["from 1s to 3s drop n1 > c1"; 3]);
+        assert!(
+            matches!(&verdict, Ok(Verdict::Failed(it)) if it.contains("number 3")),
+            "{verdict:?}"
+        );
         assert!(judge(&["from 1s to 3s drop n1 > n2\nflaw quorum_too_small"]).is_err());
     }
 

@@ -206,7 +206,7 @@ mod tests {
     #[test]
     fn a_step_rests_after_all_events_of_its_time() {
         let idle = format!("{SILENT}at 150ms crash all\n");
-        let crowded = format!("{SILENT}at 150ms cut n1 n2\nat 150ms cut n1 n3\n");
+        let crowded = format!("{SILENT}at 150ms cut n1 > n2\nat 150ms cut n1 > n3\n");
         for text in [SILENT, STORY, &idle, &crowded] {
             for time in [0, 150_000, 200_500, 900_000] {
                 let mut lab = present(text, time, false);
