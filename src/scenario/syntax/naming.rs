@@ -8,14 +8,15 @@ use crate::types::{NodeId, NodeNames};
 /// The longest name, in letters. A card has no room for more.
 const NAME_MAX: usize = 16;
 
-/// Reads `name` and the words after it. `given` has the earlier `given` lines.
+/// Reads `name` and the words after it, which is all that a client can be given.
+/// `given` has the earlier `given` lines.
 pub fn read_name<'a>(
     cursor: &mut Cursor<'_>,
     node: NodeId,
     ids: NodeNames,
     mut given: impl Iterator<Item = (NodeId, &'a [String])>,
 ) -> Read<Vec<String>> {
-    cursor.take();
+    cursor.keyword(Setup::NAME)?;
     let first = cursor.word("a name, such as `Alice`")?;
     let mut words = vec![Setup::NAME.to_string(), first.text.to_string()];
     words.extend(cursor.take_rest().iter().map(|token| token.text.to_string()));

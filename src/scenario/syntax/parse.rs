@@ -601,14 +601,10 @@ impl Reader {
 
     fn given(&mut self, cursor: &mut Cursor<'_>, known: ActionContext) -> Read<()> {
         cursor.take();
-        let token = cursor.peek();
         let node = cursor.node(known.names)?;
-        let words = if cursor.peek().is_some_and(|word| word.text == Setup::NAME) {
+        let words = if known.names.is_client(node) || cursor.sees(Setup::NAME) {
             let others = self.given.iter().map(|(_, node, words)| (*node, &words[..]));
             read_name(cursor, node, known.names, others)?
-        } else if let (Some(token), true) = (token, known.names.is_client(node)) {
-            let fault = cursor.at(token, "only servers can be given a state");
-            return Err(fault.expected("a server, or a name: `given c1 name Alice`"));
         } else {
             cursor.take_rest().iter().map(|token| token.text.to_string()).collect()
         };
