@@ -3,10 +3,10 @@
 //! A release build moves everything that only the value of a `part!(NAME, …)` reaches into the file
 //! `split_NAME.wasm`. A development build is one file, but its parts must be loaded all the same.
 //!
-//! The parts are the engine and the tables of every protocol but the first, the library, the search
-//! for counterexamples, and the checker of imported histories. Code that several parts share goes
-//! into small `chunk` files. One visit needs few protocols, so a further one adds only its listing
-//! to the first download.
+//! The parts are the engine and the tables of every protocol but the first, the library, the
+//! dialogs and tabs, the search for counterexamples, and the checker of imported histories. Code
+//! that several parts share goes into small `chunk` files. One visit needs few protocols, so a
+//! further one adds only its listing to the first download.
 
 use std::pin::Pin;
 use std::sync::OnceLock;

@@ -403,7 +403,7 @@ test('the link to the full page keeps all interventions', async ({ open, app, pa
 
 /** The policy of the documentation, with the hashes of this build. */
 function policy() {
-  const docs = readFileSync(join(project, 'docs/embedding.md'), 'utf8');
+  const docs = readFileSync(join(project, 'docs/hosting.md'), 'utf8');
   const html = readFileSync(join(dist, 'index.html'), 'utf8');
   const inline = [...html.matchAll(/<script(?![^>]*\ssrc=)[^>]*>([\s\S]*?)<\/script>/g)];
   const hashes = inline.map(([, script]) =>

@@ -2,9 +2,9 @@
 // page. It does not build anything, but tests `dist/` (or the directory INTERLEAVE_DIST).
 //
 //   cargo xtask test --browser             build, then every tests/browser/*.test.mjs
-//   cargo xtask test --browser open share  build, then the files with `open` or `share` in the name
-//   cargo xtask test --browser --no-build open     the same on the `dist/` of the last build
-//   node --test tests/browser/open.test.mjs        one file, without any set-up
+//   cargo xtask test --browser page share  build, then the files with `page` or `share` in the name
+//   cargo xtask test --browser --no-build page     the same on the `dist/` of the last build
+//   node --test tests/browser/page.test.mjs        one file, without any set-up
 //
 // A test:
 //

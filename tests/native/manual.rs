@@ -219,7 +219,7 @@ fn cargo_has_the_tasks_and_tests() {
 }
 
 #[test]
-fn scenario_texts_meet_their_expectations() {
+fn scenarios_meet_their_expectations_also_within_lessons() {
     check_all(
         5,
         |page| {
@@ -227,12 +227,20 @@ fn scenario_texts_meet_their_expectations() {
             texts.filter(|text| text.lines().any(|line| line == "interleave 1")).collect()
         },
         |_, text| {
-            let parsed = parse(text);
-            let scenario = parsed.scenario.ok_or(format!("{:?}", parsed.diagnostics))?;
-            let failures = run::run(&scenario)?.failures();
-            demand(failures.is_empty(), &failures.join("; "))
+            if !text.starts_with("---") {
+                return passes(text);
+            }
+            let lesson = lesson::read::read("example", text).map_err(|error| error.to_string())?;
+            lesson.steps.iter().try_for_each(|step| passes(&step.scenario))
         },
     );
+}
+
+fn passes(text: &str) -> Result<(), String> {
+    let parsed = parse(text);
+    let scenario = parsed.scenario.ok_or(format!("{:?}", parsed.diagnostics))?;
+    let failures = run::run(&scenario)?.failures();
+    demand(failures.is_empty(), &failures.join("; "))
 }
 
 #[test]
