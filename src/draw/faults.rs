@@ -1,8 +1,8 @@
 //! The faults that are in force at one moment, in words.
 
 use super::Subject;
-use super::network::partition;
 use super::scene::{LinkPair, Scene};
+use super::sides::{islands, members, separates};
 use crate::sim::action::Delay;
 use crate::sim::session::LinkSnapshot;
 use crate::types::{NodeId, Span, Time};
@@ -102,8 +102,8 @@ pub fn all(scene: &Scene) -> Vec<Fault> {
     let stopped = stopped.map(|it| of_node(it.id, if it.up { "is paused" } else { "has crashed" }));
     let mut faults: Vec<Fault> = stopped.collect();
 
-    let sides = partition::islands(scene).unwrap_or_default();
-    let mut islands = partition::members(&sides);
+    let sides = islands(scene).unwrap_or_default();
+    let mut islands = members(&sides);
     // The largest island is what the others are cut off from.
     if let Some(largest) = (0..islands.len()).rev().max_by_key(|&side| islands[side].len()) {
         islands.remove(largest);
@@ -118,7 +118,7 @@ pub fn all(scene: &Scene) -> Vec<Fault> {
 
     faults.extend(of_network(scene));
     let common = everywhere(scene);
-    for link in scene.links.iter().filter(|link| !partition::separates(&sides, link)) {
+    for link in scene.links.iter().filter(|link| !separates(&sides, link)) {
         let Some(trouble) = Trouble::of_pair(link, scene).filter(|it| Some(*it) != common) else {
             continue;
         };

@@ -8,6 +8,7 @@
 //! All of this compiles natively and for the page. It does not depend on the DOM, on a protocol or
 //! on a moving run: a drawing shows a single moment.
 
+pub mod client;
 mod colour;
 mod element;
 pub mod faults;
@@ -16,9 +17,9 @@ pub mod notices;
 mod point;
 pub mod scale;
 pub mod scene;
+pub mod sides;
 pub mod spacetime;
 pub mod stage;
-pub mod still;
 pub mod svg;
 pub mod text;
 mod widths;
@@ -29,3 +30,4 @@ pub use colour::{Colour, Theme};
 pub use element::{Anchor, Drawing, Element, Shape, Subject};
 pub use point::{Area, Point, between, fixed};
 pub use scene::Scene;
+pub use stage::still;

@@ -3,6 +3,7 @@
 
 use super::faults::Fault;
 use super::scale::SMALLEST;
+use super::scene::Scene;
 use super::{Area, Colour, Element, Point, text};
 use crate::sim::verdict::Verdict;
 use crate::view::{Cast, Remark};
@@ -30,6 +31,11 @@ pub struct Notices {
 }
 
 impl Notices {
+    /// The notices of a scene.
+    pub fn of(scene: &Scene) -> Notices {
+        Notices::new(scene.board.remark.as_ref(), &scene.verdicts, &scene.cast)
+    }
+
     /// The notices of a moment.
     pub fn new(remark: Option<&Remark>, verdicts: &[Verdict], cast: &Cast) -> Notices {
         let broken = verdicts.iter().filter(|verdict| verdict.broken());

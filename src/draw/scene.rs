@@ -7,8 +7,7 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
-use super::network::client;
-use super::notices::Notices;
+use super::client;
 use crate::sim::action::Delay;
 use crate::sim::info::{Info, StagePart};
 use crate::sim::session::{Call, Flight, LinkSnapshot, Loss, NodeSnapshot, Session};
@@ -180,11 +179,6 @@ impl Scene {
             Some(card) => card.clone().retold(&self.cast),
             None => client::card(self.last_call(node)),
         }
-    }
-
-    /// The protocol's remark and the first violation.
-    pub fn notices(&self) -> Notices {
-        Notices::new(self.board.remark.as_ref(), &self.verdicts, &self.cast)
     }
 
     /// The messages on their way with their words; none if there are too many.

@@ -5,7 +5,7 @@ use std::f64::consts::TAU;
 
 use super::card::CardSize;
 use super::cluster::{Cluster, Needs};
-use super::partition;
+use crate::draw::sides::members;
 use crate::draw::{Area, Point, between};
 use crate::types::NodeId;
 use crate::view::{Arrangement, Card};
@@ -145,7 +145,7 @@ impl Job<'_> {
         let Some(sides) = &self.cluster.islands else {
             return self.group(&names.all().collect::<Vec<_>>(), area);
         };
-        let islands = partition::members(sides);
+        let islands = members(sides);
         let free: Vec<NodeId> = names.clients().filter(|it| sides[it.index()].is_none()).collect();
         self.best(self.with_clients(&free, area, &|area| self.islands(&islands, area)))
     }

@@ -4,11 +4,11 @@
 //! [`Needs::survey`] plays the beginning of the run in advance and notes the largest contents.
 
 use super::card::{head_width, line_width, role_in_full};
-use super::client;
-use super::partition::{self, Sides};
+use crate::draw::client;
 use crate::draw::faults;
 use crate::draw::notices::Notices;
 use crate::draw::scene::Scene;
+use crate::draw::sides::{self, Sides};
 use crate::sim::session::Session;
 use crate::types::NodeNames;
 use crate::view::{Arrangement, Card, Cast};
@@ -117,11 +117,11 @@ impl Cluster {
     /// The cluster of a scene.
     pub fn new(scene: &Scene, needs: &Needs) -> Cluster {
         let mut needs = needs.clone();
-        needs.notices.widen(scene.notices());
+        needs.notices.widen(Notices::of(scene));
         Cluster {
             names: scene.names,
             shape: scene.board.arrangement.clone(),
-            islands: partition::islands(scene),
+            islands: sides::islands(scene),
             needs,
             troubled: faults::everywhere(scene).is_some(),
         }

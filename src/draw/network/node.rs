@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use super::badge::middle;
 use super::card::{Condition, Face, role_in_full};
-use super::client;
 use super::layout::Layout;
 use super::logs::{self, Logs};
+use crate::draw::client;
 use crate::draw::scale::SMALLEST;
 use crate::draw::scene::{Scene, SharedNode};
 use crate::draw::{Area, Colour, Element, Point, between, fixed, text};

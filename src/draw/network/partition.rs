@@ -3,13 +3,10 @@
 //! nearest node, which works in every layout.
 
 use super::layout::Places;
-use crate::draw::scene::{LinkPair, Scene};
+pub use crate::draw::sides::{Sides, islands, members, separates, sides};
 use crate::draw::{Colour, Element, Point};
 use crate::types::{NodeId, NodeNames};
 use crate::view::Value;
-
-/// The side of each node; none for a client that reaches more than one of them.
-pub type Sides = Vec<Option<u32>>;
 
 /// Marks an edge on the border of the picture, which has no neighbouring node.
 const FRAME: u32 = u32::MAX;
@@ -26,49 +23,6 @@ struct Corner {
     at: Point,
     /// The node whose region lies beyond the edge that begins here.
     beyond: u32,
-}
-
-/// The sides that the cut links make; none if every server can reach every other.
-pub fn sides(scene: &Scene) -> Option<Sides> {
-    scene.split().then(|| reached(scene))
-}
-
-/// The same, with a further side for each client that reaches no server.
-pub fn islands(scene: &Scene) -> Option<Sides> {
-    if !scene.links.iter().any(is_severed) {
-        return None;
-    }
-    let mut sides = reached(scene);
-    let mut last = scene.sides.iter().copied().max().unwrap_or(0);
-    for client in scene.names.clients() {
-        if scene.links.iter().filter(|link| link.b == client).all(is_severed) {
-            last += 1;
-            sides[client.index()] = Some(last);
-        }
-    }
-    (last > 0).then_some(sides)
-}
-
-/// Whether a link is cut and its ends are on different sides.
-pub fn separates(sides: &Sides, link: &LinkPair) -> bool {
-    let side = |node: NodeId| sides.get(node.index()).copied().flatten();
-    is_severed(link) && side(link.a).zip(side(link.b)).is_some_and(|(a, b)| a != b)
-}
-
-fn is_severed(link: &LinkPair) -> bool {
-    link.there.cut && link.back.cut
-}
-
-/// The side of each server, and the one side that each client reaches.
-fn reached(scene: &Scene) -> Sides {
-    let servers = scene.sides.iter().copied().map(Some);
-    let clients = scene.names.clients().map(|client| {
-        let open = scene.links.iter().filter(|link| link.b == client && !is_severed(link));
-        let mut reached = open.map(|link| scene.sides[link.a.index()]);
-        let first = reached.next()?;
-        reached.all(|side| side == first).then_some(first)
-    });
-    servers.chain(clients).collect()
 }
 
 /// The sides, tinted, and the crack between them. They reach beyond the stage by that part of
@@ -195,20 +149,7 @@ fn cross(a: Point, b: Point, c: Point, d: Point) -> bool {
     left(a, b, c) != left(a, b, d) && left(c, d, a) != left(c, d, b)
 }
 
-/// The nodes of each side, in the order of the sides.
-pub fn members(sides: &Sides) -> Vec<Vec<NodeId>> {
-    let mut members: Vec<Vec<NodeId>> = Vec::new();
-    for (node, side) in sides.iter().enumerate() {
-        let Some(side) = side else { continue };
-        while members.len() <= *side as usize {
-            members.push(Vec::new());
-        }
-        members[*side as usize].push(NodeId(node as u32));
-    }
-    members
-}
-
-/// The same in words: `n1 n2`.
+/// The nodes of each side in words: `n1 n2`.
 pub fn names(names: NodeNames, sides: &Sides) -> Vec<String> {
     members(sides).into_iter().map(|nodes| Value::Nodes(nodes).show(names)).collect()
 }

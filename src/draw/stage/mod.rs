@@ -1,9 +1,12 @@
 //! The stage: the pictures that show the idea of a protocol, composed in one area.
 
+pub mod still;
+
+use self::still::Still;
 use super::network::Cluster;
 use super::network::layout::{Arrangement, Frame, Layout, Places, Plan};
+use super::notices::Notices;
 use super::scene::Scene;
-use super::still::Still;
 use super::{Area, Colour, Drawing, Element, Point, between, faults, notices, panels};
 use crate::scenario::Scenario;
 use crate::sim::info::{LogWords, StagePart};
@@ -12,7 +15,7 @@ use crate::types::NodeNames;
 use crate::view::Panel;
 
 /// The distance between two pictures.
-pub(super) const GAP: f64 = 16.0;
+const GAP: f64 = 16.0;
 
 /// The part of the stage that the first of two pictures has.
 const SHARE: f64 = 0.58;
@@ -142,7 +145,7 @@ pub fn foot(scene: &Scene, area: Area, has_network: bool) -> Vec<Element> {
         false => faults::all(scene),
     };
     let room = area.height - if faults.is_empty() { 0.0 } else { notices::FAULTS };
-    let mut said = scene.notices();
+    let mut said = Notices::of(scene);
     if said.height(area.width) > room + 0.5 {
         said.remark = None;
     }

@@ -1,11 +1,13 @@
 //! The positions of messages on their way, and heaps of dots where there are too many for words.
 //! For pictures without words, a message can also be a shape with a letter.
 
+pub mod pill;
+
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
+use self::pill::Look;
 use super::layout::{Layout, Places};
-use super::pill::{self, Look};
 use super::space::Space;
 use crate::draw::scene::{Scene, WORDED_MAX};
 use crate::draw::{Area, Colour, Element, Point, between, fixed, text};

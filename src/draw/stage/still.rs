@@ -1,11 +1,11 @@
 //! Still pictures of a run, for files, posters and thumbnails.
 
-use super::network::{self, Arrangement, Cluster, Needs};
-use super::notices::FAULTS;
-use super::scene::Scene;
-use super::stage::{self, GAP, Lane};
-use super::{Area, Colour, Drawing, Element, Point, faults, scale, spacetime, text};
 use crate::diagram::run::Recorded;
+use crate::draw::network::{self, Arrangement, Cluster, Needs};
+use crate::draw::notices::{FAULTS, Notices};
+use crate::draw::scene::Scene;
+use crate::draw::stage::{self, GAP, Lane};
+use crate::draw::{Area, Colour, Drawing, Element, Point, faults, scale, spacetime, text};
 use crate::sim::info::StagePart;
 use crate::sim::session::Session;
 use crate::view::writing;
@@ -181,7 +181,7 @@ impl<'a> Still<'a> {
 /// The space-time diagram, with the faults and the notices of its last moment below it.
 fn diagram(session: &mut dyn Session, scene: &Scene, (width, height): (f64, f64)) -> Drawing {
     let line = if faults::all(scene).is_empty() { 0.0 } else { FAULTS };
-    let foot = (scene.notices().height(width) + line).min(height / 3.0);
+    let foot = (Notices::of(scene).height(width) + line).min(height / 3.0);
     let (position, now) = (session.step_count(), Some(session.now()));
     let view = spacetime::View { position, now, ..spacetime::View::default() };
     let mut trace = Recorded { run: session, describe: spacetime::describe };

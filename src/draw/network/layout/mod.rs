@@ -1,6 +1,9 @@
 //! The positions of everything on the stage. Both the elements of a drawing and the page's canvas
 //! use them.
 
+mod paths;
+mod plans;
+
 use std::ops::Deref;
 use std::rc::Rc;
 
@@ -218,19 +221,19 @@ pub struct Places {
     /// The area of each side of a partition, if the nodes stand in islands.
     pub islands: Vec<Area>,
     /// The area that the servers of [`Plan::Around`] stand around.
-    pub(super) middle: Option<Area>,
-    pub(super) nodes: Vec<Point>,
+    middle: Option<Area>,
+    nodes: Vec<Point>,
     /// The sizes of the cards of servers and of clients.
-    pub(super) cards: Option<[CardSize; 2]>,
-    pub(super) shape: view::Arrangement,
+    cards: Option<[CardSize; 2]>,
+    shape: view::Arrangement,
     /// The room for the arcs of messages, beside rows or above columns.
     pub(super) arcs: f64,
     /// The pairs of nodes whose path is not straight, and how far it bends.
-    pub(super) bends: Vec<((NodeId, NodeId), f64)>,
+    bends: Vec<((NodeId, NodeId), f64)>,
 }
 
 /// Below this width a network is laid out for a phone.
-pub(super) const NARROW: f64 = 600.0;
+const NARROW: f64 = 600.0;
 /// Up to this many servers leave room for large messages.
 const ROOMY: u32 = 12;
 /// How far the picture of a message reaches from its middle.

@@ -1,10 +1,10 @@
 //! Messages as pills with their words. A pill has a solid line behind it and a dashed arrow ahead,
 //! so that a still picture shows its direction. A request is filled, and a reply is outlined.
 
-use super::layout::Places;
-use super::message::{self, Waiting};
-use super::space::Space;
-use super::way::{self, point_on};
+use crate::draw::network::layout::Places;
+use crate::draw::network::message::{self, Waiting};
+use crate::draw::network::space::Space;
+use crate::draw::network::way::{self, point_on};
 use crate::draw::scale::SMALLEST;
 use crate::draw::scene::{Scene, WORDED_MAX};
 use crate::draw::{Area, Colour, Element, Point, text};

@@ -1,9 +1,9 @@
 //! The places of the nodes in each [`Plan`].
 
-use super::arrange::{self, client_size, full_width};
-use super::card::CardSize;
-use super::cluster::{CARDS_MAX, Cluster, Needs};
-use super::layout::{Arrangement, Columns, NARROW, Places, Plan, Rows};
+use super::{Arrangement, Columns, NARROW, Places, Plan, Rows};
+use crate::draw::network::arrange::{self, client_size, full_width};
+use crate::draw::network::card::CardSize;
+use crate::draw::network::cluster::{CARDS_MAX, Cluster, Needs};
 use crate::draw::{Area, Point, between};
 use crate::types::{NodeId, NodeNames};
 use crate::view;
