@@ -348,7 +348,7 @@ fn targets(view: &View, layout: &Layout, space: Space, selection: Option<Selecti
             _ => "it waits".to_string(),
         };
         let says = view.words.get(nth).map(|words| format!(", “{words}”")).unwrap_or_default();
-        let label = format!("{}{says}, {when}", view.describe(what));
+        let label = format!("{}, {when}{says}", view.describe(what));
         html! {
             <rect key={name.clone()} class="target" tabindex="-1" role="button"
                 {x} {y} {width} {height} rx="12"
