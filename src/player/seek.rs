@@ -149,7 +149,7 @@ impl Seek {
         }
         let (now, steps) = (run.now(), run.step_count());
         let (text, percent) = match self.stages.last()? {
-            Stage::Time(at) if now < *at => {
+            Stage::Time(at) if (self.from..*at).contains(&now) => {
                 let percent = (now - self.from) * 100 / (*at - self.from).max(1);
                 let text =
                     format!("Running to {}: at {}", describe::clock(*at), describe::clock(now));
