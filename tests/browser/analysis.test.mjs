@@ -79,7 +79,7 @@ test('the log is filtered by kind, and explains an empty result',
     for (const [name, pattern] of [
       ['RequestVote', /receives RequestVote from/],
       ['election timer', /election timer fires/],
-      ['Interventions', /partition/],
+      ['Interventions', /The network splits/],
       ['Lost messages', /is lost on a cut link/],
     ]) {
       await kind.selectOption(name);

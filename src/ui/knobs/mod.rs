@@ -72,7 +72,8 @@ fn Knob(props: &KnobProps) -> Html {
     html! {
         <label class="knob">
             <span>{label}</span>
-            <input type="range" name={param} min="0" max={(texts.len() - 1).to_string()}
+            <input type="range" name={param} aria-label={label} min="0"
+                max={(texts.len() - 1).to_string()}
                 value={shown.to_string()} aria-valuetext={texts[shown].clone()} {oninput} {onchange} />
             <b aria-hidden="true" style={format!("min-width:{width}ch")}>{&texts[shown]}</b>
         </label>

@@ -10,7 +10,12 @@ use crate::player::tuning::Setting;
 use crate::sim::info::FlawInfo;
 use crate::sim::rules::{Fired, Rule, RuleGroup};
 use crate::ui::components::switch::Switch;
+use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store, View, use_store};
+
+/// While the run moves, the lit rules stay for this many milliseconds, so that they can be read and
+/// do not flash.
+const STAY_MS: f64 = 500.0;
 
 /// Properties of [`Rules`].
 #[derive(Properties, PartialEq)]
@@ -35,7 +40,11 @@ pub fn Rules(props: &RulesProps) -> Html {
     // While the run plays, the list stands still under the pointer, so that a switch can be hit.
     let pointed = use_mut_ref(|| false);
     let shown = use_mut_ref(|| ("", None));
-    if !(view.playing && *pointed.borrow()) || shown.borrow().0 != view.info.id {
+    let (shown_at, now) = (use_mut_ref(|| 0.0), browser::now_ms());
+    let is_early = view.captions.hold.is_none() && now - *shown_at.borrow() < STAY_MS;
+    let stays = view.playing && (is_early || *pointed.borrow());
+    if !stays || shown.borrow().0 != view.info.id {
+        *shown_at.borrow_mut() = now;
         *shown.borrow_mut() = (view.info.id, store.read(|run| run.occasion(server)));
     }
     let point = |on: bool| {
