@@ -53,7 +53,7 @@ const FAULTS: &[(&str, &[&str])] = &[
     ("clients retry=maybe", &["column 15", "`on` or `off`"]),
     ("clients timeout=0s", &["column 17", "greater than zero"]),
     ("flaw commit_old_trem", &["column 6", "not a flaw", "did you mean `commit_old_term`"]),
-    ("given c1 log 1", &["column 7", "only servers"]),
+    ("given c1 log 1", &["column 10", "only servers"]),
     ("given n1 lgo 1", &["column 1", "cannot be given"]),
     ("given n4 log 1", &["column 7", "no node `n4`", "`n1` to `n3`"]),
     ("at 1s", &["column 6", "missing"]),

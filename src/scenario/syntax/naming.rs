@@ -16,7 +16,10 @@ pub fn read_name<'a>(
     ids: NodeNames,
     mut given: impl Iterator<Item = (NodeId, &'a [String])>,
 ) -> Read<Vec<String>> {
-    cursor.keyword(Setup::NAME)?;
+    cursor.keyword(Setup::NAME).map_err(|mut fault| {
+        fault.message = "only servers can be given a state, and a client only a name".to_string();
+        fault
+    })?;
     let first = cursor.word("a name, such as `Alice`")?;
     let mut words = vec![Setup::NAME.to_string(), first.text.to_string()];
     words.extend(cursor.take_rest().iter().map(|token| token.text.to_string()));
