@@ -1,5 +1,5 @@
 //! Writes the lists that the source tree implies, so that no second list has to follow it: the
-//! catalog of protocols, the scenarios, the lessons and the glossary.
+//! catalog of protocols, the scenarios, the lessons, the course and the glossary.
 //!
 //! It also prepares a release build of the page for `wasm-split-cli`, which moves engines into
 //! files of their own. A development build stays one file, which saves time after every change.
@@ -22,9 +22,15 @@ fn main() {
     write("glossary.rs", &glossary(&source.join("narration/glossary.txt"), &families));
 
     let scenario = |id: &str, text: &str| format!("LibraryEntry {{ id: {id:?}, text: {text} }}");
-    write("scenarios.rs", &texts(&source.join("scenario/library"), "scenario", scenario));
+    write("scenarios.rs", &texts(&files(&source.join("scenario/library"), "scenario"), scenario));
+
+    let mut lessons = files(&source.join("lesson/lessons"), "md");
+    let chapters = chapters(&source.join("lesson/course.txt"), &lessons);
+    write("course.rs", &slice(chapters.iter().map(Chapter::code)));
+    let course: Vec<&String> = chapters.iter().flat_map(|chapter| &chapter.lessons).collect();
+    lessons.sort_by_key(|file| course.iter().take_while(|id| ***id != stem(file)).count());
     let lesson = |id: &str, text: &str| format!("({id:?}, {text})");
-    write("lessons.rs", &texts(&source.join("lesson/lessons"), "md", lesson));
+    write("lessons.rs", &texts(&lessons, lesson));
 }
 
 fn prepare_split() {
@@ -62,16 +68,23 @@ fn public_modules(folder: &Path) -> Vec<String> {
 
 /// Returns a slice with an element for each file. `element` gets the file's name without its
 /// extension, and an expression for its text.
-fn texts(folder: &Path, extension: &str, element: impl Fn(&str, &str) -> String) -> String {
-    println!("cargo::rerun-if-changed={}", folder.display());
-    let mut files = Vec::new();
-    collect(folder, extension, &mut files);
-
+fn texts(files: &[PathBuf], element: impl Fn(&str, &str) -> String) -> String {
     slice(files.iter().map(|file| {
-        let id = file.file_stem().unwrap_or_default().to_string_lossy();
+        let id = stem(file);
         let path = format!("/{}", file.display());
         element(&id, &format!(r#"include_str!(concat!(env!("CARGO_MANIFEST_DIR"), {path:?}))"#))
     }))
+}
+
+fn stem(file: &Path) -> String {
+    file.file_stem().unwrap_or_default().to_string_lossy().into_owned()
+}
+
+fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
+    println!("cargo::rerun-if-changed={}", folder.display());
+    let mut files = Vec::new();
+    collect(folder, extension, &mut files);
+    files
 }
 
 /// Adds the files below a folder: first those that its `order.txt` names, each without extension
@@ -100,6 +113,56 @@ fn collect(folder: &Path, extension: &str, files: &mut Vec<PathBuf>) {
             files.push(path);
         }
     }
+}
+
+#[derive(Default)]
+struct Chapter {
+    number: usize,
+    title: String,
+    about: String,
+    needs: Vec<usize>,
+    lessons: Vec<String>,
+}
+
+impl Chapter {
+    fn code(&self) -> String {
+        let Chapter { number, title, about, needs, lessons } = self;
+        format!(
+            "Chapter {{ number: {number}, title: {title:?}, about: {about:?}, needs: &{needs:?}, lessons: &{lessons:?} }}"
+        )
+    }
+}
+
+/// Returns the chapters of the course. The head of the file describes its format.
+fn chapters(file: &Path, lessons: &[PathBuf]) -> Vec<Chapter> {
+    let mut chapters: Vec<Chapter> = Vec::new();
+    for (line, text) in content(&read(file)) {
+        let (key, value) = text.split_once(": ").unwrap_or_default();
+        let value = value.trim().to_string();
+        match (key, chapters.split_last_mut()) {
+            ("chapter", _) => {
+                let number = chapters.len() + 1;
+                chapters.push(Chapter { number, title: value, ..Chapter::default() });
+            }
+            ("about", Some((chapter, _))) => chapter.about = value,
+            ("needs", Some((chapter, earlier))) => {
+                let Some(needed) = earlier.iter().find(|it| it.title == value) else {
+                    fail(file, line, &format!("no earlier chapter has the title `{value}`"));
+                };
+                chapter.needs.push(needed.number);
+            }
+            ("lesson", Some((chapter, _))) => {
+                if !lessons.iter().any(|lesson| stem(lesson) == value) {
+                    fail(file, line, &format!("there is no {value}.md"));
+                }
+                chapter.lessons.push(value);
+            }
+            _ => {
+                fail(file, line, "expected `chapter: …`, then `about`, `needs` and `lesson` lines")
+            }
+        }
+    }
+    chapters
 }
 
 /// Returns a slice of `Term`s. The head of the file describes its format.

@@ -74,7 +74,7 @@ var boot = {
   if (!root.place) {
     root.place = named() ? 'lab' : 'home';
     addEventListener('hashchange', (event) => {
-      const isHome = ['', '#course', '#lessons', '#systems'].includes(location.hash);
+      const isHome = /^(#(course|lessons|systems)[\w-]*)?$/.test(location.hash);
       const moved = root.place === 'home' ? named() : isHome && !named();
       if (!moved) return;
       // The program must not take the new address for a run.

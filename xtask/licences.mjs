@@ -3,6 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { searchPackages } from './search.mjs';
 
 const METADATA = ['metadata', '--locked', '--format-version=1', '--filter-platform=wasm32-unknown-unknown'];
 
@@ -31,16 +32,18 @@ function notices({ name, license, manifest_path: manifest }) {
 
 const own = packages.find((crate) => crate.name === 'interleave').id;
 const linked = [...collect(own)].map((id) => crates.get(id)).sort((a, b) => a.name.localeCompare(b.name));
+const scripts = searchPackages();
 const texts = [
   'Interleave contains the following software and typeface. Where a licence can be chosen, Apache-2.0\n' +
     'applies; its text comes first. The other licences follow.',
   [
-    ...linked.map(({ name, version, license }) => `${name} ${version}: ${license}`),
+    ...[...linked, ...scripts].map(({ name, version, license }) => `${name} ${version}: ${license}`),
     'The Rust standard library: MIT OR Apache-2.0',
     'Inter, a typeface by Rasmus Andersson: OFL-1.1',
   ].join('\n'),
   readFileSync('LICENSE-APACHE', 'utf8').trimEnd(),
   ...linked.flatMap(notices),
+  ...scripts.map(({ name, notice }) => `${name}\n\n${notice}`),
   `Inter\n\n${readFileSync('src/draw/fonts/OFL.txt', 'utf8').trim()}`,
 ];
 const rule = `\n\n${'-'.repeat(80)}\n\n`;

@@ -6,6 +6,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeSearch } from './search.mjs';
 import { writeStyles } from './styles.mjs';
 
 const page = process.env.TRUNK_STAGING_DIR;
@@ -42,6 +43,9 @@ const files = readdirSync(page, { recursive: true })
   .filter((file) => statSync(join(page, file)).isFile() && !OTHERS.includes(file))
   .map((file) => file.replaceAll('\\', '/'));
 edit('sw.js', (worker) => worker.replace('FILES = []', `FILES = ${JSON.stringify(files.sort())}`));
+
+// After the worker's list, so that only readers who search load it.
+writeSearch(page);
 
 execFileSync('node', ['xtask/copy.mjs', page], { stdio: 'inherit' });
 

@@ -1,25 +1,58 @@
-//! The lessons, each a file of the folder `lessons`, by family.
+//! The lessons, each a file of the folder `lessons`, and the course that orders them.
 //!
-//! `build.rs` finds the files, and `lessons/order.txt` orders them.
+//! `build.rs` finds the files and compiles `course.txt`.
 
-use super::Lesson;
 use super::read::read;
+use super::{Lesson, Next};
 
-/// The id and the text of every lesson, in the order in which newcomers should meet them.
+/// The id and the text of every lesson, in the order of the course.
 pub const TEXTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
 
-/// Reads every lesson. The error names the file and the line.
+/// The chapters of the course, in order.
+pub const CHAPTERS: &[Chapter] = include!(concat!(env!("OUT_DIR"), "/course.rs"));
+
+/// A chapter of the course.
+#[derive(Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Chapter {
+    /// Its number, counted from 1.
+    pub number: usize,
+    /// The title.
+    pub title: &'static str,
+    /// What it teaches, in one sentence.
+    pub about: &'static str,
+    /// The numbers of the chapters that it builds on.
+    pub needs: &'static [usize],
+    /// The ids of its lessons, in order. The last one is its challenge.
+    pub lessons: &'static [&'static str],
+}
+
+impl Chapter {
+    /// Returns the chapters that it builds on.
+    pub fn prerequisites(&self) -> impl Iterator<Item = &'static Chapter> {
+        CHAPTERS.iter().filter(|chapter| self.needs.contains(&chapter.number))
+    }
+}
+
+/// Returns the chapter of a lesson, and the lesson's number in it, counted from 1.
+pub fn place(id: &str) -> Option<(&'static Chapter, usize)> {
+    CHAPTERS.iter().find_map(|chapter| {
+        let index = chapter.lessons.iter().position(|known| *known == id)?;
+        Some((chapter, index + 1))
+    })
+}
+
+/// Reads every lesson, in the order of the course. Each leads to the one after it. The error names
+/// the file and the line.
 pub fn all() -> Result<Vec<Lesson>, String> {
     let lessons =
         TEXTS.iter().map(|(id, text)| read(id, text).map_err(|error| format!("{id}.md: {error}")));
     let mut lessons: Vec<Lesson> = lessons.collect::<Result<_, _>>()?;
-    let questions: Vec<(String, String)> =
-        lessons.iter().map(|lesson| (lesson.id.clone(), lesson.question.clone())).collect();
-    for lesson in &mut lessons {
-        let Some(next) = &mut lesson.next else { continue };
-        let known = questions.iter().find(|(id, _)| *id == next.id);
-        let known = known.ok_or_else(|| format!("{}.md: no lesson `{}`", lesson.id, next.id))?;
-        next.question = known.1.clone();
+
+    let mut next = None;
+    for lesson in lessons.iter_mut().rev() {
+        let this = Next { id: lesson.id.clone(), question: lesson.question.clone() };
+        lesson.next = next.replace(this);
     }
     Ok(lessons)
 }

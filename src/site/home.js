@@ -1,92 +1,83 @@
-// The home page: its search field, and marks on the lessons that the reader has finished.
+// The home page: shows the reader's progress in the course, and loads the search on demand.
 {
-  // Words of a question that say nothing about its topic.
-  const EMPTY = new Set(('a an and are be can do does for from happen happens how i if in into is it its ' +
-    'me my of on or so than that the their then there they this to use was what when where which who ' +
-    'why will with').split(' '));
-  const MOST = 8;
-  const field = document.getElementById('search');
-  const panel = document.getElementById('search-results');
-  let items;
-
-  const split = (text) => text.toLowerCase().split(/[^\p{L}\p{N}]+/u).filter(Boolean);
-  // So that "clocks" finds "clock", and "replicate" finds "replication".
-  const stem = (word) => (word.length > 4 ? word.replace(/(?:ations?|ating|ated?|ings?|ed|es|s|e)$/, '') : word);
-  const has = (words, stemmed) => words.some((word) => word.startsWith(stemmed));
-
-  // How well an item fits: every word counts, in the title most.
-  function score({ kind, title, words, text }, asked, phrase) {
-    let sum = 0;
-    let found = 0;
-    for (const word of asked) {
-      const points = (has(title, word) && 4) || (has(words, word) && 3) || (has(text, word) && 1) || 0;
-      sum += points;
-      found += points > 0;
+  /** @param {string} key */
+  const stored = (key) => {
+    try {
+      return localStorage.getItem(`interleave.${key}`);
+    } catch {
+      // The browser stores nothing.
+      return null;
     }
-    if (found < Math.ceil(asked.length * 0.6)) return 0;
-    const exact = title.join(' ').startsWith(phrase) || words.join(' ').includes(phrase) ? 4 : 0;
-    return (sum / asked.length) * (found / asked.length) + exact + { Lesson: 3, System: 2, Definition: 1, Scenario: 0 }[kind];
-  }
+  };
 
-  async function load() {
-    items ??= fetch('search.json').then((answer) => answer.json()).then((list) => list.map((item) => ({
-      ...item,
-      fields: { kind: item.kind, title: split(item.title), words: split(item.words), text: split(item.text) },
-    })));
-    return items;
-  }
+  /**
+   * Marks a lesson by its stored value: the index of a step, or `done`.
+   * @param {HTMLElement} row
+   */
+  const showLesson = (row) => {
+    const value = stored(`lesson.${row.dataset.lesson}`);
+    const steps = Number(row.dataset.steps);
+    const step = Math.min(Number.parseInt(value ?? '', 10) + 1, steps);
+    const state = value === 'done' ? 'done' : step > 1 ? 'started' : 'new';
+    row.dataset.state = state;
+    row.style.setProperty('--part', String(state === 'started' ? step / steps : 0));
 
-  function row({ kind, title, about, url }) {
-    const item = document.createElement('li');
-    const head = document.createElement(url ? 'a' : 'b');
-    if (url) head.href = url;
-    head.textContent = title;
-    const small = document.createElement('small');
-    small.textContent = kind;
-    const text = document.createElement('p');
-    text.textContent = about;
-    item.append(head, small, text);
-    return item;
-  }
+    const status = row.querySelector('em') ?? document.createElement('em');
+    status.textContent = { done: ' · done', started: ` · step ${step} of ${steps}`, new: '' }[state];
+    row.querySelector('small')?.append(status);
+  };
 
-  async function search() {
-    const typed = field.value;
-    const all = await load();
-    // Something else was typed in the meantime.
-    if (typed !== field.value) return;
-    const words = split(typed);
-    const telling = words.filter((word) => !EMPTY.has(word));
-    const asked = (telling.length ? telling : words).map(stem);
-    panel.hidden = asked.length === 0;
-    if (panel.hidden) return;
-    const phrase = split(typed).join(' ');
-    const ranked = all.map((item) => [score(item.fields, asked, phrase), item]).filter(([points]) => points > 0);
-    ranked.sort(([one], [other]) => other - one);
-    const found = ranked.slice(0, MOST).map(([, item]) => row(item));
-    panel.querySelector('ul').replaceChildren(...found);
-    panel.querySelector('p').textContent = found.length
-      ? `${ranked.length} found`
-      : 'Nothing found. Try one word, such as “leader”, “clock” or “transaction”.';
-  }
+  /** @param {Element} chapter */
+  const showChapter = (chapter) => {
+    const done = chapter.querySelectorAll('[data-state=done]').length;
+    const all = chapter.querySelectorAll('[data-lesson]').length;
+    chapter.querySelector('progress')?.setAttribute('value', String(done));
+    chapter.querySelector('progress + span')?.replaceChildren(`${done} of ${all} done`);
+  };
 
-  field.addEventListener('focus', load, { once: true });
-  field.addEventListener('input', search);
-  document.addEventListener('keydown', (event) => {
-    if (event.key === 'Escape' && !panel.hidden) panel.hidden = true;
-  });
-  document.addEventListener('pointerdown', (event) => {
-    if (!event.target.closest('.site-search')) panel.hidden = true;
-  });
-  field.form.addEventListener('submit', (event) => {
-    event.preventDefault();
-    panel.querySelector('a')?.click();
-  });
+  /**
+   * Leads to the first unfinished lesson, counted from the one that the reader opened last.
+   * @param {HTMLElement[]} rows
+   */
+  const showContinue = (rows) => {
+    const opened = stored('course.last');
+    const last = rows.find((row) => row.dataset.lesson === opened)
+      ?? rows.findLast((row) => row.dataset.state !== 'new');
+    if (!last) return;
+    const open = [...rows.slice(rows.indexOf(last)), ...rows].find((row) => row.dataset.state !== 'done');
+    const [number, question] = ['b', 'span'].map((part) => (open ?? rows[0]).querySelector(part)?.textContent ?? '');
+    const label = open ? `Continue with lesson ${number}` : 'All done. Start again';
 
-  // The browser may refuse to store anything.
-  try {
-    for (const item of document.querySelectorAll('[data-lesson]')) {
-      const kept = localStorage.getItem(`interleave.lesson.${item.dataset.lesson}`);
-      if (kept === 'done') item.querySelector('small').append(' · done');
+    for (const link of document.querySelectorAll('#continue, .begin')) {
+      link.setAttribute('href', `lessons/${(open ?? rows[0]).dataset.lesson}/`);
+      (link.querySelector('strong') ?? link).replaceChildren(label);
+      link.querySelector('span')?.replaceChildren(question);
     }
-  } catch {}
+  };
+
+  const showProgress = () => {
+    const rows = /** @type {HTMLElement[]} */ ([...document.querySelectorAll('[data-lesson]')]);
+    rows.forEach(showLesson);
+    document.querySelectorAll('.chapter').forEach(showChapter);
+    showContinue(rows);
+  };
+  showProgress();
+  // The reader comes back from a lesson, or has one open in another tab.
+  addEventListener('pageshow', showProgress);
+  addEventListener('storage', showProgress);
+
+  const form = /** @type {HTMLFormElement} */ (document.querySelector('.site-search'));
+  const loadSearch = () => {
+    // A script element, because a browser never repeats a failed `import()`.
+    const script = Object.assign(document.createElement('script'), { src: 'search.js' });
+    script.addEventListener('error', () => {
+      form.querySelector('[role=status]')?.replaceChildren('The search needs a connection. Please try again.');
+      form.querySelector('#search-results')?.removeAttribute('hidden');
+      form.addEventListener('input', loadSearch, { once: true });
+    });
+    document.head.append(script);
+  };
+  if (form.contains(document.activeElement)) loadSearch();
+  else form.addEventListener('focusin', loadSearch, { once: true });
+  form.addEventListener('submit', (event) => event.preventDefault());
 }

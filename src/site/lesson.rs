@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use maud::{PreEscaped, html};
+use maud::{Markup, PreEscaped, html};
 
+use super::course;
 use super::pages::{Page, header};
 use super::scenario::drawn;
 use crate::draw::Drawing;
@@ -21,7 +22,7 @@ pub fn page(lesson: &Lesson) -> Page {
     // Escaped, so that no text can end the script element.
     let json = serde_json::to_string(lesson).unwrap_or_default().replace('<', "\\u003c");
     let before = html! {
-        (header("../../", false))
+        (header("./", course::place(lesson)))
         script #lesson type="application/json" { (PreEscaped(json)) }
     };
     let after = html! {
@@ -38,11 +39,11 @@ pub fn page(lesson: &Lesson) -> Page {
                             @if let Answers::Choices(choices) = &prediction.answers {
                                 ul { @for choice in choices { li { (choice.text) } } }
                             }
-                            p { (PreEscaped(&prediction.why)) }
+                            (answer(&prediction.why))
                         }
                         Task::Exercise(exercise) => {
                             p { strong { (PreEscaped(&exercise.goal)) } }
-                            p { (PreEscaped(&exercise.why)) }
+                            (answer(&exercise.why))
                         }
                         Task::Read | Task::Explore(_) => {}
                     }
@@ -63,6 +64,11 @@ pub fn page(lesson: &Lesson) -> Page {
         picture: poster(lesson, 1200.0, 630.0),
         thumbnails: BTreeMap::new(),
     }
+}
+
+/// Returns an explanation that stays folded until the reader asks for it.
+fn answer(why: &str) -> Markup {
+    html! { details { summary { "Show the answer" } p { (PreEscaped(why)) } } }
 }
 
 /// Returns the picture of a lesson, with its title.

@@ -10,6 +10,7 @@ use super::pages::{Page, header};
 /// The names of the files in `docs/`, with their texts.
 const PARTS: &[(&str, &str)] = &[
     ("scenario-format", include_str!("../../docs/scenario-format.md")),
+    ("lessons", include_str!("../../docs/lessons.md")),
     ("embedding", include_str!("../../docs/embedding.md")),
     ("hosting", include_str!("../../docs/hosting.md")),
     ("command-line", include_str!("../../docs/command-line.md")),
@@ -44,7 +45,7 @@ fn page(name: &str, text: &str) -> Page {
         description,
         live: false,
         before: markup! {
-            (header("../../", false))
+            (header("../../", markup! {}))
             main.text-page.manual { (PreEscaped(body)) }
         },
         after: markup! {},

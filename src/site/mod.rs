@@ -1,13 +1,15 @@
 //! The static pages around the laboratory.
 //!
 //! The build runs `interleave site` on the finished folder. That fills the home page into
-//! `index.html` and writes a page for every lesson, every system, every scenario of the library and
+//! `index.html` and writes the glossary and a page for every lesson, every system, every scenario of the library and
 //! every part of the documentation for authors. Each has a title, a description, a picture for link
 //! previews and text that is readable without WebAssembly.
 //!
 //! A lesson's steps travel in its page as JSON, and the program shows them one at a time.
 
+mod course;
 mod description;
+mod glossary;
 mod hero;
 mod home;
 mod lesson;
@@ -35,7 +37,7 @@ pub fn generate(folder: &Path, url: Option<&str>) -> Result<usize, String> {
     let template = Template::read(&read(&index)?, |file| read(&folder.join(file)))?;
     let url = url.map(|url| url.trim_end_matches('/'));
 
-    let mut pages = vec![home::page(&lessons)];
+    let mut pages = vec![home::page(&lessons), glossary::page(&lessons)];
     pages.extend(parallel::map(&lessons, lesson::page));
     let systems = parallel::map(CATALOG, |entry| system::page(entry, &lessons));
     let scenarios = parallel::map(crate::scenario::library::all(), scenario::page);
@@ -56,7 +58,10 @@ pub fn generate(folder: &Path, url: Option<&str>) -> Result<usize, String> {
             write(&path.join("picture.png"), &raster::png(picture, Theme::Light, 1.0)?)?;
         }
     }
-    write(&folder.join("search.json"), search::index(&lessons)?.as_bytes())?;
+    for (lesson, (_, source)) in lessons.iter().zip(library::TEXTS) {
+        write(&folder.join(lesson::address(lesson)).join("lesson.md"), source.as_bytes())?;
+    }
+    write(&folder.join("search.json"), search::index(&lessons, &pages)?.as_bytes())?;
     if let Some(url) = url {
         write(&folder.join("sitemap.xml"), pages::site_map(&pages, url).as_bytes())?;
     }

@@ -34,8 +34,8 @@ impl Page {
     }
 }
 
-/// The header of every static page; on the home page with a search field.
-pub fn header(root: &str, search: bool) -> Markup {
+/// The header of every static page, with the page's own content at its end.
+pub fn header(root: &str, own: Markup) -> Markup {
     let home = if root.is_empty() { "./" } else { root };
     html! {
         header.site-top {
@@ -46,20 +46,12 @@ pub fn header(root: &str, search: bool) -> Markup {
                 "Interleave"
             }
             nav aria-label="Site" {
-                a href={ (home) "#lessons" } { "Lessons" }
+                a href={ (home) "#course" } { "Course" }
                 a href={ (home) "#systems" } { "Systems" }
+                a href={ (home) "glossary/" } { "Glossary" }
                 a href={ (home) "#/" } { "Laboratory" }
             }
-            @if search {
-                form.site-search role="search" {
-                    input #search type="search" autocomplete="off" aria-label="Search"
-                        placeholder="Search: split brain, lost update …";
-                    div #search-results hidden {
-                        p role="status" {}
-                        ul {}
-                    }
-                }
-            }
+            (own)
         }
     }
 }
@@ -75,11 +67,11 @@ pub fn picture(drawing: &Drawing) -> Markup {
 }
 
 /// Returns an image that is loaded when it comes into view, from the files of [`thumbnail_files`].
+/// The style sheet hides the one of the other theme, which is then never loaded.
 pub fn image(name: &str) -> Markup {
     html! {
-        picture {
-            source srcset={ "thumbnails/" (name) "-dark.svg" } media="(prefers-color-scheme: dark)";
-            img src={ "thumbnails/" (name) ".svg" } width="520" height="300" loading="lazy" alt="";
+        @for (theme, end) in [("light", ""), ("dark", "-dark")] {
+            img.thumbnail.(theme) src={ "thumbnails/" (name) (end) ".svg" } loading="lazy" alt="";
         }
     }
 }

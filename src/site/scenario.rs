@@ -6,13 +6,20 @@ use maud::html;
 
 use super::pages::{Page, header, picture, system_address};
 use crate::draw::Drawing;
+use crate::draw::scene::Scene;
 use crate::draw::stage::{self, Lane};
 use crate::draw::still::Still;
 use crate::lesson::definitions::explained;
 use crate::scenario::Scenario;
 use crate::scenario::library::LibraryEntry;
 use crate::sim::session::{Session, Watch};
-use crate::types::Time;
+use crate::types::{MILLISECOND, Time};
+
+/// The size of a thumbnail. The home page shows it at two thirds of that, or larger.
+const THUMBNAIL: (f64, f64) = (525.0, 375.0);
+
+/// A thumbnail has room for this many messages.
+const CALM_MESSAGES: usize = 4;
 
 /// Returns the address of the page, from the root of the site.
 pub fn address(entry: &LibraryEntry) -> String {
@@ -32,11 +39,11 @@ pub fn page(entry: &LibraryEntry) -> Result<Page, String> {
     let run = run_address("../../", entry);
     let system = format!("../../{}", system_address(scenario.entry));
     let before = html! {
-        (header("../../", false))
+        (header("../../", html! {}))
         main.text-page {
             p { a href=(system) { (info.title) } }
             h1 { (scenario.title) }
-            a.poster-link href=(run) aria-label={ "Run: " (scenario.title) } {
+            a.poster-link href=(run) {
                 @if let Some(drawing) = poster(entry, 960.0, 540.0) { (picture(&drawing)) }
             }
             p { a.start href=(run) { "Run it" } }
@@ -79,7 +86,18 @@ pub fn drawn(
 /// Returns the stage of a scenario at a time, without title and caption: a thumbnail.
 pub fn thumbnail(scenario: &Scenario, at: Time) -> Option<Drawing> {
     let (mut session, lanes) = session(scenario, at)?;
-    Some(Still::new(&*session, &scenario.title, &lanes).thumbnail(&mut *session, (520.0, 300.0)))
+    Some(Still::new(&*session, &scenario.title, &lanes).thumbnail(&mut *session, THUMBNAIL))
+}
+
+/// Returns the first moment from `from` on with few messages on their way, or `from` if none comes
+/// soon.
+pub fn calm_moment(scenario: &Scenario, from: Time) -> Option<Time> {
+    let (mut session, _) = session(scenario, from)?;
+    let calm = (0..100).map(|ms| from + ms * MILLISECOND).find(|at| {
+        session.run_to(*at, 200_000);
+        Scene::of(&*session, "").in_flight <= CALM_MESSAGES
+    });
+    Some(calm.unwrap_or(from))
 }
 
 fn session(scenario: &Scenario, at: Time) -> Option<(Box<dyn Session>, Vec<Lane>)> {

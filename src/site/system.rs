@@ -23,7 +23,7 @@ pub fn page(entry: &Entry, lessons: &[Lesson]) -> Result<Page, String> {
     }
     let first = scenarios.first().map(|(known, _)| *known);
     let before = html! {
-        (header("../../", false))
+        (header("../../", html! {}))
         main.text-page.system {
             p { (entry.family.title()) }
             h1 { (info.title) }
@@ -76,7 +76,7 @@ pub fn page(entry: &Entry, lessons: &[Lesson]) -> Result<Page, String> {
 /// Returns the picture of a system without words around it.
 pub fn thumbnail(entry: &Entry) -> Option<Drawing> {
     let scenario = scenarios_of(entry).next()?.scenario().ok()?;
-    scenario::thumbnail(&scenario, scenario.highlight().0)
+    scenario::thumbnail(&scenario, scenario::calm_moment(&scenario, scenario.highlight().0)?)
 }
 
 fn scenarios_of(entry: &Entry) -> impl Iterator<Item = &'static LibraryEntry> {

@@ -12,6 +12,10 @@ const AFTER: &str = "<!-- site: after the stage -->";
 /// The marker for the picture of the home page's cluster.
 const HOME: &str = "<!-- site: home -->";
 
+/// Applies the theme that the reader has chosen, as `boot.js` does on pages with the program.
+const THEME: &str = "<script>try { document.documentElement.dataset.theme = \
+    localStorage['interleave-theme'] ?? 'auto' } catch {}</script>";
+
 /// `index.html`, as Trunk has written it.
 pub struct Template {
     /// The text with inlined style sheets, so that a page with the program is painted after one
@@ -50,7 +54,8 @@ impl Template {
     pub fn fill(&self, page: &Page, url: Option<&str>) -> String {
         let head = head(page, url).into_string();
         if !page.live {
-            return document(page, &head, &self.styles.replace("href=\"./", "href=\"../../"));
+            let styles = self.styles.replace("href=\"./", &format!("href=\"{}", page.root()));
+            return document(page, &head, &styles);
         }
         let text = self.text.replace(HEAD, &head);
         let text = text.replace(BEFORE, &page.before.0).replace(AFTER, &page.after.0);
@@ -95,6 +100,6 @@ fn document(page: &Page, head: &str, styles: &str) -> String {
     format!(
         "<!doctype html>\n<html lang=\"en\" data-place=\"text\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <link rel=\"icon\" href=\"data:,\">\n{head}\n{styles}\n</head>\n<body>\n{before}{after}\n</body>\n</html>\n"
+         <link rel=\"icon\" href=\"data:,\">\n{head}\n{THEME}\n{styles}\n</head>\n<body>\n{before}{after}\n</body>\n</html>\n"
     )
 }

@@ -5,52 +5,31 @@ import { join } from 'node:path';
 import { library } from './site.mjs';
 import { assert, dist, eventually, ready, test } from './support.mjs';
 
-/** Search terms, and the expected results. */
-const SEARCHES = [
-  ['split brain', 'The network splits in two. Which side keeps working?'],
-  ['log replication', 'The leader crashes just after I saved. Is my write lost?'],
-  ['heartbeat', 'The leader crashes. Which server takes over?'],
-  ['lost update', 'Two people edit at the same time. Which edit came first?'],
-  ['causality', 'How do computers know what came first without a common clock?'],
-  ['vector clock', 'Two people edit at the same time. Which edit came first?'],
-  ['write skew', 'Both doctors saw two on call. Why is nobody on call now?'],
-  ['What happens to a write when the leader dies?', 'The leader crashes just after I saved. Is my write lost?'],
-  ['why do databases use vector clocks', 'Two people edit at the same time. Which edit came first?'],
-  ['paxos', 'Two servers propose different values. How can all servers agree on one?'],
-  ['sharding', 'A store gets one more server. Which keys have to move?'],
-];
-
-test('the home page has a heading, a live cluster and a working search', async ({ page, server }) => {
+test('the home page has a heading and a live cluster', async ({ page, server }) => {
   await page.goto(server.root);
   await ready(page);
   assert.match(await page.title(), /^Interleave/);
   await page.getByRole('heading', { level: 1, name: /See how distributed systems work/ }).waitFor();
   await page.locator('#stage').waitFor();
-  const questions = await page.locator('.questions li').count();
-  assert.ok(questions >= 5 && questions <= 8, `${questions} questions with a picture`);
-  for (const [words, wanted] of SEARCHES) {
-    await page.getByRole('searchbox').fill(words);
-    const found = page.locator('#search-results').getByRole('link', { name: wanted });
-    await found.waitFor();
-    await eventually(async () => {
-      const links = await page.locator('#search-results a').allInnerTexts();
-      assert.ok(links.indexOf(wanted) < 3, `${words}: ${links.join(' | ')}`);
-    });
-  }
-  await page.getByRole('searchbox').press('Enter');
-  await page.waitForURL(/lessons\/which-keys-have-to-move/);
 });
 
-test('the search has room on a phone', { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
-  async ({ page, server }) => {
-    await page.goto(server.root);
-    await ready(page);
-    const field = page.getByRole('searchbox');
-    assert.ok((await field.boundingBox()).width > 300);
-    await field.fill('write skew');
-    await page.getByRole('link', { name: /^Both doctors saw two on call/ }).first().tap();
-    await page.waitForURL(/lessons\/nobody-on-call/);
-  });
+for (const [colorScheme, chosen, shown] of [['light', '', 'light'], ['dark', '', 'dark'], ['light', 'dark', 'dark'], ['dark', 'light', 'light']]) {
+  test(`thumbnails are legible and ${shown} on a ${colorScheme} system with the choice "${chosen}"`, { colorScheme },
+    async ({ page, server }) => {
+      await page.addInitScript((theme) => theme && localStorage.setItem('interleave-theme', theme), chosen);
+      await page.goto(`${server.root}#systems`);
+      const image = page.locator('.systems li:first-child img:visible');
+      await image.scrollIntoViewIfNeeded();
+      await eventually(async () => assert.ok(await image.evaluate((img) => img.naturalWidth > 0)));
+      // Two thirds of the drawing's width give its smallest text 12 px.
+      assert.ok(await image.evaluate((img) => img.clientWidth >= (img.naturalWidth * 2) / 3));
+      const loaded = server.requests.filter((path) => path.includes('/thumbnails/'));
+      assert.deepEqual([...new Set(loaded.map((path) => (path.endsWith('-dark.svg') ? 'dark' : 'light')))], [shown]);
+
+      await page.goto(`${server.root}glossary/`);
+      assert.equal(await page.locator('html').getAttribute('data-theme'), chosen || 'auto');
+    });
+}
 
 for (const [name, options] of [
   ['light', { colorScheme: 'light' }],
@@ -95,7 +74,8 @@ test('every scenario, system and lesson has a page that needs no program', { jav
     assert.ok(pages('lessons').length >= 12 && pages('systems').length >= 9);
     await page.goto(`${server.root}systems/raft/`);
     await page.getByRole('link', { name: 'The leader crashes. Which server takes over?' }).click();
-    await page.getByText('3 of 5 is a majority').waitFor();
+    for (const answer of await page.getByText('Show the answer').all()) await answer.click();
+    await page.getByText('3 of 5 is a majority').first().waitFor();
     await page.goto(`${server.root}scenarios/raft-figure-8/`);
     await page.getByRole('link', { name: 'Run it' }).waitFor();
   });

@@ -10,6 +10,7 @@ mod command_line;
 mod compatibility;
 mod completion;
 mod coordinator_crash;
+mod course;
 mod diagram;
 mod expected;
 mod explore;

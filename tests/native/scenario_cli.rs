@@ -288,7 +288,10 @@ fn pasted_links_open_as_an_argument_as_a_file_and_from_standard_input() {
 #[test]
 fn open_prints_the_lesson_of_a_link() {
     let output = interleave(&["open", "(https://example.org/#/lesson/who-is-in-charge)."]);
-    assert_eq!(out(&output), interleave::lesson::library::TEXTS[0].1);
+    assert_eq!(
+        out(&output),
+        include_str!("../../src/lesson/lessons/consensus/who-is-in-charge.md")
+    );
     let line = refused(&["open", "#/lesson/who-is-in-chrage"], b"");
     assert!(line.contains("did you mean `who-is-in-charge`?"), "{line}");
 }

@@ -1,39 +1,42 @@
 //! The index for the search field of the home page.
+//!
+//! `rank.js` ranks its items in the browser, and `field.js` shows them.
 
 use serde::Serialize;
 
-use super::pages::system_address;
+use super::pages::{Page, system_address};
 use super::{lesson, scenario};
 use crate::lesson::{Lesson, Task};
 use crate::narration::glossary;
 use crate::protocols::CATALOG;
 use crate::scenario::library;
 
-/// An entry of the index. `home.js` ranks matches: the title counts most, then the words that
-/// people type, then the text.
+const PRODUCTS: &str = include_str!("products.txt");
+
+/// An entry of the index.
 #[derive(Serialize)]
 struct Item {
     kind: &'static str,
     title: String,
     /// Shown below the title.
     about: String,
-    /// The address, from the root of the site; empty for a definition, which has no page.
+    /// The address, from the root of the site.
     url: String,
-    /// Further search terms.
+    /// Further search terms, with commas between them.
     words: String,
     /// The text, which is searched as well.
     text: String,
 }
 
 /// Returns the index as JSON.
-pub fn index(lessons: &[Lesson]) -> Result<String, String> {
+pub fn index(lessons: &[Lesson], pages: &[Page]) -> Result<String, String> {
     let mut items: Vec<Item> = lessons.iter().map(of_lesson).collect();
     items.extend(CATALOG.iter().map(|entry| Item {
         kind: "System",
         title: entry.info.title.to_string(),
         about: entry.info.summary.to_string(),
         url: system_address(entry),
-        words: entry.family.title().to_string(),
+        words: format!("{}, {}", entry.info.title, entry.family.title()),
         text: String::new(),
     }));
     for entry in library::all() {
@@ -52,10 +55,16 @@ pub fn index(lessons: &[Lesson]) -> Result<String, String> {
         kind: "Definition",
         title: entry.name.to_string(),
         about: entry.definition.to_string(),
-        url: String::new(),
-        words: entry.forms.join(" "),
+        url: super::glossary::address(entry),
+        words: [&[entry.name], entry.forms].concat().join(", "),
         text: String::new(),
     }));
+    for (number, line) in (1..).zip(PRODUCTS.lines()) {
+        if !line.is_empty() && !line.starts_with('#') {
+            let item = of_product(line, pages);
+            items.push(item.map_err(|error| format!("products.txt:{number}: {error}"))?);
+        }
+    }
     serde_json::to_string(&items).map_err(|error| error.to_string())
 }
 
@@ -66,13 +75,30 @@ fn of_lesson(lesson: &Lesson) -> Item {
         Task::Read | Task::Explore(_) => format!("{} {}", step.title, step.html),
     });
     Item {
-        kind: "Lesson",
+        kind: if lesson.topic == "Challenge" { "Challenge" } else { "Lesson" },
         title: lesson.question.clone(),
         about: lesson.description.clone(),
         url: lesson::address(lesson),
-        words: format!("{} {}", lesson.topic, lesson.search.join(" ")),
+        words: format!("{}, {}, {}", lesson.title, lesson.topic, lesson.search.join(", ")),
         text: without_tags(&text.collect::<Vec<_>>().join(" ")),
     }
+}
+
+fn of_product(line: &str, pages: &[Page]) -> Result<Item, String> {
+    let [names, mechanism, url, about] = Vec::from_iter(line.split(" | "))[..] else {
+        return Err("expected `product | mechanism | page | sentence`".to_string());
+    };
+    if !pages.iter().any(|page| page.path == url) {
+        return Err(format!("there is no page `{url}`"));
+    }
+    Ok(Item {
+        kind: "Product",
+        title: format!("{names}: {mechanism}"),
+        about: about.to_string(),
+        url: url.to_string(),
+        words: names.to_string(),
+        text: String::new(),
+    })
 }
 
 fn without_tags(html: &str) -> String {

@@ -1,0 +1,128 @@
+//! The course on the home page, and a lesson's place in it. `home.js` adds the reader's progress.
+
+use std::collections::BTreeMap;
+
+use maud::{Markup, PreEscaped, html};
+
+use super::lesson;
+use super::pages::image;
+use crate::draw::Drawing;
+use crate::lesson::Lesson;
+use crate::lesson::library::{self, CHAPTERS, Chapter};
+
+/// Tells `home.js` where the reader was last.
+const REMEMBER: &str =
+    "try { localStorage['interleave.course.last'] = document.currentScript.dataset.id } catch {}";
+
+/// Returns the drawing of each chapter, by the id of its first lesson.
+pub fn thumbnails(lessons: &[Lesson]) -> impl Iterator<Item = (String, Drawing)> {
+    let first = CHAPTERS.iter().filter_map(|chapter| lessons_of(chapter, lessons).next());
+    first.filter_map(|lesson| Some((lesson.id.clone(), lesson::thumbnail(lesson)?)))
+}
+
+/// Returns the section of the home page.
+pub fn section(lessons: &[Lesson], thumbnails: &BTreeMap<String, Drawing>) -> Markup {
+    let minutes: u32 = lessons.iter().map(|lesson| lesson.minutes).sum();
+    html! {
+        section #course aria-label="Course" {
+            header #lessons.section-head {
+                div {
+                    h2 { "The course" }
+                    p {
+                        (lessons.len()) " short lessons in " (CHAPTERS.len()) " chapters, about "
+                        (minutes.div_ceil(60)) " hours in all. Your progress stays in this browser."
+                    }
+                }
+                @if let Some(first) = lessons.first() {
+                    a #continue href=(lesson::address(first)) {
+                        strong { "Start with lesson 1.1" } " " span { (first.question) }
+                    }
+                }
+            }
+            @for chapter in CHAPTERS { (self::chapter(chapter, lessons, thumbnails)) }
+            p.teach {
+                "Do you teach? " a href="#/write" { "Write your own lesson" }
+                ", or edit a copy of any lesson here."
+            }
+        }
+    }
+}
+
+fn chapter(
+    chapter: &Chapter,
+    lessons: &[Lesson],
+    thumbnails: &BTreeMap<String, Drawing>,
+) -> Markup {
+    let pictured = chapter.lessons.first().filter(|id| thumbnails.contains_key(**id));
+    html! {
+        section.chapter id=(anchor(chapter)) {
+            header {
+                p.overline { "Chapter " (chapter.number) (prerequisites(chapter, "")) }
+                h3 { (chapter.title) }
+                p { (chapter.about) }
+                p.chapter-progress {
+                    progress max=(chapter.lessons.len()) value="0" aria-hidden="true" {}
+                    span { (chapter.lessons.len()) " lessons" }
+                }
+            }
+            ol {
+                @for (number, lesson) in (1..).zip(lessons_of(chapter, lessons)) {
+                    li data-lesson=(lesson.id) data-steps=(lesson.steps.len()) {
+                        a href=(lesson::address(lesson)) {
+                            b { (chapter.number) "." (number) } " "
+                            span { (lesson.question) } " "
+                            small { (lesson.topic) " · " (lesson.minutes) " min" }
+                        }
+                    }
+                }
+            }
+            @if let Some(id) = pictured { (image(id)) }
+        }
+    }
+}
+
+/// Returns a lesson's chapter, number and prerequisites, for the header of its page.
+pub fn place(lesson: &Lesson) -> Markup {
+    // The page's `<base>` is the root of the site.
+    let home = "./";
+    html! {
+        @if let Some((chapter, number)) = library::place(&lesson.id) {
+            nav.lesson-place aria-label="Place in the course" {
+                p {
+                    a href={ (home) "#" (anchor(chapter)) } {
+                        "Chapter " (chapter.number) ": " (chapter.title)
+                    }
+                }
+                p {
+                    "Lesson " (chapter.number) "." (number) (prerequisites(chapter, home)) " · "
+                    a href={ (home) "#/write/" (lesson.id) } { "Edit a copy" }
+                }
+            }
+            script data-id=(lesson.id) { (PreEscaped(REMEMBER)) }
+        }
+    }
+}
+
+/// Returns the end of a line, such as “ · after chapters 3 and 5”.
+fn prerequisites(chapter: &Chapter, home: &str) -> Markup {
+    let count = chapter.needs.len();
+    html! {
+        @for (index, needed) in chapter.prerequisites().enumerate() {
+            (match index {
+                0 if count == 1 => " · after chapter ",
+                0 => " · after chapters ",
+                _ if index + 1 == count => " and ",
+                _ => ", ",
+            })
+            a href={ (home) "#" (anchor(needed)) } title=(needed.title) { (needed.number) }
+        }
+    }
+}
+
+fn anchor(chapter: &Chapter) -> String {
+    format!("course-{}", chapter.number)
+}
+
+fn lessons_of<'a>(chapter: &Chapter, lessons: &'a [Lesson]) -> impl Iterator<Item = &'a Lesson> {
+    lessons.iter().filter(|lesson| chapter.lessons.contains(&lesson.id.as_str()))
+}

@@ -1,0 +1,96 @@
+//! The page of the glossary: every term in alphabetical order, each with an anchor.
+
+use std::collections::BTreeMap;
+
+use maud::{Markup, html};
+
+use super::lesson;
+use super::pages::{Page, header};
+use crate::lesson::{Lesson, Task};
+use crate::narration::glossary::{TERMS, Term};
+
+const PATH: &str = "glossary/";
+
+/// The meanings of each word, by its anchor.
+type Words = BTreeMap<String, Vec<&'static Term>>;
+
+/// Returns the address of a term, from the root of the site.
+pub fn address(term: &Term) -> String {
+    format!("{PATH}#{}", anchor(term))
+}
+
+/// Returns the page.
+pub fn page(lessons: &[Lesson]) -> Page {
+    let mut letters: BTreeMap<String, Words> = BTreeMap::new();
+    for term in TERMS {
+        let letter = term.name.chars().take(1).flat_map(char::to_uppercase).collect();
+        letters.entry(letter).or_default().entry(anchor(term)).or_default().push(term);
+    }
+
+    let description = "The terms of distributed systems, each in one or two plain sentences.";
+    let before = html! {
+        (header("../", html! {}))
+        main.text-page.glossary {
+            p { "Reference" }
+            h1 { "Glossary" }
+            p { (description) }
+            nav aria-label="Letters" {
+                @for letter in letters.keys() { a href={ "#" (letter) } { (letter) } }
+            }
+            @for (letter, words) in &letters {
+                h2 id=(letter) { (letter) }
+                dl { @for (anchor, meanings) in words { (word(anchor, meanings, lessons)) } }
+            }
+        }
+    };
+    Page {
+        path: PATH.to_string(),
+        title: "Glossary of distributed systems · Interleave".to_string(),
+        description: description.to_string(),
+        live: false,
+        before,
+        after: html! {},
+        picture: None,
+        thumbnails: BTreeMap::new(),
+    }
+}
+
+/// Returns a word with its meanings. If there are several, each names the families that use it.
+fn word(anchor: &str, meanings: &[&Term], lessons: &[Lesson]) -> Markup {
+    html! {
+        div id=(anchor) {
+            dt { a href={ "#" (anchor) } { (meanings[0].name) } }
+            @for term in meanings {
+                dd {
+                    @if meanings.len() > 1 && !term.families.is_empty() {
+                        @let families = Vec::from_iter(term.families.iter().map(|it| it.title()));
+                        small { (families.join(" · ")) }
+                    }
+                    (term.definition)
+                    @if let Some(known) = lessons.iter().find(|it| introduces(it, term)) {
+                        small {
+                            "Lesson: " a href={ "../" (lesson::address(known)) } { (known.title) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Returns true if a lesson writes the term in italics.
+fn introduces(lesson: &Lesson, term: &Term) -> bool {
+    let definition = html! { (term.definition) }.into_string();
+    let texts = lesson.steps.iter().flat_map(|step| match &step.task {
+        Task::Predict(prediction) => vec![&step.html, &prediction.why],
+        Task::Exercise(exercise) => vec![&step.html, &exercise.why],
+        Task::Read | Task::Explore(_) => vec![&step.html],
+    });
+    let mut marked =
+        texts.flat_map(|text| text.split("<em>").filter_map(|part| part.split_once("</em>")));
+    marked.any(|(inside, _)| inside.contains(&definition))
+}
+
+fn anchor(term: &Term) -> String {
+    term.name.to_lowercase().replace(' ', "-")
+}

@@ -1,0 +1,75 @@
+// The search field of the home page. xtask/search.mjs bundles this as `search.js`.
+
+import { createSearch } from './rank.js';
+
+/** The maximum number of results that are shown. */
+const SHOWN = 8;
+
+const form = /** @type {HTMLFormElement} */ (document.querySelector('.site-search'));
+const field = /** @type {HTMLInputElement} */ (form.querySelector('input'));
+const panel = /** @type {HTMLElement} */ (form.querySelector('#search-results'));
+const status = /** @type {HTMLElement} */ (panel.querySelector('[role=status]'));
+const list = /** @type {HTMLElement} */ (panel.querySelector('ul'));
+
+/** @type {Promise<ReturnType<typeof createSearch> | undefined> | undefined} */
+let loading;
+
+/** Returns the search, or undefined if its index did not arrive. Then the next call tries again. */
+function load() {
+  loading ??= fetch('search.json')
+    .then((response) => response.json())
+    .then(createSearch, () => (loading = undefined));
+  return loading;
+}
+
+/**
+ * @param {string} tag
+ * @param {...(string | Node)} children
+ */
+function element(tag, ...children) {
+  const made = document.createElement(tag);
+  made.append(...children);
+  return made;
+}
+
+/** @param {import('./rank.js').Item} item */
+function row({ kind, title, about, url }) {
+  const link = Object.assign(element('a', title), { href: url });
+  return element('li', link, element('small', kind), element('p', about));
+}
+
+async function show() {
+  const search = await load();
+  const found = search?.(field.value).slice(0, SHOWN) ?? [];
+  list.replaceChildren(...found.map(row));
+  panel.hidden = field.value.trim() === '';
+
+  if (!search) status.textContent = 'The search needs a connection. Please try again.';
+  else if (found.length === 0) status.textContent = 'Nothing found. Try a topic, such as “leader” or “clock”.';
+  else status.textContent = found.length === 1 ? '1 result' : `${found.length} results`;
+}
+
+/** @param {KeyboardEvent} event */
+function onKey(event) {
+  const stops = [field, ...list.querySelectorAll('a')];
+  const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (by && !panel.hidden) {
+    event.preventDefault();
+    stops[stops.findIndex((stop) => stop === event.target) + by]?.focus();
+  } else if (event.key === 'Escape') {
+    field.focus();
+    panel.hidden = true;
+  }
+}
+
+field.addEventListener('input', show);
+field.addEventListener('click', show);
+form.addEventListener('keydown', onKey);
+form.addEventListener('submit', () => show().then(() => list.querySelector('a')?.click()));
+for (const type of ['pointerdown', 'focusin']) {
+  document.addEventListener(type, ({ target }) => {
+    if (target instanceof Node && !form.contains(target)) panel.hidden = true;
+  });
+}
+// The reader may have typed while this script was on its way.
+show();
