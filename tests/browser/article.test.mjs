@@ -107,8 +107,13 @@ test('PageDown scrolls the article, and Escape gives the focus back', WIDE, asyn
     addEventListener('keydown', ({ key }) => pressed.push(key));
   });
   await frame.locator('#focus-n2').click();
+  await frame.getByRole('menu').waitFor();
   await page.keyboard.press('Escape');
-  assert.equal(await focused(), 'IFRAME', 'the first one clears the selection');
+  await frame.getByRole('menu').waitFor({ state: 'detached' });
+  assert.equal(await focused(), 'IFRAME', 'the first one closes the actions');
+  await page.keyboard.press('Escape');
+  await frame.locator('#focus-n2[aria-pressed=false]').waitFor();
+  assert.equal(await focused(), 'IFRAME', 'the second one clears the selection');
   await page.keyboard.press('Escape');
   await page.waitForFunction(() => document.activeElement.tagName === 'BODY');
   await frame.locator('#focus-n2').click();
@@ -157,12 +162,12 @@ test('a swipe scrolls the article, and a long press drags a node',
     await touch('touchStart', [start]);
     await frame.getByRole('menu').waitFor();
     for (let part = 1; part <= 4; part += 1) {
-      await touch('touchMove', [{ x: start.x + 10 * part, y: start.y + 6 * part }]);
+      await touch('touchMove', [{ x: start.x - 10 * part, y: start.y + 6 * part }]);
     }
     await touch('touchEnd', []);
     await eventually(async () => {
       const end = await center();
-      assert.ok(Math.abs(end.x - start.x - 40) < 8 && Math.abs(end.y - start.y - 24) < 8, JSON.stringify({ start, end }));
+      assert.ok(Math.abs(end.x - start.x + 40) < 8 && Math.abs(end.y - start.y - 24) < 8, JSON.stringify({ start, end }));
     });
     assert.equal(await scrolled(page), there);
   });

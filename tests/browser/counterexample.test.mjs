@@ -1,7 +1,7 @@
 // The page finds a counterexample: a run in which the protocol violates a property.
 
 import { waitForFrames } from './clock.mjs';
-import { assert, eventually, inspect, test } from './support.mjs';
+import { assert, eventually, test } from './support.mjs';
 
 const CORRECT = `interleave 1
 raft nodes=3 clients=0
@@ -14,7 +14,6 @@ async function openSearch({ open, app, page }, text) {
   await open({ query: 'motion=reduce' });
   await page.evaluate((scenario) => globalThis.interleave.open(scenario), text);
   await app().getByRole('tab', { name: /^Properties/ }).click();
-  await inspect(app);
   await button(app, 'Find a counterexample…').click();
 }
 

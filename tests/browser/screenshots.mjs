@@ -42,7 +42,7 @@ const shots = [
   { name: '4k', hash: WRITING, viewport: { width: 3840, height: 2160 } },
   { name: 'embed', hash: WRITING, query: '?embed=1', viewport: { width: 800, height: 480 } },
   { name: 'embed-dark', hash: WRITING, query: '?embed=1&theme=dark', viewport: { width: 800, height: 480 } },
-  { name: 'poster', hash: '', query: '?autoplay=0' },
+  { name: 'poster', hash: '', reducedMotion: 'reduce' },
   { name: 'partition', hash: '#/g/raft-minority-leader&t=830ms' },
   { name: 'healed', hash: '#/g/raft-minority-leader&t=2.21s' },
   { name: 'crashed-leader', hash: '#/g/raft-leader-crash-before-commit&t=560ms' },
@@ -161,7 +161,7 @@ function moments() {
 /** Waits until the page has drawn its last frame and requests no other. */
 async function settled(page) {
   await page.waitForSelector('html[data-boot=ready]', { state: 'attached' });
-  await page.waitForSelector('#app[data-status=paused]');
+  await page.waitForSelector('#app[data-status=paused]:not([data-loading])');
   await page.evaluate(() => document.fonts.ready);
   await page.waitForFunction(() => new Promise((done) => {
     const before = globalThis.interleave.frames();
