@@ -40,6 +40,8 @@ pub struct Scene {
     pub locked: bool,
     /// The speed, in virtual seconds per second.
     pub speed: f64,
+    /// True while it plays so fast that messages would only flash.
+    pub racing: bool,
     /// True if there will be further events.
     pub more: bool,
     /// The state of the last event's node before the event, if it is known.

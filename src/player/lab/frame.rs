@@ -143,6 +143,18 @@ mod tests {
     }
 
     #[test]
+    fn only_a_run_that_plays_too_fast_to_read_races() {
+        for (text, query, races) in
+            [(SILENT, "speed=0.1", false), (SILENT, "speed=0.2", true), (STORY, "", false)]
+        {
+            let mut lab = Lab::of(text, query);
+            assert!(!lab.scene.racing);
+            lab.send(Command::Toggle);
+            assert_eq!(lab.scene.racing, races, "{query}");
+        }
+    }
+
+    #[test]
     fn a_caption_is_held_until_it_is_read() {
         let mut lab = Lab::of(STORY, "");
         lab.send(Command::Watch);

@@ -20,6 +20,9 @@ use crate::view::Panel;
 /// The digest covers the whole state. For a longer run it would take longer than a frame.
 const MAX_DIGEST_EVENTS: u64 = 100_000;
 
+/// Nobody can read a message that is on the stage for less than this, in microseconds of real time.
+const GLIMPSE_US: f64 = 90_000.0;
+
 /// The protocol's pictures that compare all servers.
 #[derive(Default)]
 pub(super) struct Pictures {
@@ -42,7 +45,7 @@ impl Player {
         let marks = self.marks();
         let (playing, poster) = (self.playing, self.poster);
         let seeking = self.seeking();
-        let speed = self.speed;
+        let (speed, racing) = (self.speed, self.races());
         let locked = self.locked;
         let title = self.source.title.clone();
         let session = self.tree.session_mut();
@@ -58,7 +61,11 @@ impl Player {
             );
             let cached = (&self.beside[..], &self.pictures[1].panels);
             let teller = Rc::new(Teller::new(run));
-            Rc::new(Scene { playing, ..lane_scene(run, service, title.clone(), teller, cached) })
+            Rc::new(Scene {
+                playing,
+                racing,
+                ..lane_scene(run, service, title.clone(), teller, cached)
+            })
         });
         Scene {
             playing,
@@ -67,6 +74,7 @@ impl Player {
             seeking,
             locked,
             speed,
+            racing,
             more,
             before: self.before.as_ref().map(|(_, snapshot)| snapshot.clone()),
             event,
@@ -85,6 +93,12 @@ impl Player {
                 (&self.snapshots, &self.pictures[0].panels),
             )
         }
+    }
+
+    /// Returns true while a fixed speed leaves no more than a glimpse of each message.
+    fn races(&self) -> bool {
+        let longest = self.session().setup().network.delay.longest() as f64;
+        self.playing && !self.narrated() && longest / self.speed < GLIMPSE_US
     }
 
     /// The costs of both runs up to now, in their order.
@@ -252,6 +266,7 @@ fn lane_scene(
         manual: session.setup().manual,
         locked: false,
         speed: 0.0,
+        racing: false,
         more: false,
         before: None,
         event: None,

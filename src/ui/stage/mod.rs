@@ -111,7 +111,8 @@ pub fn Stage(props: &StageProps) -> Html {
         <div class="stage" role="group" tabindex="-1" ref={frame}
             id={if active { "stage" } else { "stage-beside" }}
             aria-label={format!("{}: {} nodes", view.title, view.nodes.len())}
-            aria-keyshortcuts="M L R + - 0" data-hand={hand}>
+            aria-keyshortcuts="M L R + - 0" data-hand={hand}
+            data-racing={view.racing.then_some("true")}>
             <svg role="presentation" aria-hidden={(!active).then_some("true")}
                 viewBox={format!("0 0 {} {}", fixed(layout.width), fixed(layout.height))}
                 width={fixed(layout.width * layout.scale).to_string()}
@@ -164,7 +165,7 @@ fn network(props: &StageProps, tool: &Tool, active: bool) -> Html {
         let (key, what) = (format!("{}-{}", link.a.0, link.b.0), Selection::Link(link.a, link.b));
         html! { <LinkFigure {key} {link} selected={selection == Some(what)} /> }
     };
-    let event = view.event.as_ref().filter(|_| scene.flights.len() <= GLOWS);
+    let event = view.event.as_ref().filter(|_| scene.flights.len() <= GLOWS && !view.racing);
     html! {
         <>
             <Layer elements={under} />

@@ -34,6 +34,8 @@ const FADE_MS: f64 = 700.0;
 const FADE_SPEED: f64 = 0.2;
 /// With more messages than this, pictures are copied to whole pixels, which takes half the time.
 const SMOOTH: usize = 200;
+/// The opacity of messages in a racing run: too faint to count as a flash (WCAG 2.3.1).
+const RACING_OPACITY: f64 = 0.2;
 /// How near a click must be to a dot.
 const HIT: f64 = 16.0;
 /// How near it must be to a pill.
@@ -175,6 +177,12 @@ impl Painter {
         let mut pills = Vec::new();
         if scene.flights.len() > WORDED_MAX || arriving.len() > WORDED_MAX {
             self.paint_dots(&context, &layout, scene, shown, (&flights, space.clone()));
+        } else if scene.racing {
+            let waiting = Waiting::default();
+            for flight in flights {
+                let trail = Pill::new(flight, scene, &layout, shown, &waiting).trail(self.reach());
+                self.draw(&trail.opacity(RACING_OPACITY));
+            }
         } else {
             let said = |name| self.said.iter().flatten().find(|(other, _)| *other == name);
             let worded = flights.iter().map(|it| (*it, said(it.name).map_or("", |said| &said.1)));
