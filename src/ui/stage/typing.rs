@@ -53,11 +53,12 @@ pub fn TextFields(props: &TextFieldsProps) -> Html {
         let (corner, width) = (camera.to_screen(card.at), card.width * camera.k);
         let below = corner.y + card.height * camera.k;
         // Messages travel through the middle of the stage, so a card in the upper half has its field
-        // above it.
-        let prefers_above = below < layout.height / 2.0 || below + HEIGHT > layout.height;
+        // above it. No field covers the notices at the foot.
+        let lowest = layout.foot.at.y - HEIGHT;
+        let prefers_above = below < layout.height / 2.0 || below > lowest;
         let (edge, y) = match prefers_above && corner.y >= HEIGHT {
             true => ("bottom", layout.height - corner.y),
-            false => ("top", below.min(layout.height - HEIGHT)),
+            false => ("top", below.min(lowest)),
         };
         let middle = Point::new(corner.x + width / 2.0, y);
         let percent = |part: f64, whole: f64| fixed(100.0 * part / whole);
