@@ -14,6 +14,7 @@ use crate::player::shell::{Notice, Retry};
 use crate::player::source;
 use crate::player::spacetime::LogText;
 use crate::player::stage::StageCommand;
+use crate::scenario::limits::MAX_TIME;
 use crate::types::NodeId;
 
 impl Lab {
@@ -183,6 +184,10 @@ impl Lab {
     }
 
     fn watch(&mut self) -> Option<String> {
+        if self.player.seeking() {
+            self.player.play_to(MAX_TIME);
+            return None;
+        }
         if self.player.playing() {
             return None;
         }
