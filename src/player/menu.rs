@@ -31,6 +31,16 @@ pub fn main_choices(scene: &Scene, session: &dyn Session, what: Selection) -> Ve
     list
 }
 
+/// All actions on a node. Those in the words of its protocol come first.
+pub fn node_choices(scene: &Scene, session: &dyn Session, node: NodeId) -> Vec<Choice> {
+    let mut ready = shortcuts(scene, session, node);
+    ready.truncate(LISTED_MAX);
+    let mut list = choices(scene, Selection::Node(node));
+    list.retain(|choice| !ready.iter().any(|other| is_same_action(choice, other)));
+    list.splice(..0, ready);
+    list
+}
+
 /// The keys of the main faults.
 fn main_keys(scene: &Scene, what: Selection) -> &'static str {
     match what {
@@ -64,12 +74,8 @@ pub fn items(
         return list;
     }
 
-    let mut list = choices(scene, what);
-    let Selection::Node(node) = what else { return list };
-    let mut ready = shortcuts(scene, session, node);
-    ready.truncate(LISTED_MAX);
-    list.retain(|choice| !ready.iter().any(|other| is_same_action(choice, other)));
-    list.splice(..0, ready);
+    let Selection::Node(node) = what else { return choices(scene, what) };
+    let mut list = node_choices(scene, session, node);
     if !has_graph {
         list.retain(|choice| !matches!(choice.command, Command::Stage(StageCommand::StartMove(_))));
         list.extend(surroundings(scene, (context, style), node));

@@ -112,7 +112,7 @@ pub fn action(action: &Action, names: NodeNames) -> String {
         Action::Command { target, words } => {
             let (verb, rest) = words.split_first().map_or(("", &[][..]), |(a, b)| (a, b));
             let order = format!("{} {}", verb.replace('_', " "), rest.join(" "));
-            format!("{} is told to {}", name(target), order.trim_end())
+            format!("{} gets the command “{}”", name(target), order.trim_end())
         }
         Action::Crash(target) => format!("{} crashes", name(target)),
         Action::Restart(target) => format!("{} restarts", name(target)),

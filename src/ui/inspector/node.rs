@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use super::{Header, actions, fields, table, was};
 use crate::player::analysis::Request;
-use crate::player::choices::choices;
 use crate::player::describe;
-use crate::player::scene::{Scene, Selection};
+use crate::player::menu::node_choices;
+use crate::player::scene::Scene;
 use crate::sim::session::{NodeSnapshot, TimerSnapshot};
 use crate::sim::trace::Event;
 use crate::types::NodeId;
@@ -53,7 +53,7 @@ pub fn NodeDetails(props: &NodeDetailsProps) -> Html {
             if let Some(role) = role {
                 <p class="doc">{role.doc}</p>
             }
-            {actions(&store, choices(view, Selection::Node(*node)))}
+            {actions(&store, store.read(|run| node_choices(view, run.session(), *node)))}
             if let Some(event) = event {
                 {last_event(&store, view, event)}
             }
