@@ -39,7 +39,7 @@ fn blocked_participants_show_their_locks_and_who_waits() {
             "Coordinator (): no decision | in its log",
             "Bank B (blocked): Bob: 100 | [locked: add 30] | has voted yes",
             "Bank A (blocked): Alice: 100 | [locked: take 30] | Clerk has to wait",
-            "All money: 300",
+            "No money is missing",
         ]
     );
 }

@@ -95,8 +95,11 @@ impl Total {
     /// add up.
     pub fn remark(balances: &[(Account, i64)], under_way: bool) -> Remark {
         let Some(total) = Total::changed(balances) else {
-            let money: i64 = Account::people().map(Account::opening).sum();
-            return Remark::new(format!("All money: {money}"), "as at the start", Tone::Neutral);
+            return Remark::new(
+                "No money is missing",
+                "the total is as at the start",
+                Tone::Neutral,
+            );
         };
 
         let ((what, verb), Total { at_start, now, .. }) = (total.amount(), &total);
@@ -105,7 +108,11 @@ impl Total {
             true => format!("{what} {verb} counted twice"),
             false => total.difference(),
         };
-        Remark::new(text, format!("the total is {now}, not {at_start}"), total.tone(under_way))
+        Remark::new(
+            text,
+            format!("all accounts together: {now}, not {at_start}"),
+            total.tone(under_way),
+        )
     }
 }
 

@@ -154,7 +154,7 @@ pub(super) fn picture(servers: &Servers<'_, SplitBrain>) -> Vec<Panel> {
     };
     vec![Panel::Matrix {
         title: "who wrote what",
-        columns: shown.clone().map(|index| Head::new(format!("no. {index}"))).collect(),
+        columns: shown.clone().map(|index| Head::new(format!("#{index}"))).collect(),
         rows: pair().map(row).collect(),
         durable: true,
     }]
