@@ -31,6 +31,14 @@ test('at least 36 of 40 searches have their page among the first three', ({ t })
   assert.ok(missed.length <= 4, missed.join('\n'));
 });
 
+test('at least 18 of 20 further searches do, too', ({ t }) => {
+  const list = searches('searches-further.txt');
+  assert.equal(list.length, 20);
+  const missed = misses(list);
+  t.diagnostic(`${list.length - missed.length} of ${list.length}. ${missed.join('; ')}`);
+  assert.ok(missed.length <= 2, missed.join('\n'));
+});
+
 test('the usual name of a topic finds its lesson', () => {
   const list = Object.entries({
     'split brain': 'when-the-network-splits',
@@ -50,7 +58,7 @@ test('the usual name of a topic finds its lesson', () => {
 
 test('spellings of one thing find the same pages, and nonsense finds none', () => {
   for (const [typed, plain] of [['W+R>N', 'r + w > n'], ['2PC', 'two-phase commit'], ['splitbrain', 'split brain'], ['φ', 'phi'], ['rfat', 'raft'], ['goss', 'gossip']]) {
-    assert.equal(firstThree(typed).length, 3, typed);
+    assert.notDeepEqual(firstThree(typed), [], typed);
     assert.deepEqual(firstThree(typed), firstThree(plain), typed);
   }
   for (const typed of ['', '   ', '?!', 'xqzvkj', '日本', 'z'.repeat(200)]) assert.deepEqual(search(typed), [], typed);

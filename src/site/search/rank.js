@@ -19,6 +19,8 @@ import { stemmer } from 'stemmer';
 
 const FIELD_WEIGHTS = { title: 2, words: 3, about: 1, text: 0.6 };
 const KIND_WEIGHTS = { Lesson: 2, Product: 1.2, System: 1, Definition: 0.7, Scenario: 0.7, Challenge: 0.6 };
+/** The weight of a lesson that names the whole search among its search words, letter for letter. */
+const NAMED_WEIGHT = 3;
 const FIELDS = /** @type {(keyof typeof FIELD_WEIGHTS)[]} */ (Object.keys(FIELD_WEIGHTS));
 
 /** The words of a question that say nothing about its topic. */
@@ -108,15 +110,18 @@ export function createSearch(items) {
     tokenize: (text) => text.split(/[,.] /).flatMap((phrase) => termsOf(wordsOf(phrase))),
     searchOptions: {
       boost: FIELD_WEIGHTS,
-      boostDocument: (id) => KIND_WEIGHTS[items[id].kind],
       tokenize: (terms) => terms.split(' '),
     },
   });
   index.addAll(items.map((item, id) => ({ ...item, id })));
+  const named = items.map(({ kind, words }) =>
+    new Set(kind === 'Lesson' ? words.split(', ').map((phrase) => wordsOf(phrase).join(' ')) : []));
 
   return (typed) => {
     const words = wordsOf(typed).flatMap((word, at, all) => spell(word, at === all.length - 1));
-    const found = index.search(termsOf(words).join(' ')).map(({ id }) => items[id]);
+    const phrase = words.join(' ');
+    const boostDocument = (/** @type {number} */ id) => (named[id].has(phrase) ? NAMED_WEIGHT : KIND_WEIGHTS[items[id].kind]);
+    const found = index.search(termsOf(words).join(' '), { boostDocument }).map(({ id }) => items[id]);
     return found.filter((item, at) => found.findIndex(({ url }) => url === item.url) === at);
   };
 }
