@@ -235,7 +235,11 @@ test('Tab leaves the frame, Escape is reported, and PageDown is not captured', {
     for (const key of ['PageDown', 'PageUp', 'F2', 'Tab', '.']) await page.keyboard.press(key);
     assert.deepEqual(await frame.evaluate(() => globalThis.taken), ['.']);
     await app().locator('#focus-n1').click();
+    await app().getByRole('menu').waitFor();
     await page.keyboard.press('Escape');
+    await app().getByRole('menu').waitFor({ state: 'detached' });
+    await page.keyboard.press('Escape');
+    await app().locator('#focus-n1[aria-pressed=false]').waitFor();
     await page.keyboard.press('Escape');
     assert.equal((await waitForMessage(fixture, 'leave', "(m) => m.key === 'Escape'")).dir, 'up');
     // The focus arrives late from another process, so the loop may press Tab once too often.

@@ -54,7 +54,7 @@ test('two placement methods run side by side, each with its panels', async ({ op
 });
 
 test('the ring fits a phone', { viewport: { width: 375, height: 720 }, hasTouch: true },
-  async ({ open, page }) => {
+  async ({ open, app, page }) => {
     await open({ hash: `${JOIN}&t=1.05s` });
     await inspect(app);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth);
