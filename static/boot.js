@@ -69,6 +69,16 @@ var boot = {
   root.embed = asked.get('embed') === '' || asked.get('embed') === '1' ? '1' : '0';
   root.links = [asked.get('edit'), asked.get('links')].includes('0') ? '0' : '1';
 
+  // A lesson that is not part of the site, in the address or in this file, and its editor.
+  const isOwn = () => /^#\/(l\/|write(\/|$)|preview$)/.test(location.hash) ||
+    (!location.hash.startsWith('#/') && document.getElementById('lesson-source') !== null);
+  if (isOwn()) Object.assign(root, { place: 'lesson', own: '1' });
+  addEventListener('hashchange', (event) => {
+    if (!root.own && !isOwn()) return;
+    event.stopImmediatePropagation();
+    location.reload();
+  });
+
   // The root of the site is the home page, unless the address names a run.
   const named = () => location.hash.startsWith('#/') || root.embed === '1';
   if (!root.place) {
@@ -139,8 +149,9 @@ addEventListener('load', () => {
   setTimeout(() => scrollY === 0 && section?.scrollIntoView());
 });
 addEventListener('DOMContentLoaded', () => {
-  // The laboratory has no use for the texts of the home page.
-  if (document.documentElement.dataset.place === 'lab') {
+  // The laboratory and the pages of own lessons have no use for the texts of the home page.
+  const { place, own } = document.documentElement.dataset;
+  if (place === 'lab' || own) {
     for (const part of document.querySelectorAll('.site-top, .hero-text, .site-more')) part.remove();
   }
   for (const button of document.querySelectorAll('button.again')) {

@@ -71,5 +71,6 @@ const html = read('index.html')
   .replace(/import\(new URL\('[^']+interleave\.js', document\.baseURI\)\.href\)/, "import('interleave')")
   .replace(/'[^']+interleave_bg\.wasm'/, "'interleave_bg.wasm'")
   // A function, because `$&` in the scripts would have a meaning otherwise.
-  .replace('<head>', () => `<head>\n${before}`);
+  // Browsers look for the encoding only at the beginning of a document.
+  .replace(/<meta charset[^>]*>/, (charset) => `${charset}\n${before}`);
 writeFileSync(join(directory, 'interleave.html'), html);

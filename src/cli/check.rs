@@ -1,24 +1,26 @@
-//! `interleave check`: checks the expectations of scenarios.
+//! `interleave check`: checks the expectations of scenarios, and plays lessons.
 
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 use serde_json::{Value, json};
 
+use super::input::{self, Loaded};
 use super::progress::Progress;
-use super::{Out, Verdict, input, remark};
+use super::{Out, Verdict, lesson, remark};
 use crate::scenario::run::{self, Report};
 
 const EXAMPLES: &str = "\
 Examples:
   interleave check ping-first
+  interleave check my-lesson.md
   interleave check homework/ --json";
 
-/// Runs scenarios and checks their properties and expectations
+/// Checks the properties and expectations of scenarios, and the claims of lessons
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
-    /// A scenario or a folder: of a folder, every `.scenario` file in it or below it
+    /// A scenario, a lesson or a folder: of a folder, every `.scenario` file and lesson in it or below it
     #[arg(value_name = "SCENARIO|DIR", required = true)]
     scenarios: Vec<String>,
     /// Print JSON
@@ -32,7 +34,13 @@ const MAX_FILES: usize = 10_000;
 /// A scenario to check, or a folder that cannot be searched and the reason.
 type Found = (String, Option<String>);
 
-/// Checks every given scenario, and every `.scenario` file of a given folder. An invalid one does
+/// The result for a valid file.
+enum Checked {
+    Scenario(Box<Report>),
+    Lesson(lesson::Checked),
+}
+
+/// Checks every given scenario and lesson, and those of a given folder. An invalid one does
 /// not stop the others.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let mut found = Vec::new();
@@ -44,11 +52,14 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         let before = found.len();
         collect(Path::new(word), &mut found)?;
         if found.len() == before {
-            found.push((word.clone(), Some("there is no `.scenario` file in this folder".into())));
+            found.push((
+                word.clone(),
+                Some("there is no `.scenario` file and no lesson in this folder".into()),
+            ));
         }
     }
 
-    let (mut failed, mut invalid) = (0, 0);
+    let (mut failed, mut invalid, mut lessons) = (0, 0, 0);
     let mut reports: Vec<Value> = Vec::new();
     let progress = Progress::bar("Checking", found.len() as u64, "scenarios");
     for (name, why) in &found {
@@ -57,7 +68,11 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
             None => check(name),
         };
         match &checked {
-            Ok(report) => failed += usize::from(!report.failures().is_empty()),
+            Ok(Checked::Scenario(report)) => failed += usize::from(!report.failures().is_empty()),
+            Ok(Checked::Lesson(lesson)) => {
+                lessons += 1;
+                failed += usize::from(!lesson.passed());
+            }
             Err(errors) => {
                 invalid += 1;
                 errors.iter().for_each(|error| remark(error));
@@ -65,7 +80,8 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         }
         match (options.json, &checked) {
             (true, _) => reports.push(as_json(name, &checked)),
-            (false, Ok(report)) => print(name, report, out),
+            (false, Ok(Checked::Scenario(report))) => print(name, report, out),
+            (false, Ok(Checked::Lesson(lesson))) => lesson.print(name, out),
             (false, Err(_)) => {}
         }
         out.finish()?;
@@ -76,7 +92,12 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         out.json(&Value::Array(reports));
     } else if found.len() > 1 {
         let rest = if invalid > 0 { format!(", {invalid} invalid") } else { String::new() };
-        out.line(format!("{} scenarios, {failed} with failures{rest}", found.len()));
+        let all = match (found.len() - lessons, lessons) {
+            (scenarios, 0) => format!("{scenarios} scenarios"),
+            (0, lessons) => format!("{lessons} lessons"),
+            _ => format!("{} scenarios and lessons", found.len()),
+        };
+        out.line(format!("{all}, {failed} with failures{rest}"));
     }
     Ok(match (invalid, failed) {
         (0, 0) => Verdict::Good,
@@ -85,12 +106,16 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     })
 }
 
-fn check(name: &str) -> Result<Report, Vec<String>> {
-    let input = input::try_load(name)?;
+fn check(name: &str) -> Result<Checked, Vec<String>> {
+    let input = match input::load_any(name)? {
+        Loaded::Scenario(input) => input,
+        Loaded::Lesson(text) => return Ok(Checked::Lesson(lesson::check(&text))),
+    };
     for warning in input.scenario.warnings() {
         remark(&format!("{name}: warning: {warning}"));
     }
-    run::run(&input.scenario).map_err(|error| vec![format!("{name}: {error}")])
+    let report = run::run(&input.scenario).map_err(|error| vec![format!("{name}: {error}")])?;
+    Ok(Checked::Scenario(Box::new(report)))
 }
 
 fn print(name: &str, report: &Report, out: &mut Out) {
@@ -106,9 +131,10 @@ fn print(name: &str, report: &Report, out: &mut Out) {
     }
 }
 
-fn as_json(name: &str, checked: &Result<Report, Vec<String>>) -> Value {
+fn as_json(name: &str, checked: &Result<Checked, Vec<String>>) -> Value {
     match checked {
-        Ok(report) => json!({
+        Ok(Checked::Lesson(lesson)) => lesson.as_json(name),
+        Ok(Checked::Scenario(report)) => json!({
             "name": name,
             "passed": report.failures().is_empty(),
             "failures": report.failures(),
@@ -119,7 +145,7 @@ fn as_json(name: &str, checked: &Result<Report, Vec<String>>) -> Value {
     }
 }
 
-/// Collects the `.scenario` files of a folder and its subfolders, in order of their names.
+/// Collects the `.scenario` files and lessons of a folder and its subfolders, in order of their names.
 fn collect(folder: &Path, found: &mut Vec<Found>) -> Result<(), String> {
     let entries = std::fs::read_dir(folder);
     let paths = entries.and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
@@ -131,7 +157,9 @@ fn collect(folder: &Path, found: &mut Vec<Found>) -> Result<(), String> {
     for path in paths {
         if path.is_dir() && !path.is_symlink() {
             collect(&path, found)?;
-        } else if path.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("scenario")) {
+        } else if path.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("scenario"))
+            || lesson::is_file(&path)
+        {
             if found.len() >= MAX_FILES {
                 return Err(format!("too many scenarios; check at most {MAX_FILES} at once"));
             }

@@ -1,4 +1,4 @@
-//! Loads the scenario that an argument of the command line names.
+//! Loads the scenario or the lesson that an argument of the command line names.
 
 use std::fmt::Display;
 use std::fs::File;
@@ -7,6 +7,8 @@ use std::path::Path;
 
 use super::remark;
 use crate::exchange::picture;
+use crate::lesson;
+use crate::lesson::read::{BYTES_MAX, is_lesson};
 use crate::scenario::diagnostic::{nearest, quote, words_of};
 use crate::scenario::limits::MAX_TEXT;
 use crate::scenario::link::{self, LinkError};
@@ -34,27 +36,51 @@ pub struct Input {
     pub position: Option<link::Position>,
 }
 
+/// What an argument names.
+pub enum Loaded {
+    /// A scenario.
+    Scenario(Box<Input>),
+    /// The Markdown of a lesson, which may have errors.
+    Lesson(String),
+}
+
 /// Loads a scenario from a file, standard input, the library, a link, or a picture that contains a
 /// link. If its text has several errors, prints all but the last, which it returns.
 pub fn load(word: &str) -> Result<Input, String> {
-    try_load(word).map_err(|mut errors| {
-        let last = errors.pop().unwrap_or_default();
-        errors.iter().for_each(|error| remark(error));
-        last
-    })
+    try_load(word).map_err(last_of)
+}
+
+/// Prints all errors but the last, which it returns.
+pub fn last_of(mut errors: Vec<String>) -> String {
+    let last = errors.pop().unwrap_or_default();
+    errors.iter().for_each(|error| remark(error));
+    last
 }
 
 /// Like [`load`], but returns all errors.
 pub fn try_load(word: &str) -> Result<Input, Vec<String>> {
+    match load_any(word)? {
+        Loaded::Scenario(input) => Ok(*input),
+        Loaded::Lesson(_) => Err(vec![format!("{} is a lesson; expected a scenario", quote(word))]),
+    }
+}
+
+/// Like [`try_load`], but also takes a lesson, or a link that carries one.
+pub fn load_any(word: &str) -> Result<Loaded, Vec<String>> {
+    let boxed = |input| Loaded::Scenario(Box::new(input));
     if word != "-" && !Path::new(word).exists() {
+        if let Some(markdown) = lesson::link::decode(word) {
+            return markdown.map(Loaded::Lesson).map_err(|error| vec![error]);
+        }
         return match word.contains("#/") || link::is_link(word) {
-            true => load_link(word),
-            false => load_from_library(word).map_err(|error| vec![error]),
+            true => load_link(word).map(boxed),
+            false => load_from_library(word).map(boxed).map_err(|error| vec![error]),
         };
     }
     let named = |error: &dyn Display| format!("{word}: {error}");
     let from_link = |link: &str| {
-        load_link(link).map_err(|errors| errors.iter().map(|error| named(error)).collect())
+        let input = load_link(link).map(boxed);
+        input.map_err(|errors| errors.iter().map(|error| named(error)).collect())
     };
 
     if PICTURES.iter().any(|ending| word.to_ascii_lowercase().ends_with(ending)) {
@@ -65,9 +91,18 @@ pub fn try_load(word: &str) -> Result<Input, Vec<String>> {
 
     let bytes = read_start(word, MAX_FILE).map_err(|error| vec![error])?;
     if bytes.len() > MAX_FILE {
-        return Err(vec![too_large(word, MAX_TEXT, "a scenario")]);
+        return Err(vec![match is_lesson(&encoding::decode_lossy(&bytes)) {
+            true => too_large(word, BYTES_MAX, "a lesson"),
+            false => too_large(word, MAX_TEXT, "a scenario"),
+        }]);
     }
     let text = encoding::decode(&bytes).map_err(|error| vec![named(&error)])?;
+    if is_lesson(&text) {
+        return Ok(Loaded::Lesson(text.into_owned()));
+    }
+    if let Some(markdown) = lesson::link::decode(&text) {
+        return markdown.map(Loaded::Lesson).map_err(|error| vec![named(&error)]);
+    }
     if link::is_link(&text) {
         return from_link(&text);
     }
@@ -75,7 +110,8 @@ pub fn try_load(word: &str) -> Result<Input, Vec<String>> {
     let Some(scenario) = parsed.scenario else {
         return Err(parsed.diagnostics.iter().map(|fault| named(fault)).collect());
     };
-    Ok(Input { text: parsed.document.to_string(), scenario, made_with: None, position: None })
+    let text = parsed.document.to_string();
+    Ok(boxed(Input { text, scenario, made_with: None, position: None }))
 }
 
 fn load_link(word: &str) -> Result<Input, Vec<String>> {
@@ -113,7 +149,7 @@ pub fn read(word: &str, most: usize, what: &str) -> Result<Vec<u8>, String> {
 }
 
 /// Reads a file or standard input, and stops one byte after `most`.
-fn read_start(word: &str, most: usize) -> Result<Vec<u8>, String> {
+pub fn read_start(word: &str, most: usize) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let enough = most as u64 + 1;
     let result = match word {

@@ -5,22 +5,23 @@ use std::path::Path;
 use clap::Args;
 use serde_json::json;
 
-use super::{Out, Verdict, input, remark, values};
-use crate::lesson;
-use crate::scenario::diagnostic::{nearest, quote, words_of};
+use super::input::{self, Input, Loaded};
+use super::{Out, Verdict, lesson, remark};
+use crate::lesson::link as lesson_link;
 use crate::scenario::link::{self, Position, Target};
 use crate::scenario::units;
 use crate::types::{Span, Time};
 
 const LINK_EXAMPLES: &str = "\
-Example:
-  interleave link ping-first --at 100ms";
+Examples:
+  interleave link ping-first --at 100ms
+  interleave link my-lesson.md";
 
-/// Packs a scenario into a link
+/// Packs a scenario or a lesson into a link, and unpacks the link of a lesson
 #[derive(Args)]
 #[command(after_help = LINK_EXAMPLES)]
 pub struct LinkOptions {
-    #[arg(help = values::SCENARIO)]
+    /// A scenario or a lesson: a file, `-` for standard input, a link, or a name from `list`
     scenario: String,
     /// Open the run at this time, such as `1.5s`
     #[arg(long, value_name = "T", value_parser = units::read_time)]
@@ -45,10 +46,28 @@ pub struct OpenOptions {
     json: bool,
 }
 
-/// Packs a scenario into a link.
+/// Packs a scenario or a lesson into a link. Given the link of a lesson, prints its file.
 pub fn link(options: LinkOptions, out: &mut Out) -> Result<Verdict, String> {
-    let input = input::load(&options.scenario)?;
-    let at = match options.at {
+    let word = options.scenario.as_str();
+    let link = match input::load_any(word).map_err(input::last_of)? {
+        Loaded::Scenario(input) => scenario_link(&input, options.at)?,
+        Loaded::Lesson(_) if options.at.is_some() => {
+            return Err("--at: a lesson opens at its first step".to_string());
+        }
+        Loaded::Lesson(text) if lesson_link::find(word).is_some() => {
+            return Ok(print_lesson(None, &text, options.json, out));
+        }
+        Loaded::Lesson(text) => lesson::link(word, &text)?,
+    };
+    match options.json {
+        true => out.json(&json!({ "link": link, "characters": link.len() })),
+        false => out.line(link),
+    }
+    Ok(Verdict::Good)
+}
+
+fn scenario_link(input: &Input, at: Option<Time>) -> Result<String, String> {
+    let at = match at {
         Some(at) if at > input.scenario.until => {
             let (at, end) = (Span(at), Span(input.scenario.until));
             return Err(format!("--at {at}: this is after the end of the run, which is {end}"));
@@ -59,23 +78,22 @@ pub fn link(options: LinkOptions, out: &mut Out) -> Result<Verdict, String> {
     let link = link::encode(&input.scenario, &input.text, at).map_err(|error| error.to_string())?;
     // Checks that the link opens.
     link::open(&link).map_err(|error| error.to_string())?;
-    match options.json {
-        true => out.json(&json!({ "link": link, "characters": link.len() })),
-        false => out.line(link),
-    }
-    Ok(Verdict::Good)
+    Ok(link)
 }
 
 /// Prints the scenario or the lesson that a link leads to.
 pub fn open(options: OpenOptions, out: &mut Out) -> Result<Verdict, String> {
     let word = options.link.as_str();
-    if word != "-" && !Path::new(word).exists() {
+    if word != "-" && !Path::new(word).exists() && lesson_link::find(word).is_none() {
         let link = link::decode(word).map_err(|error| error.to_string())?;
         if let Target::Lesson(id) = link.target {
-            return open_lesson(&id, &options, out);
+            return Ok(print_lesson(Some(&id), lesson::of_course(&id)?, options.json, out));
         }
     }
-    let opened = input::load(word)?;
+    let opened = match input::load_any(word).map_err(input::last_of)? {
+        Loaded::Scenario(input) => *input,
+        Loaded::Lesson(text) => return Ok(print_lesson(None, &text, options.json, out)),
+    };
     let info = opened.scenario.entry.info;
     let text = opened.text;
     if options.json {
@@ -95,16 +113,11 @@ pub fn open(options: OpenOptions, out: &mut Out) -> Result<Verdict, String> {
     Ok(Verdict::Good)
 }
 
-fn open_lesson(id: &str, options: &OpenOptions, out: &mut Out) -> Result<Verdict, String> {
-    let lessons = lesson::library::TEXTS;
-    let Some((_, text)) = lessons.iter().find(|(known, _)| *known == id) else {
-        let nearest = nearest(id, &words_of(lessons, |(id, _)| id));
-        let hint = nearest.map(|id| format!("; did you mean `{id}`?")).unwrap_or_default();
-        return Err(format!("there is no lesson {}{hint}", quote(id)));
-    };
-    match options.json {
+/// Prints a lesson's file. Only a lesson of the course has an id.
+fn print_lesson(id: Option<&str>, text: &str, as_json: bool, out: &mut Out) -> Verdict {
+    match as_json {
         true => out.json(&json!({ "lesson": id, "text": text })),
         false => out.text(text),
     }
-    Ok(Verdict::Good)
+    Verdict::Good
 }

@@ -14,6 +14,7 @@ mod fuzz;
 mod history;
 mod import;
 mod input;
+mod lesson;
 mod link;
 mod list;
 mod output;

@@ -1,18 +1,19 @@
 //! Lessons: short texts beside a live run, which ask for a prediction before they explain.
 //!
 //! A lesson is a Markdown file of the folder `lessons`. [`read`] makes a [`Lesson`] of it when the
-//! site is built; the page gets that value as JSON and needs no parser of Markdown. What the reader
+//! site is built; the page gets that value as JSON, and loads the parser only for [`own`] lessons. What the reader
 //! predicts and does is judged by the engine, through the same conditions as `expect` lines of a
 //! scenario ([`judge`]). `docs/lessons.md` describes the format.
 
 pub mod attempt;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod definitions;
+pub mod export;
 pub mod judge;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod library;
+pub mod link;
+pub mod own;
 pub mod progress;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod read;
 pub mod results;
 pub mod review;

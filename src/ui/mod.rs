@@ -18,6 +18,7 @@ pub mod keys;
 pub mod panel_view;
 
 pub mod actions;
+mod author;
 pub mod branches;
 pub mod caption;
 pub mod clients;
@@ -46,10 +47,12 @@ mod exports;
 mod host;
 mod paste;
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
+use yew::AppHandle;
 
 use crate::lesson::Lesson;
 use crate::player::panes::Dialog;
@@ -61,6 +64,11 @@ use crate::types::Time;
 use hooks::{browser, presentation};
 use state::store::{Command, Store, address, loading};
 
+thread_local! {
+    /// The page, once it has started.
+    static PAGE: RefCell<Option<(Store, AppHandle<app::App>)>> = const { RefCell::new(None) };
+}
+
 /// Starts the page in place of the static shell of `index.html`. In a worker, starts the task that
 /// the page has requested.
 pub fn main() {
@@ -70,12 +78,27 @@ pub fn main() {
     yew::set_custom_panic_hook(Box::new(|info| crash_screen::show(&info.to_string())));
     crash_screen::watch();
     spawn_local(async {
-        start(loading::load_for_link(&browser::fragment()).await);
+        if author::is_wanted() {
+            return author::start(show_lesson).await;
+        }
+        let is_loaded = loading::load_for_link(&browser::fragment()).await;
+        start(is_loaded, lesson::of_document().map(Rc::new));
     });
 }
 
+/// Starts with a lesson that is not part of the site, or replaces it by its next version.
+fn show_lesson(lesson: Rc<Lesson>) {
+    match PAGE.take() {
+        Some((store, mut page)) => {
+            page.update(app::AppProps { store: store.clone(), lesson: Some(lesson) });
+            PAGE.set(Some((store, page)));
+        }
+        None => start(true, Some(lesson)),
+    }
+}
+
 /// Starts with the scenario of the address, if everything that it needs is loaded.
-fn start(is_loaded: bool) {
+fn start(is_loaded: bool, lesson: Option<Rc<Lesson>>) {
     let (mut query, wrong) = Query::parse(&browser::query());
     // The document itself applies the palette and a theme that the reader has chosen.
     if browser::root_attribute("data-theme").is_empty() {
@@ -84,7 +107,7 @@ fn start(is_loaded: bool) {
     presentation::mark(query.present);
     browser::set_root_attribute("lang", &query.lang);
     let reduced_motion = browser::media("(prefers-reduced-motion: reduce)");
-    let found = address::open(is_loaded);
+    let found = if author::is_wanted() { None } else { address::open(is_loaded) };
     let linked = found.is_some() || !is_loaded;
     if !browser::root_attribute_is("data-place", "lab") {
         // On the home page and beside a lesson, the run is one part of the page.
@@ -130,9 +153,9 @@ fn start(is_loaded: bool) {
         store.protect_address();
     }
     exports::attach(&store);
-    mount(&store, lesson::of_document().map(Rc::new));
+    mount(&store, lesson);
     host::attach(&store);
-    paste::watch();
+    paste::watch(Some(&store));
     store.load_for_draft();
     if !linked && !store.query().looped && !store.query().present {
         store.send(Command::RunOn);
@@ -170,5 +193,6 @@ fn mount(store: &Store, lesson: Option<Rc<Lesson>>) {
     let Some(root) = root else { return };
     root.set_inner_html("");
     let props = app::AppProps { store: store.clone(), lesson };
-    yew::Renderer::<app::App>::with_root_and_props(root, props).render();
+    let page = yew::Renderer::<app::App>::with_root_and_props(root, props).render();
+    PAGE.set(Some((store.clone(), page)));
 }

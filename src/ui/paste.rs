@@ -1,5 +1,5 @@
 //! Limits pasted and dropped text. A text that is far too long for a field is rejected before the
-//! browser lays it out, which would take seconds.
+//! browser lays it out, which would take seconds. A lesson opens wherever it is pasted.
 
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::{Function, Reflect};
@@ -7,6 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{DataTransfer, Element, Event};
 
 use super::hooks::browser;
+use super::state::store::Store;
 use crate::exchange::MAX_LOG;
 use crate::scenario::limits::MAX_TEXT;
 
@@ -15,30 +16,37 @@ const MAX_LINE: usize = 1_000;
 /// How long a refusal is shown, in milliseconds.
 const SHOWN_MS: f64 = 5_000.0;
 
-/// Watches all fields of the page.
-pub fn watch() {
+/// Watches all fields of the page. The editor of lessons has no store.
+pub fn watch(store: Option<&Store>) {
     let Some(document) = browser::document() else { return };
     for name in ["paste", "drop"] {
         let options = EventListenerOptions::run_in_capture_phase();
         let options = EventListenerOptions { passive: false, ..options };
+        let store = store.cloned();
+        let check = move |event: &Event| check(event, store.as_ref());
         EventListener::new_with_options(&document, name, options, check).forget();
     }
 }
 
-fn check(event: &Event) {
+fn check(event: &Event, store: Option<&Store>) {
     let Some(field) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
         return;
     };
+    let data = ["clipboardData", "dataTransfer"]
+        .into_iter()
+        .find_map(|name| Reflect::get(event, &name.into()).ok()?.dyn_into::<DataTransfer>().ok());
+    let text = data.and_then(|data| data.get_data("text").ok()).unwrap_or_default();
+    let store = store.filter(|store| store.query().edit && text.len() <= MAX_TEXT);
+    if store.is_some_and(|store| store.open_own_lesson(&text)) {
+        return event.prevent_default();
+    }
+
     let most = match field.tag_name().as_str() {
         "TEXTAREA" if field.id() == "log-text" => MAX_LOG,
         "TEXTAREA" => MAX_TEXT,
         "INPUT" => MAX_LINE,
         _ => return,
     };
-    let data = ["clipboardData", "dataTransfer"]
-        .into_iter()
-        .find_map(|name| Reflect::get(event, &name.into()).ok()?.dyn_into::<DataTransfer>().ok());
-    let text = data.and_then(|data| data.get_data("text").ok()).unwrap_or_default();
     if text.len() > most {
         event.prevent_default();
         refuse(&field, &format!("This is too long: the field takes {most} characters at most."));

@@ -28,6 +28,7 @@ mod manual;
 mod membership;
 mod membership_cards;
 mod other_tools;
+mod own_lessons;
 mod package;
 mod panels;
 mod pasted;

@@ -28,6 +28,9 @@ const EXERCISE_KEYS: &[&str] = &[
     "fact",
 ];
 
+/// The maximum number of actions of a button, and of buttons in a list of moves.
+const PARTS_MAX: usize = 30;
+
 /// Adds what a block says to its step. `line` is the first line of the block's text.
 pub fn read_block(
     step: &mut Step,
@@ -39,6 +42,9 @@ pub fn read_block(
     let entries = entries(block, line)?;
     match kind {
         "stage" => read_stage(step, entries)?,
+        _ if step.task != Task::Read => {
+            return Err(at(line - 1, "a step has only one task; begin another step with `## …`"));
+        }
         "predict" => step.task = Task::Predict(read_prediction(entries, line, family)?),
         "exercise" => step.task = Task::Exercise(read_exercise(entries, family)?),
         _ => {
@@ -151,6 +157,7 @@ fn time(line: usize, value: &str) -> Result<Time, String> {
 
 fn button(line: usize, value: &str) -> Result<Suggestion, String> {
     let (text, action) = parts(line, value)?;
+    check_parts(line, &action)?;
     let button = Suggestion { text, action };
     button.moves().map_err(|error| at(line, &error))?;
     Ok(button)
@@ -158,12 +165,20 @@ fn button(line: usize, value: &str) -> Result<Suggestion, String> {
 
 /// Reads labels of buttons, separated by `;`.
 fn labels(line: usize, value: &str, buttons: &[Suggestion]) -> Result<Vec<String>, String> {
+    check_parts(line, value)?;
     let known: Vec<&str> = buttons.iter().map(|button| button.text.as_str()).collect();
     let labels = value.split(';').map(str::trim).map(|label| match known.contains(&label) {
         true => Ok(label.to_string()),
         false => Err(at(line, &format!("no `try` line has the label `{label}`"))),
     });
     labels.collect()
+}
+
+fn check_parts(line: usize, list: &str) -> Result<(), String> {
+    match list.split(';').nth(PARTS_MAX) {
+        Some(_) => Err(at(line, &format!("a list with `;` has at most {PARTS_MAX} parts"))),
+        None => Ok(()),
+    }
 }
 
 /// Splits `text | condition` at the first bar. A partition or a list of siblings has more of them.

@@ -1,14 +1,16 @@
 //! Markdown as HTML that is safe to show, whoever has written it.
 //!
 //! HTML in the source is shown as text. An image becomes a link, so that a lesson makes no request.
-//! A link keeps its target only if that is a page.
+//! A link keeps its target only if that is a page, and opens it in a new tab that cannot reach this one.
 
-use pulldown_cmark::{Event, Parser, Tag, TagEnd, TextMergeStream, html};
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd, TextMergeStream, html};
 
 use crate::lesson::definitions::explain;
 use crate::protocols::Family;
 
 const SCHEMES: [&str; 3] = ["http", "https", "mailto"];
+
+const LINK: &str = r#"<a target="_blank" rel="noopener noreferrer" href="#;
 
 /// Returns the HTML of a text, with the glossary's terms explained.
 pub fn html<'a>(events: impl Iterator<Item = Event<'a>>, family: Family) -> String {
@@ -18,6 +20,10 @@ pub fn html<'a>(events: impl Iterator<Item = Event<'a>>, family: Family) -> Stri
         Event::Html(text) | Event::InlineHtml(text) => Some(Event::Text(text)),
         Event::Start(Tag::HtmlBlock) => Some(Event::Start(Tag::Paragraph)),
         Event::End(TagEnd::HtmlBlock) => Some(Event::End(TagEnd::Paragraph)),
+        // The language would become a class of the element.
+        Event::Start(Tag::CodeBlock(_)) => {
+            Some(Event::Start(Tag::CodeBlock(CodeBlockKind::Indented)))
+        }
         Event::Start(
             Tag::Link { link_type, dest_url, title, id }
             | Tag::Image { link_type, dest_url, title, id },
@@ -33,7 +39,8 @@ pub fn html<'a>(events: impl Iterator<Item = Event<'a>>, family: Family) -> Stri
     });
     let mut out = String::new();
     html::push_html(&mut out, explain(TextMergeStream::new(safe), family));
-    out
+    // In a text, `<` is escaped.
+    out.replace("<a href=", LINK)
 }
 
 /// One line of Markdown as HTML, without the paragraph around it.
@@ -65,10 +72,15 @@ mod tests {
             ("[a](data:text/html,x)", "a"),
             ("<vbscript:x>", "vbscript:x"),
             ("![a](https://example.org/a.png)", "<a href=\"https://example.org/a.png\">a</a>"),
+            ("```a\tmodal\nb\n```", "<pre><code>b\n</code></pre>"),
             ("[![a](b.png)](c)", "<a href=\"c\">a</a>"),
             ("[*a*](#/g/b&t=1:2)", "<a href=\"#/g/b&amp;t=1:2\"><em>a</em></a>"),
         ] {
-            assert_eq!(inline(source, Family::Consensus), html, "{source}");
+            assert_eq!(
+                inline(source, Family::Consensus),
+                html.replace("<a href=", LINK),
+                "{source}"
+            );
         }
     }
 }

@@ -20,10 +20,24 @@ pub const BYTES_MAX: usize = 64 * 1024;
 /// The maximum number of steps.
 pub const STEPS_MAX: usize = 50;
 
-/// Returns true if a text begins like a lesson: with the line that opens its front matter.
+/// The maximum number of lines.
+pub const LINES_MAX: usize = 2_000;
+
+/// The maximum number of lines in the blocks of one step. It limits the work of a review.
+const BLOCK_LINES_MAX: usize = 60;
+
+/// Returns true if a text is meant as a lesson, even one with errors. Other Markdown is not.
 pub fn is_lesson(text: &str) -> bool {
     let text = text.trim_start_matches(|letter: char| letter.is_whitespace() || letter == BOM);
-    text.split(['\n', '\r']).next().is_some_and(|line| line.trim_end() == "---")
+    let has = |start: &&str| text.split(['\n', '\r']).any(|line| line.starts_with(start));
+    // A manual has no front matter of its own, but may quote a lesson.
+    ["---", "title:"].iter().any(|start| text.starts_with(start))
+        && ["about:", "question:", "```scenario"].iter().any(has)
+}
+
+/// Returns a file's text with `\n` at the ends of its lines, and without a byte order mark.
+pub fn normalized(text: &str) -> String {
+    text.trim_start_matches(BOM).replace("\r\n", "\n").replace('\r', "\n")
 }
 
 const BOM: char = '\u{feff}';
@@ -36,7 +50,8 @@ pub fn read(id: &str, text: &str) -> Result<Lesson, String> {
         let (size, most) = (text.len(), BYTES_MAX / 1024);
         return Err(at(1, &format!("the file has {size} bytes; a lesson has at most {most} KiB")));
     }
-    let text = text.trim_start_matches(BOM).replace("\r\n", "\n").replace('\r', "\n");
+    let text = normalized(text);
+    check_lines(&text)?;
     let (head, body, first) = split_head(&text)?;
     let about = head.iter().find(|(_, key, _)| *key == "about");
     let family = match about.map(|(line, _, id)| (line, protocols::listing(id))) {
@@ -84,11 +99,24 @@ pub fn read(id: &str, text: &str) -> Result<Lesson, String> {
         None if lesson.steps.is_empty() => {
             Err(at(first, "a lesson needs a step: a heading `## …`"))
         }
-        None => match lesson.steps.get(STEPS_MAX) {
-            Some(step) => Err(at(step.line, &format!("a lesson has at most {STEPS_MAX} steps"))),
-            None => Ok(lesson),
-        },
+        None => Ok(lesson),
     }
+}
+
+/// Refuses too many lines, and control characters, which no page and no XML file can show.
+fn check_lines(text: &str) -> Result<(), String> {
+    for (number, line) in (1..).zip(text.lines()) {
+        if number > LINES_MAX {
+            return Err(at(number, &format!("a lesson has at most {LINES_MAX} lines")));
+        }
+        let is_control =
+            |it: &char| (it.is_control() && *it != '\t') || matches!(it, '\u{fffe}' | '\u{ffff}');
+        if let Some(letter) = line.chars().find(is_control) {
+            let code = u32::from(letter);
+            return Err(at(number, &format!("remove the control character U+{code:04X}")));
+        }
+    }
+    Ok(())
 }
 
 const HEAD: &[&str] =
@@ -132,11 +160,12 @@ fn entries(block: &str, first: usize) -> Result<Vec<Entry<'_>>, String> {
 }
 
 fn read_steps(body: &str, first: usize, family: Family) -> Result<Vec<Step>, String> {
-    let line_of = |offset: usize| first + body[..offset].matches('\n').count();
+    let ends: Vec<usize> = body.match_indices('\n').map(|(offset, _)| offset).collect();
+    let line_of = |offset: usize| first + ends.partition_point(|end| *end < offset);
     let mut scenario = (0, String::new());
     let mut steps: Vec<Step> = Vec::new();
     let mut draft: Option<Step> = None;
-    let mut begin = 0;
+    let (mut begin, mut block_lines) = (0, 0);
     let mut text: Vec<Event<'_>> = Vec::new();
     let mut events = Parser::new_ext(body, Options::empty()).into_offset_iter();
     while let Some((event, range)) = events.next() {
@@ -144,6 +173,11 @@ fn read_steps(body: &str, first: usize, family: Family) -> Result<Vec<Step>, Str
             Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }) => {
                 begin = finish(&mut steps, draft.take(), &mut text, &scenario, family)?
                     .unwrap_or(begin);
+                if steps.len() == STEPS_MAX {
+                    let message = format!("a lesson has at most {STEPS_MAX} steps");
+                    return Err(at(line_of(range.start), &message));
+                }
+                block_lines = 0;
                 let mut title = String::new();
                 for (event, _) in events.by_ref() {
                     match event {
@@ -186,6 +220,12 @@ fn read_steps(body: &str, first: usize, family: Family) -> Result<Vec<Step>, Str
                 let draft = draft.as_mut();
                 let draft =
                     draft.ok_or_else(|| at(line, "expected a step heading first: `## …`"))?;
+                block_lines += block.lines().count();
+                if block_lines > BLOCK_LINES_MAX {
+                    let message =
+                        format!("the blocks of a step have at most {BLOCK_LINES_MAX} lines");
+                    return Err(at(line, &message));
+                }
                 read_block(draft, &kind, &block, line, family)?;
             }
             event if draft.is_some() => text.push(event),

@@ -41,15 +41,20 @@ pub struct Route {
 
 /// Returns the first link in a text.
 pub fn route(text: &str) -> Option<Route> {
-    // The label of a Markdown link may be a shortened copy of its address.
-    let address = text.split_once("](").and_then(|(_, address)| first_route(address));
-    address.or_else(|| first_route(text))
+    route_among(text, &PREFIXES)
 }
 
-fn first_route(text: &str) -> Option<Route> {
+/// Returns the first link in a text that has one of these prefixes.
+pub fn route_among(text: &str, prefixes: &[(&str, Kind)]) -> Option<Route> {
+    // The label of a Markdown link may be a shortened copy of its address.
+    let address = text.split_once("](").and_then(|(_, address)| first_route(address, prefixes));
+    address.or_else(|| first_route(text, prefixes))
+}
+
+fn first_route(text: &str, prefixes: &[(&str, Kind)]) -> Option<Route> {
     let joined = unwrap_lines(text);
     let (kind, rest, nested) = joined.match_indices(['#', '%']).find_map(|(at, sign)| {
-        PREFIXES.iter().find_map(|(prefix, kind)| {
+        prefixes.iter().find_map(|(prefix, kind)| {
             Some((*kind, strip_encoded(&joined[at..], prefix)?, sign == "%"))
         })
     })?;

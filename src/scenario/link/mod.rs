@@ -20,6 +20,7 @@
 //! readable: a change of this format needs a new version next to this one.
 
 mod extract;
+pub(crate) mod packed;
 
 use std::fmt;
 

@@ -49,8 +49,8 @@ pub fn OpenFile() -> Html {
     }
 }
 
-/// Opens a file that was chosen or dropped onto the page: a scenario, a link, a log, or a picture
-/// that leads to its run.
+/// Opens a file that was chosen or dropped onto the page: a scenario, a lesson, a link, a log, or
+/// a picture that leads to its run.
 pub fn open_file(store: &Store, file: Option<File>) {
     let Some(file) = file else { return };
     let store = store.clone();
@@ -76,6 +76,13 @@ pub fn open_file(store: &Store, file: Option<File>) {
         let undecoded = bytes.as_ref().and_then(|bytes| encoding::decode(bytes).err());
         let is_small_log = |text: &str| text.len() <= MAX_LOG && (wants_log || is_log(text));
         let refused = match text {
+            Some(text)
+                if text.len() <= MAX_TEXT
+                    && undecoded.is_none()
+                    && store.open_own_lesson(&text) =>
+            {
+                return;
+            }
             Some(text) if is_small_log(&text) || is_history(&text) => {
                 return store.send(Command::OpenLog(name.into(), text.into()));
             }
@@ -85,7 +92,7 @@ pub fn open_file(store: &Store, file: Option<File>) {
             },
             None if size <= MAX_HISTORY as f64 => "cannot be read.".to_string(),
             _ => format!(
-                "is too large: a scenario has at most {} KiB, a log at most {} MiB, and a client \
+                "is too large: a scenario or a lesson has at most {} KiB, a log at most {} MiB, and a client \
                  history at most {} MiB. The command line takes larger logs and histories.",
                 MAX_TEXT >> 10,
                 MAX_LOG >> 20,

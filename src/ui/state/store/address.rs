@@ -353,10 +353,15 @@ impl Store {
 
     /// Saves the run and reloads the page.
     pub fn reload(&self) {
+        self.save_before_leaving();
+        browser::reload();
+    }
+
+    /// Saves the run at once, unless the address names something else.
+    pub(super) fn save_before_leaving(&self) {
         if is_lab() && !self.is_navigating() {
             self.write_address();
         }
-        browser::reload();
     }
 
     /// Saves the run in the address at once.

@@ -77,6 +77,11 @@ fn by_content(command: Command) -> Command {
 impl Store {
     /// Executes a command, after loading what it needs.
     pub fn send(&self, command: Command) {
+        if let Command::OpenText(text) | Command::OpenFragment(text) = &command
+            && self.open_own_lesson(text)
+        {
+            return;
+        }
         let command = by_content(command);
         if let Command::OpenFragment(link) = &command
             && link::lesson_id(link).is_some()

@@ -6,6 +6,7 @@ pub mod address;
 mod aliases;
 mod effects;
 mod frames;
+pub mod lessons;
 pub mod loading;
 mod storage;
 

@@ -1,0 +1,111 @@
+//! Lessons as arguments of commands.
+
+use std::path::Path;
+
+use serde_json::{Value, json};
+
+use super::Out;
+use super::input::{self, Loaded};
+use crate::lesson::read::{BYTES_MAX, is_lesson, read};
+use crate::lesson::review::{Problem, review};
+use crate::lesson::{Lesson, library, link, own};
+use crate::scenario::diagnostic::{nearest, quote, words_of};
+use crate::scenario::encoding;
+use crate::scenario::link::lesson_id;
+
+/// A lesson that was played.
+pub struct Checked {
+    /// Its errors and advice.
+    pub problems: Vec<Problem>,
+    /// The number of its steps; `None` if it cannot be read.
+    pub steps: Option<usize>,
+}
+
+/// Loads a lesson from a file, standard input, a link or the course.
+pub fn load(word: &str) -> Result<Lesson, String> {
+    if word != "-" && !Path::new(word).exists() && link::find(word).is_none() {
+        let id = lesson_id(word).unwrap_or_else(|| word.to_string());
+        return read(&id, of_course(&id)?);
+    }
+    match input::load_any(word).map_err(input::last_of)? {
+        Loaded::Lesson(text) => {
+            own::read(&text).map_err(|error| format!("{}: {error}", name(word)))
+        }
+        Loaded::Scenario(_) => Err(format!("{word}: this is a scenario; expected a lesson")),
+    }
+}
+
+/// Returns the Markdown of a lesson of the course.
+pub fn of_course(id: &str) -> Result<&'static str, String> {
+    let found = library::TEXTS.iter().find(|(known, _)| *known == id);
+    found.map(|(_, text)| *text).ok_or_else(|| {
+        let nearest = nearest(id, &words_of(library::TEXTS, |(id, _)| id));
+        let hint = nearest.map(|id| format!("; did you mean `{id}`?")).unwrap_or_default();
+        format!("there is no lesson {}{hint}", quote(id))
+    })
+}
+
+/// Returns what messages call an argument. A link is too long for that.
+pub fn name(word: &str) -> &str {
+    if link::find(word).is_some() { "the link" } else { word }
+}
+
+/// Returns true for a file of a folder that is meant as a lesson.
+pub fn is_file(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
+    let start = || input::read_start(&path.to_string_lossy(), BYTES_MAX);
+    name.ends_with(".md")
+        && name != "readme.md"
+        && start().is_ok_and(|bytes| is_lesson(&encoding::decode_lossy(&bytes)))
+}
+
+/// Reads and plays a lesson.
+pub fn check(markdown: &str) -> Checked {
+    match own::read(markdown) {
+        Ok(lesson) => Checked { problems: review(&lesson), steps: Some(lesson.steps.len()) },
+        Err(problem) => Checked { problems: vec![problem], steps: None },
+    }
+}
+
+/// Returns the link of a lesson that has no errors. Prints all errors but the last, which it returns.
+pub fn link(word: &str, markdown: &str) -> Result<String, String> {
+    let named = |error: &String| format!("{}: {error}", name(word));
+    match check(markdown).lines(true) {
+        errors if errors.is_empty() => link::encode(markdown).map_err(|error| named(&error)),
+        errors => Err(input::last_of(errors.iter().map(named).collect())),
+    }
+}
+
+impl Checked {
+    /// Returns true if it has no errors.
+    pub fn passed(&self) -> bool {
+        !self.problems.iter().any(|problem| problem.is_error)
+    }
+
+    /// Prints its problems, and whether it has passed.
+    pub fn print(&self, name: &str, out: &mut Out) {
+        let name = self::name(name);
+        for problem in &self.problems {
+            out.line(format!("{name}: {problem}"));
+        }
+        if let Some(steps) = self.steps.filter(|_| self.passed()) {
+            out.line(format!("{name}: passed; a lesson of {steps} steps"));
+        }
+    }
+
+    /// The same as JSON.
+    pub fn as_json(&self, name: &str) -> Value {
+        json!({
+            "name": name,
+            "passed": self.passed(),
+            "failures": self.lines(true),
+            "advice": self.lines(false),
+            "lesson_steps": self.steps,
+        })
+    }
+
+    fn lines(&self, errors: bool) -> Vec<String> {
+        let problems = self.problems.iter().filter(|problem| problem.is_error == errors);
+        problems.map(|problem| format!("line {}: {}", problem.line, problem.message)).collect()
+    }
+}

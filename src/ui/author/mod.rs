@@ -1,0 +1,81 @@
+//! Lessons that are not part of the site: the editor, and the page that shows one to its readers.
+//!
+//! `boot.js` recognizes their addresses. Everything here but this file is loaded on demand.
+//!
+//! | address | page |
+//! |---|---|
+//! | `#/write`, `#/write/ID` | the editor, with a draft or with a copy of a lesson of the site |
+//! | `#/l/…`, or a file with a lesson in it | the lesson for its readers |
+//! | `#/preview` | the same in a frame of the editor, which sends it each version of the text |
+
+mod drafts;
+mod editor;
+mod preview;
+mod reader;
+mod review;
+mod share;
+mod text_area;
+
+use std::rc::Rc;
+
+use js_sys::Reflect;
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+
+use super::crash_screen;
+use super::hooks::browser;
+use super::state::store::lessons::EDITOR;
+use crate::lesson::Lesson;
+use crate::on_demand::{Part, part};
+
+/// Shows a lesson beside its run, in place of the last one. Its engines are loaded.
+pub type Show = fn(Rc<Lesson>);
+
+static PAGES: Part<fn(Show)> = part!(author, fn(Show), |show| spawn_local(open(show)));
+
+/// Returns true if the address or the document asks for one of these pages.
+pub fn is_wanted() -> bool {
+    browser::root_attribute_is("data-own", "1")
+}
+
+/// Loads and starts that page.
+pub async fn start(show: Show) {
+    PAGES.load().await;
+    match PAGES.get() {
+        Some(open) => open(show),
+        None => crash_screen::show("the part of the program that reads lessons did not load"),
+    }
+}
+
+async fn open(show: Show) {
+    let fragment = browser::fragment();
+    match fragment.strip_prefix(EDITOR) {
+        Some(rest) => editor::start(rest.trim_matches('/')).await,
+        None if fragment == preview::ADDRESS => preview::start(show),
+        None => reader::start(&fragment, show).await,
+    }
+}
+
+/// Returns a file of the site.
+async fn fetch(path: &str) -> Option<String> {
+    let response = JsFuture::from(browser::window()?.fetch_with_str(path)).await.ok()?;
+    Reflect::get(&response, &"ok".into()).ok().filter(|ok| ok.is_truthy())?;
+    let text: js_sys::Function = Reflect::get(&response, &"text".into()).ok()?.dyn_into().ok()?;
+    let text: js_sys::Promise = text.call0(&response).ok()?.dyn_into().ok()?;
+    JsFuture::from(text).await.ok()?.as_string()
+}
+
+/// Renders a page without a run in place of the static shell.
+fn mount<C: yew::BaseComponent>(props: C::Properties) {
+    let Some(root) = browser::element("root") else { return };
+    root.set_inner_html("");
+    yew::Renderer::<C>::with_root_and_props(root, props).render();
+    browser::set_root_attribute("data-status", "paused");
+    browser::started();
+}
+
+fn set_title(title: &str) {
+    if let Some(document) = browser::document() {
+        document.set_title(title);
+    }
+}

@@ -1,0 +1,120 @@
+//! The lesson beside the editor. It is a frame, so that it has the layout and the keys of the page
+//! that readers get.
+//!
+//! The frame posts `null` when it is ready, and the editor posts each text that can be shown. A file
+//! that is dropped onto the frame is posted to the editor.
+
+use std::rc::Rc;
+
+use gloo_events::{EventListener, EventListenerOptions};
+use js_sys::Reflect;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{DragEvent, Event, File, MessageEvent, Window};
+use yew::prelude::*;
+
+use super::Show;
+use super::reader::{mark_as_foreign, prepare};
+use crate::lesson::Lesson;
+use crate::ui::hooks::browser;
+
+/// The address of the frame.
+pub const ADDRESS: &str = "#/preview";
+
+/// The id of every version, so that the frame stays at its step.
+const LESSON_ID: &str = "own.preview";
+
+/// Properties of [`Preview`].
+#[derive(Properties, PartialEq)]
+pub struct PreviewProps {
+    /// The last text that can be shown.
+    pub text: AttrValue,
+    /// Called with a file that is dropped onto the frame.
+    pub onfile: Callback<File>,
+}
+
+/// The frame.
+#[component]
+pub fn Preview(props: &PreviewProps) -> Html {
+    let frame = use_node_ref();
+    let effect = (frame.clone(), props.text.clone(), props.onfile.clone());
+    use_effect_with(effect, |(frame, text, onfile)| {
+        let inner = frame.get().and_then(|it| Reflect::get(&it, &"contentWindow".into()).ok());
+        let inner: Option<Window> = inner.map(JsCast::unchecked_into);
+        let listener = inner.zip(browser::window()).map(|(inner, window)| {
+            let (text, onfile) = (JsValue::from(&**text), onfile.clone());
+            post(&inner, &text);
+            EventListener::new(&window, "message", move |event| {
+                match data_from(&inner, event).map(JsCast::dyn_into) {
+                    Some(Ok(file)) => onfile.emit(file),
+                    Some(Err(data)) if data.is_null() => post(&inner, &text),
+                    _ => {}
+                }
+            })
+        });
+        move || drop(listener)
+    });
+
+    let theme = match browser::root_attribute("data-theme") {
+        theme if theme.is_empty() => "auto".to_string(),
+        theme => theme,
+    };
+    let src = format!("{}?links=0&theme={theme}{ADDRESS}", browser::base());
+    html! { <iframe id="lesson-preview" ref={frame} title="The lesson as readers see it" {src} /> }
+}
+
+/// In the frame: shows each text that the editor posts.
+pub fn start(show: Show) {
+    let Some(window) = browser::window() else { return };
+    let Ok(Some(editor)) = window.parent() else { return };
+    mark_as_foreign();
+    browser::started();
+
+    let sender = editor.clone();
+    let receive = move |event: &Event| {
+        let Some(text) = data_from(&sender, event).and_then(|data| data.as_string()) else {
+            return;
+        };
+        spawn_local(async move {
+            if let Ok(lesson) = prepare(&text).await {
+                show(Rc::new(Lesson { id: LESSON_ID.to_string(), ..lesson }));
+            }
+        });
+    };
+    EventListener::new(&window, "message", receive).forget();
+    post(&editor, &JsValue::NULL);
+    std::mem::forget(watch_files(Callback::from(move |file: File| post(&editor, &file))));
+}
+
+/// Takes the files that are dropped anywhere onto the page, until the listeners are dropped.
+pub fn watch_files(onfile: Callback<File>) -> Option<[EventListener; 2]> {
+    let window = browser::window()?;
+    let handle = move |event: &Event| {
+        let data = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer);
+        let Some(data) = data.filter(|data| data.types().includes(&"Files".into(), 0)) else {
+            return;
+        };
+        event.prevent_default();
+        event.stop_propagation();
+        if let Some(file) = data.files().and_then(|files| files.get(0))
+            && event.type_() == "drop"
+        {
+            onfile.emit(file);
+        }
+    };
+    let options =
+        EventListenerOptions { passive: false, ..EventListenerOptions::run_in_capture_phase() };
+    let listen = |name| EventListener::new_with_options(&window, name, options, handle.clone());
+    Some(["dragover", "drop"].map(listen))
+}
+
+/// A page from a disk has no origin to name, and both windows are the author's.
+fn post(to: &Window, data: &JsValue) {
+    let _ = to.post_message(data, "*");
+}
+
+/// Returns the data of a message, if that window has sent it.
+fn data_from(sender: &Window, event: &Event) -> Option<JsValue> {
+    let event = event.dyn_ref::<MessageEvent>()?;
+    (JsValue::from(event.source()?) == JsValue::from(sender)).then(|| event.data())
+}

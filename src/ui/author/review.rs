@@ -1,0 +1,84 @@
+//! Reviews the author's text while it is typed.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::reader::prepare;
+use crate::lesson::Lesson;
+use crate::lesson::review::{Problem, review_step};
+use crate::ui::hooks::browser;
+
+/// A review begins when typing has paused for this many milliseconds.
+const PAUSE_MS: u32 = 300;
+
+/// The result for one version of the text.
+#[derive(Default, PartialEq)]
+pub struct Review {
+    /// That version.
+    pub text: AttrValue,
+    /// The lesson, if it can be shown.
+    pub lesson: Option<Rc<Lesson>>,
+    /// Its errors and advice, by line.
+    pub problems: Vec<Problem>,
+}
+
+impl Review {
+    /// The number of errors.
+    pub fn errors(&self) -> usize {
+        self.problems.iter().filter(|problem| problem.is_error).count()
+    }
+}
+
+/// Returns the last finished review, which may be of an earlier text. `onreadable` gets each text
+/// that can be shown, before its steps are played.
+#[hook]
+pub fn use_review(text: AttrValue, onreadable: Callback<AttrValue>) -> Rc<Review> {
+    let last = use_state(Rc::<Review>::default);
+    let setter = last.setter();
+    use_effect_with(text, move |text| {
+        let is_outdated = Rc::new(Cell::new(false));
+        let work = {
+            let (text, is_outdated) = (text.clone(), is_outdated.clone());
+            async move {
+                if let Some(review) = review(text, &onreadable, &is_outdated).await {
+                    setter.set(Rc::new(review));
+                }
+            }
+        };
+        let timeout = Timeout::new(PAUSE_MS, || spawn_local(work));
+        move || {
+            is_outdated.set(true);
+            drop(timeout);
+        }
+    });
+    (*last).clone()
+}
+
+/// Plays one step at a time, and lets the page react in between. `None` once the text is outdated.
+async fn review(
+    text: AttrValue,
+    onreadable: &Callback<AttrValue>,
+    is_outdated: &Cell<bool>,
+) -> Option<Review> {
+    let prepared = prepare(&text).await;
+    let lesson = match prepared {
+        _ if is_outdated.get() => return None,
+        Ok(lesson) => lesson,
+        Err(problem) => return Some(Review { text, lesson: None, problems: vec![problem] }),
+    };
+    onreadable.emit(text.clone());
+
+    let mut problems = Vec::new();
+    for step in &lesson.steps {
+        browser::pause().await;
+        if is_outdated.get() {
+            return None;
+        }
+        problems.extend(review_step(step));
+    }
+    Some(Review { text, lesson: Some(Rc::new(lesson)), problems })
+}

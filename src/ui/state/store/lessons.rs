@@ -1,0 +1,39 @@
+//! Lessons that are dropped or pasted into the page. They have pages of their own.
+
+use wasm_bindgen::JsValue;
+
+use super::{Command, Store};
+use crate::lesson::link;
+use crate::lesson::read::is_lesson;
+use crate::ui::hooks::browser;
+
+/// The address of the editor. A text as the state of its entry in the history is opened there.
+pub const EDITOR: &str = "#/write";
+
+impl Store {
+    /// Leaves for the editor if a text is a lesson, and for the lesson if it is a link to one.
+    /// Returns false for any other text.
+    pub fn open_own_lesson(&self, text: &str) -> bool {
+        let (address, state) = match link::find(text) {
+            Some(fragment) => (fragment.replace('\n', " "), JsValue::NULL),
+            None if is_lesson(text) => (EDITOR.to_string(), text.into()),
+            None => return false,
+        };
+        // A frame belongs to its host, and so does the history.
+        if browser::is_framed() {
+            self.execute(Command::Notify("A lesson opens only in the whole page.".into(), true));
+            return true;
+        }
+
+        self.save_before_leaving();
+        if let Some(history) = browser::window().and_then(|window| window.history().ok()) {
+            // If the address holds a mangled link, Back must not lead there again.
+            let _ = match text == browser::fragment() {
+                true => history.replace_state_with_url(&state, "", Some(&address)),
+                false => history.push_state_with_url(&state, "", Some(&address)),
+            };
+        }
+        browser::reload();
+        true
+    }
+}
