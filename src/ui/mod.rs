@@ -87,10 +87,10 @@ pub fn main() {
 }
 
 /// Starts with a lesson that is not part of the site, or replaces it by its next version.
-fn show_lesson(lesson: Rc<Lesson>) {
+fn show_lesson(lesson: Rc<Lesson>, step: Option<usize>) {
     match PAGE.take() {
         Some((store, mut page)) => {
-            page.update(app::AppProps { store: store.clone(), lesson: Some(lesson) });
+            page.update(app::AppProps { store: store.clone(), lesson: Some(lesson), step });
             PAGE.set(Some((store, page)));
         }
         None => start(true, Some(lesson)),
@@ -192,7 +192,7 @@ fn mount(store: &Store, lesson: Option<Rc<Lesson>>) {
     let root = browser::document().and_then(|document| document.get_element_by_id("root"));
     let Some(root) = root else { return };
     root.set_inner_html("");
-    let props = app::AppProps { store: store.clone(), lesson };
+    let props = app::AppProps { store: store.clone(), lesson, step: None };
     let page = yew::Renderer::<app::App>::with_root_and_props(root, props).render();
     PAGE.set(Some((store.clone(), page)));
 }

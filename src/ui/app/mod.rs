@@ -41,12 +41,14 @@ pub struct AppProps {
     pub store: Store,
     /// The lesson beside the run, on the page of one.
     pub lesson: Option<Rc<Lesson>>,
+    /// The step to show, instead of the one at which the reader has left.
+    pub step: Option<usize>,
 }
 
 /// The page.
 #[component]
 pub fn App(props: &AppProps) -> Html {
-    let AppProps { store, lesson } = props;
+    let AppProps { store, lesson, step } = props;
     let model = use_model(store);
     use_effect_with(store.clone(), |store| {
         let listeners = input::listen(store);
@@ -93,7 +95,7 @@ pub fn App(props: &AppProps) -> Html {
                         links={query.edit && query.links && !query.embed} />
                 }
                 if let Some(lesson) = lesson {
-                    <LessonPane lesson={lesson.clone()} view={view.clone()}
+                    <LessonPane lesson={lesson.clone()} step={*step} view={view.clone()}
                         selection={shell.selection} onoutcome={Callback::from(host::report)} />
                 }
                 <main class="lab">

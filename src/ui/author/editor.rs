@@ -18,7 +18,6 @@ use crate::lesson::read::{BYTES_MAX, is_lesson};
 use crate::scenario::diagnostic::quote;
 use crate::scenario::encoding;
 use crate::ui::components::button::{IconButton, SmallButton};
-use crate::ui::hooks::browser;
 use crate::ui::paste;
 
 const NOT_STORED: &str = "This browser does not store the draft. Save its Markdown under Share.";
@@ -111,6 +110,15 @@ fn Editor(props: &EditorProps) -> Html {
         _ => Draft { begun, text },
     });
 
+    let step = use_state_eq(|| 0);
+    let oncursor = {
+        let (step, lesson) = (step.setter(), review.lesson.clone());
+        move |line| {
+            let Some(lesson) = &lesson else { return };
+            step.set(lesson.steps.iter().rposition(|step| step.line <= line).unwrap_or(0));
+        }
+    };
+
     let original = props.original.as_ref().filter(|original| original.markdown == draft.text);
     html! {
         <div class="write" data-pane={pane.name()}>
@@ -129,8 +137,8 @@ fn Editor(props: &EditorProps) -> Html {
                 </nav>
             </header>
             <main>
-                <TextArea text={text.clone()} review={review.clone()} {oninput} />
-                <Preview text={(*readable).clone()} {onfile} />
+                <TextArea text={text.clone()} review={review.clone()} {oninput} {oncursor} />
+                <Preview text={(*readable).clone()} step={*step} {onfile} />
                 if *pane == Pane::Share {
                     <Share {text} title={draft.title().to_string()} {review}
                         id={original.and_then(|original| original.id.clone())} />

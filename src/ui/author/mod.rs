@@ -28,8 +28,9 @@ use super::state::store::lessons::EDITOR;
 use crate::lesson::Lesson;
 use crate::on_demand::{Part, part};
 
-/// Shows a lesson beside its run, in place of the last one. Its engines are loaded.
-pub type Show = fn(Rc<Lesson>);
+/// Shows a lesson beside its run, in place of the last one. Its engines are loaded. A later
+/// version of a lesson may name the step to show.
+pub type Show = fn(Rc<Lesson>, Option<usize>);
 
 static PAGES: Part<fn(Show)> = part!(author, fn(Show), |show| spawn_local(open(show)));
 

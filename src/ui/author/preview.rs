@@ -1,13 +1,13 @@
 //! The lesson beside the editor. It is a frame, so that it has the layout and the keys of the page
 //! that readers get.
 //!
-//! The frame posts `null` when it is ready, and the editor posts each text that can be shown. A file
-//! that is dropped onto the frame is posted to the editor.
+//! The frame posts `null` when it is ready, and the editor posts each text that can be shown, with
+//! a step. A file that is dropped onto the frame is posted to the editor.
 
 use std::rc::Rc;
 
 use gloo_events::{EventListener, EventListenerOptions};
-use js_sys::Reflect;
+use js_sys::{Array, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{DragEvent, Event, File, MessageEvent, Window};
@@ -21,14 +21,13 @@ use crate::ui::hooks::browser;
 /// The address of the frame.
 pub const ADDRESS: &str = "#/preview";
 
-/// The id of every version, so that the frame stays at its step.
-const LESSON_ID: &str = "own.preview";
-
 /// Properties of [`Preview`].
 #[derive(Properties, PartialEq)]
 pub struct PreviewProps {
     /// The last text that can be shown.
     pub text: AttrValue,
+    /// The step that is being edited.
+    pub step: usize,
     /// Called with a file that is dropped onto the frame.
     pub onfile: Callback<File>,
 }
@@ -37,17 +36,18 @@ pub struct PreviewProps {
 #[component]
 pub fn Preview(props: &PreviewProps) -> Html {
     let frame = use_node_ref();
-    let effect = (frame.clone(), props.text.clone(), props.onfile.clone());
-    use_effect_with(effect, |(frame, text, onfile)| {
+    let effect = (frame.clone(), props.text.clone(), props.step, props.onfile.clone());
+    use_effect_with(effect, |(frame, text, step, onfile)| {
         let inner = frame.get().and_then(|it| Reflect::get(&it, &"contentWindow".into()).ok());
         let inner: Option<Window> = inner.map(JsCast::unchecked_into);
         let listener = inner.zip(browser::window()).map(|(inner, window)| {
-            let (text, onfile) = (JsValue::from(&**text), onfile.clone());
-            post(&inner, &text);
+            let version = Array::of2(&text.as_str().into(), &(*step as f64).into());
+            let onfile = onfile.clone();
+            post(&inner, &version);
             EventListener::new(&window, "message", move |event| {
                 match data_from(&inner, event).map(JsCast::dyn_into) {
                     Some(Ok(file)) => onfile.emit(file),
-                    Some(Err(data)) if data.is_null() => post(&inner, &text),
+                    Some(Err(data)) if data.is_null() => post(&inner, &version),
                     _ => {}
                 }
             })
@@ -72,12 +72,14 @@ pub fn start(show: Show) {
 
     let sender = editor.clone();
     let receive = move |event: &Event| {
-        let Some(text) = data_from(&sender, event).and_then(|data| data.as_string()) else {
-            return;
-        };
+        let version = data_from(&sender, event).and_then(|data| data.dyn_into::<Array>().ok());
+        let Some(version) = version else { return };
+        let text = version.get(0).as_string().unwrap_or_default();
+        let step = version.get(1).as_f64().map(|step| step as usize);
         spawn_local(async move {
             if let Ok(lesson) = prepare(&text).await {
-                show(Rc::new(Lesson { id: LESSON_ID.to_string(), ..lesson }));
+                // Without an id, no progress is stored.
+                show(Rc::new(Lesson { id: String::new(), ..lesson }), step);
             }
         });
     };

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use xxhash_rust::xxh64::xxh64;
 use yew::prelude::*;
 
 use super::{Show, mount, set_title};
@@ -18,7 +17,7 @@ pub async fn start(fragment: &str, show: Show) {
     match open(fragment).await {
         Ok(lesson) => {
             set_title(&lesson.title);
-            show(Rc::new(lesson));
+            show(Rc::new(lesson), None);
         }
         Err(why) => {
             set_title("Cannot open this lesson");
@@ -39,12 +38,6 @@ async fn open(fragment: &str) -> Result<Lesson, String> {
     match source.id {
         Some(id) => lesson.id = id,
         None => mark_as_foreign(),
-    }
-
-    // On a learning platform, the script of the package names the student.
-    let learner = browser::root_attribute("data-learner");
-    if !learner.is_empty() {
-        lesson.id = format!("{}.{:016x}", lesson.id, xxh64(learner.as_bytes(), 0));
     }
     Ok(lesson)
 }

@@ -23,12 +23,14 @@ pub struct TextAreaProps {
     pub review: Rc<Review>,
     /// Called with the changed text.
     pub oninput: Callback<String>,
+    /// Called with the line of the cursor.
+    pub oncursor: Callback<usize>,
 }
 
 /// The field lies over a copy of its text, which wraps alike and carries the numbers and marks.
 #[component]
 pub fn TextArea(props: &TextAreaProps) -> Html {
-    let TextAreaProps { text, review, oninput } = props;
+    let TextAreaProps { text, review, oninput, oncursor } = props;
     let mark = |number: usize| {
         let here = review.problems.iter().filter(|problem| problem.line == number);
         here.max_by_key(|problem| problem.is_error).map(kind)
@@ -52,6 +54,8 @@ pub fn TextArea(props: &TextAreaProps) -> Html {
                     </ol>
                     <textarea id={FIELD} aria-label="The lesson in Markdown" value={text.clone()}
                         aria-describedby="lesson-verdict" spellcheck="false" autocapitalize="off"
+                        onclick={oncursor.reform(|_| cursor_line())}
+                        onkeyup={oncursor.reform(|_| cursor_line())}
                         oninput={oninput.reform(|event: InputEvent| browser::event_value(&event))} />
                 </div>
             </div>
@@ -66,7 +70,7 @@ pub fn TextArea(props: &TextAreaProps) -> Html {
                     for problem in &review.problems {
                         <li class={kind(problem)}>
                             <button type="button" class="link"
-                                onclick={let line = problem.line; move |_| go_to(line)}>
+                                onclick={let line = problem.line; oncursor.reform(move |_| { go_to(line); line })}>
                                 {problem.to_string()}
                             </button>
                         </li>
@@ -81,10 +85,19 @@ fn kind(problem: &Problem) -> &'static str {
     if problem.is_error { "error" } else { "advice" }
 }
 
+fn field() -> Option<HtmlTextAreaElement> {
+    browser::element(FIELD)?.dyn_into().ok()
+}
+
+fn cursor_line() -> usize {
+    let Some(field) = field() else { return 1 };
+    let cursor = field.selection_start().ok().flatten().unwrap_or_default() as usize;
+    1 + field.value().encode_utf16().take(cursor).filter(|unit| *unit == u16::from(b'\n')).count()
+}
+
 /// Selects a line and scrolls to it.
 fn go_to(line: usize) {
-    let field = browser::element(FIELD).and_then(|it| it.dyn_into::<HtmlTextAreaElement>().ok());
-    let Some(field) = field else { return };
+    let Some(field) = field() else { return };
     let text = field.value();
     // The browser counts in UTF-16.
     let mut lengths = text.split('\n').map(|line| line.encode_utf16().count() as u32);
