@@ -1,0 +1,215 @@
+// A lecturer's own lesson: written in the page, shared, and opened by a student.
+
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { inflateRawSync } from 'node:zlib';
+import { assert, eventually, project, test } from './support.mjs';
+
+const read = (path) => readFileSync(join(project, path), 'utf8');
+const TEMPLATE = read('src/lesson/template.md');
+const MINE = TEMPLATE.replace('title: Two leaders', 'title: Zwei Anführer');
+const PHONE = { viewport: { width: 390, height: 760 }, hasTouch: true };
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const field = (page) => page.locator('#lesson-markdown');
+const preview = (page) => page.frameLocator('#lesson-preview');
+const reviewed = (page) => page.locator('.write-problems[data-current=true]').waitFor();
+const holds = (page, text) => eventually(async () => assert.equal(await field(page).inputValue(), text));
+
+/** Drops a text as a file, or pastes it. */
+function deliver(page, how, text) {
+  return page.evaluate(([how, text]) => {
+    const data = new DataTransfer();
+    if (how === 'drop') data.items.add(new File([text], 'lesson.md'));
+    else data.setData('text/plain', text);
+    const options = { bubbles: true, cancelable: true, dataTransfer: data, clipboardData: data };
+    document.body.dispatchEvent(new (how === 'drop' ? DragEvent : ClipboardEvent)(how, options));
+  }, [how, text]);
+}
+
+/** Writes a lesson in the editor, and opens the ways to share it. */
+async function share({ open, page }, text) {
+  await open({ hash: '#/write' });
+  await field(page).fill(text);
+  await button(page, 'Share').click();
+  await page.locator('#lesson-link').waitFor();
+}
+
+async function download(page, name) {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+  return readFileSync(await file.path());
+}
+
+function temporaryFolder(t) {
+  const folder = mkdtempSync(join(tmpdir(), 'interleave-'));
+  t.after(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+/** Unpacks a zip file by its central directory. */
+function unzip(zip, folder) {
+  const end = zip.lastIndexOf('PK\x05\x06');
+  for (let at = zip.readUInt32LE(end + 16); at < end; ) {
+    const [name, extra, comment] = [28, 30, 32].map((offset) => zip.readUInt16LE(at + offset));
+    const header = zip.readUInt32LE(at + 42);
+    const start = header + 30 + zip.readUInt16LE(header + 26) + zip.readUInt16LE(header + 28);
+    const bytes = inflateRawSync(zip.subarray(start, start + zip.readUInt32LE(at + 20)));
+    writeFileSync(join(folder, zip.toString('utf8', at + 46, at + 46 + name)), bytes);
+    at += 46 + name + extra + comment;
+  }
+}
+
+async function predict(lesson, choice) {
+  await lesson.getByRole('button', { name: choice }).click();
+  await lesson.locator('#lesson-next.primary').waitFor();
+}
+
+for (const [how, place, hash] of [['drop', 'laboratory', '#/g/raft-first-election'], ['paste', 'home page', '']]) {
+  test(`a lesson opens in the editor by a ${how} on the ${place}`, async ({ open, page }) => {
+    await open({ hash });
+    await deliver(page, how, MINE.replaceAll('\n', '\r\n'));
+    await holds(page, MINE);
+    await preview(page).getByRole('heading', { name: 'Zwei Anführer' }).waitFor();
+    await page.goBack();
+    await page.locator('#app:not(.guided)').waitFor();
+  });
+}
+
+test('the editor names the lines of errors, and loses no draft', async ({ open, page, axe }) => {
+  await open({ hash: '#/write' });
+  await holds(page, TEMPLATE);
+  for (const [right, wrong, marked] of [
+    ['run to: 1.2s', 'run too: 1.2s', 'run too: 1.2s'],
+    ['seed 1', 'sed 1', 'sed 1'],
+    ['fact: count leader = 1', 'fact: count leader = 3', '## One leader'],
+  ]) {
+    const text = MINE.replace(right, wrong);
+    await field(page).fill(text);
+    await reviewed(page);
+    await page.getByRole('button', { name: `line ${text.split('\n').indexOf(marked) + 1}: ` }).click();
+    assert.equal(await field(page).evaluate((it) => it.value.slice(it.selectionStart, it.selectionEnd)), marked);
+    assert.equal(await page.locator('.write-lines .error').textContent(), marked);
+  }
+  assert.deepEqual(await axe({ iframes: false }), []);
+  await button(page, 'Share').click();
+  assert.ok(await button(page, 'One HTML file').isDisabled());
+
+  const draft = await field(page).inputValue();
+  await page.reload();
+  await holds(page, draft);
+  await deliver(page, 'drop', TEMPLATE);
+  await holds(page, TEMPLATE);
+  await page.getByLabel('Earlier drafts').selectOption({ label: 'Zwei Anführer' });
+  await holds(page, draft);
+});
+
+test('on a phone the preview follows the text and the cursor', PHONE, async ({ open, page }) => {
+  await open({ hash: '#/write' });
+  await reviewed(page);
+  await field(page).press('Control+End');
+  await page.keyboard.type('Typed here.');
+  await reviewed(page);
+  await button(page, 'Preview').tap();
+  await preview(page).getByText('Typed here.').waitFor();
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.viewport.width);
+});
+
+test('a copy of our lesson is ours until it is changed', async ({ open, page }) => {
+  await open({ hash: '#/write/who-is-in-charge' });
+  await button(page, 'Share').click();
+  assert.match(await page.locator('#lesson-link').inputValue(), /#\/lesson\/who-is-in-charge$/);
+  await field(page).fill(`${await field(page).inputValue()}\nMine.\n`);
+  await eventually(async () => assert.match(await page.locator('#lesson-link').inputValue(), /#\/l\/1\./));
+});
+
+test('a link opens the lesson for a student, and a damaged one says why not', async (lecturer) => {
+  await share(lecturer, MINE);
+  const { hash } = new URL(await lecturer.page.locator('#lesson-link').inputValue());
+  assert.ok((await lecturer.page.locator('#lesson-frame').inputValue()).includes(`?embed=1${hash}"`));
+  assert.equal(String(await download(lecturer.page, 'Markdown')), MINE);
+
+  const { open, page, axe } = await lecturer.fresh();
+  await open({ hash: `${hash.slice(0, 70)}%20${hash.slice(70)}).` });
+  await page.getByText('Not an Interleave lesson').waitFor();
+  assert.doesNotMatch(await page.locator('body').innerText(), /waits at least|Write a lesson/);
+  assert.deepEqual(await axe(), []);
+  await predict(page, 'They keep their leader');
+  const keys = await page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('interleave.')));
+  assert.ok(keys.length > 0 && keys.every((key) => key.includes('.own.')), String(keys));
+
+  await open({ hash: hash.slice(0, -20) });
+  await page.getByText('the link is cut off').waitFor();
+});
+
+test('hostile text stays text, also in one file from a disk', async (lecturer) => {
+  const markup = '</title></script><img src=x onerror=document.title=1><script>document.title=1</script>';
+  const text = TEMPLATE.replace('Two leaders', markup)
+    .replace('Three servers', `${markup} [a](javascript:document.title=1) ![b](picture.png) Three servers`)
+    .replace('They keep', `${markup} They keep`)
+    .replace('What do the', `a ${markup} What do the`);
+  await share(lecturer, text);
+  const file = join(temporaryFolder(lecturer.t), 'lesson.html');
+  writeFileSync(file, await download(lecturer.page, 'One HTML file'));
+
+  // The fixture takes a file for another origin.
+  const context = await lecturer.context.browser().newContext({ offline: true });
+  lecturer.t.after(() => context.close());
+  const page = await context.newPage();
+  page.setDefaultTimeout(60_000);
+  const requests = [];
+  page.on('request', (request) => /^(data|blob):/.test(request.url()) || requests.push(request.url()));
+  await page.goto(pathToFileURL(file).href);
+  await page.getByText('Not an Interleave lesson').waitFor();
+  assert.equal(await page.locator('.lesson h1').textContent(), markup);
+  const links = await page.locator('.lesson-body a').evaluateAll((all) => all.map((a) => [a.text, a.target, a.rel]));
+  assert.deepEqual(links, [['b', '_blank', 'noopener noreferrer']]);
+  await predict(page, 'They keep their leader');
+  assert.equal(await page.locator('.lesson :is(img, script)').count(), 0);
+  assert.equal(await page.title(), markup);
+  assert.deepEqual(requests, [pathToFileURL(file).href]);
+});
+
+test('the SCORM package reports completion and score to scorm-again', async (lecturer) => {
+  await share(lecturer, MINE);
+  const folder = temporaryFolder(lecturer.t);
+  unzip(await download(lecturer.page, 'SCORM 1.2 package'), folder);
+  const [, launch] = readFileSync(join(folder, 'imsmanifest.xml'), 'utf8').match(/scormtype="sco" href="(.+?)"/);
+  writeFileSync(join(folder, 'runtime.js'), read('node_modules/scorm-again/dist/scorm12.js'));
+  writeFileSync(join(folder, 'platform.html'), `<!doctype html><link rel="icon" href="data:,">
+    <script src="runtime.js"></script>
+    <script>
+      API = new Scorm12API({ logLevel: 4 });
+      API.loadFromJSON({ cmi: { core: { student_id: location.search.slice(1) } } });
+    </script>
+    <iframe src="${launch}" width="1200" height="680"></iframe>`);
+
+  const { page, context, server } = await lecturer.fresh();
+  await context.route('**/package/*', (route) => {
+    route.fulfill({ path: join(folder, new URL(route.request().url()).pathname.split('/').at(-1)) });
+  });
+  const lesson = page.frameLocator('iframe');
+  const reports = (expected) => eventually(async () => {
+    const core = await page.evaluate(() => {
+      const { lesson_status: status, score } = globalThis.API.cmi.core;
+      return [status, score.raw, score.min, score.max];
+    });
+    assert.deepEqual(core, expected);
+  });
+
+  await page.goto(`${server.root}package/platform.html?alice`);
+  await predict(lesson, 'They keep their leader');
+  await reports(['incomplete', '50', '0', '100']);
+  await lesson.locator('#lesson-next').click();
+  await button(lesson, 'Cut off the leader').click();
+  await button(lesson, 'Wait a second').click();
+  await reports(['completed', '100', '0', '100']);
+  await page.locator('iframe').evaluate((frame) => (frame.src = 'about:blank'));
+  await page.waitForFunction(() => globalThis.API.isTerminated());
+
+  // The next student at the same browser begins anew.
+  await page.goto(`${server.root}package/platform.html?bob`);
+  await predict(lesson, 'They start an election');
+  await reports(['incomplete', '0', '0', '100']);
+});
