@@ -16,7 +16,6 @@ const PARTS: &[(&str, &str)] = &[
     ("command-line", include_str!("../../docs/command-line.md")),
     ("client-histories", include_str!("../../docs/client-histories.md")),
     ("traces", include_str!("../../docs/traces.md")),
-    ("lessons", include_str!("../../docs/lessons.md")),
 ];
 
 /// Returns a page for each part.
