@@ -120,7 +120,7 @@ test('a picture of a Chinese scenario has its title as its name, and the whole c
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as PNG' }).click()]);
   assert.equal(download.suggestedFilename(), '写入-成功.png');
-  const lines = (await page.evaluate(() => globalThis.painted)).filter(({ text }) => text.length > 10 && caption.includes(text));
+  const lines = (await page.evaluate(() => globalThis.painted)).filter(({ text }) => text && caption.includes(text));
   assert.equal(lines.map(({ text }) => text).join(''), caption);
   assert.ok(lines.every(({ right }) => right <= 960), JSON.stringify(lines));
 });

@@ -219,6 +219,8 @@ fn on_key(store: &Store, event: &KeyboardEvent, context: Context, count: usize) 
         "Home" => Some(0),
         "End" => Some(count - 1),
         "Escape" | "Tab" => None,
+        // A shortcut of the page may close the menu, and the focus must not go with it.
+        key if key != " " && key.len() == 1 => return restore_focus(store, context),
         _ => return,
     };
     event.prevent_default();
