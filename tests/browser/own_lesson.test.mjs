@@ -146,7 +146,7 @@ test('a link opens the lesson for a student, and a damaged one says why not', as
 test('hostile text stays text, also in one file from a disk', async (lecturer) => {
   const markup = '</title></script><img src=x onerror=document.title=1><script>document.title=1</script>';
   const text = TEMPLATE.replace('Two leaders', markup)
-    .replace('Three servers', `${markup} [a](javascript:document.title=1) ![b](picture.png) Three servers`)
+    .replace('Three servers', `Text ${markup} [a](javascript:document.title=1) ![b](picture.png) Three servers`)
     .replace('They keep', `${markup} They keep`)
     .replace('What do the', `a ${markup} What do the`);
   await share(lecturer, text);
