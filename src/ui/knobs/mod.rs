@@ -75,7 +75,7 @@ fn Knob(props: &KnobProps) -> Html {
             <input type="range" name={param} aria-label={label} min="0"
                 max={(texts.len() - 1).to_string()}
                 value={shown.to_string()} aria-valuetext={texts[shown].clone()} {oninput} {onchange} />
-            <b aria-hidden="true" style={format!("min-width:{width}ch")}>{&texts[shown]}</b>
+            <b aria-hidden="true" style={format!("--widest:{width}ch")}>{&texts[shown]}</b>
         </label>
     }
 }
