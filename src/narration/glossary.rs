@@ -20,6 +20,9 @@ pub struct Term {
     pub families: &'static [Family],
 }
 
+/// The name of [`Term`] in the parts that serve all protocols, where a term would be Raft's.
+pub type Definition = Term;
+
 impl Term {
     /// True if texts of a family use the word in this sense.
     pub fn is_of(&self, family: Family) -> bool {

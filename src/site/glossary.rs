@@ -7,27 +7,28 @@ use maud::{Markup, html};
 use super::lesson;
 use super::pages::{Page, header};
 use crate::lesson::{Lesson, Task};
-use crate::narration::glossary::{TERMS, Term};
+use crate::narration::glossary::{self, Definition};
 
 const PATH: &str = "glossary/";
 
 /// The meanings of each word, by its anchor.
-type Words = BTreeMap<String, Vec<&'static Term>>;
+type Words = BTreeMap<String, Vec<&'static Definition>>;
 
 /// Returns the address of a term, from the root of the site.
-pub fn address(term: &Term) -> String {
-    format!("{PATH}#{}", anchor(term))
+pub fn address(meaning: &Definition) -> String {
+    format!("{PATH}#{}", anchor(meaning))
 }
 
 /// Returns the page.
 pub fn page(lessons: &[Lesson]) -> Page {
     let mut letters: BTreeMap<String, Words> = BTreeMap::new();
-    for term in TERMS {
-        let letter = term.name.chars().take(1).flat_map(char::to_uppercase).collect();
-        letters.entry(letter).or_default().entry(anchor(term)).or_default().push(term);
+    for meaning in glossary::all() {
+        let letter = meaning.name.chars().take(1).flat_map(char::to_uppercase).collect();
+        letters.entry(letter).or_default().entry(anchor(meaning)).or_default().push(meaning);
     }
 
-    let description = "The terms of distributed systems, each in one or two plain sentences.";
+    let description =
+        "The vocabulary of distributed systems, each word in one or two plain sentences.";
     let before = html! {
         (header("../", html! {}))
         main.text-page.glossary {
@@ -56,18 +57,18 @@ pub fn page(lessons: &[Lesson]) -> Page {
 }
 
 /// Returns a word with its meanings. If there are several, each names the families that use it.
-fn word(anchor: &str, meanings: &[&Term], lessons: &[Lesson]) -> Markup {
+fn word(anchor: &str, meanings: &[&Definition], lessons: &[Lesson]) -> Markup {
     html! {
         div id=(anchor) {
             dt { a href={ "#" (anchor) } { (meanings[0].name) } }
-            @for term in meanings {
+            @for meaning in meanings {
                 dd {
-                    @if meanings.len() > 1 && !term.families.is_empty() {
-                        @let families = Vec::from_iter(term.families.iter().map(|it| it.title()));
+                    @if meanings.len() > 1 && !meaning.families.is_empty() {
+                        @let families = Vec::from_iter(meaning.families.iter().map(|it| it.title()));
                         small { (families.join(" · ")) }
                     }
-                    (term.definition)
-                    @if let Some(known) = lessons.iter().find(|it| introduces(it, term)) {
+                    (meaning.definition)
+                    @if let Some(known) = lessons.iter().find(|it| introduces(it, meaning)) {
                         small {
                             "Lesson: " a href={ "../" (lesson::address(known)) } { (known.title) }
                         }
@@ -79,8 +80,8 @@ fn word(anchor: &str, meanings: &[&Term], lessons: &[Lesson]) -> Markup {
 }
 
 /// Returns true if a lesson writes the term in italics.
-fn introduces(lesson: &Lesson, term: &Term) -> bool {
-    let definition = html! { (term.definition) }.into_string();
+fn introduces(lesson: &Lesson, meaning: &Definition) -> bool {
+    let definition = html! { (meaning.definition) }.into_string();
     let texts = lesson.steps.iter().flat_map(|step| match &step.task {
         Task::Predict(prediction) => vec![&step.html, &prediction.why],
         Task::Exercise(exercise) => vec![&step.html, &exercise.why],
@@ -91,6 +92,6 @@ fn introduces(lesson: &Lesson, term: &Term) -> bool {
     marked.any(|(inside, _)| inside.contains(&definition))
 }
 
-fn anchor(term: &Term) -> String {
-    term.name.to_lowercase().replace(' ', "-")
+fn anchor(meaning: &Definition) -> String {
+    meaning.name.to_lowercase().replace(' ', "-")
 }
