@@ -7,10 +7,12 @@ mod anomalies;
 mod bench;
 mod check;
 mod completions;
+mod csv;
 mod draw;
 mod explore;
 mod export;
 mod fuzz;
+mod grade;
 mod history;
 mod import;
 mod input;
@@ -60,6 +62,7 @@ enum Command {
     Anomalies(anomalies::Options),
     Link(link::LinkOptions),
     Open(link::OpenOptions),
+    Grade(grade::Options),
     History(history::Options),
     Bench(bench::Options),
     Placement(placement::Options),
@@ -136,6 +139,7 @@ impl Command {
             Command::Anomalies(options) => anomalies::run(options, out),
             Command::Link(options) => link::link(options, out),
             Command::Open(options) => link::open(options, out),
+            Command::Grade(options) => grade::run(options, out),
             Command::History(options) => history::run(options, out),
             Command::Bench(options) => bench::run(options, out),
             Command::Placement(options) => placement::run(options, out),
@@ -154,6 +158,7 @@ impl Command {
             | Command::Run(_)
             | Command::Link(_)
             | Command::Open(_)
+            | Command::Grade(_)
             | Command::Completions(_) => Some(0),
             Command::Import(_)
             | Command::Check(_)

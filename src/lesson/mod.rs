@@ -8,6 +8,8 @@
 pub mod attempt;
 pub mod definitions;
 pub mod export;
+pub mod grade;
+pub mod hand_in;
 pub mod judge;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod library;

@@ -60,7 +60,9 @@ test('eight figures show their title and poster, and request no frames', WIDE,
       await figure.scrollIntoViewIfNeeded();
       const app = figure.contentFrame().locator('#app[data-status=paused]');
       await app.waitFor();
-      assert.notEqual(await app.getAttribute('data-step'), '0');
+      // The poster of a scenario that opens with a question is that question.
+      const caption = await figure.contentFrame().locator('#narration').innerText();
+      assert.equal(await app.getAttribute('data-time') === '0', caption.includes('?'), caption);
       assert.ok((await figure.contentFrame().getByRole('heading', { level: 1 }).innerText()).length > 3);
       await figure.contentFrame().getByRole('button', { name: 'Play' }).waitFor();
       frames.push(await (await figure.elementHandle()).contentFrame());

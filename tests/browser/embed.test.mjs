@@ -474,7 +474,8 @@ test('a lesson in a frame reports the outcome of its tasks', { sandbox: FRAMES.o
   await open({ path: 'lessons/who-is-in-charge/', query: 'api=1', hash: '' });
   assert.equal((await ask(fixture, { type: 'hello' })).type, 'ready');
   const choices = app().locator('.predict .choice');
-  await app().locator('#lesson-next').click();
+  const { steps } = JSON.parse(await app().locator('#lesson').textContent());
+  await app().locator('.lesson-steps button').nth(steps.findIndex((step) => step.task.Predict)).click();
   await choices.first().click();
   await button(app, 'Show the result now').click();
   const outcome = await waitForMessage(fixture, 'outcome');
@@ -483,4 +484,8 @@ test('a lesson in a frame reports the outcome of its tasks', { sandbox: FRAMES.o
   assert.ok(current.startsWith(`Step ${outcome.step} of `), current);
   const verdict = await app().locator('.predict [role=status] strong').innerText();
   assert.equal(outcome.right, verdict.startsWith('Correct'));
+  assert.deepEqual([outcome.answerText, outcome.attempts, outcome.hints, outcome.shown],
+    [await choices.first().innerText(), 1, 0, false]);
+  const { Choices: written } = steps[outcome.step - 1].task.Predict.answers;
+  assert.equal(outcome.answer, written?.findIndex(({ text }) => text === outcome.answerText) ?? 0);
 });

@@ -63,9 +63,9 @@ const CHECKS = {
         await waitForText(browser, '.predict [role=status] strong', /^(Correct|Not quite)/);
       }
       if (task.Exercise) {
-        for (let hint = 0; hint < task.Exercise.hints.length; hint += 1) await press(browser, '#lesson-hint');
+        for (let hint = 0; hint <= task.Exercise.hints.length; hint += 1) await press(browser, '#lesson-hint');
         await press(browser, '#lesson-solution');
-        await waitForText(browser, '#lesson-step', /Done\./);
+        await waitForText(browser, '#lesson-step', /That is the way\./);
       }
       if (place < steps.length - 1) await press(browser, '#lesson-next');
     }

@@ -15,6 +15,7 @@ mod diagram;
 mod expected;
 mod explore;
 mod hermitage;
+mod homework;
 mod imports;
 mod isolation_histories;
 mod isolation_levels;

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::Lab;
 use super::turns::Turns;
+use crate::lesson::hand_in;
 use crate::player::analysis::{Analysis, Analyzer};
 use crate::player::command::Presentation;
 use crate::player::effect::Effect;
@@ -18,7 +19,10 @@ impl Lab {
         let opened = match opened {
             Ok(opened) => opened,
             Err(broken) => {
-                let message = broken.problems.first().map(|line| line.to_string());
+                // The dialog shows a result link as what it is, and not as an error.
+                let problem =
+                    broken.problems.first().filter(|_| !broken.text.contains(hand_in::PREFIX));
+                let message = problem.map(|line| line.to_string());
                 self.shell.broken = Some(Rc::new(broken));
                 self.shell.dialog = Some(Dialog::Repair);
                 self.effects.push(Effect::NotOpened);

@@ -13,6 +13,7 @@ use crate::ui::actions::partition::Partition;
 use crate::ui::components::modal::Modal;
 use crate::ui::find::Find;
 use crate::ui::help::Help;
+use crate::ui::lesson::hand_in;
 use crate::ui::library::Library;
 use crate::ui::share::{Format, Share};
 use crate::ui::state::store::{View, use_store};
@@ -63,6 +64,10 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             None => return Html::default(),
         },
         Dialog::Repair => match &shell.broken {
+            // A result link opens no run, and has nothing to repair.
+            Some(broken) if let Some(summary) = hand_in::summary(&broken.text) => {
+                (title("Result of a lesson"), false, summary)
+            }
             Some(broken) => {
                 let body = html! { <Repair broken={broken.clone()} {edit} /> };
                 (title(broken.title), true, body)

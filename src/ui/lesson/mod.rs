@@ -1,6 +1,7 @@
 //! A lesson next to the stage, one step at a time. The engine checks predictions and exercises.
 
 mod bookmark;
+pub mod hand_in;
 mod task;
 mod visit;
 
@@ -45,6 +46,7 @@ pub struct LessonPaneProps {
 pub fn LessonPane(props: &LessonPaneProps) -> Html {
     let visit = use_visit(props);
     use_attention(&visit);
+    let note = use_state(|| "");
 
     let progress = visit.progress();
     let (lesson, step, place) = (progress.lesson(), progress.step(), progress.place());
@@ -78,6 +80,9 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
                     </details>
                 }
                 {task::view(&visit)}
+                if progress.is_last() && !progress.results().records.is_empty() {
+                    {hand_in::form(&visit, &note)}
+                }
             </div>
             <nav class="lesson-nav" aria-label="Lesson">
                 if place > 0 {
