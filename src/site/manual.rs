@@ -11,6 +11,7 @@ use super::pages::{Page, header};
 const PARTS: &[(&str, &str)] = &[
     ("scenario-format", include_str!("../../docs/scenario-format.md")),
     ("lessons", include_str!("../../docs/lessons.md")),
+    ("homework", include_str!("../../docs/homework.md")),
     ("embedding", include_str!("../../docs/embedding.md")),
     ("hosting", include_str!("../../docs/hosting.md")),
     ("command-line", include_str!("../../docs/command-line.md")),

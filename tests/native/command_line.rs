@@ -219,6 +219,7 @@ mod in_a_shell {
         let folder = empty_folder("examples");
         fs::create_dir(folder.join("homework")).expect("a folder");
         fs::write(folder.join("homework/a.scenario"), "interleave 1\nping\n").expect("a file");
+        fs::write(folder.join("my-lesson.md"), interleave::lesson::own::TEMPLATE).expect("a file");
         let history = project("tests/recordings/failed-cas.edn");
         fs::copy(history, folder.join("history.edn")).expect("a file");
 
