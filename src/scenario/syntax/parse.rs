@@ -422,9 +422,10 @@ impl Reader {
     /// The words that may begin a line here, given the lines before it.
     fn starts(&self, known: Option<ActionContext>) -> Vec<String> {
         let free = |word: &str| {
-            !self.seen.contains_key(word)
-                && !(word == "beside" && self.manual)
-                && !(word == "clients" && known.is_some_and(|known| known.names.clients == 0))
+            let is_taken = self.seen.contains_key(word)
+                || word == "beside" && self.manual
+                || word == "clients" && known.is_some_and(|known| known.names.clients == 0);
+            !is_taken
         };
         let keywords = KEYWORDS.iter().filter(|word| free(word) && **word != "interleave");
         let lanes = LANES.iter().filter(|_| self.paired);

@@ -29,16 +29,18 @@ pub fn is_here() -> bool {
     browser::root_attribute_is("data-place", "home")
 }
 
-/// Opens the scenario of the home page, if this is the home page.
+/// Opens the scenario at the moment of the document's picture, if this is the home page.
 pub fn open() -> Option<Opened> {
-    source::open_text(&hero().filter(|_| is_here())?.scenario).ok()
+    let hero = hero().filter(|_| is_here())?;
+    let mut opened = source::open_text(&hero.scenario).ok()?;
+    opened.tree.session_mut().run_to(hero.at, u64::MAX);
+    Some(opened)
 }
 
 /// Goes on from the picture that the document has shown, unless the reader prefers reduced motion.
 /// A press on the document's button is carried out.
 pub fn start(store: &Store, reduced_motion: bool) {
     let Some(hero) = hero().filter(|_| is_here()) else { return };
-    store.send(Command::SeekTime(hero.at));
     store.send(Command::Speed(hero.speed));
     if browser::root_attribute_is("data-invited", "1") {
         accept(store);
