@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use maud::{Markup, PreEscaped, html};
 
-use super::course;
 use super::pages::{Page, header};
 use super::scenario::drawn;
 use crate::draw::Drawing;
@@ -17,12 +16,12 @@ pub fn address(lesson: &Lesson) -> String {
     format!("lessons/{}/", lesson.id)
 }
 
-/// Returns the page of a lesson.
-pub fn page(lesson: &Lesson) -> Page {
+/// Returns the page of a lesson, whose header shows its `place` in the course.
+pub fn page(lesson: &Lesson, place: Markup) -> Page {
     // Escaped, so that no text can end the script element.
     let json = serde_json::to_string(lesson).unwrap_or_default().replace('<', "\\u003c");
     let before = html! {
-        (header("./", course::place(lesson)))
+        (header("./", place))
         script #lesson type="application/json" { (PreEscaped(json)) }
     };
     let after = html! {

@@ -38,7 +38,7 @@ pub fn generate(folder: &Path, url: Option<&str>) -> Result<usize, String> {
     let url = url.map(|url| url.trim_end_matches('/'));
 
     let mut pages = vec![home::page(&lessons), glossary::page(&lessons)];
-    pages.extend(parallel::map(&lessons, lesson::page));
+    pages.extend(parallel::map(&lessons, |lesson| lesson::page(lesson, course::place(lesson))));
     let systems = parallel::map(CATALOG, |entry| system::page(entry, &lessons));
     let scenarios = parallel::map(crate::scenario::library::all(), scenario::page);
     for page in systems.into_iter().chain(scenarios) {

@@ -85,11 +85,13 @@ fn is_general_word(kind: &str, word: &str) -> bool {
 /// check what the words do.
 fn is_in_page(kind: &str, word: &str) -> bool {
     let files: &[&str] = match kind {
-        "parameter" => &["state/query.rs"],
-        "message" => &["host/message.rs", "host/mod.rs", "host/requests.rs", "host/updates.rs"],
+        "parameter" => &["player/query.rs"],
+        "message" => {
+            &["ui/host/message.rs", "ui/host/mod.rs", "ui/host/requests.rs", "ui/host/updates.rs"]
+        }
         _ => panic!("`{kind}` is not a kind of word"),
     };
-    files.iter().any(|file| read(&format!("src/ui/{file}")).contains(&quoted(word)))
+    files.iter().any(|file| read(&format!("src/{file}")).contains(&quoted(word)))
 }
 
 fn interleave<'a>(args: impl IntoIterator<Item = &'a str>) -> String {
