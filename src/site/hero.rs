@@ -17,7 +17,7 @@ const START: Time = 1_000 * MILLISECOND;
 /// Virtual seconds per second: a message takes about half a second.
 const SPEED: f64 = 0.05;
 /// The classes and sizes of the stage on a wide page and on a phone.
-const STAGES: [(&str, (f64, f64)); 2] = [("wide", (666.0, 470.0)), ("narrow", (356.0, 400.0))];
+const STAGES: [(&str, (f64, f64)); 2] = [("wide", (666.0, 470.0)), ("narrow", (372.0, 378.0))];
 
 /// Returns what the program needs to run the cluster.
 pub fn data() -> Markup {
