@@ -66,7 +66,12 @@ pub const PARAMS: &[Param] = &[
         "all; timeline,narration with embed",
         Kind::Free,
     ),
-    param("poster", "a time, such as 1.2s", "the moment that shows the scenario best", Kind::Free),
+    param(
+        "poster",
+        "a time, such as 1.2s",
+        "the opening question, or the moment that shows the scenario best",
+        Kind::Free,
+    ),
     param("try", "actions, such as crash n1", "suggested actions", Kind::Free),
     param("autoplay", FLAG, "0 for frames and links, otherwise 1", Kind::Flag),
     param("speed", "0.01 to 100", "narrated; 0.1 without captions", SPEED),

@@ -189,3 +189,28 @@ test('trying a link again keeps the work since its failure in the history', asyn
   await page.getByRole('heading', { level: 1, name: 'Electing the first leader' }).waitFor();
   assert.equal(await page.locator('#script-text').inputValue(), draft);
 });
+
+test('the dialogs arrive later, and the page keeps its elements and the focus', async ({ page, server }) => {
+  let release;
+  const held = new Promise((done) => { release = done; });
+  await page.route('**/split_panels.wasm', async (route) => {
+    await held;
+    await route.continue();
+  });
+  await page.goto(`${server.root}#/g/raft-first-election&t=0s`);
+  await page.locator('#app[data-loading] #play').focus();
+  release();
+  await page.locator('#app:not([data-loading])').waitFor();
+  assert.equal(await page.evaluate(() => document.activeElement.id), 'play');
+});
+
+test('dialogs that could not be loaded can be tried again', async ({ page, server, expectProblem }) => {
+  expectProblem(/split_panels\.wasm|ERR_FAILED/);
+  await page.route('**/split_panels.wasm', (route) => route.abort());
+  await page.goto(`${server.root}#/g/raft-first-election&t=0s`);
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.locator('.notice').getByText('Could not load this part of the page.').waitFor();
+  await page.unroute('**/split_panels.wasm');
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await page.getByRole('dialog', { name: 'Share' }).waitFor();
+});

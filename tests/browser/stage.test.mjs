@@ -1,6 +1,7 @@
 // The stage: positions of nodes, zoom, partitions, quorums and changes. Everything that can be
 // dragged also works by click and by key.
 
+import { library } from './site.mjs';
 import { waitForAddress, waitForFrames } from './clock.mjs';
 import { assert, eventually, inspect, more, test } from './support.mjs';
 
@@ -216,7 +217,9 @@ test('ring, row and tiers, by button and by address', DESK, async ({ open, app }
 
 test('servers as rows: logs are aligned, and a server is dragged to another row', DESK,
   async ({ open, app, page }) => {
-    await open({ hash: '#/g/raft-minority-leader&t=900ms', query: 'layout=rows' });
+    const [, source] = library().find(([id]) => id === 'raft-minority-leader');
+    const withRows = `${source.replace(/^stage .*\n/m, '')}stage rows\n`;
+    await open({ hash: `#/text/${encodeURIComponent(withRows)}&t=900ms` });
     const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
     const rows = await places(app, servers);
     assert.ok(rows.every(({ x, y }, row) => near({ x, y }, { x: rows[0].x, y })
@@ -377,6 +380,7 @@ test('a partition is drawn with the pointer and becomes a line of the script', D
     assert.equal(await app().locator('.stroke').count(), 0);
     assert.deepEqual(await app().locator('.side-name').allTextContents(), ['3 of 5 servers', '2 of 5 servers']);
     // The text alternative shows the same sides.
+    await inspect(app);
     await app().getByText('side 2: n3 n4').waitFor();
     const strays = () => app().locator('.rifts').evaluate((rifts) => {
       const sides = [...rifts.querySelectorAll('.side')];

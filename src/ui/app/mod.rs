@@ -140,7 +140,10 @@ pub fn App(props: &AppProps) -> Html {
                     </section>
                 }
                 <ProgressBar progress={shell.progress.clone()} />
-                {deferred::get().map(|later| (later.dialog)(throttled.clone(), shell.clone()))}
+                // With `if`, the number of children stays, and Yew keeps the elements before it.
+                if let Some(later) = deferred::get() {
+                    {(later.dialog)(throttled.clone(), shell.clone())}
+                }
                 <p class="sr" role="status" aria-live="polite" id="spoken">
                     {shell.announcement.clone()}
                 </p>
