@@ -205,7 +205,8 @@ test('the dialogs arrive later, and the page keeps its elements and the focus', 
 });
 
 test('dialogs that could not be loaded can be tried again', async ({ page, server, expectProblem }) => {
-  expectProblem(/split_panels\.wasm|ERR_FAILED/);
+  expectProblem(/split_panels\.wasm: net::ERR_FAILED/);
+  expectProblem(/console: /);
   await page.route('**/split_panels.wasm', (route) => route.abort());
   await page.goto(`${server.root}#/g/raft-first-election&t=0s`);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
