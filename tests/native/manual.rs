@@ -253,9 +253,15 @@ fn links_to_scenarios_and_lessons_open() {
             // The others only show the form of a link.
             links.filter(|link| !link.contains(['<', '…']) && !link.ends_with('/')).collect()
         },
-        |_, text| match link::decode(text).map_err(|error| error.to_string())?.target {
-            Target::Lesson(id) => demand(is_lesson(&id), "no such lesson"),
-            _ => link::open(text).map(drop).map_err(|error| error.to_string()),
+        |_, text| {
+            if let Some(rest) = text.strip_prefix("#/write") {
+                let id = rest.trim_start_matches('/');
+                return demand(["", "ID"].contains(&id) || is_lesson(id), "no such lesson");
+            }
+            match link::decode(text).map_err(|error| error.to_string())?.target {
+                Target::Lesson(id) => demand(is_lesson(&id), "no such lesson"),
+                _ => link::open(text).map(drop).map_err(|error| error.to_string()),
+            }
         },
     );
 }
