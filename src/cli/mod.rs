@@ -148,7 +148,7 @@ impl Command {
         }
     }
 
-    /// The exit code if nobody reads the output any more. A check that was cut short must not look
+    /// The exit code after the output pipe has closed. A check that was cut short must not look
     /// as if it had passed. `None` for a command that writes files, and therefore goes on.
     fn code_if_unread(&self) -> Option<i32> {
         match self {

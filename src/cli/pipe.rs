@@ -1,4 +1,4 @@
-//! Ends the program when nobody reads its output any more, as in `interleave fuzz all | head -1`.
+//! Ends the program when its output pipe closes, as in `interleave fuzz all | head -1`.
 
 use std::sync::{Once, OnceLock};
 use std::time::Duration;

@@ -43,7 +43,7 @@ pub fn answer(mut grammar: Command, args: &[OsString], error: &Error) -> Result<
     let Some(command) = named(&grammar, args) else {
         return Err(wrong_command(&grammar, args, error));
     };
-    // Whoever adds `--help` to a wrong line wants to know what is right.
+    // `--help` shows the help even if the rest of the line is wrong.
     if args.iter().any(|arg| arg == "--help" || arg == "-h") {
         return Ok(command.clone().render_help().to_string());
     }

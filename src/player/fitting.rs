@@ -33,8 +33,8 @@ impl Fitting {
     pub fn after(&self, scene: &Scene) -> Option<Fitting> {
         let clusters = [0, 1].map(|lane| {
             let shown = if lane == scene.lane { Some(scene) } else { scene.beside.as_deref() };
-            let nobody = || Cluster::plain(NodeNames { servers: 0, clients: 0 });
-            shown.map_or_else(nobody, |shown| Cluster::new(shown, &self.needs[lane]))
+            let empty = || Cluster::plain(NodeNames { servers: 0, clients: 0 });
+            shown.map_or_else(empty, |shown| Cluster::new(shown, &self.needs[lane]))
         });
         (clusters != self.clusters).then(|| Fitting { clusters, ..self.clone() })
     }

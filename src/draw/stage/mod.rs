@@ -125,8 +125,8 @@ pub fn arrange(
         (true, frame) => Layout::of(cluster, frame, arrangement),
         // Without a network, the faults have a line of their own.
         (false, _) => {
-            let nobody = Cluster::plain(NodeNames { servers: 0, clients: 0 });
-            Layout::of(&nobody, divided(true).1, arrangement)
+            let empty = Cluster::plain(NodeNames { servers: 0, clients: 0 });
+            Layout::of(&empty, divided(true).1, arrangement)
         }
     }
 }
