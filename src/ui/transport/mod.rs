@@ -102,7 +102,8 @@ fn Speed(props: &SpeedProps) -> Html {
             match list.value() {
                 value if value == NARRATED => store.send(Command::Narrate),
                 value => {
-                    value.parse().into_iter().for_each(|speed| store.send(Command::Speed(speed)))
+                    let chosen = SPEEDS.iter().find(|(name, _)| *name == value);
+                    chosen.into_iter().for_each(|(_, speed)| store.send(Command::Speed(*speed)))
                 }
             }
         }
