@@ -10,11 +10,16 @@ const ANNOUNCE_EVERY_MS: f64 = 2_000.0;
 /// The minimum time between two updates of the progress of a seek, in milliseconds.
 const PROGRESS_EVERY_MS: f64 = 100.0;
 
+/// A frame with this many events is dense.
+const DENSE: u64 = 32;
+
 /// What has changed in a frame.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Frame {
     /// There is a new scene.
     pub moved: bool,
+    /// The run plays so many events in a frame that nobody can read the cards of each.
+    pub is_dense: bool,
     /// The page around the run has changed.
     pub noted: bool,
     /// The picture may be painted.
@@ -33,6 +38,7 @@ impl Lab {
         if !sought {
             self.make_room();
         }
+        let events = self.player.event_count();
         let mut advance = self.player.advance(dt_ms);
         advance.changed |= self.take_turns();
         if self.player.seeking() {
@@ -59,6 +65,7 @@ impl Lab {
         let is_checking = self.analyzer.is_checking();
         Frame {
             moved: advance.changed,
+            is_dense: playing && !sought && self.player.event_count() >= events + DENSE,
             noted: is_checking && self.advance_check(),
             // With reduced motion, the stage shows one state after the other without movement.
             paints: advance.changed || !playing || !self.shell.reduced_motion,

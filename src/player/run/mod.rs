@@ -464,7 +464,7 @@ impl Player {
     }
 
     /// The number of events so far, in both runs together.
-    pub(super) fn event_count(&self) -> u64 {
+    pub(in crate::player) fn event_count(&self) -> u64 {
         let beside = self.session().beside().map_or(0, |run| run.step_count());
         self.session().step_count() + beside
     }

@@ -17,6 +17,8 @@ pub(super) struct Screen {
     colours: Cell<u32>,
     /// Whether the next frame must draw the stage.
     stale: Cell<bool>,
+    /// True if the last frame has left its changes for this one to publish.
+    has_skipped: Cell<bool>,
     /// True while the page is hidden.
     hidden: Cell<bool>,
 }
@@ -92,9 +94,14 @@ impl Store {
     /// Executes a frame. Returns true if another one is needed.
     fn tick(&self, dt: f64) -> bool {
         let frame = self.0.lab.borrow_mut().advance(dt);
-        if frame.moved || frame.noted {
+        // Of dense frames, each paints the messages, but only every second one renders the rest.
+        let is_owed = self.0.screen.has_skipped.take();
+        if frame.moved || frame.noted || is_owed {
             self.update_model(false);
-            self.publish();
+            match frame.is_dense && !is_owed {
+                true => self.0.screen.has_skipped.set(true),
+                false => self.publish(),
+            }
         }
         if frame.moved {
             self.save_hash();
