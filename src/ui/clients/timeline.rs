@@ -1,4 +1,5 @@
 //! The timeline of the calls: time runs down, with a lane for each client and a bar for each call.
+//! The users of a load call at the same time, so their client gets as many lanes as they need.
 //!
 //! It is not to scale: long waits are shortened and short ones stretched, so that every bar can be
 //! read and clicked. The order of calls and answers is kept, because only that counts.
@@ -31,17 +32,13 @@ pub fn timeline(
 ) -> Html {
     let calls = &history.calls[first..];
     let axis = Axis::new(store, view, calls);
-    let mut clients: Vec<NodeId> = view.names.clients().collect();
-    clients.retain(|client| calls.iter().any(|call| call.client == *client));
+    let (clients, lane_of) = lanes(view, calls);
     let lanes = clients.len().max(1);
-    let left = |call: &Call| {
-        let lane = clients.iter().position(|client| *client == call.client).unwrap_or(0);
-        lane as f64 * 100.0 / lanes as f64
-    };
-    let place = |call: &Call| {
+    let left = |at: usize| lane_of[at - first] as f64 * 100.0 / lanes as f64;
+    let place = |at: usize, call: &Call| {
         let (top, bottom) = span(&axis, call);
         let height = (bottom - top).max(GAP.0);
-        format!("top:{:.1}px;height:{:.1}px;left:{:.1}%", top, height, left(call))
+        format!("top:{:.1}px;height:{:.1}px;left:{:.1}%", top, height, left(at))
     };
     html! {
         <div class="chart" role="group" aria-label="Timeline of calls"
@@ -57,10 +54,10 @@ pub fn timeline(
                 }
                 <div class="field">
                     for (at, call) in history.calls.iter().enumerate().skip(first) {
-                        {bar(store, view, (at, call), findings[at], selected, place(call))}
+                        {bar(store, view, (at, call), findings[at], selected, place(at, call))}
                         if let Finding::Effect(number, step) = findings[at] {
                             <b class="point" aria-hidden="true" style={format!("top:{:.1}px;left:{:.1}%",
-                                effect(&axis, history, call, step), left(call))}>
+                                effect(&axis, history, call, step), left(at))}>
                                 {number}
                             </b>
                         }
@@ -72,6 +69,25 @@ pub fn timeline(
             </div>
         </div>
     }
+}
+
+/// Returns the client of each lane, and the lane of each call. The calls are in the order of their times.
+fn lanes(view: &Scene, calls: &[Call]) -> (Vec<NodeId>, Vec<usize>) {
+    let (mut clients, mut lane_of) = (Vec::new(), vec![0; calls.len()]);
+    for client in view.names.clients() {
+        let mut free_from: Vec<Time> = Vec::new();
+        for (call, lane) in calls.iter().zip(&mut lane_of).filter(|it| it.0.client == client) {
+            let is_free = |from: &Time| call.attempts == 0 || *from <= call.called_at;
+            let own = free_from.iter().position(is_free).unwrap_or(free_from.len());
+            free_from.resize(free_from.len().max(own + 1), 0);
+            if call.attempts > 0 {
+                free_from[own] = end(call).map_or(Time::MAX, |(at, _)| at);
+            }
+            *lane = clients.len() + own;
+        }
+        clients.resize(clients.len() + free_from.len(), client);
+    }
+    (clients, lane_of)
 }
 
 /// The moments of the timeline, in their order.
