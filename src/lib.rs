@@ -36,6 +36,8 @@ pub mod exchange;
 
 pub mod draw;
 
+mod sweep;
+
 pub mod lesson;
 
 #[doc(hidden)]

@@ -180,14 +180,14 @@ impl Parameter {
 /// at the start of a run: with the defaults, and with each of the `switches` of each parameter.
 pub fn fields(entry: &Entry) -> Vec<FieldInfo> {
     let mut all = fields_with(entry, "");
-    for parameter in parameters(entry) {
-        for (setting, example) in switches(&parameter) {
-            for field in fields_with(entry, &example) {
-                match all.iter_mut().find(|known| known.name == field.name) {
-                    Some(known) if known.settings.is_empty() => {}
-                    Some(known) => known.settings.push(setting.clone()),
-                    None => all.push(FieldInfo { settings: vec![setting.clone()], ..field }),
-                }
+    // Any line about load adds the metrics of the servers.
+    let load = ("load".to_string(), "\nat 0s slow all 1x".to_string());
+    for (setting, example) in parameters(entry).iter().flat_map(switches).chain([load]) {
+        for field in fields_with(entry, &example) {
+            match all.iter_mut().find(|known| known.name == field.name) {
+                Some(known) if known.settings.is_empty() => {}
+                Some(known) => known.settings.push(setting.clone()),
+                None => all.push(FieldInfo { settings: vec![setting.clone()], ..field }),
             }
         }
     }

@@ -56,9 +56,26 @@ impl NodeNames {
         node.0 >= self.servers
     }
 
-    /// `n3`, or `c1` for a client.
+    /// Whether the id is that of a user under load. Servers take a user for a client, but it is no node.
+    #[inline]
+    pub fn is_user(self, id: NodeId) -> bool {
+        self.clients > 0 && id.0 >= self.servers + self.clients
+    }
+
+    /// The client at which a user sends and receives. A node is its own host.
+    #[inline]
+    pub fn host(self, id: NodeId) -> NodeId {
+        match self.is_user(id) {
+            true => NodeId(self.servers + (id.0 - self.servers) % self.clients),
+            false => id,
+        }
+    }
+
+    /// `n3`, `c1` for a client, or `u1` for a user.
     pub fn name(self, node: NodeId) -> String {
-        if self.is_client(node) {
+        if self.is_user(node) {
+            format!("u{}", node.0 - self.servers - self.clients + 1)
+        } else if self.is_client(node) {
             format!("c{}", node.0 - self.servers + 1)
         } else {
             format!("n{}", node.0 + 1)

@@ -100,7 +100,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let mut lanes = stage::lanes(scenario, &*session);
     if let Some(word) = &options.only {
         let wanted = word.trim_matches('"');
-        let offered = scenario.entry.info.stage_parts();
+        let offered = scenario.entry.stage_parts();
         let names: Vec<String> = offered.iter().map(|part| part.name()).collect();
         let names: Vec<&str> = names.iter().map(|name| name.trim_matches('"')).collect();
         if !names.contains(&wanted) {
@@ -108,7 +108,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
             return Err(format!("there is no picture {}; expected {names}", quote(word)));
         }
         for (lane, run) in lanes.iter_mut().zip(scenario.lanes()) {
-            let mut offered = run.entry.info.stage_parts().into_iter();
+            let mut offered = run.entry.stage_parts().into_iter();
             let found = offered.find(|part| part.name().trim_matches('"') == wanted);
             lane.parts = found.map_or_else(|| std::mem::take(&mut lane.parts), |part| vec![part]);
         }

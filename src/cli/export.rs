@@ -1,8 +1,8 @@
-//! `run --shiviz`, `--jsonl`, `--mermaid`: a run in the formats of other tools.
+//! `run --shiviz`, `--jsonl`, `--mermaid`, `--csv`: a run in the formats of other tools.
 
 use super::{Out, Verdict, remark};
 use crate::exchange::walk::Window;
-use crate::exchange::{json_lines, mermaid, shiviz};
+use crate::exchange::{json_lines, mermaid, metrics, shiviz};
 use crate::narration::pacing;
 use crate::scenario::FullScenario;
 use crate::scenario::run::advance;
@@ -18,6 +18,8 @@ pub enum Format {
     JsonLines,
     /// A Mermaid sequence diagram.
     Mermaid,
+    /// The metrics of each second.
+    Csv,
 }
 
 /// Runs a scenario to its end and writes the events in the requested window.
@@ -31,7 +33,8 @@ pub fn run(
     if window.from > window.until {
         return Err(format!("`--from` is {}, after the end {}", Span(window.from), Span(until)));
     }
-    let mut runs = scenario.start_lanes(Watch::ALL)?;
+    let mut runs =
+        scenario.start_lanes(if format == Format::Csv { Watch::RAW } else { Watch::ALL })?;
     let mut stopped = None;
     for run in &mut runs {
         stopped = stopped.or(advance(&mut **run, until).err());
@@ -42,6 +45,11 @@ pub fn run(
     match format {
         Format::Shiviz => shiviz::write(&named, window, &mut |line| out.line(line)),
         Format::JsonLines => json_lines::write(&named, window, &mut |line| out.line(line)),
+        Format::Csv => {
+            let missing =
+                "`--csv` writes the metrics of a load, and no request has arrived in this run";
+            out.text(&metrics::table(&named).ok_or(missing)?);
+        }
         Format::Mermaid => {
             let captions = pacing::captions(&scenario.says);
             let diagram = mermaid::draw(&scenario.title, &captions, &named, window);

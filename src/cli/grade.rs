@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 
 use super::progress::Progress;
-use super::{Out, Verdict, csv, input, lesson, remark};
+use super::{Out, Verdict, input, lesson, remark};
+use crate::exchange::csv;
 use crate::lesson::grade::{Grade, grade};
 use crate::lesson::results::Results;
 use crate::lesson::{FullLesson, hand_in};

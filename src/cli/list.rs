@@ -9,6 +9,7 @@ use crate::protocols::{CATALOG, Entry};
 use crate::reference::{self, Allowed, FieldInfo, Parameter, Table};
 use crate::scenario::library;
 use crate::sim::info::{ArgInfo, ArgKind, CommandInfo, ParamKind, ParamValue};
+use crate::sim::load::LOAD_REVISION;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -138,6 +139,7 @@ fn to_json(entry: &Entry, scenarios: &[Listed]) -> Value {
         "summary": info.summary,
         "reference": info.reference,
         "revision": info.revision,
+        "revision_under_load": info.revision + LOAD_REVISION,
         "parameters": each(&reference::parameters(entry), parameter_to_json),
         "commands": each(info.commands, command_to_json),
         "operations": each(entry.service.ops, |op| {

@@ -7,7 +7,6 @@ mod anomalies;
 mod bench;
 mod check;
 mod completions;
-mod csv;
 mod draw;
 mod explore;
 mod export;
@@ -25,6 +24,7 @@ mod placement;
 mod progress;
 mod run;
 mod site;
+mod sweep;
 mod usage;
 mod values;
 mod watch;
@@ -54,6 +54,7 @@ Exit: 0 success; 1 a check failed (one reason per line); 2 invalid input (see st
 enum Command {
     List(list::Options),
     Run(run::Options),
+    Sweep(sweep::Options),
     Draw(draw::Options),
     Import(import::Options),
     Check(check::Options),
@@ -131,6 +132,7 @@ impl Command {
         match self {
             Command::List(options) => list::run(options, out),
             Command::Run(options) => run::run(options, out),
+            Command::Sweep(options) => sweep::run(options, out),
             Command::Draw(options) => draw::run(options, out),
             Command::Import(options) => import::run(options, out),
             Command::Check(options) => check::run(options, out),
@@ -153,6 +155,7 @@ impl Command {
     fn code_if_unread(&self) -> Option<i32> {
         match self {
             Command::Site(_) => None,
+            Command::Sweep(options) => options.plot.is_none().then_some(pipe::CUT_SHORT),
             Command::Draw(options) => options.output.is_none().then_some(0),
             Command::List(_)
             | Command::Run(_)

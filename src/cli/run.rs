@@ -5,7 +5,9 @@ use serde_json::{Value, json};
 
 use super::export::{self, Format};
 use super::{Out, Verdict, input, remark, values};
+use crate::check::Limits;
 use crate::exchange::json_lines;
+use crate::exchange::metrics::Measured;
 use crate::exchange::walk::Window;
 use crate::scenario::run::check_limits;
 use crate::scenario::{FullScenario, trace, units};
@@ -18,9 +20,10 @@ use crate::types::{Span, Time};
 const EXAMPLES: &str = "\
 Examples:
   interleave run ping-first --trace
-  interleave run ping-first --mermaid --from 100ms --until 300ms";
+  interleave run ping-first --mermaid --from 100ms --until 300ms
+  interleave run balancing-first --csv";
 
-/// Runs a scenario and prints its steps, virtual time and digest, or exports the run
+/// Runs a scenario and prints its steps, virtual time, digest and the figures of its load, or exports the run
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
@@ -44,6 +47,9 @@ pub struct Options {
     /// Export a Mermaid sequence diagram
     #[arg(long)]
     mermaid: bool,
+    /// Export the metrics of the load as CSV, with a row for each second
+    #[arg(long)]
+    csv: bool,
     /// Export only the events from this time on
     #[arg(long, value_name = "T", value_parser = units::read_time)]
     from: Option<Time>,
@@ -56,6 +62,7 @@ impl Options {
             (self.shiviz, Format::Shiviz),
             (self.jsonl, Format::JsonLines),
             (self.mermaid, Format::Mermaid),
+            (self.csv, Format::Csv),
         ];
         let mut chosen = formats.into_iter().filter_map(|(on, format)| on.then_some(format));
         let why = match (chosen.next(), chosen.next()) {
@@ -63,7 +70,7 @@ impl Options {
             (Some(_), None) if self.json || self.trace => {
                 "a run is written in one format; leave out `--json` and `--trace`"
             }
-            (None, _) if self.from.is_some() => {
+            (None | Some(Format::Csv), _) if self.from.is_some() => {
                 "`--from` is for `--shiviz`, `--jsonl` and `--mermaid`"
             }
             (format, _) => return Ok(format),
@@ -165,7 +172,7 @@ fn end_as_json(
         });
         found.collect::<Vec<Value>>()
     };
-    let first = violated(&*runs[0]);
+    let (first, load) = (violated(&*runs[0]), load_as_json(&*runs[0]));
     let mut beside = Vec::new();
     if runs.len() > 1 {
         for (run, lane) in runs.iter_mut().zip(lanes) {
@@ -186,6 +193,7 @@ fn end_as_json(
                 "latency_us_median": tally.latency.map(|spread| spread.median),
                 "latency_us_most": tally.latency.map(|spread| spread.most),
                 "unavailable_us": tally.unavailable_us(),
+                "load": load_as_json(&**run),
             }));
         }
     }
@@ -197,12 +205,25 @@ fn end_as_json(
         "finished": stopped.is_none(),
         "stopped": stopped,
         "violated": first,
+        "load": load,
         "events": events,
     });
     if !beside.is_empty() {
         end["lanes"] = Value::Array(beside);
     }
     end
+}
+
+fn load_as_json(run: &dyn Session) -> Option<Value> {
+    let mut load: Value = serde_json::from_str(&Measured::of(run)?.json()).ok()?;
+    load["history"] = history_of_users(run).into();
+    Some(load)
+}
+
+/// The verdict on the calls of a run with load, if its users are clients.
+fn history_of_users(run: &dyn Session) -> Option<String> {
+    let is_judged = Measured::of(run).is_some() && run.names().clients > 0;
+    is_judged.then(|| run.judge(run.promise(), &Limits::default()).title())
 }
 
 fn print_end(
@@ -217,6 +238,12 @@ fn print_end(
         for (id, finding) in broken(&**run) {
             let (step, at, because) = (finding.step, Span(finding.at), finding.because);
             out.line(format!("{lane}violated: {id} at step {step}, {at}: {because}"));
+        }
+        for (subject, figures) in Measured::of(&**run).map(Measured::summary).unwrap_or_default() {
+            out.line(format!("{lane}{subject:<9} {figures}"));
+        }
+        if let Some(verdict) = history_of_users(&**run) {
+            out.line(format!("{lane}{:<9} {verdict}", "history"));
         }
     }
     if pair {

@@ -17,6 +17,16 @@ pub fn card(call: Option<&Call>) -> Card {
         .text(brief, tone)
 }
 
+/// The card of a client that only serves the users of a load, of whom so many wait for an answer.
+pub(crate) fn card_of_users(waiting: i64) -> Card {
+    let (who, few) = match waiting {
+        0 => ("no user waits".to_string(), "none waits".to_string()),
+        1 => ("1 user waits".to_string(), "1 waits".to_string()),
+        _ => (format!("{waiting} users wait"), format!("{waiting} wait")),
+    };
+    Card::new(Icon::Person, "", Tone::Neutral).text(who, Tone::Neutral).text(few, Tone::Neutral)
+}
+
 /// What has become of a call.
 pub fn outcome(call: &Call) -> (String, Tone) {
     match &call.outcome {

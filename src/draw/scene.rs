@@ -16,7 +16,7 @@ use crate::sim::session::{Call, Flight, LinkSnapshot, Loss, NodeSnapshot, Sessio
 use crate::sim::status;
 use crate::sim::verdict::Verdict;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Board, Card, Cast, Cell, Panel, Tone};
+use crate::view::{Board, Card, Cast, Cell, Panel, Tone, Value};
 
 /// A scene holds at most this many messages.
 pub const FLIGHTS_MAX: usize = 1_000;
@@ -230,7 +230,11 @@ impl Scene {
     /// The card of a server or a client, with names in place of ids.
     pub fn card(&self, node: NodeId) -> Card {
         let Some(card) = self.board.cards.get(node.index()) else {
-            return client::card(self.last_call(node));
+            let users = self.node(node).and_then(|client| client.view.field("users"));
+            return match (self.last_call(node), users.map(|field| &field.value)) {
+                (None, Some(Value::Int(waiting))) => client::card_of_users(*waiting),
+                (call, _) => client::card(call),
+            };
         };
         let mut card = card.clone().retold(&self.cast);
         if let Some(by) = self.slowdown(node) {

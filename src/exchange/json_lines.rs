@@ -32,7 +32,7 @@ pub fn event(run: &dyn Session, title: Option<&str>, event: &Event) -> String {
     object.maybe("node", node.as_deref());
     what(&mut object, event, names);
     object.text("text", &trace::what(event, names));
-    object.raw("cause", event.cause.map_or("null".to_string(), |step| step.to_string()));
+    object.number("cause", event.cause);
     object.raw("lamport", event.lamport);
     let clock = names.all().zip(&event.vector).filter(|(_, count)| **count > 0);
     let mut vector = Object::default();
@@ -41,7 +41,7 @@ pub fn event(run: &dyn Session, title: Option<&str>, event: &Event) -> String {
     let sent = event.sent.iter().map(|sent| {
         let mut object = Object::default();
         message(&mut object, (sent.message, sent.kind), (sent.message.from, sent.to), names);
-        object.raw("due_us", sent.due_at.map_or("null".to_string(), |at| at.to_string()));
+        object.number("due_us", sent.due_at);
         object.maybe("lost", sent.lost.map(|why| why.text()));
         object.end()
     });
@@ -105,15 +105,19 @@ fn message(
 
 /// A JSON object under construction.
 #[derive(Default)]
-struct Object(String);
+pub(super) struct Object(String);
 
 impl Object {
     /// Adds a field whose value is already JSON.
-    fn raw(&mut self, name: &str, value: impl ToString) {
+    pub(super) fn raw(&mut self, name: &str, value: impl ToString) {
         self.0.push(if self.0.is_empty() { '{' } else { ',' });
         self.0.push_str(&quoted(name));
         self.0.push(':');
         self.0.push_str(&value.to_string());
+    }
+
+    pub(super) fn number(&mut self, name: &str, value: Option<u64>) {
+        self.raw(name, value.map_or("null".to_string(), |number| number.to_string()));
     }
 
     fn text(&mut self, name: &str, value: &str) {
@@ -124,11 +128,11 @@ impl Object {
         self.raw(name, value.map_or("null".to_string(), quoted));
     }
 
-    fn list(&mut self, name: &str, items: impl Iterator<Item = String>) {
+    pub(super) fn list(&mut self, name: &str, items: impl Iterator<Item = String>) {
         self.raw(name, format!("[{}]", items.collect::<Vec<_>>().join(",")));
     }
 
-    fn end(mut self) -> String {
+    pub(super) fn end(mut self) -> String {
         self.0.push_str(if self.0.is_empty() { "{}" } else { "}" });
         self.0
     }

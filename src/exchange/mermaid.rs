@@ -166,7 +166,8 @@ impl Lane {
                 busy[to.index()] = event.step;
             }
             (EventKind::Missed { message, kind }, Some(to)) => {
-                let words = format!("{kind} ({} is down)", self.names.name(to));
+                let down = format!("{} is down", self.names.name(to));
+                let words = format!("{kind} ({})", event.loss().unwrap_or(&down));
                 text.push_str(&self.arrow("-x", (message.from, to), &words));
             }
             _ => {}

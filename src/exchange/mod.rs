@@ -1,6 +1,6 @@
 //! Import and export in the formats of other tools. Imports logs with vector clocks (ShiViz,
 //! GoVector) and client histories (Jepsen, Porcupine). Exports logs, JSON lines, Mermaid sequence
-//! diagrams, and pictures that contain a link to their run.
+//! diagrams, the metrics of a load, and pictures that contain a link to their run.
 //!
 //! `docs/traces.md` describes the formats. In reading order: from a log's text to its events, by an
 //! expression; from its events to a trace that can be drawn, or to errors; the events of a run for
@@ -25,8 +25,10 @@ pub mod recorded;
 
 pub mod walk;
 
+pub(crate) mod csv;
 pub mod json_lines;
 pub mod mermaid;
+pub(crate) mod metrics;
 pub mod shiviz;
 
 /// The maximum size of a client history in the page, in bytes.

@@ -9,7 +9,7 @@ use crate::service::{ServiceInfo, Shortcut, title};
 use crate::sim::action::{Action, Delay, Direction, LinkChange, MessageRef, Target};
 use crate::sim::load::Slowdown;
 use crate::sim::session::{Flight, LinkSnapshot, Session};
-use crate::types::NodeId;
+use crate::types::{NodeId, Time};
 
 /// An action that the user can choose.
 #[derive(Clone, Debug)]
@@ -87,7 +87,7 @@ pub fn choices(scene: &Scene, what: Selection) -> Vec<Choice> {
         }
         Selection::Message(name) => {
             if let Some(flight) = scene.flights.iter().find(|flight| flight.name == name) {
-                for_message(&mut list, flight);
+                for_message(&mut list, flight, scene.now);
             }
         }
     }
@@ -154,7 +154,9 @@ fn machine_faults(list: &mut List, scene: &Scene, node: NodeId) {
         Some(_) => ("Full speed", "The node works at its usual speed again.", Slowdown::NONE),
         None => ("Slow down", "The node needs five times as long for its work.", SLOW),
     };
-    list.act(label, doc, "", Action::Slow(Target::Node(node), by));
+    if !scene.manual {
+        list.act(label, doc, "", Action::Slow(Target::Node(node), by));
+    }
     let doc = "The node restarts with nothing. Few protocols tolerate this.";
     list.act("Lose the disk", doc, "", Action::Wipe(Target::Node(node)));
 }
@@ -338,11 +340,13 @@ fn conditions(list: &mut List, a: NodeId, b: NodeId, way: Direction) {
 }
 
 #[inline(never)]
-fn for_message(list: &mut List, flight: &Flight) {
+fn for_message(list: &mut List, flight: &Flight, now: Time) {
     let name = flight.name;
     let named = || MessageRef::Named(name);
     list.act("Drop", "The message is lost.", "D", Action::Drop(named()));
-    list.act("Deliver now", "The message arrives now.", "V", Action::Deliver(named()));
+    if !flight.is_queued(now) {
+        list.act("Deliver now", "The message arrives now.", "V", Action::Deliver(named()));
+    }
     let doc = "Sends a copy, which may arrive earlier or later than the original.";
     list.act("Duplicate", doc, "U", Action::Duplicate(named()));
     if flight.held || flight.due_at.is_none() {

@@ -50,7 +50,10 @@ pub fn short(event: &Event, names: NodeNames) -> String {
         }
         EventKind::Missed { message, kind } => {
             let from = names.name(message.from);
-            format!("{node} is down: {kind} from {from} is lost")
+            match event.loss() {
+                Some(_) => format!("{node} misses {kind} from {from}"),
+                None => format!("{node} is down: {kind} from {from} is lost"),
+            }
         }
         EventKind::Timer(timer) => format!("{node}: {} timer fires", words(timer)),
         EventKind::Wake => format!("{node} resumes"),

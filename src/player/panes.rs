@@ -99,6 +99,8 @@ pub enum Dialog {
     Import,
     /// Find a counterexample.
     Find,
+    /// The figures of the load, and sweeps.
+    Load,
 }
 
 /// A menu at a place of the stage.

@@ -83,6 +83,15 @@ pub fn rates(player: &Player) -> Vec<u32> {
     rates
 }
 
+impl Player {
+    /// Returns true if the selected run can have a load.
+    pub fn takes_load(&self) -> bool {
+        let run = self.session();
+        !run.setup().manual
+            && protocols::find(run.info().id).is_some_and(|it| it.takes_load(run.names()))
+    }
+}
+
 fn dial(player: &Player, (document, omitted): (&Document, usize), knob: &Knob) -> Option<Dial> {
     let run = player.session();
     let index = run.info().params.iter().position(|param| param.name == knob.param)?;

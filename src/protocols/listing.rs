@@ -29,6 +29,8 @@ pub struct Listing {
     pub clients: Count,
     /// The id of the service that it offers to clients.
     pub service: &'static str,
+    /// The load of a new scenario, in requests a second; 0 unless a server stands for its users.
+    pub first_rate: u32,
     location: Location,
 }
 
@@ -45,7 +47,19 @@ impl Listing {
     pub(super) const fn of<P: Protocol>(family: Family, location: Location) -> Listing {
         let &Info { id, title, summary, reference, servers, clients, .. } = P::INFO;
         let service = <P::Service as Service>::INFO.id;
-        Listing { family, id, title, summary, reference, servers, clients, service, location }
+        let first_rate = if P::ENTRANCE.is_some() { P::RATES[P::RATES.len() / 3] } else { 0 };
+        Listing {
+            family,
+            id,
+            title,
+            summary,
+            reference,
+            servers,
+            clients,
+            service,
+            first_rate,
+            location,
+        }
     }
 
     /// Returns the whole protocol, or `None` while the page has not loaded it.

@@ -4,9 +4,12 @@
 //! makes the catalog from these lines, in their order: the module `multi_paxos` must define the
 //! protocol `MultiPaxos`. Code that several protocols share belongs in [`blocks`].
 
+use crate::protocols::blocks::phrases::counted;
 use crate::service::{OpError, Service, ServiceInfo, workload};
 use crate::sim::action::Action;
+use crate::sim::info::StagePart;
 use crate::sim::info::{Faults, Info, Knob, Params};
+use crate::sim::load_panels;
 use crate::sim::protocol::Protocol;
 use crate::sim::rng::Rng;
 use crate::sim::roles::{FormerRole, Role};
@@ -160,6 +163,11 @@ pub struct Entry {
     generate_op: fn(&mut dyn FnMut(u32) -> u32) -> String,
     tolerates: fn(&Params) -> Faults,
     warnings: fn(&Params, Time) -> Vec<String>,
+    bottleneck: fn(&Params, u32, Time) -> Option<String>,
+    /// True if it has an entrance that gives up requests by itself.
+    pub(crate) has_timeouts: bool,
+    pub(crate) prepares_for_load: fn(&Params) -> bool,
+    takes_users: bool,
     recovery_time: fn(&Params) -> Time,
 }
 
@@ -212,6 +220,10 @@ impl Entry {
             generate_op: generate_op::<P::Service>,
             tolerates: P::tolerates,
             warnings: P::warnings,
+            bottleneck: P::bottleneck,
+            has_timeouts: P::ENTRANCE.is_some() && P::HAS_TIMEOUTS,
+            prepares_for_load: P::prepares_for_load,
+            takes_users: P::TAKES_USERS,
             recovery_time: P::recovery_time,
         }
     }
@@ -252,6 +264,33 @@ impl Entry {
     /// Describes the settings that cannot work if a message and its answer take up to `round_trip`.
     pub fn warnings(&self, params: &Params, round_trip: Time) -> Vec<String> {
         (self.warnings)(params, round_trip)
+    }
+
+    /// Says what can hold up so many requests a second even without `serve`, if anything can.
+    pub(crate) fn bottleneck(
+        &self,
+        params: &Params,
+        rate: u32,
+        round_trip: Time,
+    ) -> Option<String> {
+        let shares_clients = self.entrance.is_none() && !self.takes_users;
+        (self.bottleneck)(params, rate, round_trip).or_else(|| {
+            let clients = counted(params.clients.into(), "client");
+            shares_clients
+                .then(|| format!("under load, users queue for {clients} with one call at a time"))
+        })
+    }
+
+    /// Every picture that a scenario can put on the stage, with those of a load if it can take one.
+    pub fn stage_parts(&self) -> Vec<StagePart> {
+        let mut parts = self.info.stage_parts();
+        let takes_load = self.entrance.is_some() || !self.service.ops.is_empty();
+        for part in load_panels::STAGE_PARTS {
+            if takes_load && parts.iter().all(|other| other.name() != part.name()) {
+                parts.push(part);
+            }
+        }
+        parts
     }
 
     /// How long the servers take at most to recover, once every fault has ended.

@@ -36,8 +36,10 @@ pub use syntax::unsupported::Unsupported;
 
 use crate::protocols::Entry;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
+use crate::sim::action::Action;
 use crate::sim::full_verdict::is_promised;
-use crate::sim::info::{Info, ParamValue, Params, StagePart};
+use crate::sim::info::{ParamValue, Params, StagePart};
+use crate::sim::load::LOAD_REVISION;
 use crate::sim::pair::Pair;
 use crate::sim::session::{LinkConditions, Session, Setup, Watch};
 use crate::types::{NodeNames, Time};
@@ -171,9 +173,20 @@ impl Scenario {
     }
 
     /// Describes the settings that cannot work on the scenario's initial network, one sentence
-    /// each. If two runs are side by side, each sentence starts with the title of its run.
+    /// each, and what limits its load. If two runs are side by side, each sentence starts with the
+    /// title of its run.
     pub fn warnings(&self) -> Vec<String> {
-        let own = |lane: &Scenario| lane.warnings_on(lane.setup.network);
+        let own = |lane: &Scenario| {
+            let mut warnings = lane.warnings_on(lane.setup.network);
+            let Setup { params, network, script, .. } = &lane.setup;
+            let rates = script.iter().filter_map(|it| match it.action {
+                Action::Load(load) => Some(load.rate),
+                _ => None,
+            });
+            let bottleneck = |rate| lane.entry.bottleneck(params, rate, network.round_trip());
+            warnings.extend(rates.max().and_then(bottleneck));
+            warnings
+        };
         if self.beside.is_none() {
             return own(self);
         }
@@ -197,16 +210,22 @@ impl Scenario {
 
     /// The combined revision of the protocols, as a link carries it.
     pub fn revision(&self) -> u32 {
-        let second = self.beside.as_ref().map_or(0, |beside| beside.entry.info.revision);
-        self.entry.info.revision | second << 16
+        let second = self.beside.as_ref().map_or(0, |beside| beside.own_revision());
+        self.own_revision() | second << 16
+    }
+
+    /// The revision of this run without the one beside it.
+    pub fn own_revision(&self) -> u32 {
+        let has_load = self.setup.has_load() || (self.entry.prepares_for_load)(&self.setup.params);
+        self.entry.info.revision + if has_load { LOAD_REVISION } else { 0 }
     }
 
     /// Explains to a user that a link was made with the [`Scenario::revision`] `old`.
     pub fn made_with(&self, old: u32) -> String {
         let changed = self.lanes().zip([old & 0xffff, old >> 16]);
-        let changed = changed.filter(|(lane, old)| lane.entry.info.revision != *old);
+        let changed = changed.filter(|(lane, old)| lane.own_revision() != *old);
         let named = changed.map(|(lane, old)| {
-            let Info { title, revision, .. } = lane.entry.info;
+            let (title, revision) = (lane.entry.info.title, lane.own_revision());
             format!("revision {old} of {title}; this is revision {revision}")
         });
         let named = named.collect::<Vec<_>>().join(". And with ");

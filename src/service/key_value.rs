@@ -57,6 +57,11 @@ impl KeyValue {
     pub fn get(&self, key: &str) -> Option<&str> {
         self.values.get(key).map(|value| &**value)
     }
+
+    /// The number of keys.
+    pub(crate) fn len(&self) -> usize {
+        self.values.len()
+    }
 }
 
 impl Service for KeyValue {

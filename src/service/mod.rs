@@ -52,6 +52,11 @@ pub trait Service: Clone + Default + Eq + Hash + Debug + 'static {
     /// Writes an answer in short form.
     fn print_out(out: &Self::Out) -> String;
 
+    /// The number of rows in an answer that lists some. Its size on a link grows with them.
+    fn rows_in(_out: &Self::Out) -> usize {
+        0
+    }
+
     /// The state as rows of key and value, for display.
     fn rows(&self) -> Vec<(String, String)>;
 

@@ -171,6 +171,13 @@ impl Service for Records {
         }
     }
 
+    fn rows_in(out: &RecordsOut) -> usize {
+        match out {
+            RecordsOut::Key(_) => 0,
+            RecordsOut::Scanned(rows) | RecordsOut::Found(rows) => rows.0.len(),
+        }
+    }
+
     fn print_out(out: &RecordsOut) -> String {
         let words: Vec<String> = match out {
             RecordsOut::Key(out) => return KeyValue::print_out(out),

@@ -309,6 +309,10 @@ impl Service for Transactions {
         }
     }
 
+    fn rows_in(out: &TransactionsOut) -> usize {
+        if let Response::Rows(rows) = &out.response { rows.len() } else { 0 }
+    }
+
     fn print_out(out: &TransactionsOut) -> String {
         match &out.response {
             Response::Ok => "ok".to_string(),

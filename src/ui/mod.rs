@@ -31,6 +31,7 @@ pub mod inspector;
 pub mod knobs;
 pub mod lesson;
 pub mod library;
+pub mod load;
 pub mod progress;
 pub mod properties;
 pub mod rules;
@@ -76,8 +77,13 @@ pub fn main() {
     if let Some(build) = site::Build::find() {
         return spawn_local(build.write_pages());
     }
-    if let Ok(worker) = js_sys::global().dyn_into() {
-        return spawn_local(find::serve(worker));
+    if let Ok(worker) = js_sys::global().dyn_into::<web_sys::DedicatedWorkerGlobalScope>() {
+        return spawn_local(async {
+            match load::is_sweep(&worker) {
+                true => load::serve(worker).await,
+                false => find::serve(worker).await,
+            }
+        });
     }
     yew::set_custom_panic_hook(Box::new(|info| crash_screen::show(&info.to_string())));
     crash_screen::watch();

@@ -241,6 +241,7 @@ test('every protocol has an empty scenario with a random seed', async ({ open, a
     await app().getByRole('heading', { level: 1, name: title, exact: true }).waitFor();
     const text = await page.evaluate(() => globalThis.interleave.text());
     seeds.add(text.match(/seed (\d+)/)[1]);
+    if (title === 'Load balancing') assert.match(text, /^at \S+ load \d+\/s$/m);
     const ran = await page.evaluate((given) => globalThis.interleave.digest(given), text);
     assert.match(ran, /^\d+ \d+ /, title);
   }

@@ -30,6 +30,7 @@ mod laws;
 mod lesson_advice;
 mod lessons;
 mod link;
+mod load;
 mod logical_clocks;
 mod manual;
 mod map_reduce;

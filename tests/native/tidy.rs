@@ -25,6 +25,7 @@ const LAYERS: &[&str] = &[
     "explore",
     "exchange",
     "draw",
+    "sweep",
     "lesson",
     "player",
     "parallel",

@@ -198,7 +198,11 @@ fn one(series: &Series, place: usize, field: &Field, bar: f64) -> Element {
     let mut group = Element::group(Point::default()).label(&*series.label);
     let mut path = String::new();
     let mut before = foot;
-    for (at, point) in series.points.iter().map(|point| field.at(*point)).enumerate() {
+    let points = match series.form {
+        Form::Line => means(&series.points, field, colour, &mut group),
+        _ => series.points.iter().map(|point| field.at(*point)).collect(),
+    };
+    for (at, &point) in points.iter().enumerate() {
         let _ = match (series.form, at) {
             (Form::Bars, _) => write!(path, "M{}L{point}", Point::new(point.x, foot)),
             (Form::Steps, 0) => write!(path, "M{}L{point}", Point::new(point.x, foot)),
@@ -217,13 +221,28 @@ fn one(series: &Series, place: usize, field: &Field, bar: f64) -> Element {
     if let (Form::Steps, Some(last)) = (series.form, series.points.last()) {
         group.push(mark(field.at(*last), place, colour));
     }
-    let marked = series.form == Form::Line && series.points.len() <= MARKED_MAX;
+    let marked = series.form == Form::Line && points.len() <= MARKED_MAX;
     if marked || series.form == Form::Points {
-        for point in &series.points {
-            group.push(mark(field.at(*point), place, colour));
-        }
+        points.into_iter().for_each(|point| group.push(mark(point, place, colour)));
     }
     group
+}
+
+/// Returns the mean of the points above each x, and draws their range where they differ.
+fn means(points: &[(i64, i64)], field: &Field, colour: Colour, group: &mut Element) -> Vec<Point> {
+    let columns = points.chunk_by(|one, other| one.0 == other.0).map(|column| {
+        let (x, heights) = (field.x(column[0].0), || column.iter().map(|(_, y)| field.y(*y)));
+        let (top, bottom) =
+            (heights().fold(f64::MAX, f64::min), heights().fold(f64::MIN, f64::max));
+        if top < bottom {
+            let [top, bottom] = [top, bottom].map(|y| Point::new(x, y));
+            let cap = |at: Point| format!("M{}L{}", at.moved(-5.0, 0.0), at.moved(5.0, 0.0));
+            let range = format!("M{top}L{bottom}{}{}", cap(top), cap(bottom));
+            group.push(Element::path(range).stroke(colour, 1.5));
+        }
+        Point::new(x, heights().sum::<f64>() / column.len() as f64)
+    });
+    columns.collect()
 }
 
 /// Gives each series its own dash pattern, so that colour is not the only difference.

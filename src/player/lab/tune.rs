@@ -166,7 +166,7 @@ mod tests {
         assert_eq!(tuning::rates(&Lab::of(SILENT, "").player), [0; 0]);
         let mut lab = Lab::of("interleave 1\nraft nodes=3 clients=2\nat 0s load 7/s\n", "");
         lab.seek_ms(1_000);
-        assert_eq!(tuning::rates(&lab.player), [0, 1, 2, 5, 7, 10, 20, 50, 100]);
+        assert_eq!(tuning::rates(&lab.player), [0, 1, 2, 5, 7, 10, 20, 50, 100, 200, 500, 1_000]);
         lab.take("load 50/s");
         assert_eq!((lab.ms(), lab.scene.rate), (1_000, 50));
         let link = lab.read().share(true).expect("a link").fragment;

@@ -5,6 +5,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use crate::sim::Jobs;
+use crate::sim::declare::Unhashed;
 use crate::sim::protocol::{Cx, Protocol, TimerTag};
 use crate::types::Time;
 
@@ -17,14 +19,17 @@ pub struct Size {
     pub queue: u32,
 }
 
+/// The true time of a job's arrival, for the metrics.
+type ArrivedAt = Unhashed<Time>;
+
 /// The jobs that wait, and those that are being served. A crash loses all of them.
 #[derive(Clone, Debug, Hash)]
 pub struct Station<J> {
     size: Size,
     done: TimerTag,
     /// Each job with its service time.
-    waiting: VecDeque<(J, Time)>,
-    running: BTreeMap<u64, J>,
+    waiting: VecDeque<(J, Time, ArrivedAt)>,
+    running: BTreeMap<u64, (J, ArrivedAt)>,
     started: u64,
 }
 
@@ -40,7 +45,7 @@ impl<J> Station<J> {
         if self.len() >= self.size.workers + self.size.queue {
             return Err(job);
         }
-        self.waiting.push_back((job, time));
+        self.waiting.push_back((job, time, Unhashed(cx.true_time())));
         self.start_next(cx);
         Ok(())
     }
@@ -49,24 +54,26 @@ impl<J> Station<J> {
     pub fn finish<P: Protocol>(&mut self, key: u64, cx: &mut Cx<'_, P>) -> Option<J> {
         let job = self.running.remove(&key);
         self.start_next(cx);
-        job
+        let (job, arrived_at) = job?;
+        cx.count_finished(*arrived_at);
+        Some(job)
     }
 
     /// Removes the waiting jobs that are no longer wanted, and returns them.
     pub fn discard(&mut self, unwanted: impl Fn(&J) -> bool) -> Vec<J> {
         let (gone, kept): (VecDeque<_>, _) = self.waiting.drain(..).partition(|it| unwanted(&it.0));
         self.waiting = kept;
-        gone.into_iter().map(|(job, _)| job).collect()
+        gone.into_iter().map(|(job, ..)| job).collect()
     }
 
     /// The jobs in the queue, the oldest first.
     pub fn waiting(&self) -> impl ExactSizeIterator<Item = &J> + DoubleEndedIterator {
-        self.waiting.iter().map(|(job, _)| job)
+        self.waiting.iter().map(|(job, ..)| job)
     }
 
     /// The jobs that are being served.
     pub fn running(&self) -> impl ExactSizeIterator<Item = &J> {
-        self.running.values()
+        self.running.values().map(|(job, _)| job)
     }
 
     /// The number of jobs that wait or are being served.
@@ -81,11 +88,13 @@ impl<J> Station<J> {
 
     fn start_next<P: Protocol>(&mut self, cx: &mut Cx<'_, P>) {
         if (self.running.len() as u32) < self.size.workers
-            && let Some((job, time)) = self.waiting.pop_front()
+            && let Some((job, time, arrived_at)) = self.waiting.pop_front()
         {
             self.started += 1;
-            self.running.insert(self.started, job);
+            self.running.insert(self.started, (job, arrived_at));
             cx.work(self.done, self.started, time);
         }
+        let (waiting, running) = (self.waiting.len() as u32, self.running.len() as u32);
+        cx.count_jobs(Jobs::new(waiting, running, self.size.workers));
     }
 }

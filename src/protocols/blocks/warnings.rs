@@ -1,6 +1,6 @@
 //! Sentences about settings that cannot work, for [`crate::sim::protocol::Protocol::warnings`].
 
-use crate::types::{Span, Time};
+use crate::types::{SECOND, Span, Time};
 
 /// The words for the longest time that a message and its answer take.
 pub const ROUND_TRIP: &str = "a round trip on this network";
@@ -41,4 +41,10 @@ pub fn of_elections(election: (Time, Time), heartbeat: Time, round_trip: Time) -
         }),
     ];
     warnings.into_iter().flatten().collect()
+}
+
+/// Warns of a `limit` that lets only so many requests pass in a `time`, if more arrive at that rate.
+pub fn unless_passing(count: u64, (rate, time): (u32, Time), limit: &str) -> Option<String> {
+    let is_exceeded = u64::from(rate).saturating_mul(time) > count * SECOND;
+    is_exceeded.then(|| format!("under load, {limit}; that can be too few for {rate} a second"))
 }

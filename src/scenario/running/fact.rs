@@ -9,6 +9,7 @@ use crate::scenario::syntax::expect::{
     CallState, Condition, Counted, Fact, FieldFact, LoadFact, Op, as_number,
 };
 use crate::sim::action::Target;
+use crate::sim::meter::{Metric, rounded};
 use crate::sim::session::{Call, NodeSnapshot, Outcome, Session};
 use crate::types::{NodeId, Span, Time};
 use crate::view::{Panel, Value, show_generation};
@@ -173,8 +174,11 @@ impl<'a> Scene<'a> {
             Some(meter) => meter.total(metric),
             None => (!metric.is_latency()).then_some(0),
         };
+        // A percentile is an estimate, so it also equals its first two digits.
+        let is_rough = matches!(metric, Metric::Percentile(..100)) && !op.is_order();
+        let compared = |found| if is_rough && rounded(found) == value { value } else { found };
         match found.ok_or("no request was answered")? {
-            found if op.compare(found, value) => Ok(()),
+            found if op.compare(compared(found), value) => Ok(()),
             found if metric.is_latency() => Err(format!("it was {}", Span(found))),
             found => Err(format!("it was {found}")),
         }

@@ -55,7 +55,8 @@ pub fn what(event: &Event, names: NodeNames) -> String {
             out
         }
         EventKind::Missed { message, kind } => {
-            format!("{node} is down and misses {} {kind}", message.text(names))
+            let down = if event.loss().is_none() { " is down and" } else { "" };
+            format!("{node}{down} misses {} {kind}", message.text(names))
         }
         EventKind::Timer(timer) => format!("{node} timer {timer}"),
         EventKind::Wake => format!("{node} resumes"),

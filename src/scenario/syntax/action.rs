@@ -107,7 +107,9 @@ fn read_open_action(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Actio
             let ends = if everywhere { None } else { Some(read_ends(cursor, known)?) };
             Action::Bandwidth(ends, load::read_bandwidth(cursor)?)
         }
-        "load" if known.entry.takes_load(names) => Action::Load(load::read_load(cursor)?),
+        "load" if known.entry.takes_load(names) => {
+            Action::Load(load::read_load(cursor, known.entry.has_timeouts)?)
+        }
         "load" => {
             let fault =
                 cursor.at(verb, "this run has neither users nor clients that send requests");

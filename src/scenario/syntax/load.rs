@@ -3,21 +3,23 @@
 use super::cursor::{Cursor, Read};
 use super::units::{self, read_scaled, with_decimal_point};
 use crate::sim::load::*;
-use crate::types::Span;
+use crate::types::{Span, Time};
 
 const RATE_FORM: &str = "a rate such as `200/s`, or `off`";
 const FACTOR_FORM: &str = "a factor such as `4x`; `1x` is the usual speed";
 const BANDWIDTH_FORM: &str = "a bandwidth such as `500kB/s` or `1.5MB/s`, or `off`";
-const LOAD_SETTINGS: &[&str] = &["keys", "skew", "spacing"];
+const LOAD_SETTINGS: &[&str] = &["keys", "skew", "spacing", "patience"];
 const INBOX_SETTINGS: &[&str] = &["time", "queue"];
 
-/// Reads `200/s keys=100 skew=1.2 spacing=even`.
-pub fn read_load(cursor: &mut Cursor<'_>) -> Read<Load> {
+/// Reads `200/s keys=100 skew=1.2 spacing=even patience=5s`. A system that `has_timeouts` takes no patience.
+pub fn read_load(cursor: &mut Cursor<'_>, has_timeouts: bool) -> Read<Load> {
     let token = cursor.word(RATE_FORM)?;
     let mut load = Load::at(cursor.convert(token, RATE_FORM, read_rate)?);
-    while let Some((name, value)) =
-        cursor.setting("`keys=`, `skew=` or `spacing=`", LOAD_SETTINGS)?
-    {
+    let (expected, names) = match has_timeouts {
+        true => ("`keys=`, `skew=` or `spacing=`", &LOAD_SETTINGS[..3]),
+        false => ("`keys=`, `skew=`, `spacing=` or `patience=`", LOAD_SETTINGS),
+    };
+    while let Some((name, value)) = cursor.setting(expected, names)? {
         let twice = match name.text {
             "keys" => {
                 let keys = cursor.number_in(value, "a number of keys", 1, MAX_KEYS.into())?;
@@ -30,7 +32,16 @@ pub fn read_load(cursor: &mut Cursor<'_>) -> Read<Load> {
             "spacing" => {
                 load.even.replace(cursor.one_of(value, &["random", "even"])? == 1).is_some()
             }
-            _ => return Err(cursor.unknown_setting(name, LOAD_SETTINGS)),
+            "patience" if has_timeouts => {
+                let fault =
+                    cursor.at_part(name, "the users of this system have a timeout of their own");
+                return Err(fault.expected("`timeout=` among its parameters instead"));
+            }
+            "patience" => {
+                let time = cursor.convert_part(value, units::TIME_FORM, read_patience)?;
+                load.patience.replace(time).is_some()
+            }
+            _ => return Err(cursor.unknown_setting(name, names)),
         };
         if twice {
             return Err(cursor.second_setting(name));
@@ -55,6 +66,13 @@ fn read_skew(word: &str) -> Result<u32, String> {
     }
 }
 
+fn read_patience(word: &str) -> Result<Time, String> {
+    match units::read_time(word)? {
+        time @ 1..=MAX_PATIENCE => Ok(time),
+        _ => Err(format!("the patience must be from 1us to {}", Span(MAX_PATIENCE))),
+    }
+}
+
 fn read_hundredths(number: &str) -> Result<u64, String> {
     let wrong = || "this is not a number with at most two decimals".to_string();
     read_scaled(&with_decimal_point(number)?, 100).ok_or_else(wrong)
@@ -67,6 +85,7 @@ pub fn show_load(load: &Load) -> String {
         load.keys.map(|keys| format!("keys={keys}")),
         load.skew.map(|skew| format!("skew={}", decimal(skew.into(), 100))),
         load.even.map(|even| format!("spacing={}", if even { "even" } else { "random" })),
+        load.patience.map(|time| format!("patience={}", Span(time))),
     ];
     words.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }

@@ -1,7 +1,10 @@
-//! The pictures of every run with load. A protocol puts them on its stage by their titles.
+//! The pictures of every run with load. A protocol or a scenario puts them on the stage by their titles.
 
+use crate::sim::description::info::StagePart;
+use crate::sim::machine::gauge::Usage;
 use crate::sim::machine::meter::{Meter, Metric, Sample, rounded};
-use crate::types::{MILLISECOND, SECOND, Span, Time};
+use crate::sim::machine::truth::Truth;
+use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Span, Time};
 use crate::view::{Axis, Count, Form, Panel, Series, Tone, Unit};
 
 /// The title of the plot of arrivals, throughput and errors.
@@ -10,6 +13,17 @@ pub const THROUGHPUT: &str = "requests a second";
 pub const LATENCY: &str = "latency";
 /// The title of two large numbers about the whole run: the 99th percentile, and the errors.
 pub const OUTCOME: &str = "what users get";
+
+/// The title of the table of how busy each server is.
+pub const BUSY: &str = "busy servers";
+
+/// The pictures as parts of a stage.
+pub(crate) const STAGE_PARTS: [StagePart; 4] = [
+    StagePart::Picture(THROUGHPUT),
+    StagePart::Picture(LATENCY),
+    StagePart::Counts(OUTCOME),
+    StagePart::Picture(BUSY),
+];
 
 /// How far the plots look back.
 const SHOWN: Time = 60 * SECOND;
@@ -33,6 +47,15 @@ pub fn panels(meter: &Meter, now: Time) -> [Panel; 3] {
         plot(LATENCY, Axis::from("latency", Unit::Time, 0, MILLISECOND as i64), latency),
         outcome(meter),
     ]
+}
+
+/// Returns the table of the servers' queues, and of their busy shares in the last second.
+pub(in crate::sim) fn servers(truth: Truth<'_>, names: NodeNames) -> Panel {
+    let row = |server: NodeId| {
+        let Usage { queue, busy_permille, .. } = truth.recent_usage(server)?;
+        Some((names.name(server), format!("{} % busy, {queue} waiting", busy_permille / 10)))
+    };
+    Panel::Table { title: BUSY, rows: names.servers().filter_map(row).collect(), durable: false }
 }
 
 /// The curves of counts. One that would only repeat another is left out.

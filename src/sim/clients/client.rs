@@ -22,7 +22,7 @@ use crate::view::{Field, NodeView, Tone, Value};
 #[derive(Clone, Debug)]
 pub struct Client {
     me: NodeId,
-    servers: u32,
+    names: NodeNames,
     rules: ClientRules,
     /// How many serial numbers it skips after a call that it gave up: 1 for transactional services,
     /// so that the server notices that a statement is missing.
@@ -60,6 +60,8 @@ pub struct CallRecord {
     pub attempts: u32,
     /// The result.
     pub ending: Ending,
+    /// True for a request of the load until a server has sent its result.
+    awaits_service: bool,
 }
 
 /// The result of a call, with its time.
@@ -134,7 +136,7 @@ impl Client {
     pub fn new(me: NodeId, names: NodeNames, rules: ClientRules, gap: u64) -> Client {
         Client {
             me,
-            servers: names.servers,
+            names,
             rules,
             gap,
             target: NodeId((me.0 - names.servers) % names.servers),
@@ -170,6 +172,40 @@ impl Client {
         }
     }
 
+    /// Makes the last call a request of the load.
+    pub fn mark_arrived(&mut self) {
+        if let Some(call) = self.calls.get_mut(self.calls.len().saturating_sub(1)) {
+            call.awaits_service = true;
+        }
+    }
+
+    /// Returns true if a result with that serial number is the first one for a request of the load.
+    pub fn mark_served(&mut self, number: u64) -> bool {
+        let call = self.call_of(number).and_then(|call| self.calls.get_mut(call));
+        call.is_some_and(|call| std::mem::take(&mut call.awaits_service))
+    }
+
+    /// The server that it asks, unless the protocol chooses one for a call.
+    pub fn target(&self) -> NodeId {
+        self.target
+    }
+
+    /// Changes that server.
+    pub fn set_target(&mut self, server: NodeId) {
+        self.target = server;
+    }
+
+    /// Ends an open call without an answer, whether it was sent or still waits behind others.
+    pub fn give_up(&mut self, call: u64, when: When, effects: &mut Vec<ClientEffect>) {
+        if self.pending_call() == Some(call) {
+            self.next_number += self.gap;
+            self.end(Ending::Unknown(when.0), when, effects);
+        } else if let Some(call) = self.calls.get_mut(call).filter(|it| it.ending == Ending::Open) {
+            call.ending = Ending::Unknown(when.0);
+            self.ended += 1;
+        }
+    }
+
     /// Adds an operation. The client starts it when all earlier calls have ended.
     fn submit(
         &mut self,
@@ -186,6 +222,7 @@ impl Client {
             called_step: when.1,
             attempts: 0,
             ending: Ending::Open,
+            awaits_service: false,
         });
         self.start_next_call(when, effects);
     }
@@ -211,7 +248,9 @@ impl Client {
             }
             Answer::Refused(why) => self.end(Ending::Refused(why, when.0), when, effects),
             Answer::Redirect(_) if number != current.number || from != asked => {}
-            Answer::Redirect(Some(to)) if to != from && current.redirections < self.servers => {
+            Answer::Redirect(Some(to))
+                if to != from && current.redirections < self.names.servers =>
+            {
                 current.redirections += 1;
                 self.switch_server(to);
                 self.send(when, effects);
@@ -228,8 +267,8 @@ impl Client {
     fn on_timer(&mut self, timer: TimerTag, when: When, effects: &mut Vec<ClientEffect>) {
         let Some(current) = &mut self.current else { return };
         if timer == TIMEOUT && !self.rules.retry {
-            self.next_number += self.gap;
-            return self.end(Ending::Unknown(when.0), when, effects);
+            let call = current.call;
+            return self.give_up(call, when, effects);
         }
         current.redirections = 0;
         if timer == TIMEOUT {
@@ -268,7 +307,7 @@ impl Client {
                 field(
                     "waiting",
                     "waiting operations",
-                    Value::Int(self.calls.len() as i64 - self.begun as i64),
+                    Value::Int((self.calls.len() - self.ended) as i64 - i64::from(asks.is_some())),
                 ),
                 field("done", "operations answered", Value::Int(self.answered as i64)),
                 field("answer", "last answer", text(last)),
@@ -278,9 +317,9 @@ impl Client {
         }
     }
 
-    /// All calls, without the service's types.
+    /// All calls, without the service's types. Those of a user are calls of its host.
     pub fn shown_calls(&self) -> impl Iterator<Item = Call> {
-        self.calls.iter().map(|call| call.shown(self.me))
+        self.calls.iter().map(|call| call.shown(self.names.host(self.me)))
     }
 
     /// The last call.
@@ -316,18 +355,17 @@ impl Client {
     }
 
     fn start_next_call(&mut self, when: When, effects: &mut Vec<ClientEffect>) {
-        if self.current.is_some() {
-            return;
-        }
-        let call = self.begun;
-        if call < self.calls.len() {
+        while self.current.is_none()
+            && let Some(record) = self.calls.get(self.begun)
+        {
+            let (call, number, aside) = (self.begun, self.next_number, record.first);
             self.begun += 1;
-            let number = self.next_number;
             self.first_numbers.push(number);
-            let aside = self.calls.get(call).and_then(|call| call.first);
-            self.current =
-                Some(Attempt { call, aside, number, first_number: number, redirections: 0 });
-            self.send(when, effects);
+            if record.ending == Ending::Open {
+                self.current =
+                    Some(Attempt { call, aside, number, first_number: number, redirections: 0 });
+                self.send(when, effects);
+            }
         }
     }
 
@@ -378,6 +416,6 @@ impl Client {
     }
 
     fn after(&self, server: NodeId) -> NodeId {
-        NodeId((server.0 + 1) % self.servers)
+        NodeId((server.0 + 1) % self.names.servers)
     }
 }

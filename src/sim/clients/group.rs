@@ -40,6 +40,9 @@ pub trait AnyClients {
     /// How long each answered call took, with its wait behind earlier calls.
     fn latencies(&self) -> Vec<Time>;
 
+    /// How they behave.
+    fn rules(&self) -> ClientRules;
+
     /// Checks the calls against a consistency model.
     fn judge(
         &self,
@@ -50,24 +53,64 @@ pub trait AnyClients {
     ) -> Work<Judgement>;
 }
 
-/// The clients of some service.
+/// The clients of some service, and after them the sessions of its users.
 #[derive(Clone)]
-pub struct Clients<S: Service>(Box<[Rc<Caller<S>>]>);
+pub struct Clients<S: Service> {
+    callers: Vec<Rc<Caller<S>>>,
+    names: NodeNames,
+    rules: ClientRules,
+    /// For each client, the server that has last answered one of its users. New users begin there.
+    hints: Vec<Option<NodeId>>,
+}
 
 impl<S: Service> Clients<S> {
     /// Creates clients without any calls.
     pub fn new(names: NodeNames, rules: ClientRules) -> Clients<S> {
+        let hints = vec![None; names.clients as usize];
+        let mut clients = Clients { callers: Vec::new(), names, rules, hints };
+        clients.grow(names.clients as usize);
+        clients
+    }
+
+    fn grow(&mut self, count: usize) {
         let gap = u64::from(S::INFO.promise.info().transactions);
-        let caller = |node| {
-            let client = Client::new(node, names, rules, gap);
-            Rc::new(Caller { client, ops: Chunks::new(), outs: Chunks::new(), token: None })
-        };
-        Clients(names.clients().map(caller).collect())
+        while self.callers.len() < count {
+            let id = NodeId(self.names.servers + self.callers.len() as u32);
+            let client = Client::new(id, self.names, self.rules, gap);
+            let caller = Caller { client, ops: Chunks::new(), outs: Chunks::new(), token: None };
+            self.callers.push(Rc::new(caller));
+        }
     }
 
     /// The number of calls of a client, including those that wait.
     pub fn count(&self, place: usize) -> u64 {
-        self.0[place].ops.len()
+        self.callers.get(place).map_or(0, |caller| caller.ops.len())
+    }
+
+    /// The call that a client waits for.
+    pub fn pending_call(&self, place: usize) -> Option<u64> {
+        self.callers.get(place)?.client.pending_call()
+    }
+
+    /// A client, mutable.
+    pub fn client_mut(&mut self, place: usize) -> &mut Client {
+        &mut Rc::make_mut(&mut self.callers[place]).client
+    }
+
+    /// Like [`Clients::submit`] for a request of the load. It may be the first of its session.
+    pub fn arrive(
+        &mut self,
+        place: usize,
+        call: (S::Op, Option<NodeId>),
+        when: When,
+        effects: &mut Vec<ClientEffect>,
+    ) {
+        self.grow(place + 1);
+        if let Some(server) = self.hints[place % self.hints.len()] {
+            self.client_mut(place).set_target(server);
+        }
+        self.submit(place, call, when, effects);
+        self.client_mut(place).mark_arrived();
     }
 
     /// Adds an operation to a client, and the server that it is sent to first, if the protocol
@@ -79,7 +122,7 @@ impl<S: Service> Clients<S> {
         when: When,
         effects: &mut Vec<ClientEffect>,
     ) {
-        let caller = Rc::make_mut(&mut self.0[place]);
+        let caller = Rc::make_mut(&mut self.callers[place]);
         let told = S::print_op(&op).into();
         caller.ops.push(op);
         caller.outs.push(None);
@@ -95,13 +138,13 @@ impl<S: Service> Clients<S> {
         when: When,
         effects: &mut Vec<ClientEffect>,
     ) -> bool {
-        let caller = Rc::make_mut(&mut self.0[place]);
+        let caller = Rc::make_mut(&mut self.callers[place]);
         let (told, out) = match answer {
             Answer::Done(out) => (Answer::Done(S::print_out(&out).into()), Some(out)),
             Answer::Redirect(to) => (Answer::Redirect(to), None),
             Answer::Refused(why) => (Answer::Refused(why), None),
         };
-        let asked = caller.client.pending_call();
+        let (asked, has_result) = (caller.client.pending_call(), out.is_some());
         let ended = caller.client.ended();
         caller.client.act(ClientEvent::Reply(from, number, told), when, effects);
         let ends = caller.client.ended() != ended;
@@ -110,17 +153,22 @@ impl<S: Service> Clients<S> {
         {
             *place = out;
         }
+        let is_aimed = || caller.client.calls().last().is_some_and(|call| call.first.is_some());
+        if place >= self.hints.len() && ends && has_result && !is_aimed() {
+            let host = place % self.hints.len();
+            self.hints[host] = Some(caller.client.target());
+        }
         ends
     }
 
     /// Stores a token for a client.
     pub fn keep(&mut self, place: usize, token: Token) {
-        Rc::make_mut(&mut self.0[place]).token = Some(token);
+        Rc::make_mut(&mut self.callers[place]).token = Some(token);
     }
 
     /// The token that a client sends along.
     pub fn token(&self, place: usize) -> Option<Token> {
-        self.0[place].token.clone()
+        self.callers[place].token.clone()
     }
 
     /// Handles a client's timer.
@@ -131,7 +179,7 @@ impl<S: Service> Clients<S> {
         when: When,
         effects: &mut Vec<ClientEffect>,
     ) {
-        Rc::make_mut(&mut self.0[place]).client.act(ClientEvent::Timer(timer), when, effects);
+        Rc::make_mut(&mut self.callers[place]).client.act(ClientEvent::Timer(timer), when, effects);
     }
 
     /// Returns a request that a client sends.
@@ -139,20 +187,20 @@ impl<S: Service> Clients<S> {
     /// # Panics
     /// If it made no such call: an error of the kernel.
     pub fn request(&self, place: usize, number: u64, call: u64) -> Request<S::Op> {
-        let caller = &self.0[place];
+        let caller = &self.callers[place];
         let op = caller.ops.get(call).expect("a client's call has its operation").clone();
         Request { client: caller.client.me(), number, op }
     }
 
     /// The index of the call that a request is an attempt of.
     pub(in crate::sim) fn call_of(&self, request: &Request<S::Op>) -> Option<u64> {
-        let caller = self.0.iter().find(|caller| caller.client.me() == request.client)?;
+        let caller = self.callers.get(request.client.0.checked_sub(self.names.servers)? as usize)?;
         caller.client.call_of(request.number)
     }
 
     /// The part of the clients' state that the digest of a run includes.
     pub fn hash_words(&self) -> impl Iterator<Item = u64> {
-        self.0.iter().flat_map(|caller| {
+        self.callers.iter().flat_map(|caller| {
             let token = caller.token.iter().flat_map(|token| token.iter().copied());
             caller.client.hash_words().into_iter().chain(token)
         })
@@ -160,7 +208,7 @@ impl<S: Service> Clients<S> {
 
     /// Hashes the rest of the state that determines what the clients do next.
     pub fn hash_progress(&self, digest: &mut Digest) {
-        self.0.iter().for_each(|caller| caller.client.hash_progress(digest));
+        self.callers.iter().for_each(|caller| caller.client.hash_progress(digest));
     }
 }
 
@@ -173,19 +221,25 @@ impl<S: Service> AnyClients for Clients<S> {
     }
 
     fn view(&self, place: usize) -> NodeView {
-        self.0[place].client.view()
+        let mut view = self.callers[place].client.view();
+        if self.callers.len() > self.hints.len() {
+            let sessions = self.callers[place..].iter().step_by(self.hints.len()).skip(1);
+            let waiting = sessions.filter(|it| it.client.pending_call().is_some()).count();
+            view.fields.push(field("users", "users that wait", Value::Int(waiting as i64)));
+        }
+        view
     }
 
     fn is_idle(&self, place: usize) -> bool {
-        self.0[place].client.pending_call().is_none()
+        self.callers[place].client.pending_call().is_none()
     }
 
     fn client(&self, place: usize) -> &Client {
-        &self.0[place].client
+        &self.callers[place].client
     }
 
     fn latencies(&self) -> Vec<Time> {
-        let calls = self.0.iter().flat_map(|caller| caller.client.calls().iter());
+        let calls = self.callers.iter().flat_map(|caller| caller.client.calls().iter());
         let latencies = calls.filter_map(|call| match call.ending {
             Ending::Done(_, at, _) => Some(at - call.wanted_at),
             _ => None,
@@ -193,13 +247,18 @@ impl<S: Service> AnyClients for Clients<S> {
         latencies.collect()
     }
 
+    fn rules(&self) -> ClientRules {
+        self.rules
+    }
+
     fn calls(&self) -> Vec<Call> {
-        self.0.iter().flat_map(|caller| caller.client.shown_calls()).collect()
+        self.callers.iter().flat_map(|caller| caller.client.shown_calls()).collect()
     }
 
     fn last_calls(&self) -> (usize, Vec<Call>) {
-        let count = self.0.iter().map(|caller| caller.client.calls().len() as usize).sum();
-        (count, self.0.iter().filter_map(|caller| caller.client.last_call()).collect())
+        let count = self.callers.iter().map(|caller| caller.client.calls().len() as usize).sum();
+        let clients = &self.callers[..self.hints.len()];
+        (count, clients.iter().filter_map(|caller| caller.client.last_call()).collect())
     }
 
     fn judge(
@@ -209,7 +268,7 @@ impl<S: Service> AnyClients for Clients<S> {
         fault_free: Option<judge::FaultFree>,
         limits: Limits,
     ) -> Work<Judgement> {
-        judge::checker::<S>()(self.0.clone(), promise, names, fault_free, limits)
+        judge::checker::<S>()(self.callers[..].into(), promise, names, fault_free, limits)
     }
 }
 
@@ -230,6 +289,14 @@ pub fn request_view(client: NodeId, number: u64, op: String, token: Option<&Toke
     if let Some(token) = token {
         let words: Vec<String> = token.iter().map(u64::to_string).collect();
         view.fields.push(field("token", "token from the last answer", words.join(" ").into()));
+    }
+    view
+}
+
+/// Names the user of a request or an answer, because its client has many.
+pub fn of_user(mut view: MessageView, session: Option<NodeId>, names: NodeNames) -> MessageView {
+    if let Some(user) = session.filter(|it| names.is_user(*it)) {
+        view.summary = format!("{}: {}", names.name(user), view.summary);
     }
     view
 }

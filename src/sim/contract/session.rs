@@ -350,6 +350,13 @@ pub struct Flight {
     pub sent_step: u64,
 }
 
+impl Flight {
+    /// Returns true if it arrived before `now`, and waits for its receiver to handle it.
+    pub(crate) fn is_queued(&self, now: Time) -> bool {
+        !self.held && self.due_at.is_some_and(|due| due < now)
+    }
+}
+
 /// A message that was lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Loss {

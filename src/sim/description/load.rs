@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::types::{MILLISECOND, Time};
+use crate::types::{MILLISECOND, SECOND, Time};
 
 /// The highest rate of arrivals, in requests a second.
 pub const MAX_RATE: u32 = 10_000;
@@ -18,6 +18,23 @@ pub const MAX_OPEN: usize = 20_000;
 pub const MAX_BANDWIDTH: u64 = 100_000_000_000;
 /// The size of a message whose protocol names none, in bytes.
 pub const USUAL_SIZE: u64 = 100;
+/// How many bytes each entry, record or row adds to a message.
+pub(crate) const ITEM_SIZE: u64 = 50;
+/// How long the users of clients wait at least, unless the scenario says it.
+pub(crate) const USUAL_PATIENCE: Time = 2 * SECOND;
+/// The stops of the slider for a protocol that serves many users at once.
+pub const HIGH_RATES: &[u32] = &[0, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000];
+/// The longest patience.
+pub(crate) const MAX_PATIENCE: Time = 3_600 * SECOND;
+
+/// How often runs with `load`, `serve`, `slow` or `bandwidth` have changed, while others stayed as they
+/// were. For such a run, it adds to the revision of the protocol.
+pub const LOAD_REVISION: u32 = 1;
+
+/// The size of a message that carries so many entries, records or rows.
+pub fn size_with(items: usize) -> u64 {
+    USUAL_SIZE + ITEM_SIZE * items as u64
+}
 
 /// A change of the arrivals. `None` leaves a setting as it is.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -31,6 +48,8 @@ pub struct Load {
     pub skew: Option<u32>,
     /// True for equal gaps between arrivals. At first they are random, as in a Poisson process.
     pub even: Option<bool>,
+    /// How long a user of the clients waits for an answer, with all retries.
+    pub patience: Option<Time>,
 }
 
 impl Load {

@@ -1,6 +1,6 @@
 //! The inputs of a run.
 
-use super::action::{Delay, Scheduled};
+use super::action::{Action, Delay, Scheduled};
 use super::info::Params;
 use crate::service::Consistency;
 use crate::types::{NodeId, NodeNames, Time};
@@ -128,6 +128,14 @@ impl Setup {
         self.given.iter().any(|(_, words)| {
             let is_label = words.first().is_some_and(|it| it == Setup::NAME || it == Setup::GROUP);
             !is_label && words[..] != [Setup::ABSENT]
+        })
+    }
+
+    /// Returns true if an action sets a load or one of its limits.
+    pub(crate) fn has_load(&self) -> bool {
+        self.script.iter().any(|scheduled| {
+            use Action::{Bandwidth, Load, Serve, Slow};
+            matches!(scheduled.action, Load(_) | Serve(..) | Slow(..) | Bandwidth(..))
         })
     }
 

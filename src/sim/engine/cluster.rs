@@ -3,16 +3,19 @@
 //! Cloning it is what a keyframe costs: states are shared until they change.
 
 use super::shell::{Engine, Kind};
-use super::traffic;
 use crate::sim::basics::digest::Digest;
 use crate::sim::basics::rng::mix;
 use crate::sim::contract::session::{LossReason, Setup, Watch};
-use crate::sim::description::load::{Fate, MAX_OPEN};
+use crate::sim::description::command::Command;
+use crate::sim::description::load::Fate;
 use crate::sim::machine::core::{CLIENT_TIMERS, Core, Ready, TimerTag};
-use crate::sim::machine::trace::EventKind;
+use crate::sim::machine::gauge::Jobs;
+use crate::sim::machine::trace::{EventKind, LOST, Note};
+use crate::sim::machine::truth::Truth;
+use crate::sim::machine::users;
 use crate::sim::machine::world::{Record, World};
-use crate::types::{NodeId, NodeNames};
-use crate::view::{NodeView, Tone};
+use crate::types::{NodeId, NodeNames, Time};
+use crate::view::{Field, NodeView, Tone, Value};
 
 /// The name of the timer that an arrival appears as.
 pub const ARRIVAL: &str = "arrival";
@@ -37,9 +40,12 @@ impl Cluster {
     pub fn new(kind: Kind, setup: &Setup, watch: Watch) -> Result<Cluster, (usize, String)> {
         let mut engine = (kind.make)(setup);
         let names = NodeNames { servers: setup.params.servers, clients: setup.params.clients };
-        let timers = kind.info.timers.len().max(CLIENT_TIMERS.len());
+        let timers = kind.info.timers.len().max(CLIENT_TIMERS.len() + users::TIMERS.len());
         let mut core = Core::new(names, setup.seed, setup.network, setup.manual, timers);
-        core.has_service_time = engine.has_service_time();
+        core.own_work = names
+            .servers()
+            .map(|it| u64::from(engine.works(it)) << (it.0 % 64))
+            .fold(0, |all, it| all | it);
 
         for (place, (node, words)) in setup.given.iter().enumerate() {
             if words.first().is_some_and(|word| word == Setup::NAME || word == Setup::GROUP) {
@@ -62,7 +68,7 @@ impl Cluster {
         }
 
         let mut world = World::new(kind.info, core, watch);
-        world.seed = setup.seed;
+        (world.seed, world.expects_load) = (setup.seed, setup.has_load());
         world.groups = setup.groups().map(|(name, node)| (name.to_string(), node)).collect();
         if engine.entrance().is_some() {
             world.traffic();
@@ -107,22 +113,29 @@ impl Cluster {
         let sent_step = flight.sent_step;
         world.digest.word(u64::from(name.number) << 32 | u64::from(name.copy) << 16);
         world.digest.word(u64::from(from.0) << 32 | u64::from(to.0));
-        let up = world.core.up[to.index()];
+        let refusal = world.core.refusal(slot);
         if record.on {
             record.cause = Some(sent_step).filter(|&step| step > 0);
             record.node = Some(to);
             let kind = world.kind_name(kind);
-            record.kind = Some(match up {
-                true => {
+            record.kind = Some(match refusal {
+                None => {
                     let view = self.engine.packet_view(slot, world.names());
                     let summary = view.map(|view| view.summary).unwrap_or_default();
                     EventKind::Receive { message: name, kind, summary }
                 }
-                false => EventKind::Missed { message: name, kind },
+                Some(_) => EventKind::Missed { message: name, kind },
             });
         }
-        if !up {
-            return world.core.lose(slot, LossReason::Down);
+        if let Some(why) = refusal {
+            if record.on && why != LossReason::Down {
+                let plain = format!("The message is {}.", why.text());
+                record.notes.push(Note { id: LOST, text: why.text().to_string(), plain });
+            }
+            if why == LossReason::Overflow {
+                world.core.count_overflow(to);
+            }
+            return world.core.lose(slot, why);
         }
         world.core.remove_flight(slot);
         world.tick(to, Some(slot));
@@ -147,36 +160,31 @@ impl Cluster {
         }
     }
 
-    /// Takes the arrival that is due.
-    #[inline(never)]
-    fn admit(&mut self, record: &mut Record) {
-        let Cluster { world, engine } = self;
-        let arrivals = &mut world.traffic().arrivals;
-        let (arrival, next_at) = arrivals.take();
-        let rng = arrivals.rng_for(arrival);
-        world.core.expect_arrival(Some(next_at));
-        world.digest.word(4 << 32 | u64::from(arrival.key));
+    /// Executes a command at a server. If nothing comes of it, the trace says so.
+    pub(super) fn command(&mut self, node: NodeId, command: &Command, record: &mut Record) {
+        let told = |record: &Record| record.sent.len() + record.notes.len();
+        let before = record.on.then(|| (self.engine.boxed(), told(record), self.due_times(node)));
+        self.engine.command(&mut self.world, node, command, record);
 
-        let clients = (0..world.names().clients as usize).map(|it| engine.callers().client(it));
-        let idlest = clients.min_by_key(|client| {
-            let is_paused = world.core.nodes[client.me().index()].paused;
-            (is_paused, client.calls().len() - client.ended())
-        });
-        let (node, request) = match (engine.entrance(), idlest) {
-            (Some(entrance), _) => (entrance, arrival.number),
-            (None, Some(it)) => (it.me(), traffic::request_of(it.me(), it.calls().len())),
-            (None, None) => unreachable!("the action `load` needs an entrance or a client"),
+        let (names, up) = (self.world.names(), &self.world.core.up);
+        let state = |engine: &dyn Engine| {
+            let mut digest = Digest::default();
+            engine.hash(up, &mut digest);
+            (digest.value(), engine.node_view(node, names))
         };
-        world.tick(node, None);
-        (record.node, record.kind) = (Some(node), Some(EventKind::Timer(ARRIVAL)));
-
-        let runs = world.core.up[node.index()] && !world.core.nodes[node.index()].paused;
-        let has_room = world.traffic().meter.open() < MAX_OPEN;
-        world.measure(|meter, now| meter.arrive(request, now));
-        match runs && has_room {
-            true => engine.arrive(world, node, (arrival, rng), record),
-            false => world.measure(|meter, now| meter.end(request, Fate::Refused, now)),
+        let is_idle = before.is_some_and(|(engine, said, timers)| {
+            (said, timers) == (told(record), self.due_times(node))
+                && self.world.switched_off.is_empty()
+                && state(&*engine) == state(&*self.engine)
+        });
+        if is_idle {
+            let text = format!("{} has nothing to do for `{}` now", names.name(node), command.id);
+            record.note("unchanged", text);
         }
+    }
+
+    fn due_times(&self, node: NodeId) -> Vec<(TimerTag, Time)> {
+        self.world.core.timers(node).map(|timer| (timer.tag, timer.due_at)).collect()
     }
 
     /// A node crashes: only what is on stable storage is left.
@@ -187,8 +195,9 @@ impl Cluster {
 
     fn stop(&mut self, node: NodeId) {
         self.world.core.crash(node);
+        self.world.gauge(node, &|gauge, now| gauge.set(Jobs::default(), now));
         if self.engine.entrance() == Some(node) {
-            self.world.measure(|meter, now| meter.end_all(Fate::TimedOut, now));
+            self.world.end_requests(None, Fate::TimedOut);
         }
         self.engine.crash(&mut self.world, node);
     }
@@ -207,7 +216,6 @@ impl Cluster {
     /// A crashed node starts from what is on stable storage.
     pub fn restart(&mut self, node: NodeId, record: &mut Record) {
         self.world.core.up[node.index()] = true;
-        self.world.core.empty_inbox(node);
         self.world.tick(node, None);
         self.engine.start(&mut self.world, node, record);
     }
@@ -255,9 +263,27 @@ impl Cluster {
     pub fn view(&self, node: NodeId) -> NodeView {
         let mut view = self.engine.node_view(node, self.world.names());
         view.fields.extend(self.engine.true_fields(&self.world, node));
+        view.fields.extend(self.usage_fields(node).into_iter().flatten());
         if !self.world.core.up[node.index()] {
             view.tone = Tone::Down;
         }
         view
+    }
+
+    /// The metrics of a server in a run with load or limits.
+    fn usage_fields(&self, node: NodeId) -> Option<[Field; 3]> {
+        let world = &self.world;
+        let has_load = world.expects_load || world.traffic.is_some() || world.core.has_limits();
+        if world.names().is_client(node) || !has_load {
+            return None;
+        }
+        let usage = Truth::of(world).recent_usage(node).unwrap_or_default();
+        let field = |name, paper, value| Field { name, paper, value, durable: false };
+        let latency = usage.latency.map_or(Value::None, Value::Duration);
+        Some([
+            field("load_queue", "messages and jobs that wait", usage.queue.into()),
+            field("load_busy", "per cent of the last second", (usage.busy_permille / 10).into()),
+            field("load_latency", "mean of the last second", latency),
+        ])
     }
 }

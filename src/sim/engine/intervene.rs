@@ -9,12 +9,14 @@ use crate::sim::contract::session::LossReason;
 use crate::sim::description::action::{Action, Direction, MessageRef, Rule, Target};
 use crate::sim::description::command::{self, Command};
 use crate::sim::description::info::MarkKind;
-use crate::sim::description::load::{Load, MAX_KEYS, MAX_QUEUE, MAX_RATE, MAX_SKEW, Slowdown};
+use crate::sim::description::load::{
+    Load, MAX_KEYS, MAX_PATIENCE, MAX_QUEUE, MAX_RATE, MAX_SKEW, Slowdown, USUAL_PATIENCE,
+};
 use crate::sim::description::roles::Role;
 use crate::sim::machine::network::ActiveRule;
 use crate::sim::machine::truth::Truth;
 use crate::sim::machine::world::Record;
-use crate::types::{NodeId, Time};
+use crate::types::{NodeId, Span, Time};
 
 type ActionResult = Result<(), String>;
 
@@ -104,6 +106,10 @@ fn check_load(cluster: &Cluster, load: &Load) -> ActionResult {
         format!("the number of keys must be from 1 to {MAX_KEYS}")
     } else if load.skew > Some(MAX_SKEW) {
         "the skew is too strong".to_string()
+    } else if load.patience.is_some() && cluster.engine.has_timeouts() {
+        "the users of this system have their timeouts in its parameters".to_string()
+    } else if load.patience.is_some_and(|time| !(1..=MAX_PATIENCE).contains(&time)) {
+        format!("the patience must be from 1us to {}", Span(MAX_PATIENCE))
     } else {
         return Ok(());
     };
@@ -167,6 +173,7 @@ fn members(cluster: &Cluster, word: &str) -> Vec<NodeId> {
 
 /// Applies an action. The error says why it has no effect.
 pub fn perform(cluster: &mut Cluster, action: &Action, record: &mut Record) -> ActionResult {
+    cluster.world.core.forget_future_arrivals();
     match action {
         // Reading the operation twice is slow, and only a trace shows when a wrong one is refused.
         Action::Request { client, .. } if !cluster.world.watch.trace => {
@@ -240,6 +247,9 @@ pub fn perform(cluster: &mut Cluster, action: &Action, record: &mut Record) -> A
         }
         Action::Deliver(message) => {
             let slot = find(cluster, message)?;
+            if cluster.world.core.is_queued(slot) {
+                return Err("it has arrived, and waits in the receiver's queue".to_string());
+            }
             cluster.world.core.deliver(slot);
             Ok(())
         }
@@ -250,6 +260,11 @@ pub fn perform(cluster: &mut Cluster, action: &Action, record: &mut Record) -> A
         Action::Rule(rule) => add_rule(cluster, rule),
         Action::Start(target) => start(cluster, target, record),
         Action::Wipe(target) => on_nodes(cluster, target, record, Cluster::wipe),
+        Action::Slow(..) | Action::Serve(..) | Action::Bandwidth(..)
+            if cluster.world.core.is_manual() =>
+        {
+            Err("without a clock, nothing takes time".to_string())
+        }
         Action::Slow(target, slowdown) => on_nodes(cluster, target, record, |c, node, _| {
             c.world.core.set_slowdown(node, *slowdown);
             c.world.tick(node, None);
@@ -260,12 +275,22 @@ pub fn perform(cluster: &mut Cluster, action: &Action, record: &mut Record) -> A
         }),
         Action::Bandwidth(ends, rate) => limit_links(cluster, ends.as_ref(), *rate),
         Action::Load(load) => {
-            let now = cluster.world.core.now;
-            let next_at = cluster.world.traffic().arrivals.change(*load, now);
-            cluster.world.core.expect_arrival(next_at);
+            set_load(cluster, load);
             Ok(())
         }
     }
+}
+
+fn set_load(Cluster { world, engine }: &mut Cluster, load: &Load) {
+    let (now, traffic) = (world.core.now, world.traffic());
+    if traffic.patience == 0 {
+        traffic.patience = USUAL_PATIENCE.max(2 * engine.callers().rules().timeout);
+    }
+    traffic.patience = load.patience.unwrap_or(traffic.patience);
+    traffic.longest_patience = traffic.longest_patience.max(traffic.patience);
+    traffic.ends_requests = engine.entrance().is_some() && !engine.has_timeouts();
+    traffic.next_at = traffic.arrivals.change(*load, now);
+    world.expect_user();
 }
 
 /// Returns the slot of the selected message, if it is in flight.
@@ -390,7 +415,7 @@ fn send_command(
         match read_command(cluster, &Target::Node(node), words) {
             Ok(command) => {
                 cluster.world.tick(node, None);
-                cluster.engine.command(&mut cluster.world, node, &command, record);
+                cluster.command(node, &command, record);
                 told = true;
             }
             Err(error) => why = Some(error),
@@ -451,14 +476,12 @@ fn limit_links(
     ends: Option<&(Target, Target, Direction)>,
     rate: u64,
 ) -> ActionResult {
-    let now = cluster.world.core.now;
-    let limit =
-        |c: &mut Cluster, from, to| c.world.core.capacity().set_bandwidth((from, to), rate, now);
-    if let Some((a, b, way)) = ends {
-        return on_links(cluster, a, b, *way, limit);
-    }
     let names = cluster.world.names();
-    names.all().for_each(|from| names.all().for_each(|to| limit(cluster, from, to)));
+    let links = match ends {
+        Some((a, b, way)) => links(cluster, a, b, *way)?,
+        None => names.all().flat_map(|from| names.all().map(move |to| (from, to))).collect(),
+    };
+    cluster.world.core.set_bandwidth(&links, rate);
     Ok(())
 }
 
@@ -544,16 +567,28 @@ fn on_links(
     way: Direction,
     change: impl Fn(&mut Cluster, NodeId, NodeId),
 ) -> ActionResult {
+    links(cluster, a, b, way)?.into_iter().for_each(|(from, to)| change(cluster, from, to));
+    Ok(())
+}
+
+/// The directed links between two targets.
+fn links(
+    cluster: &Cluster,
+    a: &Target,
+    b: &Target,
+    way: Direction,
+) -> Result<Vec<(NodeId, NodeId)>, String> {
     let (ones, others) = (resolve(cluster, a)?, resolve(cluster, b)?);
+    let mut links = Vec::new();
     for &from in &ones {
         for &to in others.iter().filter(|&&to| to != from) {
-            change(cluster, from, to);
+            links.push((from, to));
             if way == Direction::BothWays {
-                change(cluster, to, from);
+                links.push((to, from));
             }
         }
     }
-    Ok(())
+    Ok(links)
 }
 
 fn fire(cluster: &mut Cluster, target: &Target, timer: &str, record: &mut Record) -> ActionResult {

@@ -10,12 +10,11 @@ use std::hash::Hash;
 use std::rc::Rc;
 
 use super::callers::{self, Callers, Input};
-use super::traffic;
 use crate::service::{Consistency, Service, Shortcut};
 use crate::sim::basics::chunks::{Chunks, unshared};
 use crate::sim::basics::digest::Digest;
 use crate::sim::basics::rng::Rng;
-use crate::sim::clients::group::{AnyClients, reply_view, request_view};
+use crate::sim::clients::group::{AnyClients, of_user, reply_view, request_view};
 use crate::sim::contract::protocol::{
     Cx, EffectSink, Op, Packet, Protocol, Request, Servers, Token, keep,
 };
@@ -28,6 +27,7 @@ use crate::sim::description::setup::{ClientRules, Setup};
 use crate::sim::machine::core::REQUEST;
 use crate::sim::machine::core::TimerTag;
 use crate::sim::machine::truth::Truth;
+use crate::sim::machine::users;
 use crate::sim::machine::world::{Record, World};
 use crate::types::{NodeId, NodeNames, Time};
 use crate::view::{Board, Field, MessageView, NodeView, Panel};
@@ -68,7 +68,7 @@ pub trait Engine: Any {
         record: &mut Record,
     );
 
-    /// Hands an arrival to the entrance or to a client. `rng` decides what a client asks.
+    /// Hands an arrival to the entrance, a client or a session. `rng` decides what a client asks.
     fn arrive(
         &mut self,
         world: &mut World,
@@ -83,8 +83,14 @@ pub trait Engine: Any {
     /// Returns true if an entrance or clients with operations could take arrivals.
     fn takes_load(&self, names: NodeNames) -> bool;
 
-    /// See [`Protocol::HAS_SERVICE_TIME`].
-    fn has_service_time(&self) -> bool;
+    /// See [`Protocol::TAKES_USERS`].
+    fn takes_users(&self) -> bool;
+
+    /// Returns true if it has an entrance that gives up requests by itself.
+    fn has_timeouts(&self) -> bool;
+
+    /// See [`Protocol::works`].
+    fn works(&self, server: NodeId) -> bool;
 
     /// See [`Protocol::COUNTS_LOST_DISKS`].
     fn counts_lost_disks(&self) -> bool;
@@ -259,6 +265,9 @@ impl<P: Protocol> Shell<P> {
             Event::Arrival(arrival) => protocol.on_arrival(state, arrival, cx),
             Event::Command(command) => protocol.on_command(state, command, cx),
         }
+        if P::ENTRANCE.is_none() && world.traffic.is_some() {
+            self.callers.count_served(world);
+        }
         self.observe(world, node);
     }
 
@@ -298,17 +307,18 @@ impl<P: Protocol> Shell<P> {
             record,
             input,
             &mut |world, record, to, request, token| {
+                let host = world.names().host(node);
                 let mut sink = EffectSink { world, record, packets };
-                sink.send((node, to), REQUEST, Packet::Request(request, token));
+                sink.send((host, to), REQUEST, Packet::Request(request, token));
             },
         );
     }
 
+    /// The server to which a client or a session sends its next operation first.
     #[inline(never)]
-    fn submit_op(&mut self, world: &mut World, client: NodeId, op: Op<P>, record: &mut Record) {
+    fn first_server(&self, world: &World, client: NodeId, op: &Op<P>) -> Option<NodeId> {
         let calls = self.callers.clients.count(callers::place(world, client));
-        let first = self.protocol.first_server(&op, client, calls);
-        self.client(world, client, record, Input::Submit(op, first));
+        self.protocol.first_server(op, client, calls)
     }
 }
 
@@ -341,8 +351,10 @@ impl<P: Protocol> Engine for Shell<P> {
             Some(Packet::Request(request, token)) => {
                 self.handle(world, to, record, Event::Request(request, token));
             }
-            Some(Packet::Reply(number, answer, token)) => {
-                self.client(world, to, record, Input::Reply(from, number, answer, token));
+            Some(Packet::Reply(address, answer, token)) => {
+                let (session, number) = users::addressee(address);
+                let reply = Input::Reply(from, number, answer, token);
+                self.client(world, session.unwrap_or(to), record, reply);
             }
             None => {}
         }
@@ -363,7 +375,12 @@ impl<P: Protocol> Engine for Shell<P> {
         key: u64,
         record: &mut Record,
     ) {
-        self.handle(world, node, record, Event::TimerFor(tag, key));
+        if world.names().is_client(node) {
+            let (session, input) = Input::of_timer(tag, key);
+            self.client(world, session, record, input);
+        } else {
+            self.handle(world, node, record, Event::TimerFor(tag, key));
+        }
     }
 
     fn arrive(
@@ -377,8 +394,9 @@ impl<P: Protocol> Engine for Shell<P> {
             return self.handle(world, node, record, Event::Arrival(arrival));
         }
         let op = self.protocol.operation(arrival, &mut rng);
-        let op = op.unwrap_or_else(|| traffic::operation::<P::Service>(arrival, &mut rng));
-        self.submit_op(world, node, op, record);
+        let op = op.unwrap_or_else(|| callers::operation::<P::Service>(arrival, &mut rng));
+        let first = self.first_server(world, node, &op);
+        self.client(world, node, record, Input::Arrive(op, first));
     }
 
     fn entrance(&self) -> Option<NodeId> {
@@ -389,8 +407,16 @@ impl<P: Protocol> Engine for Shell<P> {
         P::ENTRANCE.is_some() || names.clients > 0 && !P::Service::INFO.ops.is_empty()
     }
 
-    fn has_service_time(&self) -> bool {
-        P::HAS_SERVICE_TIME
+    fn takes_users(&self) -> bool {
+        P::TAKES_USERS
+    }
+
+    fn has_timeouts(&self) -> bool {
+        P::ENTRANCE.is_some() && P::HAS_TIMEOUTS
+    }
+
+    fn works(&self, server: NodeId) -> bool {
+        self.protocol.works(server)
     }
 
     fn counts_lost_disks(&self) -> bool {
@@ -412,7 +438,10 @@ impl<P: Protocol> Engine for Shell<P> {
         op: &[&str],
         record: &mut Record,
     ) -> Result<(), String> {
-        let submit = &mut |world: &mut World, op| self.submit_op(world, client, op, record);
+        let submit = &mut |world: &mut World, op| {
+            let first = self.first_server(world, client, &op);
+            self.client(world, client, record, Input::Submit(op, first));
+        };
         callers::submit_all::<P::Service>(world, client, op, submit)
     }
 
@@ -430,10 +459,13 @@ impl<P: Protocol> Engine for Shell<P> {
             Packet::Message(msg) => self.protocol.message_view(msg, names),
             Packet::Request(request, token) => {
                 let op = <P::Service as Service>::print_op(&request.op);
-                request_view(request.client, request.number, op, token.as_ref())
+                let view = request_view(request.client, request.number, op, token.as_ref());
+                of_user(view, Some(request.client), names)
             }
-            Packet::Reply(number, answer, _) => {
-                reply_view(*number, answer, <P::Service as Service>::print_out, names)
+            Packet::Reply(address, answer, _) => {
+                let (session, number) = users::addressee(*address);
+                let view = reply_view(number, answer, <P::Service as Service>::print_out, names);
+                of_user(view, session, names)
             }
         })
     }

@@ -1,58 +1,74 @@
 //! Arrivals, and what the meter learns from clients.
 //!
-//! An arrival goes to the protocol's entrance, or else to the running client with the fewest open calls.
-//! There it may wait behind other calls, and that wait is part of its latency.
+//! An arrival goes to the protocol's entrance, or else to a session of the users' pool. If the protocol knows
+//! only the scenario's clients, it goes to the one with the fewest open calls. There it may wait behind
+//! other calls, and that wait is part of its latency.
 
-use crate::service::Service;
-use crate::sim::basics::rng::Rng;
-use crate::sim::clients::client::{Client, ClientEffect, Ending};
-use crate::sim::description::load::{Arrival, Fate};
-use crate::sim::machine::world::World;
+use super::cluster::{ARRIVAL, Cluster};
+use crate::sim::description::load::{Fate, MAX_OPEN};
+use crate::sim::machine::trace::EventKind;
+use crate::sim::machine::users;
+use crate::sim::machine::world::Record;
 use crate::types::NodeId;
 
-/// The number under which the meter knows a client's call.
-pub fn request_of(client: NodeId, call: u64) -> u64 {
-    call << u8::BITS | u64::from(client.0)
-}
+impl Cluster {
+    /// Takes the arrival that is due, unless a user at the entrance gives up first.
+    #[inline(never)]
+    pub(super) fn admit(&mut self, record: &mut Record) {
+        let (now, traffic) = (self.world.core.now, self.world.traffic());
+        if let Some((request, _)) = traffic.deadline().filter(|(_, at)| *at <= now) {
+            return self.give_up(request, record);
+        }
+        let (arrival, next_at) = traffic.arrivals.take();
+        let rng = traffic.arrivals.rng_for(arrival);
+        traffic.next_at = Some(next_at);
+        self.world.digest.word(4 << 32 | u64::from(arrival.key));
 
-/// A random operation, on the arrival's key if it has one. Transactions keep their own keys.
-pub fn operation<S: Service>(arrival: Arrival, rng: &mut Rng) -> S::Op {
-    let op = S::generate(&mut |bound| rng.below(bound.into()) as u32);
-    let (text, key) = (S::print_op(&op), format!("k{}", arrival.key));
-    let mut words: Vec<&str> = text.split(' ').collect();
-    let has_key = S::INFO.find(&words).is_ok_and(|it| S::INFO.ops[it].args.first() == Some(&"key"));
-    if !has_key || S::INFO.promise.info().transactions {
-        return op;
+        let has_room = self.world.traffic().meter.open() < MAX_OPEN;
+        let sender = if has_room { self.sender() } else { None };
+        let Cluster { world, engine } = self;
+        let first_client = NodeId(world.names().servers);
+        let node = world.names().host(sender.or(engine.entrance()).unwrap_or(first_client));
+        world.tick(node, None);
+        (record.node, record.kind) = (Some(node), Some(EventKind::Timer(ARRIVAL)));
+
+        match sender {
+            None => world.measure(|meter, now| meter.refuse(now)),
+            Some(_) if engine.entrance().is_none() => {}
+            Some(_) => world.measure(|meter, now| meter.arrive(arrival.number, now)),
+        }
+        world.expect_user();
+        if let Some(sender) = sender {
+            engine.arrive(world, sender, (arrival, rng), record);
+        }
     }
-    words[1] = &key;
-    S::parse(&words).unwrap_or(op)
-}
 
-/// Measures what an event at a client has done. `pending` is its call from before the event.
-pub fn follow_client(
-    world: &mut World,
-    client: &Client,
-    pending: Option<u64>,
-    effects: &[ClientEffect],
-) {
-    world.measure(|meter, now| {
-        let request = |call| request_of(client.me(), call);
-        for effect in effects {
-            if matches!(effect, ClientEffect::Send(.., call) if meter.is_open(request(*call))) {
-                meter.attempt(now);
-            }
+    /// Ends a request for its user. The entrance does not learn of that, and may still deliver it.
+    fn give_up(&mut self, request: u64, record: &mut Record) {
+        let (world, entrance) = (&mut self.world, self.engine.entrance());
+        world.digest.word(5 << 32 | request);
+        world.measure(|meter, now| meter.end(request, Fate::TimedOut, now));
+        world.expect_user();
+        entrance.into_iter().for_each(|node| world.tick(node, None));
+        (record.node, record.kind) = (entrance, Some(EventKind::Timer(users::TIMERS[2])));
+        if record.on {
+            record.note("user_gives_up", format!("The user of request {request} gives up"));
         }
+    }
 
-        let Some(call) = pending.filter(|call| meter.is_open(request(*call))) else { return };
-        let fate = match client.calls().get(call).map(|call| &call.ending) {
-            None | Some(Ending::Open) => return,
-            Some(Ending::Done(..)) => Fate::Answered,
-            Some(Ending::Refused(..)) => Fate::Refused,
-            Some(Ending::Unknown(_)) => Fate::TimedOut,
-        };
-        if fate == Fate::Answered {
-            meter.serve(now);
+    /// The entrance, session or client that sends the next request, if one runs.
+    fn sender(&mut self) -> Option<NodeId> {
+        let Cluster { world, engine } = self;
+        let (core, names) = (&world.core, world.core.names);
+        let runs = |node: NodeId| core.up[node.index()] && !core.nodes[node.index()].paused;
+        if let Some(entrance) = engine.entrance() {
+            return runs(entrance).then_some(entrance);
         }
-        meter.end(request(call), fate, now);
-    });
+        if engine.takes_users() {
+            return world.traffic.as_mut()?.pool.take(names, &runs);
+        }
+        let clients = (0..names.clients as usize).map(|place| engine.callers().client(place));
+        let running = clients.filter(|client| runs(client.me()));
+        running.min_by_key(|client| client.calls().len() - client.ended()).map(|it| it.me())
+    }
 }

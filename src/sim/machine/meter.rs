@@ -1,10 +1,12 @@
 //! What users experience under load: throughput, errors and latency, in total and over time.
 //!
 //! The meter follows each arrival until it ends. Latency counts from the arrival, however long the
-//! request waits before it is sent. Only answered requests have one. Percentiles are rounded to two
-//! significant digits, so that the meter's size does not grow with the number of requests.
+//! request waits before it is sent. Only answered requests have one. Latencies within 1/64 of each other
+//! count as the highest of them, so that the meter's size does not grow with the number of requests. So
+//! a percentile is never too low, and the maximum is exact.
 
 use std::collections::{BTreeMap, VecDeque};
+use std::ops::Range;
 
 use crate::sim::basics::chunks::Chunks;
 use crate::sim::description::load::Fate;
@@ -94,6 +96,10 @@ pub struct Sample {
     pub errors: u64,
     /// The median and the 99th percentile of the latency, if there was an answer.
     pub latency: Option<(Time, Time)>,
+    /// See [`Metric::TimedOut`].
+    pub timed_out: u64,
+    /// The mean and the maximum of the latency, if there was an answer.
+    pub mean_and_max: Option<(Time, Time)>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -105,22 +111,82 @@ struct Counts {
     refused: u64,
     timed_out: u64,
     latency_sum: Time,
-    /// The number of answers for each rounded latency.
-    latencies: BTreeMap<Time, u64>,
+    latencies: Histogram,
+}
+
+/// Groups of nearly equal latencies in rising order: the highest of each, and their number.
+#[derive(Clone, Debug, Default)]
+struct Histogram(Vec<(Time, u64)>);
+
+impl Histogram {
+    /// A group has latencies whose so many highest bits are equal.
+    const BITS: u32 = 7;
+
+    fn add(&mut self, latency: Time, count: u64) {
+        let shift = (Time::BITS - latency.leading_zeros()).saturating_sub(Histogram::BITS);
+        let place = self.0.partition_point(|(most, _)| most >> shift < latency >> shift);
+        match self.0.get_mut(place).filter(|(most, _)| most >> shift == latency >> shift) {
+            Some((most, total)) => (*most, *total) = (latency.max(*most), *total + count),
+            None => self.0.insert(place, (latency, count)),
+        }
+    }
+
+    /// The latency of that rank, counted from 1.
+    fn nth(&self, rank: u64) -> Option<Time> {
+        let mut seen = 0;
+        self.0.iter().find_map(|(latency, count)| {
+            seen += count;
+            (seen >= rank).then_some(*latency)
+        })
+    }
+}
+
+impl Counts {
+    /// Adds the counts of a later period. Latencies take long, so they are optional.
+    fn add(&mut self, other: &Counts, with_latencies: bool) {
+        self.arrived += other.arrived;
+        self.attempts += other.attempts;
+        self.served += other.served;
+        self.answered += other.answered;
+        self.refused += other.refused;
+        self.timed_out += other.timed_out;
+        self.latency_sum += other.latency_sum;
+        for (latency, count) in other.latencies.0.iter().filter(|_| with_latencies) {
+            self.latencies.add(*latency, *count);
+        }
+    }
+
+    fn percentile(&self, percent: u8) -> Option<Time> {
+        self.latencies.nth((self.answered * u64::from(percent)).div_ceil(100))
+    }
+
+    /// The counts as a sample, scaled up to a second if they cover only so many slices.
+    fn sample(&self, at: Time, slices: u64) -> Sample {
+        let rate = |count: u64| count * SLICES_PER_SECOND / slices;
+        Sample {
+            at,
+            arrived: rate(self.arrived),
+            attempts: rate(self.attempts),
+            served: rate(self.served),
+            answered: rate(self.answered),
+            errors: rate(self.refused + self.timed_out),
+            latency: self.percentile(50).zip(self.percentile(99)),
+            timed_out: rate(self.timed_out),
+            mean_and_max: self.latency_sum.checked_div(self.answered).zip(self.percentile(100)),
+        }
+    }
 }
 
 impl Meter {
     /// A metric of the whole run. `None` for a latency if nothing was answered.
     pub fn total(&self, metric: Metric) -> Option<u64> {
-        self.read(&[&self.total], metric)
+        self.read(&self.total, metric)
     }
 
     /// A metric of the last second that ends with a whole [`SLICE`].
     pub fn recent(&self, metric: Metric, now: Time) -> Option<u64> {
-        let end = now / SLICE;
-        let wanted = end.saturating_sub(SLICES_PER_SECOND)..end;
-        let slices = self.slices.iter().filter(|(index, _)| wanted.contains(index));
-        self.read(&slices.map(|(_, counts)| counts).collect::<Vec<_>>(), metric)
+        let needs_latencies = matches!(metric, Metric::Percentile(_));
+        self.read(&self.sum(last_second(now), needs_latencies), metric)
     }
 
     /// Returns true if a request has arrived and not ended.
@@ -135,28 +201,37 @@ impl Meter {
 
     /// The last second that ends with a whole [`SLICE`].
     pub fn sample(&self, now: Time) -> Sample {
-        let slices = (now / SLICE).clamp(1, SLICES_PER_SECOND);
-        let rate = |metric| self.recent(metric, now).unwrap_or(0) * SLICES_PER_SECOND / slices;
-        let percentile = |percent| self.recent(Metric::Percentile(percent), now);
-        Sample {
-            at: now / SLICE * SLICE,
-            arrived: rate(Metric::Arrived),
-            attempts: rate(Metric::Attempts),
-            served: rate(Metric::Served),
-            answered: rate(Metric::Answered),
-            errors: rate(Metric::Errors),
-            latency: percentile(50).zip(percentile(99)),
-        }
+        let end = now / SLICE;
+        let known = end.checked_sub(1).and_then(|last| self.past.get(last));
+        known.copied().unwrap_or_else(|| {
+            self.sum(last_second(now), true).sample(end * SLICE, end.clamp(1, SLICES_PER_SECOND))
+        })
     }
 
     /// The samples of the last `span` before `now`, one for each [`SLICE`].
     pub fn history(&self, now: Time, span: Time) -> Vec<Sample> {
         let slices = now.saturating_sub(span) / SLICE..now / SLICE;
-        let sample = |index: u64| match self.past.get(index) {
-            Some(sample) => *sample,
-            None => self.sample((index + 1) * SLICE),
-        };
-        slices.map(sample).collect()
+        slices.map(|index| self.sample((index + 1) * SLICE)).collect()
+    }
+
+    /// A sample for each second up to the present. The last one may be shorter, and is not scaled up:
+    /// so the counts add up to the totals.
+    pub(crate) fn seconds(&self, now: Time) -> Vec<Sample> {
+        let mut seconds: Vec<_> = (1..=now / SECOND).map(|nth| self.sample(nth * SECOND)).collect();
+        let rest = now / SECOND * SLICES_PER_SECOND..u64::MAX;
+        let last = self.sum(rest, true).sample(now, SLICES_PER_SECOND);
+        if !now.is_multiple_of(SECOND) || last != (Sample { at: now, ..Sample::default() }) {
+            seconds.push(last);
+        }
+        seconds
+    }
+
+    /// Counts a request that is refused as it arrives.
+    pub(in crate::sim) fn refuse(&mut self, now: Time) {
+        self.count(now, &|counts| {
+            counts.arrived += 1;
+            counts.refused += 1;
+        });
     }
 
     pub(in crate::sim) fn arrive(&mut self, request: u64, now: Time) {
@@ -181,9 +256,14 @@ impl Meter {
             Fate::Answered => {
                 counts.answered += 1;
                 counts.latency_sum += now - arrived_at;
-                *counts.latencies.entry(rounded(now - arrived_at)).or_default() += 1;
+                counts.latencies.add(now - arrived_at, 1);
             }
         });
+    }
+
+    /// The open request with the lowest number, and when it arrived.
+    pub(in crate::sim) fn first_open(&self) -> Option<(u64, Time)> {
+        self.open.first_key_value().map(|(request, arrived_at)| (*request, *arrived_at))
     }
 
     /// Ends all open requests.
@@ -206,39 +286,34 @@ impl Meter {
         self.slices.back_mut().into_iter().for_each(|(_, counts)| change(counts));
     }
 
-    fn read(&self, parts: &[&Counts], metric: Metric) -> Option<u64> {
-        let sum = |of: fn(&Counts) -> u64| parts.iter().map(|counts| of(counts)).sum::<u64>();
+    /// The counts of some of the latest slices.
+    fn sum(&self, slices: Range<u64>, with_latencies: bool) -> Counts {
+        let mut sum = Counts::default();
+        for (_, counts) in self.slices.iter().filter(|(index, _)| slices.contains(index)) {
+            sum.add(counts, with_latencies);
+        }
+        sum
+    }
+
+    fn read(&self, counts: &Counts, metric: Metric) -> Option<u64> {
         Some(match metric {
-            Metric::Arrived => sum(|it| it.arrived),
-            Metric::Attempts => sum(|it| it.attempts),
-            Metric::Served => sum(|it| it.served),
-            Metric::Answered => sum(|it| it.answered),
-            Metric::Refused => sum(|it| it.refused),
-            Metric::TimedOut => sum(|it| it.timed_out),
-            Metric::Errors => sum(|it| it.refused + it.timed_out),
+            Metric::Arrived => counts.arrived,
+            Metric::Attempts => counts.attempts,
+            Metric::Served => counts.served,
+            Metric::Answered => counts.answered,
+            Metric::Refused => counts.refused,
+            Metric::TimedOut => counts.timed_out,
+            Metric::Errors => counts.refused + counts.timed_out,
             Metric::Open => self.open.len() as u64,
-            Metric::Mean => sum(|it| it.latency_sum).checked_div(sum(|it| it.answered))?,
-            Metric::Percentile(percent) => {
-                return nth_latency(
-                    parts,
-                    (sum(|it| it.answered) * u64::from(percent)).div_ceil(100),
-                );
-            }
+            Metric::Mean => counts.latency_sum.checked_div(counts.answered)?,
+            Metric::Percentile(percent) => counts.percentile(percent)?,
         })
     }
 }
 
-/// The latency of that rank, counted from 1.
-fn nth_latency(parts: &[&Counts], rank: u64) -> Option<Time> {
-    let mut merged: BTreeMap<Time, u64> = BTreeMap::new();
-    for (latency, answers) in parts.iter().flat_map(|counts| &counts.latencies) {
-        *merged.entry(*latency).or_default() += answers;
-    }
-    let mut seen = 0;
-    merged.into_iter().find_map(|(latency, answers)| {
-        seen += answers;
-        (seen >= rank).then_some(latency)
-    })
+/// The slices of the last second that ends with a whole one.
+fn last_second(now: Time) -> Range<u64> {
+    (now / SLICE).saturating_sub(SLICES_PER_SECOND)..now / SLICE
 }
 
 /// Rounds to two significant digits.
@@ -262,6 +337,20 @@ mod tests {
         let found = [5, 30, 40, 50, 100].map(|it| meter.total(Metric::Percentile(it)));
         assert_eq!(found, [15, 20, 20, 35, 50].map(Some));
         assert_eq!(meter.total(Metric::Mean), Some(32));
+    }
+
+    #[test]
+    fn a_percentile_is_never_too_low_and_at_most_a_64th_too_high() {
+        let mut rng = crate::sim::basics::rng::Rng::new(1);
+        let mut latencies: Vec<Time> = (0..5_000).map(|_| rng.below(3_000).pow(2)).collect();
+        let mut histogram = Histogram::default();
+        latencies.iter().for_each(|latency| histogram.add(*latency, 1));
+        latencies.sort_unstable();
+        for (rank, exact) in (1..).zip(&latencies) {
+            let found = histogram.nth(rank).expect("a latency");
+            assert!((*exact..=exact + exact / 64).contains(&found), "{found} for {exact}");
+        }
+        assert_eq!(histogram.nth(5_000), latencies.last().copied());
     }
 
     #[test]

@@ -1,15 +1,18 @@
 //! The simulated world without the types of a protocol: time, timers, links, load and the trace.
 
 pub(super) mod arrivals;
-pub(super) mod capacity;
 pub(super) mod causality;
 pub(super) mod clock;
 pub mod core;
+pub(super) mod gauge;
 pub(super) mod keyed;
+pub(super) mod mailbox;
 pub mod meter;
 pub(super) mod network;
 pub(super) mod queue;
 pub mod status;
 pub mod trace;
 pub mod truth;
+pub(super) mod users;
+pub(super) mod wire;
 pub(super) mod world;

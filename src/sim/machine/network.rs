@@ -67,7 +67,7 @@ pub enum LossReason {
     Cut,
     /// A user or a rule dropped it.
     Dropped,
-    /// The receiver was down.
+    /// The receiver was down, or the node in whose queue it waited has crashed.
     Down,
     /// Too many messages were in flight.
     Full,
@@ -82,7 +82,7 @@ impl LossReason {
             LossReason::Chance => "lost by the network",
             LossReason::Cut => "lost at a cut link",
             LossReason::Dropped => "dropped on purpose",
-            LossReason::Down => "lost: the receiver is down",
+            LossReason::Down => "lost at a node that is down",
             LossReason::Full => "lost: the network is full",
             LossReason::Overflow => "lost: the receiver's queue is full",
         }

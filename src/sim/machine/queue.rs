@@ -43,6 +43,8 @@ pub enum Due {
     Wake(u8, u16),
     /// A user wants to send a request.
     Arrival,
+    /// That node has worked through the first message of its queue.
+    Served(u8),
 }
 
 impl Queue {
@@ -83,6 +85,7 @@ impl Entry {
             Due::Timer(node, tag) => 1 << PAYLOAD_BITS | u64::from(node) << 8 | u64::from(tag),
             Due::Wake(node, pause) => 2 << PAYLOAD_BITS | u64::from(node) << 16 | u64::from(pause),
             Due::Arrival => 3 << PAYLOAD_BITS,
+            Due::Served(node) => 3 << PAYLOAD_BITS | 1 << 8 | u64::from(node),
         };
         u128::from(self.at) << 64 | u128::from(self.order << DUE_BITS | due)
     }
@@ -95,7 +98,8 @@ impl Entry {
             0 => Due::Message(payload),
             1 => Due::Timer((payload >> 8) as u8, payload as u8),
             2 => Due::Wake((payload >> 16) as u8, payload as u16),
-            _ => Due::Arrival,
+            _ if payload == 0 => Due::Arrival,
+            _ => Due::Served(payload as u8),
         };
         Entry { at, order: low >> DUE_BITS, due }
     }
@@ -109,6 +113,8 @@ mod tests {
     fn entries_come_out_by_time_then_by_order_as_they_went_in() {
         let entry = |at, order, due| Entry { at, order, due };
         let sorted = [
+            entry(0, 0, Due::Served(0)),
+            entry(0, 3, Due::Arrival),
             entry(0, 7, Due::Wake(63, u16::MAX)),
             entry(5, 1, Due::Message(MAX_SLOTS as u32 - 1)),
             entry(5, 2, Due::Message(0)),
@@ -116,7 +122,7 @@ mod tests {
             entry(u64::MAX - 1, 3, Due::Timer(0, 0)),
         ];
         let mut queue = Queue::default();
-        for place in [3, 0, 4, 2, 1] {
+        for place in [3, 0, 6, 4, 2, 5, 1] {
             queue.push(sorted[place]);
         }
         assert_eq!(queue.peek(), Some(sorted[0]));

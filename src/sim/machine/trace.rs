@@ -40,6 +40,16 @@ pub struct Event {
     pub reached: Vec<u32>,
 }
 
+/// The id of the kernel's note that says why a node that is not down has missed a message.
+pub(crate) const LOST: &str = "lost";
+
+impl Event {
+    /// Why the message of an [`EventKind::Missed`] was lost, unless the node is down.
+    pub(crate) fn loss(&self) -> Option<&str> {
+        self.notes.iter().find(|note| note.id == LOST).map(|note| note.text.as_str())
+    }
+}
+
 /// What happened in an event.
 #[derive(Clone, Debug, PartialEq)]
 pub enum EventKind {
@@ -52,7 +62,7 @@ pub enum EventKind {
         /// Its contents, in one line.
         summary: String,
     },
-    /// A message arrived at a crashed node and is lost.
+    /// A message arrived at a crashed node, a full queue or the end of a cut link, and is lost.
     Missed {
         /// The message's name.
         message: MessageName,

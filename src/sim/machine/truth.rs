@@ -1,10 +1,11 @@
 //! What no node knows: the true time, every clock and speed, and what users experience.
 
 use super::core::Core;
-use super::meter::{Meter, Metric, Sample};
+use super::gauge::{Gauge, Usage};
+use super::meter::{Meter, Metric, SLICE, Sample};
 use super::world::{Traffic, World};
 use crate::sim::description::load::Slowdown;
-use crate::types::{NodeId, Time};
+use crate::types::{NodeId, SECOND, Time};
 
 /// The kernel's knowledge at one moment. Pictures and properties may read it, and handlers may not.
 #[derive(Clone, Copy)]
@@ -70,5 +71,33 @@ impl<'a> Truth<'a> {
     /// The last second.
     pub fn recent(self) -> Sample {
         self.meter().map(|meter| meter.sample(self.now())).unwrap_or_default()
+    }
+
+    /// The link that needs longest to send what waits for it, and that time, if anything waits.
+    pub(crate) fn longest_backlog(self) -> Option<([NodeId; 2], Time)> {
+        self.core.longest_backlog()
+    }
+
+    /// How much a server was used in the whole run. `None` if no work has taken it any time.
+    pub fn usage(self, server: NodeId) -> Option<Usage> {
+        self.usages(server, &[(0, self.now())])?.pop()
+    }
+
+    /// The same for the last second that ends with a whole [`SLICE`], but with the present queue.
+    pub fn recent_usage(self, server: NodeId) -> Option<Usage> {
+        let end = self.now() / SLICE * SLICE;
+        let usages = self.usages(server, &[(end.saturating_sub(SECOND), end), (0, self.now())])?;
+        Some(Usage { queue: usages[1].queue, ..usages[0] })
+    }
+
+    /// The same for some periods. Each bound is the end of a [`SLICE`], or the present.
+    pub(crate) fn usages(self, server: NodeId, periods: &[(Time, Time)]) -> Option<Vec<Usage>> {
+        let messages = self.core.gauge(server).filter(Gauge::is_used);
+        let jobs = self.traffic.and_then(|it| it.gauges.get(server.index()));
+        let gauges = [messages.as_ref(), jobs.filter(|it| it.is_used())];
+        let usage = |&(from, to): &(Time, Time)| {
+            gauges.iter().flatten().map(|gauge| gauge.between(from, to)).reduce(Usage::then)
+        };
+        periods.iter().map(usage).collect()
     }
 }

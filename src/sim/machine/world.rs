@@ -7,10 +7,13 @@ use std::rc::Rc;
 use super::arrivals::Arrivals;
 use super::causality::Causality;
 use super::core::{CLIENT_TIMERS, Core, NEVER, REPLY, REQUEST, SendResult, TimerTag};
+use super::gauge::Gauge;
 use super::meter::Meter;
 use super::trace::{EventKind, Note, Sent, Stamp};
+use super::users::{self, Pool};
 use crate::sim::basics::digest::Digest;
 use crate::sim::description::info::{Info, MarkKind, PropertyKind};
+use crate::sim::description::load::Fate;
 use crate::sim::description::load::USUAL_SIZE;
 use crate::sim::description::setup::Watch;
 use crate::sim::description::verdict::Verdicts;
@@ -44,6 +47,8 @@ pub struct World {
     pub(in crate::sim) has_chosen: bool,
     /// The load, once there is any.
     pub(in crate::sim) traffic: Option<Box<Traffic>>,
+    /// True if the scenario has a load or one of its limits, perhaps only later.
+    pub(in crate::sim) expects_load: bool,
     /// The seed of the run.
     pub(in crate::sim) seed: u64,
     /// The members of the scenario's groups, each with the name of its group.
@@ -55,6 +60,32 @@ pub struct World {
 pub(in crate::sim) struct Traffic {
     pub arrivals: Arrivals,
     pub meter: Meter,
+    /// The jobs of each server, as far as its protocol reports them.
+    pub gauges: Box<[Gauge]>,
+    pub pool: Pool,
+    /// How long a user waits; 0 before the first `load`.
+    pub patience: Time,
+    /// True if the kernel ends the requests at an entrance after that patience.
+    pub ends_requests: bool,
+    /// When the next request arrives.
+    pub next_at: Option<Time>,
+    /// The longest patience so far.
+    pub longest_patience: Time,
+    /// The client and the serial number of each result that the current event has sent.
+    pub results: Vec<(NodeId, u64)>,
+}
+
+impl Traffic {
+    /// The oldest request at the entrance and the end of its user's patience, if the kernel watches that.
+    pub fn deadline(&self) -> Option<(u64, Time)> {
+        let (request, arrived_at) = self.meter.first_open().filter(|_| self.ends_requests)?;
+        Some((request, arrived_at + self.patience))
+    }
+
+    /// The time of the next arrival or deadline.
+    fn due_at(&self) -> Option<Time> {
+        self.next_at.into_iter().chain(self.deadline().map(|(_, at)| at)).min()
+    }
 }
 
 /// The record of one event, if a trace is kept.
@@ -80,6 +111,13 @@ pub struct Record {
     pub switched_off: bool,
 }
 
+impl Record {
+    /// Adds a note of the kernel, which no protocol declares. The text is a sentence without its stop.
+    pub(in crate::sim) fn note(&mut self, id: &'static str, text: String) {
+        self.notes.push(Note { id, plain: format!("{text}."), text });
+    }
+}
+
 impl World {
     /// The world at time zero.
     pub fn new(info: &'static Info, core: Core, watch: Watch) -> World {
@@ -97,6 +135,7 @@ impl World {
             clock_readers: Cell::new(0),
             has_chosen: false,
             traffic: None,
+            expects_load: false,
             seed: 0,
             groups: Rc::default(),
         }
@@ -104,14 +143,50 @@ impl World {
 
     /// The load. The first call starts its measurement.
     pub(in crate::sim) fn traffic(&mut self) -> &mut Traffic {
-        let idle = || Traffic { arrivals: Arrivals::new(self.seed), meter: Meter::default() };
+        let idle = || Traffic {
+            arrivals: Arrivals::new(self.seed),
+            meter: Meter::default(),
+            gauges: vec![Gauge::default(); self.core.names.servers as usize].into(),
+            pool: Pool::default(),
+            patience: 0,
+            ends_requests: false,
+            next_at: None,
+            longest_patience: 0,
+            results: Vec::new(),
+        };
         self.traffic.get_or_insert_with(|| Box::new(idle()))
+    }
+
+    /// Schedules the next arrival or [`Traffic::deadline`], whichever comes first.
+    pub(in crate::sim) fn expect_user(&mut self) {
+        let at = self.traffic().due_at().map(|at| at.max(self.core.now));
+        self.core.expect_arrival(at);
+    }
+
+    /// Ends one request at the entrance, or all of them.
+    pub(in crate::sim) fn end_requests(&mut self, request: Option<u64>, fate: Fate) {
+        let Some(traffic) = &mut self.traffic else { return };
+        let due_at = traffic.due_at();
+        match request {
+            Some(request) => traffic.meter.end(request, fate, self.core.now),
+            None => traffic.meter.end_all(fate, self.core.now),
+        }
+        if traffic.due_at() != due_at {
+            self.expect_user();
+        }
     }
 
     /// Changes the meter at the current time, if there is one.
     pub(in crate::sim) fn measure(&mut self, change: impl FnOnce(&mut Meter, Time)) {
         if let Some(traffic) = &mut self.traffic {
             change(&mut traffic.meter, self.core.now);
+        }
+    }
+
+    /// Changes the gauge of a server's jobs at the current time, if the run has load.
+    pub(in crate::sim) fn gauge(&mut self, server: NodeId, change: &dyn Fn(&mut Gauge, Time)) {
+        if let Some(traffic) = &mut self.traffic {
+            change(&mut traffic.gauges[server.index()], self.core.now);
         }
     }
 
@@ -171,7 +246,7 @@ impl World {
                 let timer = self.timer_name(self.names().is_client(node), tag);
                 let node = self.names().name(node);
                 let text = format!("{node}'s timer {timer}, fired by hand, was set anew before");
-                record.notes.push(Note { id: "overtaken", plain: text.clone(), text });
+                record.note("overtaken", text);
             }
             stands
         });
@@ -248,6 +323,9 @@ impl World {
     /// The name of a timer.
     pub fn timer_name(&self, client: bool, tag: TimerTag) -> &'static str {
         match client {
+            true if tag.0 >= users::FIRST_TIMER => {
+                users::TIMERS[usize::from(tag.0 - users::FIRST_TIMER)]
+            }
             true => CLIENT_TIMERS[usize::from(tag.0)],
             false => self.info.timers[usize::from(tag.0)].id,
         }

@@ -37,9 +37,11 @@ use crate::sim::engine::recovery;
 pub use crate::sim::engine::shell::Kind;
 use crate::sim::engine::shell::Shell;
 use crate::sim::machine::core::{FlightCore, LostFlight, NEVER};
+use crate::sim::machine::meter::Meter;
 use crate::sim::machine::status::ClusterStatus;
 use crate::sim::machine::trace::{Event, EventKind};
 use crate::sim::machine::truth::Truth;
+use crate::sim::machine::users;
 use crate::sim::machine::world::Record;
 use crate::types::{MILLISECOND, MessageName, NodeId, NodeNames, Time};
 use crate::view::{Board, Cast, MessageView, Panel};
@@ -516,8 +518,15 @@ impl Session for Run {
         let world = &self.live.world;
         let mut panels = self.live.engine.picture(&world.core.up, world.names());
         panels.extend(self.live.engine.true_picture(world));
-        if let Some(meter) = Truth::of(world).meter() {
-            panels.extend(load_panels::panels(meter, world.core.now));
+        let truth = Truth::of(world);
+        let expects_load =
+            || self.setup.script.iter().any(|it| matches!(it.action, Action::Load(_)));
+        if truth.meter().is_some() || expects_load() {
+            panels.extend(load_panels::panels(
+                truth.meter().unwrap_or(&Meter::default()),
+                truth.now(),
+            ));
+            panels.push(load_panels::servers(truth, world.names()));
         }
         panels
     }
@@ -529,7 +538,8 @@ impl Session for Run {
     fn node(&self, id: NodeId) -> NodeSnapshot {
         let (names, core) = (self.names(), &self.live.world.core);
         let (client, node) = (names.is_client(id), &core.nodes[id.index()]);
-        let timers = core.timers(id).map(|timer| TimerSnapshot {
+        let own = core.timers(id).filter(|timer| !client || timer.tag.0 < users::FIRST_TIMER);
+        let timers = own.map(|timer| TimerSnapshot {
             name: self.live.world.timer_name(client, timer.tag),
             set_at: timer.set_at,
             due_at: timer.due_at,

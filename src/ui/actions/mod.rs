@@ -77,6 +77,9 @@ pub fn Actions(props: &ActionsProps) -> Html {
                     <SmallButton onclick={dialog(Dialog::Find)}>
                         {"Find a counterexample…"}
                     </SmallButton>
+                    if store.read(|player| player.takes_load()) {
+                        <SmallButton onclick={dialog(Dialog::Load)}>{"Measure the load…"}</SmallButton>
+                    }
                 </div>
             </section>
             <p class="empty">

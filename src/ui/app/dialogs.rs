@@ -15,6 +15,7 @@ use crate::ui::find::Find;
 use crate::ui::help::Help;
 use crate::ui::lesson::hand_in;
 use crate::ui::library::Library;
+use crate::ui::load::Load;
 use crate::ui::share::{Format, Share};
 use crate::ui::state::store::{View, use_store};
 use crate::ui::traces::import::Import;
@@ -75,6 +76,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             None => return Html::default(),
         },
         Dialog::Find => (title("Find a counterexample"), true, html! { <Find /> }),
+        Dialog::Load => (title("Load"), true, html! { <Load view={view.clone()} /> }),
         Dialog::Import => (title("Open a log"), true, html! { <Import log={shell.log.clone()} /> }),
     };
     html! { <Modal {title} {wide}>{body}</Modal> }

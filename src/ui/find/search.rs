@@ -7,10 +7,11 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::DedicatedWorkerGlobalScope;
 use yew::{Callback, UseStateHandle, hook, use_effect_with, use_mut_ref, use_state};
 
-use super::worker::{self, Answer, Job, Running, Update};
+use super::worker::{Answer, Job, Update};
 use crate::explore::Gaps;
 use crate::explore::counterexample::Tried;
 use crate::on_demand::{Part, part};
+use crate::ui::hooks::worker::{self, Running};
 
 /// Code that few visits need, which is therefore in a file of its own.
 #[derive(Clone, Copy)]
@@ -19,8 +20,11 @@ struct Functions {
     serve: fn(DedicatedWorkerGlobalScope),
 }
 
-static FUNCTIONS: Part<Functions> =
-    part!(counterexample, Functions, Functions { start: worker::start, serve: worker::serve });
+static FUNCTIONS: Part<Functions> = part!(
+    counterexample,
+    Functions,
+    Functions { start: worker::start, serve: worker::serve::<Job> }
+);
 
 /// Runs the search in a worker.
 pub async fn serve(scope: DedicatedWorkerGlobalScope) {

@@ -5,3 +5,4 @@ pub mod frames;
 pub mod number;
 pub mod presentation;
 pub mod scroll;
+pub mod worker;

@@ -43,6 +43,9 @@ pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
     let state = match (loss, flight.due_at) {
         (Some(loss), _) => format!("{} at {}", loss.why.text(), describe::clock(loss.lost_at)),
         _ if flight.held => "held".to_string(),
+        (_, Some(due)) if flight.is_queued(view.now) => {
+            format!("in the receiver's queue since {}", describe::clock(due))
+        }
         (_, Some(due)) => format!("arrives at {}", describe::clock(due)),
         _ => "waits for manual delivery".to_string(),
     };

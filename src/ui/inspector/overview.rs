@@ -54,6 +54,11 @@ pub fn Overview(props: &OverviewProps) -> Html {
                     <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Find)))}>
                         {"Find a counterexample…"}
                     </SmallButton>
+                    if store.read(|player| player.takes_load()) {
+                        <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Load)))}>
+                            {"Measure the load…"}
+                        </SmallButton>
+                    }
                 </div>
             }
             if !view.pictures.is_empty() {
@@ -179,6 +184,7 @@ fn messages(store: &Store, view: &Scene) -> Html {
                         </button>
                         <span class="num">
                             {match flight.due_at {
+                                _ if flight.is_queued(view.now) => "queued".to_string(),
                                 Some(due) if !flight.held => describe::clock(due),
                                 _ => "waits".to_string(),
                             }}

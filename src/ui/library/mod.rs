@@ -208,8 +208,13 @@ fn empty_text(listing: &Listing) -> String {
         0 => String::new(),
         _ => format!(" clients={}", listing.clients.default),
     };
+    // Servers may have to find each other first.
+    let load = match listing.first_rate {
+        0 => String::new(),
+        rate => format!("at 300ms load {rate}/s\n"),
+    };
     format!(
-        "interleave {VERSION}\n{} nodes={}{clients}\nseed {seed}\n",
+        "interleave {VERSION}\n{} nodes={}{clients}\nseed {seed}\n{load}",
         listing.id, listing.servers.default
     )
 }

@@ -352,6 +352,7 @@ fn targets(view: &View, layout: &Layout, space: Space, selection: Option<Selecti
         let name = flight.name.text(view.names);
         let what = Selection::Message(flight.name);
         let when = match flight.due_at {
+            _ if flight.is_queued(view.now) => "in the queue".to_string(),
             Some(due) if !flight.held => format!("arrives at {}", describe::clock(due)),
             _ => "it waits".to_string(),
         };

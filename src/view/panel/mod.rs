@@ -294,7 +294,8 @@ pub struct Series {
 /// How a [`Series`] is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// A line from point to point, with marks at the points.
+    /// A line from point to point, with marks at the points. Points with the same x are repeated
+    /// measurements: it passes through their mean, and shows their range.
     Line,
     /// A line without marks, for continuous values.
     Curve,

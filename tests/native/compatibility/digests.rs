@@ -1,15 +1,17 @@
 //! The run of a frozen link changes only together with the revision of its protocol.
 //!
-//! `tests/links/digests` has a file for each protocol: its revision, then a digest for each link.
+//! `tests/links/digests` has a file for each protocol: its revision, that of its runs with load, then a
+//! digest for each link.
 //! `UPDATE_EXPECT=1 cargo test --test native compatibility::digests` records a higher revision
 //! and new links, and freezes runs with random faults for a protocol that has no link yet. It never
 //! records another digest for the same revision.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use interleave::fuzz;
 use interleave::protocols::{CATALOG, Entry};
 use interleave::scenario::link;
+use interleave::sim::load::LOAD_REVISION;
 
 use super::runs::{self, Lane};
 use super::{RELEASES, links, none};
@@ -22,32 +24,51 @@ const FAULTY_RUNS: u64 = 3;
 #[derive(Default)]
 struct Record {
     revision: u32,
+    revision_under_load: u32,
     /// The digest of each run, by its name.
     digests: BTreeMap<String, String>,
+    /// The names of the runs with load. They are not stored.
+    loaded: BTreeSet<String>,
 }
 
 impl Record {
     fn parse(text: &str) -> Record {
-        let mut lines = text.lines().map(|line| line.split_once(' ').expect("two words"));
-        let revision = lines.next().map_or(0, |(_, number)| number.parse().expect("a revision"));
-        let digests = lines.map(|(digest, name)| (name.to_string(), digest.to_string())).collect();
-        Record { revision, digests }
+        let mut record = Record::default();
+        for (first, second) in text.lines().map(|line| line.split_once(' ').expect("two words")) {
+            let number = || second.parse().expect("a revision");
+            match first {
+                "revision" => (record.revision, record.revision_under_load) = (number(), number()),
+                "under_load" => record.revision_under_load = number(),
+                digest => drop(record.digests.insert(second.to_string(), digest.to_string())),
+            }
+        }
+        record
     }
 
     fn print(&self) -> String {
         let lines = self.digests.iter().map(|(name, digest)| format!("{digest} {name}\n"));
-        format!("revision {}\n{}", self.revision, lines.collect::<String>())
+        let Record { revision, revision_under_load, .. } = self;
+        format!(
+            "revision {revision}\nunder_load {revision_under_load}\n{}",
+            lines.collect::<String>()
+        )
     }
 
     /// Checks that this record may replace an earlier one.
     fn may_follow(&self, earlier: &Record) -> Result<(), String> {
-        if self.revision < earlier.revision {
-            return Err(format!("its revision is lower than {}", earlier.revision));
+        if self.revision < earlier.revision
+            || self.revision_under_load < earlier.revision_under_load
+        {
+            return Err("its revision is lower than the recorded one".to_string());
         }
         for (name, digest) in &earlier.digests {
+            let is_revised = match self.loaded.contains(name) {
+                true => self.revision_under_load > earlier.revision_under_load,
+                false => self.revision > earlier.revision,
+            };
             match self.digests.get(name) {
                 None => return Err(format!("the link {name} is gone")),
-                Some(now) if now != digest && self.revision == earlier.revision => {
+                Some(now) if now != digest && !is_revised => {
                     let next = self.revision + 1;
                     return Err(format!("{name} runs differently; raise `revision` to {next}"));
                 }
@@ -65,6 +86,8 @@ fn records() -> BTreeMap<&'static str, Record> {
         for (lane, suffix) in lanes.iter().zip(["", "/second"]) {
             let record = records.entry(lane.info.id).or_default();
             record.revision = lane.info.revision;
+            record.revision_under_load = lane.info.revision + LOAD_REVISION;
+            record.loaded.extend(lane.has_load.then(|| format!("{name}{suffix}")));
             record.digests.insert(format!("{name}{suffix}"), format!("{:016x}", lane.digest));
         }
     };
@@ -124,4 +147,16 @@ fn another_digest_needs_a_higher_revision() {
     assert!(!follows("revision 2\nbbbb first\n"));
     assert!(!follows("revision 1\naaaa first\n"));
     assert!(!follows("revision 3\naaaa second\n"));
+}
+
+#[test]
+fn the_revision_under_load_excuses_only_runs_with_load() {
+    let recorded = Record::parse("revision 2\nunder_load 2\naaaa plain\nbbbb loaded\n");
+    let follows = |text: &str| {
+        let record = Record { loaded: ["loaded".to_string()].into(), ..Record::parse(text) };
+        record.may_follow(&recorded).is_ok()
+    };
+    assert!(follows("revision 2\nunder_load 3\naaaa plain\ncccc loaded\n"));
+    assert!(!follows("revision 2\nunder_load 2\naaaa plain\ncccc loaded\n"));
+    assert!(!follows("revision 2\nunder_load 3\ncccc plain\nbbbb loaded\n"));
 }

@@ -14,6 +14,14 @@ use super::{RELEASES, links};
 pub struct Lane {
     pub info: &'static Info,
     pub digest: u64,
+    pub has_load: bool,
+}
+
+impl Lane {
+    fn new(lane: &Scenario, digest: u64) -> Lane {
+        let info = lane.entry.info;
+        Lane { info, digest, has_load: lane.own_revision() > info.revision }
+    }
 }
 
 /// A run whose properties and expectations were checked.
@@ -41,7 +49,7 @@ fn checked(link: &str) -> Result<Checked, String> {
     let report = run::run(&scenario)?;
     let beside = report.beside.iter().map(|(_, beside)| beside.digest);
     let lanes = scenario.lanes().zip(iter::once(report.digest).chain(beside));
-    let lanes = lanes.map(|(lane, digest)| Lane { info: lane.entry.info, digest }).collect();
+    let lanes = lanes.map(|(lane, digest)| Lane::new(lane, digest)).collect();
     Ok(Checked { failures: report.failures(), lanes })
 }
 
@@ -50,7 +58,7 @@ pub fn unchecked(link: &str) -> Vec<Lane> {
     let run = |lane: &Scenario| {
         let mut session = lane.start_alone(Watch::RAW).expect("it starts");
         run::advance(&mut *session, lane.until).expect("it ends");
-        Lane { info: lane.entry.info, digest: session.digest() }
+        Lane::new(lane, session.digest())
     };
     let opened = link::open(link).unwrap_or_else(|error| panic!("{link}: {error}"));
     opened.scenario.lanes().map(run).collect()

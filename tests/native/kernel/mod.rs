@@ -5,7 +5,6 @@ mod approach;
 mod clients;
 mod commands;
 mod keyed_timers;
-mod load;
 mod navigate;
 mod time_travel;
 

@@ -3,6 +3,7 @@
 //! `INTERLEAVE_SEEDS` sets how many faulty seeds each law tries (300 by default).
 //! `UPDATE_EXPECT=1` rewrites the golden traces.
 
+mod acting;
 mod checks_can_fail;
 mod explaining;
 mod fuzzing;

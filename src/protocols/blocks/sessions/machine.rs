@@ -78,6 +78,11 @@ impl Machine {
         self.sessions.iter().find(|session| session.client == client)
     }
 
+    /// The number of keys and sessions.
+    pub fn items(&self) -> usize {
+        self.store.len() + self.sessions.len()
+    }
+
     /// Applies a request, unless the session shows that it was applied before. Returns true if it
     /// took effect. Without `suppress`, which a flaw switches off, it always does.
     pub fn apply(&mut self, request: &Request<KeyValueOp>, suppress: bool) -> bool {

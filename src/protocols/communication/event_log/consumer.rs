@@ -7,6 +7,7 @@ use super::info::Note;
 use super::message::{Commit, Membership, Msg, Timer};
 use super::{COORDINATOR, EventLog, node_of, partition_at};
 use crate::protocols::blocks::deliveries::Consumed;
+use crate::sim::Jobs;
 use crate::sim::chunks::Chunks;
 use crate::sim::declare::Unhashed;
 use crate::sim::protocol::Cx;
@@ -53,6 +54,8 @@ pub struct Batch {
     pub left: VecDeque<Record>,
     /// The commit for whose answer the consumer waits.
     pub commit: Option<Commit>,
+    /// The true time at which the consumer took it.
+    taken_at: Unhashed<Time>,
 }
 
 /// The effect of a record on the outside world, such as a mail.
@@ -202,15 +205,22 @@ impl EventLog {
 
         let (offset, left) = (reader.position, VecDeque::from(std::mem::take(&mut reader.fetched)));
         reader.position += left.len() as u64;
-        consumer.batch = Some(Batch { partition, offset, left, commit: None });
+        let taken_at = Unhashed(cx.true_time());
+        consumer.batch = Some(Batch { partition, offset, left, commit: None, taken_at });
         consumer.turn = partition + 1;
 
         // The next batch travels while the consumer works on this one.
         self.fetch(consumer, partition, cx);
         match self.commits_first {
             true => self.commit(consumer, cx),
-            false => cx.work(Timer::Work, 0, self.work_us),
+            false => self.work_on(consumer, cx),
         }
+    }
+
+    /// Begins the work on the first record that is left.
+    fn work_on(&self, consumer: &Consumer, cx: &mut Cx<'_, Self>) {
+        cx.work(Timer::Work, 0, self.work_us);
+        cx.count_jobs(Jobs::at_one_worker(consumer.batch.as_ref().map_or(0, |it| it.left.len())));
     }
 
     pub(super) fn on_work_done(&self, consumer: &mut Consumer, cx: &mut Cx<'_, Self>) {
@@ -220,6 +230,8 @@ impl EventLog {
         let Some(record) = batch.left.pop_front() else { return };
         let (partition, offset, replays) = (batch.partition, batch.offset, membership.replays);
         batch.offset += 1;
+        cx.count_finished(*batch.taken_at);
+        cx.count_jobs(Jobs::default());
         cx.report(Note::Handled, || [offset.into(), node_of(partition).into()]);
         consumer.consumed.record(record.stream, record.number);
         let at = Unhashed(cx.true_time());
@@ -229,7 +241,7 @@ impl EventLog {
         consumer.journal.push(Handled { record, partition, offset, replays, at, digest });
 
         if !batch.left.is_empty() {
-            cx.work(Timer::Work, 0, self.work_us);
+            self.work_on(consumer, cx);
         } else if self.commits_first {
             consumer.batch = None;
             self.poll(consumer, cx);
@@ -260,7 +272,7 @@ impl EventLog {
         batch.commit = None;
         consumer.must_rejoin |= !is_saved;
         match is_saved && !batch.left.is_empty() {
-            true => cx.work(Timer::Work, 0, self.work_us),
+            true => self.work_on(consumer, cx),
             false => consumer.batch = None,
         }
     }

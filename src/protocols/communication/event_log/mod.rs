@@ -58,11 +58,13 @@ use self::coordinator::Group;
 use self::message::{Msg, Timer};
 use self::tally::Merges;
 use super::log_producer::{BUFFER_MAX, Producer};
+use crate::protocols::blocks::warnings::unless_passing;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::load::Arrival;
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
 use crate::sim::rng::Rng;
@@ -103,6 +105,7 @@ pub struct EventLog {
 /// One node.
 #[derive(Clone, Debug, Hash)]
 #[doc(hidden)]
+#[allow(clippy::large_enum_variant, reason = "a cluster has at most 18 of them")]
 pub enum State {
     /// The producer.
     Producer(Producer),
@@ -155,6 +158,7 @@ impl Protocol for EventLog {
     const COUNTS_LOST_DISKS: bool = true;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const ENTRANCE: Option<NodeId> = Some(PRODUCER);
+    const HAS_TIMEOUTS: bool = false;
     const RATES: &'static [u32] = &[0, 2, 5, 10, 20, 30, 50, 100];
     const HAS_SERVICE_TIME: bool = true;
     type State = State;
@@ -266,8 +270,20 @@ impl Protocol for EventLog {
         }
     }
 
+    fn works(&self, server: NodeId) -> bool {
+        server.0 >= self.first_consumer()
+    }
+
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Records { records, .. } => records.len(),
+            Msg::Produce(_) => 1,
+            _ => 0,
+        })
     }
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {
@@ -368,6 +384,12 @@ impl Protocol for EventLog {
             ),
         ];
         warnings.into_iter().flatten().collect()
+    }
+
+    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
+        let log = EventLog::new(params);
+        let limit = "the producer sends one record to each partition in a round trip";
+        unless_passing((log.topics * log.partitions).into(), (rate, round_trip), limit)
     }
 
     fn recovery_time(params: &Params) -> Time {

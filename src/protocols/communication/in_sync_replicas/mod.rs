@@ -59,10 +59,12 @@ use self::controller::Controller;
 use self::message::{Metadata, Msg, Timer};
 use super::log_producer::BUFFER_MAX;
 use crate::protocols::blocks::warnings::unless_longer;
+use crate::protocols::blocks::warnings::unless_passing;
 use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::load::Arrival;
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
 use crate::sim::rng::Rng;
@@ -134,6 +136,7 @@ impl Protocol for InSyncReplicas {
     const COUNTS_LOST_DISKS: bool = true;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const ENTRANCE: Option<NodeId> = Some(PRODUCER);
+    const HAS_TIMEOUTS: bool = false;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -242,6 +245,14 @@ impl Protocol for InSyncReplicas {
         msg.kind()
     }
 
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Records { entries, .. } => entries.len(),
+            Msg::Produce { .. } => 1,
+            _ => 0,
+        })
+    }
+
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {
         view::node(state)
     }
@@ -322,6 +333,16 @@ impl Protocol for InSyncReplicas {
             ),
         ];
         warnings.into_iter().flatten().collect()
+    }
+
+    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
+        let trips = match InSyncReplicas::new(params).acks {
+            Acks::None => 0,
+            Acks::Leader => 1,
+            Acks::All => 2,
+        };
+        let limit = "the producer sends one record at a time, and waits for its acknowledgement";
+        unless_passing(1, (rate, trips * round_trip), limit)
     }
 
     fn recovery_time(params: &Params) -> Time {

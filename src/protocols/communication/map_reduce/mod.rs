@@ -223,6 +223,10 @@ impl Protocol for MapReduce {
         msg.size()
     }
 
+    fn works(&self, server: NodeId) -> bool {
+        server > FILES
+    }
+
     fn kind(msg: &Msg) -> usize {
         msg.kind()
     }

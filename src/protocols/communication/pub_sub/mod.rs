@@ -51,6 +51,7 @@ mod view;
 use std::rc::Rc;
 
 use super::display::undelivered;
+use crate::protocols::blocks::warnings::unless_passing;
 use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
@@ -149,6 +150,7 @@ impl Protocol for PubSub {
     const RULES: &'static [RuleGroup] = info::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const ENTRANCE: Option<NodeId> = Some(PUBLISHER);
+    const HAS_TIMEOUTS: bool = false;
     const RATES: &'static [u32] = &[0, 1, 2, 5, 10, 20, 50];
     type State = State;
     type Msg = Msg;
@@ -329,6 +331,12 @@ impl Protocol for PubSub {
             Param::QOS.set(params, 2);
             Param::SUBSCRIBER_QOS.set(params, 2);
         }
+    }
+
+    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
+        let limit = "a connection with acknowledgements carries one message in a round trip";
+        unless_passing(1, (rate, round_trip), limit)
+            .filter(|_| PubSub::new(params).level != Level::Zero)
     }
 
     /// A message of level 2 needs four packets, and a packet that is overtaken is sent again.

@@ -40,6 +40,7 @@ mod view;
 
 use super::display::undelivered;
 use crate::protocols::blocks::deliveries::Delivery;
+use crate::protocols::blocks::warnings::unless_passing;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
@@ -131,6 +132,7 @@ impl Protocol for ReliableLink {
     const RULES: &'static [RuleGroup] = info::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const ENTRANCE: Option<NodeId> = Some(SENDER);
+    const HAS_TIMEOUTS: bool = false;
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -289,6 +291,12 @@ impl Protocol for ReliableLink {
             ((Param::TIMEOUT.name, link.timeout_us), "messages are resent in vain");
         let warning = unless_longer(timeout, (ROUND_TRIP, round_trip), consequence);
         warning.filter(|_| link.acks && !link.adaptive).into_iter().collect()
+    }
+
+    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
+        let window = Param::WINDOW.get(params);
+        let limit = format!("`window` lets {window} of the messages pass in a round trip");
+        unless_passing(window, (rate, round_trip), &limit).filter(|_| Param::ACKS.get(params))
     }
 
     /// One timeout leads to a new connection. Then a full buffer may leave one message at a time.

@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use super::info::Note;
 use super::{Msg, Rpc, Timer};
 use crate::protocols::blocks::deliveries::{Consumed, Numbers};
+use crate::sim::Jobs;
+use crate::sim::declare::Unhashed;
 use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use crate::types::{NodeId, Time};
 
 #[derive(Clone, Debug, Default, Hash)]
 #[doc(hidden)]
@@ -17,8 +19,8 @@ pub struct Callee {
     pub begun: Numbers,
     succeeded: Numbers,
     failed: Numbers,
-    /// The call of each job that is being worked on.
-    pub working: BTreeMap<u64, u64>,
+    /// The call of each job that is being worked on, and the true time of its arrival.
+    pub working: BTreeMap<u64, (u64, Unhashed<Time>)>,
     jobs: u64,
     /// Every run of the procedure. Its effects outlast a crash.
     pub ran: Consumed,
@@ -48,8 +50,23 @@ impl Callee {
         self.ran.record(0, number);
         cx.report(Note::Ran, || [number.into()]);
         self.jobs += 1;
-        self.working.insert(self.jobs, number);
+        self.working.insert(self.jobs, (number, Unhashed(cx.true_time())));
         cx.work(Timer::Work, self.jobs, rpc.work_us);
+        self.count_jobs(cx);
+    }
+
+    /// Returns the call of a job whose work is done.
+    pub fn finish(&mut self, job: u64, cx: &mut Cx<'_, Rpc>) -> Option<u64> {
+        let (number, arrived_at) = self.working.remove(&job)?;
+        cx.count_finished(*arrived_at);
+        self.count_jobs(cx);
+        Some(number)
+    }
+
+    /// Every call has a worker, so the server counts as busy while it has any.
+    fn count_jobs(&self, cx: &mut Cx<'_, Rpc>) {
+        let running = self.working.len() as u32;
+        cx.count_jobs(Jobs::new(0, running, running));
     }
 
     /// Sends the reply to a call, and remembers it.

@@ -128,7 +128,7 @@ impl Rpc {
     }
 
     fn on_work_done(&self, state: &mut State, job: u64, cx: &mut Cx<'_, Self>) {
-        let Some(number) = state.callee.working.remove(&job) else { return };
+        let Some(number) = state.callee.finish(job, cx) else { return };
         if state.me.0 + 1 < cx.servers() {
             state.caller.call(self, number, None, cx);
         } else {
@@ -216,6 +216,10 @@ impl Protocol for Rpc {
             }
             Timer::Work => self.on_work_done(state, key, cx),
         }
+    }
+
+    fn works(&self, server: NodeId) -> bool {
+        server != CALLER
     }
 
     fn kind(msg: &Msg) -> usize {

@@ -5,6 +5,8 @@ use std::collections::VecDeque;
 use super::info::Note;
 use super::{Job, Msg, QUEUE, Timer, WorkQueue};
 use crate::protocols::blocks::deliveries::{Consumed, Numbers};
+use crate::sim::Jobs;
+use crate::sim::declare::Unhashed;
 use crate::sim::protocol::Cx;
 use crate::types::{SECOND, Time};
 
@@ -16,6 +18,8 @@ pub const POLL: Time = SECOND;
 pub struct Consumer {
     /// The job in progress, with its handle. More follow if a repeated request was answered too.
     pub jobs: VecDeque<(Job, u64)>,
+    /// The true time at which the job in progress began.
+    began_at: Unhashed<Time>,
     handles: Numbers,
     /// The jobs that were completed. Their effects outlast a crash.
     pub done: Consumed,
@@ -28,7 +32,9 @@ impl Consumer {
     }
 
     /// Begins the next job, or asks for one. No job may be in progress.
-    pub fn take_next(&self, config: &WorkQueue, cx: &mut Cx<'_, WorkQueue>) {
+    pub fn take_next(&mut self, config: &WorkQueue, cx: &mut Cx<'_, WorkQueue>) {
+        *self.began_at = cx.true_time();
+        cx.count_jobs(Jobs::at_one_worker(self.jobs.len()));
         if let Some((_, handle)) = self.jobs.front() {
             cx.cancel_timer(Timer::Poll);
             cx.work(Timer::Work, *handle, config.work_us);
@@ -55,6 +61,7 @@ impl Consumer {
 
     pub fn on_work_done(&mut self, config: &WorkQueue, cx: &mut Cx<'_, WorkQueue>) {
         let Some((Job { number, is_poison }, handle)) = self.jobs.pop_front() else { return };
+        cx.count_finished(*self.began_at);
         if is_poison {
             self.failures += 1;
             cx.report(Note::JobFailed, || [number.into()]);

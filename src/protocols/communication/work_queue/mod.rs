@@ -227,6 +227,7 @@ impl Protocol for WorkQueue {
             Msg::Deliver { job, handle } => state.consumer.on_deliver(self, job, handle, cx),
             Msg::Delete { number, handle } => state.queue.on_delete(number, handle, cx),
         }
+        state.queue.count_jobs(cx);
     }
 
     /// The only timer without a key is `poll`.
@@ -242,6 +243,11 @@ impl Protocol for WorkQueue {
             Timer::LongPoll => state.queue.on_silent(NodeId(key as u32), cx),
             Timer::Poll => {}
         }
+        state.queue.count_jobs(cx);
+    }
+
+    fn works(&self, server: NodeId) -> bool {
+        server > QUEUE
     }
 
     fn kind(msg: &Msg) -> usize {

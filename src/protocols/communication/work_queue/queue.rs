@@ -4,9 +4,10 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::consumer::POLL;
 use super::info::Note;
-use super::{Job, Msg, PRODUCER, Timer, WorkQueue};
+use super::{Job, Msg, PRODUCER, QUEUE, Timer, WorkQueue};
 use crate::protocols::blocks::deliveries::Numbers;
 use crate::protocols::communication::display::InTransit;
+use crate::sim::Jobs;
 use crate::sim::chunks::Chunks;
 use crate::sim::protocol::Cx;
 use crate::types::{NodeId, Time};
@@ -124,6 +125,13 @@ impl Queue {
         cx.report(Note::Redriven, || [(jobs.len() as u64).into(), staying.into()]);
         jobs.into_iter().for_each(|job| self.store(job));
         self.hand_out(config, cx);
+    }
+
+    /// Tells the metrics how many jobs wait for a consumer, if this is the queue's node.
+    pub fn count_jobs(&self, cx: &mut Cx<'_, WorkQueue>) {
+        if cx.me() == QUEUE {
+            cx.count_jobs(Jobs::new(self.visible.len() as u32, 0, 0));
+        }
     }
 
     /// The number of jobs that were handed out and can still come back.

@@ -56,6 +56,8 @@ crate::params! {
         BATCH: Count = "batch" { default: 16, bounds: 1..=1024 },
         PHASE_1: Count = PHASE_1,
         PHASE_2: Count = PHASE_2,
+        /// Under load, so many requests of users take the place of one slot in the window.
+        BUNDLE: Count = "bundle" { default: 32, bounds: 1..=1024 },
     }
 }
 

@@ -72,6 +72,7 @@ use crate::protocols::blocks::warnings;
 use crate::service::{KeyValue, KeyValueOp};
 use crate::sim::action::Action;
 use crate::sim::info::{Info, Knob, Params};
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::rng::Rng;
 use crate::sim::rules::RuleGroup;
@@ -106,6 +107,7 @@ pub struct MultiPaxos {
     election: (Time, Time),
     heartbeat_us: Time,
     window: u64,
+    bundle: u64,
     batch: u64,
     quorums: Quorums,
     flaws: Flaws,
@@ -261,6 +263,8 @@ impl Protocol for MultiPaxos {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TAKES_USERS: bool = true;
+    const RATES: &'static [u32] = crate::sim::load::HIGH_RATES;
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -272,6 +276,7 @@ impl Protocol for MultiPaxos {
             election: Param::ELECTION.get(params),
             heartbeat_us: Param::HEARTBEAT.get(params),
             window: Param::WINDOW.get(params),
+            bundle: Param::BUNDLE.get(params),
             batch: Param::BATCH.get(params),
             quorums: Quorums::new(Self::INFO, params, params.servers),
             flaws: Flaws {
@@ -344,6 +349,15 @@ impl Protocol for MultiPaxos {
         msg.kind()
     }
 
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Accept(_) => 1,
+            Msg::Promise(promise) => promise.accepted.len(),
+            Msg::Chosen(chosen) => chosen.proposals.len(),
+            _ => 0,
+        })
+    }
+
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
         view::node(self, state, names)
     }
@@ -385,6 +399,13 @@ impl Protocol for MultiPaxos {
         let mut warnings = warnings::of_elections(election, heartbeat_us, round_trip);
         warnings.extend(quorums.warning());
         warnings
+    }
+
+    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
+        let slots = Param::WINDOW.get(params) * Param::BUNDLE.get(params);
+        let limit =
+            format!("`window` times `bundle` lets {slots} of the requests pass in a round trip");
+        warnings::unless_passing(slots, (rate, round_trip), &limit)
     }
 
     /// Allows for some elections without a winner.

@@ -49,7 +49,7 @@ impl MultiPaxos {
     /// clients' requests. Returns true if there was anything to propose.
     pub(super) fn propose(&self, state: &mut State, cx: &mut Cx<'_, MultiPaxos>) -> bool {
         let mut proposed = false;
-        while state.next_slot <= state.chosen + self.window {
+        while state.next_slot <= state.chosen + self.width(state, cx) {
             let slot = state.next_slot;
             if state.learned.get(slot).is_none() {
                 let Some(command) = self.next_command(state, slot, cx) else { break };
@@ -59,6 +59,13 @@ impl MultiPaxos {
             state.next_slot += 1;
         }
         proposed
+    }
+
+    /// How many slots can be open. Real leaders put a bundle of requests into each; here every request has
+    /// a slot of its own, so the window is that much wider while a user of the load waits.
+    fn width(&self, state: &State, cx: &Cx<'_, MultiPaxos>) -> u64 {
+        let has_user = state.queue.last().is_some_and(|request| cx.names().is_user(request.client));
+        self.window * if has_user { self.bundle } else { 1 }
     }
 
     /// The value for a slot: the reported proposal of the highest ballot (P2c); a no-op if only

@@ -147,6 +147,7 @@ impl Protocol for Paxos {
     const FORMER_ROLES: &'static [FormerRole] = former_roles::FORMER_ROLES;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TAKES_USERS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Consensus;

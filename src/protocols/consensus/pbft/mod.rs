@@ -59,6 +59,7 @@ use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Shortcut};
 use crate::sim::action::Action;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::rng::Rng;
 use crate::sim::rules::RuleGroup;
@@ -160,6 +161,7 @@ impl Protocol for Pbft {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TAKES_USERS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -273,6 +275,18 @@ impl Protocol for Pbft {
 
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Submit(_) | Msg::PrePrepare(_) => 1,
+            Msg::ViewChange(change) => change.items(),
+            Msg::NewView(new) => {
+                new.kept.len() + new.changes.iter().map(|it| it.items()).sum::<usize>()
+            }
+            Msg::Committed(log) => log.len() as usize,
+            _ => 0,
+        })
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {

@@ -94,6 +94,13 @@ pub struct ViewChange {
     pub prepared: Vec<Proposal>,
 }
 
+impl ViewChange {
+    /// The number of commands in it.
+    pub(super) fn items(&self) -> usize {
+        self.log.len() as usize + self.prepared.len()
+    }
+}
+
 /// The start of a view.
 #[derive(Debug, Hash)]
 #[doc(hidden)]

@@ -75,6 +75,7 @@ use crate::service::{KeyValue, KeyValueOp, Shortcut};
 use crate::sim::action::Action;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::rng::Rng;
 use crate::sim::rules::RuleGroup;
@@ -178,6 +179,8 @@ impl Protocol for Raft {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TAKES_USERS: bool = true;
+    const RATES: &'static [u32] = crate::sim::load::HIGH_RATES;
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -307,6 +310,14 @@ impl Protocol for Raft {
         msg.kind()
     }
 
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::AppendEntries(request) => request.entries.as_ref().map_or(0, |it| it.len()),
+            Msg::InstallSnapshot { snapshot, .. } => snapshot.machine.items(),
+            _ => 0,
+        })
+    }
+
     fn view(&self, state: &State, names: NodeNames) -> NodeView {
         view::node(self, state, names)
     }
@@ -349,6 +360,13 @@ impl Protocol for Raft {
             );
         }
         warnings
+    }
+
+    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
+        let batch = Param::BATCH.get(params);
+        let limit = format!("`batch` lets {batch} of the requests pass in a round trip");
+        // The leader repeats its message with each request, so the fastest of many round trips counts.
+        warnings::unless_passing(batch, (rate, round_trip * 2 / 5), &limit)
     }
 
     /// Allows for some elections without a winner.

@@ -53,6 +53,7 @@ use crate::protocols::blocks::quorum::majority;
 use crate::protocols::blocks::warnings;
 use crate::service::{KeyValue, KeyValueOp};
 use crate::sim::info::{Info, Knob, Params};
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::rng::Rng;
 use crate::sim::rules::RuleGroup;
@@ -199,6 +200,8 @@ impl Protocol for Zab {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TAKES_USERS: bool = true;
+    const RATES: &'static [u32] = crate::sim::load::HIGH_RATES;
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -278,6 +281,16 @@ impl Protocol for Zab {
 
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Propose(_) => 1,
+            Msg::AckEpoch(AckEpoch { history, .. }) | Msg::NewLeader { history, .. } => {
+                history.0.len() as usize
+            }
+            _ => 0,
+        })
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {

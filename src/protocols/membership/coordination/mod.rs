@@ -54,6 +54,7 @@ use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
@@ -227,6 +228,13 @@ impl Protocol for Coordination {
 
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Nodes(_, nodes) => nodes.len(),
+            _ => 0,
+        })
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {

@@ -50,6 +50,7 @@ use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
 use crate::sim::declare::Unhashed;
 use crate::sim::info::{Info, Knob, Params};
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
 use crate::sim::rules::RuleGroup;
@@ -208,6 +209,17 @@ impl Protocol for Gossip {
 
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Push(digest)
+            | Msg::Pull(digest)
+            | Msg::Exchange(digest)
+            | Msg::Answer(digest)
+            | Msg::Rumour(digest) => digest.len(),
+            Msg::Feedback(known) => known.len(),
+        })
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {

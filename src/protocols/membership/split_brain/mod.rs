@@ -52,6 +52,7 @@ use server::{Role, Server};
 use crate::protocols::blocks::warnings::unless_longer;
 use crate::service::Nothing;
 use crate::sim::info::{Info, Knob, Params};
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
 use crate::sim::rules::RuleGroup;
@@ -232,6 +233,13 @@ impl Protocol for SplitBrain {
 
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Copy(copy) => copy.log.len() as usize,
+            _ => 0,
+        })
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {

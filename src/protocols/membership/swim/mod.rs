@@ -58,6 +58,7 @@ use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::Nothing;
 use crate::sim::declare::Unhashed;
 use crate::sim::info::{Info, Knob, Params};
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
@@ -251,6 +252,12 @@ impl Protocol for Swim {
 
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Ping(_, claims) | Msg::PingReq(_, _, claims) | Msg::Ack(_, claims) => claims.len(),
+        })
     }
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {

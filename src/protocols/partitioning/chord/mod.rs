@@ -75,6 +75,7 @@ use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::keys;
+use crate::sim::load::size_with;
 use crate::sim::protocol::{self, Protocol, Servers, TimerTag};
 use crate::sim::rng::Rng;
 use crate::sim::rules::RuleGroup;
@@ -244,6 +245,13 @@ impl Protocol for Chord {
 
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Neighbours { successors, .. } => successors.len(),
+            _ => 0,
+        })
     }
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {

@@ -250,6 +250,12 @@ crate::notes! {
             text: "keeps the keys that it sends: {0}",
             plain: "{node} keeps its keys until their new owners have them all.",
         },
+        /// A command asks for what an earlier one has set.
+        AsBefore = "as_before" {
+            importance: Detail,
+            text: "wants this already",
+            plain: "{node} wants this already, so the command changes nothing.",
+        },
     }
 }
 

@@ -100,6 +100,7 @@ use crate::protocols::blocks::placement::{Placement, Scheme, Server};
 use crate::service::{KeyValue, KeyValueOp, Shortcut};
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
 use crate::sim::rules::RuleGroup;
@@ -222,6 +223,7 @@ impl Protocol for ConsistentHashing {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TAKES_USERS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -309,10 +311,14 @@ impl Protocol for ConsistentHashing {
 
     /// A command says what the server wants from now on. The manager learns it from the reports.
     fn on_command(&self, state: &mut State, command: &Command, cx: &mut Cx<'_, Self>) {
+        let before = state.intent;
         match command.id {
             "join" => state.intent.member = true,
             "leave" => state.intent.member = false,
             _ => state.intent.weight = command.number(0) as u32,
+        }
+        if state.intent == before {
+            cx.report(info::Note::AsBefore, || []);
         }
         self.report(state, cx);
     }
@@ -323,6 +329,15 @@ impl Protocol for ConsistentHashing {
 
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Replicate { .. } => 1,
+            Msg::Transfer { entries, .. } => entries.len(),
+            Msg::Membership(membership) => membership.owners.len() + membership.next.len(),
+            _ => 0,
+        })
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {

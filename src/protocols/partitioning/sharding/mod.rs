@@ -93,6 +93,7 @@ use crate::sim::command::Command;
 use crate::sim::declare::Unhashed;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::load::Arrival;
+use crate::sim::load::size_with;
 use crate::sim::protocol::{self, Answer, Protocol, Request, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
 use crate::sim::rng::Rng;
@@ -161,6 +162,7 @@ impl Protocol for Sharding {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TAKES_USERS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Records;
@@ -272,6 +274,15 @@ impl Protocol for Sharding {
 
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Matches { rows, .. } => rows.len(),
+            Msg::Copy { rows, .. } | Msg::HandOver { rows, .. } => rows.len(),
+            Msg::CurrentMap { map } => map.ranges().count(),
+            _ => 0,
+        })
     }
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {

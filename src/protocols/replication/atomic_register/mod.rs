@@ -156,6 +156,7 @@ impl Protocol for AtomicRegister {
     const INFO: &'static Info = &info::INFO;
     const RETRIES: bool = false;
     const RULES: &'static [RuleGroup] = rules::RULES;
+    const TAKES_USERS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = MultiValue;

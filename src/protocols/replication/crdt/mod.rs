@@ -62,6 +62,7 @@ use crate::sim::chunks::Chunks;
 use crate::sim::command::{Command, TextField};
 use crate::sim::declare::Unhashed;
 use crate::sim::info::{Info, Knob, Params};
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
@@ -214,6 +215,16 @@ impl Protocol for Crdt {
 
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Update(_) => 1,
+            Msg::Copy(it) => {
+                it.likes.len() + it.titles.values.len() + it.tags.values.len() + it.text.len()
+            }
+            _ => 0,
+        })
     }
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {

@@ -59,6 +59,7 @@ use crate::sim::chunks::Chunks;
 use crate::sim::command::Command;
 use crate::sim::declare::Unhashed;
 use crate::sim::info::{Info, Knob, Params};
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
@@ -280,6 +281,17 @@ impl Protocol for MultiLeader {
 
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Edit(_) => 1,
+            Msg::Lists(lists) => {
+                let versions = lists.siblings.values.iter().chain(&lists.merged.values);
+                lists.latest.1.len() + versions.map(|(_, items)| items.len()).sum::<usize>()
+            }
+            _ => 0,
+        })
     }
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {

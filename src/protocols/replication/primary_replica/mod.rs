@@ -72,6 +72,7 @@ use crate::protocols::blocks::warnings::{self, ROUND_TRIP};
 use crate::service::{Consistency, KeyValue, KeyValueOp, Shortcut};
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
 use crate::sim::rules::RuleGroup;
@@ -188,6 +189,7 @@ impl Protocol for PrimaryReplica {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TAKES_USERS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -277,6 +279,15 @@ impl Protocol for PrimaryReplica {
 
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Ship(ship) => ship.entries.len(),
+            Msg::Agree { more: Some(log), .. } => log.position().1 as usize,
+            Msg::Diverged { ends, .. } => ends.len(),
+            _ => 0,
+        })
     }
 
     fn view(&self, state: &State, names: NodeNames) -> NodeView {

@@ -77,6 +77,7 @@ use crate::sim::chunks::Chunks;
 use crate::sim::declare::Unhashed;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::keys;
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::rules::RuleGroup;
 use crate::sim::session::Call;
@@ -217,6 +218,8 @@ impl Protocol for QuorumStore {
     const RETRIES: bool = false;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TAKES_USERS: bool = true;
+    const RATES: &'static [u32] = crate::sim::load::HIGH_RATES;
     type State = State;
     type Msg = Msg;
     type Service = MultiValue;
@@ -303,6 +306,15 @@ impl Protocol for QuorumStore {
 
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::Store(_, _, copy, _) | Msg::Found(_, copy) => copy.values.len(),
+            Msg::Compare(_, hashes) => hashes.len(),
+            Msg::Exchange(copies, _) => copies.iter().map(|(_, copy)| copy.values.len()).sum(),
+            _ => 0,
+        })
     }
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {

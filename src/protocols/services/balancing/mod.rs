@@ -257,6 +257,10 @@ impl Protocol for Balancing {
         }
     }
 
+    fn works(&self, server: NodeId) -> bool {
+        server >= FIRST_SERVER
+    }
+
     fn kind(msg: &Msg) -> usize {
         msg.kind()
     }

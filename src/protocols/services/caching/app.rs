@@ -42,6 +42,7 @@ pub(super) struct Task {
     pub key: Key,
     pub writes: bool,
     pub step: Step,
+    /// Its token or, until the cache gives it one, that of the reader for whom it waits.
     lease: Option<u64>,
     /// How often it has asked the cache again.
     repeats: u64,
@@ -91,7 +92,7 @@ impl App {
             }
             Msg::Hit { task, .. }
             | Msg::Miss { task, .. }
-            | Msg::Wait { task }
+            | Msg::Wait { task, .. }
             | Msg::Changed { task }
             | Msg::Row { task, .. } => task,
             _ => return,
@@ -102,12 +103,7 @@ impl App {
             (Msg::Miss { lease, .. }, Step::Asking) => {
                 self.query(config, Task { lease, ..task }, true, cx)
             }
-            (Msg::Wait { .. }, Step::Asking) if task.repeats == POLLS => self.end(task, None, cx),
-            (Msg::Wait { .. }, Step::Asking) => {
-                cx.cancel_timer_for(Timer::Timeout, number);
-                cx.set_timer_for(Timer::Poll, number, config.timeout / POLLS_PER_TIMEOUT);
-                self.tasks.insert(number, Task { step: Step::Waiting, ..task });
-            }
+            (Msg::Wait { holder, .. }, Step::Asking) => self.wait(config, task, holder, cx),
             (Msg::Row { version, .. }, Step::Querying { .. }) => {
                 self.on_row(config, task, version, cx)
             }
@@ -132,7 +128,7 @@ impl App {
             _ if timer == Timer::Poll => self.ask(config, again, cx),
             Step::Asking => {
                 cx.report(Note::CacheSilent, || [task.key.into()]);
-                self.query(config, task, false, cx);
+                self.query(config, Task { lease: None, ..task }, false, cx);
             }
             Step::Changing(written) if task.repeats < REPEATS => {
                 self.change(config, again, written, cx)
@@ -174,6 +170,22 @@ impl App {
             if writes { Msg::Claim { task: number, key } } else { Msg::Get { task: number, key } },
         );
         self.await_step(config, task, Step::Asking, cx);
+    }
+
+    /// Waits for the fill of the reader with that token. If another one has the lease by now, a user has
+    /// waited in vain, and its app queries without a lease: writes may cancel every lease before its fill.
+    fn wait(&mut self, config: &Caching, task: Task, holder: u64, cx: &mut Cx<'_, Caching>) {
+        let awaited = task.request.and(Some(holder));
+        let is_last = task.repeats == POLLS;
+        if task.request.is_some() && (is_last || task.lease.is_some_and(|it| it != holder)) {
+            self.query(config, Task { lease: None, ..task }, false, cx);
+        } else if is_last {
+            self.end(task, None, cx);
+        } else {
+            cx.cancel_timer_for(Timer::Timeout, task.number);
+            cx.set_timer_for(Timer::Poll, task.number, config.timeout / POLLS_PER_TIMEOUT);
+            self.tasks.insert(task.number, Task { step: Step::Waiting, lease: awaited, ..task });
+        }
     }
 
     /// Goes to the database, or shares a query that is on its way.

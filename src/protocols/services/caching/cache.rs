@@ -104,8 +104,8 @@ impl Cache {
             None => {}
         }
 
-        if self.leases.get(&key).is_some_and(|lease| now < lease.ends_at) {
-            return Msg::Wait { task };
+        if let Some(lease) = self.leases.get(&key).filter(|lease| now < lease.ends_at) {
+            return Msg::Wait { task, holder: lease.token };
         }
         self.misses += 1;
         Msg::Miss { task, lease: config.leases.then(|| self.grant(config, key, cx)) }

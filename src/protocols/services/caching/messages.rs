@@ -62,7 +62,7 @@ crate::messages! {
         /// The app must go to the database. With a lease, it may store the row afterwards.
         Miss { task: u64, lease: Option<u64> } as reply,
         /// Another task has the lease, so the copy will come soon.
-        Wait { task: u64 } as reply,
+        Wait { task: u64, holder: u64 } as reply,
         /// A reader stores the row that it has read.
         Fill { key: Key, version: Version, lease: Option<u64> },
         /// A writer asks for a lease, which cancels any other.
@@ -139,7 +139,7 @@ impl Msg {
                 vec![field("task", task), field("value", version)]
             }
             Msg::Miss { task, lease } => vec![field("task", task), token(lease)],
-            Msg::Wait { task } | Msg::Changed { task } => vec![field("task", task)],
+            Msg::Wait { task, .. } | Msg::Changed { task } => vec![field("task", task)],
             Msg::Fill { key, version, lease } | Msg::Put { key, version, lease, .. } => {
                 vec![field("key", key), field("value", version), token(lease)]
             }

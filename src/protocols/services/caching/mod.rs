@@ -9,8 +9,9 @@
 //! cache. It writes to the database, and then deletes the copy (`policy=aside`) or replaces it
 //! (`policy=through`). A value is the row's version: each write adds 1. The cures:
 //! - `ttl` lets a copy expire, which bounds the life of a stale one.
-//! - `leases`: a miss gives one reader a token, and the others wait. A write cancels the token, and
-//!   the cache refuses a fill without a valid one. A writer who replaces the copy claims a token
+//! - `leases`: a miss gives one reader a token, and the others wait; the app of a user who has
+//!   waited in vain queries without one. A write cancels the token, and the cache refuses a fill
+//!   without a valid one. A writer who replaces the copy claims a token
 //!   before it writes. If that token has been cancelled, the cache deletes the copy instead.
 //! - `coalescing`: the misses of one app for one key share a query. With leases, an app shares
 //!   none, because a query that began before a lease may return an older row.
@@ -200,6 +201,10 @@ impl Protocol for Caching {
             State::Database(database) => database.on_done(key, cx),
             State::App(app) => app.on_timer(self, timer.into(), key, cx),
         }
+    }
+
+    fn works(&self, server: NodeId) -> bool {
+        server == DATABASE
     }
 
     fn kind(msg: &Msg) -> usize {

@@ -43,6 +43,12 @@ impl Breaker {
         self.phase
     }
 
+    /// Returns true if an attempt would pass.
+    pub fn would_admit(&self, now: Time) -> bool {
+        !matches!(self.phase, Phase::HalfOpen(0))
+            && !matches!(self.phase, Phase::Open(until) if now < until)
+    }
+
     /// Returns the epoch under which an attempt passes, or `None` if it may not.
     pub fn admit(&mut self, rule: BreakerRule, now: Time) -> Option<u64> {
         if matches!(self.phase, Phase::Open(until) if until <= now) {

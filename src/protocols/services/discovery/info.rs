@@ -177,7 +177,7 @@ crate::notes! {
         Healthy = "healthy" {
             importance: Turn,
             text: "{0} is healthy",
-            plain: "{0} has passed a probe, so {node} lists it again.",
+            plain: "{0} has passed a probe, so {node} lists it.",
         },
         /// The registry ignored a lookup.
         WarmingUp = "warming_up" {

@@ -4,12 +4,13 @@ use super::info::Note;
 use super::{CLIENT, Depth, Discovery, Msg, REGISTRY, RENEWALS, Timer};
 use crate::protocols::services::server::Server;
 use crate::sim::protocol::Cx;
+use crate::types::Time;
 
 #[derive(Clone, Debug, Hash)]
 #[doc(hidden)]
 pub struct Instance {
-    /// The numbers of the requests that it has taken.
-    pub server: Server<u64>,
+    /// The numbers of the requests that it has taken, and when they came.
+    pub server: Server<(u64, Time)>,
     /// True while it fails every request, as with a wrong password for its database. A restart does
     /// not mend it.
     pub is_broken: bool,
@@ -30,9 +31,15 @@ impl Instance {
         Instance { is_broken: self.is_broken, ..Instance::new(protocol) }
     }
 
-    /// Returns true if it passes a probe that reaches it.
+    /// Returns true if it passes a probe that reaches it while it is idle.
     pub fn passes(&self, protocol: &Discovery) -> bool {
         !(self.is_broken && protocol.depth == Some(Depth::Deep))
+    }
+
+    /// Returns true if a deep probe finds a request that is older than the client's timeout.
+    fn is_stuck(&self, protocol: &Discovery, cx: &Cx<'_, Discovery>) -> bool {
+        let oldest = self.server.running().filter(|_| protocol.depth == Some(Depth::Deep));
+        oldest.is_some_and(|(_, came_at)| cx.monotonic() - came_at > protocol.timeout_us)
     }
 
     pub fn renew(&self, protocol: &Discovery, cx: &mut Cx<'_, Discovery>) {
@@ -44,11 +51,15 @@ impl Instance {
     pub fn on_message(&mut self, protocol: &Discovery, msg: &Msg, cx: &mut Cx<'_, Discovery>) {
         match *msg {
             Msg::Probe { round } => {
-                cx.send(REGISTRY, Msg::Health { round, is_well: self.passes(protocol) })
+                let is_well = self.passes(protocol) && !self.is_stuck(protocol, cx);
+                cx.send(REGISTRY, Msg::Health { round, is_well });
             }
             Msg::Call { request } => {
-                let is_taken =
-                    !self.is_broken && self.server.offer(request, protocol.service_us, cx).is_ok();
+                let is_taken = !self.is_broken
+                    && self
+                        .server
+                        .offer((request, cx.monotonic()), protocol.service_us, cx)
+                        .is_ok();
                 if !is_taken {
                     cx.send(CLIENT, Msg::Error { request });
                 }
@@ -58,7 +69,7 @@ impl Instance {
     }
 
     pub fn on_work(&mut self, key: u64, cx: &mut Cx<'_, Discovery>) {
-        if let Some(request) = self.server.finish(key, cx) {
+        if let Some((request, _)) = self.server.finish(key, cx) {
             cx.count_served();
             cx.send(CLIENT, Msg::Answer { request });
         }

@@ -5,9 +5,10 @@
 //!
 //! ## Idea
 //! Each instance registers, and keeps renewing a lease. The registry lists the instances whose
-//! leases last and, with active checks, whose probes succeed. The client caches that list, so it
-//! calls a dead instance for a while. With passive checks it ejects an instance whose requests
-//! fail, and with failover it repeats a failed request at another one.
+//! leases last and, with active checks, whose probes succeed. A new instance is probed at once, and
+//! is not listed before it has passed. The client caches that list, so it calls a dead instance for
+//! a while. With passive checks it ejects an instance whose requests fail, and with failover it
+//! repeats a failed request at another one.
 //!
 //! ## Messages
 //! `Register` and `Deregister`; `Probe` and `Health`; `Lookup` and `List`; `Call`, and its `Answer`
@@ -25,9 +26,9 @@
 //!
 //! ## What is left out
 //! The registry is one server with its table in memory, and has no self-preservation as in Eureka.
-//! A new instance counts as healthy until it fails its probes. Of Envoy's outlier detection only
-//! consecutive errors remain: there is no limit on the ejected share, an ejection ends without a
-//! sweep, and one success resets its growing length. Failover assumes idempotent requests.
+//! Of Envoy's outlier detection only consecutive errors remain: there is no limit on the ejected
+//! share, an ejection ends without a sweep, and one success resets its growing length. Failover
+//! assumes idempotent requests.
 //!
 //! ## Reference
 //! Leases and the wait after a start follow Netflix's Eureka, active checks the readiness probes of
@@ -51,6 +52,7 @@ use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::load::Arrival;
+use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::rng::Rng;
 use crate::sim::rules::RuleGroup;
@@ -95,7 +97,7 @@ pub struct Discovery {
 enum Depth {
     /// That the process answers.
     Shallow,
-    /// That it could serve a request.
+    /// That it could serve a request: it is not broken, and has none for which the client no longer waits.
     Deep,
 }
 
@@ -282,8 +284,23 @@ impl Protocol for Discovery {
         }
     }
 
+    fn prepares_for_load(params: &Params) -> bool {
+        Param::ACTIVE.get(params).is_some()
+    }
+
+    fn works(&self, server: NodeId) -> bool {
+        server >= FIRST_INSTANCE
+    }
+
     fn kind(msg: &Msg) -> usize {
         msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        size_with(match msg {
+            Msg::List { instances, .. } => instances.len(),
+            _ => 0,
+        })
     }
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {

@@ -1,6 +1,7 @@
 //! The registry: leases, active checks, and the list for the client.
 
 use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
 
 use super::info::Note;
 use super::{CLIENT, Discovery, Msg, Timer};
@@ -23,7 +24,7 @@ pub struct Registry {
 }
 
 /// A registered instance.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default)]
 #[doc(hidden)]
 pub struct Entry {
     /// The end of its lease, by the registry's monotonic clock.
@@ -31,6 +32,8 @@ pub struct Entry {
     /// How many probes in a row it has failed.
     pub failed: u32,
     is_probed: bool,
+    /// True while active checks wait for its first success.
+    pub is_new: bool,
 }
 
 /// An act that the properties follow.
@@ -42,9 +45,20 @@ pub enum Act {
     Listed(Vec<NodeId>),
 }
 
+/// Without active checks no entry is new, and the flag adds nothing to the digest of a run.
+impl Hash for Entry {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Entry { expires_at, failed, is_probed, is_new } = self;
+        (expires_at, failed, is_probed).hash(state);
+        if *is_new {
+            is_new.hash(state);
+        }
+    }
+}
+
 impl Entry {
     pub fn is_healthy(&self, protocol: &Discovery) -> bool {
-        self.failed < protocol.failures
+        !self.is_new && self.failed < protocol.failures
     }
 
     fn has_expired(&self, protocol: &Discovery, clock: Time) -> bool {
@@ -130,6 +144,7 @@ impl Registry {
         let Some(entry) = self.entries.get_mut(&instance).filter(|it| it.is_probed) else { return };
         let was_healthy = entry.is_healthy(protocol);
         entry.is_probed = false;
+        entry.is_new &= !is_well;
         entry.failed = if is_well { 0 } else { entry.failed + 1 };
         match (was_healthy, entry.is_healthy(protocol)) {
             (true, false) => cx.report(Note::Unhealthy, || [instance.into(), entry.failed.into()]),
@@ -139,10 +154,15 @@ impl Registry {
     }
 
     fn on_register(&mut self, protocol: &Discovery, instance: NodeId, cx: &mut Cx<'_, Discovery>) {
-        if !self.entries.contains_key(&instance) {
+        let entry = self.entries.entry(instance).or_insert_with(|| {
             cx.report(Note::Registered, || [instance.into()]);
-        }
-        self.entries.entry(instance).or_default().expires_at = cx.monotonic() + protocol.lease_us;
+            let has_checks = protocol.depth.is_some();
+            if has_checks {
+                cx.send(instance, Msg::Probe { round: self.round });
+            }
+            Entry { is_new: has_checks, is_probed: has_checks, ..Entry::default() }
+        });
+        entry.expires_at = cx.monotonic() + protocol.lease_us;
         cx.set_timer_for(Timer::Lease, instance.0.into(), protocol.lease_us);
         self.record(Act::Granted(instance));
     }

@@ -26,7 +26,7 @@ pub const RULES: &[RuleGroup] = &[
             Trigger::Timer(Timer::Lease.id()),
         ],
         rules: &[
-            Rule::noted("List an instance that registers.", &[Note::Registered.id()]),
+            Rule::noted("Grant a lease to an instance that registers.", &[Note::Registered.id()]),
             Rule::noted("Remove an instance that deregisters.", &[Note::Deregistered.id()]),
             Rule::noted(
                 "Remove an instance that has not renewed its lease in time.",
@@ -41,15 +41,19 @@ pub const RULES: &[RuleGroup] = &[
         on: &[
             Trigger::Timer(Timer::Probe.id()),
             Trigger::Timer(Timer::ProbeTimeout.id()),
+            Trigger::Message("Register"),
             Trigger::Message("Health"),
         ],
         rules: &[
-            Rule::sends("Probe every instance once in a period.", "Probe"),
+            Rule::sends("Probe an instance when it registers, and then once in a period.", "Probe"),
             Rule::noted(
                 "Leave out an instance that fails several probes in a row.",
                 &[Note::Unhealthy.id()],
             ),
-            Rule::noted("List it again after one success.", &[Note::Healthy.id()]),
+            Rule::noted(
+                "List a new or unhealthy instance after one success.",
+                &[Note::Healthy.id()],
+            ),
         ],
     },
     RuleGroup {

@@ -96,8 +96,10 @@ pub fn card(protocol: &Discovery, node: NodeId, servers: &Servers<'_, Discovery>
         }
         Node::Registry(registry) => {
             let entries = registry.entries.iter();
-            let entries = entries
-                .map(|(&it, entry)| (it, (!entry.is_healthy(protocol)).then_some("unhealthy")));
+            let entries = entries.map(|(&it, entry)| {
+                let why = if entry.is_new { "not ready" } else { "unhealthy" };
+                (it, (!entry.is_healthy(protocol)).then_some(why))
+            });
             with_list(Card::new(Icon::Watcher, "lists", Tone::Leading), entries, servers)
         }
         Node::Instance(instance) => match (instance.is_broken, instance.has_left) {

@@ -9,7 +9,7 @@
 //! `n1` stands for the users, and `n2` is the gateway. `given` lines describe the call graph:
 //!
 //! ```text
-//! given n2 time=1ms workers=8 calls n3 or n4    # one of them, at random
+//! given n2 time=1ms workers=8 calls n3 or n4    # one of these replicas, at random
 //! given n3 calls n5 and n6? then n7             # n5 and n6 in parallel, then n7; n6 is optional
 //! given n4 timeout=200ms retries=1 calls n7*20  # 20 calls in parallel
 //! given n7 workers=100 hiccup=1s one_in=100     # 1 job in 100 takes a second
@@ -32,12 +32,12 @@
 //! `deadline_not_passed_on`.
 //!
 //! ## What is left out
-//! A service is one node with many workers, so a hedge goes to another worker and not to another
-//! machine. Hiccups are independent of each other. No call is cancelled, not even the loser of a
+//! Only services joined by `or` are replicas. A retry or a hedge of any other call goes to the same
+//! node again. Hiccups are independent of each other. No call is cancelled, not even the loser of a
 //! hedge. Calls have no effects, so all can be repeated. Services hold a worker while they wait, as
 //! servers with a thread for each request do. A call that comes back to a service that waits for it
 //! is refused, so a cycle in the graph fails its requests. With `deadlines`, each service keeps back
-//! a tenth of the time that it is given, for the network.
+//! the time that its caller has measured for the way there and back.
 //!
 //! ## Reference
 //! Nygard, "Release It!", the chapters on stability: Cascading Failures, Blocked Threads, Bulkheads.
@@ -166,6 +166,10 @@ impl Protocol for Microservices {
 
     fn on_timer_for(&self, node: &mut Node, timer: TimerTag, key: u64, cx: &mut Cx<'_, Self>) {
         node.on_timer(timer.into(), key, cx);
+    }
+
+    fn works(&self, server: NodeId) -> bool {
+        server != USERS
     }
 
     fn kind(msg: &Msg) -> usize {

@@ -75,6 +75,8 @@ crate::params! {
         LIMIT: Count = "limit" { default: 9, bounds: 1..=MAX_RATE as u64 },
         /// The server refuses a call that would wait for more than half of the timeout.
         SHEDDING: Flag = "shedding" { default: false },
+        /// Whether the service time varies from call to call.
+        VARYING_COST: Choice<bool> = "cost" { "fixed" => false, "exponential" => true },
     }
 }
 

@@ -16,7 +16,8 @@
 //! - `rate_limit` refuses calls beyond a fixed rate.
 //! - `shedding` refuses a call that would wait for more than half of the timeout.
 //!
-//! For `deadlines` and `shedding`, the server measures how long its latest calls have taken.
+//! For `deadlines` and `shedding`, the server measures how long its latest calls have taken. A deadline
+//! also keeps back the time that the users have measured for the way there and back.
 //!
 //! ## Messages
 //! `Call`, and `Answer` or `Error`.
@@ -32,8 +33,8 @@
 //! `deadline_checked_once`, `tokens_pile_up` and `retries_not_shed`.
 //!
 //! ## What is left out
-//! All users share one client, so they have one budget and one breaker. Every call takes the same
-//! service time, and refusing or dropping it takes none. An overloaded server does not get slower.
+//! All users share one client, so they have one budget and one breaker. Refusing or dropping a
+//! call takes no time. An overloaded server does not get slower.
 //! Calls have no priorities, and a caller cannot cancel one. Unlike gRPC, the caller has a timeout
 //! for each attempt and retries after it. The breaker does not count slow calls, and it ignores the
 //! outcomes of attempts from an earlier phase.
@@ -52,6 +53,7 @@ use super::rpc::{self, Flaws, Msg, Node, Policy, Service};
 use super::users::{self, USERS};
 use crate::protocols::blocks::warnings::unless_longer;
 use crate::service::Nothing;
+use crate::sim::declare::Unhashed;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::load::Arrival;
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
@@ -134,7 +136,9 @@ impl Protocol for Overload {
             Param::WORKERS.get(params) as u32,
             Param::QUEUE.get(params) as u32,
         );
-        Overload { users, server: Service { time, workers, queue, policy, ..Service::default() } }
+        let is_exponential = Unhashed(Param::VARYING_COST.get(params));
+        let server = Service { time, is_exponential, workers, queue, policy, ..Service::default() };
+        Overload { users, server }
     }
 
     fn init(&self, me: NodeId) -> Node {
@@ -162,6 +166,10 @@ impl Protocol for Overload {
 
     fn on_timer_for(&self, node: &mut Node, timer: TimerTag, key: u64, cx: &mut Cx<'_, Self>) {
         node.on_timer(timer.into(), key, cx);
+    }
+
+    fn works(&self, server: NodeId) -> bool {
+        server != USERS
     }
 
     fn kind(msg: &Msg) -> usize {

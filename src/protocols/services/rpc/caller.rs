@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::super::cures::{Breaker, Bulkhead, Phase, RetryBudget};
-use super::config::{Policy, Target};
+use super::config::{Policy, Stage, Target};
 use super::job::{Attempt, AttemptId, Call, Deed, Failure, Job};
+use super::travel::Travel;
 use super::{Msg, Rpc, Timer, notes};
 use crate::sim::protocol::Cx;
 use crate::types::{NodeId, Time};
@@ -13,9 +14,11 @@ use crate::view::Value;
 /// What a node remembers about a server that it calls.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Peer {
+    /// Replicas are one service, and share the budget of the first of them.
     pub budget: RetryBudget,
     pub breaker: Breaker,
     pub bulkhead: Bulkhead,
+    pub travel: Travel,
     /// The number of open calls, which only pictures and properties read.
     pub open: u32,
 }
@@ -39,26 +42,40 @@ pub(super) struct Caller<'a, 'c, P: Rpc> {
     pub calls: &'a mut Calls,
     pub deeds: &'a mut Vec<Deed>,
     pub policy: &'a Policy,
+    pub stages: &'a [Stage],
     pub now: Time,
     pub cx: &'a mut Cx<'c, P>,
 }
 
-impl<P: Rpc> Caller<'_, '_, P> {
-    /// Begins a call, if the bulkhead has room for it.
-    pub fn begin(&mut self, target: Target) {
-        let call = self.job.calls.len() as u8;
-        self.job.calls.push(Call { target, result: None, sent: 0, retries: 0, open: Vec::new() });
-        self.job.missing += 1;
+impl<'a, P: Rpc> Caller<'a, '_, P> {
+    /// Chooses a replica at random. If it can, it avoids open breakers, and then those that were
+    /// `tried`, the later the more.
+    pub fn choose(&mut self, replicas: &[Target], tried: &[NodeId]) -> Target {
+        let drawback = |replica: &&Target| {
+            let peer = self.calls.peers.get(&replica.callee);
+            let is_broken_off = peer.is_some_and(|peer| !peer.breaker.would_admit(self.now));
+            (is_broken_off, tried.iter().rposition(|it| *it == replica.callee))
+        };
+        let least = replicas.iter().map(|it| drawback(&it)).min();
+        let best: Vec<&Target> = replicas.iter().filter(|it| Some(drawback(it)) == least).collect();
+        *best[self.cx.choose(best.len() as u32) as usize]
+    }
 
-        let (callee, limit) = (target.callee, self.policy.bulkhead);
-        let peer = self.peer(call);
-        if !peer.bulkhead.acquire(limit) {
-            let open = peer.open;
-            self.deeds.push(Deed::Blocked { callee, open });
-            self.cx.note(notes::BULKHEAD_FULL.id, || [callee.into()]);
-            return self.report(call, Err(Failure::Blocked));
-        }
-        peer.open += 1;
+    /// Begins a call of the job's current stage.
+    pub fn begin(&mut self, target: Target) {
+        let (call, stage) = (self.job.calls.len() as u8, self.job.stages - 1);
+        let (permits, open) = (Vec::new(), Vec::new());
+        self.job.calls.push(Call {
+            target,
+            stage,
+            permits,
+            tried: Vec::new(),
+            result: None,
+            sent: 0,
+            retries: 0,
+            open,
+        });
+        self.job.missing += 1;
 
         match (self.send(call), self.policy.hedge) {
             (Err(failure), _) => self.end(call, Err(failure)),
@@ -91,13 +108,14 @@ impl<P: Rpc> Caller<'_, '_, P> {
 
     /// Sends the retry or the hedge that is due.
     pub fn on_again(&mut self, call: u8) {
-        let Call { target, ref open, .. } = *self.job.call(call);
-        if open.is_empty() {
+        if self.job.call(call).open.is_empty() {
             return self.send_retry(call);
         }
+        let late = self.job.call(call).target.callee;
         if self.has_budget(call) && self.send(call).is_ok() {
             self.calls.hedges += 1;
-            self.cx.note(notes::HEDGED.id, || [target.callee.into()]);
+            let callee = self.job.call(call).target.callee;
+            self.cx.note(notes::HEDGED.id, || [callee.into(), late.into()]);
         }
     }
 
@@ -110,20 +128,60 @@ impl<P: Rpc> Caller<'_, '_, P> {
         }
     }
 
-    fn peer(&mut self, call: u8) -> &mut Peer {
-        self.calls.peers.entry(self.job.call(call).target.callee).or_default()
+    fn peer(&mut self, callee: NodeId) -> &mut Peer {
+        self.calls.peers.entry(callee).or_default()
     }
 
-    /// Sends an attempt, unless the deadline has passed or the breaker is open.
+    /// The servers among which a call can choose.
+    fn replicas(&mut self, call: u8) -> Option<&'a [Target]> {
+        match &self.stages[self.job.call(call).stage as usize] {
+            Stage::Any(replicas) => Some(replicas),
+            Stage::All(_) => None,
+        }
+    }
+
+    fn budget(&mut self, call: u8) -> &mut RetryBudget {
+        let owner = self.replicas(call).map_or(self.job.call(call).target, |replicas| replicas[0]);
+        &mut self.peer(owner.callee).budget
+    }
+
+    /// Chooses the callee of a call's next attempt, and takes a permit for it.
+    fn aim(&mut self, call: u8) -> Result<NodeId, Failure> {
+        let Call { target: Target { mut callee, .. }, sent, .. } = *self.job.call(call);
+        if let Some(replicas) = self.replicas(call).filter(|_| sent > 0) {
+            let tried = self.job.call(call).tried.clone();
+            callee = self.choose(replicas, &tried).callee;
+        }
+        if self.job.call(call).permits.contains(&callee) {
+            return Ok(callee);
+        }
+        if self.job.call(call).open.is_empty() {
+            self.return_permits(call, true);
+        }
+
+        let limit = self.policy.bulkhead;
+        let peer = self.peer(callee);
+        if !peer.bulkhead.acquire(limit) {
+            let open = peer.open;
+            self.deeds.push(Deed::Blocked { callee, open });
+            self.cx.note(notes::BULKHEAD_FULL.id, || [callee.into()]);
+            return Err(Failure::Blocked);
+        }
+        peer.open += 1;
+        self.job.call(call).permits.push(callee);
+        Ok(callee)
+    }
+
+    /// Sends an attempt, unless the bulkhead is full, the deadline has passed or the breaker is open.
     fn send(&mut self, call: u8) -> Result<(), Failure> {
-        let (policy, now, callee) = (self.policy, self.now, self.job.call(call).target.callee);
+        let (policy, now, callee) = (self.policy, self.now, self.aim(call)?);
         let passes_on = policy.deadlines && !policy.flaws.deadline_not_passed_on;
         let timeout = match self.job.order.left(now).filter(|_| passes_on) {
             Some(0) => return Err(Failure::TimedOut),
             Some(left) => left.min(policy.timeout),
             None => policy.timeout,
         };
-        let breaker = &mut self.peer(call).breaker;
+        let breaker = &mut self.peer(callee).breaker;
         let Some(epoch) = policy.breaker.map_or(Some(0), |rule| breaker.admit(rule, now)) else {
             self.cx.note(notes::FAILED_FAST.id, || [callee.into()]);
             return Err(Failure::Blocked);
@@ -134,14 +192,17 @@ impl<P: Rpc> Caller<'_, '_, P> {
 
         let id = self.job.next_attempt(call);
         self.job.call(call).sent += 1;
-        self.job.call(call).open.push(Attempt { id, epoch, serial: self.calls.attempts });
+        self.job.call(call).target.callee = callee;
+        self.job.call(call).tried.push(callee);
+        self.job.call(call).open.push(Attempt { id, callee, epoch, serial: self.calls.attempts });
         self.calls.attempts += 1;
         self.deeds.push(Deed::Sent { is_first: id.number == 0 });
-        if P::ENTRANCE == Some(self.cx.me()) {
+        if id.number > 0 || P::ENTRANCE == Some(self.cx.me()) {
             self.cx.count_attempt();
         }
         let (age, path) = (self.job.order.age(now), self.job.order.path | 1 << self.cx.me().0);
-        self.cx.send(callee, Msg::Call { attempt: id, timeout, age, path });
+        let travel = self.peer(callee).travel.expected();
+        self.cx.send(callee, Msg::Call { attempt: id, timeout, travel, sent_at: now, age, path });
         self.cx.set_timer_for(Timer::Timeout, id.key(), timeout);
         Ok(())
     }
@@ -149,10 +210,10 @@ impl<P: Rpc> Caller<'_, '_, P> {
     /// Tells the budget and the breaker about an outcome.
     fn record(&mut self, attempt: Attempt, outcome: Result<(), Failure>) {
         let (policy, now, succeeded) = (self.policy, self.now, outcome.is_ok());
-        let callee = self.job.call(attempt.id.call).target.callee;
+        let callee = attempt.callee;
         self.deeds.push(Deed::Ended { serial: attempt.serial, succeeded });
-        let peer = self.peer(attempt.id.call);
-        peer.budget.record(succeeded);
+        self.budget(attempt.id.call).record(succeeded);
+        let peer = self.peer(callee);
 
         let Some(rule) = policy.breaker else { return };
         if policy.flaws.breaker_ignores_timeouts && outcome == Err(Failure::TimedOut) {
@@ -174,7 +235,7 @@ impl<P: Rpc> Caller<'_, '_, P> {
                 (0..self.job.call(call).sent).for_each(|_| own.record(false));
                 own
             }
-            false => self.peer(call).budget,
+            false => *self.budget(call),
         };
         let allows = !self.policy.budget || budget.allows();
         if !allows {
@@ -219,12 +280,19 @@ impl<P: Rpc> Caller<'_, '_, P> {
         self.cx.cancel_timer_for(Timer::Again, self.job.next_attempt(call).key());
         for attempt in std::mem::take(&mut self.job.call(call).open) {
             self.cx.cancel_timer_for(Timer::Timeout, attempt.id.key());
-            self.peer(call).breaker.release(attempt.epoch);
+            self.peer(attempt.callee).breaker.release(attempt.epoch);
         }
-        let peer = self.peer(call);
-        peer.open -= 1;
-        if returns_permit {
-            peer.bulkhead.release();
+        self.return_permits(call, returns_permit);
+    }
+
+    /// Ends a call at its callees. Only a flaw leaves the bulkheads unaware of that.
+    fn return_permits(&mut self, call: u8, tells_bulkhead: bool) {
+        for callee in std::mem::take(&mut self.job.call(call).permits) {
+            let peer = self.peer(callee);
+            peer.open -= 1;
+            if tells_bulkhead {
+                peer.bulkhead.release();
+            }
         }
     }
 

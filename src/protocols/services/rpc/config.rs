@@ -1,6 +1,7 @@
 //! What a node does with a job, and which cures it uses.
 
 use super::super::cures::{Backoff, BreakerRule};
+use crate::sim::declare::Unhashed;
 use crate::types::{NodeId, Time};
 
 /// The work of a node.
@@ -8,6 +9,8 @@ use crate::types::{NodeId, Time};
 pub struct Service {
     /// The service time of a job, without its calls.
     pub time: Time,
+    /// True if that is only the mean of an exponential distribution. It never changes in a run.
+    pub is_exponential: Unhashed<bool>,
     /// The service time of a rare job, such as one that meets a garbage collection.
     pub hiccup: Time,
     /// One in so many jobs has a hiccup; 0 if none has.
@@ -43,7 +46,7 @@ impl Service {
 pub enum Stage {
     /// To all of these targets.
     All(Vec<Target>),
-    /// To one of them, at random.
+    /// To one of these replicas, at random.
     Any(Vec<Target>),
 }
 

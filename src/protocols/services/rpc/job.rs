@@ -1,10 +1,8 @@
 //! Jobs, their calls and attempts, and what the properties learn about them.
 
 use super::config::Target;
+use crate::sim::declare::Unhashed;
 use crate::types::{NodeId, Time};
-
-/// A server leaves this part of its caller's timeout for the call's and the answer's travel.
-const NETWORK_PART: u64 = 10;
 
 /// Names an attempt at the node that makes it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -59,16 +57,40 @@ pub(super) enum Origin {
 pub(super) struct Order {
     pub origin: Origin,
     pub arrived_at: Time,
+    /// The true time of its arrival, for the metrics.
+    pub truly_at: Unhashed<Time>,
     /// The fields of the message `Call`.
+    pub sent_at: Time,
     pub timeout: Time,
+    pub travel: Time,
     pub age: Time,
     pub path: u32,
 }
 
 impl Order {
+    /// The request of a user.
+    pub fn of_user(request: u64, now: Time) -> Order {
+        let (origin, truly_at) = (Origin::User(request), Unhashed(0));
+        Order {
+            origin,
+            arrived_at: now,
+            truly_at,
+            sent_at: 0,
+            timeout: 0,
+            travel: 0,
+            age: 0,
+            path: 0,
+        }
+    }
+
+    /// The `echo` of a reply that leaves now.
+    pub fn echo(&self, now: Time) -> Time {
+        self.sent_at + (now - self.arrived_at)
+    }
+
     /// The time that is left until the answer must leave; `None` for a user's request.
     pub fn left(&self, now: Time) -> Option<Time> {
-        let deadline = self.arrived_at + self.timeout - self.timeout / NETWORK_PART;
+        let deadline = self.arrived_at + self.timeout.saturating_sub(self.travel);
         matches!(self.origin, Origin::Caller(..)).then(|| deadline.saturating_sub(now))
     }
 
@@ -114,7 +136,14 @@ impl Job {
 /// A call of a job.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Call {
+    /// Its callee is that of the latest attempt.
     pub target: Target,
+    /// The index of the stage that it belongs to.
+    pub stage: u32,
+    /// The servers for which it holds a permit: its callee, and that of an attempt before a hedge.
+    pub permits: Vec<NodeId>,
+    /// The callee of each attempt so far.
+    pub tried: Vec<NodeId>,
     /// `None` while it is open.
     pub result: Option<Result<(), Failure>>,
     /// How many attempts were sent, and how many of them were retries.
@@ -128,6 +157,7 @@ pub(super) struct Call {
 #[derive(Clone, Copy, Debug, Hash)]
 pub(super) struct Attempt {
     pub id: AttemptId,
+    pub callee: NodeId,
     /// The epoch of the breaker that let it pass.
     pub epoch: u64,
     /// How many attempts the node had sent before it.

@@ -5,7 +5,8 @@
 //! server with a thread for each request does. A user's request is a job that needs no worker.
 //!
 //! Each call consists of *attempts*: the first one, retries, and a hedge. The node's [`Policy`]
-//! says which cures apply to them.
+//! says which cures apply to them. If the call's stage has several replicas, each attempt goes to another
+//! one than the attempt before it, and to none behind an open breaker while there is a choice.
 
 mod caller;
 mod config;
@@ -13,6 +14,7 @@ mod job;
 mod node;
 pub mod notes;
 mod pace;
+mod travel;
 pub mod view;
 
 pub use config::{Flaws, Policy, Service, Stage, Target};
@@ -36,6 +38,10 @@ crate::messages! {
             attempt: AttemptId,
             /// A length of time, as in gRPC, so that clocks need not agree.
             timeout: Time,
+            /// How long the caller expects the call and its answer to travel.
+            travel: Time,
+            /// The caller's clock.
+            sent_at: Time,
             /// How long the user's attempt has been inside of nodes. Only properties read it.
             age: Time,
             /// The servers that wait for this call, with a bit for each. They reveal a loop, as the
@@ -43,9 +49,13 @@ crate::messages! {
             path: u32,
         },
         /// The result of a call.
-        Answer { attempt: AttemptId } as reply,
+        Answer {
+            attempt: AttemptId,
+            /// `sent_at` plus the time at the server. What the caller's clock shows beyond it is travel.
+            echo: Time,
+        } as reply,
         /// The server has refused the call, or one of its own calls has failed.
-        Error { attempt: AttemptId, failure: Failure } as reply,
+        Error { attempt: AttemptId, failure: Failure, echo: Time } as reply,
     }
 }
 

@@ -9,6 +9,9 @@ use super::config::{Service, Stage};
 use super::job::{AttemptId, Call, Deed, Failure, Job, Order, Origin};
 use super::pace::Pace;
 use super::{Msg, Rpc, Timer, notes};
+use crate::sim::Jobs;
+use crate::sim::action::Delay;
+use crate::sim::declare::Unhashed;
 use crate::sim::load::Fate;
 use crate::sim::protocol::Cx;
 use crate::types::{NodeId, Time};
@@ -97,8 +100,7 @@ impl Node {
     /// Handles a user's request.
     pub fn on_arrival<P: Rpc>(&mut self, request: u64, cx: &mut Cx<'_, P>) {
         self.begin_event(cx);
-        let origin = Origin::User(request);
-        let job = self.add_job(Order { origin, arrived_at: self.now, timeout: 0, age: 0, path: 0 });
+        let job = self.add_job(Order::of_user(request, self.now));
         self.advance(job, cx, |_| {});
     }
 
@@ -106,22 +108,27 @@ impl Node {
     pub fn on_message<P: Rpc>(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, P>) {
         self.begin_event(cx);
         match msg {
-            Msg::Call { attempt, timeout, age, path } => {
+            Msg::Call { attempt, timeout, travel, sent_at, age, path } => {
                 self.received += 1;
                 if let Some(failure) = self.refusal(attempt, path, cx) {
                     self.refused += 1;
-                    return cx.send(from, Msg::Error { attempt, failure });
+                    return cx.send(from, Msg::Error { attempt, failure, echo: sent_at });
                 }
                 let origin = Origin::Caller(from, attempt);
-                self.waiting.push_back(Order { origin, arrived_at: self.now, timeout, age, path });
+                let (arrived_at, truly_at) = (self.now, Unhashed(cx.true_time()));
+                let order =
+                    Order { origin, arrived_at, truly_at, sent_at, timeout, travel, age, path };
+                self.waiting.push_back(order);
                 self.deeds.push(Deed::Admitted);
                 self.start_next(cx);
             }
-            Msg::Answer { attempt } => {
+            Msg::Answer { attempt, echo } => {
+                self.measure_travel(from, echo);
                 self.calls.wasted += u64::from(!self.jobs.contains_key(&attempt.job));
                 self.advance(attempt.job, cx, |caller| caller.on_outcome(attempt, Ok(())));
             }
-            Msg::Error { attempt, failure } => {
+            Msg::Error { attempt, failure, echo } => {
+                self.measure_travel(from, echo);
                 self.advance(attempt.job, cx, |caller| caller.on_outcome(attempt, Err(failure)));
             }
         }
@@ -148,6 +155,10 @@ impl Node {
     fn begin_event<P: Rpc>(&mut self, cx: &Cx<'_, P>) {
         self.now = cx.monotonic();
         self.deeds.clear();
+    }
+
+    fn measure_travel(&mut self, callee: NodeId, echo: Time) {
+        self.calls.peers.entry(callee).or_default().travel.record(self.now.saturating_sub(echo));
     }
 
     /// Decides whether a call may enter the queue.
@@ -189,8 +200,8 @@ impl Node {
         {
             let (left, needed) = match policy.flaws.deadline_checked_once {
                 true => (order.left(order.arrived_at), time),
-                // The last call gets its chance, so that a slow server learns when it has recovered.
-                false if self.waiting.is_empty() => (order.left(now), time),
+                // The last call gets its chance, so that both sides learn when they have become faster.
+                false if self.waiting.is_empty() => (Order { travel: 0, ..order }.left(now), time),
                 false => (order.left(now), self.pace.expected(time)),
             };
             if policy.deadlines && left.is_some_and(|left| left < needed) {
@@ -199,11 +210,19 @@ impl Node {
             }
             self.deeds.push(Deed::Started { age: order.age(now) });
             let has_hiccup = one_in > 0 && cx.choose(one_in) == 0;
-            cx.work(Timer::Work, self.add_job(order), if has_hiccup { hiccup } else { time });
+            let length = match *self.service.is_exponential {
+                _ if has_hiccup => hiccup,
+                true => cx.sample(Delay::Tail { base: 0, mean: time }),
+                false => time,
+            };
+            cx.work(Timer::Work, self.add_job(order), length);
         }
         if dropped > 0 {
             self.dropped += dropped;
             cx.note(notes::DROPPED.id, || [dropped.into()]);
+        }
+        if workers > 0 {
+            cx.count_jobs(Jobs::new(self.waiting(), self.busy(), workers));
         }
     }
 
@@ -222,7 +241,8 @@ impl Node {
     ) {
         let Node { jobs, calls, deeds, service, now, .. } = self;
         let Some(job) = jobs.get_mut(&number) else { return };
-        let mut caller = Caller { job, calls, deeds, policy: &service.policy, now: *now, cx };
+        let (policy, stages) = (&service.policy, &service.stages[..]);
+        let mut caller = Caller { job, calls, deeds, policy, stages, now: *now, cx };
         event(&mut caller);
 
         while caller.job.failure.is_none() {
@@ -231,9 +251,7 @@ impl Node {
             }
             let targets = match service.stages.get(caller.job.stages as usize) {
                 Some(Stage::All(targets)) => &targets[..],
-                Some(Stage::Any(targets)) => {
-                    std::slice::from_ref(&targets[caller.cx.choose(targets.len() as u32) as usize])
-                }
+                Some(Stage::Any(targets)) => &[caller.choose(targets, &[])],
                 None => break,
             };
             caller.job.stages += 1;
@@ -250,6 +268,10 @@ impl Node {
     }
 
     fn reply<P: Rpc>(&mut self, job: &Job, cx: &mut Cx<'_, P>) {
+        let echo = job.order.echo(self.now);
+        if matches!(job.order.origin, Origin::Caller(..)) {
+            cx.count_finished(*job.order.truly_at);
+        }
         match (job.order.origin, job.failure) {
             (Origin::User(request), None) => cx.finish(request, Fate::Answered),
             (Origin::User(request), Some(Failure::TimedOut)) => cx.finish(request, Fate::TimedOut),
@@ -263,10 +285,10 @@ impl Node {
                 if P::ENTRANCE == Some(caller) {
                     cx.count_served();
                 }
-                cx.send(caller, Msg::Answer { attempt });
+                cx.send(caller, Msg::Answer { attempt, echo });
             }
             (Origin::Caller(caller, attempt), Some(_)) => {
-                cx.send(caller, Msg::Error { attempt, failure: Failure::Dependency });
+                cx.send(caller, Msg::Error { attempt, failure: Failure::Dependency, echo });
             }
         }
     }

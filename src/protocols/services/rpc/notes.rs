@@ -90,7 +90,7 @@ pub const HEDGED: NoteInfo = NoteInfo::new(
     Detail,
     "A caller has sent a second attempt without giving up the first.",
     "hedge to {0}",
-    "The answer of {0} is late. {node} asks again, and takes the first answer.",
+    "The answer of {1} is late. {node} sends the call again, to {0}, and takes the first answer.",
 );
 
 pub const FALLBACK: NoteInfo = NoteInfo::new(

@@ -134,7 +134,8 @@ pub fn queue(node: &Node, truth: Truth<'_>) -> (u32, u32) {
 
 /// A message in the inspector. Only with `deadlines` does a call tell its timeout.
 pub fn message(msg: &Msg, deadlines: bool) -> MessageView {
-    let (Msg::Call { attempt, .. } | Msg::Answer { attempt } | Msg::Error { attempt, .. }) = *msg;
+    let (Msg::Call { attempt, .. } | Msg::Answer { attempt, .. } | Msg::Error { attempt, .. }) =
+        *msg;
     let number = u32::from(attempt.number) + 1;
     let mut summary = format!("job {}, attempt {number}", attempt.job);
     let mut fields = vec![
@@ -161,7 +162,7 @@ pub fn words(msg: &Msg) -> String {
     match *msg {
         Msg::Call { attempt, .. } if attempt.number == 0 => format!("request #{}", attempt.job),
         Msg::Call { attempt, .. } => format!("#{} again", attempt.job),
-        Msg::Answer { attempt } => format!("answer #{}", attempt.job),
+        Msg::Answer { attempt, .. } => format!("answer #{}", attempt.job),
         Msg::Error { failure: Failure::Overloaded, .. } => "too busy".to_string(),
         Msg::Error { failure: Failure::Limited, .. } => "over the limit".to_string(),
         Msg::Error { failure: Failure::Loop, .. } => "loop detected".to_string(),

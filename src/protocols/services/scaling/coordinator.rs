@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::info::Note;
 use super::{Job, Msg, Scaling, Timer, USERS};
+use crate::sim::Jobs;
 use crate::sim::declare::Unhashed;
 use crate::sim::protocol::Cx;
 use crate::types::{NodeId, SECOND, Time};
@@ -19,7 +20,8 @@ pub struct Coordinator {
     /// On stable storage: how many servers share a new job, and the number of the last job.
     pub used: u32,
     jobs: u64,
-    pub waiting: VecDeque<u64>,
+    /// Each request with the true time of its arrival.
+    pub waiting: VecDeque<(u64, Unhashed<Time>)>,
     pub current: Option<Progress>,
     /// The measurement for each number of servers. It is only for pictures, and outlives a crash.
     measured: Unhashed<BTreeMap<u32, Measurement>>,
@@ -36,6 +38,7 @@ pub struct Progress {
     pub parts: u32,
     done: BTreeSet<NodeId>,
     sum: u64,
+    arrived_at: Unhashed<Time>,
     began_at: Unhashed<Time>,
 }
 
@@ -123,13 +126,19 @@ impl Coordinator {
     }
 
     fn on_call(&mut self, protocol: &Scaling, request: u64, cx: &mut Cx<'_, Scaling>) {
+        let call = (request, Unhashed(cx.true_time()));
         match self.current {
-            None => self.begin(protocol, request, cx),
-            Some(_) if self.waiting.len() < protocol.queue as usize => {
-                self.waiting.push_back(request)
-            }
+            None => self.begin(protocol, call, cx),
+            Some(_) if self.waiting.len() < protocol.queue as usize => self.waiting.push_back(call),
             Some(_) => cx.send(USERS, Msg::Error { request }),
         }
+        self.count_jobs(cx);
+    }
+
+    fn count_jobs(&self, cx: &mut Cx<'_, Scaling>) {
+        cx.count_jobs(Jobs::at_one_worker(
+            self.waiting.len() + usize::from(self.current.is_some()),
+        ));
     }
 
     fn on_done(
@@ -154,7 +163,12 @@ impl Coordinator {
         }
     }
 
-    fn begin(&mut self, protocol: &Scaling, request: u64, cx: &mut Cx<'_, Scaling>) {
+    fn begin(
+        &mut self,
+        protocol: &Scaling,
+        (request, arrived_at): (u64, Unhashed<Time>),
+        cx: &mut Cx<'_, Scaling>,
+    ) {
         // Servers ignore old numbers. After a lost disk, that of the request lets the count catch up.
         self.jobs = request.max(self.jobs + 1);
         self.current = Some(Progress {
@@ -163,6 +177,7 @@ impl Coordinator {
             parts: 0,
             done: BTreeSet::new(),
             sum: 0,
+            arrived_at,
             began_at: Unhashed(cx.true_time()),
         });
         cx.work(Timer::Serial, self.jobs, protocol.serial_us / protocol.speed);
@@ -170,14 +185,16 @@ impl Coordinator {
 
     /// Measures the current job, sends its result, and begins the next one.
     fn end(&mut self, protocol: &Scaling, result: Msg, cx: &mut Cx<'_, Scaling>) {
-        let Some(Progress { job, began_at, .. }) = self.current.take() else { return };
+        let Some(Progress { job, arrived_at, began_at, .. }) = self.current.take() else { return };
+        cx.count_finished(*arrived_at);
         let measurement = self.measured.entry(job.workers).or_default();
         measurement.add(matches!(result, Msg::Answer { .. }), cx.true_time() - *began_at);
 
         cx.cancel_timer(Timer::Serial);
         cx.send(USERS, result);
-        if let Some(request) = self.waiting.pop_front() {
-            self.begin(protocol, request, cx);
+        if let Some(call) = self.waiting.pop_front() {
+            self.begin(protocol, call, cx);
         }
+        self.count_jobs(cx);
     }
 }

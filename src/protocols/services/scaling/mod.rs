@@ -261,6 +261,10 @@ impl Protocol for Scaling {
         }
     }
 
+    fn works(&self, server: NodeId) -> bool {
+        server != USERS
+    }
+
     fn kind(msg: &Msg) -> usize {
         msg.kind()
     }

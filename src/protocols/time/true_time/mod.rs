@@ -86,6 +86,7 @@ impl Protocol for TrueTime {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TAKES_USERS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;

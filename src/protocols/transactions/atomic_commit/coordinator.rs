@@ -6,6 +6,7 @@ use super::info::Note;
 use super::state::{Coordinated, Decided, Id, Phase, Reader, State, Task};
 use super::{AtomicCommit, COORDINATOR, Done, Knowledge, Msg, Variant, Vote, decision};
 use crate::protocols::blocks::accounts::home;
+use crate::protocols::blocks::numbered::SERIES;
 use crate::protocols::blocks::payments::CallId;
 use crate::protocols::blocks::quorum::{bit, nodes};
 use crate::protocols::blocks::sessions::Status;
@@ -58,6 +59,9 @@ impl AtomicCommit {
         let (request, op) = ((request.client, request.number), request.op);
         // With consensus, several servers may coordinate the same request, as one transaction.
         let id = match self.variant {
+            Variant::Consensus if cx.names().is_user(request.0) => {
+                SERIES * u64::from(request.0.0) + request.1
+            }
             Variant::Consensus => {
                 let client = u64::from(request.0.0 - self.servers);
                 (request.1 - 1) * u64::from(self.clients) + client + 1

@@ -269,6 +269,7 @@ impl Protocol for AtomicCommit {
     const NEEDS_KEYS: &'static [&'static str] = &[Property::PaidOnce.id()];
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TAKES_USERS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Bank;
@@ -396,6 +397,10 @@ impl Protocol for AtomicCommit {
     }
 
     /// Participants give up the transactions that a crashed coordinator has left one after the other.
+    fn bottleneck(_params: &Params, _rate: u32, _round_trip: Time) -> Option<String> {
+        Some("under load, all transactions need the locks of the same three accounts, and hold them until their decision arrives".to_string())
+    }
+
     fn recovery_time(params: &Params) -> Time {
         60 * Param::TIMEOUT.get(params)
     }

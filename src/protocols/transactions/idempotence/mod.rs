@@ -207,6 +207,7 @@ impl Protocol for Idempotence {
     const NEEDS_KEYS: &'static [&'static str] = &[Property::PaidOnce.id()];
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TAKES_USERS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Bank;

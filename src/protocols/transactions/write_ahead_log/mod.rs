@@ -107,6 +107,7 @@ impl Protocol for WriteAheadLog {
     const NEEDS_KEYS: &'static [&'static str] = &[Property::PaidOnce.id()];
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TAKES_USERS: bool = true;
     type State = State;
     type Msg = Msg;
     type Service = Bank;
@@ -217,6 +218,10 @@ impl Protocol for WriteAheadLog {
 
     /// Recovery repeats the changes since pages were last written, which takes as long as making
     /// them. Then each client has at most two transactions left.
+    fn bottleneck(_params: &Params, _rate: u32, _round_trip: Time) -> Option<String> {
+        Some("under load, one transfer at a time changes the three accounts, and takes `work` for each change".to_string())
+    }
+
     fn recovery_time(params: &Params) -> Time {
         (2 * Param::WRITER.get(params)
             + 30 * Param::DISK.get(params)

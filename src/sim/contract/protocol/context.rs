@@ -6,12 +6,14 @@ use crate::sim::basics::rng::Rng;
 use crate::sim::description::action::Delay;
 use crate::sim::description::info::{ClockInfo, NoteInfo};
 use crate::sim::description::keys::Key;
-use crate::sim::description::load::{Fate, USUAL_SIZE};
+use crate::sim::description::load::{Fate, USUAL_SIZE, size_with};
 use crate::sim::machine::core::{REPLY, TimerTag};
+use crate::sim::machine::gauge::{Gauge, Jobs};
 use crate::sim::machine::keyed::Pace;
 use crate::sim::machine::meter::Meter;
 use crate::sim::machine::trace::{CUT, Stamp};
 use crate::sim::machine::truth::Truth;
+use crate::sim::machine::users;
 use crate::sim::machine::world::{Record, World};
 use crate::types::{NodeId, NodeNames, Time};
 use crate::view::Value;
@@ -226,7 +228,7 @@ impl<'a, P: Protocol> Cx<'a, P> {
     /// Ends the arrival of that number for its user. Only the first end counts.
     pub fn finish(&mut self, arrival: u64, fate: Fate) {
         match &mut self.way {
-            Destination::Cluster(sink) => sink.world.measure(|it, now| it.end(arrival, fate, now)),
+            Destination::Cluster(sink) => sink.world.end_requests(Some(arrival), fate),
             Destination::List { keyed, .. } => keyed.push(KeyedEffect::Finish(arrival, fate)),
         }
     }
@@ -241,6 +243,16 @@ impl<'a, P: Protocol> Cx<'a, P> {
         self.measure(Meter::serve);
     }
 
+    /// Tells the metrics of this server how many jobs it has from now on.
+    pub fn count_jobs(&mut self, jobs: Jobs) {
+        self.gauge(&|gauge, now| gauge.set(jobs, now));
+    }
+
+    /// Tells them that it has finished a job that arrived at some [`Cx::true_time`].
+    pub fn count_finished(&mut self, arrived_at: Time) {
+        self.gauge(&|gauge, now| gauge.count_job(arrived_at, now));
+    }
+
     /// The effects so far that the list of an adapter has no place for.
     pub fn keyed_effects(&self) -> &[KeyedEffect] {
         match &self.way {
@@ -253,8 +265,14 @@ impl<'a, P: Protocol> Cx<'a, P> {
     pub fn reply(&mut self, client: NodeId, number: u64, answer: Answer<Out<P>>) {
         match &mut self.way {
             Destination::Cluster(sink) => {
-                let packet = Packet::Reply(number, answer, self.token.clone());
-                sink.send((self.me, client), REPLY, packet);
+                if let (Some(traffic), Answer::Done(_)) = (&mut sink.world.traffic, &answer)
+                    && P::ENTRANCE.is_none()
+                {
+                    traffic.results.push((client, number));
+                }
+                let address = users::address(client, number, self.names);
+                let packet = Packet::Reply(address, answer, self.token.clone());
+                sink.send((self.me, self.names.host(client)), REPLY, packet);
             }
             Destination::List { effects, .. } => {
                 effects.push(Effect::Reply(client, number, answer))
@@ -359,6 +377,12 @@ impl<'a, P: Protocol> Cx<'a, P> {
         }
     }
 
+    fn gauge(&mut self, change: &dyn Fn(&mut Gauge, Time)) {
+        if let Destination::Cluster(sink) = &mut self.way {
+            sink.world.gauge(self.me, change);
+        }
+    }
+
     #[inline(never)]
     fn listening(&self) -> bool {
         match &self.way {
@@ -425,8 +449,11 @@ impl<P: Protocol> EffectSink<'_, P> {
         packet: Packet<P>,
     ) {
         let bytes = match &packet {
-            Packet::Message(msg) => P::size(msg),
-            Packet::Request(..) | Packet::Reply(..) => USUAL_SIZE,
+            Packet::Message(msg) if self.world.core.has_limits() => P::size(msg),
+            Packet::Reply(_, Answer::Done(out), _) => {
+                size_with(<P::Service as crate::service::Service>::rows_in(out))
+            }
+            _ => USUAL_SIZE,
         };
         let launch = self.world.send_sized((from, to), (kind, bytes), self.record);
         if let Some(copy) = launch.copy {

@@ -65,7 +65,11 @@ pub trait Protocol: Clone + 'static {
     /// The server that stands for the users: it gets the arrivals of the action `load`. Without
     /// one, the clients get them.
     const ENTRANCE: Option<NodeId> = None;
-    /// True if the handlers use [`Cx::work`]. Otherwise a slow server needs time for each message.
+    /// True if servers accept any number of clients. Under load, each user then has a session of its
+    /// own, whose id in a [`Request`] is no node: see [`NodeNames::is_user`]. Otherwise users queue
+    /// for the clients of the scenario.
+    const TAKES_USERS: bool = false;
+    /// True if the handlers use [`Cx::work`].
     const HAS_SERVICE_TIME: bool = false;
 
     /// Creates the protocol. The parameters are complete and within their bounds.
@@ -159,10 +163,18 @@ pub trait Protocol: Clone + 'static {
         None
     }
 
+    /// Returns true if that server uses [`Cx::work`], which `slow` stretches. Any other slow server
+    /// needs time for each message.
+    fn works(&self, server: NodeId) -> bool {
+        let _ = server;
+        Self::HAS_SERVICE_TIME
+    }
+
     /// The index of a message's kind in [`Info::messages`].
     fn kind(msg: &Self::Msg) -> usize;
 
     /// The size of a message in bytes. It matters on links with a limited bandwidth.
+    /// [`size_with`](crate::sim::load::size_with) gives that of a message with entries.
     fn size(msg: &Self::Msg) -> u64 {
         let _ = msg;
         USUAL_SIZE
@@ -176,6 +188,8 @@ pub trait Protocol: Clone + 'static {
     const KNOBS: &'static [Knob] = &[];
     /// The stops of the slider for the load, in requests a second and in rising order.
     const RATES: &'static [u32] = &[0, 1, 2, 5, 10, 20, 50, 100];
+    /// False if the entrance never gives up a request. Its user then does, after the load's patience.
+    const HAS_TIMEOUTS: bool = true;
 
     /// A node's state for display.
     fn view(&self, state: &Self::State, names: NodeNames) -> NodeView;
@@ -303,6 +317,20 @@ pub trait Protocol: Clone + 'static {
     fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
         let _ = (params, round_trip);
         Vec::new()
+    }
+
+    /// Returns true if these settings work for a load even before it comes, as probes of readiness do.
+    /// [`LOAD_REVISION`](crate::sim::load::LOAD_REVISION) then counts for runs without load too.
+    fn prepares_for_load(params: &Params) -> bool {
+        let _ = params;
+        false
+    }
+
+    /// Says in a sentence what the servers do one after another, if that can hold up so many requests a
+    /// second even without `serve`. Runs with load show it.
+    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
+        let _ = (params, rate, round_trip);
+        None
     }
 
     /// The maximum time that the servers need to recover after the last fault, if clients send no

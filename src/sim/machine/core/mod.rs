@@ -4,11 +4,14 @@
 //! The cluster keeps the contents of messages, in a slab with the same slots.
 
 mod limits;
+mod sending;
+mod serving;
 mod timers;
 
 use std::collections::VecDeque;
 
-use super::capacity::Capacity;
+use limits::Limits;
+
 use super::clock::Clock;
 use super::keyed::KeyedTimers;
 use super::network::{LossReason, Network};
@@ -68,9 +71,9 @@ pub struct Core {
     pub losses: VecDeque<LostFlight>,
     /// Timers that an intervention has fired but that have not been handled yet, with their times.
     pub by_hand: Vec<(NodeId, TimerTag, Time)>,
-    /// True if the protocol has service times of its own, which a slow node stretches.
-    pub(in crate::sim) has_service_time: bool,
-    capacity: Option<Box<Capacity>>,
+    /// The servers with service times of their own, which `slow` stretches: a bit for each.
+    pub(in crate::sim) own_work: u64,
+    limits: Option<Box<Limits>>,
     /// The order of the queue's entry for the next arrival.
     arrival: Option<u64>,
     manual: bool,
@@ -144,8 +147,10 @@ pub struct FlightCore {
     pub due_at: Time,
     /// True if the message has reached a held link or a paused node, and waits.
     pub held: bool,
-    /// When it reaches its receiver's queue. That is `due_at`, unless the receiver has a service time.
-    arrives_at: Time,
+    /// When it has left its sender. That is `sent_at`, unless the bandwidth is limited.
+    leaves_at: Time,
+    /// True if it is in the queue of a receiver with a service time.
+    is_queued: bool,
     /// True if an action delivered it: it then passes a held link.
     let_through: bool,
     /// How many copies of the message were made, including this one, so that each gets a new name.
@@ -226,8 +231,8 @@ impl Core {
             network: Network::new(names, seed, conditions),
             losses: VecDeque::new(),
             by_hand: Vec::new(),
-            has_service_time: false,
-            capacity: None,
+            own_work: 0,
+            limits: None,
             arrival: None,
             manual,
             queue: Queue::default(),
@@ -249,6 +254,7 @@ impl Core {
             if self.stands(entry) {
                 return Some(entry.at);
             }
+            // What `stands` has queued comes after this entry.
             self.queue.pop();
         }
         None
@@ -265,6 +271,7 @@ impl Core {
         self.slot += 1;
         Some(match entry.due {
             Due::Message(slot) => Ready::Message(slot),
+            Due::Served(node) => Ready::Message(self.finish_service(NodeId(node.into()))?),
             Due::Arrival => Ready::Arrival,
             Due::Wake(node, _) => Ready::Wake(NodeId(u32::from(node))),
             Due::Timer(node, tag) => {
@@ -305,6 +312,7 @@ impl Core {
             Due::Message(slot) => self.message_stands(entry, slot),
             Due::Timer(node, tag) => self.timer_stands(entry, node, tag),
             Due::Arrival => self.arrival == Some(entry.order),
+            Due::Served(node) => self.mailbox(NodeId(node.into())).ends_at() == Some(entry.at),
             Due::Wake(node, pauses) => {
                 let node = &self.nodes[usize::from(node)];
                 node.paused && node.pauses == pauses
@@ -315,7 +323,7 @@ impl Core {
     #[inline(always)]
     fn message_stands(&mut self, entry: Entry, slot: u32) -> bool {
         let flight = &mut self.flights[slot as usize];
-        if !flight.live || flight.order != entry.order || flight.held {
+        if !flight.live || flight.order != entry.order || flight.held || flight.is_queued {
             return false;
         }
         let (from, to) = (flight.name.from, flight.to);
@@ -323,9 +331,14 @@ impl Core {
             flight.held = true;
             return false;
         }
+        if self.has_limits()
+            && let Some(stands) = self.join_queue(slot, entry.at)
+        {
+            return stands;
+        }
         let node = &mut self.nodes[to.index()];
         if node.paused {
-            flight.held = true;
+            self.flights[slot as usize].held = true;
             node.waiting.push(entry);
             return false;
         }
@@ -354,7 +367,7 @@ impl Core {
             owner.waiting.push(entry);
             return false;
         }
-        true
+        !(self.has_limits() && self.timer_waits(entry, NodeId(node.into()), tag))
     }
 
     #[inline(always)]
@@ -373,10 +386,9 @@ impl Core {
     /// The same for a message of that many bytes.
     #[inline]
     pub fn send_sized(&mut self, (from, to): (NodeId, NodeId), kind: u8, bytes: u64) -> SendResult {
-        let mut delivery = self.network.decide(from, to, kind, self.now);
-        let (arrives_at, copy_arrives_at) = match self.capacity.is_some() && !self.manual {
-            true => self.make_wait((from, to), bytes, &mut delivery),
-            false => (delivery.due_at, delivery.copy_due_at),
+        let (mut delivery, leaves_at) = match self.has_limits() {
+            true => self.decide_with_limits((from, to), (kind, bytes)),
+            false => (self.network.decide(from, to, kind, self.now), self.now),
         };
         let room = MAX_IN_FLIGHT.saturating_sub(self.in_flight());
         if delivery.lost.is_none() && room == 0 {
@@ -399,7 +411,8 @@ impl Core {
             sent_step: self.steps,
             due_at,
             held: false,
-            arrives_at,
+            leaves_at,
+            is_queued: false,
             let_through: false,
             copies: 1 + u32::from(copy_due_at.is_some()),
             order: 0,
@@ -418,9 +431,9 @@ impl Core {
                 copy: None,
             };
         }
-        let twin = copy_due_at.zip(copy_arrives_at).map(|(due_at, arrives_at)| {
+        let twin = copy_due_at.map(|due_at| {
             let name = MessageName { copy: 2, ..name };
-            FlightCore { name, due_at, arrives_at, ..flight.clone() }
+            FlightCore { name, due_at, ..flight.clone() }
         });
         let slot = self.put(flight);
         let copy = twin.map(|twin| self.put(twin));
@@ -464,6 +477,9 @@ impl Core {
 
     /// Loses a message in flight, now.
     pub fn lose(&mut self, slot: u32, why: LossReason) {
+        if self.is_queued(slot) {
+            self.leave_queue(slot);
+        }
         let flight = &mut self.flights[slot as usize];
         flight.live = false;
         let link = self.network.link_mut(flight.name.from, flight.to);
@@ -483,15 +499,20 @@ impl Core {
         let flight = self.flights[slot as usize].clone();
         let name = MessageName { copy, ..name };
         let arrival = self.network.link_mut(flight.name.from, flight.to).copy_arrival(self.now);
-        let (arrives_at, due_at) = self.behind_waiting((name.from, flight.to), arrival);
-        let due_at = if self.manual { NEVER } else { due_at };
-        let (sent_at, held, let_through) = (self.now, false, false);
-        self.put(FlightCore { name, due_at, arrives_at, sent_at, held, let_through, ..flight })
+        let (sent_at, leaves_at) = (self.now, flight.leaves_at.max(self.now));
+        let due_at = match self.has_limits() {
+            _ if self.manual => NEVER,
+            true => self.arrival_after((name.from, flight.to), leaves_at, arrival - sent_at),
+            false => arrival,
+        };
+        let fresh = FlightCore { held: false, let_through: false, is_queued: false, ..flight };
+        self.put(FlightCore { name, due_at, sent_at, leaves_at, ..fresh })
     }
 
-    /// Delivers a message now, even over a held link. At a paused node it waits.
+    /// Delivers a message now, even over a held link. At a paused or busy node it waits.
     pub fn deliver(&mut self, slot: u32) {
-        self.flights[slot as usize].let_through = true;
+        let flight = &mut self.flights[slot as usize];
+        (flight.let_through, flight.leaves_at) = (true, flight.leaves_at.min(self.now));
         self.reschedule(slot, self.now);
     }
 
@@ -501,13 +522,14 @@ impl Core {
         if due_at == NEVER {
             return false;
         }
-        let due_at = due_at.max(self.now).saturating_add(by);
-        self.flights[slot as usize].arrives_at = due_at;
-        self.reschedule(slot, due_at);
+        self.reschedule(slot, due_at.max(self.now).saturating_add(by));
         true
     }
 
     fn reschedule(&mut self, slot: u32, due_at: Time) {
+        if self.is_queued(slot) {
+            self.leave_queue(slot);
+        }
         let order = self.next_order();
         let flight = &mut self.flights[slot as usize];
         flight.due_at = due_at;
@@ -516,17 +538,24 @@ impl Core {
         self.queue.push(Entry { at: due_at, order, due: Due::Message(slot) });
     }
 
-    /// Cuts or repairs a link. Messages on a cut link are lost.
+    /// Cuts or repairs a link. Messages on a cut link are lost, but not those in a queue at either end.
     pub fn set_cut(&mut self, from: NodeId, to: NodeId, cut: bool) {
-        self.network.link_mut(from, to).cut = cut;
-        if !cut {
-            return;
+        let was_cut = std::mem::replace(&mut self.network.link_mut(from, to).cut, cut);
+        // Only from a sender's queue can a message get onto a link after it was cut.
+        if cut || was_cut && self.has_limits() {
+            let now = self.now;
+            let is_on_it = |it: &FlightCore| {
+                (it.name.from, it.to) == (from, to) && it.leaves_at <= now && !it.is_queued
+            };
+            self.lose_all(&is_on_it, LossReason::Cut);
         }
-        let on_it = |flight: &FlightCore| flight.name.from == from && flight.to == to;
+    }
+
+    fn lose_all(&mut self, is_lost: &dyn Fn(&FlightCore) -> bool, why: LossReason) {
         let lost: Vec<u32> =
-            self.flights().filter(|(_, flight)| on_it(flight)).map(|(slot, _)| slot).collect();
+            self.flights().filter(|(_, flight)| is_lost(flight)).map(|(slot, _)| slot).collect();
         for slot in lost {
-            self.lose(slot, LossReason::Cut);
+            self.lose(slot, why);
         }
         self.sweep_queue();
     }
@@ -534,12 +563,14 @@ impl Core {
     /// Removes the entries that lost and moved messages leave in the queue, perhaps for an hour.
     fn sweep_queue(&mut self) {
         if self.queue.len() > 2 * self.in_flight() + QUEUE_SLACK {
-            let flights = &self.flights;
+            let (flights, limits) = (&self.flights, self.limits.as_ref());
             self.queue.retain(|entry| match entry.due {
                 Due::Message(slot) => {
                     let flight = &flights[slot as usize];
                     flight.live && flight.order == entry.order
                 }
+                Due::Served(node) => limits
+                    .is_some_and(|it| it.mailboxes[usize::from(node)].ends_at() == Some(entry.at)),
                 _ => true,
             });
         }
@@ -602,8 +633,12 @@ impl Core {
 
     // --- nodes ----------------------------------------------------------------------------
 
-    /// Stops a node until it is restarted. Its timers are lost.
+    /// Stops a node until it is restarted. Its timers and its queues are lost.
     pub fn crash(&mut self, node: NodeId) {
+        if self.has_limits() {
+            self.lose_queued(node);
+            self.lose_unsent(node);
+        }
         self.resume(node);
         self.up[node.index()] = false;
         let owner = &mut self.nodes[node.index()];
@@ -616,6 +651,7 @@ impl Core {
 
     /// Pauses a node for a time, or until it is resumed.
     pub fn pause(&mut self, node: NodeId, length: Option<Time>) {
+        self.pause_mailbox(node, true);
         let order = self.next_order();
         let owner = &mut self.nodes[node.index()];
         owner.paused = true;
@@ -628,6 +664,7 @@ impl Core {
 
     /// Resumes a paused node. Everything that waited happens now, in order.
     pub fn resume(&mut self, node: NodeId) {
+        self.pause_mailbox(node, false);
         let now = self.now;
         let owner = &mut self.nodes[node.index()];
         owner.paused = false;

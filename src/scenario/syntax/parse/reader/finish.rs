@@ -90,8 +90,7 @@ impl Reader {
         if self.expects.is_empty() && !setup.gives_states() {
             return;
         }
-        let setup = Setup { script: Vec::new(), ..setup.clone() };
-        let session = match entry.start(setup, Watch::RAW) {
+        let session = match entry.start(setup.clone(), Watch::RAW) {
             Ok(session) => session,
             Err(error) => {
                 let line = self.given.get(error.place).map_or(1, |(line, _, _)| *line);

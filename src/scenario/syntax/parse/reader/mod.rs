@@ -200,7 +200,7 @@ impl Reader {
             "clock" if clock_off(cursor) => self.clock_off(cursor),
             "flaw" | "stage" => match entry {
                 Some(entry) if word == "flaw" => self.flaw(cursor, entry.info),
-                Some(entry) => self.stage(cursor, entry.info),
+                Some(entry) => self.stage(cursor, entry.stage_parts()),
                 None => Ok(()),
             },
             "network" => self.network(cursor),

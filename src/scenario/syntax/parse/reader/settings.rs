@@ -9,6 +9,7 @@ use crate::scenario::syntax::head::read_client_rules;
 use crate::scenario::syntax::lex::quoted;
 use crate::scenario::syntax::naming::{read_group, read_name};
 use crate::sim::info::Info;
+use crate::sim::info::StagePart;
 use crate::sim::session::Setup;
 
 impl Reader {
@@ -91,10 +92,9 @@ impl Reader {
     }
 
     /// `stage rows`, `stage "who waits for whom" graph`.
-    pub(super) fn stage(&mut self, cursor: &mut Cursor<'_>, info: &'static Info) -> Read<()> {
+    pub(super) fn stage(&mut self, cursor: &mut Cursor<'_>, parts: Vec<StagePart>) -> Read<()> {
         self.once(cursor, "stage")?;
         cursor.take();
-        let parts = info.stage_parts();
         let names: Vec<String> = parts.iter().map(|part| part.name()).collect();
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         let expected = one_of(&names);

@@ -1,31 +1,16 @@
 //! Load, service times, bandwidth, groups, late starts and lost disks, on engines that know none of them.
 
 use interleave::protocols::CATALOG;
-use interleave::scenario::{Scenario, fuzz, parse, run};
+use interleave::scenario::{fuzz, parse, run};
 use interleave::sim::action::{Action, Moment, Scheduled, Target};
 use interleave::sim::meter::Metric;
 use interleave::sim::rng::Rng;
-use interleave::sim::session::{LossReason, Recovery, Session, Watch};
+use interleave::sim::session::{LossReason, Outcome, Recovery, Session, Watch};
 use interleave::sim::tally::Tally;
+use interleave::sim::trace::EventKind;
 use interleave::view::NodeId;
 
-use super::MS;
-
-fn read(lines: &str) -> Scenario {
-    let parsed = parse(&format!("interleave 1\n{lines}\n"));
-    parsed.scenario.unwrap_or_else(|| panic!("{:?}", parsed.diagnostics))
-}
-
-fn played(lines: &str) -> Box<dyn Session> {
-    let scenario = read(lines);
-    let mut session = scenario.start(Watch::ALL).expect("it starts");
-    session.run_to(scenario.until, u64::MAX);
-    session
-}
-
-fn check(lines: &str) {
-    assert_eq!(run::run(&read(lines)).expect("it starts").failures(), [""; 0]);
-}
+use super::{MS, check, played, read};
 
 /// The column and the message of the first error.
 fn error(line: &str) -> (u32, String) {
@@ -44,18 +29,6 @@ fn latency_counts_the_wait_behind_earlier_calls() {
 }
 
 #[test]
-fn arrivals_do_not_wait_for_answers() {
-    // Request k of 100 arrives at 10 ms × (k − 1), and is answered at 20 ms × k.
-    check(&format!(
-        "{ALONE}\nat 1s load 100/s spacing=even\nat 2s load off\n\
-         expect at 2s load.arrived = 100\nexpect at 2s load.open = 50\n\
-         expect at 2.5s load.recent.answered = 50\nexpect at 3s load.answered = 100\n\
-         expect at 3s load.mean = 515ms\nexpect at 3s load.max = 1s\n\
-         expect at 5s load.recent.answered = 0\nexpect history linearizable\nuntil 5s"
-    ));
-}
-
-#[test]
 fn two_protocols_get_the_same_arrivals() {
     let calls = |protocol| {
         let lines = "nodes=3 clients=8\nseed 5\nat 1s load 10/s keys=50 skew=1\nuntil 4s";
@@ -64,17 +37,6 @@ fn two_protocols_get_the_same_arrivals() {
     };
     assert!(calls("raft").len() > 15);
     assert_eq!(calls("raft"), calls("multi_paxos"));
-}
-
-/// Pollaczek and Khinchine: with a fixed service time S at the load ρ, the mean wait is
-/// S ρ / (2 (1 − ρ)). For S = 10 ms and ρ = 0.5 that is 5 ms.
-#[test]
-fn a_server_with_a_service_time_is_an_m_d_1_queue() {
-    let session = played(
-        "raft nodes=1 clients=8\nnetwork delay=0s\nat 0s serve n1 time=10ms\nat 1s load 50/s\nuntil 400s",
-    );
-    let mean = session.truth().expect("a run").total(Metric::Mean);
-    assert!(mean.abs_diff(15 * MS) < 15 * MS / 25, "{mean}");
 }
 
 #[test]
@@ -124,7 +86,7 @@ fn a_link_that_keeps_the_order_counts_each_wait_once() {
     let lines = "balancing cost=fixed timeout=60s\nnetwork delay=1ms order=fifo\n\
         at 0s load 1000/s spacing=even\nat 50ms load off";
     check(&format!(
-        "at 0s bandwidth n1 > n2 10kB/s\n{lines}\nexpect at 1s load.answered = 50\nexpect at 1s load.max = 480ms"
+        "at 0s bandwidth n1 > n2 10kB/s\n{lines}\nexpect at 1s load.answered = 50\nexpect at 1s load.max = 475ms"
     ));
     // The queue has its bound: one request is in service, and ten wait.
     check(&format!(
@@ -134,10 +96,11 @@ fn a_link_that_keeps_the_order_counts_each_wait_once() {
 
 #[test]
 fn a_server_that_gets_faster_works_off_its_queue() {
+    // 510 ms are left of the first message, which take 0.51 ms at the new speed.
     for (slow, cure) in [("slow n1 1000x", "slow n1 1x"), ("serve n1 time=1s", "serve n1 time=1ms")]
     {
         let actions = format!("at 0s serve n1 time=1ms\nat 0s {slow}\n{}at 1.5s {cure}", burst());
-        let expected = [511, 512, 513, 514, 515, 516, 517, 518].map(|ms| ms * MS);
+        let expected = [510, 511, 512, 513, 514, 515, 516, 517].map(|ms| ms * MS + 510);
         assert_eq!(played(&format!("{CROWD}\n{actions}")).latencies(), expected);
     }
 }
@@ -149,6 +112,97 @@ fn a_restarted_server_has_lost_its_queue() {
     let session = played(&format!("{CROWD}\n{actions}\nuntil 1.7s"));
     let losses: Vec<LossReason> = session.losses().iter().map(|loss| loss.why).collect();
     assert_eq!(losses, [LossReason::Down; 8]);
+}
+
+/// The latencies in milliseconds of the eight requests, after some actions.
+fn burst_after(actions: &str) -> Vec<u64> {
+    let session = played(&format!("{CROWD}\n{actions}\n{}until 9s", burst()));
+    let mut latencies: Vec<u64> = session.latencies().iter().map(|time| time / MS).collect();
+    latencies.sort_unstable();
+    latencies
+}
+
+#[test]
+fn a_paused_server_keeps_its_bound_and_then_its_pace() {
+    let actions = "at 0s serve n1 time=100ms queue=2\nat 0.9s pause n1\nat 2s resume n1";
+    assert_eq!(burst_after(actions), [1_110, 1_210, 1_310]);
+}
+
+#[test]
+fn a_released_link_fills_the_queue_like_any_other() {
+    let actions = "group users c1 c2 c3 c4 c5 c6 c7 c8\nat 0s serve n1 time=100ms queue=2\n\
+        at 0.9s hold users > n1\nat 2s heal";
+    assert_eq!(burst_after(actions), [1_110, 1_210, 1_310]);
+}
+
+#[test]
+fn a_server_that_gets_slower_needs_longer_for_its_queue() {
+    let latencies = burst_after("at 0s serve n1 time=10ms\nat 1.035s slow n1 10x");
+    assert_eq!(latencies, [30, 40, 95, 195, 295, 395, 495, 595]);
+}
+
+#[test]
+fn a_dropped_message_leaves_its_place_to_the_next() {
+    let latencies =
+        burst_after("at 0s serve n1 time=100ms\nat 1.05s drop c1 > n1\nat 1.05s drop c8 > n1");
+    assert_eq!(latencies, [160, 260, 360, 460, 560, 660]);
+}
+
+/// The core has seen the first request arrive when the second, faster one is sent.
+#[test]
+fn an_action_comes_before_an_arrival_that_was_foreseen() {
+    let lines = format!(
+        "{CROWD}\nat 0s serve n1 time=100ms\nat 0s link c1 > n1 delay=500ms\nat 1s c1 get x"
+    );
+    let mut session = read(&lines).start(Watch::ALL).expect("it starts");
+    session.run_to(1_450 * MS, u64::MAX);
+    session.next_at();
+    let op = ["get", "x"].map(String::from).into();
+    session.act(Action::Request { client: NodeId(2), op }).expect("a request");
+    session.run_to(3_000 * MS, u64::MAX);
+    assert_eq!(session.latencies(), [670 * MS, 120 * MS]);
+}
+
+/// Three messages leave the users at 100, 200 and 300 ms, and then travel for 10 ms.
+const NARROW: &str = "overload service=1ms retries=0 timeout=5s\nnetwork delay=10ms\n\
+    at 0s bandwidth n1 > n2 1kB/s\nat 0s load 10000/s spacing=even\nat 250us load off\nuntil 3s";
+
+#[test]
+fn a_cut_takes_only_what_is_on_the_link_meanwhile() {
+    for (from, to, received) in [(20, 80, 3), (105, 106, 2), (150, 205, 2), (150, 900, 1)] {
+        let cut = format!("at {from}ms cut n1 > n2\nat {to}ms heal");
+        check(&format!("{NARROW}\n{cut}\nexpect at 3s n2.received = {received}"));
+    }
+}
+
+#[test]
+fn messages_at_the_sender_follow_the_bandwidth() {
+    // At 150 ms, 150 bytes are left. The answer needs 21 ms, and the last request came at 0.2 ms.
+    for (limit, slowest) in [("off", "171.8ms"), ("10kB/s", "185.8ms"), ("100B/s", "1670.8ms")] {
+        check(&format!(
+            "{NARROW}\nat 150ms bandwidth n1 > n2 {limit}\nexpect at 3s load.max = {slowest}"
+        ));
+    }
+}
+
+#[test]
+fn a_timer_waits_for_the_messages_that_came_before_it() {
+    let mut session = played(
+        "ping nodes=2 interval=100ms\nnetwork delay=10ms\nat 0s serve n1 time=250ms\nuntil 0.4s",
+    );
+    let events = (1..=session.step_count()).filter_map(|step| session.event(step));
+    let timers = events.filter(|event| matches!(event.kind, EventKind::Timer(_)));
+    // The first answer comes at 120 ms and takes until 370 ms. The timer was due at 200 ms.
+    assert_eq!(timers.map(|event| event.at / MS).collect::<Vec<_>>(), [100, 370]);
+}
+
+#[test]
+fn a_slow_server_is_late_with_a_timer_even_if_it_gets_no_message() {
+    let mut session =
+        played("ping nodes=2 interval=100ms\nat 0s isolate n1\nat 0s slow n1 10x\nuntil 0.3s");
+    let events = (1..=session.step_count()).filter_map(|step| session.event(step));
+    let timers = events.filter(|event| matches!(event.kind, EventKind::Timer(_)));
+    assert_eq!(timers.map(|event| event.at / MS).collect::<Vec<_>>(), [120, 240]);
 }
 
 #[test]
@@ -261,12 +315,29 @@ fn every_engine_survives_lost_disks_slow_servers_and_late_starts() {
     }
 }
 
+/// The answer has 100 bytes and 50 for each of its three rows, after the request's 100.
+#[test]
+fn an_answer_grows_with_its_rows() {
+    let session = played(
+        "mvcc clients=1\nnetwork delay=5ms\ngiven n1 a=1 b=2 c=3\nat 0s bandwidth 1kB/s\n\
+         at 1s c1 read all\nuntil 3s",
+    );
+    let outcome = session.calls().remove(0).outcome;
+    assert!(matches!(outcome, Outcome::Done { at, .. } if at == 1_360 * MS), "{outcome:?}");
+}
+
+#[test]
+fn a_system_with_timeouts_refuses_a_patience() {
+    let parsed = parse("interleave 1\nbalancing\nat 1s load 5/s patience=5s\n");
+    assert!(parsed.diagnostics[0].to_string().starts_with("line 3, column 16: the users"));
+}
+
 #[test]
 fn the_new_lines_read_back() {
     let lines = "raft nodes=3 clients=1\ngroup east n1 c1\ngiven n3 absent\nat 1s start n3\n\
         at 1s wipe n2\nat 1s slow leader 1.5 x\nat 1s serve all time=2ms\n\
         at 1s bandwidth east <> n2 1,5 MB/s\nat 2s bandwidth off\n\
-        at 1s load 200 /s keys=7 skew=1.25 spacing=even\nat 2s load off\nexpect at 3s load.p99 < 1s";
+        at 1s load 200 /s keys=7 skew=1.25 spacing=even patience=3s\nat 2s load off\nexpect at 3s load.p99 < 1s";
     let scenario = read(lines);
     let text = scenario.to_text();
     assert!(text.contains("slow leader 1.5x") && text.contains("east <> n2 1.5MB/s"), "{text}");
@@ -281,6 +352,7 @@ fn a_value_beyond_its_limit_is_refused_at_its_column() {
         ("at 1s load 0.5/s", 12, "not a whole number"),
         ("at 1s load 5/s keys=0", 21, "out of range"),
         ("at 1s load 5/s skew=4", 21, "too strong"),
+        ("at 1s load 5/s patience=0s", 25, "from 1us to 3600s"),
         ("at 1s serve n1 time=1ms queue=10001", 31, "out of range"),
         ("at 1s slow n1 0.5x", 15, "from 1 to 1000"),
         ("at 1s slow n1 99999999999x", 15, "from 1 to 1000"),
