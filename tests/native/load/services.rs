@@ -62,6 +62,14 @@ fn one_late_answer_does_not_make_a_server_drop_everything() {
 }
 
 #[test]
+fn an_instance_with_a_long_backlog_recovers_once_it_has_worked_it_off() {
+    check(
+        "discovery nodes=9 active=deep failover=on service=3.3s\nseed 5822\nat 0s load 2/s keys=6\n\
+         at 7s load off\nexpect recovered\nuntil 60s",
+    );
+}
+
+#[test]
 fn only_a_deep_probe_takes_a_stuck_instance_out_until_it_has_caught_up() {
     let run = "network delay=1ms\nat 0.3s load 30/s\nat 1s slow B 1000x\nat 4s slow B 1x\n\
         expect at 8s Registry.list = n3 n4 n5\nuntil 8s";

@@ -419,6 +419,9 @@ impl Protocol for Discovery {
     fn recovery_time(params: &Params) -> Time {
         let it = Discovery::new(params);
         let probes = it.depth.map_or(0, |_| u64::from(it.failures + 1) * it.period_us);
-        2 * (it.lease_us + probes + it.refresh_us + client::patience(&it)) + SECOND
+        // An instance fails deep probes until it has worked off its late requests.
+        let is_deep = it.depth == Some(Depth::Deep);
+        let backlog = if is_deep { u64::from(it.queue + 1) * it.service_us } else { 0 };
+        2 * (it.lease_us + probes + it.refresh_us + client::patience(&it)) + backlog + SECOND
     }
 }
