@@ -73,7 +73,7 @@ impl Source {
         let says = pacing::captions(&scenario.says).into();
         let until = Some(scenario.until);
         let service = scenario.entry.service;
-        let warnings = scenario.warnings();
+        let warnings = scenario.setting_warnings();
         Source { title, says, until, lanes, service, warnings, scenario }
     }
 

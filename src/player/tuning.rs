@@ -90,6 +90,17 @@ impl Player {
         !run.setup().manual
             && protocols::find(run.info().id).is_some_and(|it| it.takes_load(run.names()))
     }
+
+    /// Says what limits the load of each run. It follows the user's actions, such as those of the slider.
+    pub fn bottlenecks(&self) -> Vec<String> {
+        let (run, lanes) = (self.session(), &self.source().lanes);
+        let told = lanes.iter().enumerate().filter_map(|(place, lane)| {
+            let run = if place == self.lane() { run } else { run.beside()? };
+            let limit = protocols::find(run.info().id)?.bottleneck(run.setup())?;
+            Some(if lanes.len() > 1 { format!("{}: {limit}", lane.name) } else { limit })
+        });
+        told.collect()
+    }
 }
 
 fn dial(player: &Player, (document, omitted): (&Document, usize), knob: &Knob) -> Option<Dial> {

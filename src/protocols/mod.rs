@@ -266,15 +266,17 @@ impl Entry {
         (self.warnings)(params, round_trip)
     }
 
-    /// Says what can hold up so many requests a second even without `serve`, if anything can.
+    /// Says what can hold up the highest load of a run even without `serve`, if anything can.
     pub(crate) fn bottleneck(
         &self,
-        params: &Params,
-        rate: u32,
-        round_trip: Time,
+        Setup { params, network, script, .. }: &Setup,
     ) -> Option<String> {
+        let rates = script.iter().filter_map(|it| match it.action {
+            Action::Load(load) if load.rate > 0 => Some(load.rate),
+            _ => None,
+        });
         let shares_clients = self.entrance.is_none() && !self.takes_users;
-        (self.bottleneck)(params, rate, round_trip).or_else(|| {
+        (self.bottleneck)(params, rates.max()?, network.round_trip()).or_else(|| {
             let clients = counted(params.clients.into(), "client");
             shares_clients
                 .then(|| format!("under load, users queue for {clients} with one call at a time"))

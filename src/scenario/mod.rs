@@ -36,7 +36,6 @@ pub use syntax::unsupported::Unsupported;
 
 use crate::protocols::Entry;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::sim::action::Action;
 use crate::sim::full_verdict::is_promised;
 use crate::sim::info::{ParamValue, Params, StagePart};
 use crate::sim::load::LOAD_REVISION;
@@ -176,17 +175,17 @@ impl Scenario {
     /// each, and what limits its load. If two runs are side by side, each sentence starts with the
     /// title of its run.
     pub fn warnings(&self) -> Vec<String> {
-        let own = |lane: &Scenario| {
-            let mut warnings = lane.warnings_on(lane.setup.network);
-            let Setup { params, network, script, .. } = &lane.setup;
-            let rates = script.iter().filter_map(|it| match it.action {
-                Action::Load(load) => Some(load.rate),
-                _ => None,
-            });
-            let bottleneck = |rate| lane.entry.bottleneck(params, rate, network.round_trip());
-            warnings.extend(rates.max().and_then(bottleneck));
-            warnings
-        };
+        let mut warnings = self.setting_warnings();
+        warnings.extend(self.titled(&|lane| Vec::from_iter(lane.entry.bottleneck(&lane.setup))));
+        warnings
+    }
+
+    /// Like [`Scenario::warnings`], without those that depend on the load.
+    pub(crate) fn setting_warnings(&self) -> Vec<String> {
+        self.titled(&|lane| lane.warnings_on(lane.setup.network))
+    }
+
+    fn titled(&self, own: &dyn Fn(&Scenario) -> Vec<String>) -> Vec<String> {
         if self.beside.is_none() {
             return own(self);
         }

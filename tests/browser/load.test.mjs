@@ -75,6 +75,22 @@ test('a run without load can start one, and then has the slider', async (fixture
   assert.match(await fixture.page.evaluate(() => globalThis.interleave.text()), /load 10\/s/);
 });
 
+test('the slider brings the warning of a limit, which a frame shows too', async ({ open, app, page }) => {
+  const text = 'interleave 1\nraft batch=1\nat 0s load 1/s\n';
+  const limits = () => app().getByRole('note', { name: 'Limits of the load' });
+  await open({ query: 'motion=reduce&autoplay=0' });
+  await page.evaluate((scenario) => globalThis.interleave.open(scenario), text);
+  await page.waitForFunction((scenario) => globalThis.interleave.text() === scenario, text);
+  assert.equal(await limits().count(), 0);
+  await app().getByRole('slider', { name: 'Load' }).press('End');
+  await limits().getByText('too few for 1000 a second').waitFor();
+
+  const loaded = await page.evaluate(() => globalThis.interleave.text());
+  await open({ query: 'motion=reduce&autoplay=0&embed=1' });
+  await page.evaluate((scenario) => globalThis.interleave.open(scenario), loaded);
+  await limits().getByText('too few for 1000 a second').waitFor();
+});
+
 for (const hasWorkers of [true, false]) {
   test(`a sweep gives a table, a plot and a file, ${hasWorkers ? 'in a worker' : 'without workers'}`,
     { clock: { realSlices: true } }, async (fixture) => {

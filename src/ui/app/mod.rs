@@ -22,7 +22,7 @@ use super::components::lanes::LaneHead;
 use super::home::{self, HomeBar};
 use super::hooks::browser;
 use super::host;
-use super::knobs::Knobs;
+use super::knobs::{Bottlenecks, Knobs};
 use super::lesson::{self, LessonPaneProps};
 use super::progress::ProgressBar;
 use super::stage::Stage;
@@ -119,6 +119,7 @@ pub fn App(props: &AppProps) -> Html {
                     if query.edit && query.shows("knobs", !query.embed) {
                         <Knobs view={throttled.clone()} />
                     }
+                    <Bottlenecks view={throttled.clone()} />
                     if let Some(diagram) = deferred::diagram().filter(|_| shell.diagram.open) {
                         {diagram(throttled.clone(), shell.clone(), false)}
                     }

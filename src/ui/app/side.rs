@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::deferred;
 use crate::player::panes::Tab;
 use crate::player::shell::Shell;
+use crate::ui::components::warnings::warnings;
 use crate::ui::hooks::browser;
 use crate::ui::rules::Rules;
 use crate::ui::state::store::{Command, Store, View, use_store};
@@ -51,27 +52,9 @@ pub fn Side(props: &SideProps) -> Html {
                     {(later.panel)(&store, current, view, shell)}
                 }
             </div>
-            {warnings(&store)}
+            // Below the panel, they do not move the script while the user edits it.
+            {store.read(|player| warnings("warnings", "Warnings", &player.source().warnings))}
         </aside>
-    }
-}
-
-/// The settings that cannot work. They are below the panel, so that they do not move the script
-/// while the user edits it.
-fn warnings(store: &Store) -> Html {
-    let warnings = store.read(|player| player.source().warnings.clone());
-    let part = |(place, text): (usize, &str)| match place % 2 {
-        0 => html! { {text.to_string()} },
-        _ => html! { <code>{text.to_string()}</code> },
-    };
-    html! {
-        if !warnings.is_empty() {
-            <div class="remark warnings" role="note" aria-label="Warnings" tabindex="0">
-                for warning in &warnings {
-                    <p><b>{"Warning: "}</b>{for warning.split('`').enumerate().map(part)}</p>
-                }
-            </div>
-        }
     }
 }
 

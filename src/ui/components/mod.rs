@@ -11,3 +11,4 @@ pub(crate) mod loading;
 pub mod menu;
 pub mod modal;
 pub mod switch;
+pub mod warnings;

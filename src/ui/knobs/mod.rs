@@ -8,10 +8,11 @@ use crate::sim::action::Action;
 use crate::sim::info::ParamValue;
 use crate::sim::load::Load;
 use crate::ui::components::switch::Switch;
+use crate::ui::components::warnings::warnings;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, View, use_store};
 
-/// Properties of [`Knobs`].
+/// Properties of [`Knobs`] and [`Bottlenecks`].
 #[derive(Properties, PartialEq)]
 pub struct KnobsProps {
     /// The run.
@@ -43,6 +44,12 @@ pub fn Knobs(props: &KnobsProps) -> Html {
             </section>
         }
     }
+}
+
+/// What limits the load. A frame without knobs shows it too, because its figures would mislead.
+#[component]
+pub fn Bottlenecks(_props: &KnobsProps) -> Html {
+    warnings("bottlenecks", "Limits of the load", &use_store().read(|run| run.bottlenecks()))
 }
 
 #[derive(Properties, PartialEq)]

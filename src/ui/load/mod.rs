@@ -15,6 +15,7 @@ use crate::sim::load_panels::{self, LATENCY, THROUGHPUT};
 use crate::types::Span;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::files::file_name;
+use crate::ui::components::warnings::warnings;
 use crate::ui::hooks::browser;
 use crate::ui::panel_view::PanelView;
 use crate::ui::state::store::{Command, Store, View, use_store};
@@ -56,9 +57,7 @@ pub fn Load(props: &LoadProps) -> Html {
         <div class="load">
             <section>
                 <h3>{format!("This run, up to {}", Span(now))}</h3>
-                for warning in store.read(|player| player.source().warnings.clone()) {
-                    <p class="remark">{format!("Warning: {}", warning.replace('`', ""))}</p>
-                }
+                {warnings("", "Limits of the load", &store.read(|player| player.bottlenecks()))}
                 if let Some(summary) = summary {
                     <dl id="load-summary">
                         for (subject, figures) in summary {

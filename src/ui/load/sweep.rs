@@ -12,6 +12,7 @@ use crate::sweep::{FIGURES, Figures, Plan, Report, Request, proposed_rates, sett
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::choice::Choice;
 use crate::ui::components::files::file_name;
+use crate::ui::components::warnings::warnings;
 use crate::ui::hooks::browser;
 use crate::ui::hooks::worker::{self, Running};
 use crate::ui::panel_view::PanelView;
@@ -211,9 +212,7 @@ fn results(report: Report<'_>, form: &UseStateHandle<Form>, title: &str) -> Html
     };
     html! {
         <>
-            for remark in report.plan.warnings.iter().cloned().chain(report.problems()) {
-                <p class="remark">{format!("Warning: {}", remark.replace('`', ""))}</p>
-            }
+            {warnings("", "Warnings of the sweep", &[report.plan.warnings.clone(), report.problems()].concat())}
             <div class="setting">
                 <Choice id="sweep-figure" label="Plot" words={FIGURES.map(|it| it.name).to_vec()}
                     chosen={form.figure} onchoose={change(form, |form, at| form.figure = at)} />

@@ -68,6 +68,7 @@
 //! Isolation in PostgreSQL*, VLDB 2012. PostgreSQL 15 documentation, chapters 13 and 25.
 
 use crate::check::isolation::Status;
+use crate::protocols::blocks::phrases::counted;
 use crate::protocols::blocks::sessions;
 use crate::service::{
     Consistency, HAS_FAILED, Response, Rows, Shortcut, Transactions, TransactionsOp,
@@ -252,6 +253,14 @@ impl Protocol for Mvcc {
 
     fn picture(&self, servers: &Servers<'_, Self>) -> Vec<Panel> {
         view::picture(&self.rules, &servers.states[0], servers.names)
+    }
+
+    fn bottleneck(params: &Params, _rate: u32, _round_trip: Time) -> Option<String> {
+        let connections = counted(params.clients.into(), "connection");
+        Some(format!(
+            "under load, a request is one statement of a random transaction, and users queue for \
+             {connections}; `clients` sets that number"
+        ))
     }
 
     /// The end of one deadlock may lead to the next, among the other clients. Until the last one,
