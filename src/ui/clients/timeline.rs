@@ -44,8 +44,8 @@ pub fn timeline(
         <div class="chart" role="group" aria-label="Timeline of calls"
             style={format!("--lanes:{lanes}")}>
             <div class="lanes" aria-hidden="true">
-                for client in &clients {
-                    <b>{view.teller.name(*client)}</b>
+                for own in clients.chunk_by(PartialEq::eq) {
+                    <b style={format!("flex-grow:{}", own.len())}>{view.teller.name(own[0])}</b>
                 }
             </div>
             <div class="time" style={format!("height:{:.1}px", axis.height())}>
