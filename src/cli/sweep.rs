@@ -30,7 +30,7 @@ pub struct Options {
     /// The number of seeds for each combination of values
     #[arg(long, value_name = "N", value_parser = values::positive, default_value_t = 5)]
     seeds: u64,
-    /// What to plot: `answered`, `errors`, `mean`, `p50`, `p99`, `max`, `busy` or `lost`
+    /// What to plot: `answered`, `errors`, `mean`, `p50`, `p99`, `max`, `busy`, `lost` or `backlog`
     #[arg(long, value_name = "NAME", default_value = "p99")]
     figure: String,
     /// Also draw that figure against the first setting

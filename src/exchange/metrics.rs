@@ -49,6 +49,11 @@ impl<'a> Measured<'a> {
         self.run.names().servers().filter_map(usage).collect()
     }
 
+    /// How long the link with the longest queue needs to send what waits, if anything does.
+    pub fn backlog(self) -> Option<Time> {
+        Some(self.truth.longest_backlog()?.1)
+    }
+
     /// The summary, as pairs of a subject and its figures.
     pub fn summary(self) -> Vec<(String, String)> {
         let count = |metric| self.truth.total(metric);
@@ -101,6 +106,7 @@ impl<'a> Measured<'a> {
             object.number(&format!("{name}{unit}"), self.total(metric));
         }
         object.raw("servers", self.usages_as_json(&self.servers()));
+        object.number("backlog_us", self.backlog());
         let seconds = self.seconds().into_iter().map(|(sample, usages)| {
             let mut second = Object::default();
             second.raw("end_us", sample.at);

@@ -6,6 +6,7 @@
 
 use crate::protocols::blocks::phrases::counted;
 use crate::service::{OpError, Service, ServiceInfo, workload};
+use crate::sim::Demand;
 use crate::sim::action::Action;
 use crate::sim::info::StagePart;
 use crate::sim::info::{Faults, Info, Knob, Params};
@@ -163,7 +164,7 @@ pub struct Entry {
     generate_op: fn(&mut dyn FnMut(u32) -> u32) -> String,
     tolerates: fn(&Params) -> Faults,
     warnings: fn(&Params, Time) -> Vec<String>,
-    bottleneck: fn(&Params, u32, Time) -> Option<String>,
+    bottleneck: fn(&Params, Demand) -> Option<String>,
     /// True if it has an entrance that gives up requests by itself.
     pub(crate) has_timeouts: bool,
     pub(crate) prepares_for_load: fn(&Params) -> bool,
@@ -266,18 +267,20 @@ impl Entry {
         (self.warnings)(params, round_trip)
     }
 
-    /// Says what can hold up the highest load of a run even without `serve`, if anything can.
-    pub(crate) fn bottleneck(
-        &self,
-        Setup { params, network, script, .. }: &Setup,
-    ) -> Option<String> {
-        let rates = script.iter().filter_map(|it| match it.action {
-            Action::Load(load) if load.rate > 0 => Some(load.rate),
-            _ => None,
-        });
-        let shares_clients = self.entrance.is_none() && !self.takes_users;
-        (self.bottleneck)(params, rates.max()?, network.round_trip()).or_else(|| {
-            let clients = counted(params.clients.into(), "client");
+    /// Says what can hold up the load of a run even without `serve`, if anything can.
+    pub(crate) fn bottleneck(&self, setup: &Setup) -> Option<String> {
+        // All requests of an entrance take a few links, while a quorum can do without a slow one.
+        let demands = Demand::all(setup, self.entrance.is_some());
+        let shares_clients = self.entrance.is_none() && !self.takes_users && !demands.is_empty();
+        let mut found: Option<(u32, String)> = None;
+        for demand in demands {
+            if found.as_ref().is_none_or(|(rate, _)| demand.rate > *rate) {
+                let limit = (self.bottleneck)(&setup.params, demand);
+                found = limit.map(|limit| (demand.rate, limit)).or(found);
+            }
+        }
+        found.map(|(_, limit)| limit).or_else(|| {
+            let clients = counted(setup.params.clients.into(), "client");
             shares_clients
                 .then(|| format!("under load, users queue for {clients} with one call at a time"))
         })

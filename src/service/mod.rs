@@ -57,6 +57,11 @@ pub trait Service: Clone + Default + Eq + Hash + Debug + 'static {
         0
     }
 
+    /// Returns true if an answer reports an error. Under load, its request counts as refused.
+    fn is_error(_out: &Self::Out) -> bool {
+        false
+    }
+
     /// The state as rows of key and value, for display.
     fn rows(&self) -> Vec<(String, String)>;
 

@@ -313,6 +313,10 @@ impl Service for Transactions {
         if let Response::Rows(rows) = &out.response { rows.len() } else { 0 }
     }
 
+    fn is_error(out: &TransactionsOut) -> bool {
+        matches!(out.response, Response::Failed(_))
+    }
+
     fn print_out(out: &TransactionsOut) -> String {
         match &out.response {
             Response::Ok => "ok".to_string(),

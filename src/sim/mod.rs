@@ -26,6 +26,7 @@ mod description;
 pub use description::{action, command, full_verdict, info, keys, load, roles, verdict};
 
 mod machine;
+pub use description::demand::Demand;
 pub use machine::gauge::Jobs;
 pub use machine::gauge::Usage;
 pub use machine::{core, meter, status, trace, truth};

@@ -28,7 +28,7 @@ pub struct Figure {
 }
 
 /// All figures.
-pub const FIGURES: [Figure; 8] = [
+pub const FIGURES: [Figure; 9] = [
     Figure::share("answered", "answers a second", "_per_s", |it| Some(it.rate(Metric::Answered))),
     Figure::share("errors", "failed requests, %", "_percent", |it| {
         let errors = it.total(Metric::Errors)?;
@@ -44,6 +44,7 @@ pub const FIGURES: [Figure; 8] = [
     Figure::share("lost", "messages lost at full queues, a second", "_per_s", |it| {
         Some(it.rate_of(it.servers().iter().map(|(_, usage)| usage.lost).sum()))
     }),
+    Figure::time("backlog", "wait for bandwidth at the end", |it| it.backlog()),
 ];
 
 type Of = fn(Measured<'_>) -> Option<u64>;

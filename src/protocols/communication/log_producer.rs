@@ -8,9 +8,12 @@ use std::rc::Rc;
 
 use super::display::verbatim;
 use crate::protocols::blocks::deliveries::Numbers;
+use crate::protocols::blocks::warnings::unless_passing;
+use crate::sim::Demand;
 use crate::sim::command::Command;
 use crate::sim::info::{ArgInfo, ArgKind, CommandInfo};
 use crate::sim::load::Arrival;
+use crate::types::Time;
 use crate::view::{Card, Field, Icon, Tone, Value};
 
 /// How many records of a partition are on their way at a time: Kafka's default.
@@ -24,6 +27,18 @@ pub const SEND: CommandInfo = CommandInfo {
     args: &[ArgInfo { name: "key", kind: ArgKind::Word }],
     doc: "The producer sends a new record with this key.",
 };
+
+/// Warns if the producer can hold up a partition. `passage` has its rate and the time for an acknowledgement.
+pub fn bottleneck(demand: Demand, is_idempotent: bool, passage: (u32, Time)) -> Option<String> {
+    if is_idempotent && demand.reorders() {
+        let limit = "records overtake each other, and then the idempotent producer sends one at a time to \
+                     a partition";
+        return unless_passing(1, passage, limit);
+    }
+    let limit =
+        format!("the producer has at most {IN_FLIGHT_MAX} records on their way to a partition");
+    unless_passing(IN_FLIGHT_MAX as u64, passage, &limit)
+}
 
 /// A record of the application.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -140,7 +140,11 @@ impl Tally {
         tally.latency = Spread::of(latency);
         tally.delays = Spread::of(delays);
         let patience = session.setup().clients.timeout;
-        tally.outages = outages(&calls, patience, session.now());
+        let meter = session.truth().and_then(|truth| truth.meter());
+        tally.outages = match meter.filter(|it| it.total(Metric::Arrived) > Some(0)) {
+            Some(meter) => outages_of_load(meter, session.now()),
+            None => outages(&calls, patience, session.now()),
+        };
         tally
     }
 
@@ -160,10 +164,7 @@ impl Tally {
         let percentile = |percent| meter.total(Metric::Percentile(percent));
         self.latency =
             percentile(50).zip(percentile(100)).map(|(median, most)| Spread { median, most });
-
-        let failing =
-            meter.history(now, now).into_iter().filter(|it| it.errors > 0 && it.answered == 0);
-        self.outages = merged(failing.map(|sample| (sample.at - SLICE, sample.at)).collect());
+        self.outages = outages_of_load(meter, now);
     }
 
     fn count_messages(&mut self, session: &dyn Session) {
@@ -214,6 +215,13 @@ fn message_delays(
         }
     }
     Some(delays)
+}
+
+/// The periods in which requests failed, and none had been answered for a second.
+fn outages_of_load(meter: &Meter, now: Time) -> Vec<(Time, Time)> {
+    let failing =
+        meter.history(now, now).into_iter().filter(|it| it.errors > 0 && it.answered == 0);
+    merged(failing.map(|sample| (sample.at - SLICE, sample.at)).collect())
 }
 
 /// The periods during which a call was open for longer than `patience`.

@@ -225,6 +225,9 @@ impl<S: Service> AnyClients for Clients<S> {
         if self.callers.len() > self.hints.len() {
             let sessions = self.callers[place..].iter().step_by(self.hints.len()).skip(1);
             let waiting = sessions.filter(|it| it.client.pending_call().is_some()).count();
+            if self.is_idle(place) && waiting > 0 {
+                view.headline = format!("users that wait: {waiting}");
+            }
             view.fields.push(field("users", "users that wait", Value::Int(waiting as i64)));
         }
         view

@@ -18,6 +18,8 @@ pub const MAX_OPEN: usize = 20_000;
 pub const MAX_BANDWIDTH: u64 = 100_000_000_000;
 /// The size of a message whose protocol names none, in bytes.
 pub const USUAL_SIZE: u64 = 100;
+/// The number of keys until an action sets it.
+pub(crate) const USUAL_KEYS: u32 = 100;
 /// How many bytes each entry, record or row adds to a message.
 pub(crate) const ITEM_SIZE: u64 = 50;
 /// How long the users of clients wait at least, unless the scenario says it.

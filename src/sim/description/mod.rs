@@ -3,6 +3,7 @@
 pub mod action;
 pub mod command;
 pub mod full_verdict;
+pub mod demand;
 pub mod info;
 pub mod keys;
 pub mod load;

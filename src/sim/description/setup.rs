@@ -1,6 +1,6 @@
 //! The inputs of a run.
 
-use super::action::{Action, Delay, Scheduled};
+use super::action::{Action, Delay, LinkChange, Scheduled};
 use super::info::Params;
 use crate::service::Consistency;
 use crate::types::{NodeId, NodeNames, Time};
@@ -47,6 +47,16 @@ impl Default for LinkConditions {
 }
 
 impl LinkConditions {
+    /// The conditions after a change. Settings that it does not contain stay.
+    pub(crate) fn changed(self, change: &LinkChange) -> LinkConditions {
+        LinkConditions {
+            delay: change.delay.unwrap_or(self.delay),
+            loss_ppm: change.loss_ppm.unwrap_or(self.loss_ppm),
+            duplicate_ppm: change.duplicate_ppm.unwrap_or(self.duplicate_ppm),
+            fifo: change.fifo.unwrap_or(self.fifo),
+        }
+    }
+
     /// The time within which a message and its answer arrive. Of delays with a long tail, 95 % are
     /// at most half as long.
     pub fn round_trip(self) -> Time {

@@ -73,7 +73,7 @@ impl<S: Service> Callers<S> {
         let Callers { clients, effects } = self;
         let (place, when) = (place(world, node), (world.core.now, world.core.steps));
         let mut pending = clients.pending_call(place);
-        let mut is_answered = false;
+        let (mut is_answered, mut is_error) = (false, false);
         match input {
             Input::Submit(op, first) => clients.submit(place, (op, first), when, effects),
             Input::Arrive(op, first) => {
@@ -86,6 +86,7 @@ impl<S: Service> Callers<S> {
                 clients.client_mut(place).give_up(call, when, effects);
             }
             Input::Reply(from, number, answer, token) => {
+                is_error = matches!(&answer, Answer::Done(out) if S::is_error(out));
                 is_answered = clients.reply(place, (from, number), answer, when, effects);
                 // A late answer may carry an old token.
                 if let Some(token) = token.filter(|_| is_answered) {
@@ -94,7 +95,7 @@ impl<S: Service> Callers<S> {
             }
         }
         if world.traffic.is_some() {
-            follow_request(world, (clients.client(place), pending), effects, record);
+            follow_request(world, (clients.client(place), pending, is_error), effects, record);
         }
         for effect in effects.drain(..) {
             match effect {
@@ -183,7 +184,7 @@ fn begin_request(world: &mut World, (session, call): (NodeId, u64), record: &mut
 /// Measures what an event has done to requests of the load. `pending` is the call that it may have ended.
 fn follow_request(
     world: &mut World,
-    (client, pending): (&Client, Option<u64>),
+    (client, pending, is_error): (&Client, Option<u64>, bool),
     effects: &[ClientEffect],
     record: &mut Record,
 ) {
@@ -201,6 +202,7 @@ fn follow_request(
         Ending::Open => return,
         // Only a paused client gets an answer before a patience that ran out long ago.
         Ending::Done(..) if now - ended.wanted_at > traffic.longest_patience => Fate::TimedOut,
+        Ending::Done(..) if is_error => Fate::Refused,
         Ending::Done(..) => Fate::Answered,
         Ending::Refused(..) => Fate::Refused,
         Ending::Unknown(_) => Fate::TimedOut,

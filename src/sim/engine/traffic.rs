@@ -16,7 +16,7 @@ impl Cluster {
     #[inline(never)]
     pub(super) fn admit(&mut self, record: &mut Record) {
         let (now, traffic) = (self.world.core.now, self.world.traffic());
-        if let Some((request, _)) = traffic.deadline().filter(|(_, at)| *at <= now) {
+        if let Some(&(_, request)) = traffic.deadlines.first().filter(|(at, _)| *at <= now) {
             return self.give_up(request, record);
         }
         let (arrival, next_at) = traffic.arrivals.take();
@@ -35,7 +35,7 @@ impl Cluster {
         match sender {
             None => world.measure(|meter, now| meter.refuse(now)),
             Some(_) if engine.entrance().is_none() => {}
-            Some(_) => world.measure(|meter, now| meter.arrive(arrival.number, now)),
+            Some(_) => world.traffic().arrive(arrival.number, now),
         }
         world.expect_user();
         if let Some(sender) = sender {
@@ -47,7 +47,7 @@ impl Cluster {
     fn give_up(&mut self, request: u64, record: &mut Record) {
         let (world, entrance) = (&mut self.world, self.engine.entrance());
         world.digest.word(5 << 32 | request);
-        world.measure(|meter, now| meter.end(request, Fate::TimedOut, now));
+        world.end_requests(Some(request), Fate::TimedOut);
         world.expect_user();
         entrance.into_iter().for_each(|node| world.tick(node, None));
         (record.node, record.kind) = (entrance, Some(EventKind::Timer(users::TIMERS[2])));

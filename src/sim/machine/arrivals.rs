@@ -7,15 +7,13 @@ use std::rc::Rc;
 
 use crate::sim::basics::rng::{Rng, mix};
 use crate::sim::description::action::Delay;
-use crate::sim::description::load::{Arrival, Load};
+use crate::sim::description::load::{Arrival, Load, USUAL_KEYS};
 use crate::types::{SECOND, Time};
 
 /// Separates the stream from those of nodes and links. It is part of every run with load.
 const STREAM: u64 = 4 << 60;
 /// Gaps are added up in nanoseconds, so that rounding does not change a high rate.
 const NANOS: u64 = 1_000;
-/// The number of keys until an action sets it.
-const KEYS: u32 = 100;
 /// The weight of the most popular key.
 const TOP_WEIGHT: f64 = (1u64 << 44) as f64;
 
@@ -35,7 +33,7 @@ pub struct Arrivals {
 impl Arrivals {
     /// Returns a source with the rate 0.
     pub fn new(seed: u64) -> Arrivals {
-        let (weights, rng) = (weights(KEYS, 0), Rng::new(mix(mix(seed) ^ STREAM)));
+        let (weights, rng) = (weights(USUAL_KEYS, 0), Rng::new(mix(mix(seed) ^ STREAM)));
         Arrivals { rate: 0, skew: 0, even: false, weights, rng, next_nanos: 0, count: 0 }
     }
 

@@ -214,16 +214,13 @@ impl Meter {
         slices.map(|index| self.sample((index + 1) * SLICE)).collect()
     }
 
-    /// A sample for each second up to the present. The last one may be shorter, and is not scaled up:
-    /// so the counts add up to the totals.
+    /// A sample for each second up to the present. The last one includes its end, may be shorter, and is
+    /// not scaled up: so the counts add up to the totals.
     pub(crate) fn seconds(&self, now: Time) -> Vec<Sample> {
-        let mut seconds: Vec<_> = (1..=now / SECOND).map(|nth| self.sample(nth * SECOND)).collect();
-        let rest = now / SECOND * SLICES_PER_SECOND..u64::MAX;
-        let last = self.sum(rest, true).sample(now, SLICES_PER_SECOND);
-        if !now.is_multiple_of(SECOND) || last != (Sample { at: now, ..Sample::default() }) {
-            seconds.push(last);
-        }
-        seconds
+        let whole = now.saturating_sub(1) / SECOND;
+        let last =
+            self.sum(whole * SLICES_PER_SECOND..u64::MAX, true).sample(now, SLICES_PER_SECOND);
+        (1..=whole).map(|nth| self.sample(nth * SECOND)).chain([last]).collect()
     }
 
     /// Counts a request that is refused as it arrives.
@@ -259,11 +256,6 @@ impl Meter {
                 counts.latencies.add(now - arrived_at, 1);
             }
         });
-    }
-
-    /// The open request with the lowest number, and when it arrived.
-    pub(in crate::sim) fn first_open(&self) -> Option<(u64, Time)> {
-        self.open.first_key_value().map(|(request, arrived_at)| (*request, *arrived_at))
     }
 
     /// Ends all open requests.

@@ -200,11 +200,7 @@ impl Link {
 
     /// Applies a change. Settings that it does not contain stay.
     pub fn apply(&mut self, change: &LinkChange) {
-        let conditions = &mut self.conditions;
-        conditions.delay = change.delay.unwrap_or(conditions.delay);
-        conditions.loss_ppm = change.loss_ppm.unwrap_or(conditions.loss_ppm);
-        conditions.duplicate_ppm = change.duplicate_ppm.unwrap_or(conditions.duplicate_ppm);
-        conditions.fifo = change.fifo.unwrap_or(conditions.fifo);
+        self.conditions = self.conditions.changed(change);
     }
 
     /// Returns when a message arrives that the link's order may hold back.

@@ -2,6 +2,7 @@
 //! digest and record.
 
 use std::cell::Cell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use super::arrivals::Arrivals;
@@ -67,6 +68,8 @@ pub(in crate::sim) struct Traffic {
     pub patience: Time,
     /// True if the kernel ends the requests at an entrance after that patience.
     pub ends_requests: bool,
+    /// Then, when each user gives up, with the request. The first is open; later ones may have ended.
+    pub deadlines: BTreeSet<(Time, u64)>,
     /// When the next request arrives.
     pub next_at: Option<Time>,
     /// The longest patience so far.
@@ -76,15 +79,15 @@ pub(in crate::sim) struct Traffic {
 }
 
 impl Traffic {
-    /// The oldest request at the entrance and the end of its user's patience, if the kernel watches that.
-    pub fn deadline(&self) -> Option<(u64, Time)> {
-        let (request, arrived_at) = self.meter.first_open().filter(|_| self.ends_requests)?;
-        Some((request, arrived_at + self.patience))
+    /// Counts a request at the entrance.
+    pub fn arrive(&mut self, request: u64, now: Time) {
+        self.meter.arrive(request, now);
+        self.deadlines.extend(self.ends_requests.then_some((now + self.patience, request)));
     }
 
     /// The time of the next arrival or deadline.
     fn due_at(&self) -> Option<Time> {
-        self.next_at.into_iter().chain(self.deadline().map(|(_, at)| at)).min()
+        self.next_at.into_iter().chain(self.deadlines.first().map(|(at, _)| *at)).min()
     }
 }
 
@@ -150,6 +153,7 @@ impl World {
             pool: Pool::default(),
             patience: 0,
             ends_requests: false,
+            deadlines: BTreeSet::new(),
             next_at: None,
             longest_patience: 0,
             results: Vec::new(),
@@ -157,7 +161,7 @@ impl World {
         self.traffic.get_or_insert_with(|| Box::new(idle()))
     }
 
-    /// Schedules the next arrival or [`Traffic::deadline`], whichever comes first.
+    /// Schedules the next arrival or deadline, whichever comes first.
     pub(in crate::sim) fn expect_user(&mut self) {
         let at = self.traffic().due_at().map(|at| at.max(self.core.now));
         self.core.expect_arrival(at);
@@ -170,6 +174,9 @@ impl World {
         match request {
             Some(request) => traffic.meter.end(request, fate, self.core.now),
             None => traffic.meter.end_all(fate, self.core.now),
+        }
+        while traffic.deadlines.first().is_some_and(|(_, it)| !traffic.meter.is_open(*it)) {
+            traffic.deadlines.pop_first();
         }
         if traffic.due_at() != due_at {
             self.expect_user();

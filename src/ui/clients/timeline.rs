@@ -34,6 +34,7 @@ pub fn timeline(
     let axis = Axis::new(store, view, calls);
     let (clients, lane_of) = lanes(view, calls);
     let lanes = clients.len().max(1);
+    let has_users = lanes > view.names.clients as usize;
     let left = |at: usize| lane_of[at - first] as f64 * 100.0 / lanes as f64;
     let place = |at: usize, call: &Call| {
         let (top, bottom) = span(&axis, call);
@@ -41,7 +42,7 @@ pub fn timeline(
         format!("top:{:.1}px;height:{:.1}px;left:{:.1}%", top, height, left(at))
     };
     html! {
-        <div class="chart" role="group" aria-label="Timeline of calls"
+        <div class={classes!("chart", has_users.then_some("users"))} role="group" aria-label="Timeline of calls"
             style={format!("--lanes:{lanes}")}>
             <div class="lanes" aria-hidden="true">
                 for own in clients.chunk_by(PartialEq::eq) {

@@ -49,7 +49,10 @@ pub fn Knobs(props: &KnobsProps) -> Html {
 /// What limits the load. A frame without knobs shows it too, because its figures would mislead.
 #[component]
 pub fn Bottlenecks(_props: &KnobsProps) -> Html {
-    warnings("bottlenecks", "Limits of the load", &use_store().read(|run| run.bottlenecks()))
+    let store = use_store();
+    let script = store.read(|run| run.parsed_script());
+    let limits = use_memo(script, |_| store.read(|run| run.bottlenecks()));
+    warnings("bottlenecks", "Limits of the load", &limits)
 }
 
 #[derive(Properties, PartialEq)]

@@ -218,3 +218,11 @@ fn every_engine_that_takes_load_draws_its_plots() {
         assert!(svg.contains("99% within"), "{}", entry.info.id);
     }
 }
+
+#[test]
+fn the_last_row_includes_the_end_of_the_run() {
+    let text = b"interleave 1\nraft nodes=1\nat 1s load 50/s spacing=even\nuntil 3s\n";
+    let csv = out(&interleave_with(&["run", "-", "--csv"], text));
+    let rows = csv.lines().skip(1).map(|row| row.split(',').take(2).collect::<Vec<_>>());
+    assert_eq!(Vec::from_iter(rows), [["1", "0"], ["2", "50"], ["3", "51"]]);
+}

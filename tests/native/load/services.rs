@@ -53,6 +53,18 @@ fn deadlines_leave_time_for_a_long_way_home() {
     );
 }
 
+/// Without jitter, a request takes 150 ms: three round trips of 40 ms, and 10 ms at each service.
+#[test]
+fn deadlines_refuse_nothing_that_an_idle_chain_answers_in_time() {
+    let chain = "given Gateway calls n3\ngiven n3 calls n4\nat 1s load 10/s\nuntil 60s";
+    for (patience, network, errors) in [("155ms", "20ms", 0), ("130ms", "5ms..20ms", 30)] {
+        check(&format!(
+            "microservices nodes=4 workers=100 deadlines=on patience={patience}\nnetwork delay={network}\n\
+             {chain}\nexpect at 60s load.errors <= {errors}"
+        ));
+    }
+}
+
 #[test]
 fn one_late_answer_does_not_make_a_server_drop_everything() {
     check(

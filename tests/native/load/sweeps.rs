@@ -40,6 +40,14 @@ fn errors_are_a_share_of_the_requests_that_have_ended() {
     assert_eq!(outage[0]["errors_percent"], 100.0);
 }
 
+/// The link sends 20 of the 40 requests in a second, so the wait grows by a second in each second.
+#[test]
+fn a_full_link_shows_as_its_backlog() {
+    let lines = "balancing\nat 0s bandwidth n1 > n2 2kB/s\nat 0s load 1/s spacing=even\nuntil 10s";
+    let runs = runs(lines, "--over rate=40 --seeds 1");
+    assert_eq!(runs[0]["backlog_ms"], 10_050.0);
+}
+
 #[test]
 fn each_run_of_a_sweep_is_that_of_its_scenario() {
     let runs = runs(
@@ -70,14 +78,14 @@ fn the_table_and_the_file_have_the_figures() {
         at 9.99s load off\nuntil 10s";
     assert_eq!(
         out(&sweep(lines, "--over rate=10,20 --seeds 2")),
-        "rate  answered  errors  mean   p50   p99   max  busy  lost  open  busiest  range of p99\n  \
-           10      10/s      0%  92ms  92ms  92ms  92ms   90%   0/s     0   Server  92ms to 92ms\n  \
-           20      10/s     50%  92ms  92ms  92ms  92ms   90%   0/s     0   Server  92ms to 92ms\n"
+        "rate  answered  errors  mean   p50   p99   max  busy  lost  backlog  open  busiest  range of p99\n  \
+           10      10/s      0%  92ms  92ms  92ms  92ms   90%   0/s        –     0   Server  92ms to 92ms\n  \
+           20      10/s     50%  92ms  92ms  92ms  92ms   90%   0/s        –     0   Server  92ms to 92ms\n"
     );
     assert_eq!(
         out(&sweep(lines, "--over rate=20 --seeds 1 --csv")),
-        "rate,seed,answered_per_s,errors_percent,mean_ms,p50_ms,p99_ms,max_ms,busy_percent,lost_per_s,open,busiest,problem\n\
-         20,0,10,50,92,92,92,92,90,0,0,\"Server\",\n"
+        "rate,seed,answered_per_s,errors_percent,mean_ms,p50_ms,p99_ms,max_ms,busy_percent,lost_per_s,backlog_ms,open,busiest,problem\n\
+         20,0,10,50,92,92,92,92,90,0,,0,\"Server\",\n"
     );
 }
 

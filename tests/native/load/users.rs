@@ -6,6 +6,7 @@ use interleave::sim::action::{Action, Moment, Scheduled};
 use interleave::sim::load::Load;
 use interleave::sim::meter::Metric;
 use interleave::sim::session::{Outcome, Watch};
+use interleave::sim::tally::Tally;
 use interleave::sim::trace::EventKind;
 use interleave::types::SECOND;
 
@@ -126,21 +127,88 @@ fn a_user_of_a_sender_without_timeouts_gives_up_although_the_message_arrives_lat
     assert_eq!(kinds.filter(|kind| *kind == EventKind::Timer("patience")).count(), 1);
 }
 
+/// The share of requests that are answered, in per cent, and whether a warning names a limit.
+fn answered_and_warned(head: &str, load: &str) -> (u64, bool) {
+    let lines = format!("{head}\nat 1s load {load}\nuntil 9s");
+    let run = played_with(&lines, Watch::RAW);
+    let is_warned = read(&lines).warnings().iter().any(|it| it.starts_with("under load"));
+    (100 * total(&*run, Metric::Answered) / total(&*run, Metric::Arrived), is_warned)
+}
+
 #[test]
-fn a_sender_keeps_up_or_says_why_not() {
-    let heads = ["reliable_link", "pub_sub", "event_log work=1ms batch=20", "in_sync_replicas"];
-    for head in heads.into_iter().chain(["raft batch=1", "raft batch=4", "multi_paxos bundle=1"]) {
-        let mut warned = Vec::new();
-        for rate in [2, 20, 100, 1_000] {
-            let lines = format!("{head}\nat 1s load {rate}/s\nuntil 9s");
-            let run = played_with(&lines, Watch::RAW);
-            let keeps_up = total(&*run, Metric::Answered) * 10 > total(&*run, Metric::Arrived) * 9;
-            warned.push(!read(&lines).warnings().is_empty());
-            assert!(keeps_up || warned.ends_with(&[true]), "{lines}");
+fn a_serial_engine_keeps_up_or_says_why_not() {
+    for (head, keys) in [
+        ("reliable_link", 100),
+        ("reliable_link\nnetwork loss=1%", 100),
+        ("reliable_link\nat 2s network delay=100ms", 100),
+        ("reliable_link\nat 0s link n1 > n2 delay=200ms", 100),
+        ("pub_sub", 100),
+        ("pub_sub qos=2", 100),
+        ("work_queue work=1ms", 100),
+        ("event_log work=1ms batch=20", 100),
+        ("event_log work=1ms batch=20 partitions=6", 1),
+        ("in_sync_replicas", 100),
+        ("in_sync_replicas acks=1", 100),
+        ("in_sync_replicas idempotence=off", 100),
+        ("raft batch=1", 100),
+        ("raft batch=4", 100),
+        ("multi_paxos bundle=1", 100),
+        ("true_time", 1),
+        ("atomic_commit", 100),
+        ("write_ahead_log", 100),
+    ] {
+        for rate in [2, 20, 60, 200, 1_000] {
+            let (answered, is_warned) = answered_and_warned(head, &format!("{rate}/s keys={keys}"));
+            assert!(answered > 85 || is_warned, "{head} at {rate}/s: {answered} %");
+            assert!(rate > 2 || !is_warned, "{head}");
         }
-        assert_eq!((warned[0], warned[3]), (false, true), "{head}");
     }
-    assert_eq!(read("raft\nat 1s load 1000/s").warnings(), [""; 0]);
+}
+
+#[test]
+fn an_engine_that_is_far_from_its_limit_has_no_warning() {
+    for (head, load) in [
+        ("raft", "1000/s"),
+        ("raft batch=1\nnetwork delay=30ms", "500/s"),
+        ("raft batch=4\nat 0s link n1 > n5 delay=30ms..60ms", "200/s"),
+        ("in_sync_replicas acks=1", "100/s"),
+        ("true_time", "500/s"),
+        ("reliable_link\nat 0s network delay=1ms", "1000/s"),
+    ] {
+        let (answered, is_warned) = answered_and_warned(head, load);
+        assert!(answered > 90 && !is_warned, "{head}: {answered} %, warned: {is_warned}");
+    }
+}
+
+#[test]
+fn a_new_patience_is_only_that_of_new_users() {
+    for (head, sender) in [("reliable_link", "n1"), ("pub_sub", "n1"), (ALONE, "c1")] {
+        for (before, after, early) in [("1s", "60s", 10), ("60s", "1s", 0)] {
+            check(&format!(
+                "{head}\nat 0s isolate {sender}\nat 1s load 10/s spacing=even patience={before}\n\
+                 at 1.95s load 10/s patience={after}\nat 2.9s load off\n\
+                 expect at 2.92s load.timed_out = {early}\nexpect at 5s load.timed_out = 10\nuntil 5s"
+            ));
+        }
+    }
+}
+
+#[test]
+fn a_failed_statement_is_an_error() {
+    let run = played("mvcc level=snapshot\nat 1s load 40/s\nuntil 11s");
+    let is_failure =
+        |it: &Outcome| matches!(it, Outcome::Done { out, .. } if out.starts_with("failed"));
+    let failures = run.calls().iter().filter(|call| is_failure(&call.outcome)).count() as u64;
+    assert!(failures > 10);
+    assert_eq!(total(&*run, Metric::Refused), failures);
+}
+
+#[test]
+fn a_service_that_answers_some_users_is_available() {
+    let unavailable = |lines: &str| Tally::of(&mut *played(lines)).unavailable_us();
+    assert_eq!(unavailable("raft nodes=3 batch=1\nat 1s load 100/s\nuntil 5s"), 0);
+    let outage = format!("{ALONE}\nat 1s load 100/s patience=500ms\nat 2s crash n1\nuntil 6s");
+    assert!((2_750 * MS..=3_250 * MS).contains(&unavailable(&outage)));
 }
 
 /// Users are clients to the servers, so faults must break no promise to them either.

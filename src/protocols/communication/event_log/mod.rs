@@ -57,10 +57,11 @@ use self::consumer::Consumer;
 use self::coordinator::Group;
 use self::message::{Msg, Timer};
 use self::tally::Merges;
+use super::log_producer;
 use super::log_producer::{BUFFER_MAX, Producer};
-use crate::protocols::blocks::warnings::unless_passing;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::{Nothing, Shortcut};
+use crate::sim::Demand;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::load::Arrival;
@@ -386,10 +387,11 @@ impl Protocol for EventLog {
         warnings.into_iter().flatten().collect()
     }
 
-    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
+    fn bottleneck(params: &Params, demand: Demand) -> Option<String> {
         let log = EventLog::new(params);
-        let limit = "the producer sends one record to each partition in a round trip";
-        unless_passing((log.topics * log.partitions).into(), (rate, round_trip), limit)
+        let others = (demand.rate - demand.key_rate) / (log.topics * log.partitions);
+        let rate = demand.key_rate + others;
+        log_producer::bottleneck(demand, true, (rate, demand.round_trip(log.retry_us)))
     }
 
     fn recovery_time(params: &Params) -> Time {

@@ -57,10 +57,11 @@ use self::broker::Broker;
 use self::clients::{Reader, Writer};
 use self::controller::Controller;
 use self::message::{Metadata, Msg, Timer};
+use super::log_producer;
 use super::log_producer::BUFFER_MAX;
 use crate::protocols::blocks::warnings::unless_longer;
-use crate::protocols::blocks::warnings::unless_passing;
 use crate::service::{Nothing, Shortcut};
+use crate::sim::Demand;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::load::Arrival;
@@ -335,14 +336,15 @@ impl Protocol for InSyncReplicas {
         warnings.into_iter().flatten().collect()
     }
 
-    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
-        let trips = match InSyncReplicas::new(params).acks {
+    fn bottleneck(params: &Params, demand: Demand) -> Option<String> {
+        let it = InSyncReplicas::new(params);
+        let trips = match it.acks {
             Acks::None => 0,
             Acks::Leader => 1,
             Acks::All => 2,
         };
-        let limit = "the producer sends one record at a time, and waits for its acknowledgement";
-        unless_passing(1, (rate, trips * round_trip), limit)
+        let time = trips * demand.round_trip(it.retry_us);
+        log_producer::bottleneck(demand, it.idempotent, (demand.rate, time))
     }
 
     fn recovery_time(params: &Params) -> Time {

@@ -12,7 +12,7 @@ use crate::sim::protocol::Cx;
 use crate::types::{MILLISECOND, NodeId, Time};
 
 /// How long a node waits for an answer before it sends a packet again.
-const TIMEOUT: Time = 500 * MILLISECOND;
+pub const TIMEOUT: Time = 500 * MILLISECOND;
 
 /// What a node knows of its exchange with one peer.
 #[derive(Clone, Debug, Hash)]

@@ -53,6 +53,7 @@ use std::rc::Rc;
 use super::display::undelivered;
 use crate::protocols::blocks::warnings::unless_passing;
 use crate::service::{Nothing, Shortcut};
+use crate::sim::Demand;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::load::Arrival;
@@ -333,10 +334,14 @@ impl Protocol for PubSub {
         }
     }
 
-    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
+    fn bottleneck(params: &Params, demand: Demand) -> Option<String> {
         let limit = "a connection with acknowledgements carries one message in a round trip";
-        unless_passing(1, (rate, round_trip), limit)
-            .filter(|_| PubSub::new(params).level != Level::Zero)
+        let trips = match PubSub::new(params).level {
+            Level::Zero => 0,
+            Level::One => 1,
+            Level::Two => 2,
+        };
+        unless_passing(1, (demand.rate, trips * demand.round_trip(hop::TIMEOUT)), limit)
     }
 
     /// A message of level 2 needs four packets, and a packet that is overtaken is sent again.

@@ -43,6 +43,7 @@ use crate::protocols::blocks::deliveries::Delivery;
 use crate::protocols::blocks::warnings::unless_passing;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::{Nothing, Shortcut};
+use crate::sim::Demand;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::load::Arrival;
@@ -293,10 +294,13 @@ impl Protocol for ReliableLink {
         warning.filter(|_| link.acks && !link.adaptive).into_iter().collect()
     }
 
-    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
-        let window = Param::WINDOW.get(params);
-        let limit = format!("`window` lets {window} of the messages pass in a round trip");
-        unless_passing(window, (rate, round_trip), &limit).filter(|_| Param::ACKS.get(params))
+    fn bottleneck(params: &Params, demand: Demand) -> Option<String> {
+        let (window, stall) = (Param::WINDOW.get(params), Param::FLOOR.get(params));
+        let losses =
+            ["", ", and a loss stops it until a timeout"][usize::from(demand.network.loss_ppm > 0)];
+        let limit = format!("`window` lets {window} of the messages pass in a round trip{losses}");
+        unless_passing(window, (demand.rate, demand.round_trip(window * stall / 2)), &limit)
+            .filter(|_| Param::ACKS.get(params))
     }
 
     /// One timeout leads to a new connection. Then a full buffer may leave one message at a time.

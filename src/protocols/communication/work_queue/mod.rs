@@ -45,8 +45,9 @@ mod view;
 
 use super::display::undelivered;
 use crate::protocols::blocks::phrases::counted;
-use crate::protocols::blocks::warnings::unless_longer;
+use crate::protocols::blocks::warnings::{unless_longer, unless_passing};
 use crate::service::{Nothing, Shortcut};
+use crate::sim::Demand;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::load::Arrival;
@@ -325,6 +326,16 @@ impl Protocol for WorkQueue {
         if flawed.dropped_when_full {
             Param::CAPACITY.set(params, rng.between(1, 5));
         }
+    }
+
+    fn bottleneck(params: &Params, demand: Demand) -> Option<String> {
+        let (work, round_trip) = (Param::WORK.get(params), demand.round_trip(0));
+        let consumers = u64::from(params.servers) - FIRST_CONSUMER as u64;
+        let limit =
+            "a consumer takes one job at a time, and is idle for a round trip before the next";
+        // Longer jobs keep the consumers busy, which their figures show.
+        unless_passing(consumers, (demand.rate, work + round_trip), limit)
+            .filter(|_| work < 2 * round_trip)
     }
 
     fn warnings(params: &Params, round_trip: Time) -> Vec<String> {

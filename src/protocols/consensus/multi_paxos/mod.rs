@@ -70,6 +70,7 @@ use crate::protocols::blocks::flexible::Quorums;
 use crate::protocols::blocks::sessions::Command;
 use crate::protocols::blocks::warnings;
 use crate::service::{KeyValue, KeyValueOp};
+use crate::sim::Demand;
 use crate::sim::action::Action;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::load::size_with;
@@ -401,11 +402,11 @@ impl Protocol for MultiPaxos {
         warnings
     }
 
-    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
+    fn bottleneck(params: &Params, demand: Demand) -> Option<String> {
         let slots = Param::WINDOW.get(params) * Param::BUNDLE.get(params);
         let limit =
             format!("`window` times `bundle` lets {slots} of the requests pass in a round trip");
-        warnings::unless_passing(slots, (rate, round_trip), &limit)
+        warnings::unless_passing(slots, (demand.rate, demand.round_trip(0)), &limit)
     }
 
     /// Allows for some elections without a winner.

@@ -72,6 +72,7 @@
 use crate::protocols::blocks::quorum::{Tally, bit, majority};
 use crate::protocols::blocks::warnings;
 use crate::service::{KeyValue, KeyValueOp, Shortcut};
+use crate::sim::Demand;
 use crate::sim::action::Action;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
@@ -362,11 +363,14 @@ impl Protocol for Raft {
         warnings
     }
 
-    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
+    fn bottleneck(params: &Params, demand: Demand) -> Option<String> {
         let batch = Param::BATCH.get(params);
-        let limit = format!("`batch` lets {batch} of the requests pass in a round trip");
+        let limit = format!(
+            "messages overtake each other, and then `batch` lets {batch} of the requests pass in a round trip"
+        );
         // The leader repeats its message with each request, so the fastest of many round trips counts.
-        warnings::unless_passing(batch, (rate, round_trip * 2 / 5), &limit)
+        warnings::unless_passing(batch, (demand.rate, demand.round_trip(0) * 2 / 5), &limit)
+            .filter(|_| demand.reorders())
     }
 
     /// Allows for some elections without a winner.

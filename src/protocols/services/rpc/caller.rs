@@ -201,8 +201,11 @@ impl<'a, P: Rpc> Caller<'a, '_, P> {
             self.cx.count_attempt();
         }
         let (age, path) = (self.job.order.age(now), self.job.order.path | 1 << self.cx.me().0);
-        let travel = self.peer(callee).travel.expected();
-        self.cx.send(callee, Msg::Call { attempt: id, timeout, travel, sent_at: now, age, path });
+        let (travel, margin) = self.peer(callee).travel.expected();
+        self.cx.send(
+            callee,
+            Msg::Call { attempt: id, timeout, travel, margin, sent_at: now, age, path },
+        );
         self.cx.set_timer_for(Timer::Timeout, id.key(), timeout);
         Ok(())
     }

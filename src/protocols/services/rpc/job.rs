@@ -63,6 +63,7 @@ pub(super) struct Order {
     pub sent_at: Time,
     pub timeout: Time,
     pub travel: Time,
+    pub margin: Time,
     pub age: Time,
     pub path: u32,
 }
@@ -78,6 +79,7 @@ impl Order {
             sent_at: 0,
             timeout: 0,
             travel: 0,
+            margin: 0,
             age: 0,
             path: 0,
         }

@@ -40,6 +40,8 @@ crate::messages! {
             timeout: Time,
             /// How long the caller expects the call and its answer to travel.
             travel: Time,
+            /// How much longer they may take.
+            margin: Time,
             /// The caller's clock.
             sent_at: Time,
             /// How long the user's attempt has been inside of nodes. Only properties read it.

@@ -108,7 +108,7 @@ impl Node {
     pub fn on_message<P: Rpc>(&mut self, from: NodeId, msg: Msg, cx: &mut Cx<'_, P>) {
         self.begin_event(cx);
         match msg {
-            Msg::Call { attempt, timeout, travel, sent_at, age, path } => {
+            Msg::Call { attempt, timeout, travel, margin, sent_at, age, path } => {
                 self.received += 1;
                 if let Some(failure) = self.refusal(attempt, path, cx) {
                     self.refused += 1;
@@ -116,8 +116,17 @@ impl Node {
                 }
                 let origin = Origin::Caller(from, attempt);
                 let (arrived_at, truly_at) = (self.now, Unhashed(cx.true_time()));
-                let order =
-                    Order { origin, arrived_at, truly_at, sent_at, timeout, travel, age, path };
+                let order = Order {
+                    origin,
+                    arrived_at,
+                    truly_at,
+                    sent_at,
+                    timeout,
+                    travel,
+                    margin,
+                    age,
+                    path,
+                };
                 self.waiting.push_back(order);
                 self.deeds.push(Deed::Admitted);
                 self.start_next(cx);
@@ -202,7 +211,8 @@ impl Node {
                 true => (order.left(order.arrived_at), time),
                 // The last call gets its chance, so that both sides learn when they have become faster.
                 false if self.waiting.is_empty() => (Order { travel: 0, ..order }.left(now), time),
-                false => (order.left(now), self.pace.expected(time)),
+                // While others wait, the worker goes to one whose answer will hardly be late.
+                false => (order.left(now), self.pace.expected(time) + order.margin),
             };
             if policy.deadlines && left.is_some_and(|left| left < needed) {
                 dropped += 1;

@@ -55,8 +55,9 @@ use properties::History;
 use state::{Msg, State, Timer};
 
 use super::physical::{Reading, exceeds_drift, worst_drift};
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
+use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer, unless_passing};
 use crate::service::{KeyValue, KeyValueOp, Service};
+use crate::sim::Demand;
 use crate::sim::action::{Action, Target};
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
@@ -236,6 +237,14 @@ impl Protocol for TrueTime {
             }
         }
         lines
+    }
+
+    fn bottleneck(params: &Params, demand: Demand) -> Option<String> {
+        let drift = Param::POLL.get(params) * Param::DRIFT.get(params) / 1_000_000;
+        let limit = "a write keeps its key locked during the commit wait, so those of the most popular key \
+                     take turns";
+        // About every second request writes.
+        unless_passing(2, (demand.key_rate, demand.round_trip(0) + 2 * drift), limit)
     }
 
     fn warnings(params: &Params, round_trip: Time) -> Vec<String> {

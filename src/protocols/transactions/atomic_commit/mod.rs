@@ -74,8 +74,10 @@ use std::rc::Rc;
 
 use super::bank_words;
 use crate::protocols::blocks::accounts::Total;
+use crate::protocols::blocks::warnings::unless_passing;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::service::Bank;
+use crate::sim::Demand;
 use crate::sim::info::{Faults, Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::rules::RuleGroup;
@@ -397,8 +399,10 @@ impl Protocol for AtomicCommit {
     }
 
     /// Participants give up the transactions that a crashed coordinator has left one after the other.
-    fn bottleneck(_params: &Params, _rate: u32, _round_trip: Time) -> Option<String> {
-        Some("under load, all transactions need the locks of the same three accounts, and hold them until their decision arrives".to_string())
+    fn bottleneck(params: &Params, demand: Demand) -> Option<String> {
+        let limit = "all transactions need the locks of the same three accounts, and hold them until their \
+                     decision arrives";
+        unless_passing(1, (demand.rate, 2 * demand.round_trip(Param::TIMEOUT.get(params))), limit)
     }
 
     fn recovery_time(params: &Params) -> Time {

@@ -74,6 +74,7 @@ use crate::service::{
     Consistency, HAS_FAILED, Response, Rows, Shortcut, Transactions, TransactionsOp,
     TransactionsOut,
 };
+use crate::sim::Demand;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
@@ -255,7 +256,7 @@ impl Protocol for Mvcc {
         view::picture(&self.rules, &servers.states[0], servers.names)
     }
 
-    fn bottleneck(params: &Params, _rate: u32, _round_trip: Time) -> Option<String> {
+    fn bottleneck(params: &Params, _demand: Demand) -> Option<String> {
         let connections = counted(params.clients.into(), "connection");
         Some(format!(
             "under load, a request is one statement of a random transaction, and users queue for \

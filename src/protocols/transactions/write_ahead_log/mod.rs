@@ -52,7 +52,9 @@ mod view;
 mod writing;
 
 use crate::protocols::blocks::payments::CallId;
+use crate::protocols::blocks::warnings::unless_passing;
 use crate::service::{Bank, BankOp, Shortcut};
+use crate::sim::Demand;
 use crate::sim::command::Command;
 use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
@@ -218,8 +220,9 @@ impl Protocol for WriteAheadLog {
 
     /// Recovery repeats the changes since pages were last written, which takes as long as making
     /// them. Then each client has at most two transactions left.
-    fn bottleneck(_params: &Params, _rate: u32, _round_trip: Time) -> Option<String> {
-        Some("under load, one transfer at a time changes the three accounts, and takes `work` for each change".to_string())
+    fn bottleneck(params: &Params, demand: Demand) -> Option<String> {
+        let limit = "one transfer at a time changes the accounts, and takes `work` for each change";
+        unless_passing(1, (demand.rate, 3 * Param::WORK.get(params)), limit)
     }
 
     fn recovery_time(params: &Params) -> Time {

@@ -29,6 +29,7 @@ use crate::service::{Consistency, Service, Shortcut};
 use crate::sim::basics::rng::Rng;
 use crate::sim::description::action::Action;
 use crate::sim::description::command::{self, Command, TextField};
+use crate::sim::description::demand::Demand;
 use crate::sim::description::info::{Faults, Info, Knob, Params};
 use crate::sim::description::load::{Arrival, USUAL_SIZE};
 use crate::sim::description::roles::FormerRole;
@@ -326,10 +327,10 @@ pub trait Protocol: Clone + 'static {
         false
     }
 
-    /// Says in a sentence what the servers do one after another, if that can hold up so many requests a
-    /// second even without `serve`. Runs with load show it.
-    fn bottleneck(params: &Params, rate: u32, round_trip: Time) -> Option<String> {
-        let _ = (params, rate, round_trip);
+    /// Says in a sentence what the servers do one after another, if that can hold up this demand even
+    /// without `serve`. Runs with load show it.
+    fn bottleneck(params: &Params, demand: Demand) -> Option<String> {
+        let _ = (params, demand);
         None
     }
 
