@@ -20,7 +20,7 @@ pub struct Report<'a> {
 
 impl<'a> Report<'a> {
     /// A head, and a row for each combination of values: the means over its seeds, and the range of the
-    /// figure at that place in [`FIGURES`].
+    /// figure at that place in [`FIGURES`]. A column without any value is left out.
     pub fn table(self, figure: usize) -> Vec<Vec<String>> {
         let mut head: Vec<String> = self.plan.settings.iter().map(|it| it.to_string()).collect();
         head.extend(FIGURES.iter().map(|it| it.name.to_string()));
@@ -49,7 +49,11 @@ impl<'a> Report<'a> {
             row.push(range.unwrap_or(NONE.to_string()));
             row
         });
-        [head].into_iter().chain(rows).collect()
+        let rows: Vec<Vec<String>> = rows.collect();
+        let is_used = |column: &usize| rows.iter().any(|row| row[*column] != NONE);
+        let used: Vec<usize> = (0..head.len()).filter(is_used).collect();
+        let cells = |row: &Vec<String>| used.iter().map(|column| row[*column].clone()).collect();
+        [&head].into_iter().chain(&rows).map(cells).collect()
     }
 
     /// A sentence for each run that has a problem.

@@ -116,9 +116,10 @@ pub fn App(props: &AppProps) -> Html {
                             <StageTools view={throttled.clone()} shell={shell.clone()} />
                         }
                     </section>
-                    <Bottlenecks view={throttled.clone()} />
                     if query.edit && query.shows("knobs", !query.embed) {
                         <Knobs view={throttled.clone()} />
+                    } else {
+                        <Bottlenecks view={throttled.clone()} />
                     }
                     if let Some(diagram) = deferred::diagram().filter(|_| shell.diagram.open) {
                         {diagram(throttled.clone(), shell.clone(), false)}

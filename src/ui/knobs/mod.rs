@@ -38,6 +38,7 @@ pub fn Knobs(props: &KnobsProps) -> Html {
                 if let Some(load) = load {
                     {load}
                 }
+                <Bottlenecks view={props.view.clone()} />
                 for dial in dials.iter() {
                     <Knob key={dial.param} dial={dial.clone()} />
                 }

@@ -78,9 +78,9 @@ fn the_table_and_the_file_have_the_figures() {
         at 9.99s load off\nuntil 10s";
     assert_eq!(
         out(&sweep(lines, "--over rate=10,20 --seeds 2")),
-        "rate  answered  errors  mean   p50   p99   max  busy  lost  backlog  open  busiest  range of p99\n  \
-           10      10/s      0%  92ms  92ms  92ms  92ms   90%   0/s        –     0   Server  92ms to 92ms\n  \
-           20      10/s     50%  92ms  92ms  92ms  92ms   90%   0/s        –     0   Server  92ms to 92ms\n"
+        "rate  answered  errors  mean   p50   p99   max  busy  lost  open  busiest  range of p99\n  \
+           10      10/s      0%  92ms  92ms  92ms  92ms   90%   0/s     0   Server  92ms to 92ms\n  \
+           20      10/s     50%  92ms  92ms  92ms  92ms   90%   0/s     0   Server  92ms to 92ms\n"
     );
     assert_eq!(
         out(&sweep(lines, "--over rate=20 --seeds 1 --csv")),
