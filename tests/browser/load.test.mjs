@@ -91,6 +91,14 @@ test('the slider brings the warning of a limit, which a frame shows too', async 
   await limits().getByText('too few for 1000 a second').waitFor();
 });
 
+test('a system with a load replaces the knobs of one without', async ({ open, app, page }) => {
+  await open({ query: 'motion=reduce&autoplay=0' });
+  for (const [system, knob] of [['raft', 'Election timeout'], ['reliable_link', 'Load'], ['raft', 'Election timeout']]) {
+    await page.evaluate((scenario) => globalThis.interleave.open(scenario), `interleave 1\n${system}\n`);
+    await app().getByRole('slider', { name: knob }).waitFor();
+  }
+});
+
 for (const hasWorkers of [true, false]) {
   test(`a sweep gives a table, a plot and a file, ${hasWorkers ? 'in a worker' : 'without workers'}`,
     { clock: { realSlices: true } }, async (fixture) => {

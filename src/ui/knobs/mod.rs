@@ -53,7 +53,8 @@ pub fn Bottlenecks(_props: &KnobsProps) -> Html {
     let store = use_store();
     let script = store.read(|run| run.parsed_script());
     let limits = use_memo(script, |_| store.read(|run| run.bottlenecks()));
-    warnings("bottlenecks", "Limits of the load", &limits)
+    // Without an element, Yew would insert the slider before a knob that it has just removed, and panic.
+    html! { <div class="bottlenecks">{warnings("", "Limits of the load", &limits)}</div> }
 }
 
 #[derive(Properties, PartialEq)]
