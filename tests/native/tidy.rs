@@ -205,8 +205,13 @@ fn the_engine_has_no_floating_point_but_where_it_is_said_to_be_the_same_everywhe
         for path in files(folder, "rs") {
             for (number, line) in read(&path).lines().enumerate() {
                 let float = words(&code(line)).iter().any(|word| word == "f64" || word == "f32");
-                // Random distributions need it, with libm's functions.
-                let exact = ["machine/network.rs", "machine/arrivals.rs", "detectors/arrivals.rs"];
+                // Random distributions and an estimate of one need it, with libm's functions.
+                let exact = [
+                    "machine/network.rs",
+                    "machine/arrivals.rs",
+                    "detectors/arrivals.rs",
+                    "description/demand.rs",
+                ];
                 if float && !exact.iter().any(|file| path.ends_with(file)) {
                     wrong.push(format!("{}:{}: {line}", shown(&path), number + 1));
                 }

@@ -21,6 +21,12 @@ fn defines(line: &str, name: &str) -> bool {
     matches!(words[..], ["pub", "struct" | "enum" | "type", defined] if defined == name)
 }
 
+/// Returns true if the attributes at the end of some lines hide the item that follows.
+fn hides_next(lines: &[&str]) -> bool {
+    let mut attributes = lines.iter().rev().take_while(|line| line.starts_with("#["));
+    attributes.any(|line| *line == "#[doc(hidden)]")
+}
+
 #[test]
 fn the_state_and_the_messages_of_every_engine_are_hidden() {
     let mut wrong = Vec::new();
@@ -32,10 +38,10 @@ fn the_state_and_the_messages_of_every_engine_are_hidden() {
             let named = lines.iter().find_map(|line| line.strip_prefix(start)?.strip_suffix(';'));
             let name = named.and_then(|path| path.rsplit("::").next()).expect(entry.info.id);
             // A type that the engine does not define itself is shared, and promised.
-            if lines.windows(2).any(|pair| defines(pair[1], name) && pair[0] != "#[doc(hidden)]") {
+            if (0..lines.len()).any(|at| defines(lines[at], name) && !hides_next(&lines[..at])) {
                 wrong.push(format!("{}: {name}", entry.info.id));
             }
         }
     }
-    none("types that need `#[doc(hidden)]` on the line above them", &wrong);
+    none("types that need `#[doc(hidden)]` among their attributes", &wrong);
 }
