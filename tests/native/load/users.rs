@@ -180,6 +180,16 @@ fn an_engine_that_is_far_from_its_limit_has_no_warning() {
     }
 }
 
+/// A commit wait of 100 ms lets ten writes a second pass, which belong to about 14 requests.
+#[test]
+fn commit_wait_has_its_warning_as_soon_as_a_key_falls_behind() {
+    let head = "true_time drift=1\nnetwork delay=50ms";
+    let (answered, is_warned) = answered_and_warned(head, "12/s keys=1 spacing=even");
+    assert!(answered > 90 && !is_warned, "{answered} %, warned: {is_warned}");
+    let (answered, is_warned) = answered_and_warned(head, "19/s keys=1 spacing=even");
+    assert!(answered < 85 && is_warned, "{answered} %, warned: {is_warned}");
+}
+
 #[test]
 fn a_new_patience_is_only_that_of_new_users() {
     for (head, sender) in [("reliable_link", "n1"), ("pub_sub", "n1"), (ALONE, "c1")] {

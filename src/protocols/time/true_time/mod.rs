@@ -245,8 +245,9 @@ impl Protocol for TrueTime {
         let drift = Param::POLL.get(params) * Param::DRIFT.get(params) / 1_000_000;
         let limit = "a write keeps its key locked during the commit wait, so those of the most popular key \
                      take turns";
-        // About every second request writes.
-        unless_passing(2, (demand.key_rate, demand.round_trip(0) + 2 * drift), limit)
+        let commit_wait = demand.round_trip(0) + 2 * drift;
+        // Of ten requests that `KeyValue` generates, seven write.
+        unless_passing(1, (demand.key_rate, commit_wait * 7 / 10), limit)
     }
 
     fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
