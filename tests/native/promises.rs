@@ -107,6 +107,18 @@ fn a_lease_without_check_quorum_has_a_warning() {
 }
 
 #[test]
+fn election_timeouts_that_differ_by_less_than_a_round_trip_have_a_warning() {
+    for engine in ["raft", "multi_paxos"] {
+        let warnings = |range| {
+            let text = format!("interleave 1\n{engine} election={range}\nnetwork delay=30ms\n");
+            scenario(&text).warnings()
+        };
+        assert!(warnings("300ms..359ms")[0].ends_with("time out together and split the vote."));
+        assert_eq!(warnings("300ms..360ms"), [""; 0]);
+    }
+}
+
+#[test]
 fn a_joint_election_counts_the_old_and_the_new_voters() {
     let text = "interleave 1\nraft nodes=5 clients=0 changes=joint spares=2\nnetwork delay=10ms\n\
                 at 0s fire n1 election\nat 0.3s crash n2\nat 0.3s crash n3\n\

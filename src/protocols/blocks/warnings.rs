@@ -27,7 +27,7 @@ pub fn of_elections(election: (Time, Time), heartbeat: Time, round_trip: Time) -
     let (shortest, longest) = election;
     let timeout = ("election", shortest);
     let silence = ("`heartbeat` plus the delay of a message", heartbeat + round_trip / 2);
-    let is_narrow = longest - shortest < round_trip / 2;
+    let is_narrow = longest - shortest < round_trip;
     let warnings = [
         unless_longer(timeout, silence, "followers may replace a leader that works"),
         unless_longer(
@@ -37,9 +37,9 @@ pub fn of_elections(election: (Time, Time), heartbeat: Time, round_trip: Time) -
         ),
         is_narrow.then(|| {
             format!(
-                "`election` should be a range that is wider than the delay of a message ({}), or \
+                "`election` should be a range that is at least as wide as {ROUND_TRIP} ({}), or \
                  servers may time out together and split the vote.",
-                Span(round_trip / 2)
+                Span(round_trip)
             )
         }),
     ];

@@ -442,12 +442,6 @@ impl Protocol for Raft {
         (self.configuration(ahead).members() & bit(node) != 0).then_some(state.last_applied)
     }
 
-    /// Timeouts that differ by less than a round trip can split many votes in a row.
-    fn allows_calm(params: &Params, demand: Demand) -> bool {
-        let (shortest, longest) = Param::ELECTION.get(params);
-        demand.network.round_trip() <= longest - shortest
-    }
-
     fn replaceable(_params: &Params) -> &'static [&'static str] {
         &["follower"]
     }
