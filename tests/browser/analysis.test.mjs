@@ -197,6 +197,17 @@ test('a non-linearizable history is flagged, and a linearizable one is numbered'
     assert.deepEqual(await app().locator('.point').allInnerTexts(), ['1', '2']);
   });
 
+test('a verdict quotes calls as code, and keeps a backtick of the user', async ({ open, app, page }) => {
+  const verdict = () => app().locator('[data-verdict="not linearizable"]');
+  await run(open, app, page, TWICE);
+  await tab(app, 'Clients');
+  await verdict().locator('code', { hasText: 'get x' }).first().waitFor();
+  assert.doesNotMatch(await verdict().textContent(), /`/);
+  await run(open, app, page, TWICE.replaceAll(/ x\b/g, ' x`y'));
+  await tab(app, 'Clients');
+  await verdict().getByText('get x`y').first().waitFor();
+});
+
 test('the history shows open calls, faults and the current time', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-minority-leader&t=2s' });
   await tab(app, 'Clients');

@@ -14,6 +14,7 @@ use crate::player::scene::Scene;
 use crate::sim::session::{Call, Outcome};
 use crate::types::Time;
 use crate::ui::components::button::SmallButton;
+use crate::ui::components::code::with_code;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// The maximum number of calls that are shown; the earlier ones are left out.
@@ -151,15 +152,21 @@ fn verdict(store: &Store, view: &Scene, history: &CheckedHistory) -> Html {
     };
     let wrong = judgement.kept == Some(false);
     let relevant = wrong || !judgement.shown.is_empty();
+    // A backtick in a key or value would be taken for the end of a quotation.
+    let has_backtick = history.calls.iter().any(|call| call.op.contains('`'));
+    let told = |line: &str| {
+        let line = view.teller.retell(line.trim_start());
+        if has_backtick { line.into() } else { with_code(&line) }
+    };
     html! {
             <section class={classes!("verdict", class)} data-verdict={judgement.title()}>
-                <p><i class="dot" aria-hidden="true" />{view.teller.retell(headline)}{hint}</p>
+                <p><i class="dot" aria-hidden="true" />{told(headline)}{hint}</p>
                 if !reasons.is_empty() {
                     <details open={relevant && reasons.len() <= UNFOLDED}>
                         <summary>{if wrong { "Explanation" } else { "Details" }}</summary>
                         <ol class="plain">
                             for reason in reasons {
-                                <li>{view.teller.retell(reason.trim_start())}</li>
+                                <li>{told(reason)}</li>
                             }
                         </ol>
                     </details>
