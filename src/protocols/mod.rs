@@ -185,6 +185,7 @@ pub(crate) struct Fuzzing {
     pub sent_once: &'static [&'static str],
     pub allows_calm: fn(&Params, Demand) -> bool,
     pub may_refuse: fn(&Params) -> bool,
+    pub settling_time: fn(&Params) -> Time,
     pub replaceable: fn(&Params) -> &'static [&'static str],
     pub fresh_command: Option<FreshCommand>,
 }
@@ -230,6 +231,7 @@ impl Entry {
                 sent_once: P::SENT_ONCE,
                 allows_calm: P::allows_calm,
                 may_refuse: P::may_refuse,
+                settling_time: P::settling_time,
                 replaceable: P::replaceable,
                 fresh_command: P::FRESH_COMMAND,
             },

@@ -152,6 +152,15 @@ fn true_time_has_the_figures_of_spanner() {
     assert!(about(mean(&waits), 8) && mean(&waits) >= 8_000, "{waits:?}");
 }
 
+/// The commit wait is as long as the round trip of the last poll, and a little longer for the drift.
+#[test]
+fn a_slow_poll_slows_writes_until_the_next_one() {
+    let lines = "true_time nodes=2 clients=1 poll=5s\nnetwork delay=60ms\nat 1s network delay=1ms\n\
+                 at 4s c1 put x 1\nat 6s c1 put x 2";
+    let waited = |until| number(&*run(lines, until * SECOND), SECOND_NODE, "waited") / 1_000;
+    assert_eq!((waited(5), waited(7)), (121, 2));
+}
+
 /// A global state of the bank: both balances, the money from p to q, and the money from q to p.
 type Global = [i64; 4];
 

@@ -64,7 +64,8 @@ impl Trial {
         let start = recovery.min(WARM_UP_MAX);
         // A user whose request was lost waits for two timeouts, and that is no error of the window.
         let patience = entry.entrance.map_or(0, |_| (2 * timeout).next_multiple_of(SECOND));
-        let until = start + TROUBLE + patience.max(recovery + CATCHING_UP) + WINDOW;
+        let settling = (entry.fuzzing.settling_time)(&params).next_multiple_of(SECOND);
+        let until = start + TROUBLE + patience.max(recovery + settling + CATCHING_UP) + WINDOW;
         generator.steady_requests(&params, start, until);
         generator.slow_links(&params, slowest.delay.longest() - network.delay.longest(), until);
         generator.seed = seed;

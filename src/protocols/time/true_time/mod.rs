@@ -263,6 +263,11 @@ impl Protocol for TrueTime {
         SECOND + timeout + 2 * Time::from(params.clients + 1) * widest
     }
 
+    /// A shard that has learned the time over a slow link keeps its wide interval until the next poll.
+    fn settling_time(params: &Params) -> Time {
+        Param::POLL.get(params)
+    }
+
     fn replaceable(_params: &Params) -> &'static [&'static str] {
         &["master"]
     }

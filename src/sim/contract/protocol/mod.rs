@@ -400,6 +400,12 @@ pub trait Protocol: Clone + 'static {
         false
     }
 
+    /// How long after [`Protocol::recovery_time`] requests may still be slower than before the faults.
+    fn settling_time(params: &Params) -> Time {
+        let _ = params;
+        0
+    }
+
     /// The roles of which one server may lose its disk while nothing else fails, and is refilled.
     fn replaceable(params: &Params) -> &'static [&'static str] {
         let _ = params;
