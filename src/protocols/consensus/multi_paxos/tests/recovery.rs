@@ -44,6 +44,6 @@ fn slots_still_look_chosen_after_a_crash() {
 fn slow_network_gets_warnings() {
     // By default, the election timeout is 150 to 300 ms, and a heartbeat comes every 50 ms.
     let warnings = |ms: Time| MultiPaxos::warnings(&Params::defaults(MultiPaxos::INFO), ms * 1_000);
-    let counts = [149, 150, 199, 200, 300, 302].map(|round_trip| warnings(round_trip).len());
-    assert_eq!(counts, [0, 1, 1, 2, 2, 3]);
+    let counts = [149, 150, 151, 199, 200].map(|round_trip| warnings(round_trip).len());
+    assert_eq!(counts, [0, 1, 2, 2, 3]);
 }

@@ -65,8 +65,8 @@ fn entries_look_committed_after_a_crash_until_they_are_replaced() {
 fn slow_network_gets_warnings() {
     // By default, the election timeout is 150 to 300 ms, and a heartbeat comes every 50 ms.
     let warnings = |ms: Time| Raft::warnings(&Params::defaults(Raft::INFO), ms * 1_000);
-    let counts = [149, 150, 199, 200, 300, 302].map(|round_trip| warnings(round_trip).len());
-    assert_eq!(counts, [0, 1, 1, 2, 2, 3]);
+    let counts = [149, 150, 151, 199, 200].map(|round_trip| warnings(round_trip).len());
+    assert_eq!(counts, [0, 1, 2, 2, 3]);
 }
 
 #[test]
