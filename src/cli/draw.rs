@@ -4,10 +4,11 @@ use std::fs;
 
 use clap::{Args, ValueEnum};
 
-use super::{Out, Verdict, input, progress, remark, values};
+use super::{Out, Verdict, input, lesson, progress, remark, values};
 use crate::draw::still::Still;
 use crate::draw::{Drawing, Theme, stage, svg};
 use crate::exchange::picture;
+use crate::lesson::moment::Moment;
 use crate::narration::pacing::{self, Narrator, Progress, reading_time};
 use crate::raster;
 use crate::scenario::FullScenario;
@@ -28,7 +29,8 @@ const EXAMPLES: &str = "\
 Examples:
   interleave draw ping-first --at 100ms --theme dark --output ping.png
   interleave draw ping-first --only spacetime > ping.svg
-  interleave draw ping-first --from 100ms --at 110ms --output ping.gif";
+  interleave draw ping-first --from 100ms --at 110ms --output ping.gif
+  interleave draw who-is-in-charge --step 2 --output timeouts.png";
 
 /// Draws a moment of a scenario as a picture, or a span of time as an animation
 #[derive(Args)]
@@ -56,6 +58,12 @@ pub struct Options {
     /// Draw one picture: `graph`, `rows`, `spacetime` or the title of a picture
     #[arg(long, value_name = "PICTURE")]
     only: Option<String>,
+    /// Draw this step of a lesson, whose file, link or id stands in place of the scenario
+    #[arg(long, value_name = "N", value_parser = values::positive, conflicts_with_all = ["at", "from", "only"])]
+    step: Option<u64>,
+    /// Draw the step with its prediction decided, or its exercise solved
+    #[arg(long, requires = "step")]
+    answered: bool,
     /// The start of an animation
     #[arg(long, value_name = "T", value_parser = units::read_time)]
     from: Option<Time>,
@@ -76,13 +84,6 @@ enum ThemeName {
 
 /// Runs a scenario up to a time and draws the stage, with title, time and caption.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    let input = input::load(&options.scenario)?;
-    let scenario = &input.scenario;
-    let at = match (options.at, input.position) {
-        (Some(at), _) => at,
-        (None, Some(position)) => position.at,
-        (None, None) => scenario.highlight().0,
-    };
     let theme = match options.theme {
         ThemeName::Light => Theme::Light,
         ThemeName::Dark => Theme::Dark,
@@ -96,6 +97,21 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         }
     };
     let size = (side("width", options.width)?, side("height", options.height)?);
+    if let Some(step) = options.step {
+        let lesson = lesson::load(&options.scenario)?;
+        let place = usize::try_from(step - 1).unwrap_or(usize::MAX);
+        let mut moment = Moment::of(&lesson, place, options.answered)?;
+        let link = link_to(&moment.scenario, moment.run.now(), &options);
+        return write(&moment.figure(size), theme, &link, &options, out);
+    }
+
+    let input = input::load(&options.scenario)?;
+    let scenario = &input.scenario;
+    let at = match (options.at, input.position) {
+        (Some(at), _) => at,
+        (None, Some(position)) => position.at,
+        (None, None) => scenario.highlight().0,
+    };
     let mut session = scenario.start(Watch::ALL)?;
     let mut lanes = stage::lanes(scenario, &*session);
     if let Some(word) = &options.only {
@@ -113,40 +129,50 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
             lane.parts = found.map_or_else(|| std::mem::take(&mut lane.parts), |part| vec![part]);
         }
     }
-    let still = Still::of(scenario, &*session, &lanes);
-    let figure = |session: &mut dyn Session| {
+    let mut still = Still::of(scenario, &*session, &lanes);
+    let mut figure = |session: &mut dyn Session| {
+        still.follow(scenario, session);
         let caption = scenario.caption_at(session.now()).map_or("", |say| &say.text);
         still.figure(session, caption, size)
-    };
-    let text = scenario.document.to_string();
-    let link_to = |at| {
-        let fragment = link::encode(scenario, &text, Some(Position { at, events: None }));
-        // Some scenarios are too long for a link.
-        fragment
-            .map(|fragment| options.url.clone().unwrap_or_default() + &fragment)
-            .unwrap_or_default()
     };
     if let (Some(("gif", path)), Some(from)) = (ending(&options.output), options.from) {
         let frames = film(&mut *session, scenario, (from, at), figure)?;
         warn_of_missing_letters(frames.iter().map(|(drawing, _)| drawing));
         let progress = progress::Progress::bar("Drawing", frames.len() as u64, "frames");
         let file = raster::gif(frames.iter().inspect(|_| progress.advance()), theme)?;
-        return save(path, picture::into_gif(&file, &link_to(from)));
+        return save(path, picture::into_gif(&file, &link_to(scenario, from, &options)));
     }
     advance(&mut *session, at).map_err(|why| format!("the run was ended early: {why}"))?;
-    let drawing = figure(&mut *session);
-    let link = link_to(session.now());
+    let link = link_to(scenario, session.now(), &options);
+    write(&figure(&mut *session), theme, &link, &options, out)
+}
+
+/// The link that a file contains; empty if the scenario is too long for one.
+fn link_to(scenario: &FullScenario, at: Time, options: &Options) -> String {
+    let text = scenario.document.to_string();
+    let fragment = link::encode(scenario, &text, Some(Position { at, events: None }));
+    fragment.map(|fragment| options.url.clone().unwrap_or_default() + &fragment).unwrap_or_default()
+}
+
+/// Writes a still picture.
+fn write(
+    drawing: &Drawing,
+    theme: Theme,
+    link: &str,
+    options: &Options,
+    out: &mut Out,
+) -> Result<Verdict, String> {
     match (&options.output, ending(&options.output)) {
         (None, _) => {
-            out.text(&picture::into_svg(&svg::write(&drawing, theme), &link));
+            out.text(&picture::into_svg(&svg::write(drawing, theme), link));
             Ok(Verdict::Good)
         }
         (_, Some(("svg", path))) => {
-            save(path, picture::into_svg(&svg::write(&drawing, theme), &link).into_bytes())
+            save(path, picture::into_svg(&svg::write(drawing, theme), link).into_bytes())
         }
         (_, Some(("png", path))) => {
-            warn_of_missing_letters([&drawing]);
-            save(path, picture::into_png(&raster::png(&drawing, theme, 2.0)?, &link))
+            warn_of_missing_letters([drawing]);
+            save(path, picture::into_png(&raster::png(drawing, theme, 2.0)?, link))
         }
         (_, Some(("gif", _))) => Err("a .gif needs `--from T`, its start time".to_string()),
         (Some(path), _) => {
@@ -183,7 +209,7 @@ fn film(
     session: &mut dyn Session,
     scenario: &FullScenario,
     (from, to): (Time, Time),
-    figure: impl Fn(&mut dyn Session) -> Drawing,
+    mut figure: impl FnMut(&mut dyn Session) -> Drawing,
 ) -> Result<Vec<(Drawing, u16)>, String> {
     let captions = pacing::captions(&scenario.says);
     let mut narrator = Narrator::default();

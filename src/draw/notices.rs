@@ -5,6 +5,7 @@ use super::faults::Fault;
 use super::scale::SMALLEST;
 use super::scene::Scene;
 use super::{Area, Colour, Element, Point, text};
+use crate::scenario::thing::Part;
 use crate::sim::verdict::Verdict;
 use crate::view::{Cast, Remark};
 
@@ -97,6 +98,10 @@ impl Notices {
                 );
                 out.push(paragraph(&remark.detail, (SIZE, false), Colour::Ink2, &mut y));
             }
+            out = vec![Element {
+                children: out,
+                ..Element::group(Point::default()).of(Part::Remark.word())
+            }];
             y += 5.0;
         }
 
@@ -107,7 +112,10 @@ impl Notices {
             let wide = text::width(&self.violation, SIZE, true).min(room) + 2.0 * MARGIN;
             let at = Point::new(middle - wide / 2.0, top);
             let ground = Element::rect(at, wide, y - top + BOX / 3.0 - 1.0).corner(6.0);
-            out.extend([ground.fill(Colour::ViolatedFill), lines.class("flag")]);
+            out.extend([
+                ground.fill(Colour::ViolatedFill),
+                lines.class("flag").of(Part::Violation.word()),
+            ]);
             y += BOX * 2.0 / 3.0;
         }
         (out, y)

@@ -17,6 +17,9 @@ const LEAST: (f64, f64) = (420.0, 380.0);
 /// The same in a presentation, where large type matters more than detail.
 const LEAST_PRESENTED: (f64, f64) = (300.0, 160.0);
 
+/// The same for a stage whose pictures an author has named.
+const LEAST_NAMED: (f64, f64) = (440.0, 344.0);
+
 /// Returns the magnification of a stage of that size in pixels.
 pub fn factor((width, height): (f64, f64), presenting: bool) -> f64 {
     let leaving = |least: (f64, f64)| (width / least.0).min(height / least.1);
@@ -24,6 +27,13 @@ pub fn factor((width, height): (f64, f64), presenting: bool) -> f64 {
     // Sizes are written in tenths, so the margin keeps rounding from taking the last of them.
     let presented = ((PRESENTED + 0.1) / SMALLEST).min(leaving(LEAST_PRESENTED));
     if presenting { natural.max(presented) } else { natural }
+}
+
+/// The same for a stage whose pictures an author has named. They matter more than large type, so it
+/// keeps the room of a lesson's frame.
+pub(crate) fn named_factor((width, height): (f64, f64), presenting: bool) -> f64 {
+    let most = (width / LEAST_NAMED.0).min(height / LEAST_NAMED.1);
+    factor((width, height), presenting).min(most.max(1.0))
 }
 
 impl Drawing {
@@ -80,7 +90,7 @@ fn scaled_path(path: &str, by: f64) -> String {
 }
 
 /// Reads a number with few digits. The parser of floats would add its tables to the page.
-fn decimal(number: &str) -> Option<f64> {
+pub(crate) fn decimal(number: &str) -> Option<f64> {
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
     let digits: i64 = [whole, fraction].concat().parse().ok()?;
     Some(fraction.bytes().fold(digits as f64, |value, _| value / 10.0))

@@ -8,14 +8,17 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use super::client;
+use super::incidents::{self, Incident};
 use crate::sim::action::Delay;
+use crate::sim::core::REQUEST;
 use crate::sim::full_verdict::FullVerdict;
 use crate::sim::info::{Info, StagePart};
 use crate::sim::load::Slowdown;
 use crate::sim::session::{Call, Flight, LinkSnapshot, Loss, NodeSnapshot, Session};
 use crate::sim::status;
+use crate::sim::stream::Sampled;
 use crate::sim::verdict::Verdict;
-use crate::types::{NodeId, NodeNames, Time};
+use crate::types::{MessageName, NodeId, NodeNames, Time};
 use crate::view::{Board, Card, Cast, Cell, Panel, Tone, Value};
 
 /// A scene holds at most this many messages.
@@ -79,6 +82,12 @@ pub struct FullScene {
     pub scene: Scene,
     /// The companions of its verdicts.
     pub full_verdicts: Rc<Vec<FullVerdict>>,
+    /// The worded messages that bring no news, such as heartbeats.
+    pub(crate) background: Rc<Vec<MessageName>>,
+    /// A sample of the requests that were sent lately under load.
+    pub(crate) stream: Rc<Vec<Sampled>>,
+    /// The latest faults and changes of the load, if a plot can mark them.
+    pub(crate) incidents: Rc<Vec<Incident>>,
 }
 
 impl Deref for FullScene {
@@ -160,12 +169,22 @@ impl FullScene {
         let (cast, flights) = (session.cast(), session.oldest_flights(FLIGHTS_MAX));
         let worded = if flights.len() <= WORDED_MAX { &flights[..] } else { &[] };
         let words = worded.iter().map(|flight| words(session, flight, &cast)).collect();
+        let background = worded.iter().map(|it| it.name).filter(|it| session.is_background(*it));
+        let background = Rc::new(background.collect());
+        let has_plot = pictures.iter().any(|panel| matches!(panel, Panel::Plot { .. }));
+        let incidents = Rc::new(if has_plot { incidents::latest(session, &cast) } else { vec![] });
         let pictures = match cast.has_names() {
             true => Rc::new(pictures.iter().map(|panel| panel.retold(&cast)).collect()),
             false => pictures,
         };
         let truth = session.truth();
         let slowdowns = names.servers().filter_map(|node| Some((node, truth?.slowdown(node))));
+        let is_request = |it: &&Sampled| {
+            let known = session.info().messages.get(usize::from(it.kind));
+            known.map_or(it.kind == REQUEST, |kind| !kind.reply)
+        };
+        let stream = truth.into_iter().flat_map(|truth| truth.stream()).filter(is_request);
+        let stream = Rc::new(stream.copied().collect());
         let full_verdicts = session.full_verdicts();
         let verdicts = full_verdicts.iter().cloned().map(FullVerdict::into_released).collect();
         let scene = Scene {
@@ -191,12 +210,12 @@ impl FullScene {
             words: Rc::new(words),
             usual_delay: session.setup().network.delay,
         };
-        FullScene { scene, full_verdicts: Rc::new(full_verdicts) }
+        FullScene { scene, full_verdicts: Rc::new(full_verdicts), background, stream, incidents }
     }
 
     /// Returns the part that a [`Scene`] holds.
     pub fn into_released(self) -> Scene {
-        let FullScene { scene, full_verdicts: _ } = self;
+        let FullScene { scene, full_verdicts: _, background: _, stream: _, incidents: _ } = self;
         scene
     }
 }
@@ -236,13 +255,7 @@ impl Scene {
                 (call, _) => client::card(call),
             };
         };
-        let mut card = card.clone().retold(&self.cast);
-        if let Some(by) = self.slowdown(node) {
-            let role = std::mem::replace(&mut card.role, "slow".to_string());
-            card.detail = if card.tone == Tone::Leading { role } else { format!("{by}×") };
-            card.tone = if card.tone == Tone::Violated { card.tone } else { Tone::Suspect };
-        }
-        card
+        slowed(card.clone().retold(&self.cast), self.slowdown(node).unwrap_or(Slowdown::NONE))
     }
 
     /// How slow a server is, if it is slow.
@@ -306,6 +319,16 @@ impl Scene {
         let own = self.nodes.iter().flat_map(|node| &node.view.panels);
         self.pictures.iter().chain(own).find(|panel| panel.title() == title)
     }
+}
+
+/// Lets the card of a slow server say so.
+pub(super) fn slowed(mut card: Card, by: Slowdown) -> Card {
+    if by != Slowdown::NONE {
+        let role = std::mem::replace(&mut card.role, "slow".to_string());
+        card.detail = if card.tone == Tone::Leading { role } else { format!("{by}×") };
+        card.tone = if card.tone == Tone::Violated { card.tone } else { Tone::Suspect };
+    }
+    card
 }
 
 /// What a message in flight says, with names in place of ids.

@@ -2,7 +2,10 @@
 
 use std::ops::Deref;
 
+use serde::Deserialize;
+
 use super::Lesson;
+use super::direction::Direction;
 use super::problem::Problem;
 use crate::scenario::Unsupported;
 
@@ -16,32 +19,53 @@ pub struct FullLesson {
     pub lesson: Lesson,
     /// The rules of style that the file breaks, as far as they show without playing it.
     pub advice: Vec<Problem>,
+    /// What each step says about its picture.
+    pub directions: Vec<Direction>,
+}
+
+/// The keys that a page holds besides those of a [`Lesson`].
+#[derive(Deserialize)]
+struct Further {
+    #[serde(default)]
+    directions: Vec<Direction>,
 }
 
 impl FullLesson {
     /// A lesson with nothing beyond its released part.
     pub(super) fn new(lesson: Lesson) -> FullLesson {
-        FullLesson { lesson, advice: Vec::new() }
+        FullLesson { lesson, advice: Vec::new(), directions: Vec::new() }
+    }
+
+    /// What a step says about its picture.
+    pub fn direction(&self, step: usize) -> Direction {
+        self.directions.get(step).cloned().unwrap_or_default()
     }
 
     /// Returns the part that a [`Lesson`] holds, unless that part would run or be judged otherwise.
     pub fn into_released(self) -> Result<Lesson, Unsupported> {
         // Without `..`: a field that changes a run or a verdict must give an error here whenever it
         // is used.
-        let FullLesson { lesson, advice: _ } = self;
+        let FullLesson { lesson, advice: _, directions: _ } = self;
         Ok(lesson)
     }
 
     /// Returns what readers need, as the page of a lesson holds it. The object has the keys of a
     /// [`Lesson`]; a field for readers adds an optional key.
     pub fn to_json(&self) -> String {
-        let FullLesson { lesson, advice: _ } = self;
-        serde_json::to_string(lesson).unwrap_or_default()
+        let FullLesson { lesson, advice: _, directions } = self;
+        let mut json = serde_json::to_string(lesson).unwrap_or_default();
+        if directions.iter().any(|direction| !direction.is_empty()) {
+            json.pop();
+            let directions = serde_json::to_string(directions).unwrap_or_default();
+            json.extend([",\"directions\":", &directions, "}"]);
+        }
+        json
     }
 
     /// Reads the JSON that this or an earlier release has written.
     pub fn from_json(json: &str) -> Option<FullLesson> {
-        serde_json::from_str(json).ok().map(FullLesson::new)
+        let Further { directions } = serde_json::from_str(json).ok()?;
+        Some(FullLesson { directions, ..FullLesson::new(serde_json::from_str(json).ok()?) })
     }
 }
 

@@ -7,6 +7,8 @@
 
 pub mod attempt;
 pub mod definitions;
+pub mod direction;
+pub mod evidence;
 pub mod export;
 mod full;
 pub mod grade;
@@ -14,6 +16,7 @@ pub mod hand_in;
 pub mod judge;
 pub mod library;
 pub mod link;
+pub mod moment;
 pub mod own;
 mod problem;
 pub mod progress;

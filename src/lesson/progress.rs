@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::attempt::{Attempt, Verdict};
+use super::direction::Direction;
 use super::results::{Record, Results};
 use super::{Answers, Exercise, FullLesson, Lesson, Step, Task, WrongAttempt};
 use crate::sim::rng::Rng;
@@ -92,6 +93,11 @@ impl Progress {
         &self.lesson.steps[self.step]
     }
 
+    /// What the present step says about its picture.
+    pub fn direction(&self) -> Direction {
+        self.lesson.direction(self.step)
+    }
+
     /// The state of its task.
     pub fn task(&self) -> &TaskState {
         &self.task
@@ -128,6 +134,7 @@ impl Progress {
         let is_recap = self.is_last() && self.step == was + 1 && step.task == Task::Read;
         let has_picture = step.play_to.is_some()
             || !step.facts.is_empty()
+            || !self.direction().is_empty()
             || (&step.scenario, step.at) != (&before.scenario, before.ends_at());
         !is_recap || has_picture
     }

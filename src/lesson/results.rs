@@ -127,7 +127,7 @@ impl Lesson {
 }
 
 /// Removes the tags of HTML, and with them the glossary's definitions, which vary between releases.
-fn untagged(html: &str) -> String {
+pub(super) fn untagged(html: &str) -> String {
     html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect()
 }
 

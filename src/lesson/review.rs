@@ -4,6 +4,7 @@
 //! author from sharing the lesson, and no reader from opening it. Every rule of style is advice.
 
 use super::attempt::{Attempt, Move, Verdict, advance, read_action, scenario_of};
+use super::evidence;
 use super::judge::Condition;
 pub use super::problem::Problem;
 use super::{Answers, Exercise, FullLesson, Lesson, Prediction, Step, Suggestion, Task};
@@ -17,7 +18,19 @@ const PATIENCE: Time = 10 * SECOND;
 impl FullLesson {
     /// Returns the advice on its file and the problems of its steps, by line.
     pub fn review(&self) -> Vec<Problem> {
-        self.with_advice(review(self))
+        let steps = 0..self.steps.len();
+        let mut problems: Vec<Problem> = steps.flat_map(|step| self.review_step(step)).collect();
+        problems.dedup();
+        self.with_advice(problems)
+    }
+
+    /// Returns the problems of one step: those of its run or, if it has no error, of its picture too.
+    pub fn review_step(&self, step: usize) -> Vec<Problem> {
+        let mut problems = self.steps.get(step).map(review_step).unwrap_or_default();
+        if !problems.iter().any(|problem| problem.is_error) {
+            problems.extend(evidence::review(self, step));
+        }
+        problems
     }
 
     /// Adds the advice on its file to the problems of its steps.

@@ -14,6 +14,7 @@ use std::rc::Rc;
 use crate::order::SortShort;
 use crate::scenario::Say;
 use crate::sim::session::Session;
+use crate::sim::stream::LOAD_RATE;
 use crate::types::Time;
 use crate::view::writing;
 
@@ -47,8 +48,6 @@ const AHEAD_AT_ONCE: u64 = 10;
 /// At most this many messages on their way are looked at.
 const MAX_FLIGHTS: usize = 1_000;
 
-/// From this many requests a second on, a run is under load.
-const LOAD_RATE: u32 = 20;
 /// Under load, a virtual millisecond takes this many of the reader's, ...
 const LOAD_PACE: f64 = 1.5;
 /// ... and a span at least this long.

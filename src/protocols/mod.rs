@@ -150,6 +150,9 @@ pub struct Entry {
     pub rules: &'static [RuleGroup],
     /// The parameters that readers change beside the stage.
     pub knobs: &'static [Knob],
+    /// The topics of the lines on its cards.
+    pub topics: &'static [&'static str],
+    pictures: &'static [StagePart],
     former_roles: &'static [FormerRole],
     /// The properties that hold only if clients repeat idempotency keys.
     pub needs_keys: &'static [&'static str],
@@ -215,6 +218,8 @@ impl Entry {
             kind: Kind::of::<P>(),
             rules: P::RULES,
             knobs: P::KNOBS,
+            topics: P::TOPICS,
+            pictures: P::PICTURES,
             former_roles: P::FORMER_ROLES,
             needs_keys: P::NEEDS_KEYS,
             needs: P::NEEDS,
@@ -318,6 +323,7 @@ impl Entry {
     /// Every picture that a scenario can put on the stage, with those of a load if it can take one.
     pub fn stage_parts(&self) -> Vec<StagePart> {
         let mut parts = self.info.stage_parts();
+        parts.extend(self.pictures);
         let takes_load = self.entrance.is_some() || !self.service.ops.is_empty();
         for part in load_panels::STAGE_PARTS {
             if takes_load && parts.iter().all(|other| other.name() != part.name()) {

@@ -12,7 +12,8 @@ pub mod limits;
 
 mod syntax;
 pub use syntax::{
-    action, cursor, diagnostic, document, encoding, expect, lex, parse, print, units,
+    action, cursor, diagnostic, document, encoding, expect, lex, parse, print, staging, thing,
+    units,
 };
 
 mod editing;

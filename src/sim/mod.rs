@@ -30,6 +30,7 @@ pub use description::demand::Demand;
 pub use description::need::Need;
 pub use machine::gauge::Jobs;
 pub use machine::gauge::Usage;
+pub(crate) use machine::stream;
 pub use machine::{core, meter, status, trace, truth};
 
 mod contract;

@@ -19,6 +19,22 @@ pub struct Card {
     pub lines: Vec<CardLine>,
     /// The id of the timer that matters in this state. No other timer is drawn.
     pub timer: Option<&'static str>,
+    /// Each topic with the index of its first line.
+    topics: Vec<(usize, &'static str)>,
+    /// Lines that are drawn only if an author asks for their topic.
+    pub(crate) extras: Vec<(&'static str, CardLine)>,
+    pub(crate) pins: Pins,
+}
+
+/// The parts of a card that stay at every size.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Pins {
+    /// The number of its first lines that stay.
+    pub lines: usize,
+    pub role: bool,
+    pub detail: bool,
+    /// True if the timer says in numbers how much of it is left.
+    pub timer: bool,
 }
 
 impl Card {
@@ -28,7 +44,59 @@ impl Card {
     /// Creates a card without lines.
     pub fn new(icon: Icon, role: impl Into<String>, tone: Tone) -> Card {
         let (role, detail) = (role.into(), String::new());
-        Card { icon, role, detail, tone, lines: Vec::new(), timer: None }
+        let (lines, topics, extras, pins) = Default::default();
+        Card { icon, role, detail, tone, lines, timer: None, topics, extras, pins }
+    }
+
+    /// Names the topic of the lines that follow, by which authors show, hide and mark them. It is one
+    /// of the protocol's `TOPICS`.
+    pub fn about(mut self, topic: &'static str) -> Card {
+        self.topics.push((self.lines.len(), topic));
+        self
+    }
+
+    /// Offers a line that is drawn only if an author asks for its topic.
+    pub fn on_request(mut self, topic: &'static str, line: CardLine) -> Card {
+        self.extras.push((topic, line));
+        self
+    }
+
+    /// Keeps the role, its detail and the lines so far at every size, unless an author chooses others.
+    pub fn essential(mut self) -> Card {
+        self.pins = Pins { lines: self.lines.len(), role: true, detail: true, timer: false };
+        self
+    }
+
+    /// The topic of a line; empty if it has none.
+    pub fn topic(&self, line: usize) -> &'static str {
+        self.topics.iter().rfind(|(first, _)| *first <= line).map_or("", |(_, topic)| topic)
+    }
+
+    /// The topics of all lines, with those that are drawn only on request.
+    pub fn topics(&self) -> impl Iterator<Item = &'static str> {
+        let own = (0..self.lines.len()).map(|line| self.topic(line));
+        own.chain(self.extras.iter().map(|(topic, _)| *topic))
+    }
+
+    /// Adds a line after the others.
+    pub(crate) fn push(&mut self, topic: &'static str, line: CardLine) {
+        self.topics.push((self.lines.len(), topic));
+        self.lines.push(line);
+    }
+
+    /// Adds a line before the others.
+    pub(crate) fn push_front(&mut self, topic: &'static str, line: CardLine) {
+        self.topics.iter_mut().for_each(|(first, _)| *first += 1);
+        self.topics.insert(0, (0, topic));
+        self.lines.insert(0, line);
+        self.pins.lines += usize::from(self.pins.lines > 0);
+    }
+
+    /// Removes all lines, and returns them with their topics.
+    pub(crate) fn take_lines(&mut self) -> Vec<(&'static str, CardLine)> {
+        let topics: Vec<&str> = (0..self.lines.len()).map(|line| self.topic(line)).collect();
+        self.topics.clear();
+        topics.into_iter().zip(std::mem::take(&mut self.lines)).collect()
     }
 
     /// Sets what follows the role.

@@ -5,6 +5,7 @@ use std::f64::consts::TAU;
 
 use super::card::CardSize;
 use super::cluster::{Cluster, Needs};
+use super::lines::Fit;
 use crate::draw::sides::members;
 use crate::draw::{Area, Point, between};
 use crate::types::NodeId;
@@ -21,6 +22,13 @@ const CLIENT: (f64, f64) = (112.0, 156.0);
 
 /// The worth of a card by its number of lines. All scores are in the same unit as distances.
 const LINES_WORTH: [f64; 4] = [0.0, 130.0, 152.0, 164.0];
+/// The worth of showing every pinned part, and for an author also of showing all their chips. Either
+/// is more than any room is worth.
+const PINS_WORTH: (f64, f64) = (800.0, 400.0);
+/// The widths that pinned cards may have as well: one, two and three of them fill a phone.
+const PINNED: [f64; 4] = [340.0, 280.0, 177.0, 115.0];
+/// The most lines that an author's pinned parts get by wrapping.
+const WRAPPED: usize = 3;
 /// The worth of the line of the clients' cards.
 const CLIENT_WORTH: f64 = 70.0;
 /// The worth of a card's full width.
@@ -67,7 +75,11 @@ pub fn arrange(cluster: &Cluster, area: Area, strict: bool) -> Option<([CardSize
     let small = servers.filter(|_| cluster.names.clients > 0).map(|(worth, size)| {
         (worth - CLIENT_WORTH, [size, CardSize::new(size.width.min(SMALL[3]), 0)])
     });
-    for (worth, sizes) in full.chain(small) {
+    // A pinned client may need a wider card than its servers have.
+    let wide = sizes(needs).into_iter().filter(|_| needs.insists && cluster.names.clients > 0);
+    let wide = wide.map(|(worth, size)| (worth - CLIENT_WORTH, [size, CardSize::new(CLIENT.1, 1)]));
+    for (worth, sizes) in full.chain(small).chain(wide) {
+        let worth = worth + fit_worth(cluster, sizes);
         if best.as_ref().is_some_and(|best| best.0 >= worth + room_worth(CLEARANCE.2)) {
             continue;
         }
@@ -78,6 +90,18 @@ pub fn arrange(cluster: &Cluster, area: Area, strict: bool) -> Option<([CardSize
         }
     }
     best.map(|(_, sizes, placement)| (sizes, placement))
+}
+
+/// The worth of what cards of some sizes show of their pinned parts.
+fn fit_worth(cluster: &Cluster, [server, client]: [CardSize; 2]) -> f64 {
+    let Cluster { needs, names, .. } = cluster;
+    let worth = |fit| match fit {
+        Fit::Missing => 0.0,
+        Fit::Whole if needs.insists => PINS_WORTH.0 + PINS_WORTH.1,
+        Fit::Cut | Fit::Whole => PINS_WORTH.0,
+    };
+    worth(needs.fit(server, &|node| !names.is_client(node)))
+        + worth(needs.fit(client, &|node| names.is_client(node)))
 }
 
 /// The width of a card that shows everything.
@@ -101,12 +125,13 @@ fn room_worth(clearance: f64) -> f64 {
 fn sizes(needs: &Needs) -> Vec<(f64, CardSize)> {
     let full = full_width(needs);
     let mut sizes = Vec::new();
-    let needed = needs.lines.max(1);
+    let needed = needs.lines.clamp(1, Card::LINES_MAX);
     let most = (needed + usize::from(needs.open)).min(Card::LINES_MAX);
     for lines in (0..=most).rev() {
         for width in [full].into_iter().chain(SMALL.into_iter().filter(|width| *width < full)) {
             // Values matter most, and a role can move below the name.
-            let share = (width / between(needs.values.max(needs.name), FULL.0, full)).min(1.0);
+            let least = if needs.insists { SMALL[2] } else { FULL.0 };
+            let share = (width / between(needs.values.max(needs.name), least, full)).min(1.0);
             let worth = LINES_WORTH[lines.min(needed)] + f64::from(lines > needed) * ZOOMS.1;
             let worth = worth + WIDTH_WORTH * share + SPARE_WORTH * width;
             let size = CardSize::new(width, lines);
@@ -125,7 +150,27 @@ fn sizes(needs: &Needs) -> Vec<(f64, CardSize)> {
             }
         }
     }
+    if needs.has_pins() {
+        sizes.extend(pinned_sizes(needs));
+    }
     sizes.push((0.0, CardSize::new(TAG, 0)));
+    sizes
+}
+
+/// Further sizes for cards with pinned parts. They are worth less than the usual ones that hold these.
+fn pinned_sizes(needs: &Needs) -> Vec<(f64, CardSize)> {
+    let widths = PINNED.into_iter().filter(|width| *width < needs.chips.max(FULL.0) + 60.0);
+    let widths = widths.chain([full_width(needs)]).chain(SMALL);
+    let most = needs.lines.max(1) + if needs.insists { WRAPPED } else { 0 };
+    let mut sizes = Vec::new();
+    for (width, lines) in widths.flat_map(|width| (1..=most).map(move |lines| (width, lines))) {
+        let surplus = lines.saturating_sub(needs.lines) as f64;
+        let worth =
+            LINES_WORTH[lines.min(needs.lines).clamp(1, Card::LINES_MAX)] - COSTS.0 * surplus;
+        let (worth, size) =
+            (worth + WIDTH_WORTH / 2.0 + SPARE_WORTH * width, CardSize::new(width, lines));
+        sizes.extend([(worth, size), (worth - COSTS.0, size.stacked(true))]);
+    }
     sizes
 }
 
@@ -264,7 +309,12 @@ impl Job<'_> {
         let forms = [(0.0, false), (0.5, false), (0.0, true), (0.5, true)];
         let mut all: Vec<Placement> =
             forms.into_iter().filter_map(|form| self.circle(nodes, area, form)).collect();
-        all.extend(self.grids(nodes, area, COSTS.1));
+        // The steps of a lesson keep one shape, even if another would have more room in some.
+        all.extend(self.grids(
+            nodes,
+            area,
+            COSTS.1 * if self.cluster.needs.insists { 2.0 } else { 1.0 },
+        ));
         all
     }
 
@@ -284,6 +334,14 @@ impl Job<'_> {
         let mut all = Vec::from_iter(self.lines(&wrapped(longest), area, false, 0.0));
         if !self.strict {
             all.extend(self.lines(&wrapped(longest), area, true, COSTS.0 / 2.0));
+        }
+        // Two tiers of one node each can share a line, which leaves height for the links below them.
+        if let [first, second, rest @ ..] = tiers
+            && self.cluster.needs.insists
+            && (first.len(), second.len()) == (1, 1)
+        {
+            let lines = [&[[&first[..], second].concat()], rest].concat();
+            all.extend(self.lines(&lines, area, false, COSTS.0 * 3.0));
         }
         let cost = if self.strict { LINES_WORTH[3] } else { COSTS.1 };
         let shorter = (2..longest.min(9)).map(wrapped);

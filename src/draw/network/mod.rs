@@ -13,15 +13,19 @@ pub mod cluster;
 mod icon;
 pub mod island;
 pub mod layout;
+pub(super) mod lines;
 pub mod link;
 pub mod logs;
 pub mod message;
+mod needs;
 pub mod node;
 pub mod partition;
 mod queue;
 pub mod quorum;
 pub mod roles;
 pub mod space;
+pub(crate) mod stream;
+mod timers;
 pub mod way;
 
 use std::rc::Rc;
@@ -33,9 +37,10 @@ pub use link::Link;
 pub use logs::Logs;
 pub use message::pill;
 pub use node::Node;
+pub use timers::timers;
 
+use super::Element;
 use super::scene::Scene;
-use super::{Area, Colour, Element};
 use crate::sim::info::LogWords;
 
 /// How long a lost message shows its cross, in microseconds.
@@ -43,13 +48,24 @@ const RECENT: u64 = 40_000;
 
 /// The whole network, from back to front. `words` are the protocol's for its log.
 pub fn elements(scene: &Scene, layout: &Layout, words: LogWords) -> Vec<Element> {
+    with_stream(scene, layout, words, Vec::new())
+}
+
+/// The same with a stream on its links.
+pub(super) fn with_stream(
+    scene: &Scene,
+    layout: &Layout,
+    words: LogWords,
+    stream: Vec<Element>,
+) -> Vec<Element> {
     let logs = Logs::new(scene, layout).map(Rc::new);
     let Annotations { under: mut out, over, space } = Annotations::new(scene, layout, words, 0.0);
     out.extend(Link::all(scene, layout).iter().flat_map(Link::elements));
+    out.extend(stream);
     out.extend(message::within(scene, layout, RECENT, space));
     for id in scene.names.all() {
         let node = Node::new(scene, id, layout, logs.as_ref());
-        let group = Element::group(layout.at(id)).class(node.class());
+        let group = Element::group(layout.at(id)).class(node.class()).of_node(id);
         out.push(Element { children: node.elements(), ..group });
     }
     out.extend(timers(scene, layout, scene.now as f64));
@@ -67,14 +83,4 @@ pub fn rows(scene: &Scene, layout: &Layout, logs: &Logs, words: LogWords) -> Vec
     }
     out.push(logs::head(layout, logs, words.place));
     out
-}
-
-/// The bars of the timers that cards show, at a time.
-pub fn timers(scene: &Scene, layout: &Layout, now: f64) -> Vec<Element> {
-    let bars = scene.nodes.iter().filter_map(|node| node::timer_bar(scene, layout, node, now));
-    let draw = |(bar, left, colour): (Area, f64, Colour)| {
-        let part = |width: f64| Element::area(Area { width, ..bar }).corner(bar.height / 2.0);
-        [part(bar.width).fill(Colour::Line), part(bar.width * left).fill(colour)]
-    };
-    bars.flat_map(draw).collect()
 }

@@ -6,13 +6,13 @@ use super::badge::middle;
 use super::card::{Condition, Face, role_in_full};
 use super::layout::Layout;
 use super::logs::{self, Logs};
-use crate::draw::client;
 use crate::draw::scale::SMALLEST;
 use crate::draw::scene::{Scene, SharedNode};
 use crate::draw::{Area, Colour, Element, Point, between, fixed, text};
+use crate::draw::{client, lights};
 use crate::sim::info::StagePart;
 use crate::sim::session::{NodeSnapshot, TimerSnapshot};
-use crate::types::NodeId;
+use crate::types::{NodeId, Time};
 use crate::view::{CardLine, Quorum, Tone};
 
 /// A node with everything that its picture depends on. Equal nodes look the same.
@@ -121,7 +121,7 @@ impl Node {
         let Some(size) = layout.card(node.id) else { return self.dot() };
         let mut out = self.face.elements(size);
         if let (Some(rows), Some(logs), Some(cells)) = (&layout.rows, &self.logs, node.log()) {
-            out.push(logs::row(node, cells, rows, logs, layout.at(node.id)));
+            out.push(logs::row(node, cells, rows, logs, layout.at(node.id)).of(lights::LOG));
         }
         for (place, (generation, name)) in self.counted.iter().enumerate() {
             let at = Point::new(
@@ -164,7 +164,7 @@ impl Node {
 }
 
 /// The timer that a node's card shows at a time: the area of the whole bar, the part of it that is
-/// left, and its colour.
+/// left, and its colour. Timers of one name have one scale, so a shorter one has a shorter bar.
 pub fn timer_bar(
     scene: &Scene,
     layout: &Layout,
@@ -175,7 +175,14 @@ pub fn timer_bar(
     let running = node.timers.iter().find(|timer| timer.name == id)?;
     let (_, left, colour) = timer(layout, node.id, 0, running, now);
     let (bar, at) = (layout.card(node.id)?.timer(), layout.at(node.id));
-    Some((Area { at: bar.at.moved(at.x, at.y), ..bar }, left, colour))
+    let length = |timer: &TimerSnapshot| timer.due_at.saturating_sub(timer.set_at).max(1);
+    let all =
+        || scene.nodes.iter().flat_map(|it| &it.timers).filter(|it| it.name == id).map(length);
+    let longest = all().fold(length(running), Time::max);
+    // Random timeouts share a round number, which does not change with each new one.
+    let unit = if all().all(|it| it == longest) { 1 } else { 10_u64.pow(longest.ilog10()) };
+    let width = bar.width * length(running) as f64 / longest.next_multiple_of(unit) as f64;
+    Some((Area { at: bar.at.moved(at.x, at.y), width, ..bar }, left, colour))
 }
 
 /// The shape of a node with its letter, or with a cross if it has crashed.

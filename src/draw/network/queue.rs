@@ -1,50 +1,44 @@
-//! A queue on a card: a dot for each job in a track, and their number.
+//! A queue on a card: a bar as long as the queue, and the number of its jobs.
+//!
+//! All queues have one scale, so that those of different cards and moments can be compared. The length
+//! grows with the square root of the number: 3 jobs can be seen, and 45 still differ from 150.
 
 use crate::draw::scale::SMALLEST;
 use crate::draw::{Area, Colour, Element, Point, text};
 
 /// The width in which a queue reads well.
 pub const WIDTH: f64 = 148.0;
+/// The number of jobs that fill the track.
+const FULL: f64 = 200.0;
+/// The least width of a job that is drawn apart from the others.
+const JOB: f64 = 4.0;
 
-/// The distance between dots, and their radius.
-const DOT: (f64, f64) = (8.0, 3.0);
-/// The height of the track.
-const TRACK: f64 = 14.0;
-/// The gap between the track and the words.
-const GAP: f64 = 5.0;
-
-/// Draws a queue. If not all jobs have room, the dots keep the share of the late ones.
+/// Draws a queue. The late jobs are the red end of its bar.
 pub fn elements(waiting: u32, late: u32, area: Area) -> Vec<Element> {
-    let width = |words: &str| text::width(words, SMALLEST, true);
-    // The room for the number stays while the queue changes its length.
-    let widest = waiting.max(88).to_string();
-    let (words, room) = match width(&format!("{widest} waiting")) {
-        room if room <= area.width * 0.65 => (format!("{waiting} waiting"), room),
-        _ => (waiting.to_string(), width(&widest)),
+    let late = late.min(waiting);
+    let track = area.inset([0.0, 2.0, 0.0, 2.0]);
+    let mut out = vec![Element::area(track).corner(3.0).stroke(Colour::Line, 1.0)];
+    let length = track.width * (f64::from(waiting) / FULL).min(1.0).sqrt();
+    let each = length / f64::from(waiting.max(1));
+    let gap = if each >= JOB { 1.0 } else { 0.0 };
+    let mut bar = |from: u32, to: u32| {
+        let colour = if from < waiting - late { Colour::Leading } else { Colour::Violated };
+        let (at, width) =
+            (track.at.moved(each * f64::from(from), 0.0), each * f64::from(to - from));
+        out.push(Element::rect(at, width - gap, track.height).fill(colour).opacity(0.35));
     };
-    let length = (area.width - room - GAP).max(0.0);
-    let middle = area.middle().y;
-    let track = Area::around(Point::new(area.at.x + length / 2.0, middle), length, TRACK);
-    let mut out = vec![Element::area(track).corner(TRACK / 2.0).fill(Colour::Line).opacity(0.5)];
-
-    let dots = waiting.min(((length - DOT.1) / DOT.0) as u32);
-    let late_dots = (dots * late).div_ceil(waiting.max(1));
-    for nth in 0..dots {
-        let at = Point::new(track.right() - DOT.1 / 2.0 - DOT.0 * (f64::from(nth) + 0.5), middle);
-        // A late job is square as well as red.
-        let (colour, corner) =
-            if nth < late_dots { (Colour::Violated, 0.0) } else { (Colour::Leading, DOT.1) };
-        out.push(
-            Element::area(Area::around(at, 2.0 * DOT.1, 2.0 * DOT.1)).corner(corner).fill(colour),
-        );
+    match each >= JOB {
+        true => (0..waiting).for_each(|job| bar(job, job + 1)),
+        false => {
+            let parts = [(0, waiting - late), (waiting - late, waiting)];
+            parts.into_iter().filter(|(from, to)| from < to).for_each(|(from, to)| bar(from, to));
+        }
     }
-
-    let at = Point::new(area.right(), middle + SMALLEST * 0.36);
-    let number = Element::text(at, SMALLEST, words).end();
-    out.push(match (late, waiting > dots) {
-        (0, false) => number.fill(Colour::Ink2),
-        (0, true) => number.bold().fill(Colour::Ink),
-        _ => number.bold().fill(Colour::Violated),
-    });
+    let forms = [format!("{waiting} waiting, {late} late"), format!("{waiting} waiting")];
+    let mut forms = forms.into_iter().skip(usize::from(late == 0));
+    let words = forms.find(|words| text::width(words, SMALLEST, true) + 6.0 <= track.width);
+    let at = Point::new(track.right() - 3.0, track.middle().y + SMALLEST * 0.36);
+    let number = Element::text(at, SMALLEST, words.unwrap_or_else(|| waiting.to_string())).end();
+    out.push(if waiting == 0 { number.fill(Colour::Ink2) } else { number.bold() });
     out
 }

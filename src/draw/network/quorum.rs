@@ -8,6 +8,7 @@ use super::logs::Logs;
 use super::space::{LABEL_SIZE as SIZE, Space};
 use crate::draw::scene::{Scene, SharedNode};
 use crate::draw::{Colour, Element, Point, text};
+use crate::scenario::thing::Part;
 use crate::view::{Cell, Quorum};
 
 /// The width of a ring.
@@ -69,7 +70,7 @@ pub(super) fn counts(scene: &Scene, places: &Places, space: &mut Space) -> Vec<E
         let count = wishes
             .chain([anywhere])
             .find_map(|(at, reach)| space.label(&words, true, at, reach))?;
-        Some(count.fill(colour(nth)).class("count"))
+        Some(count.fill(colour(nth)).class("count").of(Part::Quorum.word()).of_node(node.id))
     };
     gathered(scene).enumerate().filter_map(count).collect()
 }
@@ -135,7 +136,11 @@ pub fn notes(scene: &Scene, places: &Places, logs: &Logs) -> Vec<Element> {
             }
             continue;
         }
-        let mut note = Element::group(at).class("quorum").key(&node.name);
+        let mut note = Element::group(at)
+            .class("quorum")
+            .key(&node.name)
+            .of(Part::Quorum.word())
+            .of_node(node.id);
         let top = 4.5 - 8.0 * (lines.len() as f64 - 1.0);
         for (nth, line) in lines.into_iter().enumerate() {
             let at = Point::new(0.0, top + 16.0 * nth as f64);
@@ -169,7 +174,7 @@ fn foot(mut parts: Vec<String>, at: Point, room: f64) -> Option<Element> {
     }
     let fits = !line.is_empty() && text::width(&line, SIZE, false) <= room;
     let line = fits.then(|| Element::text(at, SIZE, line).class("quorum foot"));
-    line.map(|line| line.stroke(Colour::Paper, 4.0))
+    line.map(|line| line.stroke(Colour::Paper, 4.0).of(Part::Quorum.word()))
 }
 
 /// Whether an unsettled entry is in only one log.

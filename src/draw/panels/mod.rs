@@ -18,6 +18,7 @@ mod ring;
 mod table;
 mod tree;
 
+use super::incidents::Incident;
 use super::network::layout::Columns;
 use super::scale::SMALLEST;
 use super::{Area, Colour, Drawing, Element, Point, Subject, between, text};
@@ -33,12 +34,22 @@ const MARGIN: f64 = 2.0;
 /// Draws a panel, without its title, at most `width` wide and `height` high. An infinite height
 /// means no limit.
 pub fn panel(panel: &Panel, names: NodeNames, width: f64, height: f64) -> Drawing {
-    draw(panel, names, (width, height), false)
+    draw(panel, names, (width, height), false, &[])
 }
 
 /// Draws a panel in the middle of the page, where it is looked at from farther away.
 pub fn large(panel: &Panel, names: NodeNames, width: f64, height: f64) -> Drawing {
-    draw(panel, names, (width, height), true)
+    draw(panel, names, (width, height), true, &[])
+}
+
+/// The same with incidents, which a plot over time marks.
+pub(super) fn marked(
+    panel: &Panel,
+    names: NodeNames,
+    area: Area,
+    incidents: &[Incident],
+) -> Drawing {
+    draw(panel, names, (area.width, area.height), true, incidents)
 }
 
 /// Draws large numbers in a line, each as high as the line: as many as fit.
@@ -46,7 +57,13 @@ pub fn headline(counts: &[Count], names: NodeNames, width: f64, height: f64) -> 
     counts::line(counts, &Room { width, height, names, large: true })
 }
 
-fn draw(panel: &Panel, names: NodeNames, (width, height): (f64, f64), large: bool) -> Drawing {
+fn draw(
+    panel: &Panel,
+    names: NodeNames,
+    (width, height): (f64, f64),
+    large: bool,
+    incidents: &[Incident],
+) -> Drawing {
     let room = Room { width: width - MARGIN * 2.0, height: height - MARGIN * 2.0, names, large };
     let content = match panel {
         _ if panel.is_empty() => nothing(&room),
@@ -58,7 +75,9 @@ fn draw(panel: &Panel, names: NodeNames, (width, height): (f64, f64), large: boo
         Panel::Tree { nodes, .. } => tree::tree(nodes, &room),
         Panel::Matrix { columns, rows, .. } => matrix::matrix(columns, rows, &room),
         Panel::Graph { nodes, edges, verdict, .. } => graph::graph(nodes, edges, verdict, &room),
-        Panel::Plot { x, y, series, levels, .. } => plot::plot([x, y], series, levels, &room),
+        Panel::Plot { x, y, series, levels, .. } => {
+            plot::plot([x, y], series, levels, incidents, &room)
+        }
         Panel::Counts { counts, .. } => counts::counts(counts, &room),
     };
     let (width, height) = (content.width + MARGIN * 2.0, content.height + MARGIN * 2.0);

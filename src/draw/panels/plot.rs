@@ -4,14 +4,17 @@ use std::fmt::Write;
 
 use super::notes::Notes;
 use super::{Room, SMALLEST, covered};
+use crate::draw::incidents::Incident;
 use crate::draw::{Area, Colour, Drawing, Element, Point, between, text};
 use crate::order::SortShort;
-use crate::view::{Axis, Form, Level, Series, Tone};
+use crate::view::{Axis, Form, Level, Series, Tone, Unit};
 
 /// Up to this many bars show their numbers above them.
 const NUMBERED_MAX: usize = 12;
 /// Lines with up to this many points have marks.
 const MARKED_MAX: usize = 60;
+/// A plot is low below this height.
+const LOW: f64 = 200.0;
 
 /// The area that is plotted on, with the range of both axes.
 struct Field {
@@ -42,9 +45,19 @@ fn part(number: i64, (lo, hi): (i64, i64)) -> f64 {
 }
 
 /// Draws a plot.
-pub(super) fn plot(axes: [&Axis; 2], series: &[Series], levels: &[Level], room: &Room) -> Drawing {
+pub(super) fn plot(
+    axes: [&Axis; 2],
+    series: &[Series],
+    levels: &[Level],
+    incidents: &[Incident],
+    room: &Room,
+) -> Drawing {
     let [x, y] = axes;
-    let size = between(room.largest() - 1.0, SMALLEST, 14.0);
+    // A low plot over time needs no word for that axis, and less room above.
+    let is_timed = room.large && x.unit == Unit::Time && x.label == "time";
+    let is_low = is_timed && room.height < LOW;
+    let size = if is_low { SMALLEST } else { between(room.largest() - 1.0, SMALLEST, 14.0) };
+    let (above, below) = if is_low { (1.9, 1.5) } else { (2.8, 3.2) };
     let width_of = |text: &str| text::width(text, size, false);
     let points = || series.iter().flat_map(|series| &series.points);
     let along: Vec<i64> = points().map(|(x, _)| *x).collect();
@@ -56,7 +69,7 @@ pub(super) fn plot(axes: [&Axis; 2], series: &[Series], levels: &[Level], room: 
     let mut field = Field {
         left: left.min(room.width * 0.5),
         right: room.width - right.min(room.width * 0.25) - 8.0,
-        top: size * 2.8,
+        top: size * above,
         bottom: 0.0,
         x: ranges.0,
         y: ranges.1,
@@ -73,19 +86,21 @@ pub(super) fn plot(axes: [&Axis; 2], series: &[Series], levels: &[Level], room: 
         named && series.form == Form::Bars && series.points.len() < 2
     };
     let named = series.len() > 1 && series.iter().all(single);
-    let mut notes = Notes::new(size + 1.0, room);
+    let mut notes = Notes::new(if is_low { size } else { size + 1.0 }, room);
     if !named {
         for (place, series) in series.iter().enumerate() {
-            notes.explain(sample(series, place), &*series.label);
+            let last = series.points.last().filter(|_| is_timed && series.form == Form::Curve);
+            let now = last.map(|(_, it)| format!(": {}", y.unit.show(*it))).unwrap_or_default();
+            notes.explain(sample(series, place), format!("{}{now}", series.label));
         }
         notes.shorten((room.height * 0.4).min(room.width * 0.5));
     }
     // On a stage a plot may be as high as it is wide.
     let share = if room.large { 1.0 } else { 0.5 };
     let height = between(room.width * share, 150.0, 420.0).min(room.height - notes.height());
-    field.bottom = (height - size * 3.2).max(field.top + 20.0);
+    field.bottom = (height - size * below).max(field.top + 20.0);
 
-    let mut drawing = Drawing::new(room.width, field.bottom + size * 3.2, "");
+    let mut drawing = Drawing::new(room.width, field.bottom + size * below, "");
     lines(y, ticks, &field, size, &mut drawing);
     drawing.push(Element::text(Point::new(0.0, size), size, y.label).fill(Colour::Ink2));
     let names: Vec<(i64, String)> = match named {
@@ -104,7 +119,13 @@ pub(super) fn plot(axes: [&Axis; 2], series: &[Series], levels: &[Level], room: 
         }
     }
     let middle = Point::new((field.left + field.right) / 2.0, field.bottom + size * 2.8);
-    drawing.push(Element::text(middle, size, x.label).middle().fill(Colour::Ink2));
+    if !is_low {
+        drawing.push(Element::text(middle, size, x.label).middle().fill(Colour::Ink2));
+    }
+    if is_timed {
+        let free = if is_low { width_of(y.label) + 8.0 } else { field.left };
+        mark_incidents(incidents, &field, (size, free), &mut drawing);
+    }
 
     let bar = between(apart * 0.7, 1.0, 44.0);
     for (place, series) in series.iter().enumerate() {
@@ -117,6 +138,26 @@ pub(super) fn plot(axes: [&Axis; 2], series: &[Series], levels: &[Level], room: 
     thresholds(levels, &field, size, &mut drawing);
     notes.draw(&mut drawing);
     drawing
+}
+
+/// Draws a line at each incident, and its words above the plot if there is room to the right of `free`.
+fn mark_incidents(
+    all: &[Incident],
+    field: &Field,
+    (size, free): (f64, f64),
+    drawing: &mut Drawing,
+) {
+    let mut end = drawing.width;
+    for Incident { at, words } in all.iter().filter(|it| it.at as i64 >= field.x.0) {
+        let (x, width) = (field.x(*at as i64).min(field.right), text::width(words, size, false));
+        let line = Element::line(Point::new(x, field.top - 6.0), Point::new(x, field.bottom));
+        drawing.push(line.stroke(Colour::Ink3, 1.0).dashed(3.0, 3.0).label(&**words));
+        let left = (x - width / 2.0).max(free).min(end - width);
+        if left >= free && (left - 4.0..=left + width + 4.0).contains(&x) {
+            drawing.push(Element::text(Point::new(left, field.top - size * 0.9), size, &**words));
+            end = left - 8.0;
+        }
+    }
 }
 
 /// Draws a line for each number of the vertical axis, unless they are too close.

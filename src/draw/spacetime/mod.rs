@@ -12,9 +12,11 @@ mod frame;
 mod labels;
 mod lanes;
 mod messages;
+mod staged;
 mod words;
 
 pub use lanes::{LEAST_PITCH, Lanes, MARGIN};
+pub(crate) use staged::Staged;
 pub use words::{explain, intervention};
 
 use self::frame::Frame;
@@ -24,7 +26,9 @@ use crate::diagram::cone::{Focus, Relation};
 use crate::diagram::picture::Picture;
 use crate::diagram::trace::{InFlight, Trace};
 use crate::diagram::window::Window;
-use crate::sim::info::Info;
+use crate::scenario::staging::Staging;
+use crate::scenario::thing::Part;
+use crate::sim::info::{Info, StagePart};
 use crate::sim::trace::{Event, EventKind};
 use crate::types::{NodeNames, Time};
 
@@ -139,6 +143,29 @@ fn latest_stamped(trace: &mut dyn Trace, view: &View) -> Option<u64> {
 
 /// Draws a moment of a trace: all of it if it is short, or else the events around the position.
 pub fn spacetime(trace: &mut dyn Trace, view: &View, (width, height): (f64, f64)) -> Drawing {
+    let words = words::explain(trace, view);
+    with_words(trace, view, &words, (width, height))
+}
+
+/// The same under an author's directions. A diagram that the author has named has no legend.
+pub(super) fn staged(
+    trace: &mut dyn Trace,
+    staging: &Staging,
+    info: &'static Info,
+    view: &View,
+    size: (f64, f64),
+) -> Drawing {
+    let trace = &mut Staged { trace, staging, info };
+    let words = if staging.insists() { Vec::new() } else { words::explain(trace, view) };
+    with_words(trace, view, &words, size)
+}
+
+fn with_words(
+    trace: &mut dyn Trace,
+    view: &View,
+    words: &[String],
+    (width, height): (f64, f64),
+) -> Drawing {
     let hosts = trace.hosts();
     let down = height > width;
     let widths = hosts.iter().flat_map(|host| {
@@ -152,7 +179,6 @@ pub fn spacetime(trace: &mut dyn Trace, view: &View, (width, height): (f64, f64)
         true => 24.0,
         false => (widest + 20.0).min(width / 4.0),
     };
-    let words = words::explain(trace, view);
     let lines = words.iter().flat_map(|line| text::wrap(line, labels::SIZE, false, width - 24.0));
     let lines: Vec<String> = lines.collect();
     let foot = FOOT_LINE * lines.len() as f64 + 8.0;
@@ -191,7 +217,7 @@ pub fn spacetime(trace: &mut dyn Trace, view: &View, (width, height): (f64, f64)
             drawing.push(below(ROLE, host.role.to_string()).fill(Colour::Ink2));
         }
     }
-    let mut group = Element::group(corner);
+    let mut group = Element::group(corner).of(Part::Picture(StagePart::SpaceTime).word());
     for mut element in elements {
         if let Some(Subject::Step(number)) = element.subject {
             let stamps = trace.stamps(number);

@@ -1,8 +1,10 @@
 //! The stage: the pictures that show the idea of a protocol, composed in one area.
 
+mod named;
 pub mod still;
 
 use self::still::Still;
+use super::incidents::Incident;
 use super::network::Cluster;
 use super::network::layout::{Arrangement, Frame, Layout, Places, Plan};
 use super::notices::Notices;
@@ -10,9 +12,10 @@ use super::scene::Scene;
 use super::{Area, Colour, Drawing, Element, Point, between, faults, notices, panels};
 use crate::order::SortShort;
 use crate::scenario::Scenario;
+use crate::scenario::staging::Staging;
 use crate::sim::info::{LogWords, StagePart};
 use crate::sim::session::Session;
-use crate::types::NodeNames;
+use crate::types::{NodeId, NodeNames};
 use crate::view::Panel;
 
 /// The distance between two pictures.
@@ -79,6 +82,13 @@ fn parts(scenario: &Scenario, session: &dyn Session) -> Vec<StagePart> {
     scenario.entry.info.stage.iter().filter(exists).copied().collect()
 }
 
+impl Lane {
+    /// Returns the run with the pictures that an author has named.
+    pub(crate) fn staged(&self, staging: &Staging, names: NodeNames) -> Lane {
+        Lane { name: self.name.clone(), parts: staging.parts(&self.parts, NodeId(names.servers)) }
+    }
+}
+
 /// Returns the plan of the network that some pictures contain, if they do.
 pub fn plan(parts: &[StagePart]) -> Option<Plan> {
     parts.iter().find_map(|part| match part {
@@ -118,6 +128,12 @@ pub fn arrange(
     size: (f64, f64),
     scale: f64,
 ) -> Layout {
+    if cluster.needs.insists && parts.len() > 1 {
+        let has_network = plan(parts).is_some();
+        let foot = foot_area(cluster, cluster.troubled || !has_network, size);
+        let frame = |area, pictures| Frame { size, scale, area, pictures, foot };
+        return named::arrange(cluster, parts, arrangement, Area::new(size.0, foot.at.y), &frame);
+    }
     let divided = |faults: bool| {
         let foot = foot_area(cluster, faults, size);
         let (area, pictures) = divide(cluster.names, parts, Area::new(size.0, foot.at.y));
@@ -239,13 +255,29 @@ pub fn picture(
     layout: &Layout,
     area: Area,
 ) -> Element {
+    marked_picture(shown, part, names, layout, area, &[])
+}
+
+/// The same with incidents, which a plot over time marks.
+pub(crate) fn marked_picture(
+    shown: Option<&Panel>,
+    part: StagePart,
+    names: NodeNames,
+    layout: &Layout,
+    area: Area,
+    incidents: &[Incident],
+) -> Element {
     let group = Element::group(Point::default()).class("picture");
     let (Some(title), Some(shown)) = (part.panel(), shown) else { return group };
+    let group = group.of(title);
     if let Some(columns) = &layout.columns {
         let drawing = panels::under(shown, names, columns);
         return group.child(drawing.placed(columns.area.at));
     }
     let middle = layout.surrounds(area);
+    if layout.insists && !middle {
+        return Element { children: named::picture(shown, names, area, incidents), ..group };
+    }
     let is_counts = |part: &StagePart| matches!(part, StagePart::Counts(_));
     let numbers = is_counts(&part);
     // The first picture, and the one below large numbers, need no title.
@@ -266,7 +298,7 @@ pub fn picture(
             let counts = if leads { counts.get(..1).unwrap_or_default() } else { &counts[..] };
             panels::headline(counts, names, area.width, area.height)
         }
-        _ => panels::large(shown, names, area.width, area.height),
+        _ => panels::marked(shown, names, area, incidents),
     };
     let (x, y) = (area.width - drawing.width, area.height - drawing.height);
     let at = area.at.moved(x.max(0.0) / 2.0, y.max(0.0) * 0.4);

@@ -1,14 +1,17 @@
 //! Still pictures of a run, for files, posters and thumbnails.
 
 use crate::diagram::run::Recorded;
-use crate::draw::network::{self, Arrangement, Cluster, Needs};
+use crate::draw::lights::{highlight, light};
+use crate::draw::network::{self, Arrangement, Cluster, Needs, stream};
 use crate::draw::notices::{FAULTS, Notices};
 use crate::draw::scene::FullScene;
 use crate::draw::stage::{self, GAP, Lane};
 use crate::draw::{Area, Colour, Drawing, Element, Point, faults, scale, spacetime, text};
 use crate::scenario::FullScenario;
+use crate::scenario::staging::{Phrase, Staging};
 use crate::sim::info::StagePart;
 use crate::sim::session::Session;
+use crate::types::Time;
 use crate::view::writing;
 
 /// The height of the name of a run that stands beside another.
@@ -23,6 +26,7 @@ pub struct Still<'a> {
     lanes: &'a [Lane],
     /// The needs of the selected run, and of the one beside it.
     needs: [Needs; 2],
+    staging: Staging,
     /// True for the large type of a presentation.
     pub presenting: bool,
 }
@@ -30,19 +34,40 @@ pub struct Still<'a> {
 impl<'a> Still<'a> {
     /// Prepares the pictures of a run of a scenario.
     pub fn of(scenario: &FullScenario, session: &dyn Session, lanes: &'a [Lane]) -> Still<'a> {
-        Still { title: scenario.heading().to_string(), ..Still::new(session, "", lanes) }
+        Still::staged(scenario.heading(), session, lanes, scenario.staging_at(session.now()), None)
+    }
+
+    /// Prepares pictures under an author's directions. With `until`, they are of the time from the
+    /// present to then.
+    pub fn staged(
+        title: &str,
+        session: &dyn Session,
+        lanes: &'a [Lane],
+        staging: Staging,
+        until: Option<Time>,
+    ) -> Still<'a> {
+        let survey = |run| Needs::staged(run, &staging, until);
+        let needs = [survey(session), session.beside().map(survey).unwrap_or_default()];
+        Still { title: title.to_string(), lanes, needs, staging, presenting: false }
+    }
+
+    /// Follows the directions of a scenario to the present moment of its run.
+    pub fn follow(&mut self, scenario: &FullScenario, session: &dyn Session) {
+        let staging = scenario.staging_at(session.now());
+        if staging.orders != self.staging.orders {
+            self.needs = Still::of(scenario, session, self.lanes).needs;
+        }
+        self.staging = staging;
     }
 
     /// Prepares the pictures of a run without its scenario.
     pub fn new(session: &dyn Session, title: &'a str, lanes: &'a [Lane]) -> Still<'a> {
-        let needs =
-            [Needs::survey(session), session.beside().map(Needs::survey).unwrap_or_default()];
-        Still { title: title.to_string(), lanes, needs, presenting: false }
+        Still::staged(title, session, lanes, Staging::default(), None)
     }
 
     /// Returns the stage at the present moment, without anything around it.
     pub fn stage(&self, session: &mut dyn Session, size: (f64, f64)) -> Drawing {
-        self.magnified(size, |size| self.runs(session, size))
+        self.magnified(size, |size| self.runs(session, "", size))
     }
 
     /// Returns the stage as a figure for a page or a slide: with its title, the time and a caption.
@@ -53,23 +78,34 @@ impl<'a> Still<'a> {
     /// Returns a picture of that size that can be read at two thirds of it: the first picture of the
     /// selected run, without notices.
     pub fn thumbnail(&self, session: &mut dyn Session, size: (f64, f64)) -> Drawing {
-        let parts = self.lanes.get(session.lane()).map_or(&[][..], |lane| &lane.parts);
+        let parts = self.parts(session.lane(), session);
         let part =
             parts.iter().find(|part| !matches!(part, StagePart::Counts(_))).or(parts.first());
         let parts = [part.copied().unwrap_or(StagePart::Graph)];
         let size = (size.0 / THUMBNAIL, size.1 / THUMBNAIL);
-        self.run(session, &parts, None, size).scaled(THUMBNAIL)
+        self.run(session, &parts, None, "", size).scaled(THUMBNAIL)
     }
 
     fn magnified(&self, size: (f64, f64), draw: impl FnOnce((f64, f64)) -> Drawing) -> Drawing {
-        let by = scale::factor(size, self.presenting);
+        let factor = if self.staging.insists() { scale::named_factor } else { scale::factor };
+        let by = factor(size, self.presenting);
         draw((size.0 / by, size.1 / by)).scaled(by)
     }
 
-    fn runs(&self, session: &mut dyn Session, (width, height): (f64, f64)) -> Drawing {
+    fn parts(&self, lane: usize, session: &dyn Session) -> Vec<StagePart> {
+        let usual = Lane { name: String::new(), parts: vec![StagePart::Graph] };
+        self.lanes.get(lane).unwrap_or(&usual).staged(&self.staging, session.names()).parts
+    }
+
+    fn runs(
+        &self,
+        session: &mut dyn Session,
+        caption: &str,
+        (width, height): (f64, f64),
+    ) -> Drawing {
         if self.lanes.len() < 2 {
-            let parts = self.lanes.first().map_or(&[StagePart::Graph][..], |lane| &lane.parts);
-            return self.run(session, parts, Some(&self.needs[0]), (width, height));
+            let parts = self.parts(0, session);
+            return self.run(session, &parts, Some(&self.needs[0]), caption, (width, height));
         }
         let beside = width >= 560.0 || width > height * 1.2;
         let size = match beside {
@@ -84,11 +120,12 @@ impl<'a> Still<'a> {
                 true => Point::new((size.0 + GAP) * number as f64, 0.0),
                 false => Point::new(0.0, (size.1 + NAME + GAP) * number as f64),
             };
+            let parts = self.parts(number, session);
             let stage = match session.beside_mut() {
                 Some(other) if number != active => {
-                    self.run(other, &lane.parts, Some(&self.needs[1]), size)
+                    self.run(other, &parts, Some(&self.needs[1]), caption, size)
                 }
-                _ => self.run(session, &lane.parts, Some(&self.needs[0]), size),
+                _ => self.run(session, &parts, Some(&self.needs[0]), caption, size),
             };
             drawing.push(stage.placed(at.moved(0.0, NAME)).label(&*lane.name));
             drawing.elements.extend(lane_name(&lane.name, at, size.0 - 2.0 * GAP));
@@ -107,15 +144,16 @@ impl<'a> Still<'a> {
         session: &mut dyn Session,
         parts: &[StagePart],
         needs: Option<&Needs>,
+        caption: &str,
         size: (f64, f64),
     ) -> Drawing {
-        let scene = &FullScene::of(session, &self.title);
+        let scene = &FullScene::of(session, &self.title).staged(&self.staging, caption);
         let mut cluster = Cluster::new(scene, needs.unwrap_or(&self.needs[0]));
         if needs.is_none() {
             (cluster.needs.notices, cluster.troubled) = Default::default();
         }
         if parts.first() == Some(&StagePart::SpaceTime) {
-            return diagram(session, scene, size);
+            return self.lit(diagram(session, scene, &self.staging, size));
         }
         let label = format!("{}: {} nodes", scene.title, scene.nodes.len());
         let mut drawing = Drawing::new(size.0, size.1, label);
@@ -124,15 +162,29 @@ impl<'a> Still<'a> {
         let layout = stage::arrange(&cluster, parts, &arrangement, size, 1.0);
         for (part, area) in &layout.pictures {
             let panel = scene.part(*part).map(|panel| panel.retold(&scene.cast));
-            drawing.push(stage::picture(panel.as_ref(), *part, scene.names, &layout, *area));
+            drawing.push(stage::marked_picture(
+                panel.as_ref(),
+                *part,
+                scene.names,
+                &layout,
+                *area,
+                &scene.incidents,
+            ));
         }
         let has_network = layout.names.servers > 0;
         if has_network {
-            drawing.elements.extend(network::elements(scene, &layout, stage::log_words(parts)));
+            let (words, stream) =
+                (stage::log_words(parts), stream::elements(scene, &layout, scene.now as f64));
+            drawing.elements.extend(network::with_stream(scene, &layout, words, stream));
         }
         if needs.is_some() {
             drawing.elements.extend(stage::foot(scene, layout.foot, has_network));
         }
+        self.lit(drawing)
+    }
+
+    fn lit(&self, mut drawing: Drawing) -> Drawing {
+        light(&mut drawing.elements, None, &self.staging.phrases);
         drawing
     }
 
@@ -151,7 +203,7 @@ impl<'a> Still<'a> {
         let room = width - 3.0 * margin - text::width(&time, 14.0, false);
         let titles = two_lines(title, size, room);
         let head = 16.0 + 20.0 * titles.len().max(1) as f64;
-        let stage = self.runs(session, (width, height - head - foot));
+        let stage = self.runs(session, caption, (width, height - head - foot));
         let mut figure = Drawing::new(width, height, format!("{title}, at {time}"));
         figure.push(stage.placed(Point::new(0.0, head)));
         // Clips everything to the stage.
@@ -171,27 +223,40 @@ impl<'a> Still<'a> {
             );
             for (nth, line) in lines.into_iter().enumerate() {
                 let y = top + 10.0 + size * (1.0 + 1.35 * nth as f64);
-                figure.push(line_of(
-                    caption,
-                    line,
-                    Point::new(margin, y),
-                    size,
-                    width - 2.0 * margin,
-                ));
+                let at = Point::new(margin, y);
+                figure.elements.extend(marks(&line, at, size, &self.staging.phrases));
+                figure.push(line_of(caption, line, at, size, width - 2.0 * margin));
             }
         }
         figure
     }
 }
 
+/// The lights behind the marked words in a line of a caption that runs from left to right.
+fn marks(line: &str, at: Point, size: f64, phrases: &[Phrase]) -> Vec<Element> {
+    let mark = |phrase: &Phrase| {
+        let (before, _) =
+            line.split_once(&phrase.words).filter(|_| !writing::is_right_to_left(line))?;
+        let [x, width] = [before, &phrase.words].map(|words| text::width(words, size, false));
+        Some(highlight(Area { at: at.moved(x, -size * 0.8), width, height: size }))
+    };
+    phrases.iter().filter_map(mark).collect()
+}
+
 /// The space-time diagram, with the faults and the notices of its last moment below it.
-fn diagram(session: &mut dyn Session, scene: &FullScene, (width, height): (f64, f64)) -> Drawing {
+fn diagram(
+    session: &mut dyn Session,
+    scene: &FullScene,
+    staging: &Staging,
+    (width, height): (f64, f64),
+) -> Drawing {
     let line = if faults::all(scene).is_empty() { 0.0 } else { FAULTS };
     let foot = (Notices::of(scene).height(width) + line).min(height / 3.0);
     let (position, now) = (session.step_count(), Some(session.now()));
     let view = spacetime::View { position, now, ..spacetime::View::default() };
     let mut trace = Recorded { run: session, describe: spacetime::describe };
-    let mut drawing = spacetime::spacetime(&mut trace, &view, (width, height - foot));
+    let mut drawing =
+        spacetime::staged(&mut trace, staging, scene.info, &view, (width, height - foot));
     let area = Area { at: Point::new(0.0, height - foot), width, height: foot };
     drawing.elements.extend(stage::foot(scene, area, false));
     Drawing { height, ..drawing }

@@ -2,16 +2,19 @@
 
 use super::markup::inline;
 use super::{Entry, at, entries, unknown};
+use crate::lesson::direction::{Direction, Order};
 use crate::lesson::{
     Answers, Choice, Exercise, Failure, Prediction, Step, Suggestion, Task, WrongAttempt,
 };
 use crate::protocols::Family;
 use crate::scenario::action::VERBS;
+use crate::scenario::lex::lex;
 use crate::scenario::units::read_time;
 use crate::types::Time;
 
-const STAGE_KEYS: &[&str] = &["at", "play to", "fact"];
-const PREDICT_KEYS: &[&str] = &["question", "run to", "choice", "why not", "server", "why", "fact"];
+const STAGE_KEYS: &[&str] = &["at", "play to", "show", "hide", "fact"];
+const PREDICT_KEYS: &[&str] =
+    &["question", "run to", "choice", "why not", "server", "hide", "why", "fact"];
 const EXERCISE_KEYS: &[&str] = &[
     "goal",
     "done when",
@@ -24,6 +27,7 @@ const EXERCISE_KEYS: &[&str] = &[
     "wrong",
     "hint",
     "solution",
+    "hide",
     "why",
     "fact",
 ];
@@ -39,7 +43,7 @@ pub fn count_checks(block: &str) -> usize {
 
 /// Adds what a block says to its step. `line` is the first line of the block's text.
 pub fn read_block(
-    step: &mut Step,
+    (step, direction): (&mut Step, &mut Direction),
     kind: &str,
     block: &str,
     line: usize,
@@ -47,9 +51,9 @@ pub fn read_block(
 ) -> Result<(), String> {
     let entries = entries(block, line)?;
     match kind {
-        "stage" => read_stage(step, entries)?,
-        "predict" => step.task = Task::Predict(read_prediction(entries, line, family)?),
-        "exercise" => step.task = Task::Exercise(read_exercise(entries, family)?),
+        "stage" => read_stage(step, direction, entries)?,
+        "predict" => step.task = Task::Predict(read_prediction(entries, line, family, direction)?),
+        "exercise" => step.task = Task::Exercise(read_exercise(entries, family, direction)?),
         _ => {
             let buttons = entries.into_iter().map(|(line, key, value)| match key {
                 "try" => button(line, value),
@@ -61,11 +65,16 @@ pub fn read_block(
     Ok(())
 }
 
-fn read_stage(step: &mut Step, entries: Vec<Entry<'_>>) -> Result<(), String> {
+fn read_stage(
+    step: &mut Step,
+    direction: &mut Direction,
+    entries: Vec<Entry<'_>>,
+) -> Result<(), String> {
     for (line, key, value) in entries {
         match key {
             "at" => step.at = time(line, value)?,
             "play to" => step.play_to = Some(time(line, value)?),
+            "show" | "hide" => direction.orders.extend(orders(line, value, key == "show")?),
             "fact" => step.facts.push(value.to_string()),
             _ => return Err(at(line, &unknown(key, STAGE_KEYS))),
         }
@@ -77,12 +86,13 @@ fn read_prediction(
     entries: Vec<Entry<'_>>,
     first: usize,
     family: Family,
+    direction: &mut Direction,
 ) -> Result<Prediction, String> {
     let (mut question, mut why, mut until) = (String::new(), String::new(), None);
     let (mut choices, mut server, mut facts) = (Vec::new(), None, Vec::new());
     for (line, key, value) in entries {
         match key {
-            "question" => question = inline(value, family),
+            "question" => question = inline(value, family, Some(&mut direction.marks)),
             "run to" => until = Some(time(line, value)?),
             "choice" => {
                 let (text, when) = parts(line, value)?;
@@ -91,10 +101,11 @@ fn read_prediction(
             "why not" => {
                 let choice =
                     choices.last_mut().ok_or_else(|| at(line, "`why not` follows a `choice`"))?;
-                choice.why_not = inline(value, family);
+                choice.why_not = inline(value, family, None);
             }
             "server" => server = Some(value.to_string()),
-            "why" => why = inline(value, family),
+            "hide" => direction.withheld.extend(orders(line, value, false)?),
+            "why" => why = inline(value, family, Some(&mut direction.proofs)),
             "fact" => facts.push(value.to_string()),
             _ => return Err(at(line, &unknown(key, PREDICT_KEYS))),
         }
@@ -109,7 +120,11 @@ fn read_prediction(
     Ok(Prediction { question, until, answers, why, facts })
 }
 
-fn read_exercise(entries: Vec<Entry<'_>>, family: Family) -> Result<Exercise, String> {
+fn read_exercise(
+    entries: Vec<Entry<'_>>,
+    family: Family,
+    direction: &mut Direction,
+) -> Result<Exercise, String> {
     let mut exercise = Exercise::default();
     // The buttons come first, because other lines name them.
     for &(line, _, value) in entries.iter().filter(|(_, key, _)| *key == "try") {
@@ -118,7 +133,7 @@ fn read_exercise(entries: Vec<Entry<'_>>, family: Family) -> Result<Exercise, St
 
     for (line, key, value) in entries {
         match key {
-            "goal" => exercise.goal = inline(value, family),
+            "goal" => exercise.goal = inline(value, family, Some(&mut direction.marks)),
             "done when" => exercise.done_when = value.to_string(),
             "and" => exercise.also.push(value.to_string()),
             "fails when" => {
@@ -142,16 +157,34 @@ fn read_exercise(entries: Vec<Entry<'_>>, family: Family) -> Result<Exercise, St
             "wrong" => {
                 let (moves, why) = parts(line, value)?;
                 let moves = labels(line, &moves, &exercise.actions)?;
-                exercise.wrong.push(WrongAttempt { moves, why: inline(&why, family) });
+                exercise.wrong.push(WrongAttempt { moves, why: inline(&why, family, None) });
             }
-            "hint" => exercise.hints.push(inline(value, family)),
+            "hint" => exercise.hints.push(inline(value, family, None)),
             "solution" => exercise.solution.push(value.to_string()),
-            "why" => exercise.why = inline(value, family),
+            "hide" => direction.withheld.extend(orders(line, value, false)?),
+            "why" => exercise.why = inline(value, family, Some(&mut direction.proofs)),
             "fact" => exercise.facts.push(value.to_string()),
             _ => return Err(at(line, &unknown(key, EXERCISE_KEYS))),
         }
     }
     Ok(exercise)
+}
+
+/// Reads the words after `show` or `hide`.
+fn orders(line: usize, value: &str, shown: bool) -> Result<Vec<Order>, String> {
+    let lexed = lex(value);
+    if let Some(fault) = lexed.fault {
+        return Err(at(line, fault.message));
+    }
+    let words = lexed.tokens.iter().map(|token| Order {
+        shown,
+        word: token.text.trim_end_matches(',').to_string(),
+        is_title: token.quoted,
+    });
+    match words.filter(|order| !order.word.is_empty()).collect::<Vec<_>>() {
+        orders if (1..=PARTS_MAX).contains(&orders.len()) => Ok(orders),
+        _ => Err(at(line, &format!("expected 1 to {PARTS_MAX} things of the stage, such as `n1`"))),
+    }
 }
 
 fn time(line: usize, value: &str) -> Result<Time, String> {

@@ -7,16 +7,44 @@ use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd, TextMergeStream,
 
 use crate::lesson::definitions::explain;
 use crate::protocols::Family;
+use crate::scenario::staging::{Marking, SEE};
 
 const SCHEMES: [&str; 3] = ["http", "https", "mailto"];
 
 const LINK: &str = r#"<a target="_blank" rel="noopener noreferrer" href="#;
 
-/// Returns the HTML of a text, with the glossary's terms explained.
-pub fn html<'a>(events: impl Iterator<Item = Event<'a>>, family: Family) -> String {
-    // For each open link, whether it has kept its target.
+/// What has become of a link.
+#[derive(Clone, Copy, PartialEq)]
+enum Link {
+    Kept,
+    Dropped,
+    /// It marks a thing of the picture.
+    Mark,
+}
+
+/// Returns the HTML of a text, with the glossary's terms explained. Its marks are added to `marks`, and
+/// numbered by their place there; without that list they are plain text.
+pub fn html<'a>(
+    events: impl Iterator<Item = Event<'a>>,
+    family: Family,
+    mut marks: Option<&mut Vec<Marking>>,
+) -> String {
     let mut links = Vec::new();
     let safe = events.filter_map(|event| match event {
+        Event::Text(ref text) | Event::Code(ref text) if links.contains(&Link::Mark) => {
+            marks.as_mut()?.last_mut()?.words.push_str(text);
+            Some(event)
+        }
+        Event::Start(Tag::Link { dest_url, title, .. })
+            if dest_url.starts_with(SEE) && marks.is_some() && links.is_empty() =>
+        {
+            let marks = marks.as_mut()?;
+            let (things, text) = (dest_url[SEE.len()..].to_string(), title.to_string());
+            let tag = format!(r#"<mark data-phrase="{}" tabindex="-1">"#, marks.len());
+            marks.push(Marking { words: String::new(), things, text });
+            links.push(Link::Mark);
+            Some(Event::InlineHtml(tag.into()))
+        }
         Event::Html(text) | Event::InlineHtml(text) => Some(Event::Text(text)),
         Event::Start(Tag::HtmlBlock) => Some(Event::Start(Tag::Paragraph)),
         Event::End(TagEnd::HtmlBlock) => Some(Event::End(TagEnd::Paragraph)),
@@ -28,13 +56,15 @@ pub fn html<'a>(events: impl Iterator<Item = Event<'a>>, family: Family) -> Stri
             Tag::Link { link_type, dest_url, title, id }
             | Tag::Image { link_type, dest_url, title, id },
         ) => {
-            let is_kept = is_page(&dest_url) && !links.contains(&true);
-            links.push(is_kept);
+            let is_kept = is_page(&dest_url) && !links.contains(&Link::Kept);
+            links.push(if is_kept { Link::Kept } else { Link::Dropped });
             is_kept.then_some(Event::Start(Tag::Link { link_type, dest_url, title, id }))
         }
-        Event::End(TagEnd::Link | TagEnd::Image) => {
-            links.pop()?.then_some(Event::End(TagEnd::Link))
-        }
+        Event::End(TagEnd::Link | TagEnd::Image) => match links.pop()? {
+            Link::Kept => Some(Event::End(TagEnd::Link)),
+            Link::Dropped => None,
+            Link::Mark => Some(Event::InlineHtml("</mark>".into())),
+        },
         event => Some(event),
     });
     let mut out = String::new();
@@ -44,8 +74,8 @@ pub fn html<'a>(events: impl Iterator<Item = Event<'a>>, family: Family) -> Stri
 }
 
 /// One line of Markdown as HTML, without the paragraph around it.
-pub fn inline(text: &str, family: Family) -> String {
-    let out = html(Parser::new(text), family);
+pub fn inline(text: &str, family: Family, marks: Option<&mut Vec<Marking>>) -> String {
+    let out = html(Parser::new(text), family, marks);
     let out = out.trim();
     out.strip_prefix("<p>").and_then(|rest| rest.strip_suffix("</p>")).unwrap_or(out).to_string()
 }
@@ -77,7 +107,7 @@ mod tests {
             ("[*a*](#/g/b&t=1:2)", "<a href=\"#/g/b&amp;t=1:2\"><em>a</em></a>"),
         ] {
             assert_eq!(
-                inline(source, Family::Consensus),
+                inline(source, Family::Consensus, None),
                 html.replace("<a href=", LINK),
                 "{source}"
             );

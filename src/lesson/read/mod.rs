@@ -13,6 +13,7 @@ mod markup;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
 use self::blocks::{count_checks, read_block};
+use super::direction::Direction;
 use super::problem::{Problem, refusal};
 use super::{FullLesson, Lesson, Next, Step, Task};
 use crate::protocols::{self, Family};
@@ -30,6 +31,8 @@ pub const LINES_MAX: usize = 2_000;
 
 /// The maximum number of conditions and wrong attempts in one step. It limits the work of a review.
 const CHECKS_MAX: usize = 60;
+/// The same for the things of its picture that a step names.
+const THINGS_MAX: usize = 60;
 
 /// Returns true if a text is meant as a lesson, even one with errors. Other Markdown is not.
 pub fn is_lesson(text: &str) -> bool {
@@ -73,6 +76,7 @@ pub fn read_full(id: &str, text: &str) -> Result<FullLesson, String> {
         Some((line, None)) => return Err(at(*line, "`about` needs the id of a protocol")),
         None => return Err(at(1, "the front matter has no `about`")),
     };
+    let (steps, directions) = read_steps(body, first, family, &mut advice)?.into_iter().unzip();
     let mut lesson = Lesson {
         id: id.to_string(),
         title: String::new(),
@@ -83,7 +87,7 @@ pub fn read_full(id: &str, text: &str) -> Result<FullLesson, String> {
         description: String::new(),
         search: Vec::new(),
         next: None,
-        steps: read_steps(body, first, family, &mut advice)?,
+        steps,
     };
     for (line, key, value) in head {
         match key {
@@ -113,7 +117,7 @@ pub fn read_full(id: &str, text: &str) -> Result<FullLesson, String> {
         None if lesson.steps.is_empty() => {
             Err(at(first, "a lesson needs a step: a heading `## …`"))
         }
-        None => Ok(FullLesson { lesson, advice }),
+        None => Ok(FullLesson { lesson, advice, directions }),
     }
 }
 
@@ -177,12 +181,12 @@ fn read_steps(
     first: usize,
     family: Family,
     advice: &mut Vec<Problem>,
-) -> Result<Vec<Step>, String> {
+) -> Result<Vec<(Step, Direction)>, String> {
     let ends: Vec<usize> = body.match_indices('\n').map(|(offset, _)| offset).collect();
     let line_of = |offset: usize| first + ends.partition_point(|end| *end < offset);
     let mut scenario = (0, String::new());
-    let mut steps: Vec<Step> = Vec::new();
-    let mut draft: Option<Step> = None;
+    let mut steps = Vec::new();
+    let mut draft: Option<(Step, Direction)> = None;
     let (mut begin, mut checks) = (0, 0);
     let mut text: Vec<Event<'_>> = Vec::new();
     let mut events = Parser::new_ext(body, Options::empty()).into_offset_iter();
@@ -204,7 +208,7 @@ fn read_steps(
                         _ => {}
                     }
                 }
-                draft = Some(Step {
+                let step = Step {
                     title,
                     html: String::new(),
                     scenario: String::new(),
@@ -214,7 +218,8 @@ fn read_steps(
                     facts: Vec::new(),
                     scenario_line: 0,
                     line: line_of(range.start),
-                });
+                };
+                draft = Some((step, Direction::default()));
             }
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(kind)))
                 if KINDS.contains(&&*kind) =>
@@ -240,7 +245,7 @@ fn read_steps(
                     continue;
                 }
                 let draft = draft.as_mut();
-                let draft =
+                let (draft, direction) =
                     draft.ok_or_else(|| at(line, "expected a step heading first: `## …`"))?;
                 checks += count_checks(&block);
                 if checks > CHECKS_MAX {
@@ -254,7 +259,7 @@ fn read_steps(
                                    begin another step with `## …`";
                     advice.push(Problem::advice(line - 1, message));
                 }
-                read_block(draft, &kind, &block, line, family)?;
+                read_block((draft, direction), &kind, &block, line, family)?;
             }
             event if draft.is_some() => text.push(event),
             _ => {}
@@ -276,15 +281,23 @@ fn end_of(step: &Step) -> Time {
 
 /// Adds a finished step, and returns the time of the run after it.
 fn finish(
-    steps: &mut Vec<Step>,
-    draft: Option<Step>,
+    steps: &mut Vec<(Step, Direction)>,
+    draft: Option<(Step, Direction)>,
     text: &mut Vec<Event<'_>>,
     (scenario_line, scenario): &(usize, String),
     family: Family,
 ) -> Result<Option<Time>, String> {
-    let Some(mut step) = draft else { return Ok(None) };
+    let Some((mut step, mut direction)) = draft else { return Ok(None) };
     let line = step.line;
-    step.html = markup::html(text.drain(..), family);
+    step.html = markup::html(text.drain(..), family, Some(&mut direction.marks));
+    let Direction { orders, withheld, marks, proofs } = &direction;
+    let marked = marks.iter().chain(proofs).map(|mark| mark.things.split(',').count());
+    if orders.len() + withheld.len() + marked.sum::<usize>() > THINGS_MAX {
+        return Err(at(
+            line,
+            &format!("a step shows, hides and marks at most {THINGS_MAX} things"),
+        ));
+    }
     if scenario.is_empty() {
         return Err(at(line, "there is no ```scenario block before the end of this step"));
     }
@@ -293,7 +306,7 @@ fn finish(
         return Err(at(line, "the run cannot play to a time before it begins"));
     }
     let end = end_of(&step);
-    steps.push(step);
+    steps.push((step, direction));
     Ok(Some(end))
 }
 

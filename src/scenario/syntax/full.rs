@@ -3,10 +3,12 @@
 use std::ops::Deref;
 
 use super::document::Document;
+use super::staging::{Cue, Staging};
 use super::unsupported::Unsupported;
 use crate::scenario::Scenario;
 use crate::sim::pair::Pair;
 use crate::sim::session::{Session, Watch};
+use crate::types::Time;
 
 /// A [`Scenario`] with everything else that its text gives.
 ///
@@ -23,13 +25,15 @@ pub struct FullScenario {
     /// The revision that its link was made with, if it is not the current one. The run may then
     /// differ from the one that was shared.
     pub link_revision: Option<u32>,
+    /// The author's directions for the picture, in the order of their lines.
+    pub(in crate::scenario) cues: Vec<Cue>,
 }
 
 impl FullScenario {
     /// Returns the part that a [`Scenario`] holds, unless that part would give another run.
     pub fn into_released(self) -> Result<Scenario, Unsupported> {
         // Without `..`: a field that changes the run must give an error here whenever it is used.
-        let FullScenario { scenario, document: _, library: _, link_revision: _ } = self;
+        let FullScenario { scenario, document: _, library: _, link_revision: _, cues: _ } = self;
         Ok(scenario)
     }
 
@@ -59,6 +63,12 @@ impl FullScenario {
 
     pub(in crate::scenario) fn lane(&self, lane: usize) -> Result<&Scenario, String> {
         self.lanes().nth(lane).ok_or_else(|| "the scenario has no such run".to_string())
+    }
+
+    /// The author's directions for the picture at a time.
+    pub fn staging_at(&self, time: Time) -> Staging {
+        let current = self.cues.iter().filter(|cue| cue.during.contains(&time));
+        current.fold(Staging::default(), |all, cue| all.then(&cue.staging))
     }
 
     /// The title or, if the text has none, that of the protocol.

@@ -14,6 +14,8 @@ mod naming;
 pub mod parse;
 pub mod print;
 pub(super) mod spelling;
+pub mod staging;
+pub mod thing;
 pub(super) mod token;
 pub mod units;
 pub(super) mod unsupported;

@@ -43,7 +43,7 @@ pub fn panels(meter: &Meter, now: Time) -> [Panel; 3] {
         curve("half within", Tone::Leading, &samples, |it| Some(it.latency?.0)),
     ];
     [
-        plot(THROUGHPUT, Axis::from("requests", Unit::Number, 0, 1), throughput(meter, &samples)),
+        plot(THROUGHPUT, Axis::from(THROUGHPUT, Unit::Number, 0, 1), throughput(meter, &samples)),
         plot(LATENCY, Axis::from("latency", Unit::Time, 0, MILLISECOND as i64), latency),
         outcome(meter),
     ]

@@ -141,6 +141,11 @@ pub trait Session {
         Some(self.message(name)?.kind.to_string())
     }
 
+    /// Returns true for a message in flight that the protocol calls background, such as a heartbeat.
+    fn is_background(&self, _name: MessageName) -> bool {
+        false
+    }
+
     /// The protocol's algorithm in plain steps.
     fn rules(&self) -> &'static [RuleGroup] {
         &[]

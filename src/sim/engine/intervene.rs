@@ -14,6 +14,7 @@ use crate::sim::description::load::{
 };
 use crate::sim::description::roles::Role;
 use crate::sim::machine::network::ActiveRule;
+use crate::sim::machine::stream::Flow;
 use crate::sim::machine::truth::Truth;
 use crate::sim::machine::world::Record;
 use crate::types::{NodeId, Span, Time};
@@ -290,6 +291,7 @@ fn set_load(Cluster { world, engine }: &mut Cluster, load: &Load) {
     traffic.longest_patience = traffic.longest_patience.max(traffic.patience);
     traffic.ends_requests = engine.entrance().is_some() && !engine.has_timeouts();
     traffic.next_at = traffic.arrivals.change(*load, now);
+    world.core.stream = Flow::at_rate(world.core.stream.take(), load.rate);
     world.expect_user();
 }
 

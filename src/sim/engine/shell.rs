@@ -144,6 +144,9 @@ pub trait Engine: Any {
     /// What the message in a slot says on the stage; `None` if the slot is empty.
     fn packet_words(&self, slot: u32, names: NodeNames) -> Option<String>;
 
+    /// See [`Protocol::is_background`].
+    fn is_background(&self, slot: u32) -> bool;
+
     /// See [`Protocol::RULES`].
     fn rules(&self) -> &'static [RuleGroup];
 
@@ -548,6 +551,11 @@ impl<P: Protocol> Engine for Shell<P> {
             Packet::Message(msg) => Some(self.protocol.message_words(msg, names)),
             Packet::Request(..) | Packet::Reply(..) => Some(self.packet_view(slot, names)?.summary),
         }
+    }
+
+    fn is_background(&self, slot: u32) -> bool {
+        let packet = self.packets.get(u64::from(slot));
+        matches!(packet, Some(Some(Packet::Message(msg))) if self.protocol.is_background(msg))
     }
 
     fn rules(&self) -> &'static [RuleGroup] {

@@ -12,6 +12,7 @@ pub(super) mod network;
 pub(super) mod queue;
 pub(super) mod repeats;
 pub mod status;
+pub(crate) mod stream;
 pub mod trace;
 pub mod truth;
 pub(super) mod users;

@@ -3,6 +3,7 @@
 use super::core::Core;
 use super::gauge::{Gauge, Usage};
 use super::meter::{Meter, Metric, SLICE, Sample};
+use super::stream::Sampled;
 use super::world::{Traffic, World};
 use crate::sim::description::load::Slowdown;
 use crate::types::{NodeId, SECOND, Time};
@@ -61,6 +62,11 @@ impl<'a> Truth<'a> {
     /// The rate at which requests arrive, in requests a second.
     pub fn rate(self) -> u32 {
         self.traffic.map_or(0, |traffic| traffic.arrivals.rate())
+    }
+
+    /// A sample of the messages that were sent lately under load, the oldest first.
+    pub(crate) fn stream(self) -> impl Iterator<Item = &'a Sampled> {
+        self.core.stream.iter().flat_map(move |stream| stream.recent(self.now()))
     }
 
     /// The measurements, if the protocol has an entrance or the run has had load.

@@ -285,6 +285,10 @@ impl Session for Pair {
         self.here().message_words(name)
     }
 
+    fn is_background(&self, name: MessageName) -> bool {
+        self.here().is_background(name)
+    }
+
     fn cast(&self) -> Cast {
         self.here().cast()
     }

@@ -606,6 +606,10 @@ impl Session for Run {
         self.live.engine.packet_words(self.slot_of(name)?, self.names())
     }
 
+    fn is_background(&self, name: MessageName) -> bool {
+        self.slot_of(name).is_some_and(|slot| self.live.engine.is_background(slot))
+    }
+
     fn cast(&self) -> Cast {
         let names = self.names();
         let mut cast = Cast::new(names, |node| {

@@ -230,6 +230,8 @@ pub struct Places {
     pub(super) arcs: f64,
     /// The pairs of nodes whose path is not straight, and how far it bends.
     bends: Vec<((NodeId, NodeId), f64)>,
+    /// True if an author has named the pictures.
+    pub(in crate::draw) insists: bool,
 }
 
 /// Below this width a network is laid out for a phone.
@@ -265,6 +267,7 @@ impl Places {
             shape: cluster.shape.clone(),
             arcs: 0.0,
             bends: Vec::new(),
+            insists: cluster.needs.insists,
         }
     }
 

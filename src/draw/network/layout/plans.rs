@@ -118,8 +118,12 @@ impl Places {
         let row = |place: usize| top + pitch * (place as f64 + 0.5);
 
         let width = between(needs.name, if narrow { 104.0 } else { 124.0 }, area.width * 0.3);
-        let size = CardSize::new(width, 0).stacked(true);
-        let size = CardSize { stacked: size.height() + 2.0 <= pitch, ..size };
+        let stacked = CardSize::new(width, 0).stacked(true).height() + 2.0 <= pitch;
+        // Below the name, a role has the name's room too.
+        let detail = needs.detail - if stacked { needs.name - 16.0 } else { 0.0 };
+        let is_kept = needs.pins_detail() && detail <= area.width * 0.42;
+        let width = if is_kept { width.max(detail.ceil()) } else { width };
+        let size = CardSize::new(width, 0).stacked(stacked);
         let aside = names.clients > 0 && !narrow;
         let apart = if aside { room / f64::from(names.clients) } else { pitch };
         let client = CardSize::new(if aside { 112.0 } else { width }, 1);
@@ -129,7 +133,9 @@ impl Places {
         self.cards = Some([size, client]);
 
         let clients = if aside { MARGIN + client.width } else { 0.0 };
-        self.arcs = between((area.width - clients) * 0.25, 60.0, 190.0);
+        // Beside rows that an author has asked for, the logs matter more than the messages.
+        let share = if needs.insists && narrow { 0.1 } else { 0.25 };
+        self.arcs = between((area.width - clients) * share, 60.0, 190.0);
         let x = area.at.x + clients + self.arcs + width / 2.0;
         let mut order: Vec<NodeId> = names.servers().collect();
         for (node, _, y) in moved.iter().filter(|(node, ..)| node.0 < names.servers) {

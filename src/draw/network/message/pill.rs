@@ -23,6 +23,8 @@ const WIDEST: f64 = 190.0;
 const LEASH: (f64, f64) = (48.0, 72.0);
 /// The side of the square that is kept free for the head of an arrow.
 const ARROWHEAD: f64 = 9.0;
+/// The opacity of a message in the background.
+const RECEDED: f64 = 0.4;
 
 /// The look of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -66,6 +68,8 @@ pub struct Pill<'a> {
     part: f64,
     /// The rows of its words and their area, if there is room for them.
     words: Option<(Vec<String>, Area)>,
+    /// True if it has nothing to say, and stays in the background.
+    recedes: bool,
 }
 
 impl<'a> Pill<'a> {
@@ -79,7 +83,7 @@ impl<'a> Pill<'a> {
     ) -> Pill<'a> {
         let way = places.way(flight.name.from, flight.to);
         let part = message::progress(places, scene, flight, now, waiting);
-        Pill { flight, look: Look::of(flight, scene), way, part, words: None }
+        Pill { flight, look: Look::of(flight, scene), way, part, words: None, recedes: false }
     }
 
     /// The place of the message on its path.
@@ -106,6 +110,7 @@ impl<'a> Pill<'a> {
     /// Gives the message its words, in one row or in a few, if there is room near it. With `insist`,
     /// they may stand anywhere.
     pub fn say(&mut self, words: &str, space: &mut Space, insist: bool) {
+        self.recedes = words.is_empty();
         let whole = text::width(words, SMALLEST, true);
         let leash = if insist { (f64::MAX, f64::MAX) } else { LEASH };
         let attempt = |room: f64| {
@@ -123,6 +128,9 @@ impl<'a> Pill<'a> {
 
     /// The line behind the message and the arrow ahead of it, and its dot if the pill is elsewhere.
     pub fn trail(&self, reach: f64) -> Element {
+        if self.recedes {
+            return self.look.dot(self.at(), reach * 0.6).opacity(RECEDED);
+        }
         let ([behind, ahead], colour) = (way::split(&self.way, self.part), self.look.colour);
         let mut trail = Element::group(Point::default())
             .child(Element::path(way::path(&behind)).stroke(colour, 1.75))
@@ -147,7 +155,7 @@ impl<'a> Pill<'a> {
         let ink = if self.look.reply { self.look.colour } else { Colour::Paper };
         let rows = Element::rows(rows, area.middle(), (SMALLEST, ROW), true);
         pill.children.extend(rows.into_iter().map(|row| row.fill(ink)));
-        Some(pill)
+        Some(pill.of_message(self.flight.kind, self.flight.name.from))
     }
 }
 

@@ -26,7 +26,8 @@ pub(super) fn card(raft: &Raft, state: &State, names: NodeNames) -> Card {
     if !state.is_leader() && raft.may_campaign(state) {
         card = card.timer(Timer::Election.id());
     }
-    card = with_voters(with_log(with_waiting(card, state, names), state), raft, state, names);
+    card = with_log(with_waiting(card.about("waiting"), state, names), state).essential();
+    card = with_voters(card.about("voters"), raft, state, names);
     card.lines.truncate(Card::LINES_MAX);
     card
 }
@@ -47,9 +48,10 @@ pub(super) fn role(raft: &Raft, state: &State) -> (&'static str, char, Tone) {
 fn with_log(mut card: Card, state: &State) -> Card {
     let (start, last) = (state.log.snapshot_index(), state.log.last_index());
     if start > 0 {
-        card = card.value(Chip::new(format!("snapshot 1–{start}"), Tone::Settled));
+        card =
+            card.about("snapshot").value(Chip::new(format!("snapshot 1–{start}"), Tone::Settled));
     }
-    with_tail(card, last - start, &|place| {
+    with_tail(card.about("log"), last - start, &|place| {
         let command = state.log.get(start + place).map(|entry| entry.short());
         (command.unwrap_or_default(), state.knows_committed(start + place))
     })
@@ -87,7 +89,7 @@ pub(super) fn add_lease(card: &mut Card, end: Time, clock: Time) {
         left => (format!("lease {left} ms"), Tone::Leading),
     };
     card.lines.truncate(Card::LINES_MAX - 1);
-    card.lines.insert(0, CardLine::Text(text, tone));
+    card.push_front("lease", CardLine::Text(text, tone));
 }
 
 /// Points out that several servers believe that they lead.
@@ -124,5 +126,17 @@ pub(super) fn words(msg: &Msg) -> String {
         Msg::PreVoteReply { granted: true, .. } => "I would".to_string(),
         Msg::PreVoteReply { .. } => "I would not".to_string(),
         Msg::TimeoutNow { .. } => "take over now".to_string(),
+    }
+}
+
+/// Returns true for a heartbeat, and for its plain answer.
+pub(super) fn is_background(msg: &Msg) -> bool {
+    match msg {
+        Msg::AppendEntries(request) => request.entries.is_none(),
+        Msg::AppendEntriesReply(reply) => matches!(
+            reply.outcome,
+            AppendOutcome::Success { match_index } if match_index <= reply.prev_log_index
+        ),
+        _ => false,
     }
 }

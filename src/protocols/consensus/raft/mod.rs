@@ -182,6 +182,7 @@ impl Protocol for Raft {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["lease", "waiting", "snapshot", "log", "voters"];
     const TAKES_USERS: bool = true;
     const RATES: &'static [u32] = crate::sim::load::HIGH_RATES;
     const ALARMS: &'static [&'static str] =
@@ -343,6 +344,10 @@ impl Protocol for Raft {
 
     fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
         card::words(msg)
+    }
+
+    fn is_background(&self, msg: &Msg) -> bool {
+        card::is_background(msg)
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {

@@ -16,6 +16,8 @@ pub const KEYWORDS: &[&str] = &[
     "network",
     "clients",
     "stage",
+    "show",
+    "hide",
     "poster",
     "flaw",
     "given",

@@ -30,7 +30,7 @@ use crate::sim::basics::rng::Rng;
 use crate::sim::description::action::Action;
 use crate::sim::description::command::{self, Command, FreshCommand, TextField};
 use crate::sim::description::demand::Demand;
-use crate::sim::description::info::{Faults, Info, Knob, Params};
+use crate::sim::description::info::{Faults, Info, Knob, Params, StagePart};
 use crate::sim::description::load::{Arrival, USUAL_SIZE};
 use crate::sim::description::need::Need;
 use crate::sim::description::roles::FormerRole;
@@ -191,6 +191,10 @@ pub trait Protocol: Clone + 'static {
     const RULES: &'static [RuleGroup] = &[];
     /// The two or three parameters whose effect teaches most.
     const KNOBS: &'static [Knob] = &[];
+    /// The topics of the lines on its cards; see [`Card::about`].
+    const TOPICS: &'static [&'static str] = &[];
+    /// The pictures that authors may ask for besides those of `Info::stage`.
+    const PICTURES: &'static [StagePart] = &[];
     /// The stops of the slider for the load, in requests a second and in rising order.
     const RATES: &'static [u32] = &[0, 1, 2, 5, 10, 20, 50, 100];
     /// False if the entrance never gives up a request. Its user then does, after the load's patience.
@@ -205,6 +209,13 @@ pub trait Protocol: Clone + 'static {
     /// What a message says on the stage, in up to four words or so: `vote for me? term 2`.
     fn message_words(&self, msg: &Self::Msg, names: NodeNames) -> String {
         self.message_view(msg, names).kind.to_string()
+    }
+
+    /// Returns true for a message that is sent all the time and brings no news, such as a heartbeat or
+    /// an empty poll. The stage draws it faintly, unless it is the subject.
+    fn is_background(&self, msg: &Self::Msg) -> bool {
+        let _ = msg;
+        false
     }
 
     /// The name of a server or client that has a job of its own: `Coordinator`. Sentences about the

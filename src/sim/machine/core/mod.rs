@@ -16,6 +16,7 @@ use super::clock::Clock;
 use super::keyed::KeyedTimers;
 use super::network::{LossReason, Network};
 use super::queue::{Due, Entry, MAX_SLOTS, Queue};
+use super::stream::Flow;
 use crate::sim::basics::rng::{Rng, Stream};
 use crate::sim::description::load::{Slowdown, USUAL_SIZE};
 use crate::sim::description::setup::LinkConditions;
@@ -73,6 +74,8 @@ pub struct Core {
     pub by_hand: Vec<(NodeId, TimerTag, Time)>,
     /// The servers with service times of their own, which `slow` stretches: a bit for each.
     pub(in crate::sim) own_work: u64,
+    /// What pictures show of the messages under load.
+    pub(in crate::sim) stream: Option<Box<Flow>>,
     limits: Option<Box<Limits>>,
     /// The order of the queue's entry for the next arrival.
     arrival: Option<u64>,
@@ -232,6 +235,7 @@ impl Core {
             losses: VecDeque::new(),
             by_hand: Vec::new(),
             own_work: 0,
+            stream: None,
             limits: None,
             arrival: None,
             manual,
@@ -430,6 +434,9 @@ impl Core {
                 slot,
                 copy: None,
             };
+        }
+        if let Some(stream) = &mut self.stream {
+            stream.note(self.now, (from, to), kind, self.network.link(from, to).sent);
         }
         let twin = copy_due_at.map(|due_at| {
             let name = MessageName { copy: 2, ..name };

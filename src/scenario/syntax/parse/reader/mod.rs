@@ -4,6 +4,7 @@ mod finish;
 mod protocol;
 mod script;
 mod settings;
+mod staging;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -44,10 +45,12 @@ pub(super) fn read(
             scenario.beside = Some(Box::new(beside));
         }
     }
+    let cues = scenario.as_ref().map(|it| staging::cues(reader.written, it, &mut diagnostics));
     diagnostics.sort_short_by_key(|fault| (fault.line, fault.column));
     diagnostics.truncate(MAX_DIAGNOSTICS);
     let scenario = scenario.filter(|_| diagnostics.is_empty()).ok_or(diagnostics)?;
-    Ok(FullScenario { scenario, document: Document::default(), library: None, link_revision: None })
+    let (document, cues) = (Document::default(), cues.unwrap_or_default());
+    Ok(FullScenario { scenario, document, library: None, link_revision: None, cues })
 }
 
 /// Parses the same lines again for the second protocol. Adds the errors that only this protocol
@@ -110,6 +113,7 @@ struct Reader {
     last_at: Time,
     says: Vec<(u32, Say)>,
     stage: Vec<StagePart>,
+    written: Vec<staging::Written>,
     poster: Option<(u32, Time)>,
     expects: Vec<Expect>,
     until: Option<(u32, Time)>,
@@ -197,6 +201,7 @@ impl Reader {
             "until" => self.until(cursor),
             "poster" => self.poster(cursor),
             "say" => self.say(cursor),
+            "show" | "hide" => self.direct(cursor, word == "show"),
             "clock" if clock_off(cursor) => self.clock_off(cursor),
             "flaw" | "stage" => match entry {
                 Some(entry) if word == "flaw" => self.flaw(cursor, entry.info),

@@ -66,7 +66,7 @@ impl Reader {
     pub(super) fn say(&mut self, cursor: &mut Cursor<'_>) -> Read<()> {
         cursor.take();
         let at = cursor.time()?;
-        let text = cursor.text("the caption in quotes")?.text.to_string();
+        let text = self.caption(cursor, at)?;
         if self.says.len() >= MAX_REMARKS {
             return Err(too_many(cursor, "`say` lines", MAX_REMARKS));
         }

@@ -1,0 +1,230 @@
+//! Finds an author's things in a drawing, and lights those that a text has marked.
+//!
+//! Drawings tag their elements with the word of a thing and with its node. So the page, the files and
+//! the review of lessons all look at what is really drawn.
+
+use super::{Area, Colour, Element, Point, Shape};
+use crate::scenario::staging::Phrase;
+use crate::scenario::thing::{Part, Thing};
+use crate::sim::info::StagePart;
+use crate::types::NodeId;
+
+/// The attribute that holds the word of a thing.
+const OF: &str = "data-of";
+/// The attribute that holds the number of a node.
+const NODE: &str = "data-node";
+/// The attribute of a message.
+const MESSAGE: &str = "data-message";
+/// The class of a light.
+const LIT: &str = "lit";
+/// A light that is higher than this is an outline.
+const FILLED_MAX: f64 = 56.0;
+
+impl Element {
+    /// Says which thing the element is, by [`Part::word`].
+    pub(crate) fn of(self, word: &str) -> Element {
+        self.attribute(OF, word)
+    }
+
+    /// Says which node the element belongs to.
+    pub(crate) fn of_node(self, node: NodeId) -> Element {
+        self.attribute(NODE, node.0)
+    }
+
+    /// Says that the element is a message of a kind.
+    pub(crate) fn of_message(self, kind: &str, from: NodeId) -> Element {
+        self.of(kind).of_node(from).attribute(MESSAGE, "")
+    }
+
+    fn tag(&self, name: &str) -> Option<&str> {
+        self.attributes.iter().find(|(known, _)| *known == name).map(|(_, value)| &**value)
+    }
+}
+
+/// A text or a rectangle of a drawing.
+#[derive(Clone, Copy)]
+pub(crate) struct Leaf<'a> {
+    pub area: Area,
+    /// Its words and their size.
+    pub text: Option<(&'a str, f64)>,
+    /// True if it hides what is behind it.
+    pub is_opaque: bool,
+    /// The number of its element, in the order of drawing.
+    number: usize,
+    scope: Scope<'a>,
+}
+
+/// What a part of a drawing belongs to.
+#[derive(Clone, Copy, Default)]
+struct Scope<'a> {
+    origin: Point,
+    node: Option<NodeId>,
+    word: &'a str,
+    is_message: bool,
+    /// The numbers of the tagged element around it, and of its parent.
+    owner: usize,
+    parent: usize,
+}
+
+/// The leaves of a drawing, from back to front.
+pub(crate) struct Leaves<'a>(pub Vec<Leaf<'a>>);
+
+impl<'a> Leaves<'a> {
+    /// Collects the leaves of elements, which may belong to a node.
+    pub fn of(elements: &'a [Element], node: Option<NodeId>) -> Leaves<'a> {
+        let (mut leaves, mut count) = (Leaves(Vec::new()), 0);
+        for element in elements {
+            leaves.collect(element, Scope { node, ..Scope::default() }, &mut count);
+        }
+        leaves
+    }
+
+    fn collect(&mut self, element: &'a Element, mut scope: Scope<'a>, count: &mut usize) {
+        *count += 1;
+        if let Some(word) = element.tag(OF) {
+            (scope.word, scope.owner) = (word, *count);
+        }
+        scope.node = element.tag(NODE).and_then(|it| it.parse().ok()).map(NodeId).or(scope.node);
+        scope.is_message |= element.tag(MESSAGE).is_some();
+        let number = *count;
+        let mut add =
+            |area, text, is_opaque| self.0.push(Leaf { area, text, is_opaque, number, scope });
+        match &element.shape {
+            Shape::Group(at) => {
+                let inner =
+                    Scope { origin: scope.origin.moved(at.x, at.y), parent: *count, ..scope };
+                element.children.iter().for_each(|child| self.collect(child, inner, count));
+            }
+            Shape::Text { text, size, .. } => {
+                element.visit_texts(scope.origin, &mut |_, area| {
+                    add(area, Some((text, *size)), false)
+                });
+            }
+            Shape::Rect { .. } if element.class == LIT => {}
+            Shape::Rect { at, width, height, .. } => {
+                let area =
+                    Area { at: scope.origin.moved(at.x, at.y), width: *width, height: *height };
+                add(area, None, element.fill.is_some() && element.opacity > 0.9);
+            }
+            Shape::Path(_) | Shape::Circle { .. } => {}
+        }
+    }
+
+    /// The leaves of a node, without its messages.
+    pub fn of_node(&self, node: NodeId) -> impl Iterator<Item = &Leaf<'a>> {
+        self.0.iter().filter(move |leaf| leaf.scope.node == Some(node) && !leaf.scope.is_message)
+    }
+
+    /// Returns each place at which a thing is drawn, as the indices of its leaves.
+    pub fn find(&self, thing: &Thing) -> Vec<Vec<usize>> {
+        let is_inside = |Scope { node, word, is_message, .. }: Scope<'_>| {
+            let is_part = match thing.part {
+                Part::Whole if !thing.text.is_empty() => !is_message || thing.node.is_none(),
+                Part::Messages(None) => is_message,
+                // The logs beside rows are the nodes' own.
+                Part::Picture(StagePart::Rows(_)) => word == LOG || word == Part::Whole.word(),
+                Part::Picture(StagePart::Graph) => word == Part::Whole.word(),
+                part => word == part.word(),
+            };
+            is_part && (thing.node.is_none() || thing.node == node)
+        };
+        let inside: Vec<usize> =
+            (0..self.0.len()).filter(|it| is_inside(self.0[*it].scope)).collect();
+        let scope = |index: &usize| self.0[*index].scope;
+        if thing.text.is_empty() {
+            return inside
+                .chunk_by(|a, b| scope(a).owner == scope(b).owner)
+                .map(Vec::from)
+                .collect();
+        }
+        let texts: Vec<usize> =
+            inside.into_iter().filter(|it| self.0[*it].text.is_some()).collect();
+        let paragraphs = texts.chunk_by(|a, b| scope(a).parent == scope(b).parent);
+        paragraphs.flat_map(|rows| self.saying(rows, &thing.text)).collect()
+    }
+
+    /// Returns each run of rows that says some whole words. A line may have been wrapped.
+    fn saying(&self, rows: &[usize], words: &str) -> Vec<Vec<usize>> {
+        let (mut joined, mut spans) = (String::new(), Vec::new());
+        for &row in rows {
+            let start = joined.len();
+            joined += &self.0[row].text.unwrap_or_default().0.to_lowercase();
+            spans.push((row, start..joined.len()));
+            joined.push(' ');
+        }
+        let words = words.to_lowercase();
+        let found = joined.match_indices(&words).map(|(at, _)| at..at + words.len());
+        let whole = found.filter(|at| {
+            !joined[..at.start].ends_with(char::is_alphanumeric)
+                && !joined[at.end..].starts_with(char::is_alphanumeric)
+        });
+        let rows_of = |at: std::ops::Range<usize>| {
+            let met = spans.iter().filter(|(_, span)| span.start < at.end && at.start < span.end);
+            met.map(|(row, _)| *row).collect()
+        };
+        whole.map(rows_of).collect()
+    }
+
+    /// The area around some leaves.
+    fn around(&self, leaves: &[usize]) -> Option<Area> {
+        leaves.iter().map(|index| self.0[*index].area).reduce(|all, area| {
+            let at = Point::new(all.at.x.min(area.at.x), all.at.y.min(area.at.y));
+            let (right, bottom) = (all.right().max(area.right()), all.bottom().max(area.bottom()));
+            Area { at, width: right - at.x, height: bottom - at.y }
+        })
+    }
+}
+
+/// The word with which the log beside a row is tagged.
+pub(super) const LOG: &str = "log";
+
+/// Lights what some phrases mark in elements, which may belong to a node: with a highlighter behind a
+/// few words, and otherwise with an outline. Each light has the number of its phrase.
+pub(crate) fn light(elements: &mut Vec<Element>, node: Option<NodeId>, phrases: &[Phrase]) {
+    if phrases.is_empty() {
+        return;
+    }
+    let leaves = Leaves::of(elements, node);
+    // Each light stands just behind the first leaf of its thing.
+    let mut lights: Vec<(usize, Element)> = Vec::new();
+    for (number, phrase) in phrases.iter().enumerate() {
+        for place in phrase.things.iter().flat_map(|thing| leaves.find(thing)) {
+            let (Some(area), Some(first)) = (leaves.around(&place), place.first()) else {
+                continue;
+            };
+            let Leaf { scope, text, .. } = leaves.0[*first];
+            let is_solid = scope.word == Part::Whole.word() || scope.is_message;
+            let area = match leaves.0.get(first.wrapping_sub(1)) {
+                // Words on a pill light the whole pill.
+                Some(pill) if is_solid && text.is_some() && pill.is_opaque => pill.area,
+                _ => area,
+            };
+            let area = Area { at: area.at.moved(-scope.origin.x, -scope.origin.y), ..area };
+            let light = match is_solid || area.height > FILLED_MAX {
+                true => Element::area(area.grown(3.0)).corner(11.0).stroke(LIGHT, 4.0),
+                false => highlight(area),
+            };
+            lights
+                .push((leaves.0[*first].number, light.class(LIT).attribute("data-phrase", number)));
+        }
+    }
+    insert(elements, &lights, &mut 0);
+}
+
+/// Puts each light before the element of its number.
+fn insert(elements: &mut Vec<Element>, lights: &[(usize, Element)], count: &mut usize) {
+    for mut element in std::mem::take(elements) {
+        *count += 1;
+        elements.extend(lights.iter().filter(|it| it.0 == *count).map(|it| it.1.clone()));
+        insert(&mut element.children, lights, count);
+        elements.push(element);
+    }
+}
+
+/// The stroke of a highlighter over an area.
+pub(super) fn highlight(area: Area) -> Element {
+    Element::area(area.grown(2.5)).corner(6.0).fill(LIGHT).opacity(0.4)
+}
+
+/// The colour of a highlighter, which is the same in every theme.
+const LIGHT: Colour = Colour::Gen4;

@@ -1,0 +1,40 @@
+//! The timers of cards: a bar for each and, if it is pinned, the time that is left.
+
+use super::layout::Layout;
+use super::node::timer_bar;
+use crate::draw::scale::SMALLEST;
+use crate::draw::scene::{Scene, SharedNode};
+use crate::draw::{Area, Colour, Element, Point};
+use crate::scenario::thing::Part;
+use crate::types::{MILLISECOND, Time};
+
+/// The height of a pinned bar.
+const THICK: f64 = 5.0;
+
+/// The bars of the timers that cards show, at a time.
+pub fn timers(scene: &Scene, layout: &Layout, now: f64) -> Vec<Element> {
+    let draw = |node: &SharedNode| {
+        let (bar, left, colour) = timer_bar(scene, layout, node, now)?;
+        let (card, size) = (&scene.board.cards[node.id.index()], layout.card(node.id)?);
+        let is_pinned = card.pins.timer && size.lines > 0;
+        let bar = if is_pinned { bar.inset([0.0, bar.height - THICK, 0.0, 0.0]) } else { bar };
+        let part = |width: f64| Element::area(Area { width, ..bar }).corner(bar.height / 2.0);
+        let bars = vec![part(bar.width).fill(Colour::Line), part(bar.width * left).fill(colour)];
+        if !is_pinned {
+            return Some(bars);
+        }
+        let due = node.timers.iter().find(|timer| Some(timer.name) == card.timer)?.due_at;
+        let words = time_left(due.saturating_sub(now as Time));
+        let words = Element::text(bar.at.moved(0.0, -4.0), SMALLEST * size.zoom, words).bold();
+        let group = Element::group(Point::default()).of(Part::Timer.word()).of_node(node.id);
+        Some(vec![Element { children: bars, ..group }.child(words)])
+    };
+    scene.nodes.iter().filter_map(draw).flatten().collect()
+}
+
+fn time_left(us: Time) -> String {
+    match us.div_ceil(MILLISECOND) {
+        ms @ ..1_000 => format!("{ms} ms left"),
+        ms => format!("{}.{} s left", ms / 1_000, ms % 1_000 / 100),
+    }
+}

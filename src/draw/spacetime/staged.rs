@@ -1,0 +1,76 @@
+//! A trace without the clocks that an author has hidden.
+
+use crate::diagram::trace::{Entry, Host, InFlight, Reading, Trace};
+use crate::scenario::staging::Staging;
+use crate::scenario::thing::Part;
+use crate::sim::info::Info;
+use crate::sim::status::Condition;
+
+/// The trace of a run of a protocol, under an author's directions.
+pub(crate) struct Staged<'a> {
+    pub trace: &'a mut dyn Trace,
+    pub staging: &'a Staging,
+    pub info: &'static Info,
+}
+
+impl Trace for Staged<'_> {
+    fn stamps(&mut self, number: u64) -> Vec<Reading> {
+        let mut stamps = self.trace.stamps(number);
+        let hidden =
+            self.info.clocks.iter().filter(|it| self.staging.hides(None, Part::Topic(it.id)));
+        hidden.for_each(|clock| stamps.retain(|stamp| stamp.clock != clock.title));
+        // Complete stamps colour the past of the latest event. Without a legend, the text has to say so.
+        if !self.staging.wants(None, Part::Past).unwrap_or(!self.staging.insists()) {
+            stamps.iter_mut().for_each(|stamp| stamp.complete = false);
+        }
+        stamps
+    }
+
+    fn hosts(&self) -> Vec<Host> {
+        self.trace.hosts()
+    }
+
+    fn count(&self) -> u64 {
+        self.trace.count()
+    }
+
+    fn timed(&self) -> bool {
+        self.trace.timed()
+    }
+
+    fn entry(&mut self, number: u64) -> Option<Entry> {
+        self.trace.entry(number)
+    }
+
+    fn describe(&mut self, number: u64) -> [String; 2] {
+        self.trace.describe(number)
+    }
+
+    fn captions(&mut self, number: u64) -> Vec<String> {
+        self.trace.captions(number)
+    }
+
+    fn says(&mut self, number: u64) -> String {
+        self.trace.says(number)
+    }
+
+    fn readings(&mut self, number: u64) -> Vec<Reading> {
+        self.trace.readings(number)
+    }
+
+    fn conditions(&mut self, number: u64) -> Box<[Condition]> {
+        self.trace.conditions(number)
+    }
+
+    fn cut(&mut self, number: u64) -> Option<u64> {
+        self.trace.cut(number)
+    }
+
+    fn authorities(&mut self, number: u64) -> Vec<u32> {
+        self.trace.authorities(number)
+    }
+
+    fn in_flight(&mut self) -> Vec<InFlight> {
+        self.trace.in_flight()
+    }
+}

@@ -1,0 +1,124 @@
+//! Follows an author's directions: takes what is hidden out of a scene, and pins what must be seen to
+//! its cards. Drawings then know nothing of directions.
+
+use std::rc::Rc;
+
+use super::scene::{FullScene, SharedNode};
+use crate::order::SortShort;
+use crate::scenario::staging::Staging;
+use crate::scenario::thing::{Part, Thing};
+use crate::sim::session::{Flight, NodeSnapshot};
+use crate::types::{NodeId, NodeNames};
+use crate::view::{Card, CardLine, Cast, Field, Pins, Tone};
+
+impl FullScene {
+    /// Returns the scene as the stage shows it. Background messages lose their words, unless the author
+    /// shows them or the `caption` speaks of them.
+    pub fn staged(&self, staging: &Staging, caption: &str) -> FullScene {
+        let mut staged = self.clone();
+        staged.stage_messages(staging, caption);
+        if staging.orders.is_empty() {
+            return staged;
+        }
+        let scene = &mut staged.scene;
+        let board = Rc::make_mut(&mut scene.board);
+        for (card, node) in board.cards.iter_mut().zip(&self.nodes) {
+            staging.card(card, node.id, (self.names, &self.cast), &|| node.view.fields.clone());
+        }
+        board.remark.take_if(|_| staging.hides(None, Part::Remark));
+        if staging.hides(None, Part::Violation) {
+            scene.verdicts = Rc::default();
+        }
+        let is_hidden = |node: &&mut SharedNode| {
+            !node.view.quorums.is_empty() && staging.hides(Some(node.id), Part::Quorum)
+        };
+        for node in scene.nodes.iter_mut().filter(is_hidden) {
+            Rc::<NodeSnapshot>::make_mut(&mut node.0).view.quorums.clear();
+        }
+        staged
+    }
+
+    fn stage_messages(&mut self, staging: &Staging, caption: &str) {
+        let wants = |it: &Flight| staging.wants(Some(it.name.from), Part::Messages(Some(it.kind)));
+        let is_seen = |flight: &Flight| wants(flight) != Some(false);
+        let told = |(flight, words): (&Flight, &str)| {
+            let is_subject = || {
+                let first = words.split([' ', ',', ':']).next().unwrap_or_default();
+                wants(flight) == Some(true) || caption.to_lowercase().contains(first)
+            };
+            let recedes = self.background.contains(&flight.name) && !is_subject();
+            if recedes { String::new() } else { words.to_string() }
+        };
+        let words = self.worded().filter(|(flight, _)| is_seen(flight)).map(told).collect();
+        let scene = &mut self.scene;
+        scene.words = Rc::new(words);
+        if staging.orders.iter().any(|(shown, it)| !shown && matches!(it.part, Part::Messages(_))) {
+            // A crowd stays without words, however many of it are hidden.
+            Rc::make_mut(&mut scene.flights).retain(is_seen);
+            Rc::make_mut(&mut scene.words).resize(scene.flights.len(), String::new());
+            Rc::make_mut(&mut scene.losses).retain(|loss| is_seen(&loss.flight));
+        }
+    }
+}
+
+impl Staging {
+    /// Directs the card of a server. `fields` returns those of its view.
+    pub(super) fn card(
+        &self,
+        card: &mut Card,
+        node: NodeId,
+        (names, cast): (NodeNames, &Cast),
+        fields: &dyn Fn() -> Vec<Field>,
+    ) {
+        if self.orders.is_empty() {
+            return;
+        }
+        let wants = |part| self.wants(Some(node), part);
+        let is_own = |thing: &&Thing| thing.node.is_none_or(|other| other == node);
+        let quoted = self.shown().filter(is_own).filter(|it| it.part == Part::Whole);
+        let quoted: Vec<String> = quoted.map(|thing| thing.text.to_lowercase()).collect();
+        let is_quoted = |words: &str| {
+            let words = cast.retell(words).to_lowercase();
+            quoted.iter().any(|text| !text.is_empty() && words.contains(text))
+        };
+        let is_named = |topic| self.shown().any(|thing| thing.part == Part::Topic(topic));
+
+        // Each line with its rank: pinned, pinned on another card, or neither.
+        let (essential, insists) = (card.pins, self.insists());
+        let mut lines: Vec<(u8, &'static str, CardLine)> = Vec::new();
+        let extras = std::mem::take(&mut card.extras).into_iter().filter(|it| is_named(it.0));
+        for (nth, (topic, line)) in card.take_lines().into_iter().chain(extras).enumerate() {
+            let rank = match wants(Part::Topic(topic)) {
+                Some(false) => continue,
+                Some(true) => 0,
+                None if is_quoted(&line.words()) || !insists && nth < essential.lines => 0,
+                None => 2 - u8::from(is_named(topic)),
+            };
+            lines.push((rank, topic, line));
+        }
+        for thing in self.shown().filter(|it| is_own(it) && wants(it.part) == Some(true)) {
+            let Part::Field(name) = thing.part else { continue };
+            let field = fields().into_iter().find(|field| field.name == name);
+            if let Some(field) = field.filter(|_| lines.iter().all(|line| line.1 != name)) {
+                let words = format!("{}: {}", name.replace('_', " "), field.value.show(names));
+                lines.push((0, name, CardLine::Text(words, Tone::Neutral)));
+            }
+        }
+        lines.sort_short_by_key(|(rank, ..)| [u64::from(*rank), 0, 0]);
+
+        let is_kept = |pin: bool| wants(Part::Role).unwrap_or(pin);
+        card.pins = Pins {
+            lines: lines.iter().filter(|(rank, ..)| *rank == 0).count(),
+            role: is_kept(
+                essential.role || quoted.contains(&String::new()) || is_quoted(&card.role),
+            ),
+            detail: is_kept(essential.detail || is_quoted(&card.detail)),
+            timer: wants(Part::Timer) == Some(true),
+        };
+        lines.into_iter().for_each(|(_, topic, line)| card.push(topic, line));
+        if wants(Part::Role) == Some(false) {
+            (card.role, card.detail, card.tone) = (String::new(), String::new(), Tone::Neutral);
+        }
+        card.timer.take_if(|_| wants(Part::Timer) == Some(false));
+    }
+}

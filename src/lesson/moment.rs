@@ -1,0 +1,77 @@
+//! The moments of a step that a reader looks at, as pictures.
+
+use super::attempt::{Attempt, advance, scenario_of};
+use super::{FullLesson, Task};
+use crate::draw::Drawing;
+use crate::draw::stage::{self, Lane, still::Still};
+use crate::scenario::FullScenario;
+use crate::scenario::staging::Staging;
+use crate::scenario::thing::Things;
+use crate::sim::session::{Session, Watch};
+use crate::types::Time;
+
+/// A step's run where it waits for the reader, or where its task is answered.
+pub struct Moment {
+    /// The scenario.
+    pub scenario: FullScenario,
+    /// The directions of the scenario and of the step.
+    pub staging: Staging,
+    /// The run at that moment.
+    pub run: Box<dyn Session>,
+    /// The run when the step begins, and the time at which it ends.
+    span: (Box<dyn Session>, Time),
+    lanes: Vec<Lane>,
+}
+
+impl Moment {
+    /// Plays a step, counted from 0. With `is_answered`, a prediction is decided, and an exercise solved.
+    pub fn of(lesson: &FullLesson, place: usize, is_answered: bool) -> Result<Moment, String> {
+        let count = lesson.steps.len();
+        let step = lesson.steps.get(place).ok_or(format!("the lesson has {count} steps"))?;
+        let scenario = scenario_of(step)?;
+        let own = lesson.direction(place).staging(&Things::of(&scenario), is_answered)?;
+        let mut run = scenario.start(Watch::ALL)?;
+        let lanes = stage::lanes(&scenario, &*run);
+        advance(&mut *run, step.at)?;
+        let span = (run.fork(), step.ends_at());
+        match &step.task {
+            Task::Exercise(exercise) if is_answered => {
+                let attempt = Attempt::solution(step, exercise)?;
+                let (_, solved) = exercise.replay(step, &attempt)?;
+                let mut with_moves = scenario.clone();
+                with_moves.scenario.setup.script.clone_from(&solved.setup().script);
+                run = with_moves.start(Watch::ALL)?;
+                while run.step_count() < solved.step_count() && run.step() {}
+            }
+            _ => advance(&mut *run, if is_answered { step.ends_at() } else { step.rests_at() })?,
+        }
+        let orders = scenario.staging_at(run.now()).orders;
+        let staging = Staging { orders, phrases: Vec::new() }.then(&own);
+        Ok(Moment { scenario, staging, run, span, lanes })
+    }
+
+    /// Draws the stage at a size, with the large type of a presentation or without.
+    pub fn stage(&mut self, size: (f64, f64), presenting: bool) -> Drawing {
+        let mut still = still(&self.scenario, &self.span, &self.lanes, &self.staging);
+        still.presenting = presenting;
+        still.stage(&mut *self.run, size)
+    }
+
+    /// Draws the stage with its title and its time.
+    pub fn figure(&mut self, size: (f64, f64)) -> Drawing {
+        still(&self.scenario, &self.span, &self.lanes, &self.staging).figure(
+            &mut *self.run,
+            "",
+            size,
+        )
+    }
+}
+
+fn still<'a>(
+    scenario: &FullScenario,
+    (start, end): &(Box<dyn Session>, Time),
+    lanes: &'a [Lane],
+    staging: &Staging,
+) -> Still<'a> {
+    Still::staged(scenario.heading(), &**start, lanes, staging.clone(), Some(*end))
+}
