@@ -83,13 +83,20 @@ var boot = {
   const named = () => location.hash.startsWith('#/') || root.embed === '1';
   if (!root.place) {
     root.place = named() ? 'lab' : 'home';
+    // Earlier releases have published the course and the systems as fragments of the home page.
+    const forward = () => {
+      const [, page, part] = /^#(course|lessons|systems)([\w-]*)$/.exec(location.hash) ?? [];
+      if (!page || named()) return false;
+      location.replace(`${page === 'systems' ? page : 'course'}/${part ? location.hash : ''}`);
+      return true;
+    };
+    forward();
     addEventListener('hashchange', (event) => {
-      const isHome = /^(#(course|lessons|systems)[\w-]*)?$/.test(location.hash);
-      const moved = root.place === 'home' ? named() : isHome && !named();
-      if (!moved) return;
+      const moved = root.place === 'home' ? named() : !location.hash && !named();
+      const isForwarded = forward();
       // The program must not take the new address for a run.
-      event.stopImmediatePropagation();
-      location.reload();
+      if (moved || isForwarded) event.stopImmediatePropagation();
+      if (moved) location.reload();
     });
   }
 
@@ -142,12 +149,6 @@ addEventListener('click', ({ target }) => {
 });
 
 setTimeout(boot.slow, 10_000);
-// A link of the laboratory leads to a section of the home page by a reload, which stays at the top.
-addEventListener('load', () => {
-  const section = document.getElementById(location.hash.slice(1));
-  if (document.documentElement.dataset.place !== 'home') return;
-  setTimeout(() => scrollY === 0 && section?.scrollIntoView());
-});
 addEventListener('DOMContentLoaded', () => {
   // The laboratory and the pages of own lessons have no use for the texts of the home page.
   const { place, own } = document.documentElement.dataset;

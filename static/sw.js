@@ -24,7 +24,7 @@ const EARLIER = 3;
  */
 function pageAt(address) {
   const url = address.split(/[?#]/)[0].replace(/index\.html$/, '');
-  return url.startsWith(scope) && /^(lessons\/[\w-]+\/)?$/.test(url.slice(scope.length)) ? url : undefined;
+  return url.startsWith(scope) && /^(lessons\/[\w-]+\/|course\/|systems\/)?$/.test(url.slice(scope.length)) ? url : undefined;
 }
 
 /**
@@ -36,7 +36,9 @@ function pageAt(address) {
 async function copyOfOurs(page) {
   const text = await page.text();
   const program = FILES.find((file) => file.startsWith('interleave-')).split('/')[0];
-  if (!page.ok || !text.includes(program)) throw new Error('the document belongs to another build');
+  // A page without the program names the style sheet.
+  const sheet = FILES.find((file) => file.startsWith('style-'));
+  if (!page.ok || !(text.includes(program) || text.includes(sheet))) throw new Error('the document belongs to another build');
   // A new response, because a redirected one must not answer a visit.
   return new Response(text, { headers: page.headers });
 }
@@ -80,7 +82,7 @@ async function fill() {
 
   // Lessons that were visited with an earlier build stay available.
   const stored = await Promise.all((await earlierCaches()).map(async (name) => (await caches.open(name)).keys()));
-  await keepLessons(stored.flat().map((request) => request.url));
+  await keepLessons([`${scope}course/`, ...stored.flat().map((request) => request.url)]);
 }
 
 async function activate() {

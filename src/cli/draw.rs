@@ -102,7 +102,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         let place = usize::try_from(step - 1).unwrap_or(usize::MAX);
         let mut moment = Moment::of(&lesson, place, options.answered)?;
         let link = link_to(&moment.scenario, moment.run.now(), &options);
-        return write(&moment.figure(size), theme, &link, &options, out);
+        return write(&moment.figure("", size), theme, &link, &options, out);
     }
 
     let input = input::load(&options.scenario)?;

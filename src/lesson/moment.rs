@@ -57,13 +57,16 @@ impl Moment {
         still.stage(&mut *self.run, size)
     }
 
-    /// Draws the stage with its title and its time.
-    pub fn figure(&mut self, size: (f64, f64)) -> Drawing {
-        still(&self.scenario, &self.span, &self.lanes, &self.staging).figure(
-            &mut *self.run,
-            "",
-            size,
-        )
+    /// Draws the stage with its title, its time and a caption.
+    pub fn figure(&mut self, caption: &str, size: (f64, f64)) -> Drawing {
+        let still = still(&self.scenario, &self.span, &self.lanes, &self.staging);
+        still.figure(&mut *self.run, caption, size)
+    }
+
+    /// Draws the first picture of the stage in large type.
+    pub fn thumbnail(&mut self, size: (f64, f64)) -> Drawing {
+        let still = still(&self.scenario, &self.span, &self.lanes, &self.staging);
+        still.thumbnail(&mut *self.run, size)
     }
 }
 

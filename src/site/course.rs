@@ -1,47 +1,72 @@
-//! The course on the home page, and a lesson's place in it. `home.js` adds the reader's progress.
+//! The page of the course, and a lesson's place in it. `course.js` adds the reader's progress.
 
 use std::collections::BTreeMap;
 
 use maud::{Markup, PreEscaped, html};
 
 use super::lesson;
-use super::pages::image;
+use super::pages::{Page, footer, header, image};
 use crate::draw::Drawing;
 use crate::lesson::FullLesson;
 use crate::lesson::library::{self, CHAPTERS, Chapter};
 
-/// Tells `home.js` where the reader was last.
+/// The address of the page, from the root of the site.
+pub const PATH: &str = "course/";
+const ROOT: &str = "../";
+
+/// Tells `course.js` where the reader was last.
 const REMEMBER: &str =
     "try { localStorage['interleave.course.last'] = document.currentScript.dataset.id } catch {}";
 
+/// Returns the page.
+pub fn page(lessons: &[FullLesson]) -> Page {
+    let thumbnails = thumbnails(lessons).collect();
+    let before = html! {
+        (header(ROOT, html! {}))
+        main.site-more { (section(lessons, &thumbnails)) }
+        (footer(ROOT))
+        script { (PreEscaped(include_str!("course.js"))) }
+    };
+    Page {
+        path: PATH.to_string(),
+        title: "A course in distributed systems · Interleave".to_string(),
+        description: "Short lessons beside live runs, from crashes and clocks to consensus, transactions and overload."
+            .to_string(),
+        live: false,
+        before,
+        after: html! {},
+        picture: None,
+        thumbnails,
+    }
+}
+
 /// Returns the drawing of each chapter, by the id of its first lesson.
-pub fn thumbnails(lessons: &[FullLesson]) -> impl Iterator<Item = (String, Drawing)> {
+fn thumbnails(lessons: &[FullLesson]) -> impl Iterator<Item = (String, Drawing)> {
     let first = CHAPTERS.iter().filter_map(|chapter| lessons_of(chapter, lessons).next());
     first.filter_map(|lesson| Some((lesson.id.clone(), lesson::thumbnail(lesson)?)))
 }
 
-/// Returns the section of the home page.
-pub fn section(lessons: &[FullLesson], thumbnails: &BTreeMap<String, Drawing>) -> Markup {
+fn section(lessons: &[FullLesson], thumbnails: &BTreeMap<String, Drawing>) -> Markup {
     let minutes: u32 = lessons.iter().map(|lesson| lesson.minutes).sum();
     html! {
         section #course aria-label="Course" {
             header #lessons.section-head {
                 div {
-                    h2 { "The course" }
+                    h1 { "The course" }
                     p {
                         (lessons.len()) " short lessons in " (CHAPTERS.len()) " chapters, about "
                         (minutes.div_ceil(60)) " hours in all. Your progress stays in this browser."
                     }
                 }
                 @if let Some(first) = lessons.first() {
-                    a #continue href=(lesson::address(first)) {
+                    a #continue href={ (ROOT) (lesson::address(first)) } {
                         strong { "Start with lesson 1.1" } " " span { (first.question) }
                     }
                 }
             }
             @for chapter in CHAPTERS { (self::chapter(chapter, lessons, thumbnails)) }
             p.teach {
-                "Do you teach? " a href="#/write" { "Write your own lesson" }
+                "Do you teach? " a href={ (ROOT) "#/write" } { "Write your own lesson" }
                 ", or edit a copy of any lesson here."
             }
         }
@@ -58,7 +83,7 @@ fn chapter(
         section.chapter id=(anchor(chapter)) {
             header {
                 p.overline { "Chapter " (chapter.number) (prerequisites(chapter, "")) }
-                h3 { (chapter.title) }
+                h2 { (chapter.title) }
                 p { (chapter.about) }
                 p.chapter-progress {
                     progress max=(chapter.lessons.len()) value="0" aria-hidden="true" {}
@@ -68,7 +93,7 @@ fn chapter(
             ol {
                 @for (number, lesson) in (1..).zip(lessons_of(chapter, lessons)) {
                     li data-lesson=(lesson.id) data-steps=(lesson.steps.len()) {
-                        a href=(lesson::address(lesson)) {
+                        a href={ (ROOT) (lesson::address(lesson)) } {
                             b { (chapter.number) "." (number) } " "
                             span { (lesson.question) } " "
                             small { (lesson.topic) " · " (lesson.minutes) " min" }
@@ -76,7 +101,7 @@ fn chapter(
                     }
                 }
             }
-            @if let Some(id) = pictured { (image(id)) }
+            @if let Some(id) = pictured { (image(ROOT, id)) }
         }
     }
 }
@@ -84,17 +109,17 @@ fn chapter(
 /// Returns a lesson's chapter, number and prerequisites, for the header of its page.
 pub fn place(lesson: &FullLesson) -> Markup {
     // The page's `<base>` is the root of the site.
-    let home = "./";
+    let (home, course) = ("./", format!("./{PATH}"));
     html! {
         @if let Some((chapter, number)) = library::place(&lesson.id) {
             nav.lesson-place aria-label="Place in the course" {
                 p {
-                    a href={ (home) "#" (anchor(chapter)) } {
+                    a href={ (course) "#" (anchor(chapter)) } {
                         "Chapter " (chapter.number) ": " (chapter.title)
                     }
                 }
                 p {
-                    "Lesson " (chapter.number) "." (number) (prerequisites(chapter, home)) " · "
+                    "Lesson " (chapter.number) "." (number) (prerequisites(chapter, &course)) " · "
                     a href={ (home) "#/write/" (lesson.id) } { "Edit a copy" }
                 }
             }
@@ -104,7 +129,7 @@ pub fn place(lesson: &FullLesson) -> Markup {
 }
 
 /// Returns the end of a line, such as “ · after chapters 3 and 5”.
-fn prerequisites(chapter: &Chapter, home: &str) -> Markup {
+fn prerequisites(chapter: &Chapter, course: &str) -> Markup {
     let count = chapter.needs.len();
     html! {
         @for (index, needed) in chapter.prerequisites().enumerate() {
@@ -114,7 +139,7 @@ fn prerequisites(chapter: &Chapter, home: &str) -> Markup {
                 _ if index + 1 == count => " and ",
                 _ => ", ",
             })
-            a href={ (home) "#" (anchor(needed)) } title=(needed.title) { (needed.number) }
+            a href={ (course) "#" (anchor(needed)) } title=(needed.title) { (needed.number) }
         }
     }
 }
@@ -123,7 +148,8 @@ fn anchor(chapter: &Chapter) -> String {
     format!("course-{}", chapter.number)
 }
 
-fn lessons_of<'a>(
+/// Returns the lessons of a chapter.
+pub fn lessons_of<'a>(
     chapter: &Chapter,
     lessons: &'a [FullLesson],
 ) -> impl Iterator<Item = &'a FullLesson> {

@@ -1,22 +1,22 @@
-//! The home page: one sentence, a live cluster, the course, and all systems.
+//! The home page: one sentence, a live cluster, the search, and three ways in.
 
 use std::collections::BTreeMap;
 
 use maud::{Markup, PreEscaped, html};
 
-use super::pages::{Page, header, image, system_address};
+use super::pages::{Page, footer, header};
 use super::scenario::preview;
-use super::{catalog, course, lesson, system};
-use crate::draw::Drawing;
+use super::{catalog, course, lesson, systems};
 use crate::lesson::FullLesson;
-use crate::protocols::{Entry, Family};
+use crate::lesson::library::CHAPTERS;
+use crate::protocols::Family;
 use crate::scenario::library;
+
+/// The number of chapters whose first question the page shows.
+const QUESTIONS: usize = 6;
 
 /// Returns the home page.
 pub fn page(lessons: &[FullLesson]) -> Page {
-    let of_system = |entry: &Entry| Some((entry.info.id.to_string(), system::thumbnail(entry)?));
-    let thumbnails =
-        course::thumbnails(lessons).chain(catalog().into_iter().filter_map(of_system)).collect();
     Page {
         path: String::new(),
         title: "Interleave: see how distributed systems work".to_string(),
@@ -24,9 +24,9 @@ pub fn page(lessons: &[FullLesson]) -> Page {
             .to_string(),
         live: true,
         before: before(lessons),
-        after: after(lessons, &thumbnails),
+        after: after(lessons),
         picture: library::all().first().map(preview),
-        thumbnails,
+        thumbnails: BTreeMap::new(),
     }
 }
 
@@ -57,49 +57,47 @@ fn search_field() -> Markup {
     }
 }
 
-fn after(lessons: &[FullLesson], thumbnails: &BTreeMap<String, Drawing>) -> Markup {
+fn after(lessons: &[FullLesson]) -> Markup {
+    let openings =
+        CHAPTERS.iter().filter_map(|chapter| course::lessons_of(chapter, lessons).next());
     html! {
         div.site-more {
-            (course::section(lessons, thumbnails))
-            (systems(thumbnails))
-            footer.site-foot {
-                p { "Open source, without cookies and without trackers. " a href="licences.txt" { "Licences" } }
-            }
-            script { (PreEscaped(include_str!("home.js"))) }
-        }
-    }
-}
-
-/// Returns all systems as one grid, family after family.
-fn systems(thumbnails: &BTreeMap<String, Drawing>) -> Markup {
-    let anchor = |family: Family| format!("systems-{}", family.id());
-    let catalog = catalog();
-    let families = || catalog.chunk_by(|one, other| one.family == other.family);
-    html! {
-        section #systems aria-label="Systems" {
-            header.section-head {
-                div {
-                    h2 { "All systems" }
-                    p { "Each has its rules, scenarios to run, and flaws that you can switch on." }
-                }
-                nav aria-label="Families of systems" {
-                    @for family in families().map(|entries| entries[0].family) {
-                        a href={ "#" (anchor(family)) } { (family.title()) }
-                    }
-                }
-            }
-            ul.systems {
-                @for (index, entry) in families().flat_map(|entries| entries.iter().enumerate()) {
-                    li id=[(index == 0).then(|| anchor(entry.family))] {
-                        a href=(system_address(entry)) {
-                            @if thumbnails.contains_key(entry.info.id) { (image(entry.info.id)) }
-                            p.overline { (entry.family.title()) }
-                            h3 { (entry.info.title) }
-                            p { (entry.info.summary) }
+            div.ways {
+                section aria-labelledby="learn" {
+                    h2 #learn { "Learn" }
+                    p { "Each lesson begins with a question. You predict, watch the run decide, and then break it." }
+                    ul {
+                        @for known in openings.take(QUESTIONS) {
+                            li { a href=(lesson::address(known)) { (known.question) } }
                         }
                     }
+                    a.onward href=(course::PATH) { "The course: " (lessons.len()) " lessons" }
+                }
+                section aria-labelledby="explore" {
+                    h2 #explore { "Explore a system" }
+                    p { "Each has its rules, scenarios to run, and flaws that you can switch on." }
+                    ul {
+                        @for family in Family::ALL {
+                            li { a href={ (systems::PATH) "#" (systems::anchor(family)) } { (family.title()) } }
+                        }
+                    }
+                    a.onward href=(systems::PATH) { "All " (catalog().len()) " systems" }
+                }
+                section aria-labelledby="teach" {
+                    h2 #teach { "Teach" }
+                    p { "A scenario is a short text and a link. A lesson is a Markdown file that the engine checks." }
+                    ul {
+                        li { a href="docs/embedding/" { "Embed a run in slides or a blog" } }
+                        li { a href="docs/scenario-format/" { "Write a scenario" } }
+                        li { a href="docs/lessons/" { "How a lesson is written" } }
+                        li { a href="docs/homework/" { "Set homework and grade it" } }
+                        li { a href="docs/misconceptions/" { "Common misconceptions" } }
+                    }
+                    a.onward href="#/write" { "Write your own lesson" }
                 }
             }
+            (footer(""))
+            script { (PreEscaped(include_str!("home.js"))) }
         }
     }
 }

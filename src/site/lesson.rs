@@ -5,11 +5,10 @@ use std::collections::BTreeMap;
 use maud::{Markup, PreEscaped, html};
 
 use super::pages::{Page, header};
-use super::scenario::drawn;
+use super::scenario::THUMBNAIL;
 use crate::draw::Drawing;
+use crate::lesson::moment::Moment;
 use crate::lesson::{Answers, FullLesson, Task};
-use crate::scenario::{FullScenario, parse_full};
-use crate::types::Time;
 
 /// Returns the address of the page, from the root of the site.
 pub fn address(lesson: &FullLesson) -> String {
@@ -71,22 +70,23 @@ fn answer(why: &str) -> Markup {
     html! { details { summary { "Show the answer" } p { (PreEscaped(why)) } } }
 }
 
-/// Returns the picture of a lesson, with its title.
+/// Returns the picture of a lesson, with its question.
 fn poster(lesson: &FullLesson, width: f64, height: f64) -> Option<Drawing> {
-    let (scenario, at) = moment(lesson)?;
-    drawn(&scenario, at, &lesson.question, width, height)
+    Some(moment(lesson)?.figure(&lesson.question, (width, height)))
 }
 
 /// Returns the picture of a lesson without words around it.
 pub fn thumbnail(lesson: &FullLesson) -> Option<Drawing> {
-    let (scenario, at) = moment(lesson)?;
-    super::scenario::thumbnail(&scenario, at)
+    Some(moment(lesson)?.thumbnail(THUMBNAIL))
 }
 
 /// Returns the moment that represents a lesson and gives no answer away: where its first task is set.
-fn moment(lesson: &FullLesson) -> Option<(FullScenario, Time)> {
-    let step = lesson.tasks().next().map(|place| &lesson.steps[place]).or(lesson.steps.last())?;
-    Some((parse_full(&step.scenario).ok()?, step.rests_at()))
+fn moment(lesson: &FullLesson) -> Option<Moment> {
+    let place = lesson.tasks().next().or(lesson.steps.len().checked_sub(1))?;
+    let mut moment = Moment::of(lesson, place, false).ok()?;
+    // The picture stands without the text that its lights belong to.
+    moment.staging.phrases.clear();
+    Some(moment)
 }
 
 #[cfg(test)]
@@ -99,6 +99,6 @@ mod tests {
     fn the_poster_shows_the_moment_of_the_question() {
         let text = LESSON.replace("```predict", "```stage\nplay to: 0.1s\n```\n```predict");
         let lesson = read_full("x", &text).expect("a lesson");
-        assert_eq!(moment(&lesson).map(|(_, at)| at), Some(100_000));
+        assert_eq!(moment(&lesson).map(|moment| moment.run.now()), Some(100_000));
     }
 }

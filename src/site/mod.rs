@@ -2,7 +2,7 @@
 //!
 //! The build runs this on the finished folder, in the page's own program or, for link previews, as
 //! `interleave site`. It fills the home page into
-//! `index.html` and writes the glossary and a page for every lesson, every system, every scenario of the library and
+//! `index.html` and writes the course, the systems, the glossary and a page for every lesson, every system, every scenario of the library and
 //! every part of the documentation for authors. Each has a title, a description, a picture for link
 //! previews and text that is readable without WebAssembly.
 //!
@@ -19,6 +19,7 @@ mod pages;
 mod scenario;
 mod search;
 mod system;
+mod systems;
 mod template;
 
 use crate::lesson::library;
@@ -43,7 +44,12 @@ pub fn generate(folder: &dyn Folder, url: Option<&str>) -> Result<usize, String>
     let template = Template::read(&folder.read("index.html")?, |file| folder.read(file))?;
     let url = url.map(|url| url.trim_end_matches('/'));
 
-    let mut pages = vec![home::page(&lessons), glossary::page(&lessons)];
+    let mut pages = vec![
+        home::page(&lessons),
+        course::page(&lessons),
+        systems::page(),
+        glossary::page(&lessons),
+    ];
     pages.extend(parallel::map(&lessons, |lesson| lesson::page(lesson, course::place(lesson))));
     let systems = parallel::map(&catalog(), |entry| system::page(entry, &lessons));
     let entries: Vec<_> = crate::scenario::library::all().iter().collect();

@@ -49,12 +49,21 @@ pub fn header(root: &str, own: Markup) -> Markup {
                 "Interleave"
             }
             nav aria-label="Site" {
-                a href={ (home) "#course" } { "Course" }
-                a href={ (home) "#systems" } { "Systems" }
+                a href={ (home) "course/" } { "Course" }
+                a href={ (home) "systems/" } { "Systems" }
                 a href={ (home) "glossary/" } { "Glossary" }
                 a href={ (home) "#/" } { "Laboratory" }
             }
             (own)
+        }
+    }
+}
+
+/// The footer of the pages that lead into the site.
+pub fn footer(root: &str) -> Markup {
+    html! {
+        footer.site-foot {
+            p { "Open source, without cookies and without trackers. " a href={ (root) "licences.txt" } { "Licences" } }
         }
     }
 }
@@ -71,10 +80,10 @@ pub fn picture(drawing: &Drawing) -> Markup {
 
 /// Returns an image that is loaded when it comes into view, from the files of [`thumbnail_files`].
 /// The style sheet hides the one of the other theme, which is then never loaded.
-pub fn image(name: &str) -> Markup {
+pub fn image(root: &str, name: &str) -> Markup {
     html! {
         @for (theme, end) in [("light", ""), ("dark", "-dark")] {
-            img.thumbnail.(theme) src={ "thumbnails/" (name) (end) ".svg" } loading="lazy" alt="";
+            img.thumbnail.(theme) src={ (root) "thumbnails/" (name) (end) ".svg" } loading="lazy" alt="";
         }
     }
 }

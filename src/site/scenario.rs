@@ -16,7 +16,7 @@ use crate::sim::session::{Session, Watch};
 use crate::types::{MILLISECOND, Time};
 
 /// The size of a thumbnail. The home page shows it at two thirds of that, or larger.
-const THUMBNAIL: (f64, f64) = (525.0, 375.0);
+pub const THUMBNAIL: (f64, f64) = (525.0, 375.0);
 
 /// A thumbnail has room for this many messages.
 const CALM_MESSAGES: usize = 4;

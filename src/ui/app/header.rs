@@ -68,8 +68,8 @@ pub fn Header(props: &HeaderProps) -> Html {
             <h1>{title.clone()}</h1>
             if links {
                 <nav class="places" aria-label="Site">
-                    <a href="./#course">{"Course"}</a>
-                    <a href="./#systems">{"Systems"}</a>
+                    <a href="./course/">{"Course"}</a>
+                    <a href="./systems/">{"Systems"}</a>
                 </nav>
             }
             <nav aria-label="Page">

@@ -1,0 +1,68 @@
+//! The page of all systems: one grid, family after family.
+
+use std::collections::BTreeMap;
+
+use maud::{Markup, html};
+
+use super::pages::{Page, footer, header, image, system_address};
+use super::{catalog, system};
+use crate::draw::Drawing;
+use crate::protocols::{Entry, Family};
+
+/// The address of the page, from the root of the site.
+pub const PATH: &str = "systems/";
+const ROOT: &str = "../";
+const ABOUT: &str = "Each has its rules, scenarios to run, and flaws that you can switch on.";
+
+/// Returns the page.
+pub fn page() -> Page {
+    let of_system = |entry: &Entry| Some((entry.info.id.to_string(), system::thumbnail(entry)?));
+    let thumbnails = catalog().into_iter().filter_map(of_system).collect();
+    Page {
+        path: PATH.to_string(),
+        title: "All systems · Interleave".to_string(),
+        description: format!("Distributed systems that run in your browser. {ABOUT}"),
+        live: false,
+        before: html! { (header(ROOT, html! {})) main.site-more { (grid(&thumbnails)) } (footer(ROOT)) },
+        after: html! {},
+        picture: None,
+        thumbnails,
+    }
+}
+
+/// The id of a family's first system.
+pub fn anchor(family: Family) -> String {
+    format!("systems-{}", family.id())
+}
+
+fn grid(thumbnails: &BTreeMap<String, Drawing>) -> Markup {
+    let catalog = catalog();
+    let families = || catalog.chunk_by(|one, other| one.family == other.family);
+    html! {
+        section #systems aria-label="Systems" {
+            header.section-head {
+                div {
+                    h1 { "All systems" }
+                    p { (ABOUT) }
+                }
+                nav aria-label="Families of systems" {
+                    @for family in families().map(|entries| entries[0].family) {
+                        a href={ "#" (anchor(family)) } { (family.title()) }
+                    }
+                }
+            }
+            ul.systems {
+                @for (index, entry) in families().flat_map(|entries| entries.iter().enumerate()) {
+                    li id=[(index == 0).then(|| anchor(entry.family))] {
+                        a href={ (ROOT) (system_address(entry)) } {
+                            @if thumbnails.contains_key(entry.info.id) { (image(ROOT, entry.info.id)) }
+                            p.overline { (entry.family.title()) }
+                            h2 { (entry.info.title) }
+                            p { (entry.info.summary) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
