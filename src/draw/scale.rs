@@ -29,10 +29,11 @@ pub fn factor((width, height): (f64, f64), presenting: bool) -> f64 {
     if presenting { natural.max(presented) } else { natural }
 }
 
-/// The same for a stage whose pictures an author has named. They matter more than large type, so it
-/// keeps the room of a lesson's frame.
-pub(crate) fn named_factor((width, height): (f64, f64), presenting: bool) -> f64 {
-    let most = (width / LEAST_NAMED.0).min(height / LEAST_NAMED.1);
+/// The same for a stage whose pictures an author may have named. They matter more than large type, so
+/// it then keeps the room of a lesson's frame.
+pub(crate) fn of_stage((width, height): (f64, f64), presenting: bool, is_named: bool) -> f64 {
+    let most =
+        if is_named { (width / LEAST_NAMED.0).min(height / LEAST_NAMED.1) } else { f64::MAX };
     factor((width, height), presenting).min(most.max(1.0))
 }
 

@@ -13,7 +13,7 @@ use crate::view::{Card, CardLine, Cast, Field, Pins, Tone};
 
 impl FullScene {
     /// Returns the scene as the stage shows it. Background messages lose their words, unless the author
-    /// shows them or the `caption` speaks of them.
+    /// shows them or the `caption` speaks of them. In a stream, all messages are background.
     pub fn staged(&self, staging: &Staging, caption: &str) -> FullScene {
         let mut staged = self.clone();
         staged.stage_messages(staging, caption);
@@ -46,7 +46,10 @@ impl FullScene {
                 let first = words.split([' ', ',', ':']).next().unwrap_or_default();
                 wants(flight) == Some(true) || caption.to_lowercase().contains(first)
             };
-            let recedes = self.background.contains(&flight.name) && !is_subject();
+            let recedes = match self.stream.is_empty() {
+                true => self.background.contains(&flight.name) && !is_subject(),
+                false => wants(flight) != Some(true),
+            };
             if recedes { String::new() } else { words.to_string() }
         };
         let words = self.worded().filter(|(flight, _)| is_seen(flight)).map(told).collect();

@@ -68,10 +68,13 @@ impl Progress {
         Progress::of(Rc::new(FullLesson::new(Rc::unwrap_or_clone(lesson))), step, stored, seed)
     }
 
-    /// Begins a visit at a step. Stored results of another version of the lesson are left out.
+    /// Begins a visit at a step. Stored results of another version of the lesson are carried over.
     pub fn of(lesson: Rc<FullLesson>, step: usize, stored: Option<Results>, seed: u64) -> Progress {
-        let results = stored.filter(|results| results.is_of(&lesson));
-        let results = results.unwrap_or_else(|| Results::new(&lesson));
+        let results = match stored {
+            Some(results) if results.is_of(&lesson) => results,
+            Some(results) => results.carried_over(&lesson),
+            None => Results::new(&lesson),
+        };
         let task = TaskState::default();
         let mut progress = Progress { lesson, step, task, results, seed, shown: Vec::new() };
         progress.go(step);

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh64::xxh64;
 
 use super::attempt::Attempt;
-use super::{Answers, Lesson, Task};
+use super::{Answers, Lesson, Prediction, Task};
 
 /// A reader's results in one version of a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -71,6 +71,32 @@ impl Results {
     pub fn is_of(&self, lesson: &Lesson) -> bool {
         self.fingerprint == lesson.fingerprint()
             && self.records.iter().map(|record| record.step).eq(lesson.tasks())
+    }
+
+    /// Returns these results for another version of their lesson. A task keeps its record if it has kept
+    /// its title, and a prediction the chosen answer.
+    pub(super) fn carried_over(self, lesson: &Lesson) -> Results {
+        let mut new = Results { name: self.name, finished: self.finished, ..Results::new(lesson) };
+        for record in &mut new.records {
+            let Some(old) = self.records.iter().find(|old| old.title == record.title) else {
+                continue;
+            };
+            let answer = match (&lesson.steps[record.step].task, old.answer) {
+                (Task::Exercise(_), None) => None,
+                (Task::Predict(Prediction { answers: Answers::Server(_), .. }), Some(_)) => {
+                    old.answer
+                }
+                (Task::Predict(Prediction { answers: Answers::Choices(all), .. }), Some(_)) => {
+                    match all.iter().position(|choice| old.words.contains(&choice.text)) {
+                        None => continue,
+                        place => place,
+                    }
+                }
+                _ => continue,
+            };
+            *record = Record { step: record.step, answer, ..old.clone() };
+        }
+        new
     }
 
     /// The number of tasks that have a result.

@@ -4,12 +4,14 @@ use std::rc::Rc;
 
 use super::analysis::{self, Jump};
 use super::panes::{Context, Dialog, MenuStyle, Tab};
+use super::passage::Passage;
 use super::scene::Selection;
 use super::source::OpenError;
 use super::spacetime::{self, LogText};
 use super::stage::StageCommand;
 use super::tuning::Setting;
 use super::{form, script};
+use crate::lesson::direction::Direction;
 use crate::lesson::{Step, Suggestion};
 use crate::sim::action::Action;
 use crate::types::{NodeId, Time};
@@ -125,6 +127,8 @@ pub enum Command {
     Repair(OpenError),
     /// Show a moment of a lesson.
     Present(Presentation),
+    /// Show what the step of a lesson has withheld until its task is answered.
+    Reveal,
     /// Press buttons of a lesson, one after the other.
     Press(Vec<Suggestion>, Pressing),
     /// Mark nodes and links for the embedding page.
@@ -149,8 +153,8 @@ pub struct Presentation {
     pub at: Time,
     /// The time up to which it plays; `None`: it stays paused.
     pub play_to: Option<Time>,
-    /// True if the run must reach `play_to` before a button acts.
-    pub by_turns: bool,
+    /// The step that it belongs to.
+    pub passage: Passage,
 }
 
 /// Who presses buttons of a lesson, and what follows.
@@ -165,15 +169,10 @@ pub enum Pressing {
 }
 
 impl Presentation {
-    /// The beginning of a step.
-    pub fn of(step: &Step) -> Presentation {
-        let scenario = step.scenario.as_str().into();
-        Presentation {
-            scenario,
-            at: step.at,
-            play_to: step.play_to,
-            by_turns: step.goes_by_turns(),
-        }
+    /// The beginning of a step, where the run waits until the reader plays it.
+    pub fn of(step: &Step, direction: Direction) -> Presentation {
+        let (scenario, passage) = (step.scenario.as_str().into(), Passage::of(step, direction));
+        Presentation { scenario, at: step.at, play_to: None, passage }
     }
 }
 

@@ -14,6 +14,7 @@ pub mod scene;
 
 pub mod form;
 pub mod panes;
+pub mod passage;
 pub mod script;
 pub mod stage;
 pub mod fitting;

@@ -4,10 +4,12 @@
 use std::ops::Deref;
 use std::rc::Rc;
 
+use super::passage::Passage;
 use super::teller::Teller;
 use crate::draw::scene;
 pub use crate::draw::scene::{LinkPair, SharedNode};
 use crate::narration::pacing;
+use crate::scenario::staging::Staging;
 use crate::service::ServiceInfo;
 use crate::sim::info::MarkKind;
 use crate::sim::session::{Mark, NodeSnapshot};
@@ -20,6 +22,12 @@ use crate::types::{MessageName, NodeId, Time};
 pub struct Scene {
     /// The state for drawings.
     pub drawing: scene::FullScene,
+    /// The same as the stage shows it.
+    pub staged: scene::FullScene,
+    /// The author's directions for the picture.
+    pub staging: Rc<Staging>,
+    /// The step of a lesson that the run belongs to.
+    pub passage: Option<Passage>,
     /// The service that its clients use.
     pub service: &'static ServiceInfo,
     /// The words for its events.
@@ -135,6 +143,11 @@ pub enum Selection {
 }
 
 impl Scene {
+    /// The time at which the scrubber begins: that of a lesson's step, or 0.
+    pub fn begin(&self) -> Time {
+        self.passage.as_ref().map_or(0, |passage| passage.from.min(self.now))
+    }
+
     /// Both runs side by side in their order, if there are two.
     pub fn pair(self: &Rc<Scene>) -> Option<[Rc<Scene>; 2]> {
         let (mine, other) = (self.clone(), self.beside.clone()?);

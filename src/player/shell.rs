@@ -8,6 +8,7 @@ use super::fitting::Fitting;
 use super::form::FormState;
 use super::panes::{Context, Dialog, MenuStyle, Tab};
 use super::query::Query;
+use super::run::Player;
 use super::scene::{Scene, Selection};
 use super::script::Editor;
 use super::seek::Progress;
@@ -228,17 +229,27 @@ impl Shell {
     }
 
     /// Lays out the stage again if a scene needs that: a partition moves the nodes.
-    pub fn follow(&mut self, scene: &Scene) {
-        if let Some(fitting) = self.fitting.after(scene) {
-            self.fitting = StageOnly(Rc::new(fitting));
-            self.lay_out();
+    pub fn follow(&mut self, scene: &Scene, player: &Player) {
+        // The needs of a lesson's step can wait until the run is there.
+        let is_new = !self.fitting.knows(scene) && (!scene.seeking || scene.passage.is_none());
+        if is_new {
+            Rc::make_mut(&mut self.fitting.0).survey(player.session(), scene);
+            let lanes = player.source().lanes.iter();
+            Rc::make_mut(&mut self.stage.0).lanes =
+                lanes.map(|lane| lane.staged(&scene.staging, scene.names)).collect();
         }
+        match self.fitting.after(scene) {
+            Some(fitting) => self.fitting = StageOnly(Rc::new(fitting)),
+            None if is_new => {}
+            None => return,
+        }
+        self.lay_out();
     }
 
     /// Lays out the stage.
     pub fn lay_out(&mut self) {
         let Fitting { size, clusters, .. } = &**self.fitting;
-        let scale = scale::factor(*size, self.presenting);
+        let scale = scale::of_stage(*size, self.presenting, clusters[0].needs.insists);
         self.layouts =
             StageOnly([0, 1].map(|lane| self.stage.lay_out(lane, &clusters[lane], *size, scale)));
         self.tools = self.stage.shown();

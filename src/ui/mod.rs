@@ -90,12 +90,18 @@ pub fn main() {
     spawn_local(async {
         let has_lesson = author::is_wanted() || browser::element("lesson").is_some();
         let pane = has_lesson.then(lesson::loading::load);
+        let controls = (!home::is_here()).then(app::controls::load);
         let interface = browser::is_framed().then(host::load);
         let is_loaded = author::is_wanted() || loading::load_for_link(&browser::fragment()).await;
         if let Some(pane) = pane
             && !pane.await
         {
             return crash_screen::show("Could not load the lesson. Load the page again.");
+        }
+        if let Some(controls) = controls
+            && !controls.await
+        {
+            return crash_screen::show("Could not load the controls. Load the page again.");
         }
         if let Some(interface) = interface {
             interface.await;

@@ -219,7 +219,7 @@ fn heights(panel: Option<&Panel>) -> (f64, f64) {
         Some(Panel::Counts { counts, .. }) => {
             (42.0 * counts.len() as f64, 52.0 * counts.len() as f64)
         }
-        Some(Panel::Plot { .. }) => (124.0, 170.0),
+        Some(Panel::Plot { .. }) => (124.0, 140.0),
         Some(Panel::Log { .. }) => (96.0, 120.0),
         Some(Panel::Table { rows: all, .. }) => rows(all.len(), 28.0),
         Some(Panel::Chain { rows: all, .. }) => rows(2 * all.len(), 28.0),

@@ -87,8 +87,7 @@ impl<'a> Still<'a> {
     }
 
     fn magnified(&self, size: (f64, f64), draw: impl FnOnce((f64, f64)) -> Drawing) -> Drawing {
-        let factor = if self.staging.insists() { scale::named_factor } else { scale::factor };
-        let by = factor(size, self.presenting);
+        let by = scale::of_stage(size, self.presenting, self.staging.insists());
         draw((size.0 / by, size.1 / by)).scaled(by)
     }
 

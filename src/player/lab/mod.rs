@@ -83,8 +83,7 @@ impl Lab {
         }
 
         let scene = Rc::new(player.scene(player.source().service));
-        Rc::make_mut(&mut shell.fitting.0).survey(player.session());
-        shell.follow(&scene);
+        shell.follow(&scene, &player);
         shell.diagram.follow(&scene);
         Lab {
             player,
@@ -158,7 +157,7 @@ impl Lab {
 
     fn refresh_scene(&mut self) {
         self.scene = Rc::new(self.player.scene(self.player.source().service));
-        self.shell.follow(&self.scene);
+        self.shell.follow(&self.scene, &self.player);
         self.shell.diagram.follow(&self.scene);
         self.analyzer.sync_branch(self.player.branch(), &mut self.shell.analysis);
     }

@@ -9,6 +9,7 @@ use crate::player::analysis::{Analysis, Analyzer};
 use crate::player::command::Presentation;
 use crate::player::effect::Effect;
 use crate::player::panes::{Dialog, Tab};
+use crate::player::passage::Sequel;
 use crate::player::shell::{Notice, StageOnly};
 use crate::player::source::{self, OpenError, Opened};
 use crate::player::stage::StageState;
@@ -65,14 +66,14 @@ impl Lab {
             Err(broken) => return broken.problems.first().map(|line| line.to_string()),
         };
         self.player.replace(opened.tree, opened.source, false);
-        self.player.guide();
+        self.player.guide(shown.passage.clone());
         self.player.seek_time(shown.at);
         self.shell.selection = None;
         self.shell.context = None;
         self.shell.notice = None;
         self.adapt_to_run();
         if let Some(time) = shown.play_to.filter(|time| *time > shown.at) {
-            self.play_until(time, shown.by_turns);
+            self.play_until(time, shown.passage.sequel == Sequel::Turns);
         }
         None
     }
@@ -105,7 +106,7 @@ impl Lab {
             self.shell.pair = pair;
             self.shell.tab = if pair { Tab::Compare } else { Tab::Rules };
         }
-        Rc::make_mut(&mut self.shell.fitting.0).survey(self.player.session());
+        Rc::make_mut(&mut self.shell.fitting.0).forget();
         self.shell.lay_out();
     }
 

@@ -67,6 +67,7 @@ impl Lab {
             Command::Repair(broken) => return self.open(Err(broken)),
             Command::Rerun(text) => return self.rerun(&text),
             Command::Present(shown) => return self.present(&shown),
+            Command::Reveal => player.reveal(),
             Command::Press(buttons, how) => return self.press(&buttons, how),
 
             // Views of the run.
@@ -174,7 +175,7 @@ impl Lab {
             self.effects.push(Effect::Save);
             return Some(self.position());
         }
-        if self.player.play() {
+        if self.play_passage() || self.player.play() {
             return None;
         }
         let why = match self.scene.manual {

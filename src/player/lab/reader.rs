@@ -6,6 +6,7 @@ use std::rc::Rc;
 use super::Lab;
 use crate::diagram::trace::Trace;
 use crate::draw::Drawing;
+use crate::draw::spacetime::Staged;
 use crate::draw::still::Still;
 use crate::player::analysis::CheckedHistory;
 use crate::player::rules::{self, Occasion};
@@ -13,6 +14,7 @@ use crate::player::run::Player;
 use crate::player::script::ParsedScript;
 use crate::player::source::Shared;
 use crate::scenario::action::parse_action;
+use crate::scenario::staging::Staging;
 use crate::sim::action::Action;
 use crate::sim::tally::Tally;
 use crate::sim::trace::Event;
@@ -78,14 +80,19 @@ impl Reader<'_> {
 
     /// Reads the trace that the space-time diagram shows: an imported log, or the run.
     pub fn trace<T>(&mut self, read: impl FnOnce(&mut dyn Trace) -> T) -> T {
-        self.0.shell.diagram.read(&mut self.0.player, read)
+        let Lab { player, shell, scene, .. } = &mut *self.0;
+        shell.diagram.read(player, |trace| match shell.diagram.log {
+            Some(_) => read(trace),
+            None => read(&mut Staged { trace, staging: &scene.staging, info: scene.info }),
+        })
     }
 
     /// Draws the stage with title, time and caption.
     pub fn figure(&mut self, size: (f64, f64)) -> Drawing {
-        let Lab { player, shell, scene, .. } = &mut *self.0;
+        let Lab { player, scene, .. } = &mut *self.0;
         let caption = scene.caption.as_ref().map_or("", |caption| &*caption.text);
-        let still = Still::of(&player.source().scenario, player.session(), &shell.stage.lanes);
+        let (lanes, staging) = (player.source().lanes.clone(), Staging::clone(&scene.staging));
+        let still = Still::staged(&scene.title, player.session(), &lanes, staging, None);
         still.figure(player.session_mut(), caption, size)
     }
 

@@ -3,6 +3,7 @@
 use super::Lab;
 use crate::player::describe;
 use crate::player::effect::Effect;
+use crate::player::passage::{Passage, Sequel};
 use crate::player::shell::Notice;
 use crate::player::source::{self, Opened};
 use crate::player::tuning::{self, Setting};
@@ -35,7 +36,8 @@ impl Lab {
         let playing = self.player.playing();
         let left = self.player.replace_here(opened);
         if playing {
-            self.player.play_to(MAX_TIME);
+            let closed = self.player.passage().filter(|passage| passage.sequel != Sequel::Free);
+            self.player.play_to(closed.map_or(MAX_TIME, Passage::to));
         }
 
         let what = match setting {

@@ -9,7 +9,9 @@ use super::Lab;
 use crate::lesson::Suggestion;
 use crate::lesson::attempt::Move;
 use crate::player::command::Pressing;
+use crate::player::passage::Sequel;
 use crate::player::shell::Notice;
+use crate::player::source;
 use crate::scenario::limits::MAX_TIME;
 use crate::types::Time;
 
@@ -64,6 +66,21 @@ impl Lab {
         self.turns.target = Some(Target { time, is_binding });
         self.player.clear_stop_time();
         self.player.play_to(time);
+    }
+
+    /// Plays the step of a lesson to its end, or again if it is there. Returns false if the reader has
+    /// taken over the run.
+    pub(super) fn play_passage(&mut self) -> bool {
+        let Some(passage) = self.player.passage().cloned() else { return false };
+        let is_over = self.player.session().now() >= passage.to();
+        if source::acted(self.player.session()) || is_over && passage.sequel == Sequel::Free {
+            return false;
+        }
+        if is_over {
+            self.player.seek_time(passage.from);
+        }
+        self.play_until(passage.to(), passage.sequel == Sequel::Turns);
+        true
     }
 
     /// Presses buttons in order. The waits of earlier presses are completed at once.
@@ -184,16 +201,18 @@ mod tests {
     use crate::lesson::{Exercise, Step, Task, library};
     use crate::player::command::{Command, Presentation};
     use crate::player::lab::testing::{SILENT, STORY};
+    use crate::player::passage::Passage;
     use crate::sim::session::Watch;
 
     fn present(text: &str, play_to: Time, by_turns: bool) -> Lab {
         let mut lab = Lab::of(SILENT, "");
         let scenario = text.into();
+        let sequel = if by_turns { Sequel::Turns } else { Sequel::Free };
         lab.send(Command::Present(Presentation {
             scenario,
             at: 0,
             play_to: Some(play_to),
-            by_turns,
+            passage: Passage { rests_at: play_to, ends_at: play_to, sequel, ..Passage::default() },
         }));
         lab
     }
@@ -235,7 +254,8 @@ mod tests {
         for (step, exercise) in exercises() {
             for frames in [0, 3, 200] {
                 let mut lab = Lab::of(SILENT, "");
-                lab.send(Command::Present(Presentation::of(&step)));
+                let start = Presentation::of(&step, Default::default());
+                lab.send(Command::Present(Presentation { play_to: step.play_to, ..start }));
                 for button in exercise.solving_buttons() {
                     (0..frames).for_each(|_| _ = lab.advance(100.0));
                     lab.send(Command::Press(vec![button], Pressing::Turn));

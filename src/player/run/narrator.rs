@@ -7,9 +7,12 @@ use std::rc::Rc;
 use super::{MAX_RECOMPUTED, Player};
 use crate::narration::commentary::Commentary;
 use crate::narration::pacing::{self, Caption, Narrator, Progress};
+use crate::player::passage::Passage;
 use crate::player::scene::Captions;
 use crate::player::seek::{BATCH_SIZE, Slice, Stage};
 use crate::scenario::limits::MAX_TIME;
+use crate::scenario::staging::Staging;
+use crate::scenario::thing::Things;
 use crate::sim::navigate;
 use crate::sim::session::Session;
 use crate::types::Time;
@@ -23,8 +26,8 @@ pub struct Narration {
     narrator: Narrator,
     /// True if the user or the address has chosen a fixed speed instead.
     fixed: bool,
-    /// True if a lesson tells the story and the run has no captions of its own.
-    guided: bool,
+    /// The step of a lesson that tells the story, with its directions for the picture.
+    guide: Option<(Passage, Staging)>,
     /// The run for which the steps below are known.
     run: (u32, u32),
     steps: Rc<Vec<u64>>,
@@ -63,10 +66,11 @@ impl Player {
 
     /// Returns the captions at which playback holds. A lesson sets its own pace.
     fn held_captions(&self) -> Vec<Caption> {
-        let commentary = self.commentary().filter(|_| !self.narration.guided);
+        let commentary = self.commentary().filter(|_| !self.is_guided());
         let mut captions = [self.says(), commentary.map_or(&[], |it| &it.captions)].concat();
-        if let Some(end) = self.stop_at.filter(|_| self.narration.guided) {
-            captions.retain(|(at, _)| *at <= end);
+        if let Some(passage) = self.passage() {
+            let end = self.stop_at.unwrap_or(MAX_TIME);
+            captions.retain(|(at, _)| *at <= end && passage.has_caption_at(*at));
         }
         captions
     }
@@ -84,7 +88,7 @@ impl Player {
 
     /// Returns whether playback follows the reader, and not a fixed speed.
     pub fn narrated(&self) -> bool {
-        !self.narration.fixed && (self.narration.guided || !self.source().says.is_empty())
+        !self.narration.fixed && (self.is_guided() || !self.source().says.is_empty())
     }
 
     /// Returns true while a caption is being read.
@@ -108,16 +112,40 @@ impl Player {
         self.narration.narrator.waits = waits;
     }
 
-    /// Plays at a pace that readers can follow, although the run has no captions of its own.
-    pub fn guide(&mut self) {
+    /// Follows the step of a lesson, at a pace that readers can follow. If a direction names nothing,
+    /// which the lesson's review reports, the layout decides.
+    pub fn guide(&mut self, passage: Passage) {
         self.set_narrated(true);
-        self.narration.guided = true;
         self.looped = false;
+        let things = Things::of(&self.source().scenario);
+        let staging = passage.direction.staging(&things, passage.is_answered).unwrap_or_default();
+        self.narration.guide = Some((passage, staging));
+    }
+
+    /// Shows what the step has withheld until its task is answered.
+    pub fn reveal(&mut self) {
+        if let Some(passage) = self.passage().cloned() {
+            self.guide(Passage { is_answered: true, ..passage });
+        }
+    }
+
+    /// The step of a lesson that the run belongs to.
+    pub fn passage(&self) -> Option<&Passage> {
+        self.narration.guide.as_ref().map(|(passage, _)| passage)
+    }
+
+    /// The directions for the present picture. The marks of a caption hold while it is `written`.
+    pub(super) fn staging(&self, written: bool) -> Staging {
+        let mut staging = self.source().scenario.staging_at(self.session().now());
+        if !written || self.is_guided() {
+            staging.phrases.clear();
+        }
+        self.narration.guide.iter().fold(staging, |staging, (_, own)| staging.then(own))
     }
 
     /// Returns true beside a lesson.
     pub fn is_guided(&self) -> bool {
-        self.narration.guided
+        self.narration.guide.is_some()
     }
 
     /// Plays the way to the time at which playback stops briskly.

@@ -6,9 +6,11 @@ use super::{MAX_RECOMPUTED, Player, UPDATE_BACKOFF};
 use crate::draw::{self, scene::refresh};
 use crate::narration::commentary::Commentary;
 use crate::narration::pacing::is_under_load;
+use crate::player::passage::Sequel;
 use crate::player::scene::{BranchRow, Caption, Captions, Scene, SharedNode};
 use crate::player::seek::{BATCH_SIZE, Slice};
 use crate::player::teller::Teller;
+use crate::scenario::staging::Staging;
 use crate::service::ServiceInfo;
 use crate::sim::session::{Mark, NodeSnapshot, Session};
 use crate::sim::tally::Tally;
@@ -41,6 +43,9 @@ impl Player {
         let event = self.present_event();
         let (teller, end) = (self.teller(), self.end_time());
         let caption = self.caption(&teller);
+        let staging = Rc::new(self.staging(caption.as_ref().is_some_and(|it| it.written)));
+        let (said, passage) = (caption.clone().map(|it| it.text), self.passage().cloned());
+        let directed = (&staging, said.as_deref().unwrap_or_default());
         let captions = self.caption_state();
         let branches = self.branch_rows();
         let marks = self.marks();
@@ -65,12 +70,13 @@ impl Player {
             Rc::new(Scene {
                 playing,
                 racing,
-                ..lane_scene(run, service, title.clone(), teller, cached)
+                ..lane_scene(run, service, title.clone(), teller, cached, directed)
             })
         });
         Scene {
             playing,
             poster,
+            passage,
             end,
             seeking,
             locked,
@@ -92,6 +98,7 @@ impl Player {
                 title,
                 teller,
                 (&self.snapshots, &self.pictures[0].panels),
+                directed,
             )
         }
     }
@@ -127,6 +134,9 @@ impl Player {
     /// The end of the scenario, or the latest time that the branch has reached beyond it.
     fn end_time(&mut self) -> Time {
         let run = self.tree.session();
+        if let Some(passage) = self.passage().filter(|it| it.sequel != Sequel::Free) {
+            return passage.to().max(run.now());
+        }
         let marked = run.marks().last().map_or(0, |mark| mark.at);
         let before = if self.furthest.0 == self.run() { self.furthest.1 } else { marked };
         self.furthest = (self.run(), before.max(run.now()));
@@ -199,10 +209,17 @@ impl Player {
         let written = self.source.says.iter().rfind(|(at, _)| *at <= now);
         let is_true =
             |(at, _): &&(Time, _)| !own && now <= self.source.until.unwrap_or(now).max(*at);
+        let written =
+            written.filter(|(at, _)| self.passage().is_none_or(|it| it.has_caption_at(*at)));
         if let Some((_, text)) = written.filter(is_true) {
             return Some(Caption { text: text.clone(), written: true });
         }
 
+        // A lesson has its own text, so only what the reader does is commented on.
+        let is_guided = self.is_guided();
+        if is_guided && !own {
+            return None;
+        }
         let event = explain::latest(self.tree.session_mut());
         let covers = |span: &&Commentary| event.as_ref().is_none_or(|event| event.at <= span.until);
         let comments = self.commentary().filter(covers).map_or(&[][..], |span| &span.captions);
@@ -210,7 +227,7 @@ impl Player {
         // A fault or violation after the last comment is newer information.
         let is_newer = |event: &Rc<Event>| {
             let is_news = !event.broke.is_empty() || matches!(event.kind, EventKind::Action { .. });
-            comment.is_none_or(|(at, _)| is_news && event.at > *at)
+            comment.map_or(is_news || !is_guided, |(at, _)| is_news && event.at > *at)
         };
         let text = match event.filter(is_newer) {
             Some(event) if explain::is_over(&event, self.session()) => return None,
@@ -255,11 +272,16 @@ fn lane_scene(
     title: Rc<str>,
     teller: Rc<Teller>,
     (snapshots, pictures): (&[SharedNode], &Rc<Vec<Panel>>),
+    (staging, caption): (&Rc<Staging>, &str),
 ) -> Scene {
+    let drawing = draw::FullScene::new(session, title, snapshots.to_vec(), pictures.clone());
     let flags = &session.setup().params.flaws;
     let flaws = session.info().flaws.iter().zip(flags).filter(|(_, on)| **on);
     Scene {
-        drawing: draw::FullScene::new(session, title, snapshots.to_vec(), pictures.clone()),
+        staged: drawing.staged(staging, caption),
+        drawing,
+        staging: staging.clone(),
+        passage: None,
         service,
         teller,
         head: session.head(),

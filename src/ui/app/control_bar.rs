@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::player::describe;
+use crate::player::passage::{Passage, Sequel};
 use crate::player::query::Controls;
 use crate::player::shell::Shell;
 use crate::protocols::{self, Family};
@@ -51,13 +52,25 @@ pub fn ControlBar(props: &ControlBarProps) -> Html {
     };
 
     let family = protocols::find(view.info.id).map_or(Family::Consensus, |entry| entry.family);
+    let (has_caption, has_controls) =
+        view.passage.as_ref().map_or((true, true), |it| rows(it, view));
+    let (all, marked) = match &view.passage {
+        Some(passage) => {
+            let own = view.captions.all.iter().filter(|(at, _)| passage.has_caption_at(*at));
+            (Rc::new(own.cloned().collect()), Vec::new())
+        }
+        None => (
+            view.captions.all.clone(),
+            view.staging.phrases.iter().map(|it| it.words.clone()).collect(),
+        ),
+    };
     html! {
         <section class="control-bar" aria-label="Story and time">
-            if query.shows("narration", true) {
-                <Caption caption={view.caption.clone()} playing={view.playing} begun={view.step > 0}
-                    all={view.captions.all.clone()} family={family} />
+            if query.shows("narration", true) && has_caption {
+                <Caption caption={view.caption.clone()} playing={view.playing}
+                    begun={view.step > 0 || *guided} {all} {marked} {family} />
             }
-            if query.controls != Controls::None {
+            if query.controls != Controls::None && has_controls {
                 <div class="guide">
                     <Playback view={view.clone()} guided={*guided} />
                     if query.shows("timeline", true) {
@@ -83,5 +96,17 @@ pub fn ControlBar(props: &ControlBarProps) -> Html {
                 }
             }
         </section>
+    }
+}
+
+/// Says whether the step of a lesson needs the row of captions, and that of controls. The stage gets the
+/// room of the others.
+fn rows(passage: &Passage, view: &View) -> (bool, bool) {
+    let is_written = view.captions.all.iter().any(|(at, _)| passage.has_caption_at(*at));
+    match passage.sequel {
+        Sequel::None => (is_written, passage.from < passage.ends_at),
+        Sequel::Turns if view.now < passage.rests_at => (is_written, true),
+        Sequel::Turns => (true, false),
+        Sequel::Free => (true, true),
     }
 }

@@ -1,6 +1,7 @@
 //! The page as a whole: header, stage, controls, panels and dialogs.
 
 mod control_bar;
+pub mod controls;
 mod deferred;
 mod dialogs;
 mod header;
@@ -14,23 +15,18 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use self::control_bar::ControlBar;
-use self::header::{FrameHeader, Header};
-use self::side::Side;
+use self::controls::Place;
 use super::components::button::{IconButton, SmallButton};
 use super::components::lanes::LaneHead;
 use super::home::{self, HomeBar};
 use super::hooks::browser;
 use super::host;
-use super::knobs::{Bottlenecks, Knobs};
 use super::lesson::{self, LessonPaneProps};
 use super::progress::ProgressBar;
 use super::stage::Stage;
-use super::stage::tools::tools;
-use super::state::store::{Command, Model, Store, View, use_store};
+use super::state::store::{Command, Model, Store, View};
 use crate::lesson::FullLesson;
 use crate::player::query::Controls;
-use crate::player::shell::Shell;
 use crate::sim::info::StagePart;
 
 /// Properties of [`App`].
@@ -91,6 +87,7 @@ pub fn App(props: &AppProps) -> Html {
             onoutcome,
         })
     });
+    let at = |place| controls::at(place, throttled, shell);
     html! {
         <ContextProvider<Store> context={store.clone()}>
             <div id="app" {class} data-status={status} data-loading={is_loading.then_some("")}
@@ -100,40 +97,31 @@ pub fn App(props: &AppProps) -> Html {
                 data-caption={view.captions.shown.to_string()}
                 data-digest={view.digest.map(|digest| format!("{digest:016x}"))}>
                 if full {
-                    <Header title={view.title.clone()} undo={shell.undo.clone()} edit={query.edit}
-                        links={query.edit && query.links && !query.embed} />
+                    {at(Place::Header)}
                 }
                 if let Some(pane) = pane {
                     {pane}
                 }
                 <main class="lab">
-                    if !full && !is_home {
-                        <FrameHeader view={throttled.clone()} shell={shell.clone()} />
+                    if !full {
+                        {at(Place::FrameHeader)}
                     }
                     <section class="scene" aria-label="Stage">
                         <Stages model={model.clone()} has_diagram={deferred::diagram().is_some()} />
-                        if !is_home {
-                            <StageTools view={throttled.clone()} shell={shell.clone()} />
-                        }
+                        {at(Place::Tools)}
                     </section>
-                    if query.edit && query.shows("knobs", !query.embed) {
-                        <Knobs view={throttled.clone()} />
-                    } else {
-                        <Bottlenecks view={throttled.clone()} />
-                    }
+                    {at(Place::Knobs)}
                     if let Some(diagram) = deferred::diagram().filter(|_| shell.diagram.open) {
                         {diagram(throttled.clone(), shell.clone(), false)}
                     }
                     if is_home {
                         <HomeBar view={throttled.clone()} />
                     } else {
-                        <ControlBar view={throttled.clone()} shell={shell.clone()}
-                            guided={lesson.is_some()} />
+                        {at(Place::Bar(lesson.is_some()))}
                     }
                 </main>
                 if panels {
-                    <Side view={throttled.clone()} shell={shell.clone()}
-                        is_loaded={deferred::get().is_some()} />
+                    {at(Place::Side)}
                 }
                 if let Some(notice) = &shell.notice {
                     <section class={classes!("notice", notice.is_error.then_some("wrong"))}
@@ -176,18 +164,6 @@ fn use_model(store: &Store) -> Model {
         });
     }
     (*model).clone()
-}
-
-/// Properties of components that need the run and the state of the page.
-#[derive(Properties, PartialEq)]
-struct PartProps {
-    view: View,
-    shell: Rc<Shell>,
-}
-
-#[component]
-fn StageTools(props: &PartProps) -> Html {
-    tools(&use_store(), &props.view, &props.shell)
 }
 
 #[derive(Properties)]

@@ -24,7 +24,10 @@ pub fn on_key(store: &Store, event: &KeyboardEvent) -> bool {
 /// Goes one step forward or back. Returns false if there is none.
 fn turn(store: &Store, forward: bool) -> bool {
     if browser::root_attribute_is("data-place", "lesson") {
-        let button = browser::element(if forward { "lesson-next" } else { "lesson-back" });
+        let button = match forward {
+            true => browser::element("lesson-play").or_else(|| browser::element("lesson-next")),
+            false => browser::element("lesson-back"),
+        };
         return button.map(|button| button.unchecked_into::<HtmlElement>().click()).is_some();
     }
     let can = store.read(|run| run.can_turn(forward));

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use super::reader::prepare;
 use crate::lesson::FullLesson;
-use crate::lesson::review::{Problem, review_step};
+use crate::lesson::review::Problem;
 use crate::ui::hooks::browser;
 
 /// A review begins when typing has paused for this many milliseconds.
@@ -73,12 +73,12 @@ async fn review(
     onreadable.emit(text.clone());
 
     let mut problems = Vec::new();
-    for step in &lesson.steps {
+    for step in 0..lesson.steps.len() {
         browser::pause().await;
         if is_outdated.get() {
             return None;
         }
-        problems.extend(review_step(step));
+        problems.extend(lesson.review_step(step));
     }
     let problems = lesson.with_advice(problems);
     Some(Review { text, lesson: Some(Rc::new(lesson)), problems })

@@ -26,6 +26,8 @@ pub struct CaptionProps {
     pub begun: bool,
     /// Every caption of the scenario.
     pub all: Rc<Vec<pacing::Caption>>,
+    /// The marked words of the caption.
+    pub marked: Vec<String>,
     /// The family of the protocol, whose terms are explained.
     pub family: Family,
 }
@@ -33,7 +35,7 @@ pub struct CaptionProps {
 /// The caption. Its height is that of the scenario's longest one, so that the stage does not jump.
 #[component]
 pub fn Caption(props: &CaptionProps) -> Html {
-    let CaptionProps { caption, playing, begun, all, family } = props;
+    let CaptionProps { caption, playing, begun, all, marked, family } = props;
     let explained = |text: &Rc<str>| html! { <Explained text={text.clone()} family={*family} /> };
     let mut longest: Vec<&pacing::Caption> = all.iter().collect();
     longest.sort_short_by_key(|(_, text)| std::cmp::Reverse(text.len()));
@@ -41,7 +43,17 @@ pub fn Caption(props: &CaptionProps) -> Html {
     let text = match caption {
         Some(caption) if caption.written => {
             let dir = writing::is_right_to_left(&caption.text).then_some("rtl");
-            html! { <p {dir}>{explained(&caption.text)}</p> }
+            let (mut parts, mut rest) = (Vec::new(), &*caption.text);
+            for (number, words) in marked.iter().enumerate() {
+                let Some((before, after)) = rest.split_once(words.as_str()) else { continue };
+                let words = explained(&words.as_str().into());
+                parts.push(explained(&before.into()));
+                parts.push(
+                    html! { <mark data-phrase={number.to_string()} tabindex="-1">{words}</mark> },
+                );
+                rest = after;
+            }
+            html! { <p {dir}>{for parts}{explained(&rest.into())}</p> }
         }
         // The last event may need more room than there is: it can be opened.
         Some(caption) => html! { <p class="event" tabindex="0">{explained(&caption.text)}</p> },

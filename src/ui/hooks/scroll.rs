@@ -15,9 +15,21 @@ pub enum Edge {
 
 /// Scrolls the area around an element until the element is at an edge, less its `scroll-margin`.
 pub fn align(element: &Element, edge: Edge) {
-    let (Some(area), place) = (scrolling_area(element), element.get_bounding_client_rect()) else {
-        return;
-    };
+    if let Some((area, distance)) = way_to(element, edge) {
+        area.scroll_by_with_x_and_y(0.0, distance);
+    }
+}
+
+/// Scrolls back to an element whose top has passed the upper edge.
+pub fn back_to(element: &Element) {
+    if let Some((area, distance)) = way_to(element, Edge::Top) {
+        area.scroll_by_with_x_and_y(0.0, distance.min(0.0));
+    }
+}
+
+/// Returns the area around an element, and how far it must scroll to have the element at an edge.
+fn way_to(element: &Element, edge: Edge) -> Option<(Element, f64)> {
+    let (area, place) = (scrolling_area(element)?, element.get_bounding_client_rect());
     // The rectangle of the root element moves when it scrolls, and the window stays.
     let is_root = area.parent_element().is_none();
     let top = if is_root { 0.0 } else { area.get_bounding_client_rect().top() };
@@ -27,15 +39,13 @@ pub fn align(element: &Element, edge: Edge) {
         Edge::Top => place.top() - pixels(element, "scroll-margin-top") - top,
         Edge::Bottom => place.bottom() + pixels(element, "scroll-margin-bottom") - bottom,
     };
-    area.scroll_by_with_x_and_y(0.0, distance);
+    Some((area, distance))
 }
 
-/// Returns the nearest ancestor that has more content than it shows, or else the root element.
+/// Returns the nearest ancestor that scrolls by itself, or else the root element.
 fn scrolling_area(element: &Element) -> Option<Element> {
-    let scrolls = |area: &Element| {
-        let may_scroll = matches!(style(area, "overflow-y").as_deref(), Some("auto" | "scroll"));
-        may_scroll && area.scroll_height() > area.client_height()
-    };
+    let scrolls =
+        |area: &Element| matches!(style(area, "overflow-y").as_deref(), Some("auto" | "scroll"));
     let mut ancestors = std::iter::successors(element.parent_element(), |of| of.parent_element());
     ancestors.find(|area| scrolls(area) || area.parent_element().is_none())
 }

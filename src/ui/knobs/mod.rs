@@ -2,8 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::player::command::Pressing;
 use crate::player::describe;
 use crate::player::tuning::{self, Dial, Setting};
+use crate::scenario::thing::{LOAD, Part};
 use crate::sim::action::Action;
 use crate::sim::info::ParamValue;
 use crate::sim::load::Load;
@@ -17,6 +19,9 @@ use crate::ui::state::store::{Command, View, use_store};
 pub struct KnobsProps {
     /// The run.
     pub view: View,
+    /// True for only those that the author has named.
+    #[prop_or_default]
+    pub named: bool,
 }
 
 /// The knobs of the selected run.
@@ -26,11 +31,23 @@ pub fn Knobs(props: &KnobsProps) -> Html {
     let (script, rate) = (store.read(|run| run.parsed_script()), props.view.rate);
     let dials = use_memo((script, props.view.lane), |_| store.read(|run| tuning::dials(run)));
     let rates = store.read(|run| tuning::rates(run));
-    let load = rates.iter().position(|stop| *stop == rate).map(|at| {
+    let is_shown = |name| match props.view.staging.wants(None, Part::Slider(name)) {
+        Some(is_shown) => is_shown,
+        None => !props.named,
+    };
+    let dials: Vec<&Dial> = dials.iter().filter(|dial| is_shown(dial.param)).collect();
+    let plays_on = props.view.passage.is_some();
+    let load = rates.iter().position(|stop| *stop == rate).filter(|_| is_shown(LOAD)).map(|at| {
         let texts: Vec<String> = rates.iter().map(|rate| format!("{rate} a second")).collect();
         let store = store.clone();
-        let onpick = move |at: usize| store.send(Command::Act(Action::Load(Load::at(rates[at]))));
-        html! { <Slider name="load" label="Load" {texts} {at} {onpick} /> }
+        let onpick = move |at: usize| {
+            store.send(Command::Act(Action::Load(Load::at(rates[at]))));
+            // A lesson's run rests, and a load shows only while time passes.
+            if plays_on {
+                store.send(Command::Press(Vec::new(), Pressing::Free));
+            }
+        };
+        html! { <Slider name={LOAD} label="Load" {texts} {at} {onpick} /> }
     });
     html! {
         if !dials.is_empty() || load.is_some() {
@@ -38,8 +55,10 @@ pub fn Knobs(props: &KnobsProps) -> Html {
                 if let Some(load) = load {
                     {load}
                 }
-                <Bottlenecks view={props.view.clone()} />
-                for dial in dials.iter() {
+                if props.view.passage.is_none() {
+                    <Bottlenecks view={props.view.clone()} />
+                }
+                for dial in dials {
                     <Knob key={dial.param} dial={dial.clone()} />
                 }
             </section>

@@ -13,9 +13,30 @@ const RESULTS: &str = "results";
 /// The value for a lesson that was read to its end. The home page looks for it.
 const DONE: &str = "done";
 
-/// Returns the step at which the reader left a lesson, or the first one if it was finished.
+/// The parameter of the address that names a step, from 1.
+const PARAMETER: &str = "step=";
+
+/// Returns the step that the address names, or else the one at which the reader left a lesson, or the
+/// first one if it was finished.
 pub fn step(lesson: &str) -> usize {
-    read(STEP, lesson).and_then(|step| step.parse().ok()).unwrap_or(0)
+    let query = browser::query();
+    let named = query.split(['?', '&']).find_map(|pair| pair.strip_prefix(PARAMETER)?.parse().ok());
+    let stored = || read(STEP, lesson)?.parse().ok();
+    named.map(|step: usize| step.saturating_sub(1)).or_else(stored).unwrap_or(0)
+}
+
+/// Puts the reader's step into the address, unless the lesson is a draft.
+pub fn address_step(progress: &Progress) {
+    let history = browser::window().and_then(|window| window.history().ok());
+    let Some(history) = history.filter(|_| !progress.lesson().id.is_empty()) else { return };
+    let query = browser::query();
+    let others = query.split(['?', '&']).filter(|it| !it.is_empty() && !it.starts_with(PARAMETER));
+    let others: String = others.flat_map(|pair| [pair, "&"]).collect();
+    let (page, step, fragment) = (browser::base(), progress.place() + 1, browser::fragment());
+    let address = format!("{page}?{others}{PARAMETER}{step}{fragment}");
+    // A frame without an address of its own refuses this.
+    let _ =
+        history.replace_state_with_url(&history.state().unwrap_or_default(), "", Some(&address));
 }
 
 /// Returns the results of earlier visits.

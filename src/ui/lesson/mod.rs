@@ -53,8 +53,11 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
     let go = |step: usize| visit.on(move |visit| visit.go(step));
     let count = lesson.steps.len();
     let text = html! { <div class="lesson-body">{raw(&step.html)}</div> };
+    let (awaits_play, state) = (visit.awaits_play(), progress.task());
+    let is_answered = state.answer.is_some() || matches!(state.verdict, Verdict::Solved(_));
+    let may_go_on = progress.is_complete() && !awaits_play;
     html! {
-        <section class="lesson" aria-label="Lesson">
+        <section class={classes!("lesson", is_answered.then_some("answered"))} aria-label="Lesson">
             <header class="lesson-head">
                 <h1>{lesson.title.clone()}</h1>
                 <span>{format!("{} of {count}", place + 1)}</span>
@@ -89,11 +92,16 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
                     <button type="button" id="lesson-back" class="small"
                         onclick={go(place - 1)}>{"Back"}</button>
                 }
+                if awaits_play {
+                    <button type="button" id="lesson-play" class="primary" onclick={visit.on(Visit::play)}
+                        disabled={!visit.is_ready()}>
+                        {if props.view.playing { "To the end" } else { "Play this step" }}
+                    </button>
+                }
                 if !progress.is_last() {
                     <button type="button" id="lesson-next"
-                        class={if progress.is_complete() { "primary" } else { "small" }}
-                        onclick={go(place + 1)}>
-                        {if progress.is_complete() { "Next" } else { "Skip" }}
+                        class={if may_go_on { "primary" } else { "small" }} onclick={go(place + 1)}>
+                        {if may_go_on { "Next" } else { "Skip" }}
                     </button>
                 } else if let Some(next) = &lesson.next {
                     <a class="primary needs-site" href={format!("lessons/{}/", next.id)}>
@@ -101,7 +109,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
                         <span>{next.question.clone()}</span>
                     </a>
                 } else {
-                    <a class="primary needs-site" href="./#lessons">{"All lessons"}</a>
+                    <a class="primary needs-site" href="./course/">{"All lessons"}</a>
                 }
             </nav>
         </section>
@@ -149,6 +157,12 @@ fn use_attention(visit: &Visit) {
         }
     });
 
+    use_effect_with(visit.awaits_play(), |&awaits_play| {
+        // The button that has played the step is gone, and a task may have appeared.
+        if !awaits_play && browser::unfocused() && browser::has_focus() {
+            browser::focus_in_place("lesson-step");
+        }
+    });
     let state = progress.task();
     let has_result =
         state.right.is_some() || state.verdict != Verdict::Open || task::mistake(visit).is_some();
@@ -159,6 +173,11 @@ fn use_attention(visit: &Visit) {
         };
         // Its end comes to lie above the button for the next step.
         scroll::align(&result, Edge::Bottom);
+        // If the explanation is long, the right answer and the verdict come first.
+        let answers = browser::first(".predict .choice:is(.right, .wrong)");
+        if has_result {
+            scroll::back_to(answers.as_ref().unwrap_or(&result));
+        }
         // The button that had the focus may be gone.
         if browser::unfocused() {
             browser::focus_in_place(task::RESULT);

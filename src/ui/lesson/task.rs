@@ -17,6 +17,9 @@ pub const RESULT: &str = "lesson-result";
 pub fn view(visit: &Rc<Visit>) -> Html {
     match &visit.progress().step().task {
         Task::Read => Html::default(),
+        _ if visit.awaits_play() => html! {
+            <p class="task later">{"Play this step. Then it is your turn."}</p>
+        },
         Task::Predict(prediction) => predict(visit, prediction),
         Task::Exercise(it) => exercise(visit, it),
         Task::Explore(suggestions) => html! {
@@ -78,7 +81,7 @@ fn predict(visit: &Rc<Visit>, prediction: &Prediction) -> Html {
         None => ("Show the result now", step.ends_at()),
     };
     html! {
-        <div class="task predict" role="group" aria-label="Predict">
+        <div class={classes!("task", "predict", task.right.is_some().then_some("decided"))} role="group" aria-label="Predict">
             <p class="kind">{"Predict"}</p>
             <p class="question">{raw(&prediction.question)}</p>
             <div class={kind} role="group" aria-label="Answers">

@@ -9,10 +9,11 @@ use yew::Callback;
 use yew::functional::UseForceUpdateHandle;
 
 use super::bookmark;
-use crate::lesson::attempt::Attempt;
+use crate::lesson::attempt::{Attempt, Verdict};
 use crate::lesson::progress::Progress;
 use crate::lesson::{Answers, Exercise, FullLesson, Suggestion, Task};
 use crate::player::command::{Presentation, Pressing};
+use crate::player::passage::Passage;
 use crate::player::scene::Selection;
 use crate::scenario::parse::protocols_in;
 use crate::types::Time;
@@ -33,6 +34,8 @@ pub struct Visit {
     pub turns: Cell<u32>,
     /// The earliest time at which a playing run is judged again.
     judge_at: Cell<f64>,
+    /// True once the run has reached the time at which the present step rests.
+    is_played: Cell<bool>,
 }
 
 impl Visit {
@@ -45,7 +48,8 @@ impl Visit {
         let seed = js_sys::Math::random().to_bits();
         let stored = bookmark::results(&lesson.id);
         let progress = RefCell::new(Progress::of(lesson, step, stored, seed));
-        Visit { store, progress, redraw, turns: Cell::new(0), judge_at: Cell::new(0.0) }
+        let (turns, judge_at, is_played) = Default::default();
+        Visit { store, progress, redraw, turns, judge_at, is_played }
     }
 
     pub fn progress(&self) -> Ref<'_, Progress> {
@@ -82,6 +86,7 @@ impl Visit {
             self.present();
         }
         bookmark::save_step(&self.progress());
+        bookmark::address_step(&self.progress());
         if self.progress().is_last() {
             self.report();
         }
@@ -94,6 +99,19 @@ impl Visit {
             && protocols.iter().any(|listing| listing.id == self.store.scene().info.id)
     }
 
+    /// Returns true until the reader has watched what the step plays.
+    pub fn awaits_play(&self) -> bool {
+        let progress = self.progress();
+        progress.step().at < progress.step().rests_at() && !self.is_played.get()
+    }
+
+    /// Plays the step. If it is playing, it arrives at once.
+    pub fn play(&self) {
+        let rests_at = self.progress().step().rests_at();
+        let is_playing = self.store.scene().playing;
+        self.store.send(if is_playing { Command::SeekTime(rests_at) } else { Command::Toggle });
+    }
+
     pub fn answer(&self, answer: usize) {
         if self.change(|progress| progress.answer(answer)) {
             let asked_at = self.progress().step().rests_at();
@@ -103,8 +121,9 @@ impl Visit {
 
     /// Plays from a time to the result of the prediction.
     pub fn play_to_result(&self, at: Time) {
-        let step = self.progress().step().clone();
-        let shown = Presentation { at, play_to: Some(step.ends_at()), ..Presentation::of(&step) };
+        let mut shown = self.start();
+        (shown.at, shown.play_to, shown.passage.is_answered) =
+            (at, Some(shown.passage.ends_at), true);
         self.store.send(Command::Present(shown));
     }
 
@@ -116,19 +135,17 @@ impl Visit {
 
     pub fn restart(&self) {
         self.change(Progress::restart);
-        let step = self.progress().step().clone();
-        let start = Presentation::of(&step);
-        // The reader has seen the way to the first turn.
-        let at = if start.by_turns { step.rests_at() } else { step.at };
-        self.store.send(Command::Present(Presentation { at, ..start }));
+        // The reader has seen the way to where the step rests.
+        let start = self.start();
+        self.store.send(Command::Present(Presentation { at: start.passage.rests_at, ..start }));
     }
 
     /// Plays the solution of the exercise.
     pub fn demonstrate(&self, exercise: &Exercise) {
         self.change(Progress::demonstrate);
         let step = self.progress().step().clone();
-        let start = Presentation::of(&step);
-        if start.by_turns {
+        let start = self.start();
+        if step.goes_by_turns() {
             self.store.send(Command::Present(Presentation { at: step.rests_at(), ..start }));
             return self.store.send(Command::Press(exercise.solving_buttons(), Pressing::Solution));
         }
@@ -143,7 +160,16 @@ impl Visit {
         if scene.seeking || !self.is_ready() {
             return;
         }
-        if let Some(server) = self.picked_server() {
+        let own = self.start().passage;
+        let is_shown = |it: &Passage| (it.from, it.rests_at) == (own.from, own.rests_at);
+        if self.awaits_play()
+            && scene.passage.as_ref().is_some_and(is_shown)
+            && scene.now >= own.rests_at
+        {
+            self.is_played.set(true);
+            self.redraw.force_update();
+        }
+        if let Some(server) = self.picked_server().filter(|_| !self.awaits_play()) {
             return self.answer(server);
         }
         if scene.playing && begin < self.judge_at.get() {
@@ -160,6 +186,9 @@ impl Visit {
         if let Some(step) = rest {
             self.store.send(Command::SelectLane(0));
             self.store.send(Command::Seek(step));
+            if matches!(self.progress().task().verdict, Verdict::Solved(_)) {
+                self.store.send(Command::Reveal);
+            }
         }
     }
 
@@ -183,9 +212,17 @@ impl Visit {
         }
     }
 
+    /// The beginning of the present step.
+    fn start(&self) -> Presentation {
+        let progress = self.progress();
+        Presentation::of(progress.step(), progress.direction())
+    }
+
     fn present(&self) {
-        let start = Presentation::of(self.progress().step());
-        self.store.send(Command::Present(start));
+        self.is_played.set(false);
+        let start = self.start();
+        let play_to = (self.store.query().autoplay == Some(true)).then_some(start.passage.rests_at);
+        self.store.send(Command::Present(Presentation { play_to, ..start }));
     }
 
     /// The server that is selected on the stage, while a prediction asks for one.

@@ -7,9 +7,11 @@ use web_sys::HtmlCanvasElement;
 use crate::diagram::camera::{Axis, Camera};
 use crate::diagram::run::Recorded;
 use crate::diagram::trace::InFlight;
+use crate::draw::lights::light;
 use crate::draw::spacetime::{Diagram, Lanes, View};
 use crate::draw::{Point, between};
 use crate::player::lab::Reader;
+use crate::player::passage::Sequel;
 use crate::player::scene::Selection;
 use crate::player::spacetime::{DiagramState, details};
 use crate::types::NodeId;
@@ -109,6 +111,7 @@ impl LiveDiagram {
             return;
         }
         let state = self.store.page().diagram.clone();
+        let staging = self.store.scene().staging.clone();
         let elements = self.store.read(|player| {
             let mut diagram = self.diagram.borrow_mut();
             self.fit(&mut diagram, &lanes, &state, player);
@@ -117,6 +120,7 @@ impl LiveDiagram {
             self.transition(&mut diagram);
             player.trace(|trace| {
                 let mut elements = diagram.draw(trace, &lanes, &view);
+                light(&mut elements, None, &staging.phrases);
                 if let Some(number) = self.hovered.get() {
                     let [what, _] = trace.describe(number);
                     elements.extend(diagram.tooltip(&lanes, number, &what));
@@ -171,7 +175,9 @@ impl LiveDiagram {
     /// Fits the camera to the run and leaves room for events to come, up to event `count`.
     fn fit_run(&self, diagram: &mut Diagram, lanes: &Lanes, player: &mut Reader, count: u64) {
         let (position, head) = (player.session().step_count(), player.session().head());
-        let until = player.source().until.unwrap_or(u64::MAX);
+        // A step of a lesson needs no room for what follows it.
+        let closed = player.passage().filter(|passage| passage.sequel == Sequel::None);
+        let until = closed.map(|it| it.ends_at).or(player.source().until).unwrap_or(u64::MAX);
         let mut ahead = player.session().fork();
         if head < count {
             ahead.seek(head);

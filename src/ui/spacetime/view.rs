@@ -148,7 +148,7 @@ fn Field(props: &FieldProps) -> Html {
     let stage = canvas.cast::<Element>().and_then(|it| it.closest(".stage").ok().flatten());
     let scale = stage.as_ref().map_or(1.0, |stage| {
         let size = (f64::from(stage.client_width()), f64::from(stage.client_height()));
-        scale::factor(size, shell.presenting)
+        scale::of_stage(size, shell.presenting, view.staging.insists())
     });
     let lanes = Lanes::new(hosts.len(), &state.folded, (size.0 / scale, size.1 / scale));
     use_effect_with((live.clone(), lanes.clone(), scale), |(live, lanes, scale)| {
@@ -293,6 +293,10 @@ fn Explanation(props: &ExplanationProps) -> Html {
     let compared = shell.diagram.compared.filter(|_| selected.is_some());
     let now = shell.diagram.log.is_none().then_some(view.now);
     let shown = spacetime::View { position: view.step, now, selected: *selected, compared };
+    // An author who has named the diagram explains it too.
+    if view.staging.insists() && selected.is_none() {
+        return Html::default();
+    }
     let lines = read(&store, |trace| spacetime::explain(trace, &shown));
     let button = |text: &'static str, command| {
         let onclick = store.on(store::Command::Diagram(command));

@@ -23,6 +23,8 @@ use wasm_bindgen::prelude::Closure;
 use web_sys::{Element as DomElement, HtmlCanvasElement, ResizeObserver};
 use yew::prelude::*;
 
+use crate::draw::incidents::Incident;
+use crate::draw::lights::light;
 use crate::draw::network::card::CORNER;
 use crate::draw::network::space::Space;
 use crate::draw::network::{Annotations, Layout, Link, Logs, Node, message, partition, pill, way};
@@ -33,6 +35,7 @@ use crate::player::describe;
 use crate::player::scene::Selection;
 use crate::player::shell::Shell;
 use crate::player::stage::{StageState, Tool};
+use crate::scenario::staging::Staging;
 use crate::sim::info::StagePart;
 use crate::types::{MessageName, NodeId, NodeNames};
 use crate::ui::components::loading::{Need, use_part};
@@ -105,6 +108,8 @@ pub fn Stage(props: &StageProps) -> Html {
     // Only the stage of the selected run is interactive. The other one shows the same details.
     let active = store.lane() == *lane;
     let tool = if active { &stage.tool } else { &Tool::None };
+    let mut foot = stage::foot(&view.staged, layout.foot, layout.names.servers > 0);
+    light(&mut foot, None, &view.staging.phrases);
     let hand = match tool {
         Tool::None if stage.camera.k > 1.0 => "near",
         Tool::None => "none",
@@ -127,13 +132,13 @@ pub fn Stage(props: &StageProps) -> Html {
                     for (part, area) in pictures {
                         <Picture key={part.name()} {part}
                             panel={view.part(part).map(|panel| panel.retold(&view.cast))}
-                            names={view.names} layout={layout.clone()} {area} />
+                            names={view.names} layout={layout.clone()} {area}
+                            incidents={view.incidents.clone()} staging={view.staging.clone()} />
                     }
                     if layout.names.servers > 0 {
                         {network(props, tool, active)}
                     }
-                    <Foot elements={stage::foot(view, layout.foot, layout.names.servers > 0)}
-                        names={view.names} />
+                    <Foot elements={foot} names={view.names} />
                     if active && layout.names.servers > 0 {
                         {unknown_events(view, &shell.diagram, |node| {
                             let card = layout.rect(node);
@@ -157,10 +162,11 @@ pub fn Stage(props: &StageProps) -> Html {
 /// The cluster, from back to front.
 fn network(props: &StageProps, tool: &Tool, active: bool) -> Html {
     let StageProps { view, shell, layout, stage, .. } = props;
-    let scene: &crate::draw::FullScene = &view.0;
+    let scene = &view.staged;
     let selection = shell.selection.filter(|_| active);
     let words = stage::log_words(stage.parts(props.lane));
-    let Annotations { mut under, over, space } = Annotations::new(scene, layout, words, 1.0);
+    let Annotations { mut under, mut over, space } = Annotations::new(scene, layout, words, 1.0);
+    light(&mut over, None, &view.staging.phrases);
     if let Tool::Pen(line) = tool
         && let Some(sides) = partition::split(layout, line)
     {
@@ -180,6 +186,7 @@ fn network(props: &StageProps, tool: &Tool, active: bool) -> Html {
                 for id in view.names.all() {
                     <NodeFigure key={id.0} node={Node::new(scene, id, layout, logs.as_ref())} {active}
                         selected={selection == Some(Selection::Node(id))} tab={shell.stop == id}
+                        staging={view.staging.clone()}
                         changed_at={event.filter(|event| event.node == Some(id)).map(|it| it.step)} />
                 }
             </g>
@@ -233,15 +240,19 @@ struct PictureProps {
     names: NodeNames,
     layout: Layout,
     area: Area,
+    incidents: Rc<Vec<Incident>>,
+    staging: Rc<Staging>,
 }
 
 /// A picture of the protocol, drawn again only if it has changed. Its parts are links to nodes and
 /// events.
 #[component]
 fn Picture(props: &PictureProps) -> Html {
-    let PictureProps { part, panel, names, layout, area } = props;
+    let PictureProps { part, panel, names, layout, area, incidents, staging } = props;
     let Some(draw) = PICTURES.get() else { return Html::default() };
-    render(&draw(panel.as_ref(), *part, *names, layout, *area), *names)
+    let mut picture = vec![draw(panel.as_ref(), *part, *names, layout, *area, incidents)];
+    light(&mut picture, None, &staging.phrases);
+    picture.iter().map(|element| render(element, *names)).collect()
 }
 
 /// Properties of [`NodeFigure`].
@@ -256,12 +267,13 @@ struct NodeFigureProps {
     tab: bool,
     /// The step of the last event, if it was an event of this node.
     changed_at: Option<u64>,
+    staging: Rc<Staging>,
 }
 
 /// A node, with the halo around it that is pressed and focused.
 #[component]
 fn NodeFigure(props: &NodeFigureProps) -> Html {
-    let NodeFigureProps { node, active, selected, tab, changed_at } = props;
+    let NodeFigureProps { node, active, selected, tab, changed_at, staging } = props;
     let (snapshot, layout) = (&node.snapshot, &node.layout);
     let Area { width, height, .. } = layout.rect(snapshot.id);
     let halo = Area::around(Point::default(), width, height).grown(HALO);
@@ -270,6 +282,7 @@ fn NodeFigure(props: &NodeFigureProps) -> Html {
     let mut elements = node.elements();
     let first = use_mut_ref(|| None);
     mark_fresh(&mut elements, layout, &mut first.borrow_mut());
+    light(&mut elements, Some(snapshot.id), &staging.phrases);
     let id = |kind: &str| active.then(|| format!("{kind}-{}", snapshot.name));
     html! {
         <g id={id("node")} class={classes!(node.class(), selected.then_some("selected"))}
@@ -342,10 +355,10 @@ fn targets(view: &View, layout: &Layout, space: Space, selection: Option<Selecti
     let waiting = message::Waiting::default();
     let dot = |flight| pill::Pill::new(flight, view, layout, now, &waiting);
     let pills = match view.flights.len() <= WORDED_MAX {
-        true => pill::place(view.worded(), view, layout, now, space),
-        false => view.flights.iter().take(TARGETS).map(dot).collect(),
+        true => pill::place(view.staged.worded(), view, layout, now, space),
+        false => view.staged.flights.iter().take(TARGETS).map(dot).collect(),
     };
-    let target = |(nth, pill): (usize, &pill::Pill<'_>)| {
+    let target = |pill: &pill::Pill<'_>| {
         let (flight, area) = (pill.flight, pill.area().grown(1.0));
         let [x, y, width, height] =
             [area.at.x, area.at.y, area.width, area.height].map(|length| fixed(length).to_string());
@@ -356,7 +369,8 @@ fn targets(view: &View, layout: &Layout, space: Space, selection: Option<Selecti
             Some(due) if !flight.held => format!("arrives at {}", describe::clock(due)),
             _ => "it waits".to_string(),
         };
-        let says = view.words.get(nth).map(|words| format!(", “{words}”")).unwrap_or_default();
+        let says = view.worded().find(|(other, _)| other.name == flight.name);
+        let says = says.map(|(_, words)| format!(", “{words}”")).unwrap_or_default();
         let label = format!("{}, {when}{says}", view.describe(what));
         html! {
             <rect key={name.clone()} class="target" tabindex="-1" role="button"
@@ -367,7 +381,7 @@ fn targets(view: &View, layout: &Layout, space: Space, selection: Option<Selecti
             </rect>
         }
     };
-    html! { <g>{ for pills.iter().enumerate().map(target) }</g> }
+    html! { <g>{ for pills.iter().map(target) }</g> }
 }
 
 /// An outline around a node, as if it stood at a point.

@@ -10,16 +10,18 @@ use std::rc::Rc;
 
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
+use crate::draw::lights::light;
 use crate::draw::network::layout::point_on;
 use crate::draw::network::message::{self, Waiting, place, travelled};
 use crate::draw::network::pill::{self, Look, Pill};
 use crate::draw::network::space::Space;
-use crate::draw::network::{Annotations, Layout, timers};
+use crate::draw::network::{Annotations, Layout, stream, timers};
 use crate::draw::scene::{WORDED_MAX, words};
 use crate::draw::{Area, Colour, Element, Point, stage};
 use crate::player::describe;
 use crate::player::scene::{Scene, Selection};
 use crate::player::stage::{Camera, WHOLE};
+use crate::scenario::thing::Part;
 use crate::sim::info::StagePart;
 use crate::sim::session::{Flight, Loss, Session};
 use crate::types::{MessageName, NodeId};
@@ -103,13 +105,14 @@ impl Painter {
             return;
         };
         let Annotations { space, over, .. } =
-            Annotations::new(scene, layout, stage::log_words(parts), 0.0);
+            Annotations::new(&scene.staged, layout, stage::log_words(parts), 0.0);
         self.labels.clear();
         for label in &over {
             label.visit_texts(Point::default(), &mut |_, area| self.labels.push(area.grown(1.5)));
         }
         self.space = Some((scene.clone(), space));
-        let said: Vec<_> = scene.worded().map(|(it, words)| (it.name, words.to_string())).collect();
+        let said: Vec<_> =
+            scene.staged.worded().map(|(it, words)| (it.name, words.to_string())).collect();
         if said != self.said[0] {
             self.said[1] = std::mem::replace(&mut self.said[0], said);
         }
@@ -167,11 +170,16 @@ impl Painter {
         // A stage without nodes has nothing that moves.
         let Some((_, mut space)) = self.space.clone() else { return };
         self.apply_camera(&context);
-        for loss in pill::losses(scene) {
+        let staged = &scene.staged;
+        stream::elements(staged, &layout, shown).iter().for_each(|element| self.draw(element));
+        for loss in pill::losses(staged) {
             self.paint_loss(&layout, loss, scene, shown);
         }
 
-        let sent = |flight: &&Flight| flight.sent_at as f64 <= shown + 0.5;
+        let sent = |it: &&Flight| {
+            let is_hidden = scene.staging.hides(Some(it.name.from), Part::Messages(Some(it.kind)));
+            it.sent_at as f64 <= shown + 0.5 && !is_hidden
+        };
         let flights: Vec<&Flight> =
             arriving.iter().chain(scene.flights.iter()).filter(sent).collect();
         let mut pills = Vec::new();
@@ -179,7 +187,8 @@ impl Painter {
             self.paint_dots(&context, &layout, scene, shown, (&flights, space.clone()));
         } else if scene.racing {
             let waiting = Waiting::default();
-            for flight in flights {
+            // A stream stands for them.
+            for flight in flights.into_iter().filter(|_| staged.stream.is_empty()) {
                 let trail = Pill::new(flight, scene, &layout, shown, &waiting).trail(self.reach());
                 self.draw(&trail.opacity(RACING_OPACITY));
             }
@@ -207,13 +216,17 @@ impl Painter {
             pills.push(pill);
             Some(Element::area(area.grown(3.0)).corner(14.0).stroke(Colour::Focus, 2.0))
         });
-        pill::elements(&pills, &layout).iter().chain(&selected).for_each(|it| self.draw(it));
+        let mut messages = pill::elements(&pills, &layout);
+        light(&mut messages, None, &scene.staging.phrases);
+        messages.iter().chain(&selected).for_each(|it| self.draw(it));
         // Cards and labels are elements under the canvas, and nothing may cover them.
         let cards = layout.names.all().filter(|_| !layout.crowded).map(|node| layout.rect(node));
         for Area { at, width, height } in cards.chain(self.labels.iter().copied()) {
             context.clear_rect(at.x, at.y, width, height);
         }
-        timers(scene, &layout, shown).iter().for_each(|bar| self.draw(bar));
+        let mut bars = timers(staged, &layout, shown);
+        light(&mut bars, None, &scene.staging.phrases);
+        bars.iter().for_each(|bar| self.draw(bar));
         self.pills
             .extend(pills.iter().filter(|it| it.has_words()).map(|it| (it.flight.name, it.area())));
     }
@@ -295,7 +308,7 @@ impl Painter {
         }
         let waiting = Waiting::default();
         let mut best: Option<(f64, MessageName)> = None;
-        for flight in scene.flights.iter() {
+        for flight in scene.staged.flights.iter() {
             let at = place(layout, scene, flight, shown, &waiting);
             let distance = at.distance(under);
             if distance <= HIT.max(HIT / camera.k) && best.is_none_or(|(least, _)| distance < least)
@@ -338,7 +351,8 @@ impl Painter {
 /// Updates the clock in the transport without rendering anything else.
 fn write_clock(shown: f64) {
     let clock = browser::document().and_then(|document| document.get_element_by_id("clock"));
-    if let Some(clock) = clock {
-        clock.set_text_content(Some(&describe::clock(shown.max(0.0) as u64)));
+    // The text node stays, because Yew writes to it too.
+    if let Some(text) = clock.and_then(|clock| clock.first_child()) {
+        text.set_node_value(Some(&describe::clock(shown.max(0.0) as u64)));
     }
 }

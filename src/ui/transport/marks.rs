@@ -67,7 +67,8 @@ impl Mark {
 
     /// Returns how far along the scrubber it stands, from 0 to 1.
     fn share(&self, view: &Scene) -> f64 {
-        (self.at as f64 / view.end.max(1) as f64).min(1.0)
+        let length = view.end.saturating_sub(view.begin()).max(1);
+        (self.at.saturating_sub(view.begin()) as f64 / length as f64).min(1.0)
     }
 
     /// The command that goes there.
@@ -109,7 +110,10 @@ fn all(store: &Store, view: &Scene) -> Vec<Mark> {
         shape: CAPTION,
         text: Some(text.to_string()),
     });
-    captions.chain(planned(store, view)).chain(of_run).chain(forks).collect()
+    let all = captions.chain(planned(store, view)).chain(of_run).chain(forks);
+    // The scrubber of a lesson covers only its step.
+    all.filter(|mark| view.passage.is_none() || (view.begin()..=view.end).contains(&mark.at))
+        .collect()
 }
 
 /// Returns the faults of the scenario that the run has not reached yet.

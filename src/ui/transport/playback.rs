@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::player::passage::Sequel;
 use crate::player::scene::Captions;
 use crate::ui::state::store::{Command, View, use_store};
 
@@ -27,7 +28,13 @@ pub fn Playback(props: &PlaybackProps) -> Html {
     };
     // The picture of a frame that has not started offers only to start.
     let steps = !guided && !view.poster;
-    let play = if view.playing { "Pause" } else { "Play" };
+    let step = view.passage.as_ref().filter(|passage| passage.sequel != Sequel::Free);
+    let play = match step {
+        _ if view.playing => "Pause",
+        Some(step) if step.from < step.to() && view.now == step.to() => "Replay",
+        _ => "Play",
+    };
+    let is_still = step.is_some_and(|step| (step.from, step.to()) == (view.now, view.now));
     html! {
         <div class="steps" role="group" aria-label="Story">
             if steps {
@@ -37,6 +44,7 @@ pub fn Playback(props: &PlaybackProps) -> Html {
                 </button>
             }
             <button type="button" id="play" class="chip play" title={format!("{play} (K)")}
+                aria-disabled={is_still.then_some("true")}
                 aria-keyshortcuts="K Space" onclick={store.on(Command::Toggle)}>
                 {play}
             </button>

@@ -46,7 +46,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
     html! {
         <div class="scrubber">
             <Marks view={view.clone()} />
-            <input type="range" id="scrubber" min="0" step="1" aria-label="Position"
+            <input type="range" id="scrubber" min={view.begin().to_string()} step="1" aria-label="Position"
                 max={view.end.to_string()} value={view.now.to_string()} aria-valuetext={text}
                 {oninput} {onkeydown} />
         </div>

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
 use super::{Command, Store, address};
+use crate::draw::incidents::Incident;
 use crate::draw::network::Layout;
 use crate::draw::{Area, Element, stage};
 use crate::on_demand::{Part, part};
@@ -23,11 +24,12 @@ use crate::types::NodeNames;
 use crate::view::Panel;
 
 /// Draws a picture of the stage other than the nodes: a ring, a table, a plot.
-pub type DrawPicture = fn(Option<&Panel>, StagePart, NodeNames, &Layout, Area) -> Element;
+pub(crate) type DrawPicture =
+    fn(Option<&Panel>, StagePart, NodeNames, &Layout, Area, &[Incident]) -> Element;
 
 /// The first protocol has no such pictures on its stage. They come with any other engine, or when
 /// the stage asks for them.
-pub static PICTURES: Part<DrawPicture> = part!(pictures, DrawPicture, stage::picture);
+pub(crate) static PICTURES: Part<DrawPicture> = part!(pictures, DrawPicture, stage::marked_picture);
 
 /// Returns the protocols that a text names and whose engines are not loaded.
 fn missing_engines(text: &str) -> Vec<&'static Listing> {

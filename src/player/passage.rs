@@ -1,0 +1,59 @@
+//! The part of a run that a step of a lesson is about.
+
+use std::rc::Rc;
+
+use crate::lesson::direction::Direction;
+use crate::lesson::{Step, Task};
+use crate::types::Time;
+
+/// A step's span of time, and what it says about its picture.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Passage {
+    /// The time at which it begins, and from which Play repeats it.
+    pub from: Time,
+    /// The time at which it waits for the reader.
+    pub rests_at: Time,
+    /// The time at which its prediction is decided, or else `rests_at`.
+    pub ends_at: Time,
+    /// What follows that wait.
+    pub sequel: Sequel,
+    /// True once its task is answered.
+    pub is_answered: bool,
+    /// The author's directions.
+    pub direction: Rc<Direction>,
+}
+
+/// How a run goes on after a step has been played.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Sequel {
+    /// It does not, except up to the result of a prediction.
+    None,
+    /// Time passes while a button says so.
+    Turns,
+    /// The reader acts, and it plays on.
+    #[default]
+    Free,
+}
+
+impl Passage {
+    /// The passage of a step whose task is open.
+    pub fn of(step: &Step, direction: Direction) -> Passage {
+        let sequel = match step.task {
+            Task::Read | Task::Predict(_) => Sequel::None,
+            _ if step.goes_by_turns() => Sequel::Turns,
+            _ => Sequel::Free,
+        };
+        let (from, rests_at, ends_at) = (step.at, step.rests_at(), step.ends_at());
+        Passage { from, rests_at, ends_at, sequel, is_answered: false, direction: direction.into() }
+    }
+
+    /// The time up to which the reader may watch.
+    pub fn to(&self) -> Time {
+        if self.is_answered { self.ends_at } else { self.rests_at }
+    }
+
+    /// Returns true if a caption of that time belongs to this step, and not to another one.
+    pub fn has_caption_at(&self, at: Time) -> bool {
+        self.from < at && (at <= self.ends_at || self.sequel == Sequel::Free)
+    }
+}
