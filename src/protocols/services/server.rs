@@ -6,7 +6,7 @@ use crate::protocols::blocks::station::{Size, Station};
 use crate::sim::declare::Unhashed;
 use crate::sim::protocol::{Cx, Protocol, TimerTag};
 use crate::sim::truth::Truth;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
+use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
 use crate::view::{Card, Field, Tone, Value};
 
 /// How far [`Usage`] looks back.
@@ -113,7 +113,7 @@ impl Usage {
     pub fn add_to(&self, card: Card, now: Time) -> Card {
         let percent = self.percent(now);
         let tone = if percent >= NEARLY_FULL { Tone::Suspect } else { Tone::Neutral };
-        card.text(format!("{percent} % busy"), tone)
+        card.about("busy").text(format!("{percent} % busy"), tone)
     }
 }
 
@@ -125,6 +125,11 @@ pub fn letter(node: NodeId, first: NodeId, names: NodeNames) -> Option<String> {
     letters.nth(node.0.checked_sub(first.0)? as usize).filter(|_| fits).map(String::from)
 }
 
+/// A time in whole milliseconds, for a card: `45 ms`.
+pub fn millis(time: Time) -> String {
+    format!("{} ms", time.saturating_add(MILLISECOND / 2) / MILLISECOND)
+}
+
 /// A field that a crash erases.
 pub fn field(name: &'static str, value: impl Into<Value>) -> Field {
     Field { name, paper: name, value: value.into(), durable: false }
@@ -133,7 +138,6 @@ pub fn field(name: &'static str, value: impl Into<Value>) -> Field {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::types::MILLISECOND;
 
     #[test]
     fn usage_covers_only_the_last_second() {

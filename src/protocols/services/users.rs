@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 
+use super::server::millis;
 use crate::sim::info::{FlawInfo, PropertyInfo};
 use crate::sim::load::Fate;
 use crate::sim::meter::Metric;
@@ -13,7 +14,7 @@ use crate::sim::protocol::{Cx, Protocol, TimerTag};
 use crate::sim::truth::Truth;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, Time};
-use crate::view::{Card, Icon, Tone};
+use crate::view::{Card, CardLine, Icon, Tone};
 
 /// The node that stands for the users.
 pub const USERS: NodeId = NodeId(0);
@@ -113,10 +114,41 @@ pub fn card() -> Card {
 
 /// Adds to the users' card how much they ask, and how many of their requests have failed.
 pub fn with_load(card: Card, truth: Truth<'_>) -> Card {
-    let card = card.text(format!("{} a second", truth.rate()), Tone::Neutral);
+    let mut card = with_rate(card, truth).on_request("answered", answered(truth));
+    card.push("failed", failed(truth));
+    card
+}
+
+/// Adds to the users' card how much they ask, and offers how long they wait.
+pub fn with_rate(card: Card, truth: Truth<'_>) -> Card {
+    let line = |words: &str, time: Option<Time>| {
+        let text = time.map_or("no answers".to_string(), |it| format!("{words} {}", millis(it)));
+        CardLine::Text(text, Tone::Neutral)
+    };
+    let median = (truth.total(Metric::Answered) > 0).then(|| truth.total(Metric::Percentile(50)));
+    card.about("rate")
+        .text(format!("{} a second", truth.rate()), Tone::Neutral)
+        .on_request("typical", line("typical", median))
+        .on_request("slowest", line("slowest", truth.recent().mean_and_max.map(|(_, max)| max)))
+}
+
+/// How many requests have failed in the whole run.
+pub fn failed(truth: Truth<'_>) -> CardLine {
     match (truth.total(Metric::Errors), truth.recent().errors) {
-        (0, _) => card.text("none failed", Tone::Settled),
-        (failed, 0) => card.text(format!("{failed} failed"), Tone::Neutral),
-        (failed, _) => card.text(format!("{failed} failed"), Tone::Violated),
+        (0, _) => CardLine::Text("none failed".to_string(), Tone::Settled),
+        (failed, 0) => CardLine::Text(format!("{failed} failed"), Tone::Neutral),
+        (failed, _) => CardLine::Text(format!("{failed} failed"), Tone::Violated),
     }
+}
+
+/// How many requests were answered in the last second.
+pub fn answered(truth: Truth<'_>) -> CardLine {
+    let recent = truth.recent();
+    let tone = match (recent.answered, recent.errors) {
+        (0, 0) => Tone::Neutral,
+        (0, _) => Tone::Violated,
+        (_, 0) => Tone::Settled,
+        _ => Tone::Suspect,
+    };
+    CardLine::Text(format!("{}/s answered", recent.answered), tone)
 }

@@ -155,6 +155,19 @@ impl Protocol for Balancing {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = info::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &[
+        "rate",
+        "failed",
+        "answered",
+        "typical",
+        "slowest",
+        "policy",
+        "queue",
+        "busy",
+        "got",
+        "open_requests",
+        "capacity",
+    ];
     const ENTRANCE: Option<NodeId> = Some(USERS);
     const RATES: &'static [u32] = &[0, 5, 10, 20, 30, 50, 60, 75, 100, 150, 250, 500, 1_000];
     const HAS_SERVICE_TIME: bool = true;

@@ -4,14 +4,19 @@ use super::balancer::{Backend, Balancer};
 use super::policy::Policy;
 use super::{BALANCER, Balancing, Call, FIRST_SERVER, Msg, Node};
 use crate::order::SortShort;
-use crate::protocols::services::server::{Server, field, letter};
+use crate::protocols::services::server::{Server, field, letter, millis};
 use crate::protocols::services::users;
 use crate::service::Shortcut;
 use crate::sim::load::Slowdown;
 use crate::sim::protocol::Servers;
 use crate::sim::truth::Truth;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Board, Card, Chip, Field, Icon, MessageView, NodeView, Tone, Value};
+use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use crate::view::{
+    Board, Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Remark, Tone, Value,
+};
+
+/// From this wait for bandwidth on, a link counts as full.
+const NOTABLE_WAIT: Time = 100 * MILLISECOND;
 
 pub fn node(node: &Node) -> NodeView {
     let (role, letter, tone, fields) = match node {
@@ -51,6 +56,7 @@ pub fn card(node: NodeId, servers: &Servers<'_, Balancing>) -> Card {
     match (&servers.states[node.index()].0, balancer.backend(node)) {
         (Node::Users(_), _) => users::card(),
         (_, None) => Card::new(Icon::Balancer, "", Tone::Leading)
+            .about("policy")
             .value(Chip::new(balancer.policy.title(), Tone::Leading)),
         (_, Some(Backend { weight: 0, .. })) => Card::new(Icon::Server, "drained", Tone::Neutral),
         (_, Some(Backend { weight, .. })) if balancer.policy == Policy::Weighted => {
@@ -70,17 +76,49 @@ pub fn add_load(
     for (node, card) in servers.names.servers().zip(&mut board.cards) {
         match &servers.states[node.index()].0 {
             Node::Users(_) => *card = users::with_load(card.clone(), truth),
-            Node::Balancer(_) => {}
+            Node::Balancer(_) => *card = with_own_work(card.clone(), truth),
             Node::Server(server) => {
                 let service_us = truth.slowdown(node).stretch(protocol.service_us, Slowdown::NONE);
                 let late = late(server, service_us, truth.now());
-                let queue = card.clone().queue(server.waiting().len() as u32, late);
+                let queue = card.clone().about("queue").queue(server.waiting().len() as u32, late);
+                let open = balancer(servers).backend(node).map_or(0, |it| it.connections);
+                let capacity = format!("can do {}/s", SECOND / service_us.max(1));
                 *card = server
                     .with_usage(queue, truth)
-                    .text(share(balancer(servers), node), Tone::Neutral);
+                    .about("got")
+                    .text(share(balancer(servers), node), Tone::Neutral)
+                    .on_request(
+                        "open_requests",
+                        CardLine::Text(format!("{open} open"), Tone::Neutral),
+                    )
+                    .on_request("capacity", CardLine::Text(capacity, Tone::Neutral));
             }
         }
     }
+    board.remark = full_link(servers.names, truth);
+}
+
+/// Offers the balancer's queue and how busy it is, if messages cost it time.
+fn with_own_work(card: Card, truth: Truth<'_>) -> Card {
+    let Some(usage) = truth.recent_usage(BALANCER) else { return card };
+    let busy = format!("{} % busy", usage.busy_permille / 10);
+    card.on_request("busy", CardLine::Text(busy, Tone::Neutral))
+        .on_request("queue", CardLine::Queue { waiting: usage.queue, late: 0 })
+}
+
+/// Names the link on which messages wait for bandwidth, a queue that no card shows.
+fn full_link(names: NodeNames, truth: Truth<'_>) -> Option<Remark> {
+    let ([from, to], wait) = truth.longest_backlog()?;
+    let messages = truth.in_flight(from, to);
+    let name = |node: NodeId| match node {
+        users::USERS => "Users".to_string(),
+        BALANCER => "Balancer".to_string(),
+        _ => letter(node, FIRST_SERVER, names).unwrap_or_else(|| names.name(node)),
+    };
+    (messages > 1 && wait >= NOTABLE_WAIT).then(|| {
+        let detail = format!("from {} to {}, for up to {}", name(from), name(to), millis(wait));
+        Remark::new(format!("{messages} messages wait on the link"), detail, Tone::Suspect)
+    })
 }
 
 /// How many waiting requests will end after their users have left, if each takes the mean time.

@@ -114,6 +114,10 @@ impl Protocol for Caching {
     const INFO: &'static Info = info::INFO;
     const RULES: &'static [RuleGroup] = info::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &[
+        "rate", "failed", "answered", "typical", "slowest", "copies", "lease", "hits", "data",
+        "reads", "queue", "last", "doing",
+    ];
     const ENTRANCE: Option<NodeId> = Some(USERS);
     const RATES: &'static [u32] = &[0, 1, 5, 10, 20, 50, 100, 200, 500, 1_000];
     const HAS_SERVICE_TIME: bool = true;

@@ -15,7 +15,7 @@ use crate::sim::load::Slowdown;
 use crate::sim::meter::Metric;
 use crate::sim::protocol::Servers;
 use crate::sim::truth::Truth;
-use crate::view::{Arrangement, Board, Card, Chip, Icon, NodeView, Panel, Tone, Value};
+use crate::view::{Arrangement, Board, Card, CardLine, Chip, Icon, NodeView, Panel, Tone, Value};
 
 /// A card shows at most so many keys: the lowest, which are the most popular.
 const KEYS_SHOWN: usize = 4;
@@ -25,7 +25,7 @@ pub fn fill(board: &mut Board, config: &Caching, servers: &Servers<'_, Caching>,
     let Some((_, database)) = stores(servers) else { return };
     let card = |state: &Rc<State>| match &**state {
         State::Users(_) if truth.rate() == 0 && truth.total(Metric::Arrived) == 0 => {
-            users::card().text("no load", Tone::Neutral)
+            users::card().about("rate").text("no load", Tone::Neutral)
         }
         State::Users(_) => users::with_load(users::card(), truth),
         State::Cache(cache) => cache_card(cache, database),
@@ -60,10 +60,17 @@ fn cache_card(cache: &Cache, database: &Database) -> Card {
         true => Card::new(Icon::Store, "stale", Tone::Suspect),
         false => Card::new(Icon::Store, "", Tone::Following),
     };
-    let card = with_rows(card, copies(), "empty");
+    let card = with_rows(card.about("copies"), copies(), "empty");
+    let hits = format!("{} hit, {} missed", cache.hits, cache.misses);
     match cache.tokens().next() {
-        Some((key, token)) => card.value(Chip::tentative(format!("lease {token} for {key}"))),
-        None => card.text(format!("{} hit, {} missed", cache.hits, cache.misses), Tone::Neutral),
+        Some((key, token)) => card
+            .about("lease")
+            .value(Chip::tentative(format!("lease {token} for {key}")))
+            .on_request("hits", CardLine::Text(hits, Tone::Neutral)),
+        None => card
+            .about("hits")
+            .text(hits, Tone::Neutral)
+            .on_request("lease", CardLine::Text("no valid lease".to_string(), Tone::Neutral)),
     }
 }
 
@@ -73,7 +80,9 @@ fn database_card(config: &Caching, database: &Database, truth: Truth<'_>) -> Car
     let (card, reads) =
         (Card::new(Icon::Store, "", Tone::Following), counted(database.reads, "read"));
     if truth.total(Metric::Arrived) == 0 {
-        return with_rows(card, rows, "all rows at v1").text(reads, Tone::Neutral);
+        return with_rows(card.about("data"), rows, "all rows at v1")
+            .about("reads")
+            .text(reads, Tone::Neutral);
     }
 
     // The queries beyond these wait for longer than the apps' timeout.
@@ -81,17 +90,24 @@ fn database_card(config: &Caching, database: &Database, truth: Truth<'_>) -> Car
     let in_time = (config.timeout / time).saturating_sub(1) * u64::from(config.workers);
     let waiting = database.queries.waiting().len() as u64;
     let late = waiting.saturating_sub(in_time);
-    let card = card.value(Chip::new(reads, if late > 0 { Tone::Suspect } else { Tone::Neutral }));
-    with_rows(card.queue(waiting as u32, late as u32), rows, "all rows at v1")
+    let card = card
+        .about("reads")
+        .value(Chip::new(reads, if late > 0 { Tone::Suspect } else { Tone::Neutral }));
+    with_rows(
+        card.about("queue").queue(waiting as u32, late as u32).about("data"),
+        rows,
+        "all rows at v1",
+    )
 }
 
 fn app_card(app: &App, database: &Database) -> Card {
     let card = Card::new(Icon::Server, "", Tone::Following);
     let card = match (app.last_read, app.last_write) {
         (Some((key, version)), _) => card
+            .about("last")
             .value(Chip::new(format!("read {key} = {version}"), freshness(database, key, version))),
         (None, Some((key, version))) => {
-            card.value(Chip::new(format!("wrote {key} = {version}"), Tone::Settled))
+            card.about("last").value(Chip::new(format!("wrote {key} = {version}"), Tone::Settled))
         }
         (None, None) => card,
     };
@@ -102,7 +118,7 @@ fn app_card(app: &App, database: &Database) -> Card {
         (1, Some(task)) => format!("reads {}", task.key),
         (tasks, _) => format!("{tasks} requests open"),
     };
-    card.text(doing, Tone::Neutral)
+    card.about("doing").text(doing, Tone::Neutral)
 }
 
 /// A node in the inspector.

@@ -193,6 +193,10 @@ impl Protocol for Discovery {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &[
+        "rate", "failed", "answered", "typical", "slowest", "list", "busy", "silence", "lease",
+        "checks", "timeout", "repeated",
+    ];
     const ENTRANCE: Option<NodeId> = Some(CLIENT);
     const RATES: &'static [u32] = &[0, 2, 5, 10, 20, 50, 100, 200];
     const HAS_SERVICE_TIME: bool = true;
@@ -328,6 +332,16 @@ impl Protocol for Discovery {
         view::words(msg)
     }
 
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(
+            msg,
+            Msg::Register
+                | Msg::Probe { .. }
+                | Msg::Health { is_well: true, .. }
+                | Msg::Lookup { .. }
+        )
+    }
+
     fn node_name(&self, node: NodeId, names: NodeNames) -> Option<String> {
         match node {
             CLIENT => Some("Client".to_string()),
@@ -341,7 +355,7 @@ impl Protocol for Discovery {
     }
 
     fn true_board(&self, board: &mut Board, servers: &Servers<'_, Self>, truth: Truth<'_>) {
-        view::add_load(board, servers, truth);
+        view::add_load(self, board, servers, truth);
     }
 
     fn arrangement(&self, names: NodeNames) -> Arrangement {

@@ -28,7 +28,7 @@ pub struct Registry {
 #[doc(hidden)]
 pub struct Entry {
     /// The end of its lease, by the registry's monotonic clock.
-    expires_at: Time,
+    pub expires_at: Time,
     /// How many probes in a row it has failed.
     pub failed: u32,
     is_probed: bool,

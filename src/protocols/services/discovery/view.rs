@@ -1,16 +1,17 @@
 //! Cards, fields and the words on messages.
 
 use super::client::Client;
-use super::registry::Registry;
+use super::registry::{Entry, Registry};
 use super::{CLIENT, Discovery, FIRST_INSTANCE, Msg, Node, REGISTRY};
 use crate::order::SortShort;
 use crate::protocols::blocks::phrases::counted;
-use crate::protocols::services::server::field;
+use crate::protocols::services::server::{field, millis};
 use crate::protocols::services::users;
+use crate::sim::meter::Metric;
 use crate::sim::protocol::Servers;
 use crate::sim::truth::Truth;
 use crate::types::{NodeId, NodeNames};
-use crate::view::{Board, Card, Chip, Field, Icon, MessageView, NodeView, Tone, Value};
+use crate::view::{Board, Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Tone, Value};
 
 pub fn node(protocol: &Discovery, node: &Node) -> NodeView {
     let (role, letter, tone, fields) = match node {
@@ -130,23 +131,57 @@ fn with_list<'a>(
     };
     let mut chips: Vec<Chip> = entries.map(chip).collect();
     chips.sort_short_by_key(|chip| chip.tone == Tone::Settled);
+    let card = card.about("list");
     if chips.is_empty() { card.text("empty list", Tone::Suspect) } else { card.set(chips) }
 }
 
 /// Adds the links, the load, how busy each instance is, and the registry's wait.
-pub fn add_load(board: &mut Board, servers: &Servers<'_, Discovery>, truth: Truth<'_>) {
+pub fn add_load(
+    protocol: &Discovery,
+    board: &mut Board,
+    servers: &Servers<'_, Discovery>,
+    truth: Truth<'_>,
+) {
     let instances = servers.names.servers().skip(FIRST_INSTANCE.index());
     let spokes = instances.flat_map(|instance| [(CLIENT, instance), (REGISTRY, instance)]);
     board.links = Some(spokes.chain([(CLIENT, REGISTRY)]).collect());
 
     for (node, card) in servers.names.servers().zip(&mut board.cards) {
         match &servers.states[node.index()].0 {
-            Node::Client(_) => *card = users::with_load(card.clone(), truth),
+            Node::Client(_) => *card = with_attempts(protocol, card.clone(), truth),
             Node::Registry(registry) if truth.monotonic(node) < registry.silent_until => {
-                *card = card.clone().text("gives no list yet", Tone::Suspect);
+                *card = card.clone().about("silence").text("gives no list yet", Tone::Suspect);
             }
             Node::Registry(_) => {}
-            Node::Instance(instance) => *card = instance.server.with_usage(card.clone(), truth),
+            Node::Instance(instance) => {
+                *card = instance.server.with_usage(card.clone(), truth);
+                if let Node::Registry(registry) = &servers.states[REGISTRY.index()].0 {
+                    *card = with_entry(protocol, card.clone(), registry.entries.get(&node), truth);
+                }
+            }
         }
     }
+}
+
+/// Adds the load to the client's card, and offers its timeout and its second attempts.
+fn with_attempts(protocol: &Discovery, card: Card, truth: Truth<'_>) -> Card {
+    let repeated = truth.total(Metric::Attempts).saturating_sub(truth.total(Metric::Arrived));
+    let timeout = format!("waits {}", millis(protocol.timeout_us));
+    users::with_load(card, truth)
+        .on_request("timeout", CardLine::Text(timeout, Tone::Neutral))
+        .on_request("repeated", CardLine::Text(format!("{repeated} repeated"), Tone::Neutral))
+}
+
+/// Offers what the registry knows of an instance: the rest of its lease, and its health checks.
+fn with_entry(protocol: &Discovery, card: Card, entry: Option<&Entry>, truth: Truth<'_>) -> Card {
+    let lease = match entry.map(|it| it.expires_at.saturating_sub(truth.monotonic(REGISTRY))) {
+        Some(left) => CardLine::Text(format!("lease {}", millis(left)), Tone::Neutral),
+        None => CardLine::Text("no lease".to_string(), Tone::Suspect),
+    };
+    let (checks, tone) = match entry.filter(|_| protocol.depth.is_some()) {
+        Some(Entry { failed: 1.., .. }) => ("check failed", Tone::Suspect),
+        Some(Entry { is_new: false, .. }) => ("check passed", Tone::Settled),
+        _ => ("not checked", Tone::Neutral),
+    };
+    card.on_request("lease", lease).on_request("checks", CardLine::Text(checks.to_string(), tone))
 }

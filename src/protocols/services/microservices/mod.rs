@@ -88,6 +88,10 @@ impl Protocol for Microservices {
     const INFO: &'static Info = info::INFO;
     const RULES: &'static [RuleGroup] = info::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &[
+        "rate", "failed", "answered", "typical", "slowest", "workers", "breaker", "held", "time",
+        "queue", "hiccups", "hedges", "bulkhead", "holds",
+    ];
     const ENTRANCE: Option<NodeId> = Some(USERS);
     const RATES: &'static [u32] = &[0, 1, 2, 4, 10, 20, 50, 100, 200, 500, 1_000];
     const HAS_SERVICE_TIME: bool = true;

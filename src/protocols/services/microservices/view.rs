@@ -9,13 +9,15 @@ use crate::sim::load::Slowdown;
 use crate::sim::protocol::Servers;
 use crate::sim::truth::Truth;
 use crate::types::{NodeId, NodeNames, Span};
-use crate::view::{Arrangement, Board, Card, Chip, Icon, Tone};
+use crate::view::{Arrangement, Board, Card, CardLine, Chip, Icon, Tone};
 
 /// Puts the cards on the board.
 pub fn fill(board: &mut Board, servers: &Servers<'_, Microservices>, truth: Truth<'_>) {
     let card = |node: &Rc<Node>| match node.me() {
         USERS => view::users(truth),
-        _ => service(node, servers.names, truth),
+        me => {
+            with_bulkhead(service(node, servers.names, truth), &servers.states[GATEWAY.index()], me)
+        }
     };
     board.cards = servers.states.iter().map(card).collect();
     board.arrangement = Arrangement::Tiers(tiers(servers.states));
@@ -36,23 +38,70 @@ fn service(node: &Node, names: NodeNames, truth: Truth<'_>) -> Card {
         0 => ("", Tone::Following, Tone::Neutral),
         _ => ("full", Tone::Suspect, Tone::Suspect),
     };
-    let card =
-        Card::new(icon, role, tone).value(Chip::new(format!("{busy} of {workers} busy"), load));
+    let card = Card::new(icon, role, tone)
+        .about("workers")
+        .value(Chip::new(format!("{busy} of {workers} busy"), load));
 
-    let card =
+    let works = CardLine::Text(format!("works {}", Span(time)), Tone::Neutral);
+    let held =
         match (view::broken_off(node).next(), node.open_calls().max_by_key(|(_, open)| *open)) {
             (Some(callee), _) => {
-                card.text(format!("{}: breaker open", names.name(callee)), Tone::Suspect)
+                Some(("breaker", format!("{}: breaker open", names.name(callee)), Tone::Suspect))
             }
             (_, Some((callee, open @ 2..))) if fans_out(node, callee) => {
-                card.text(format!("{open} calls to {}", names.name(callee)), load)
+                Some(("held", format!("{open} calls to {}", names.name(callee)), load))
             }
             (_, Some((callee, open @ 1..))) => {
-                card.text(format!("{open} held by {}", names.name(callee)), load)
+                Some(("held", format!("{open} held by {}", names.name(callee)), load))
             }
-            _ => card.text(format!("works {}", Span(time)), Tone::Neutral),
+            _ => None,
         };
-    if waiting > 0 || node.me() == GATEWAY { card.queue(waiting, late) } else { card }
+    let mut card = with_rare_delays(card, node);
+    match held {
+        Some((topic, text, tone)) => {
+            card = card.about(topic).text(text, tone).on_request("time", works);
+        }
+        None => card.push("time", works),
+    }
+    if waiting > 0 || node.me() == GATEWAY {
+        card.about("queue").queue(waiting, late)
+    } else {
+        card
+    }
+}
+
+/// Offers how often a service has a hiccup, and how many of its calls it has hedged.
+fn with_rare_delays(mut card: Card, node: &Node) -> Card {
+    let service = node.service();
+    if service.one_in > 0 {
+        let text = format!("1 in {} takes {}", service.one_in, Span(service.hiccup));
+        card = card.on_request("hiccups", CardLine::Text(text, Tone::Neutral));
+    }
+    if !service.stages.is_empty() {
+        let (hedges, calls) = view::hedges(node);
+        let text = format!("{hedges} of {calls} repeated");
+        card = card.on_request("hedges", CardLine::Text(text, Tone::Neutral));
+    }
+    card
+}
+
+/// Offers how much of the gateway's bulkhead for a service is taken, in a long and a short form.
+fn with_bulkhead(card: Card, gateway: &Node, callee: NodeId) -> Card {
+    let service = gateway.service();
+    if service.targets().all(|target| target.callee != callee) {
+        return card;
+    }
+    let open = gateway.open_calls().find(|(it, _)| *it == callee).map_or(0, |(_, open)| open);
+    let (long, short, tone) = match service.policy.bulkhead {
+        Some(limit) => (
+            format!("bulkhead: {open} of {limit}"),
+            format!("holds {open} of {limit}"),
+            if open >= limit { Tone::Suspect } else { Tone::Neutral },
+        ),
+        None => (format!("no bulkhead: holds {open}"), format!("holds {open}"), Tone::Neutral),
+    };
+    card.on_request("bulkhead", CardLine::Value(Chip::new(long, tone)))
+        .on_request("holds", CardLine::Value(Chip::new(short, tone)))
 }
 
 /// Returns true if one worker can have several open calls to that service.

@@ -89,6 +89,10 @@ impl Protocol for Overload {
     const INFO: &'static Info = info::INFO;
     const RULES: &'static [RuleGroup] = info::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &[
+        "rate", "failed", "answered", "typical", "slowest", "retries", "cure", "backoff", "queue",
+        "capacity", "waste",
+    ];
     const ENTRANCE: Option<NodeId> = Some(USERS);
     const RATES: &'static [u32] = &[0, 1, 2, 3, 4, 6, 8, 9, 10, 15, 20, 50, 100, 140, 280];
     const HAS_SERVICE_TIME: bool = true;

@@ -6,11 +6,21 @@ use super::SERVER;
 use crate::sim::load::{Slowdown, decimal};
 use crate::sim::truth::Truth;
 use crate::types::SECOND;
-use crate::view::{Card, Icon, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Tone};
 
 /// The users: their load, their failures, and what they do about those.
 pub fn users(node: &Node, truth: Truth<'_>) -> Card {
-    view::retry_chip(node, SERVER).into_iter().fold(view::users(truth), Card::value)
+    let backoff = format!("{} wait to retry", view::backing_off(node));
+    let card = view::users(truth).on_request("backoff", CardLine::Text(backoff, Tone::Neutral));
+    let retries = Chip::new(format!("retries: {}", view::retries(node)), Tone::Neutral);
+    let policy = &node.service().policy;
+    match view::retry_chip(node, SERVER) {
+        Some(chip) if policy.budget || policy.breaker.is_some() => {
+            card.about("cure").value(chip).on_request("retries", CardLine::Value(retries))
+        }
+        Some(chip) => card.about("retries").value(chip),
+        None => card.on_request("retries", CardLine::Value(retries)),
+    }
 }
 
 /// The server: its queue, its capacity, and the calls that were of no use.
@@ -30,8 +40,11 @@ pub fn server(node: &Node, users: &Node, truth: Truth<'_>) -> Card {
         tenths => (tenths / 10).to_string(),
     };
     let card = Card::new(Icon::Server, role, tone)
+        .about("queue")
         .queue(waiting, late)
-        .text(format!("can do {capacity} a second"), Tone::Neutral);
+        .about("capacity")
+        .text(format!("can do {capacity} a second"), Tone::Neutral)
+        .about("waste");
 
     let ((refused, dropped), wasted) = (view::turned_away(node), view::wasted(users));
     match wasted.max(refused).max(dropped) {

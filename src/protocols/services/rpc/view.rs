@@ -69,17 +69,29 @@ pub fn node(node: &Node) -> NodeView {
 
 /// The users' card. Once a steady load has had errors, it says how much of it is answered now.
 pub fn users(truth: Truth<'_>) -> Card {
-    let (rate, recent) = (truth.rate(), truth.recent());
-    if rate == 0 || truth.total(Metric::Errors) == 0 {
+    if truth.rate() == 0 || truth.total(Metric::Errors) == 0 {
         return users::with_load(users::card(), truth);
     }
-    let tone = match (recent.answered, recent.errors) {
-        (0, _) => Tone::Violated,
-        (_, 0) => Tone::Settled,
-        _ => Tone::Suspect,
-    };
-    let card = users::card().text(format!("{rate} a second"), Tone::Neutral);
-    card.text(format!("{}/s get an answer", recent.answered), tone)
+    let mut card =
+        users::with_rate(users::card(), truth).on_request("failed", users::failed(truth));
+    card.push("answered", users::answered(truth));
+    card
+}
+
+/// How many calls have failed and wait for their next attempt.
+pub fn backing_off(node: &Node) -> usize {
+    let calls = node.jobs.values().flat_map(|job| &job.calls);
+    calls.filter(|call| call.result.is_none() && call.open.is_empty()).count()
+}
+
+/// How many retries a caller has sent.
+pub fn retries(node: &Node) -> u64 {
+    node.calls.retries
+}
+
+/// How many hedges a caller has sent, and how many attempts besides those.
+pub fn hedges(node: &Node) -> (u64, u64) {
+    (node.calls.hedges, node.calls.attempts.saturating_sub(node.calls.hedges))
 }
 
 /// The servers whose breakers are not closed.

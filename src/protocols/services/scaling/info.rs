@@ -12,6 +12,8 @@ use crate::view::Tone;
 pub const CURVE: &str = "throughput by number of servers";
 /// The title of the throughput with the servers in use.
 pub const CAPACITY: &str = "measured throughput";
+/// The title of the parts into which the time of a request falls.
+pub const TIMES: &str = "time of a request";
 
 const AMDAHL: &str = "Amdahl (1967)";
 const USL: &str = "Gunther (2008)";

@@ -45,7 +45,7 @@ use crate::protocols::blocks::warnings::{ROOM_FOR_BURSTS, unless_longer};
 use crate::service::{Nothing, Shortcut};
 use crate::sim::Demand;
 use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
+use crate::sim::info::{Info, Knob, Params, StagePart};
 use crate::sim::load::{Arrival, Fate};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
@@ -195,6 +195,20 @@ impl Protocol for Scaling {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = info::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &[
+        "rate",
+        "failed",
+        "answered",
+        "typical",
+        "slowest",
+        "doing",
+        "queue",
+        "throughput",
+        "busy",
+        "serial",
+        "share",
+    ];
+    const PICTURES: &'static [StagePart] = &[StagePart::Counts(info::TIMES)];
     const ENTRANCE: Option<NodeId> = Some(USERS);
     const RATES: &'static [u32] = &[0, 1, 2, 5, 10, 15, 20, 30, 50, 100];
     const HAS_SERVICE_TIME: bool = true;
@@ -303,7 +317,7 @@ impl Protocol for Scaling {
     }
 
     fn true_board(&self, board: &mut Board, servers: &Servers<'_, Self>, truth: Truth<'_>) {
-        view::add_load(board, servers, truth);
+        view::add_load(self, board, servers, truth);
     }
 
     fn arrangement(&self, names: NodeNames) -> Arrangement {

@@ -3,20 +3,24 @@
 use std::cmp::Reverse;
 
 use super::coordinator::{Coordinator, Progress, THOUSANDTHS};
-use super::info::{CAPACITY, CURVE};
+use super::info::{CAPACITY, CURVE, TIMES};
 use super::worker::Task;
 use super::{COORDINATOR, FIRST_WORKER, Msg, Node, Scaling, laws};
 use crate::protocols::blocks::phrases::counted;
-use crate::protocols::services::server::field;
+use crate::protocols::services::server::{field, millis};
 use crate::protocols::services::users;
 use crate::service::Shortcut;
+use crate::sim::load::Slowdown;
 use crate::sim::protocol::Servers;
 use crate::sim::truth::Truth;
-use crate::types::NodeId;
+use crate::types::{MILLISECOND, NodeId, SECOND, Time};
 use crate::view::{
-    Axis, Board, Card, Count, Field, Form, Icon, MessageView, NodeView, Panel, Series, Tone, Unit,
-    Value,
+    Axis, Board, Card, CardLine, Count, Field, Form, Icon, Level, MessageView, NodeView, Panel,
+    Series, Tone, Unit, Value,
 };
+
+/// A ceiling is drawn only up to so many times the curve's height, or it would flatten the curve.
+const HEADROOM: u64 = 4;
 
 pub fn node(node: &Node) -> NodeView {
     let (role, letter, tone, fields) = match node {
@@ -81,10 +85,19 @@ pub fn card(node: NodeId, servers: &Servers<'_, Scaling>) -> Card {
                 }
             };
             let waiting = coordinator.waiting.len() as u32;
-            let card = Card::new(Icon::Hub, "", Tone::Leading).text(doing, tone).queue(waiting, 0);
+            let card = Card::new(Icon::Hub, "", Tone::Leading)
+                .about("doing")
+                .text(doing, tone)
+                .about("queue")
+                .queue(waiting, 0);
             match coordinator.throughput(coordinator.used) {
-                Some(it) => card.text(format!("does {} a second", whole(it)), Tone::Neutral),
-                None => card,
+                Some(it) => card
+                    .about("throughput")
+                    .text(format!("does {} a second", whole(it)), Tone::Neutral),
+                None => card.on_request(
+                    "throughput",
+                    CardLine::Text("not measured yet".to_string(), Tone::Neutral),
+                ),
             }
         }
         Node::Worker(worker) => {
@@ -96,25 +109,50 @@ pub fn card(node: NodeId, servers: &Servers<'_, Scaling>) -> Card {
                 None => ("not used", Tone::Neutral),
             };
             let border = if is_used { Tone::Following } else { Tone::Neutral };
-            Card::new(Icon::Server, "", border).text(doing, tone)
+            Card::new(Icon::Server, "", border).about("doing").text(doing, tone)
         }
     }
 }
 
-/// Adds the load to the users' card, and to that of each server how busy it is.
-pub fn add_load(board: &mut Board, servers: &Servers<'_, Scaling>, truth: Truth<'_>) {
-    for (state, card) in servers.states.iter().zip(&mut board.cards) {
-        match &state.0 {
+/// Adds the load to the users' card, and to that of each server how busy it is. Offers the time
+/// that each node computes for a request.
+pub fn add_load(
+    protocol: &Scaling,
+    board: &mut Board,
+    servers: &Servers<'_, Scaling>,
+    truth: Truth<'_>,
+) {
+    let used = coordinator(servers).used;
+    for (node, card) in servers.names.servers().zip(&mut board.cards) {
+        let time = |work: Time| {
+            millis(truth.slowdown(node).stretch(work / protocol.speed, Slowdown::NONE))
+        };
+        match &servers.states[node.index()].0 {
             Node::Users(..) => *card = users::with_load(card.clone(), truth),
-            Node::Coordinator(_) => {}
-            Node::Worker(worker) => *card = worker.server.with_usage(card.clone(), truth),
+            Node::Coordinator(_) => {
+                let serial = format!("serial part: {}", time(protocol.serial_us));
+                *card = card.clone().on_request("serial", CardLine::Text(serial, Tone::Leading));
+            }
+            Node::Worker(worker) => {
+                let (share, tone) = match node.0 < FIRST_WORKER.0 + used {
+                    true => (
+                        format!("share: {}", time(protocol.parallel_us / u64::from(used))),
+                        Tone::Leading,
+                    ),
+                    false => ("not used".to_string(), Tone::Neutral),
+                };
+                *card = worker
+                    .server
+                    .with_usage(card.clone(), truth)
+                    .on_request("share", CardLine::Text(share, tone));
+            }
         }
     }
 }
 
 pub fn pictures(protocol: &Scaling, servers: &Servers<'_, Scaling>) -> Vec<Panel> {
     let coordinator = coordinator(servers);
-    vec![curve(protocol, coordinator), capacity(coordinator)]
+    vec![curve(protocol, coordinator), capacity(coordinator), times(protocol, coordinator.used)]
 }
 
 fn curve(protocol: &Scaling, coordinator: &Coordinator) -> Panel {
@@ -134,8 +172,40 @@ fn curve(protocol: &Scaling, coordinator: &Coordinator) -> Panel {
         x: Axis::from("servers", Unit::Number, 1, protocol.workers.max(2).into()),
         y: Axis::from("requests a second", Unit::Thousandths, 0, THOUSANDTHS as i64),
         series: all,
-        levels: Vec::new(),
+        levels: Vec::from_iter(ceiling(protocol)),
     }
+}
+
+/// The throughput that the serial part allows, if nothing else limits it.
+fn ceiling(protocol: &Scaling) -> Option<Level> {
+    let most = (THOUSANDTHS * SECOND * protocol.speed).checked_div(protocol.serial_us)?;
+    let is_near = most <= HEADROOM * laws::amdahl(protocol, protocol.workers);
+    (is_near && protocol.coordination_us == 0).then(|| Level {
+        label: format!("ceiling {}", whole(most)),
+        at: most as i64,
+        tone: Tone::Suspect,
+    })
+}
+
+/// The parts of a request's time, if `used` healthy servers share it.
+fn times(protocol: &Scaling, used: u32) -> Panel {
+    let Scaling { serial_us, parallel_us, coordination_us, speed, .. } = *protocol;
+    let count = |time: Time, label: &str, detail: String, tone: Tone| {
+        let number = (time / speed + MILLISECOND / 2) / MILLISECOND;
+        Count { number, label: label.to_string(), detail, total: 0, tone }
+    };
+    let (servers, others) = (u64::from(used.max(1)), u64::from(used.saturating_sub(1)));
+    let shared =
+        format!("{} shared by {}", millis(parallel_us / speed), counted(servers, "server"));
+    let mut counts = vec![
+        count(serial_us, "ms for the serial part", "cannot be shared".to_string(), Tone::Neutral),
+        count(parallel_us / servers, "ms of computing", shared, Tone::Neutral),
+    ];
+    if coordination_us > 0 {
+        let each = format!("{} of {}", counted(others, "update"), millis(coordination_us / speed));
+        counts.push(count(coordination_us * others, "ms for updates", each, Tone::Suspect));
+    }
+    Panel::Counts { title: TIMES, counts }
 }
 
 fn capacity(coordinator: &Coordinator) -> Panel {
