@@ -2,10 +2,13 @@
 
 use super::configuration::listed;
 use super::membership::Changes;
+use super::read_index::ReadPath;
 use super::state::{Role, State};
 use super::{AppendEntries, AppendOutcome, Msg, Raft, Timer};
 use crate::protocols::blocks::logs::{rivals, with_tail};
 use crate::protocols::blocks::quorum::bit;
+use crate::protocols::blocks::sessions::Machine;
+use crate::service::Service;
 use crate::sim::protocol::Servers;
 use crate::types::{MILLISECOND, NodeNames, Time};
 use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
@@ -25,11 +28,13 @@ pub(super) fn card(raft: &Raft, state: &State, names: NodeNames) -> Card {
         Card::new(Icon::Store, role, tone).detail(format!("term {}", state.current_term));
     if !state.is_leader() && raft.may_campaign(state) {
         card = card.timer(Timer::Election.id());
+    } else if state.is_leader() && raft.check_quorum {
+        card = card.timer(Timer::Quorum.id());
     }
     card = with_log(with_waiting(card.about("waiting"), state, names), state).essential();
     card = with_voters(card.about("voters"), raft, state, names);
     card.lines.truncate(Card::LINES_MAX);
-    card
+    with_counts(with_machine(card, state, names), raft, state)
 }
 
 /// A server's role, with its letter and tone.
@@ -79,6 +84,72 @@ fn with_voters(card: Card, raft: &Raft, state: &State, names: NodeNames) -> Card
     } else {
         card
     }
+}
+
+/// Offers the keys and the sessions: those in memory, and those that the snapshot has saved.
+fn with_machine(card: Card, state: &State, names: NodeNames) -> Card {
+    let line = |text: String| CardLine::Text(text, Tone::Neutral);
+    let card = card
+        .on_request("data", line(data(&state.machine)))
+        .on_request("sessions", line(sessions(&state.machine, names)));
+    let Some(snapshot) = state.log.snapshot() else { return card };
+    let saved = |text: String| CardLine::Text(format!("saved: {text}"), Tone::Settled);
+    let session = match snapshot.machine.sessions.len() {
+        0 => "no session".to_string(),
+        1 => "1 session".to_string(),
+        count => format!("{count} sessions"),
+    };
+    card.on_request("saved_data", saved(data(&snapshot.machine)))
+        .on_request("saved_sessions", saved(session))
+}
+
+/// The first key with its value.
+fn data(machine: &Machine) -> String {
+    match &machine.store.rows()[..] {
+        [] => "no data".to_string(),
+        [(key, value)] => format!("{key} = {value}"),
+        [(key, value), ..] => format!("{key} = {value}, …"),
+    }
+}
+
+/// The only session, or the number of sessions.
+fn sessions(machine: &Machine, names: NodeNames) -> String {
+    match &machine.sessions[..] {
+        [] => "no session".to_string(),
+        [only] => format!("{}: request {}", names.name(only.client), only.number),
+        all => format!("{} sessions", all.len()),
+    }
+}
+
+/// Offers a leader's majority, and how much of it has answered in this period of CheckQuorum.
+fn with_counts(card: Card, raft: &Raft, state: &State) -> Card {
+    let configuration = raft.configuration(state);
+    if !state.is_leader() || configuration.is_joint() {
+        return card;
+    }
+    let voters = configuration.voters.count_ones();
+    let needed = (raft.quorum)(voters);
+    let majority = format!("majority: {needed} of {voters}");
+    let card = card.on_request("majority", CardLine::Text(majority, Tone::Neutral));
+    if !raft.check_quorum {
+        return card;
+    }
+    let reached = (state.extras.answered & configuration.voters).count_ones();
+    let tone = if reached >= needed { Tone::Settled } else { Tone::Trying };
+    card.on_request("reached", CardLine::Text(format!("reached {reached}, needs {needed}"), tone))
+}
+
+/// Offers what is left of a follower's promise to elect no other server, by its own clock.
+pub(super) fn offer_promise(card: &mut Card, raft: &Raft, state: &State, clock: Time) {
+    if raft.reads != ReadPath::Lease || state.is_leader() {
+        return;
+    }
+    let end = state.extras.heard_at.map_or(0, |at| at + raft.election.0);
+    let text = match end.saturating_sub(clock).div_ceil(MILLISECOND) {
+        0 => "no promise".to_string(),
+        left => format!("promise {left} ms"),
+    };
+    card.extras.push(("promise", CardLine::Text(text, Tone::Neutral)));
 }
 
 /// Adds what is left of a leader's lease, by its own clock.

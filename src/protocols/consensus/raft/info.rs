@@ -317,4 +317,9 @@ pub(super) const KNOBS: &[Knob] = &[
         label: "Time between heartbeats",
         stops: &["10ms", "50ms", "150ms", "400ms"],
     },
+    Knob {
+        param: Param::SNAPSHOT.name,
+        label: "Entries per snapshot",
+        stops: &["0", "2", "4", "8", "100"],
+    },
 ];

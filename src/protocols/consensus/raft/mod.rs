@@ -182,7 +182,20 @@ impl Protocol for Raft {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["lease", "waiting", "snapshot", "log", "voters"];
+    const TOPICS: &'static [&'static str] = &[
+        "lease",
+        "waiting",
+        "snapshot",
+        "log",
+        "voters",
+        "data",
+        "sessions",
+        "saved_data",
+        "saved_sessions",
+        "majority",
+        "reached",
+        "promise",
+    ];
     const TAKES_USERS: bool = true;
     const RATES: &'static [u32] = crate::sim::load::HIGH_RATES;
     const ALARMS: &'static [&'static str] =
@@ -359,6 +372,7 @@ impl Protocol for Raft {
             if let Some(end) = self.lease_end(state) {
                 card::add_lease(card, end, truth.monotonic(state.me));
             }
+            card::offer_promise(card, self, state, truth.monotonic(state.me));
         }
     }
 
