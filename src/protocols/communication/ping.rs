@@ -21,6 +21,7 @@
 //! ## Reference
 //! The form follows ICMP Echo, RFC 792, page 14.
 
+use crate::order::SortShort;
 use crate::service::Nothing;
 use crate::sim::command::Command;
 use crate::sim::declare::Unhashed;
@@ -30,8 +31,8 @@ use crate::sim::rules::{Rule, RuleGroup, Trigger};
 use crate::sim::verdict::Verdicts;
 use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
 use crate::view::{
-    Arrangement, Axis, Card, ChainRow, Chip, Field, Form, Head, Icon, MessageView, NodeView, Panel,
-    Pointer, Series, Spot, Tone, Unit, Value,
+    Arrangement, Axis, Card, CardLine, ChainRow, Chip, Field, Form, Head, Icon, MessageView,
+    NodeView, Panel, Pointer, Series, Spot, Tone, Unit, Value,
 };
 
 /// The server that asks by itself.
@@ -75,6 +76,19 @@ struct Question {
 }
 
 impl Journal {
+    /// The numbers of the last two answers, in the order in which they arrived.
+    fn arrivals(&self) -> CardLine {
+        let arrival = |it: &Question| Some((it.asked_at + it.took?, it.number));
+        let mut all: Vec<(Time, u64)> = self.0.iter().filter_map(arrival).collect();
+        all.sort_short_by_key(|(at, number)| [*at, *number, 0]);
+        let text = match all[..] {
+            [] => return CardLine::Text("got nothing yet".to_string(), Tone::Neutral),
+            [(_, only)] => format!("got #{only}"),
+            [.., (_, first), (_, second)] => format!("got #{first}, then #{second}"),
+        };
+        CardLine::Value(Chip::new(text, Tone::Neutral))
+    }
+
     fn asked(&mut self, number: u64, to: NodeId, asked_at: Time) {
         if self.0.len() == SHOWN_MAX {
             self.0.remove(0);
@@ -235,6 +249,7 @@ impl Protocol for Ping {
         label: "Time between questions",
         stops: &["10ms", "30ms", "100ms", "300ms", "1s"],
     }];
+    const TOPICS: &'static [&'static str] = &["answer", "count", "order"];
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -344,7 +359,7 @@ impl Protocol for Ping {
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
         if node != ASKER {
             let questions = &servers.states[ASKER.index()].journal.0;
-            let card = Card::new(Icon::Server, "answers", Tone::Following);
+            let card = Card::new(Icon::Server, "answers", Tone::Following).about("answer");
             return match questions.iter().rfind(|question| question.to == node) {
                 None => card.text("not asked yet", Tone::Neutral),
                 Some(Question { took: None, .. }) => card.value(Chip::tentative("no answer yet")),
@@ -356,6 +371,8 @@ impl Protocol for Ping {
         }
         let State { asked, answered, .. } = *servers.states[node.index()];
         Card::new(Icon::Watcher, "asks", Tone::Leading)
+            .on_request("order", servers.states[node.index()].journal.arrivals())
+            .about("count")
             .text(format!("{answered} of {asked} answered"), Tone::Neutral)
             .timer(Timer::Interval.id())
     }

@@ -6,3 +6,4 @@ pub mod atomic_register;
 pub mod quorum_store;
 pub mod crdt;
 pub mod multi_leader;
+mod stamps;

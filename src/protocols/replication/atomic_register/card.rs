@@ -5,7 +5,7 @@ use crate::protocols::blocks::copies::{Overlap, chip, first_keys};
 use crate::protocols::blocks::quorum::majority;
 use crate::sim::protocol::Servers;
 use crate::types::NodeId;
-use crate::view::{Card, Chip, Icon, Remark, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
 
 fn overlap<'a>(servers: &Servers<'a, AtomicRegister>) -> Overlap<'a> {
     Overlap::of(servers.states.iter().map(|state| &*state.recent))
@@ -26,6 +26,11 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, AtomicRegister>) -> Card 
         true => Card::new(Icon::Store, "behind", Tone::Suspect),
         false => Card::new(Icon::Store, "replica", Tone::Following),
     };
+    if let Some(key) = keys.first() {
+        let version = format!("version {}", show(state.copy(key).version));
+        card = card.on_request("version", CardLine::Text(version, Tone::Neutral));
+    }
+    card = card.about("value");
     card = match keys[..] {
         [] => card.text("no data yet", Tone::Neutral),
         [key] => card.detail(format!("version {}", show(state.copy(key).version))),
@@ -34,8 +39,8 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, AtomicRegister>) -> Card 
     card = copies.into_iter().fold(card, Card::value);
 
     match (state.running.first(), overlap.membership(node)) {
-        (Some(operation), _) => card.text(round(operation), Tone::Trying),
-        (None, Some(membership)) => card.text(membership, Tone::Neutral),
+        (Some(operation), _) => card.about("round").text(round(operation), Tone::Trying),
+        (None, Some(membership)) => card.about("member").text(membership, Tone::Neutral),
         (None, None) => card,
     }
 }

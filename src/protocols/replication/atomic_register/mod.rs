@@ -161,6 +161,7 @@ impl Protocol for AtomicRegister {
     const RULES: &'static [RuleGroup] = rules::RULES;
     const TAKES_USERS: bool = true;
     const SENT_ONCE: &'static [&'static str] = &["Ask", "Store"];
+    const TOPICS: &'static [&'static str] = &["value", "round", "member", "version"];
     type State = State;
     type Msg = Msg;
     type Service = MultiValue;

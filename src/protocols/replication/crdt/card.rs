@@ -8,7 +8,7 @@ use crate::service::Shortcut;
 use crate::sim::command::TextField;
 use crate::sim::protocol::Servers;
 use crate::types::NodeId;
-use crate::view::{Card, Chip, Icon, Remark, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
 
 /// A card has the end of a text, up to this many letters.
 const LETTERS_SHOWN: usize = 24;
@@ -25,7 +25,8 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, Crdt>) -> Card {
     let chip = |text: String, same: &dyn Fn(&Document) -> bool| {
         Chip::new(text, if documents().all(same) { Tone::Neutral } else { Tone::Trying })
     };
-    let mut card = Card::new(Icon::Person, "own copy", Tone::Following);
+    let mut card = Card::new(Icon::Person, "own copy", Tone::Following).about("text");
+    card = with_insides(card, own);
 
     if documents().any(|document| !document.text.is_empty()) {
         let letters: Vec<&Letter> = own.letters().collect();
@@ -39,9 +40,10 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, Crdt>) -> Card {
         };
     }
     if documents().any(has_likes) {
-        card = card.value(chip(likes(own), &|other| other.likes == own.likes));
+        card = card.about("total").value(chip(likes(own), &|other| other.likes == own.likes));
     }
     if documents().any(|document| document.tags.seen != Seen::default()) {
+        card = card.about("tags");
         let tags = own.tags();
         let tag = |tag: &Rc<str>| chip(format!("#{tag}"), &|other| other.tags().contains(tag));
         card = match tags.is_empty() {
@@ -49,23 +51,42 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, Crdt>) -> Card {
             false => card.set(tags.iter().map(tag)),
         };
     }
+    card = card.about("title");
     if !own.title.1.is_empty() {
         card = card.value(chip(format!("title: {}", own.title.1), &|it| it.title == own.title));
     } else if documents().any(|document| !document.title.1.is_empty()) {
         card = card.text("no title", Tone::Neutral);
     }
     if let [(_, first), (_, second), ..] = &own.titles.values[..] {
-        card = card.text(format!("kept: {first}, {second}"), Tone::Neutral);
+        card = card.about("kept").text(format!("kept: {first}, {second}"), Tone::Neutral);
     }
 
+    card = card.about("waiting");
     card = match state.waiting.len() {
-        0 if card.lines.is_empty() => card.text("empty document", Tone::Neutral),
+        0 if card.lines.is_empty() => card.about("text").text("empty document", Tone::Neutral),
         0 => card,
         1 => card.text("1 edit must wait", Tone::Trying),
         count => card.text(format!("{count} edits must wait"), Tone::Trying),
     };
     card.lines.truncate(Card::LINES_MAX);
     card
+}
+
+/// Offers what the merge works with: the likes of each device, and the additions of tags in force.
+fn with_insides(card: Card, document: &Document) -> Card {
+    let net = |(more, less): &(u64, u64)| (i128::from(*more) - i128::from(*less)).to_string();
+    let counts: Vec<String> = document.likes.iter().map(net).collect();
+    let makers = document.tags.values.iter().map(|((device, _), _)| format!("n{}", device.0 + 1));
+    let makers: Vec<String> = makers.collect();
+    let additions = match makers.is_empty() {
+        true => "no addition left".to_string(),
+        false => format!("added by {}", makers.join(", ")),
+    };
+    card.on_request(
+        "counts",
+        CardLine::Text(format!("counts {}", counts.join(", ")), Tone::Neutral),
+    )
+    .on_request("additions", CardLine::Text(additions, Tone::Neutral))
 }
 
 /// Says whether the copies agree, once there has been an edit.

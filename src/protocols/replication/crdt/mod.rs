@@ -150,6 +150,8 @@ impl Protocol for Crdt {
         Need::one_of(Flaw::MergedTwice.id(), Param::SYNC_OPERATIONS.name, &["state"]),
         Need::one_of(Flaw::RemovedUnseen.id(), Param::SYNC_OPERATIONS.name, &["operations"]),
     ];
+    const TOPICS: &'static [&'static str] =
+        &["text", "total", "tags", "title", "kept", "waiting", "counts", "additions"];
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -247,6 +249,10 @@ impl Protocol for Crdt {
 
     fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
         card::words(msg)
+    }
+
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Receipt(_))
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {

@@ -1,17 +1,19 @@
 //! What the stage shows: a card for each site, and the words on messages.
 //!
-//! A site has four lists, which only the table of strategies can show. A card tells who did what.
+//! A site has four lists, which a card shows only on request. Otherwise it tells who did what.
 
-use super::{Edit, Msg, ORDERS, State};
+use super::view::text;
+use super::{Edit, Msg, ORDERS, State, union};
+use crate::protocols::replication::stamps::seconds;
 use crate::service::Shortcut;
-use crate::view::{Card, Chip, Icon, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Tone};
 
 /// The items that a tap offers to add.
 const GROCERIES: [&str; 6] = ["milk", "bread", "eggs", "tea", "rice", "jam"];
 
 /// The last edit at a site, and what the site has not resolved yet.
 pub(super) fn card(state: &State) -> Card {
-    let mut card = Card::new(Icon::Store, "site", Tone::Leading);
+    let mut card = with_lists(Card::new(Icon::Store, "site", Tone::Leading), state).about("edit");
     if state.me == ORDERS {
         card = card.detail("orders edits");
     }
@@ -21,6 +23,7 @@ pub(super) fn card(state: &State) -> Card {
         Some((false, item)) => card.value(Chip::new(format!("removed {item}"), Tone::Neutral)),
         None => card.text("no own edit", Tone::Neutral),
     };
+    card = card.about("unconfirmed");
     card = match state.shared.open.len() {
         0 => card,
         1 => card.text("1 edit unconfirmed", Tone::Trying),
@@ -28,8 +31,29 @@ pub(super) fn card(state: &State) -> Card {
     };
     match state.lists.siblings.values.len() {
         0 | 1 => card,
-        lists => card.text(format!("{lists} sibling lists"), Tone::Trying),
+        lists => card.about("conflict").text(format!("{lists} sibling lists"), Tone::Trying),
     }
+}
+
+/// Offers the list of each strategy, with the timestamp or the version vector that goes with it.
+fn with_lists(mut card: Card, state: &State) -> Card {
+    let value = |words: String, tone: Tone| CardLine::Value(Chip::new(words, tone));
+    let note = |words: String| CardLine::Text(words, Tone::Neutral);
+    let (((at, _), latest), siblings) = (&state.lists.latest, &state.lists.siblings);
+    card = card
+        .on_request("latest", value(text(latest), Tone::Neutral))
+        .on_request("stamp", note(format!("stamp {}", seconds(*at as i64))));
+    for (nth, (_, items)) in siblings.values.iter().enumerate() {
+        let line = match siblings.values.len() {
+            1 => value(text(items), Tone::Neutral),
+            _ => value(format!("sibling {}: {}", nth + 1, text(items)), Tone::Trying),
+        };
+        card = card.on_request("lists", line);
+    }
+    let merged = format!("merged: {}", text(&union(&state.lists.merged)));
+    card.on_request("vector", note(format!("vector {}", siblings.seen.show())))
+        .on_request("merged", value(merged, Tone::Neutral))
+        .on_request("transformed", value(text(&state.shared.items), Tone::Neutral))
 }
 
 /// Offers to add an item and to remove one. Sites begin with different items, so that they conflict.

@@ -54,6 +54,7 @@ pub use properties::Monitor;
 
 use crate::protocols::blocks::channel::{Channels, Packet};
 use crate::protocols::blocks::siblings::{Dot, Siblings};
+use crate::protocols::replication::stamps::clock_line;
 use crate::service::{Nothing, Shortcut};
 use crate::sim::Demand;
 use crate::sim::chunks::Chunks;
@@ -64,9 +65,10 @@ use crate::sim::info::{Info, Knob, Params};
 use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::rules::RuleGroup;
+use crate::sim::truth::Truth;
 use crate::sim::verdict::Verdicts;
 use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Value};
+use crate::view::{Board, Card, MessageView, NodeView, Panel, Value};
 
 /// After this time, an edit without an acknowledgement is resent.
 const AGAIN_US: Time = 200 * MILLISECOND;
@@ -187,6 +189,18 @@ impl Protocol for MultiLeader {
         &[Note::EditOrdered.id(), Note::EditRefused.id()],
     ));
     const SENT_ONCE: &'static [&'static str] = &["Edit"];
+    const TOPICS: &'static [&'static str] = &[
+        "edit",
+        "unconfirmed",
+        "conflict",
+        "clock",
+        "latest",
+        "stamp",
+        "lists",
+        "vector",
+        "merged",
+        "transformed",
+    ];
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -314,8 +328,18 @@ impl Protocol for MultiLeader {
         card::words(msg)
     }
 
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Receipt(_))
+    }
+
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
         card::card(&servers.states[node.index()])
+    }
+
+    fn true_board(&self, board: &mut Board, servers: &Servers<'_, Self>, truth: Truth<'_>) {
+        for (card, state) in board.cards.iter_mut().zip(servers.states) {
+            card.extras.insert(0, ("clock", clock_line(truth.clock(state.me))));
+        }
     }
 
     fn shortcuts(&self, state: &State, _me: NodeId, _names: NodeNames) -> Vec<Shortcut> {

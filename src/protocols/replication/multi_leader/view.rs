@@ -16,7 +16,7 @@ const STRATEGIES: [&str; 4] = ["last writer wins", "siblings", "merge function",
 /// The index of the strategy that keeps several lists.
 const SIBLINGS: usize = 1;
 
-fn text(items: &Items) -> String {
+pub(super) fn text(items: &Items) -> String {
     if items.is_empty() { "–".to_string() } else { items.join(" ") }
 }
 

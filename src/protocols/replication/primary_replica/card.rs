@@ -10,7 +10,7 @@ use crate::protocols::blocks::sessions::Command;
 use crate::service::{KeyValueOp, Shortcut};
 use crate::sim::protocol::Servers;
 use crate::types::NodeId;
-use crate::view::{Card, Chip, Icon, Remark, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
 
 /// The number of entries at the end of a log that a card considers.
 const TAIL: u64 = 8;
@@ -38,7 +38,13 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, PrimaryReplica>) -> Card 
         Role::Replica if is_behind => ("behind", Tone::Suspect),
         Role::Replica => ("replica", Tone::Following),
     };
-    let mut card = Card::new(Icon::Store, role, tone);
+    let mut card = Card::new(Icon::Store, role, tone).about("value");
+    let version = format!("version {}", state.applied);
+    card = card.on_request("version", CardLine::Text(version, Tone::Neutral));
+    if let Some(read) = state.reads.first() {
+        let token = format!("token needs version {}", read.seen.1);
+        card = card.on_request("token", CardLine::Text(token, Tone::Trying));
+    }
     // Epochs matter from the first failover on.
     if servers.states.iter().any(|state| state.epoch > 1) {
         card = card.detail(format!("epoch {}", state.epoch));
@@ -55,13 +61,13 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, PrimaryReplica>) -> Card 
 /// Adds the reads that wait for newer data, or else the writes that are not applied yet.
 fn waiting(card: Card, state: &State) -> Card {
     if !state.reads.is_empty() {
-        return card.text("a read waits", Tone::Trying);
+        return card.about("waiting").text("a read waits", Tone::Trying);
     }
     let last = state.log.len();
     let open = state.log.range(state.applied.max(last.saturating_sub(TAIL)), last);
     let writes = open.filter(|entry| entry.command != Command::NoOp);
     let chips: Vec<Chip> = writes.map(|entry| Chip::tentative(entry.command.short())).collect();
-    if chips.is_empty() { card } else { card.sequence(chips) }
+    if chips.is_empty() { card } else { card.about("pending").sequence(chips) }
 }
 
 /// The keys of the last writes in a log, the newest first.

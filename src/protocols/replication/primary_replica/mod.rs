@@ -191,6 +191,7 @@ impl Protocol for PrimaryReplica {
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[info::Note::TakesOver.id()];
+    const TOPICS: &'static [&'static str] = &["value", "waiting", "pending", "version", "token"];
     type State = State;
     type Msg = Msg;
     type Service = KeyValue;
@@ -301,6 +302,11 @@ impl Protocol for PrimaryReplica {
 
     fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
         card::words(msg)
+    }
+
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Ship(ship) if ship.entries.is_empty())
+            || matches!(msg, Msg::Confirm { upto: 0, .. })
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {

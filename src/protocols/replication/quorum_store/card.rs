@@ -1,11 +1,12 @@
 //! What the stage shows: a card for each server, the overlap of quorums, and the words on messages.
 
 use super::view::{newest, text};
-use super::{Copy, Msg, QuorumStore};
+use super::{Copy, Msg, QuorumStore, State, Written};
 use crate::protocols::blocks::copies::{Overlap, chip, first_keys};
+use crate::protocols::replication::stamps::seconds;
 use crate::sim::protocol::Servers;
 use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, Chip, Icon, Remark, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
 
 fn overlap<'a>(servers: &Servers<'a, QuorumStore>) -> Overlap<'a> {
     Overlap::of(servers.states.iter().map(|state| &*state.journal.recent))
@@ -41,14 +42,36 @@ pub(super) fn card(engine: &QuorumStore, node: NodeId, servers: &Servers<'_, Quo
     } else {
         Card::new(Icon::Store, "replica", Tone::Following)
     };
+    let mut card = card.about("value");
+    if let Some(key) = overlap.key.filter(|_| !engine.siblings) {
+        card = with_stamps(card, state, key);
+    }
     let card = match overlap.key {
         _ if !copies.is_empty() => copies.into_iter().fold(card, Card::value),
         Some(_) => card.text("for other keys", Tone::Neutral),
         None => card.text("no data yet", Tone::Neutral),
     };
     match overlap.membership(node) {
-        Some(membership) => card.text(membership, Tone::Neutral),
+        Some(membership) => card.about("member").text(membership, Tone::Neutral),
         None => card,
+    }
+}
+
+/// Offers the value of a key with its timestamp, and the server's own last write if that has lost.
+fn with_stamps(mut card: Card, state: &State, key: &str) -> Card {
+    let stamped = |written: &Written| {
+        let value = written.value.as_deref().unwrap_or("deleted");
+        format!("{value}, stamp {}", seconds(written.at as i64))
+    };
+    let copy = state.copy(key);
+    let Some((_, kept)) = copy.values.first() else { return card };
+    card = card.on_request("stamp", CardLine::Value(Chip::new(stamped(kept), Tone::Settled)));
+    match &state.journal.last.0 {
+        Some((written, own)) if **written == *key && own.at < kept.at => {
+            let chip = Chip::new(format!("{}: dropped", stamped(own)), Tone::Violated);
+            card.on_request("dropped", CardLine::Value(chip))
+        }
+        _ => card,
     }
 }
 

@@ -129,7 +129,9 @@ impl QuorumStore {
                 state.journal.events.push(Event::ReadBegun { client, number, key: key.clone() });
             }
             Some(value) => {
-                self.take(state, &mut operation, Written { value, at: cx.clock(), by: client }, cx)
+                let written = Written { value, at: cx.clock(), by: client };
+                state.journal.last.0 = Some((key.clone(), written.clone()));
+                self.take(state, &mut operation, written, cx);
             }
         }
         if own {

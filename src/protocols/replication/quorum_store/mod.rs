@@ -72,6 +72,7 @@ use crate::protocols::blocks::placement::ring::Ring;
 use crate::protocols::blocks::placement::{Placement, Server, hash};
 use crate::protocols::blocks::sessions::Sessions;
 use crate::protocols::blocks::siblings::{Dot, Seen, Siblings};
+use crate::protocols::replication::stamps::clock_line;
 use crate::service::{Consistency, MultiValue, MultiValueOp};
 use crate::sim::Demand;
 use crate::sim::Need;
@@ -83,9 +84,10 @@ use crate::sim::load::size_with;
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::rules::RuleGroup;
 use crate::sim::session::Call;
+use crate::sim::truth::Truth;
 use crate::sim::verdict::Verdicts;
 use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Span, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Remark};
+use crate::view::{Board, Card, MessageView, NodeView, Panel, Remark};
 use coordinator::Operation;
 use info::{Flaw, Note, Param};
 
@@ -161,6 +163,8 @@ pub struct State {
 pub struct Journal {
     events: Unhashed<Chunks<Event>>,
     recent: Unhashed<Recent>,
+    /// The last write that it has received from a client, with its key.
+    last: Unhashed<Option<(Rc<str>, Written)>>,
     /// The last comparison: for each level of the tree the nodes that differed.
     compared: Unhashed<Vec<Vec<u32>>>,
     /// The other server of that comparison.
@@ -229,6 +233,7 @@ impl Protocol for QuorumStore {
         Need::one_of(Flaw::VersionPerServer.id(), Param::KEEP_SIBLINGS.name, &["siblings"]),
         Need::on(Flaw::HintForgotten.id(), Param::SLOPPY.name),
     ];
+    const TOPICS: &'static [&'static str] = &["value", "member", "clock", "stamp", "dropped"];
     type State = State;
     type Msg = Msg;
     type Service = MultiValue;
@@ -338,8 +343,18 @@ impl Protocol for QuorumStore {
         card::words(msg, names)
     }
 
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Compare(0, _))
+    }
+
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
         card::card(self, node, servers)
+    }
+
+    fn true_board(&self, board: &mut Board, servers: &Servers<'_, Self>, truth: Truth<'_>) {
+        for (card, state) in board.cards.iter_mut().zip(servers.states) {
+            card.extras.insert(0, ("clock", clock_line(truth.clock(state.me))));
+        }
     }
 
     fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
