@@ -37,6 +37,7 @@ pub fn featured(server: NodeId, servers: u32, latest: Option<&BankOp>) -> Vec<Ac
 
 /// Adds a line of balances to a card. A single balance has the whole line.
 pub fn with_balances(card: Card, balances: impl IntoIterator<Item = Chip>) -> Card {
+    let card = card.about("balances");
     match <[Chip; 1]>::try_from(Vec::from_iter(balances)) {
         Ok([only]) => card.value(only),
         Err(none) if none.is_empty() => card.text("no accounts", Tone::Neutral),

@@ -14,11 +14,11 @@ type All<'a> = Servers<'a, AtomicCommit>;
 /// The coordinator, with its oldest open transaction or else with its latest decision.
 pub fn coordinator(protocol: &AtomicCommit, servers: &All<'_>) -> Card {
     let state = &servers.states[COORDINATOR.index()];
-    let card = Card::new(Icon::Hub, "", Tone::Leading);
+    let card = Card::new(Icon::Hub, "", Tone::Leading).about("decision");
     if let Some(led) = state.led.first() {
         let (chip, progress) = progress(state, led, servers.names.servers);
-        let card = card.value(chip).text(progress, Tone::Neutral).timer(Timer::Timeout.id());
-        return card.text(
+        let card = card.value(chip).about("progress").text(progress, Tone::Neutral);
+        return card.timer(Timer::Timeout.id()).about("purpose").text(
             format!("T{}: {}", led.task.id, bank_words::purpose(&led.task.op)),
             Tone::Neutral,
         );
@@ -35,7 +35,7 @@ pub fn coordinator(protocol: &AtomicCommit, servers: &All<'_>) -> Card {
     let card = card.value(decided(outcome.commit));
     match protocol.variant {
         Variant::TwoPhase | Variant::PresumedAbort => {
-            card.text(format!("has forgotten T{id}"), Tone::Neutral)
+            card.about("progress").text(format!("has forgotten T{id}"), Tone::Neutral)
         }
         Variant::ThreePhase | Variant::Consensus => card,
     }
@@ -154,13 +154,15 @@ fn is_disputed(id: Id, servers: &All<'_>) -> bool {
 fn with_lock(mut card: Card, state: &State, holder: &Joined, servers: &All<'_>) -> Card {
     let names = servers.names;
     if let Some(&(account, change)) = holder.task.changes(state.me, names.servers).first() {
-        card =
-            card.value(Chip::tentative(format!("locked: {}", bank_words::change(account, change))));
+        card = card
+            .about("lock")
+            .value(Chip::tentative(format!("locked: {}", bank_words::change(account, change))));
     }
     if holder.stage >= Stage::Prepared {
         card = card.timer(Timer::Timeout.id());
     }
 
+    let card = card.about("waits");
     let queued = state.joined.iter().find(|joined| joined.stage == Stage::Waiting);
     match (queued, state.readers.first()) {
         (Some(queued), _) => {

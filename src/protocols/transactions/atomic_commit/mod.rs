@@ -272,6 +272,8 @@ impl Protocol for AtomicCommit {
     const NEEDS_KEYS: &'static [&'static str] = &[Property::PaidOnce.id()];
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] =
+        &["decision", "progress", "purpose", "balances", "lock", "waits"];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] =
         &[Note::Blocked.id(), Note::TakesOver.id(), Note::DecisionRepeated.id()];

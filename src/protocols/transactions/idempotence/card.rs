@@ -6,7 +6,7 @@ use crate::protocols::blocks::accounts::is_person;
 use crate::protocols::transactions::bank_words;
 use crate::service::Account;
 use crate::types::NodeNames;
-use crate::view::{Card, Chip, Icon, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Tone};
 
 /// How many keys or orders a line has at most.
 const CHIPS_MAX: usize = 4;
@@ -28,7 +28,9 @@ pub fn payment(protocol: &Idempotence, state: &State, names: NodeNames) -> Card 
         None => Account::people().collect(),
     };
     let balance = |account| Chip::new(bank_words::balance(account, state.balance(account)), tone);
-    let card = card.set(accounts.into_iter().filter(|account| is_person(*account)).map(balance));
+    let card = card
+        .about("balances")
+        .set(accounts.into_iter().filter(|account| is_person(*account)).map(balance));
 
     let key = |Key { request: (client, number), .. }: &Key| {
         let text = match names.clients {
@@ -37,6 +39,11 @@ pub fn payment(protocol: &Idempotence, state: &State, names: NodeNames) -> Card 
         };
         stored(text, protocol.key_in_memory)
     };
+    let (storage, tone) = match protocol.key_in_memory {
+        true => ("keys only in memory", Tone::Suspect),
+        false => ("keys are on disk", Tone::Neutral),
+    };
+    let card = card.on_request("storage", CardLine::Text(storage.into(), tone)).about("known_keys");
     let card = match state.keys.len() {
         0 => card.text("knows no key", Tone::Neutral),
         _ if has_new_key => card.text("each try looked new", Tone::Suspect),
@@ -45,11 +52,14 @@ pub fn payment(protocol: &Idempotence, state: &State, names: NodeNames) -> Card 
 
     let place = if protocol.dual_write { "to send" } else { "outbox" };
     let waiting = match state.outbox[..] {
-        [] => return card,
+        [] => {
+            let nothing = CardLine::Text(format!("{place}: nothing"), Tone::Neutral);
+            return card.on_request("to_send", nothing);
+        }
         [order] => format!("{place}: order {order}"),
         _ => format!("{place}: {} orders", state.outbox.len()),
     };
-    card.value(stored(waiting, protocol.dual_write)).timer(Timer::Relay.id())
+    card.about("to_send").value(stored(waiting, protocol.dual_write)).timer(Timer::Relay.id())
 }
 
 /// A chip for something on disk or, dashed, for something that a crash would lose.
@@ -64,7 +74,9 @@ pub fn shipping(protocol: &Idempotence, state: &State, office: &State) -> Card {
     if has_twice(orders) {
         let card = Card::new(Icon::Server, "shipped twice", Tone::Violated);
         return card
+            .about("shipped")
             .value(Chip::new(count, Tone::Violated))
+            .about("orders")
             .text("for the same order", Tone::Violated);
     }
 
@@ -73,12 +85,14 @@ pub fn shipping(protocol: &Idempotence, state: &State, office: &State) -> Card {
     };
     if let Some(order) = office.orders.last().filter(|order| !is_known(order)) {
         let card = Card::new(Icon::Server, "never told", Tone::Violated);
-        let card = card.value(Chip::new(count, Tone::Violated));
-        return card.text(format!("order {order} is lost"), Tone::Violated);
+        let card = card.about("shipped").value(Chip::new(count, Tone::Violated));
+        return card.about("orders").text(format!("order {order} is lost"), Tone::Violated);
     }
 
     let tone = if state.books > 0 { Tone::Settled } else { Tone::Neutral };
-    let card = Card::new(Icon::Server, "", Tone::Following).value(Chip::new(count, tone));
+    let card =
+        Card::new(Icon::Server, "", Tone::Following).about("shipped").value(Chip::new(count, tone));
+    let card = card.about("orders");
     match orders.last() {
         None => card,
         Some(_) if protocol.shipped_again => card.text("remembers no order", Tone::Suspect),

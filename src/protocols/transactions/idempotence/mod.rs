@@ -208,6 +208,8 @@ impl Protocol for Idempotence {
     const NEEDS_KEYS: &'static [&'static str] = &[Property::PaidOnce.id()];
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] =
+        &["balances", "known_keys", "storage", "to_send", "shipped", "orders"];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] =
         &[Note::RequestRepeated.id(), Note::MessageRepeated.id()];

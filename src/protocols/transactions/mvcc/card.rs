@@ -19,7 +19,7 @@ pub fn database(level: Level, state: &State, names: NodeNames) -> Card {
         Level::SerializableLocks => ("serializable", "locks"),
         Level::SerializableSsi => ("serializable", "snapshots"),
     };
-    let mut card = Card::new(Icon::Store, role, Tone::Leading).detail(detail);
+    let mut card = Card::new(Icon::Store, role, Tone::Leading).detail(detail).about("table");
 
     let rows = state.store.versions.rows();
     let committed = |row: &Row| {
@@ -34,9 +34,10 @@ pub fn database(level: Level, state: &State, names: NodeNames) -> Card {
 
     let open: Vec<Chip> = rows.iter().filter_map(open_change).take(ROWS_MAX).collect();
     if !open.is_empty() {
-        card = card.set(open);
+        card = card.about("changes").set(open);
     }
 
+    let card = card.about("waits");
     let locks = &state.store.locks;
     let name = |id| state.owner(id).map_or(format!("T{id}"), |client| names.name(client));
     match locks.edges().first() {

@@ -77,7 +77,7 @@ use crate::service::{
 use crate::sim::Demand;
 use crate::sim::Need;
 use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
+use crate::sim::info::{Info, Knob, Params, StagePart};
 use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
@@ -137,6 +137,8 @@ impl Protocol for Mvcc {
     const INFO: &'static Info = info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["table", "changes", "waits"];
+    const PICTURES: &'static [StagePart] = &[StagePart::Picture(view::WHO_SEES_WHAT)];
     const NEEDS: &'static [Need] = &[
         Need::one_of(
             Flaw::VacuumIgnoresSnapshots.id(),

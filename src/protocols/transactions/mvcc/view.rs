@@ -2,11 +2,11 @@
 //! graph and the dependency graph.
 
 use super::journal::{Entry, Journal, Line};
-use super::level::Rules;
+use super::level::{Level, Rules};
 use super::locks::{Mode, Need};
 use super::state::State;
 use super::store::{CONCURRENT_UPDATE, DEPENDENCIES};
-use super::versions::{Commit, Row, TransactionId, Version, value};
+use super::versions::{Commit, Row, TransactionId, Version, Visibility, value};
 use crate::check::Limits;
 use crate::check::isolation::{self, Anomaly, Dependency, Edge, Status};
 use crate::service::{Access, Response, Service, Transactions};
@@ -14,6 +14,11 @@ use crate::types::{MILLISECOND, NodeId, NodeNames, Span};
 use crate::view::{
     Field, GraphEdge, Head, MatrixRow, NodeView, Panel, PanelMark, Pointer, Spot, Tone, Value,
 };
+
+/// The title of the table beside each transaction's view of it.
+pub const WHO_SEES_WHAT: &str = "who sees what";
+/// Up to this many clients keep their column in it between transactions.
+const IDLE_CLIENTS_MAX: usize = 3;
 
 /// How many ended transactions the dependency graph shows.
 const DEPENDENCIES_MAX: usize = 6;
@@ -100,7 +105,80 @@ pub fn picture(rules: &Rules, state: &State, names: NodeNames) -> Vec<Panel> {
         panels.push(waits_for(state, names));
     }
     panels.push(dependencies(state, names));
+    panels.push(who_sees_what(rules, state, names));
     panels
+}
+
+/// The committed table and, for each open transaction, what it would read now.
+fn who_sees_what(rules: &Rules, state: &State, names: NodeNames) -> Panel {
+    let store = &state.store;
+    let open = |client: NodeId| store.running.iter().find(|it| state.owner(it.id) == Some(client));
+    let are_few = names.clients().count() <= IDLE_CLIENTS_MAX;
+    let clients: Vec<NodeId> =
+        names.clients().filter(|client| are_few || open(*client).is_some()).collect();
+
+    let mut columns = vec![Head::new("committed")];
+    for &client in &clients {
+        let name = names.name(client);
+        let label = match open(client).and_then(|transaction| transaction.snapshot) {
+            None => name,
+            Some(0) => format!("{name} at start"),
+            Some(commit) => format!("{name} at commit {commit}"),
+        };
+        columns.push(Head::node(label, client));
+    }
+
+    let label = |version: Option<&Version>| value(version).map_or("no row", |it| &**it).to_string();
+    let id = |row: usize, column: usize| (row * (clients.len() + 1) + column) as u64;
+    let mut rows: Vec<MatrixRow> = Vec::new();
+    for (place, row) in store.versions.rows().iter().enumerate() {
+        let committed = Spot::new(id(place + 1, 0), label(row.committed())).tone(Tone::Settled);
+        let mut spots = vec![Some(committed)];
+        for (column, &client) in clients.iter().enumerate() {
+            spots.push(open(client).map(|transaction| {
+                let snapshot = transaction.snapshot.unwrap_or(store.versions.commits);
+                let seen = row.seen(match rules.level {
+                    Level::ReadUncommitted => Visibility::Newest,
+                    _ => Visibility::Snapshot(snapshot, transaction.id),
+                });
+                let id = id(place + 1, column + 1);
+                match seen.is_some_and(|version| version.writer == transaction.id) {
+                    true => Spot::new(id, format!("{} (own)", label(seen))).tone(Tone::Trying),
+                    false => Spot::new(id, label(seen)).tone(Tone::Neutral),
+                }
+            }));
+        }
+        rows.push(MatrixRow { head: Head::new(&*row.key), spots, marks: Vec::new() });
+    }
+
+    let mut spots = vec![None];
+    for (column, &client) in clients.iter().enumerate() {
+        let (label, tone) = status(state, client);
+        spots.push(Some(Spot::new(id(0, column + 1), label).tone(tone)));
+    }
+    rows.push(MatrixRow { head: Head::new("status"), spots, marks: Vec::new() });
+    Panel::Matrix { title: WHO_SEES_WHAT, columns, rows, durable: false }
+}
+
+/// How far the latest transaction of a client has come.
+fn status(state: &State, client: NodeId) -> (String, Tone) {
+    let Some(session) = state.sessions.iter().find(|session| session.client == client) else {
+        return ("not begun".to_string(), Tone::Neutral);
+    };
+    let wait = state.store.locks.waits.iter().find(|wait| Some(wait.who) == session.transaction);
+    if let Some(wait) = wait {
+        return (format!("waits for {}", wait.need.key()), Tone::Suspect);
+    }
+
+    let is_refused =
+        session.answer.as_ref().is_some_and(|out| matches!(out.response, Response::Failed(_)));
+    let (label, tone) = match session.transaction {
+        Some(_) => ("open", Tone::Neutral),
+        None if session.failed || is_refused => ("failed", Tone::Violated),
+        None if session.asked_to_commit => ("done", Tone::Settled),
+        None => ("aborted", Tone::Neutral),
+    };
+    (label.to_string(), tone)
 }
 
 fn columns(names: NodeNames) -> Vec<Head> {

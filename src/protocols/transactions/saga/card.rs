@@ -11,7 +11,7 @@ use crate::view::{Card, Chip, Icon, Tone};
 /// The first server, with its oldest unanswered step or else with its latest saga.
 pub fn orchestrator(protocol: &Saga, servers: &Servers<'_, Saga>) -> Card {
     let state = &servers.states[ORCHESTRATOR.index()];
-    let card = Card::new(Icon::Hub, "", Tone::Leading);
+    let card = Card::new(Icon::Hub, "", Tone::Leading).about("progress");
     let purpose = |task: &Task| bank_words::purpose(&task.op);
 
     if let Some(Outgoing {
@@ -24,10 +24,12 @@ pub fn orchestrator(protocol: &Saga, servers: &Servers<'_, Saga>) -> Card {
             Msg::Undo(..) => Chip::new(format!("undo step {}", step + 1), Tone::Suspect),
             _ => Chip::new(format!("step {} of {}", step + 1, task.steps.len()), Tone::Trying),
         };
-        let card = card.value(chip).text(purpose(task), Tone::Neutral);
+        let card = card.value(chip).about("purpose").text(purpose(task), Tone::Neutral);
         return match attempts {
             1 => card,
-            _ => card.text(format!("no answer: attempt {attempts}"), Tone::Suspect),
+            _ => {
+                card.about("attempts").text(format!("no answer: attempt {attempts}"), Tone::Suspect)
+            }
         };
     }
 
@@ -42,7 +44,7 @@ pub fn orchestrator(protocol: &Saga, servers: &Servers<'_, Saga>) -> Card {
         Some(true) => Chip::new("completed", Tone::Settled),
         Some(false) => Chip::new("undone", Tone::Neutral),
     };
-    card.value(chip).text(purpose(task), Tone::Neutral)
+    card.value(chip).about("purpose").text(purpose(task), Tone::Neutral)
 }
 
 /// A service, with its accounts and its latest step.
@@ -64,14 +66,14 @@ pub fn service(state: &State, servers: u32) -> Card {
         StepOutcome::Undone => ("undone", Tone::Following),
     };
     if let Some(&wrong) = accounts.iter().find(|account| state.surplus(**account) != 0) {
-        let card = card(role, Tone::Violated);
+        let card = card(role, Tone::Violated).about("change");
         return card.text(too_much(wrong, state.surplus(wrong)), Tone::Violated);
     }
 
     // Of a refused step, the change that was not possible.
     let is_telling = |own: Account| !matches!(outcome, StepOutcome::Refused(short) if short != own);
     let change = task.changes(state.me, servers).into_iter().find(|(own, _)| is_telling(*own));
-    let card = card(role, tone);
+    let card = card(role, tone).about("change");
     match change {
         Some((account, change)) => card.text(in_words(account, change, outcome), Tone::Neutral),
         None => card,

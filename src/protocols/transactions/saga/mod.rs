@@ -179,6 +179,8 @@ impl Protocol for Saga {
     const NEEDS_KEYS: &'static [&'static str] = &[Property::PaidOnce.id()];
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] =
+        &["progress", "purpose", "attempts", "balances", "change"];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::Repeated.id(), Note::GivesUp.id()];
     const SENT_ONCE: &'static [&'static str] = &["Do", "Undo", "Finished"];

@@ -32,13 +32,14 @@ pub fn database(state: &State) -> Card {
         }
     };
     let shown = Account::all().filter(|account| is_shown(*account, state.balance(*account), false));
-    let card = card.set(shown.map(balance));
+    let card = card.about("balances").set(shown.map(balance)).about("pages");
 
     let card = match state.frames.iter().filter(|frame| frame.dirty != 0).count() {
         0 => card.text("the same on disk", Tone::Neutral),
         1 => card.text("1 page not on disk", Tone::Suspect),
         pages => card.text(format!("{pages} pages not on disk"), Tone::Suspect),
     };
+    let card = card.about("records");
     match log(state) {
         records if records.is_empty() => card.text("empty log", Tone::Neutral),
         records => card.sequence(records),

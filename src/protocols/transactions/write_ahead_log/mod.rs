@@ -56,7 +56,7 @@ use crate::protocols::blocks::warnings::unless_passing;
 use crate::service::{Bank, BankOp, Shortcut};
 use crate::sim::Demand;
 use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
+use crate::sim::info::{Info, Knob, Params, StagePart};
 use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
 use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
@@ -109,6 +109,8 @@ impl Protocol for WriteAheadLog {
     const NEEDS_KEYS: &'static [&'static str] = &[Property::PaidOnce.id()];
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["balances", "pages", "records"];
+    const PICTURES: &'static [StagePart] = &[StagePart::Picture(view::MEMORY_AND_DISK)];
     const TAKES_USERS: bool = true;
     type State = State;
     type Msg = Msg;

@@ -11,6 +11,9 @@ use crate::view::{
     Cell, Count, Field, Head, MatrixRow, NodeView, Panel, PanelMark, Spot, Tone, Value,
 };
 
+/// The title of the accounts without what a crash would leave of them.
+pub const MEMORY_AND_DISK: &str = "memory and disk";
+
 /// How many records the picture shows.
 const RECORDS_MAX: usize = 24;
 
@@ -173,11 +176,19 @@ pub fn picture(protocol: &WriteAheadLog, state: &State) -> Vec<Panel> {
         }
     };
     let shown = |account: &Account| is_shown(*account, state.balance(*account), false);
+    let rows: Vec<MatrixRow> = Account::all().filter(shown).map(row).collect();
+    let present = |row: &MatrixRow| MatrixRow { spots: row.spots[..2].to_vec(), ..row.clone() };
+    let places = Panel::Matrix {
+        title: MEMORY_AND_DISK,
+        columns: ["in memory", "page on disk"].map(Head::new).into(),
+        rows: rows.iter().map(present).collect(),
+        durable: false,
+    };
     let accounts = Panel::Matrix {
         title: "accounts",
         columns: ["in memory", "on disk", then].map(Head::new).into(),
-        rows: Account::all().filter(shown).map(row).collect(),
+        rows,
         durable: false,
     };
-    vec![accounts, log(state), writes(state)]
+    vec![accounts, log(state), writes(state), places]
 }
