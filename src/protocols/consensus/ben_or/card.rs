@@ -18,10 +18,13 @@ pub(super) fn process(protocol: &BenOr, process: &Process) -> Card {
     let (role, estimate) = (format!("round {round}"), sign(Some(process.estimate)));
     let card = match process.decision {
         Some(_) => Card::new(Icon::Server, role, Tone::Settled)
+            .about("value")
             .value(Chip::new(format!("decided {estimate}"), Tone::Settled)),
         None => Card::new(Icon::Server, role, Tone::Following)
+            .about("value")
             .value(Chip::tentative(format!("estimate {estimate}"))),
     };
+    let card = card.about("heard");
     let Some(hand) = process.shown.hand else {
         return card.text(format!("waits for {} reports", protocol.round.awaited()), Tone::Neutral);
     };
@@ -37,6 +40,7 @@ pub(super) fn process(protocol: &BenOr, process: &Process) -> Card {
         (Some((_, Conclusion::Toss, _)), _) => format!("its coin says {estimate}"),
     };
     card.text(format!("heard {}", signs(hand.votes())), Tone::Neutral)
+        .about("outcome")
         .text(consequence, Tone::Neutral)
 }
 
@@ -45,7 +49,8 @@ pub(super) fn scheduler(protocol: &BenOr, scheduler: &Scheduler, names: NodeName
         Icon::Hub,
         if protocol.order == Order::Reader { "you" } else { "" },
         Tone::Leading,
-    );
+    )
+    .about("pending");
     if scheduler.has_lost {
         return card.text("has lost", Tone::Neutral);
     }
@@ -60,6 +65,7 @@ pub(super) fn scheduler(protocol: &BenOr, scheduler: &Scheduler, names: NodeName
             card.value(Chip::new(format!("{what} {held}"), Tone::Leading))
         }
     };
+    let card = card.about("plan");
     match (protocol.order, protocol.round.fallback) {
         (Order::Reader, _) if protocol.hands(scheduler).is_empty() => card,
         (Order::Reader, _) => card

@@ -115,6 +115,7 @@ impl Protocol for BenOr {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["value", "heard", "outcome", "pending", "plan"];
     const SENT_ONCE: &'static [&'static str] = &["Report", "Proposal"];
     type State = State;
     type Msg = Wire<Body>;
@@ -248,6 +249,10 @@ impl Protocol for BenOr {
 
     fn node_name(&self, node: NodeId, _names: NodeNames) -> Option<String> {
         (self.scheduler() == Some(node)).then(|| "Scheduler".to_string())
+    }
+
+    fn is_background(&self, msg: &Self::Msg) -> bool {
+        matches!(msg, Wire::Receipt(_))
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {

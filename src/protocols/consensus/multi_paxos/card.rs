@@ -24,10 +24,11 @@ pub(super) fn card(state: &State) -> Card {
         card = card.timer(Timer::Election.id());
     }
 
-    let card = with_tail(card, last_slot(state), &|slot| match content(state, slot) {
+    let card = with_tail(card.about("log"), last_slot(state), &|slot| match content(state, slot) {
         Some((proposal, is_chosen)) => (proposal.command.short(), is_chosen),
         None => ("gap".to_string(), false),
     });
+    let card = card.essential().about("waiting");
     match state.queue.len() {
         0 => card,
         count => card.text(format!("{count} waiting for a slot"), Tone::Trying),

@@ -264,6 +264,7 @@ impl Protocol for MultiPaxos {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["log", "waiting"];
     const TAKES_USERS: bool = true;
     const RATES: &'static [u32] = crate::sim::load::HIGH_RATES;
     const ALARMS: &'static [&'static str] = &[Note::BecameCandidate.id()];
@@ -371,6 +372,10 @@ impl Protocol for MultiPaxos {
 
     fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
         card::words(msg)
+    }
+
+    fn is_background(&self, msg: &Self::Msg) -> bool {
+        matches!(msg, Msg::Heartbeat(_))
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {

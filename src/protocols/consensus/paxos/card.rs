@@ -5,9 +5,13 @@ use super::{Msg, Paxos, Timer};
 use crate::sim::protocol::Servers;
 use crate::view::{Card, Chip, Icon, Remark, Tone};
 
-/// What a node has learned or wants, above its state as an acceptor.
+/// An acceptor's promise and accepted value, and then what the node has learned or wants.
 pub(super) fn card(paxos: &Paxos, state: &State) -> Card {
-    let card = role(paxos, state);
+    let is_acceptor = state.me.0 < paxos.acceptors;
+    let mut card = role(paxos, state);
+    if is_acceptor {
+        card = with_acceptor(card, state).essential();
+    }
     let goal = match state.phase {
         Phase::Idle => None,
         Phase::Prepare => state.client_value.as_ref().map(|value| format!("wants {value}")),
@@ -16,27 +20,26 @@ pub(super) fn card(paxos: &Paxos, state: &State) -> Card {
     let learned = state.learned.as_ref().map(|value| format!("learned {value}"));
     let headline = learned.map(|text| Chip::new(text, Tone::Settled));
     let headline = headline.or(goal.map(|text| Chip::new(text, card.tone)));
-    let promise = (!state.promised.is_none()).then(|| format!("promised {}", state.promised));
-
-    match (headline, &state.accepted, promise) {
-        (Some(chip), Some(Proposal { ballot, value }), _) => {
-            card.value(chip).text(format!("accepted {value} in {ballot}"), Tone::Neutral)
-        }
-        (Some(chip), None, Some(promise)) => card.value(chip).text(promise, Tone::Neutral),
-        (Some(chip), None, None) => card.value(chip),
-        (None, Some(Proposal { ballot, value }), promise) => {
-            let when = match promise.filter(|_| state.promised != *ballot) {
-                Some(promise) => format!("in {ballot}, {promise}"),
-                None => format!("in ballot {ballot}"),
-            };
-            card.value(Chip::tentative(format!("accepted {value}"))).text(when, Tone::Neutral)
-        }
-        (None, None, Some(promise)) => card.value(Chip::new(promise, Tone::Neutral)),
-        (None, None, None) if state.me.0 < paxos.acceptors => {
-            card.text("no promise", Tone::Neutral)
-        }
-        (None, None, None) => card.text("knows no value", Tone::Neutral),
+    match headline {
+        Some(chip) => card.about("value").value(chip),
+        None if is_acceptor => card,
+        None => card.about("value").text("knows no value", Tone::Neutral),
     }
+}
+
+/// Adds the two things that an acceptor stores.
+fn with_acceptor(card: Card, state: &State) -> Card {
+    let promise = match state.promised.is_none() {
+        true => "no promise".to_string(),
+        false => format!("promised {}", state.promised),
+    };
+    let (accepted, tone) = match &state.accepted {
+        Some(Proposal { ballot, value }) => {
+            (format!("accepted {value} in {ballot}"), Tone::Leading)
+        }
+        None => ("accepted none".to_string(), Tone::Neutral),
+    };
+    card.about("promise").text(promise, Tone::Neutral).about("accepted").text(accepted, tone)
 }
 
 fn role(paxos: &Paxos, state: &State) -> Card {

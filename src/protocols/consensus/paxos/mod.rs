@@ -147,6 +147,7 @@ impl Protocol for Paxos {
     const FORMER_ROLES: &'static [FormerRole] = former_roles::FORMER_ROLES;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["promise", "accepted", "value"];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::TimedOut.id()];
     const SENT_ONCE: &'static [&'static str] = &["Prepare", "Accept"];

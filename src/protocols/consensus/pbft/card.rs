@@ -7,7 +7,7 @@ use crate::protocols::blocks::logs::with_tail;
 use crate::protocols::blocks::sessions::Command;
 use crate::service::{KeyValue, Service};
 use crate::sim::protocol::Servers;
-use crate::view::{Card, Chip, Icon, Remark, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
 
 pub(super) fn card(pbft: &Pbft, state: &State) -> Card {
     match state {
@@ -23,40 +23,55 @@ fn replica_card(pbft: &Pbft, replica: &Replica) -> Card {
         true => Card::new(Icon::Store, role, tone).detail(format!("view {}", replica.view)),
         false => Card::new(Icon::Store, "liar", Tone::Suspect).detail(role),
     };
-    let card = with_tail(card.timer(Timer::View.id()), view::last(replica), &|sequence| {
-        let command = view::content(replica, sequence).map(|(command, _)| command.short());
-        (command.unwrap_or_else(|| "gap".to_string()), sequence <= replica.log.len())
-    });
+    let card =
+        with_tail(card.timer(Timer::View.id()).about("log"), view::last(replica), &|sequence| {
+            let command = view::content(replica, sequence).map(|(command, _)| command.short());
+            (command.unwrap_or_else(|| "gap".to_string()), sequence <= replica.log.len())
+        });
+    let card = with_reports(card, replica);
 
     if !replica.is_honest() {
-        return card.text(replica.conduct.words(), Tone::Suspect);
+        return card.about("lie").text(replica.conduct.words(), Tone::Suspect);
     }
     match view::awaited(pbft, replica) {
         Some(it) => {
             let count = (it.members.len() as u32).min(it.needed);
-            card.text(format!("{count} of {} {}", it.needed, it.what), Tone::Trying)
+            card.about("progress")
+                .text(format!("{count} of {} {}", it.needed, it.what), Tone::Trying)
         }
         None => card,
     }
 }
 
+/// Offers how many of the signed view changes for a replica's view report the last prepared request.
+fn with_reports(card: Card, replica: &Replica) -> Card {
+    let changes = || replica.changes.values().filter(|change| change.view == replica.view);
+    let prepared = changes().flat_map(|change| change.prepared.iter());
+    let Some(last) = prepared.max_by_key(|it| (it.sequence, it.view)) else { return card };
+    let text = match changes().filter(|change| change.prepared.contains(last)).count() {
+        1 => format!("1 report: {}", last.command.short()),
+        count => format!("{count} reports: {}", last.command.short()),
+    };
+    card.on_request("reports", CardLine::Text(text, Tone::Leading))
+}
+
 /// The replies to the latest call, in the order of the replicas.
 fn proxy_card(pbft: &Pbft, proxy: &Proxy) -> Card {
-    let card = Card::new(Icon::Hub, "not a replica", Tone::Neutral);
+    let card = Card::new(Icon::Hub, "not a replica", Tone::Neutral).about("replies");
     let rule = match pbft.replies_needed() {
         1 => "needs 1 reply".to_string(),
         needed => format!("needs {needed} equal replies"),
     };
     let call = proxy.shown.and_then(|client| proxy.calls.get(&client));
     let Some(call) = call.filter(|call| !call.replies.is_empty()) else {
-        return card.text("no replies", Tone::Neutral).text(rule, Tone::Neutral);
+        return card.text("no replies", Tone::Neutral).about("rule").text(rule, Tone::Neutral);
     };
     let chips =
         call.replies.values().map(|(_, answer)| match call.accepted.as_ref() == Some(answer) {
             true => Chip::new(KeyValue::print_out(answer), Tone::Settled),
             false => Chip::tentative(KeyValue::print_out(answer)),
         });
-    card.set(chips).text(rule, Tone::Neutral)
+    card.set(chips).about("rule").text(rule, Tone::Neutral)
 }
 
 /// Compares the number of liars with the number that the replicas tolerate.

@@ -164,6 +164,8 @@ impl Protocol for Pbft {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] =
+        &["log", "lie", "progress", "reports", "replies", "rule"];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] =
         &[Note::PrimarySuspected.id(), Note::RequestBroadcast.id()];
@@ -310,6 +312,10 @@ impl Protocol for Pbft {
 
     fn node_name(&self, node: NodeId, _names: NodeNames) -> Option<String> {
         (node == self.proxy()).then(|| "Proxy".to_string())
+    }
+
+    fn is_background(&self, msg: &Self::Msg) -> bool {
+        matches!(msg, Msg::Status { .. })
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Pbft>) -> Card {

@@ -6,7 +6,7 @@ use super::{AckEpoch, Msg, Timer, Vote, Zab};
 use crate::protocols::blocks::logs::{rivals, with_tail};
 use crate::sim::protocol::Servers;
 use crate::types::NodeNames;
-use crate::view::{Card, Icon, Remark, Tone};
+use crate::view::{Card, CardLine, Icon, Remark, Tone};
 
 /// A server's role, epoch and history, and what it does until broadcast begins.
 pub(super) fn card(state: &State, is_up: bool, names: NodeNames) -> Card {
@@ -18,10 +18,11 @@ pub(super) fn card(state: &State, is_up: bool, names: NodeNames) -> Card {
     if !state.is_established() {
         card = card.timer(Timer::Election.id());
     }
-    let card = with_tail(card, state.history.len(), &|index| {
+    let card = with_tail(card.about("log"), state.history.len(), &|index| {
         let text = state.history.0.get(index - 1).map(|transaction| transaction.short());
         (text.unwrap_or_default(), index <= state.settled())
     });
+    let card = with_extras(card.essential(), state);
 
     let activity = match (&state.role, state.phase()) {
         _ if !is_up => return card,
@@ -34,7 +35,16 @@ pub(super) fn card(state: &State, is_up: bool, names: NodeNames) -> Card {
         (_, Some(Phase::Synchronization)) => "synchronization".to_string(),
         (_, Some(Phase::Broadcast)) => return card,
     };
-    card.text(activity, Tone::Trying)
+    card.about("activity").text(activity, Tone::Trying)
+}
+
+/// Offers the zxid at which the history ends, and the first proposal that a follower holds back.
+fn with_extras(mut card: Card, state: &State) -> Card {
+    let zxid = format!("zxid {}", state.history.last());
+    card = card.on_request("zxid", CardLine::Text(zxid, Tone::Neutral));
+    let Role::Following(follower) = &state.role else { return card };
+    let Some(early) = follower.early.values().next() else { return card };
+    card.on_request("held", CardLine::Text(format!("holds back {}", early.short()), Tone::Trying))
 }
 
 /// Points out several established leaders.

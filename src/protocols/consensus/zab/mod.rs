@@ -202,6 +202,7 @@ impl Protocol for Zab {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["log", "activity", "zxid", "held"];
     const TAKES_USERS: bool = true;
     const RATES: &'static [u32] = crate::sim::load::HIGH_RATES;
     const ALARMS: &'static [&'static str] = &[info::Note::ElectionStarted.id()];
@@ -306,6 +307,10 @@ impl Protocol for Zab {
 
     fn message_words(&self, msg: &Msg, names: NodeNames) -> String {
         card::words(msg, names)
+    }
+
+    fn is_background(&self, msg: &Self::Msg) -> bool {
+        matches!(msg, Msg::Ping { .. } | Msg::Pong { .. })
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Zab>) -> Card {

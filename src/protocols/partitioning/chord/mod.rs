@@ -145,6 +145,7 @@ impl Protocol for Chord {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["lookup", "peers", "next", "list"];
     const ALARMS: &'static [&'static str] = &[Note::HopFailed.id(), Note::SuccessorFailed.id()];
     const FRESH_COMMAND: Option<FreshCommand> =
         Some(FreshCommand::new(NodeId(0), &["lookup", "1"], &[Note::Found.id()]));
@@ -280,6 +281,10 @@ impl Protocol for Chord {
 
     fn node_name(&self, node: NodeId, _names: NodeNames) -> Option<String> {
         Some(self.name(node))
+    }
+
+    fn is_background(&self, msg: &Self::Msg) -> bool {
+        matches!(msg, Msg::Register)
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {

@@ -7,7 +7,7 @@ use crate::protocols::blocks::phrases::counted;
 use crate::service::Shortcut;
 use crate::sim::protocol::Servers;
 use crate::types::NodeId;
-use crate::view::{Card, Chip, Field, Icon, MessageView, NodeView, Panel, Tone, Value};
+use crate::view::{Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Panel, Tone, Value};
 
 impl Chord {
     /// A peer is named after its identifier: `P8`.
@@ -28,6 +28,7 @@ impl Chord {
             return card;
         }
 
+        card = card.about("lookup");
         if let Some(lookup) = state.user_lookups().last() {
             card = card.value(Chip::tentative(format!("key {}?", lookup.key)));
         } else if let Some((lookup, owner)) = &*state.record.shown {
@@ -37,14 +38,18 @@ impl Chord {
             ));
         }
         if is_index {
-            return card.text(counted(state.listed().count_ones().into(), "peer"), Tone::Neutral);
+            return card
+                .about("peers")
+                .text(counted(state.listed().count_ones().into(), "peer"), Tone::Neutral);
         }
         if self.is_central {
             return card;
         }
         let tone =
             if self.is_informed(state, members(servers)) { Tone::Neutral } else { Tone::Suspect };
-        card.text(format!("next: {}", self.name(state.successor())), tone)
+        let list: Vec<String> = state.successors.iter().map(|it| self.name(*it)).collect();
+        card = card.on_request("list", CardLine::Text(list.join(" "), Tone::Neutral));
+        card.about("next").text(format!("next: {}", self.name(state.successor())), tone)
     }
 
     pub(super) fn offers(&self, state: &State) -> Vec<Shortcut> {

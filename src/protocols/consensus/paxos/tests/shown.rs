@@ -7,7 +7,7 @@ use crate::protocols::consensus::paxos::properties::Monitor;
 use crate::protocols::consensus::paxos::state::ballot_of;
 use crate::protocols::consensus::paxos::*;
 use crate::sim::verdict::Verdicts;
-use crate::view::{CardLine, Chip, Tone};
+use crate::view::{CardLine, Tone};
 
 const NAMES: NodeNames = NodeNames { servers: 5, clients: 2 };
 
@@ -151,18 +151,19 @@ fn a_ballot_has_one_value_and_is_begun_once_and_what_is_learned_is_chosen() {
 }
 
 #[test]
-fn an_acceptors_card_shows_a_promise_only_if_it_adds_something() {
+fn an_acceptors_card_shows_its_promise_and_its_accepted_value() {
     let paxos = paxos((2, 5, 5), &[]);
     let mut state = paxos.init(N3);
     let mut after = |msg| {
         receive(&paxos, &mut state, N1, msg);
         card::card(&paxos, &state).lines
     };
-    let accepted = |when: &str| {
-        [CardLine::Value(Chip::tentative("accepted x")), CardLine::Text(when.into(), Tone::Neutral)]
+    let lines = |promise: &str| {
+        let accepted = CardLine::Text("accepted x in 1.1".into(), Tone::Leading);
+        [CardLine::Text(promise.into(), Tone::Neutral), accepted]
     };
-    assert_eq!(after(accept(1, N1, "x")), accepted("in ballot 1.1"));
-    assert_eq!(after(Msg::Prepare(ballot(2, N1))), accepted("in 1.1, promised 2.1"));
+    assert_eq!(after(accept(1, N1, "x")), lines("promised 1.1"));
+    assert_eq!(after(Msg::Prepare(ballot(2, N1))), lines("promised 2.1"));
 }
 
 #[test]
