@@ -308,6 +308,10 @@ impl Protocol for EventLog {
         view::node(state)
     }
 
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Fetch { .. } | Msg::Heartbeat { .. })
+    }
+
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
         msg.view()
     }

@@ -277,6 +277,10 @@ impl Protocol for InSyncReplicas {
         view::node(state)
     }
 
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Fetch(_) | Msg::Heartbeat { .. })
+    }
+
     fn message_view(&self, msg: &Msg, names: NodeNames) -> MessageView {
         msg.view(names)
     }

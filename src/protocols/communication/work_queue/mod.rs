@@ -265,6 +265,10 @@ impl Protocol for WorkQueue {
         view::node(self, state)
     }
 
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Receive)
+    }
+
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
         view::message(msg)
     }
