@@ -1,4 +1,4 @@
-// The course on the home page, a lesson's place in it, and the glossary.
+// The page of the course, a lesson's place in it, and the glossary.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ const LESSONS = [...COURSE.matchAll(/^lesson: (.+)$/gm)].map(([, id]) => id);
 const row = (page, id) => page.locator(`[data-lesson=${id}]`);
 const target = (page) => page.locator('#continue').getAttribute('href');
 
-/** Stores values for lessons, and opens the home page again. */
+/** Stores values for lessons, and opens the page again. */
 async function store(page, values) {
   await page.evaluate((entries) => {
     for (const [id, value] of entries) localStorage.setItem(`interleave.lesson.${id}`, value);
@@ -20,33 +20,32 @@ async function store(page, values) {
 }
 
 test('a new reader starts with the first lesson, also without storage', { storage: 'blocked' }, async ({ page, server }) => {
-  await page.goto(`${server.root}#lessons`);
-  await ready(page);
+  await page.goto(`${server.root}#lessons`, { waitUntil: 'commit' });
+  await page.waitForURL(/course\/$/);
   const listed = await page.locator('[data-lesson]').evaluateAll((rows) => rows.map((it) => it.dataset.lesson));
   assert.deepEqual(listed, LESSONS);
   assert.match(await page.locator('#continue').innerText(), /^Start with lesson 1\.1/);
-  assert.equal(await target(page), `lessons/${LESSONS[0]}/`);
-  assert.ok(await page.evaluate(() => Math.abs(document.querySelector('#course').getBoundingClientRect().top) < 40));
-  assert.equal(await page.getByRole('link', { name: 'Write your own lesson' }).getAttribute('href'), '#/write');
+  assert.equal(await target(page), `../lessons/${LESSONS[0]}/`);
+  assert.equal(await page.getByRole('link', { name: 'Write your own lesson' }).getAttribute('href'), '../#/write');
 });
 
 test('stored progress shows on lessons and chapters', async ({ page, server, axe }) => {
   const [first, second, third] = LESSONS;
-  await page.goto(`${server.root}#course`);
+  await page.goto(`${server.root}course/`);
   await store(page, { [first]: 'done', [second]: '2', [third]: 'nonsense' });
   assert.match(await row(page, first).innerText(), /· done$/);
   assert.match(await row(page, second).innerText(), /· step 3 of \d+$/);
   assert.match(await row(page, third).innerText(), /min$/);
   assert.match(await page.locator('#course-1 .chapter-progress').innerText(), /^1 of \d done$/);
   assert.match(await page.locator('#continue').innerText(), /^Continue with lesson 1\.2/);
-  assert.equal(await target(page), `lessons/${second}/`);
-  assert.deepEqual(await axe({}, '#course'), []);
+  assert.equal(await target(page), `../lessons/${second}/`);
+  assert.deepEqual(await axe(), []);
 
   await store(page, Object.fromEntries(LESSONS.slice(1).map((id) => [id, 'done'])));
   assert.match(await page.locator('#continue').innerText(), /^All done/);
   await store(page, { [third]: '999' });
   assert.match(await row(page, third).innerText(), /· step (\d+) of \1$/);
-  assert.equal(await target(page), `lessons/${third}/`);
+  assert.equal(await target(page), `../lessons/${third}/`);
 });
 
 test('a lesson says where it stands, and the course continues there', PHONE, async ({ page, server }) => {
@@ -61,11 +60,18 @@ test('a lesson says where it stands, and the course continues there', PHONE, asy
   await page.locator('#lesson-back').waitFor();
   await place.getByRole('link', { name: 'Chapter 6: Consensus' }).tap();
   await row(page, 'who-is-in-charge').getByText(/step 2 of/).waitFor();
-  assert.equal(await target(page), 'lessons/who-is-in-charge/');
-  assert.equal(await page.locator('.begin').textContent(), 'Continue with lesson 6.1');
+  assert.equal(await target(page), '../lessons/who-is-in-charge/');
+  assert.match(await page.locator('#continue').innerText(), /^Continue with lesson 6\.1/);
 
   await store(page, { 'who-is-in-charge': 'done' });
-  assert.equal(await target(page), 'lessons/what-happens-to-my-write/');
+  assert.equal(await target(page), '../lessons/what-happens-to-my-write/');
+});
+
+test('the fragments of earlier releases lead to the course and to the systems', async ({ page, server }) => {
+  for (const [old, now] of [['#course-3', 'course/#course-3'], ['#systems', 'systems/'], ['#systems-time', 'systems/#systems-time']]) {
+    await page.goto(server.root + old, { waitUntil: 'commit' });
+    await page.waitForURL(server.root + now);
+  }
 });
 
 test('a lesson shows no answer while the program loads, and publishes its file', async ({ page, server }) => {

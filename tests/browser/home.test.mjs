@@ -17,7 +17,7 @@ for (const [colorScheme, chosen, shown] of [['light', '', 'light'], ['dark', '',
   test(`thumbnails are legible and ${shown} on a ${colorScheme} system with the choice "${chosen}"`, { colorScheme },
     async ({ page, server }) => {
       await page.addInitScript((theme) => theme && localStorage.setItem('interleave-theme', theme), chosen);
-      await page.goto(`${server.root}#systems`);
+      await page.goto(`${server.root}systems/`);
       const image = page.locator('.systems li:first-child img:visible');
       await image.scrollIntoViewIfNeeded();
       await eventually(async () => assert.ok(await image.evaluate((img) => img.naturalWidth > 0)));
@@ -56,6 +56,15 @@ for (const [name, options] of [
     assert.deepEqual(await axe(), []);
   });
 }
+
+test('on a phone the home page is at most five screens long, and the first leads into the course',
+  { viewport: { width: 390, height: 768 }, hasTouch: true, isMobile: true }, async ({ page, server }) => {
+    await page.goto(server.root);
+    await ready(page);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= 5 * innerHeight));
+    const { y, height } = await page.getByRole('link', { name: 'Start the course' }).boundingBox();
+    assert.ok(y + height <= 768);
+  });
 
 test('the home page links to the laboratory', async ({ page, server }) => {
   await page.goto(server.root);

@@ -48,14 +48,13 @@ test('the scrubber spans the whole scenario before it has run', async ({ open, a
   assert.equal(await app().locator('#marks .fault').count(), 1);
 });
 
-test('the header leads to the sections of the home page, and Back returns', async ({ open, app, page }) => {
+test('the header leads to the systems and home, and Back returns', async ({ open, app, page }) => {
   await open({ hash: '#/g/ping-first&t=0.2s' });
   await app().getByRole('link', { name: 'Systems' }).click();
-  await page.locator('html[data-place=home][data-boot=ready]').waitFor();
-  await eventually(async () => assert.ok(Math.abs((await page.locator('#systems').boundingBox()).y) < 200));
+  await page.getByRole('heading', { level: 1, name: 'All systems' }).waitFor();
   await page.goBack();
   await page.locator('html[data-place=lab] #app[data-time="200000"]').waitFor();
-  assert.equal(await app().getByRole('link', { name: 'Course' }).getAttribute('href'), './#course');
+  assert.equal(await app().getByRole('link', { name: 'Course' }).getAttribute('href'), './course/');
   await app().getByRole('link', { name: 'Interleave' }).click();
   await page.locator('html[data-place=home]').waitFor();
 });

@@ -27,6 +27,12 @@ async function visit({ page, server }, id) {
 
 const heading = (page, step) => page.locator('#lesson-step').getByRole('heading', { name: step.title, exact: true });
 
+/** Plays what leads up to a task, and skips to its end. */
+async function watch(page, press) {
+  await press(page.getByRole('button', { name: 'Play this step' }));
+  await press(page.getByRole('button', { name: 'To the end' }));
+}
+
 /** Takes the first answer on the screen, and returns whether it was right. */
 async function predict(page, press) {
   const first = page.locator('.predict .choice').first();
@@ -56,6 +62,7 @@ async function play(fixture, id, press) {
   for (const [place, step] of steps.entries()) {
     await heading(page, step).waitFor();
     const { Predict: prediction, Exercise: exercise } = step.task;
+    if ((prediction || exercise) && step.play_to > step.at) await watch(page, press);
     if (exercise) await solve(page, press, exercise);
     if (exercise || (prediction && await predict(page, press))) score += 1;
     if (exercise || prediction) tasks += 1;
@@ -73,7 +80,7 @@ for (const [name, press] of Object.entries({ mouse: MOUSE, keyboard: KEYBOARD })
   test(`a lesson by ${name}`, FROZEN, (fixture) => play(fixture, 'who-is-in-charge', press));
 }
 
-test('a lesson goes on where it was left, and home marks it when it is done', async (fixture) => {
+test('a lesson goes on where it was left, and the course marks it when it is done', async (fixture) => {
   const { page, server } = fixture;
   const steps = await visit(fixture, 'one-at-a-time');
   await page.locator('#lesson-next').click();
@@ -83,8 +90,25 @@ test('a lesson goes on where it was left, and home marks it when it is done', as
   await heading(page, steps[1]).waitFor();
   await page.locator('.lesson-steps button').last().click();
   await heading(page, steps.at(-1)).waitFor();
-  await page.goto(server.root);
+  await page.goto(`${server.root}course/`);
   await page.locator('[data-lesson=one-at-a-time]').getByText('done').waitFor();
+});
+
+test('a step has an address, waits for its reader, and is replayed', PHONE, async ({ page, server }) => {
+  await page.goto(`${server.root}lessons/who-is-in-charge/?step=3`);
+  await ready(page);
+  const steps = JSON.parse(await page.locator('#lesson').textContent()).steps;
+  const at = (time, status) => page.locator(`#app[data-time="${time}"][data-status=${status}]`).waitFor();
+  await heading(page, steps[2]).waitFor();
+  await at(steps[2].at, 'paused');
+  await page.getByRole('button', { name: 'Play this step' }).tap();
+  await at(steps[2].play_to, 'paused');
+  assert.ok(await page.locator('#stage .lit').count() > 0, 'the marked things are lit');
+  await page.getByRole('button', { name: 'Replay' }).tap();
+  await page.locator('#app[data-status=playing]').waitFor();
+  await at(steps[2].play_to, 'paused');
+  await page.locator('#lesson-next').tap();
+  await page.waitForURL(/\?step=4$/);
 });
 
 test('terms are explained on hover, on focus and on a tap', async ({ page, server, fresh }) => {
