@@ -312,6 +312,10 @@ impl Protocol for PubSub {
         view::node(state)
     }
 
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg.packet, Packet::PingReq | Packet::PingResp)
+    }
+
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
         view::message(&msg.packet)
     }
