@@ -26,6 +26,7 @@ pub(super) fn card(engine: &Broadcast, node: NodeId, servers: &Servers<'_, Broad
 
     let delivered = &state.log.delivered;
     let last = delivered.range(delivered.len().saturating_sub(DELIVERED_MAX), delivered.len());
+    let card = card.about("delivered");
     let card = match delivered.is_empty() {
         true => card.text("nothing delivered", Tone::Neutral),
         false => card.sequence(last.map(|(_, word)| Chip::new(&**word, Tone::Settled))),
@@ -37,6 +38,7 @@ pub(super) fn card(engine: &Broadcast, node: NodeId, servers: &Servers<'_, Broad
     });
     let words = early.chain(state.unordered.iter().map(|(_, word)| word)).take(WAITING_MAX);
     let words: Vec<String> = words.map(|word| format!("“{word}”")).collect();
+    let card = card.about("held_back");
     match state.waiting.len() + state.unordered.len() {
         0 => card,
         all if all == words.len() => {

@@ -208,6 +208,7 @@ impl Protocol for Broadcast {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["delivered", "held_back"];
     const ALARMS: &'static [&'static str] = &[Note::CopyDropped.id()];
     const FRESH_COMMAND: Option<FreshCommand> =
         Some(FreshCommand::new(NodeId(0), &["broadcast", "hello"], &[Note::Delivered.id()]));

@@ -75,6 +75,7 @@ impl Protocol for ChandyLamport {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = info::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["balance", "recorded", "awaited", "in_flight"];
     const FRESH_COMMAND: Option<FreshCommand> =
         Some(FreshCommand::new(NodeId(0), &["snapshot"], &[Note::Finished.id()]));
     const SENT_ONCE: &'static [&'static str] = &["Transfer", "Marker"];

@@ -19,15 +19,18 @@ pub(super) fn card(state: &State, names: NodeNames) -> Card {
         true => Card::new(Icon::Store, "recording", Tone::Trying),
         false => Card::new(Icon::Store, "", Tone::Following),
     };
-    let card = card.value(Chip::new(format!("has ${}", state.balance), Tone::Neutral));
+    let card =
+        card.about("balance").value(Chip::new(format!("has ${}", state.balance), Tone::Neutral));
     let Some(recording) = state.recordings.last() else { return card };
 
-    let card = card.text(format!("recorded ${}", recording.balance), Tone::Settled);
+    let card =
+        card.about("recorded").text(format!("recorded ${}", recording.balance), Tone::Settled);
     match recording.money_in_flight() {
         0 if state.is_recording() => card
+            .about("awaited")
             .text(format!("awaits {}", listed(&state.awaited(), "marker", names)), Tone::Neutral),
         0 => card,
-        money => card.text(format!("and ${money} in flight"), Tone::Settled),
+        money => card.about("in_flight").text(format!("and ${money} in flight"), Tone::Settled),
     }
 }
 

@@ -155,6 +155,7 @@ impl Protocol for Clocks {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["lamport", "vector", "hybrid"];
     type State = State;
     type Msg = Message;
     type Service = Nothing;

@@ -40,8 +40,11 @@ pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
 pub(super) fn card(state: &State) -> Card {
     let Stamps { lamport, vector, hybrid } = &state.clocks;
     Card::new(Icon::Server, "process", Tone::Following)
+        .about("lamport")
         .value(Chip::new(format!("Lamport time {}", lamport.0), Tone::Neutral))
+        .about("vector")
         .text(format!("vector {}", vector.show()), Tone::Neutral)
+        .about("hybrid")
         .text(format!("hybrid {}", hybrid.show()), Tone::Neutral)
 }
 

@@ -11,7 +11,7 @@ use crate::view::{Card, Chip, Icon, Tone};
 pub(super) fn card(node: NodeId, servers: &Servers<'_, MutualExclusion>) -> Card {
     let (state, names) = (&servers.states[node.index()], servers.names);
     let (role, _, tone) = view::role(state);
-    let card = Card::new(Icon::Server, role, tone).timer(Timer::Hold.id());
+    let card = Card::new(Icon::Server, role, tone).timer(Timer::Hold.id()).about("resource");
     let queue: Vec<NodeId> = state.queue.iter().map(|request| request.process).collect();
 
     let card = match (state.granted, state.own()) {
@@ -26,13 +26,16 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, MutualExclusion>) -> Card
         })),
         (None, None) => card.text("does not want it", Tone::Neutral),
     };
+    let card = card.about("queue");
     let card = match queue.is_empty() {
         true => card.text("queue is empty", Tone::Neutral),
         false => card.text(format!("queue: {}", listed(&queue, "request", names)), Tone::Neutral),
     };
 
     match state.granted.or(state.own()) {
-        Some(request) => card.text(format!("asked at time {}", request.time), Tone::Neutral),
+        Some(request) => {
+            card.about("asked_at").text(format!("asked at time {}", request.time), Tone::Neutral)
+        }
         None => card,
     }
 }

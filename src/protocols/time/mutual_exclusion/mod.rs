@@ -154,6 +154,7 @@ impl Protocol for MutualExclusion {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["resource", "queue", "asked_at"];
     const FRESH_COMMAND: Option<FreshCommand> =
         Some(FreshCommand::new(NodeId(0), &["lock"], &[Note::Taken.id()]));
     const SENT_ONCE: &'static [&'static str] = &["RequestResource"];

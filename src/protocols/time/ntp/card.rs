@@ -22,6 +22,7 @@ pub(super) fn card(ntp: &Ntp, node: NodeId, servers: &Servers<'_, Ntp>) -> Card 
     if state.begun.is_some() || state.measured.is_some() {
         return card;
     }
+    let card = card.about("sync");
     match state.selection.as_ref().map(|selection| selection.outcome) {
         None => card.text("not synchronized", Tone::Neutral),
         Some(Outcome::NoMajority) if ntp.sources == 1 => card.text("no answer", Tone::Suspect),
@@ -51,20 +52,25 @@ pub(super) fn add_truth(board: &mut Board, servers: &Servers<'_, Ntp>, truth: Tr
             Some(lead) => Chip::new(lead, Tone::Trying),
             None => Chip::new("on time", Tone::Settled),
         };
-        card.lines.insert(0, CardLine::Value(error));
+        card.push_front("error", CardLine::Value(error));
         if state.wall.pending(now.monotonic) != 0 {
             card.role = "slewing".to_string();
         }
 
-        let mut add = |text, tone| card.lines.push(CardLine::Text(text, tone));
+        let mut add =
+            |topic: &'static str, text, tone| card.push(topic, CardLine::Text(text, tone));
         match state.begun.map(|begun| now.since(begun)).or(state.measured) {
             Some(measured) => {
                 let tone = if measured.wall < 0 { Tone::Violated } else { Tone::Neutral };
-                add(format!("wall clock: {}", written(measured.wall)), tone);
-                add(format!("monotonic: {}", written(measured.monotonic)), Tone::Neutral);
+                add("stopwatch", format!("wall clock: {}", written(measured.wall)), tone);
+                add(
+                    "stopwatch",
+                    format!("monotonic: {}", written(measured.monotonic)),
+                    Tone::Neutral,
+                );
                 card.role = if state.begun.is_some() { "timing" } else { "timed" }.to_string();
             }
-            None => add(format!("reads {}", written(now.wall)), Tone::Neutral),
+            None => add("reading", format!("reads {}", written(now.wall)), Tone::Neutral),
         }
     }
     board.remark = Some(Remark::new(written(truth.now() as Reading), "true time", Tone::Neutral));

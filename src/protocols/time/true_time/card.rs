@@ -14,14 +14,14 @@ pub(super) fn card(state: &State) -> Card {
     }
     if let Some(write) = state.disk.hidden.front() {
         let text = format!("{} at {}", write.request.op.short(), written(write.timestamp));
-        let card = Card::new(Icon::Store, "waits", Tone::Trying);
+        let card = Card::new(Icon::Store, "waits", Tone::Trying).about("write");
         return card.value(Chip::tentative(text)).timer(Timer::CommitWait.id());
     }
     let card = Card::new(Icon::Store, "", Tone::Following);
     match &state.shown.commit {
         Some((write, _)) => {
             let text = format!("{} at {}", write.request.op.short(), written(write.timestamp));
-            card.value(Chip::new(text, Tone::Settled))
+            card.about("write").value(Chip::new(text, Tone::Settled))
         }
         None => card,
     }
@@ -36,22 +36,27 @@ pub(super) fn add_truth(
     let time = truth.now() as Reading;
     for (card, state) in board.cards.iter_mut().zip(servers.states) {
         let clock = truth.clock(state.me);
-        let mut add = |text, tone| card.lines.push(CardLine::Text(text, tone));
+        let mut add =
+            |topic: &'static str, text, tone| card.push(topic, CardLine::Text(text, tone));
         if state.me == MASTER {
-            add(format!("reads {}", written(clock)), Tone::Neutral);
+            add("reading", format!("reads {}", written(clock)), Tone::Neutral);
             match lead(clock - time) {
-                Some(lead) => add(lead, Tone::Violated),
-                None => add("true time".to_string(), Tone::Settled),
+                Some(lead) => add("error", lead, Tone::Violated),
+                None => add("error", "true time".to_string(), Tone::Settled),
             }
         } else if let Some(now) = protocol.now(state, clock) {
-            add(format!("{} ± {}", written(now.middle()), written(now.radius())), Tone::Neutral);
+            add(
+                "interval",
+                format!("{} ± {}", written(now.middle()), written(now.radius())),
+                Tone::Neutral,
+            );
             let error = lead(now.middle() - time).unwrap_or_else(|| "on time".to_string());
             match now.contains(time) {
-                true => add(error, Tone::Neutral),
-                false => add(format!("{error}: outside"), Tone::Violated),
+                true => add("error", error, Tone::Neutral),
+                false => add("error", format!("{error}: outside"), Tone::Violated),
             }
         } else {
-            add("time unknown".to_string(), Tone::Suspect);
+            add("interval", "time unknown".to_string(), Tone::Suspect);
         }
     }
 }

@@ -87,6 +87,7 @@ impl Protocol for TrueTime {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["write", "reading", "interval", "error"];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[info::Note::LateTick.id()];
     const SENT_ONCE: &'static [&'static str] = &["ReadAt"];
