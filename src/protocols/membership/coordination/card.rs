@@ -37,23 +37,27 @@ fn service(keeper: &ServiceState) -> Card {
         };
         Chip::new(format!("node {}", node.number), tone)
     };
-    let card = Card::new(Icon::Hub, "", Tone::Neutral);
+    let card = Card::new(Icon::Hub, "", Tone::Neutral).about("nodes");
     let card = match keeper.nodes.is_empty() {
         true => card.text("no nodes", Tone::Neutral),
         false => card.set(keeper.nodes.iter().enumerate().map(chip)),
     };
 
-    let card = card.text(counted(keeper.sessions.len() as u64, "open session"), Tone::Neutral);
+    let card = card
+        .about("sessions")
+        .text(counted(keeper.sessions.len() as u64, "open session"), Tone::Neutral);
     match keeper.journal.deletions {
         0 => card,
-        _ => card.text(format!("woke {}", counted(keeper.journal.latest, "client")), Tone::Trying),
+        _ => card
+            .about("woken")
+            .text(format!("woke {}", counted(keeper.journal.latest, "client")), Tone::Trying),
     }
 }
 
 /// `nodes` are those of the service, which shows what a client does not know yet.
 fn one_client(client: &Client, nodes: &[Ephemeral]) -> Card {
     let (role, _, tone) = view::role(client);
-    let card = Card::new(Icon::Server, role, tone);
+    let card = Card::new(Icon::Server, role, tone).about("own_node");
     let exists = |number| nodes.iter().any(|node| node.number == number);
     let own_tone = if client.step == Step::Leads { Tone::Leading } else { Tone::Neutral };
     let card = match client.node {
@@ -64,10 +68,14 @@ fn one_client(client: &Client, nodes: &[Ephemeral]) -> Card {
 
     match client.step {
         Step::Waits(node) if exists(node) => {
-            card.text(format!("watches node {node}"), Tone::Neutral)
+            card.about("watch").text(format!("watches node {node}"), Tone::Neutral)
         }
-        Step::Waits(node) => card.text(format!("node {node} is gone"), Tone::Suspect),
-        Step::Lists | Step::Looks(_) => card.text("looks for its place", Tone::Neutral),
+        Step::Waits(node) => {
+            card.about("watch").text(format!("node {node} is gone"), Tone::Suspect)
+        }
+        Step::Lists | Step::Looks(_) => {
+            card.about("watch").text("looks for its place", Tone::Neutral)
+        }
         Step::Connects | Step::Creates | Step::Leads | Step::Resigns => card,
     }
 }

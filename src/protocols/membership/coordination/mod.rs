@@ -162,6 +162,7 @@ impl Protocol for Coordination {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["nodes", "sessions", "woken", "own_node", "watch"];
     const ALARMS: &'static [&'static str] = &[Note::Expired.id(), Note::SessionOver.id()];
     type State = State;
     type Msg = Msg;

@@ -17,7 +17,7 @@ pub(super) fn card(protocol: &Detectors, node: NodeId, servers: &Servers<'_, Det
         return monitor(protocol, state, servers.names);
     }
 
-    let card = |tone| Card::new(Icon::Server, "sender", tone);
+    let card = |tone| Card::new(Icon::Server, "sender", tone).about("opinion");
     let Some(watched) = state.watched.get(node.index()) else {
         return card(Tone::Following).text("not watched", Tone::Neutral);
     };
@@ -28,7 +28,7 @@ pub(super) fn card(protocol: &Detectors, node: NodeId, servers: &Servers<'_, Det
         (true, false) => card(Tone::Suspect).value(Chip::new("suspected", Tone::Suspect)),
     };
     let patience = protocol.patience(&watched.arrivals) / MILLISECOND * MILLISECOND;
-    card.text(format!("may be silent {}", Span(patience)), Tone::Neutral)
+    card.about("patience").text(format!("may be silent {}", Span(patience)), Tone::Neutral)
 }
 
 fn monitor(protocol: &Detectors, state: &State, names: NodeNames) -> Card {
@@ -37,7 +37,7 @@ fn monitor(protocol: &Detectors, state: &State, names: NodeNames) -> Card {
         false => format!("timeout {}", Span(protocol.timeout_us)),
     });
     if state.watched.is_empty() {
-        return card.text("watches no server", Tone::Neutral);
+        return card.about("opinion").text("watches no server", Tone::Neutral);
     }
 
     let suspected = |node: &NodeId| state.watched[node.index()].suspected;
@@ -49,5 +49,9 @@ fn monitor(protocol: &Detectors, state: &State, names: NodeNames) -> Card {
         }
     };
     let mistakes = counted(state.mistakes, "known mistake");
-    card.value(opinion).text(mistakes, Tone::Neutral).timer(Timer::Silence.id())
+    card.about("opinion")
+        .value(opinion)
+        .about("mistakes")
+        .text(mistakes, Tone::Neutral)
+        .timer(Timer::Silence.id())
 }

@@ -134,6 +134,7 @@ impl Protocol for Detectors {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["opinion", "patience", "mistakes"];
     const ALARMS: &'static [&'static str] = &[Note::Suspected.id()];
     type State = State;
     type Msg = Heartbeat;

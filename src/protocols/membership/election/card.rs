@@ -12,7 +12,7 @@ pub(super) fn card(protocol: &Election, node: NodeId, servers: &Servers<'_, Elec
     let (role, _, tone) = view::role(state);
     let number_tone = if tone == Tone::Leading { tone } else { Tone::Neutral };
     let number = Chip::new(format!("number {}", state.number), number_tone);
-    let card = Card::new(Icon::Server, role, tone).value(number);
+    let card = Card::new(Icon::Server, role, tone).about("number").value(number);
     if !servers.up[node.index()] {
         return card;
     }
@@ -26,12 +26,14 @@ pub(super) fn card(protocol: &Election, node: NodeId, servers: &Servers<'_, Elec
             (format!("follows {}", names.name(leader.server)), Timer::Leader)
         }
     };
-    let card = card.text(doing, Tone::Neutral).timer(timer.id());
+    let card = card.about("doing").text(doing, Tone::Neutral).timer(timer.id());
 
     // The drawing links neighbours, so a card names the next server only if that is another one.
     let is_rerouted = protocol.ring && state.next.0 != (node.0 + 1) % names.servers;
     match is_rerouted {
-        true => card.text(format!("sends to {}", names.name(state.next)), Tone::Neutral),
+        true => {
+            card.about("route").text(format!("sends to {}", names.name(state.next)), Tone::Neutral)
+        }
         false => card,
     }
 }

@@ -162,6 +162,7 @@ impl Protocol for Election {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["number", "doing", "route"];
     const ALARMS: &'static [&'static str] = &[Note::LeaderSilent.id(), Note::Deposed.id()];
     const NEEDS: &'static [Need] = &[
         Need::one_of(Flaw::AnswerIgnored.id(), Param::RING.name, &["bully"]),

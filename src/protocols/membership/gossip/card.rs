@@ -12,7 +12,7 @@ const NEWS_MAX: usize = 4;
 pub(super) fn card(protocol: &Gossip, node: NodeId, servers: &Servers<'_, Gossip>) -> Card {
     let (state, names) = (&servers.states[node.index()], servers.names);
     let (role, _, tone) = view::role(protocol, state);
-    let card = Card::new(Icon::Server, role, tone);
+    let card = Card::new(Icon::Server, role, tone).about("news");
     let latest = |of: NodeId| servers.states[of.index()].published;
     let tone_of = |of, news: News| match news.withdrawn {
         _ if news.version < latest(of) => Tone::Suspect,
@@ -39,7 +39,7 @@ pub(super) fn card(protocol: &Gossip, node: NodeId, servers: &Servers<'_, Gossip
         Some(from) => format!("heard from {}", names.name(from)),
         None => "its own news".to_string(),
     };
-    card.value(Chip::new(text, tone_of(of, news))).text(source, Tone::Neutral)
+    card.value(Chip::new(text, tone_of(of, news))).about("source").text(source, Tone::Neutral)
 }
 
 pub(super) fn words(msg: &Msg, names: NodeNames) -> String {

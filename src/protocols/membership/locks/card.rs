@@ -34,19 +34,24 @@ pub(super) fn card(protocol: &Locks, node: NodeId, servers: &Servers<'_, Locks>)
 }
 
 fn lock_service(service: &LockService, names: NodeNames) -> Card {
-    let card = Card::new(Icon::Lock, "", Tone::Neutral).timer(Timer::Lease.id());
+    let card = Card::new(Icon::Lock, "", Tone::Neutral).about("lock").timer(Timer::Lease.id());
     let Some(lease) = service.lease else {
         let card = card.value(Chip::new("lock is free", Tone::Neutral));
         return match service.token {
             0 => card,
-            token => card.text(format!("last token: {token}"), Tone::Neutral),
+            token => card.about("token").text(format!("last token: {token}"), Tone::Neutral),
         };
     };
 
     let holder = Chip::new(format!("{} has it", names.name(lease.holder)), Tone::Leading);
-    let card = card.value(holder).text(format!("lease with token {}", lease.token), Tone::Neutral);
+    let card = card
+        .value(holder)
+        .about("token")
+        .text(format!("lease with token {}", lease.token), Tone::Neutral);
     match service.queue.front() {
-        Some((next, _)) => card.text(format!("next: {}", names.name(*next)), Tone::Neutral),
+        Some((next, _)) => {
+            card.about("waiting").text(format!("next: {}", names.name(*next)), Tone::Neutral)
+        }
         None => card,
     }
 }
@@ -60,19 +65,25 @@ fn file(protocol: &Locks, storage: &Storage) -> Card {
         seen => format!("has seen token {seen}"),
     };
     let card = Card::new(Icon::Store, "", Tone::Neutral)
+        .about("file")
         .value(Chip::new(format!("file = {}", storage.value), tone))
+        .about("fence")
         .text(fence, Tone::Neutral);
 
     match storage.journal.last().filter(|entry| !entry.accepted) {
-        _ if lost > 0 => card.text(format!("{} lost", counted(lost, "update")), Tone::Violated),
-        Some(refused) => card.text(format!("refused token {}", refused.token), Tone::Suspect),
+        _ if lost > 0 => {
+            card.about("outcome").text(format!("{} lost", counted(lost, "update")), Tone::Violated)
+        }
+        Some(refused) => {
+            card.about("outcome").text(format!("refused token {}", refused.token), Tone::Suspect)
+        }
         None => card,
     }
 }
 
 /// `valid` is the token of the lease that the service has on record for this worker.
 fn one_worker(worker: &Worker, valid: Option<u64>) -> Card {
-    let card = |role, tone| Card::new(Icon::Server, role, tone);
+    let card = |role, tone| Card::new(Icon::Server, role, tone).about("doing");
     let (token, doing) = match worker.task {
         Task::Rests => {
             let done = format!("{} done", counted(worker.done, "update"));
@@ -89,7 +100,11 @@ fn one_worker(worker: &Worker, valid: Option<u64>) -> Card {
         true => Chip::new(format!("token {token}"), Tone::Leading),
         false => Chip::new(format!("old token {token}"), Tone::Suspect),
     };
-    card("holder", Tone::Leading).value(token).text(doing, Tone::Neutral)
+    card("holder", Tone::Leading)
+        .about("token")
+        .value(token)
+        .about("doing")
+        .text(doing, Tone::Neutral)
 }
 
 pub(super) fn words(msg: &Msg) -> String {

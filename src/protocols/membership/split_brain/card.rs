@@ -27,6 +27,7 @@ fn one_server(server: &Server, is_split: bool) -> Card {
     let (role, _, tone) = view::role(server.role);
     let finished = format!("{} finished", counted(server.finished, "write"));
     let mut card = Card::new(Icon::Store, role, tone)
+        .about("writes")
         .value(Chip::new(finished, if is_split { Tone::Violated } else { Tone::Settled }))
         .timer(Timer::Silence.id());
     if server.log.len() > server.finished {
@@ -35,23 +36,23 @@ fn one_server(server: &Server, is_split: bool) -> Card {
     }
 
     match (server.change, server.role) {
-        (Some(Change::Alone), _) => card.text("asks to go on alone", Tone::Trying),
-        (Some(Change::Both), _) => card.text("asks to pair up again", Tone::Trying),
-        (None, Role::Alone) => card.text("writes alone", Tone::Neutral),
-        (None, Role::Outdated) => card.text("may lack writes", Tone::Suspect),
+        (Some(Change::Alone), _) => card.about("mode").text("asks to go on alone", Tone::Trying),
+        (Some(Change::Both), _) => card.about("mode").text("asks to pair up again", Tone::Trying),
+        (None, Role::Alone) => card.about("mode").text("writes alone", Tone::Neutral),
+        (None, Role::Outdated) => card.about("mode").text("may lack writes", Tone::Suspect),
         (None, Role::Active | Role::Standby) => card,
     }
 }
 
 fn third(arbiter: Arbiter, config: &Config, names: NodeNames) -> Card {
-    let card = |icon, role| Card::new(icon, role, Tone::Neutral);
+    let card = |icon, role| Card::new(icon, role, Tone::Neutral).about("vote");
     match arbiter {
         Arbiter::Quorum => card(Icon::Server, "unused").text("has no vote", Tone::Neutral),
         Arbiter::Stonith => card(Icon::Hub, "").text("can turn either off", Tone::Neutral),
         Arbiter::Witness => {
             let vote = Chip::new(format!("votes for {}", names.name(config.active)), Tone::Neutral);
             let needs = if config.alone { "it may write alone" } else { "writes need both" };
-            card(Icon::Watcher, "").value(vote).text(needs, Tone::Neutral)
+            card(Icon::Watcher, "").value(vote).about("mode").text(needs, Tone::Neutral)
         }
     }
 }

@@ -169,6 +169,7 @@ impl Protocol for SplitBrain {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &["writes", "mode", "vote"];
     const ALARMS: &'static [&'static str] = &[info::Note::Silent.id()];
     const NEEDS: &'static [Need] =
         &[Need::one_of(Flaw::OrderNotAwaited.id(), Param::ARBITER.name, &["witness", "stonith"])];

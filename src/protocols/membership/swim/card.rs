@@ -10,9 +10,10 @@ use crate::view::{Card, Chip, Icon, Tone};
 pub(super) fn card(node: NodeId, servers: &Servers<'_, Swim>) -> Card {
     let (state, names) = (&servers.states[node.index()], servers.names);
     let (role, _, tone) = view::role(state);
-    let mut card = Card::new(Icon::Server, role, tone).timer(Timer::Suspicion.id());
+    let mut card =
+        Card::new(Icon::Server, role, tone).about("opinion").timer(Timer::Suspicion.id());
     if !servers.up[node.index()] {
-        return card.text("answers no probe", Tone::Neutral);
+        return card.about("probing").text("answers no probe", Tone::Neutral);
     }
     if state.incarnation > 0 {
         card = card.detail(format!("incarnation {}", state.incarnation));
@@ -34,9 +35,15 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, Swim>) -> Card {
     let Some(probe) = state.probe else { return card };
     let target = names.name(probe.target);
     match probe {
-        Probe { answered: true, .. } => card.text(format!("reached {target}"), Tone::Neutral),
-        Probe { asked: None, .. } => card.text(format!("probes {target}"), Tone::Neutral),
-        Probe { .. } => card.text(format!("no answer from {target}"), Tone::Suspect),
+        Probe { answered: true, .. } => {
+            card.about("probing").text(format!("reached {target}"), Tone::Neutral)
+        }
+        Probe { asked: None, .. } => {
+            card.about("probing").text(format!("probes {target}"), Tone::Neutral)
+        }
+        Probe { .. } => {
+            card.about("probing").text(format!("no answer from {target}"), Tone::Suspect)
+        }
     }
 }
 
