@@ -86,7 +86,8 @@ impl Chord {
         }
     }
 
-    /// The peers that are on the ring, were on it, or are joining.
+    /// The peers that are on the ring, were on it, or are joining. Bare identifiers are short enough for
+    /// a circle at each peer's place, even on a phone.
     fn places(&self, servers: &Servers<'_, Self>) -> Vec<RingPlace> {
         let known = servers.states.iter().filter(|state| state.standing != Standing::Outside);
         let place = |state: &State| {
@@ -95,7 +96,8 @@ impl Chord {
                 (true, false) => Tone::Trying,
                 (true, true) => Tone::Neutral,
             };
-            let spot = Spot::new(state.me.0.into(), self.name(state.me)).tone(tone);
+            let spot =
+                Spot::new(state.me.0.into(), self.circle.id(state.me).to_string()).tone(tone);
             let spot = spot.generation(state.me.0.into()).of(Pointer::Node(state.me));
             RingPlace { at: self.angle(self.circle.id(state.me)), token: true, spot }
         };
