@@ -301,6 +301,10 @@ impl Protocol for Broadcast {
         card::card(self, node, servers)
     }
 
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Receipt(_))
+    }
+
     fn message_words(&self, msg: &Msg, names: NodeNames) -> String {
         card::words(self, msg, names)
     }

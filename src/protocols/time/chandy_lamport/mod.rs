@@ -171,6 +171,10 @@ impl Protocol for ChandyLamport {
         view::message(wire)
     }
 
+    fn is_background(&self, wire: &Wire<Body>) -> bool {
+        matches!(wire, Wire::Receipt(_))
+    }
+
     fn message_words(&self, wire: &Wire<Body>, _names: NodeNames) -> String {
         view::message_words(wire)
     }

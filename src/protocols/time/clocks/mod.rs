@@ -56,7 +56,7 @@ use crate::protocols::blocks::clocks::vector::Vector;
 use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
 use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params};
+use crate::sim::info::{Info, Knob, Params, StagePart};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
@@ -156,6 +156,7 @@ impl Protocol for Clocks {
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TOPICS: &'static [&'static str] = &["lamport", "vector", "hybrid"];
+    const PICTURES: &'static [StagePart] = &[StagePart::Picture(view::LATEST)];
     type State = State;
     type Msg = Message;
     type Service = Nothing;

@@ -13,6 +13,8 @@ use crate::view::{
 
 /// The length of the list of the last events.
 const LISTED: usize = 12;
+/// The title of the table that says in words how the latest events are related.
+pub(super) const LATEST: &str = "their latest events";
 
 /// A process. Its generation is its Lamport time, so that equal times have the same colour.
 pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
@@ -82,7 +84,29 @@ fn cell(event: &StampedEvent, names: NodeNames) -> Cell {
 }
 
 pub(super) fn picture(servers: &Servers<'_, Clocks>) -> Vec<Panel> {
-    vec![last_events(servers), compared(servers)]
+    vec![last_events(servers), compared(servers), latest(servers)]
+}
+
+/// Says of each two processes whether the latest event of one happened before that of the other.
+fn latest(servers: &Servers<'_, Clocks>) -> Panel {
+    let mut events: Vec<(String, &StampedEvent)> = Vec::new();
+    for state in servers.states {
+        events.extend(state.journal.last.last().map(|it| (servers.names.name(state.me), it)));
+    }
+    let mut rows = Vec::new();
+    for (place, (one, a)) in events.iter().enumerate() {
+        for (other, b) in &events[place + 1..] {
+            let relation = match a.stamps.vector.compare(&b.stamps.vector) {
+                Some(Ordering::Less) => format!("{one} before {other}"),
+                Some(Ordering::Greater) => format!("{other} before {one}"),
+                Some(Ordering::Equal) => "equal vectors".to_string(),
+                None => "concurrent".to_string(),
+            };
+            rows.push((format!("{one} and {other}"), relation));
+        }
+    }
+    rows.truncate(LISTED);
+    Panel::Table { title: LATEST, rows, durable: true }
 }
 
 /// The last events with their timestamps, in Lamport's total order.

@@ -5,7 +5,7 @@ use crate::protocols::blocks::phrases::listed;
 use crate::service::Shortcut;
 use crate::sim::protocol::Servers;
 use crate::types::NodeId;
-use crate::view::{Card, Chip, Icon, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Tone};
 
 /// What a process has or waits for, and its queue.
 pub(super) fn card(node: NodeId, servers: &Servers<'_, MutualExclusion>) -> Card {
@@ -30,6 +30,17 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, MutualExclusion>) -> Card
     let card = match queue.is_empty() {
         true => card.text("queue is empty", Tone::Neutral),
         false => card.text(format!("queue: {}", listed(&queue, "request", names)), Tone::Neutral),
+    };
+
+    let card = match state.granted.map(|request| state.awaited(request)) {
+        Some(awaited) if awaited.is_empty() => {
+            card.on_request("answers", CardLine::Text("all answered".to_string(), Tone::Settled))
+        }
+        Some(awaited) => {
+            let text = format!("no answer from {}", listed(&awaited, "other", names));
+            card.on_request("answers", CardLine::Text(text, Tone::Suspect))
+        }
+        None => card,
     };
 
     match state.granted.or(state.own()) {

@@ -154,7 +154,7 @@ impl Protocol for MutualExclusion {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["resource", "queue", "asked_at"];
+    const TOPICS: &'static [&'static str] = &["resource", "queue", "asked_at", "answers"];
     const FRESH_COMMAND: Option<FreshCommand> =
         Some(FreshCommand::new(NodeId(0), &["lock"], &[Note::Taken.id()]));
     const SENT_ONCE: &'static [&'static str] = &["RequestResource"];
@@ -253,6 +253,10 @@ impl Protocol for MutualExclusion {
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
         card::card(node, servers)
+    }
+
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Receipt(_))
     }
 
     fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {

@@ -12,9 +12,18 @@ use crate::view::{Board, Card, CardLine, Chip, Icon, Remark, Tone};
 pub(super) fn card(ntp: &Ntp, node: NodeId, servers: &Servers<'_, Ntp>) -> Card {
     if ntp.is_source(node) {
         let is_outvoted = servers.states.iter().any(|host| outvotes(ntp, host, node));
-        return match is_outvoted {
+        let card = match is_outvoted {
             true => Card::new(Icon::Clock, "outvoted", Tone::Suspect),
             false => Card::new(Icon::Clock, "", Tone::Leading),
+        };
+        let selections = servers.states.iter().filter_map(|host| host.selection.as_ref());
+        let last = selections.max_by_key(|selection| selection.true_time);
+        return match last.and_then(|last| last.intervals.iter().find(|(from, _)| *from == node)) {
+            Some((_, time)) => {
+                let text = format!("{} ± {}", written(time.middle()), written(time.radius()));
+                card.on_request("interval", CardLine::Text(text, Tone::Neutral))
+            }
+            None => card,
         };
     }
     let state = &servers.states[node.index()];
@@ -55,6 +64,13 @@ pub(super) fn add_truth(board: &mut Board, servers: &Servers<'_, Ntp>, truth: Tr
         card.push_front("error", CardLine::Value(error));
         if state.wall.pending(now.monotonic) != 0 {
             card.role = "slewing".to_string();
+        }
+
+        if let Some([t1, t2, t3, t4]) = state.exchange.map(|exchange| exchange.true_stamps) {
+            for (way, took) in [("question", t2 - t1), ("answer", t4 - t3)] {
+                let line = CardLine::Text(format!("{way}: {}", written(took)), Tone::Neutral);
+                card.extras.push(("ways", line));
+            }
         }
 
         let mut add =

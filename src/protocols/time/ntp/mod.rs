@@ -96,7 +96,8 @@ impl Protocol for Ntp {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["error", "sync", "stopwatch", "reading"];
+    const TOPICS: &'static [&'static str] =
+        &["error", "sync", "stopwatch", "reading", "interval", "ways"];
     const ALARMS: &'static [&'static str] =
         &[Note::Bogus.id(), Note::Outvoted.id(), Note::NoMajority.id()];
     const NEEDS: &'static [Need] =

@@ -19,9 +19,17 @@ pub(super) fn card(state: &State) -> Card {
     }
     let card = Card::new(Icon::Store, "", Tone::Following);
     match &state.shown.commit {
-        Some((write, _)) => {
+        Some((write, waited)) => {
             let text = format!("{} at {}", write.request.op.short(), written(write.timestamp));
-            card.about("write").value(Chip::new(text, Tone::Settled))
+            let wait = format!("waited {}", written(*waited as Reading));
+            let card = card.about("write").value(Chip::new(text, Tone::Settled));
+            let card = card.on_request("wait", CardLine::Text(wait, Tone::Neutral));
+            // Only a read moves the shard's timestamp beyond that of its last write.
+            if state.disk.last_timestamp <= write.timestamp {
+                return card;
+            }
+            let read = format!("read at {}", written(state.disk.last_timestamp));
+            card.on_request("read", CardLine::Text(read, Tone::Neutral))
         }
         None => card,
     }
@@ -54,6 +62,10 @@ pub(super) fn add_truth(
             match now.contains(time) {
                 true => add("error", error, Tone::Neutral),
                 false => add("error", format!("{error}: outside"), Tone::Violated),
+            }
+            for (end, time) in [("earliest", now.earliest), ("latest", now.latest)] {
+                let line = CardLine::Text(format!("{end} {}", written(time)), Tone::Neutral);
+                card.extras.push(("ends", line));
             }
         } else {
             add("interval", "time unknown".to_string(), Tone::Suspect);

@@ -87,7 +87,8 @@ impl Protocol for TrueTime {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["write", "reading", "interval", "error"];
+    const TOPICS: &'static [&'static str] =
+        &["write", "reading", "interval", "error", "ends", "wait", "read"];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[info::Note::LateTick.id()];
     const SENT_ONCE: &'static [&'static str] = &["ReadAt"];
@@ -172,6 +173,10 @@ impl Protocol for TrueTime {
 
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
         view::message(msg)
+    }
+
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Poll { .. } | Msg::Tick { .. })
     }
 
     fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
