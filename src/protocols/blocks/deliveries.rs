@@ -8,7 +8,7 @@
 use crate::protocols::blocks::numbered::Numbered;
 use crate::sim::chunks::Chunks;
 use crate::sim::declare::Unhashed;
-use crate::view::{Chip, Count, Field, Panel, Remark, Tone};
+use crate::view::{CardLine, Chip, Count, Field, Panel, Remark, Tone};
 
 /// The title of [`Tally::panel`].
 pub const DELIVERIES: &str = "deliveries";
@@ -189,6 +189,15 @@ impl Consumed {
             Delivery::Reordered => Chip::new(format!("{number} late"), Tone::Suspect),
             Delivery::Repeated => Chip::new(format!("{number} again"), Tone::Suspect),
         })
+    }
+
+    /// The latest deliveries with a verb before each: `got 3`, `got 3 again`. Without any, `none`.
+    pub(crate) fn told(&self, verb: &str, none: &str) -> CardLine {
+        let told = |chip: Chip| Chip::new(format!("{verb} {}", chip.text), chip.tone);
+        match self.last {
+            Some(_) => CardLine::Sequence(self.chips().map(told).collect()),
+            None => CardLine::Text(none.to_string(), Tone::Neutral),
+        }
     }
 
     /// The fields `delivered` (different messages), `repeated` and `reordered`.

@@ -185,6 +185,18 @@ impl Protocol for PubSub {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = info::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = &[
+        "published",
+        "unconfirmed",
+        "queue",
+        "sessions",
+        "room",
+        "dropped",
+        "ids",
+        "received",
+        "got",
+        "wants",
+    ];
     const ENTRANCE: Option<NodeId> = Some(PUBLISHER);
     const HAS_TIMEOUTS: bool = false;
     const RATES: &'static [u32] = &[0, 1, 2, 5, 10, 20, 50];
@@ -333,7 +345,7 @@ impl Protocol for PubSub {
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
-        view::card(self, &servers.states[node.index()])
+        view::card(self, &servers.states[node.index()], servers.names)
     }
 
     fn arrangement(&self, names: NodeNames) -> Arrangement {

@@ -13,8 +13,8 @@ use crate::protocols::blocks::phrases::counted;
 use crate::protocols::communication::display::{durable, field, node_view};
 use crate::service::Shortcut;
 use crate::sim::protocol::Servers;
-use crate::types::Time;
-use crate::view::{Card, Field, Icon, MessageView, NodeView, Tone, Value};
+use crate::types::{NodeNames, Time};
+use crate::view::{Card, CardLine, Field, Icon, MessageView, NodeView, Tone, Value};
 
 pub fn node(state: &State) -> NodeView {
     let State { publisher, broker, subscriber, .. } = state;
@@ -120,20 +120,23 @@ fn filters(subscription: &Subscription) -> String {
     }
 }
 
-pub fn card(config: &PubSub, state: &State) -> Card {
+pub fn card(config: &PubSub, state: &State, names: NodeNames) -> Card {
     match state.me {
         PUBLISHER => {
             let level = format!("QoS {}", config.level as u64);
             let published = format!("{} published", state.publisher.published.len());
-            let card = Card::new(Icon::Person, level, Tone::Client).text(published, Tone::Neutral);
+            let card = Card::new(Icon::Person, level, Tone::Client)
+                .about("published")
+                .text(published, Tone::Neutral);
             match state.publisher.hop.queue.len() {
                 0 => card,
-                open => {
-                    card.text(format!("{open} unconfirmed"), Tone::Trying).timer(Timer::Resend.id())
-                }
+                open => card
+                    .about("unconfirmed")
+                    .text(format!("{open} unconfirmed"), Tone::Trying)
+                    .timer(Timer::Resend.id()),
             }
         }
-        BROKER => broker_card(&state.broker),
+        BROKER => with_sessions(broker_card(&state.broker), config, &state.broker, names),
         _ => subscriber_card(&state.subscriber),
     }
 }
@@ -146,31 +149,42 @@ fn broker_card(broker: &Broker) -> Card {
         0 => String::new(),
         offline => format!("{offline} offline"),
     };
-    let card = Card::new(Icon::Queue, role, Tone::Leading).queue(queued as u32, 0);
+    let card = Card::new(Icon::Queue, role, Tone::Leading).about("queue").queue(queued as u32, 0);
     let card = with_ids(card.timer(Timer::Resend.id()), &broker.intake);
     match broker.sessions.iter().map(|session| session.dropped.len()).sum::<u64>() {
         0 => card,
-        dropped => card.text(format!("{dropped} dropped"), Tone::Suspect),
+        dropped => card.about("dropped").text(format!("{dropped} dropped"), Tone::Suspect),
     }
+}
+
+/// Offers the length of each subscriber's queue, and its limit.
+fn with_sessions(mut card: Card, config: &PubSub, broker: &Broker, names: NodeNames) -> Card {
+    for Session { hop, .. } in broker.sessions.iter().take(Card::LINES_MAX) {
+        let text = format!("holds {} for {}", hop.queue.len(), names.name(hop.peer()));
+        let tone = if hop.queue.is_empty() { Tone::Neutral } else { Tone::Trying };
+        card = card.on_request("sessions", CardLine::Text(text, tone));
+    }
+    card.on_request("room", CardLine::Text(format!("queue limit: {}", config.queue), Tone::Neutral))
 }
 
 fn subscriber_card(subscriber: &Subscriber) -> Card {
     let role = if subscriber.hop.connection.phase == Phase::Opening { "connects" } else { "" };
-    let card = Card::new(Icon::Server, role, Tone::Following);
+    let card = Card::new(Icon::Server, role, Tone::Following)
+        .on_request("got", subscriber.consumed.told("got", "got nothing"));
     let card = match subscriber.consumed.last() {
-        Some(_) => card.sequence(subscriber.consumed.chips()),
+        Some(_) => card.about("received").sequence(subscriber.consumed.chips()),
         None => card,
     };
     let wanted = match subscriber.subscription.filters.is_empty() {
         true => "wants nothing".to_string(),
         false => format!("wants {}", subscriber.subscription.filters.join(", ")),
     };
-    with_ids(card.text(wanted, Tone::Neutral), &subscriber.hop)
+    with_ids(card.about("wants").text(wanted, Tone::Neutral), &subscriber.hop)
 }
 
 fn with_ids(card: Card, hop: &Hop) -> Card {
     match hop.ids.last() {
-        Some(id) => card.text(format!("remembers {id}"), Tone::Trying),
+        Some(id) => card.about("ids").text(format!("remembers {id}"), Tone::Trying),
         None => card,
     }
 }

@@ -123,6 +123,8 @@ impl Protocol for ReliableLink {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = info::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] =
+        &["sent", "buffer", "acknowledged", "timeout", "delivered", "gap"];
     const ENTRANCE: Option<NodeId> = Some(SENDER);
     const HAS_TIMEOUTS: bool = false;
     const ALARMS: &'static [&'static str] = &[Note::TimedOut.id(), Note::Duplicate.id()];

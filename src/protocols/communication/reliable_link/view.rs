@@ -76,9 +76,12 @@ pub fn card(link: &ReliableLink, state: &State) -> Card {
 fn sender_card(link: &ReliableLink, sender: &Sender) -> Card {
     if !link.acks {
         let sent = format!("{} sent", sender.accepted.len());
-        return Card::new(Icon::Server, "no acks", Tone::Leading).text(sent, Tone::Neutral);
+        return Card::new(Icon::Server, "no acks", Tone::Leading)
+            .about("sent")
+            .text(sent, Tone::Neutral);
     }
-    let card = Card::new(Icon::Server, format!("window {}", link.window), Tone::Leading);
+    let card =
+        Card::new(Icon::Server, format!("window {}", link.window), Tone::Leading).about("buffer");
     let chips =
         sender.buffer.iter().take(CHIPS_MAX).enumerate().map(|(place, segment)| {
             match place < sender.in_flight {
@@ -92,16 +95,19 @@ fn sender_card(link: &ReliableLink, sender: &Sender) -> Card {
     };
 
     let (acknowledged, abandoned) = (sender.stats.acknowledged, sender.stats.abandoned);
+    let card = card.about("acknowledged");
     let card = match abandoned {
         0 => card.text(format!("{acknowledged} acknowledged"), Tone::Neutral),
         _ => card.text(format!("{acknowledged} acked, {abandoned} unknown"), Tone::Suspect),
     };
     let timeout = Span(sender.estimator.timeout.next_multiple_of(MILLISECOND));
-    card.text(format!("timeout {timeout}"), Tone::Neutral).timer(Timer::Retransmit.id())
+    card.about("timeout")
+        .text(format!("timeout {timeout}"), Tone::Neutral)
+        .timer(Timer::Retransmit.id())
 }
 
 fn receiver_card(receiver: &Receiver) -> Card {
-    let card = Card::new(Icon::Server, "delivers", Tone::Following);
+    let card = Card::new(Icon::Server, "delivers", Tone::Following).about("delivered");
     let card = match receiver.consumed.last() {
         None => card.text("nothing yet", Tone::Neutral),
         Some(_) => card.sequence(receiver.consumed.chips()),
@@ -110,7 +116,8 @@ fn receiver_card(receiver: &Receiver) -> Card {
         return card;
     }
     let early = receiver.early.iter().take(CHIPS_MAX);
-    card.text(format!("waits for {}, keeps", receiver.next), Tone::Suspect)
+    card.about("gap")
+        .text(format!("waits for {}, keeps", receiver.next), Tone::Suspect)
         .set(early.map(|number| Chip::tentative(number.to_string())))
 }
 

@@ -161,6 +161,8 @@ impl Protocol for Rpc {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = info::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] =
+        &["results", "attempt", "history", "ran", "runs", "memory"];
     const ENTRANCE: Option<NodeId> = Some(CALLER);
     const HAS_SERVICE_TIME: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::Retried.id(), Note::GaveUp.id()];

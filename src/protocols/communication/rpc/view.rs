@@ -8,7 +8,7 @@ use crate::protocols::blocks::phrases::counted;
 use crate::protocols::communication::display::{durable, field, node_view};
 use crate::sim::load::Fate;
 use crate::sim::protocol::Servers;
-use crate::view::{Card, Chip, Count, Icon, MessageView, NodeView, Panel, Remark, Tone};
+use crate::view::{Card, CardLine, Chip, Count, Icon, MessageView, NodeView, Panel, Remark, Tone};
 
 pub fn node(state: &State) -> NodeView {
     let State { caller, callee, .. } = state;
@@ -66,17 +66,26 @@ pub fn card(rpc: &Rpc, state: &State) -> Card {
         (true, false) => "waits",
         (true, true) => "idle",
     };
-    let card = Card::new(Icon::Server, role, Tone::Following);
+    let card = Card::new(Icon::Server, role, Tone::Following)
+        .on_request("ran", callee.ran.told("ran", "nothing ran"))
+        .about("history");
     let runs = callee.ran.seen().len() + callee.ran.repeated();
-    let card = match runs {
-        0 => return card.text("nothing ran", Tone::Neutral),
-        _ => card.sequence(callee.ran.chips()),
-    };
-    let memory = match rpc.at_most_once {
-        true => format!("remembers {}", counted(callee.begun.len(), "call")),
-        false => format!("ran {}", counted(runs, "time")),
-    };
-    card.text(memory, Tone::Neutral)
+    let line = |text: String| CardLine::Text(text, Tone::Neutral);
+    let count = line(format!("ran {}", counted(runs, "time")));
+    let remembered = if rpc.at_most_once { callee.begun.len() } else { 0 };
+    let memory = line(format!("remembers {}", counted(remembered, "call")));
+    if runs == 0 {
+        let card = card.text("nothing ran", Tone::Neutral);
+        return card.on_request("runs", count).on_request("memory", memory);
+    }
+    let mut card = card.sequence(callee.ran.chips());
+    if rpc.at_most_once {
+        card.push("memory", memory);
+        card.on_request("runs", count)
+    } else {
+        card.push("runs", count);
+        card.on_request("memory", memory)
+    }
 }
 
 fn caller_card(rpc: &Rpc, caller: &Caller) -> Card {
@@ -84,7 +93,9 @@ fn caller_card(rpc: &Rpc, caller: &Caller) -> Card {
     let (returned, failed) = (caller.returned.len(), caller.failed.len());
     let tone = if failed == 0 { Tone::Neutral } else { Tone::Suspect };
     let card = Card::new(Icon::Person, role, Tone::Leading)
+        .about("results")
         .text(format!("{returned} ok, {failed} failed"), tone)
+        .about("attempt")
         .timer(Timer::Timeout.id());
     match (caller.open.first_key_value(), caller.last) {
         (Some((_, OpenCall { id, attempts, .. })), _) => card

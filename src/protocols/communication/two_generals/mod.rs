@@ -198,6 +198,7 @@ impl Protocol for TwoGenerals {
             stops: &["1", "2", "3", "5"],
         },
     ];
+    const TOPICS: &'static [&'static str] = &["decision", "knowledge"];
     type State = State;
     type Msg = Msg;
     type Service = Nothing;
@@ -308,7 +309,7 @@ impl Protocol for TwoGenerals {
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
         let card = Card::new(Icon::Person, "general", Tone::Following).timer(Timer::Dawn.id());
         let Some(plan) = &servers.states[node.index()].plan else {
-            return card.text("knows of no attack", Tone::Neutral);
+            return card.about("knowledge").text("knows of no attack", Tone::Neutral);
         };
         let decision = match (plan.attacked, self.is_ready(plan)) {
             (Some(true), _) => Chip::new("attacks", Tone::Leading),
@@ -320,7 +321,7 @@ impl Protocol for TwoGenerals {
             true => format!("did {} arrive?", plan.heard + 1),
             false => "got the last message".to_string(),
         };
-        card.value(decision).text(knowledge, Tone::Neutral)
+        card.about("decision").value(decision).about("knowledge").text(knowledge, Tone::Neutral)
     }
 
     fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {

@@ -163,6 +163,8 @@ impl Protocol for WorkQueue {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = info::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] =
+        &["answers", "waiting", "hidden", "dead", "room", "job", "done", "did", "failures"];
     const ENTRANCE: Option<NodeId> = Some(PRODUCER);
     const HAS_SERVICE_TIME: bool = true;
     const ALARMS: &'static [&'static str] =
@@ -286,7 +288,7 @@ impl Protocol for WorkQueue {
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
-        view::card(&servers.states[node.index()])
+        view::card(self, &servers.states[node.index()])
     }
 
     fn arrangement(&self, names: NodeNames) -> Arrangement {

@@ -10,7 +10,7 @@ use crate::protocols::blocks::phrases::counted;
 use crate::protocols::communication::display::{durable, field, node_view};
 use crate::sim::protocol::Servers;
 use crate::types::Time;
-use crate::view::{Card, Chip, Field, Icon, MessageView, NodeView, Tone, Value};
+use crate::view::{Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Tone, Value};
 
 /// How many hidden jobs the queue's card can show.
 const CHIPS_MAX: usize = 6;
@@ -83,16 +83,17 @@ fn name(job: &Job) -> String {
     format!("{} {}", if job.is_poison { "poison" } else { "job" }, job.number)
 }
 
-pub fn card(state: &State) -> Card {
+pub fn card(config: &WorkQueue, state: &State) -> Card {
     match state.me {
         PRODUCER => producer_card(&state.producer),
-        QUEUE => queue_card(&state.queue),
+        QUEUE => queue_card(&state.queue).on_request("room", room(config, &state.queue)),
         _ => consumer_card(&state.consumer),
     }
 }
 
 fn producer_card(producer: &Producer) -> Card {
-    let (card, confirmed) = (Card::new(Icon::Person, "", Tone::Client), producer.confirmed.len());
+    let card = Card::new(Icon::Person, "", Tone::Client).about("answers");
+    let confirmed = producer.confirmed.len();
     match producer.refused {
         0 => card.text(format!("{confirmed} confirmed"), Tone::Neutral),
         refused => card.text(format!("{confirmed} ok, {refused} refused"), Tone::Suspect),
@@ -104,31 +105,49 @@ fn queue_card(queue: &Queue) -> Card {
     let mut card = Card::new(Icon::Queue, role, Tone::Leading).timer(Timer::Visibility.id());
     // A small card has room for one line, which must not make a queue with hidden jobs look empty.
     if !queue.visible.is_empty() || queue.entries.is_empty() {
-        card = card.queue(queue.visible.len() as u32, 0);
+        card = card.about("waiting").queue(queue.visible.len() as u32, 0);
     }
     if queue.hidden() > 0 {
         let hidden = queue.entries.values().filter(|entry| entry.is_hidden).take(CHIPS_MAX);
-        card = card.set(hidden.map(|entry| match entry.receives {
+        card = card.about("hidden").set(hidden.map(|entry| match entry.receives {
             1 => Chip::tentative(format!("#{} hidden", entry.job.number)),
             receives => Chip::tentative(format!("#{}, try {receives}", entry.job.number)),
         }));
     }
     match queue.dead.len() {
         0 => card,
-        dead => card.text(counted(dead, "dead letter"), Tone::Suspect),
+        dead => card.about("dead").text(counted(dead, "dead letter"), Tone::Suspect),
+    }
+}
+
+/// How much of the capacity the jobs take.
+fn room(config: &WorkQueue, queue: &Queue) -> CardLine {
+    let (held, capacity) = (queue.entries.len() as u64, config.capacity);
+    match held < capacity {
+        true => CardLine::Text(format!("{held} of {capacity} places"), Tone::Neutral),
+        false => CardLine::Text(format!("full: {held} of {capacity}"), Tone::Suspect),
     }
 }
 
 fn consumer_card(consumer: &Consumer) -> Card {
     let role = if consumer.jobs.is_empty() { "idle" } else { "works" };
     let card = Card::new(Icon::Server, role, Tone::Following).timer(Timer::Work.id());
+    let tone = if consumer.failures == 0 { Tone::Neutral } else { Tone::Suspect };
+    let failures = format!("failed {}", counted(consumer.failures, "time"));
+    let card = card
+        .on_request("did", consumer.done.told("did", "nothing done"))
+        .on_request("failures", CardLine::Text(failures, tone));
     let card = match consumer.jobs.front() {
-        Some((job, _)) => card.value(Chip::new(format!("on {}", name(job)), Tone::Trying)),
-        None if consumer.done.last().is_none() => card.text("nothing done", Tone::Neutral),
+        Some((job, _)) => {
+            card.about("job").value(Chip::new(format!("on {}", name(job)), Tone::Trying))
+        }
+        None if consumer.done.last().is_none() => {
+            card.about("done").text("nothing done", Tone::Neutral)
+        }
         None => card,
     };
     match consumer.done.last() {
-        Some(_) => card.sequence(consumer.done.chips()),
+        Some(_) => card.about("done").sequence(consumer.done.chips()),
         None => card,
     }
 }
