@@ -7,7 +7,7 @@ use crate::protocols::blocks::phrases::counted;
 use crate::service::Shortcut;
 use crate::sim::protocol::Servers;
 use crate::types::NodeId;
-use crate::view::{Card, Chip, Icon, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Tone};
 
 /// Clients have letters, so that `n2` is not mistaken for node 2.
 pub(super) fn name(node: NodeId) -> Option<String> {
@@ -38,6 +38,9 @@ fn service(keeper: &ServiceState) -> Card {
         Chip::new(format!("node {}", node.number), tone)
     };
     let card = Card::new(Icon::Hub, "", Tone::Neutral).about("nodes");
+    let numbers = keeper.nodes.iter().map(|node| node.number.to_string()).collect::<Vec<_>>();
+    let queue = if numbers.is_empty() { "empty".to_string() } else { numbers.join(" ") };
+    let card = card.on_request("queue", CardLine::Text(format!("queue: {queue}"), Tone::Neutral));
     let card = match keeper.nodes.is_empty() {
         true => card.text("no nodes", Tone::Neutral),
         false => card.set(keeper.nodes.iter().enumerate().map(chip)),
@@ -60,6 +63,12 @@ fn one_client(client: &Client, nodes: &[Ephemeral]) -> Card {
     let card = Card::new(Icon::Server, role, tone).about("own_node");
     let exists = |number| nodes.iter().any(|node| node.number == number);
     let own_tone = if client.step == Step::Leads { Tone::Leading } else { Tone::Neutral };
+    let belief = match client.step {
+        Step::Leads if exists(client.node) => CardLine::Text("leads".into(), Tone::Leading),
+        Step::Leads => CardLine::Text("thinks it leads".into(), Tone::Suspect),
+        _ => CardLine::Text("does not lead".into(), Tone::Neutral),
+    };
+    let card = card.on_request("belief", belief);
     let card = match client.node {
         0 => return card.text("knows no node", Tone::Neutral),
         own if exists(own) => card.value(Chip::new(format!("has node {own}"), own_tone)),

@@ -162,7 +162,8 @@ impl Protocol for Coordination {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["nodes", "sessions", "woken", "own_node", "watch"];
+    const TOPICS: &'static [&'static str] =
+        &["nodes", "sessions", "woken", "own_node", "watch", "queue", "belief"];
     const ALARMS: &'static [&'static str] = &[Note::Expired.id(), Note::SessionOver.id()];
     type State = State;
     type Msg = Msg;
@@ -257,6 +258,11 @@ impl Protocol for Coordination {
 
     fn arrangement(&self, names: NodeNames) -> Arrangement {
         Arrangement::star(SERVICE, names)
+    }
+
+    /// The messages that keep a session open.
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Ping(_) | Msg::Pong(_))
     }
 
     fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {

@@ -3,8 +3,8 @@
 use super::{Detectors, MONITOR, State, Timer};
 use crate::protocols::blocks::phrases::{counted, listed};
 use crate::sim::protocol::Servers;
-use crate::types::{MILLISECOND, NodeId, NodeNames, Span};
-use crate::view::{Card, Chip, Icon, Tone};
+use crate::types::{MILLISECOND, NodeId, NodeNames, Span, Time};
+use crate::view::{Board, Card, CardLine, Chip, Icon, Tone};
 
 pub(super) fn name(node: NodeId) -> Option<String> {
     (node == MONITOR).then(|| "Monitor".to_string())
@@ -27,8 +27,21 @@ pub(super) fn card(protocol: &Detectors, node: NodeId, servers: &Servers<'_, Det
         (true, true) => card(Tone::Suspect).value(Chip::new("wrongly suspected", Tone::Suspect)),
         (true, false) => card(Tone::Suspect).value(Chip::new("suspected", Tone::Suspect)),
     };
+    let restarts = servers.states[node.index()].starts.saturating_sub(1);
+    let restarts = CardLine::Text(counted(restarts.into(), "restart"), Tone::Neutral);
+    let card = card.on_request("restarts", restarts);
     let patience = protocol.patience(&watched.arrivals) / MILLISECOND * MILLISECOND;
     card.about("patience").text(format!("may be silent {}", Span(patience)), Tone::Neutral)
+}
+
+/// Offers for each server how long the monitor has not heard from it, by the monitor's `clock`.
+pub(super) fn offer_silences(board: &mut Board, monitor: &State, clock: Time) {
+    for (card, watched) in board.cards.iter_mut().zip(&monitor.watched).skip(1) {
+        let Some(latest) = watched.arrivals.latest else { continue };
+        let text = format!("silent {} ms", clock.saturating_sub(latest) / MILLISECOND);
+        let tone = if watched.suspected { Tone::Suspect } else { Tone::Neutral };
+        card.extras.push(("silence", CardLine::Text(text, tone)));
+    }
 }
 
 fn monitor(protocol: &Detectors, state: &State, names: NodeNames) -> Card {

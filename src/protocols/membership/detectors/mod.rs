@@ -53,9 +53,10 @@ use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::recovery::PROMPT;
 use crate::sim::rules::RuleGroup;
+use crate::sim::truth::Truth;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Arrangement, Card, MessageView, NodeView, Panel, Value};
+use crate::view::{Arrangement, Board, Card, MessageView, NodeView, Panel, Value};
 
 /// The server that watches the others.
 const MONITOR: NodeId = NodeId(0);
@@ -134,7 +135,8 @@ impl Protocol for Detectors {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["opinion", "patience", "mistakes"];
+    const TOPICS: &'static [&'static str] =
+        &["opinion", "patience", "mistakes", "silence", "restarts"];
     const ALARMS: &'static [&'static str] = &[Note::Suspected.id()];
     type State = State;
     type Msg = Heartbeat;
@@ -227,8 +229,18 @@ impl Protocol for Detectors {
         card::card(self, node, servers)
     }
 
+    fn true_board(&self, board: &mut Board, servers: &Servers<'_, Self>, truth: Truth<'_>) {
+        let clock = Time::try_from(truth.clock(MONITOR)).unwrap_or(0);
+        card::offer_silences(board, &servers.states[MONITOR.index()], clock);
+    }
+
     fn arrangement(&self, names: NodeNames) -> Arrangement {
         Arrangement::star(MONITOR, names)
+    }
+
+    /// Heartbeats are the only messages.
+    fn is_background(&self, _heartbeat: &Heartbeat) -> bool {
+        true
     }
 
     fn message_words(&self, heartbeat: &Heartbeat, _names: NodeNames) -> String {

@@ -5,7 +5,7 @@ use crate::protocols::blocks::phrases::listed;
 use crate::service::Shortcut;
 use crate::sim::protocol::Servers;
 use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, Chip, Icon, Remark, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
 
 pub(super) fn card(protocol: &Election, node: NodeId, servers: &Servers<'_, Election>) -> Card {
     let (state, names) = (&servers.states[node.index()], servers.names);
@@ -16,6 +16,17 @@ pub(super) fn card(protocol: &Election, node: NodeId, servers: &Servers<'_, Elec
     if !servers.up[node.index()] {
         return card;
     }
+
+    let result = match (state.leads(), protocol.ring) {
+        (true, true) => Some((format!("got {} back", state.number), Tone::Leading)),
+        (true, false) => Some(("got no answer".to_string(), Tone::Leading)),
+        (false, false) if state.answered => Some(("got an answer".to_string(), Tone::Neutral)),
+        (false, _) => None,
+    };
+    let card = match result {
+        Some((text, tone)) => card.on_request("result", CardLine::Text(text, tone)),
+        None => card,
+    };
 
     let (doing, timer) = match (state.phase, state.leader) {
         (Phase::Asks, _) => ("asks higher numbers".to_string(), Timer::Answer),

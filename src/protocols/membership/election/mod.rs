@@ -87,7 +87,7 @@ pub struct State {
     phase: Phase,
     /// The leader, with its number.
     leader: Option<Rank>,
-    /// True if a higher number has answered its latest election. Only the properties read it.
+    /// True if a higher number has answered its latest election. No handler reads it.
     answered: bool,
     journal: Unhashed<Journal>,
 }
@@ -162,7 +162,7 @@ impl Protocol for Election {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["number", "doing", "route"];
+    const TOPICS: &'static [&'static str] = &["number", "doing", "route", "result"];
     const ALARMS: &'static [&'static str] = &[Note::LeaderSilent.id(), Note::Deposed.id()];
     const NEEDS: &'static [Need] = &[
         Need::one_of(Flaw::AnswerIgnored.id(), Param::RING.name, &["bully"]),
@@ -284,6 +284,11 @@ impl Protocol for Election {
 
     fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
         card::remark(servers)
+    }
+
+    /// The leader's heartbeat.
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Alive(_))
     }
 
     fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {

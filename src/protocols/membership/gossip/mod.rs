@@ -238,6 +238,15 @@ impl Protocol for Gossip {
         card::card(self, node, servers)
     }
 
+    /// A question, and any message without news.
+    fn is_background(&self, msg: &Msg) -> bool {
+        match msg {
+            Msg::Pull(_) => true,
+            Msg::Push(news) | Msg::Exchange(news) | Msg::Answer(news) => news.is_empty(),
+            Msg::Rumour(_) | Msg::Feedback(_) => false,
+        }
+    }
+
     fn message_words(&self, msg: &Msg, names: NodeNames) -> String {
         card::words(msg, names)
     }

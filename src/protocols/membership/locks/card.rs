@@ -7,8 +7,8 @@ use super::{Locks, Msg, SERVICE, STORAGE, State, Timer};
 use crate::protocols::blocks::phrases::counted;
 use crate::service::Shortcut;
 use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, Chip, Icon, Tone};
+use crate::types::{NodeId, NodeNames, Span};
+use crate::view::{Card, CardLine, Chip, Icon, Tone};
 
 /// Workers have letters, because numbers stand for tokens and for the content of the file.
 pub(super) fn name(node: NodeId) -> Option<String> {
@@ -21,7 +21,11 @@ pub(super) fn name(node: NodeId) -> Option<String> {
 
 pub(super) fn card(protocol: &Locks, node: NodeId, servers: &Servers<'_, Locks>) -> Card {
     match &*servers.states[node.index()] {
-        State::Service(service) => lock_service(service, servers.names),
+        State::Service(service) => {
+            let lease = format!("a lease lasts {}", Span(protocol.lease_us));
+            lock_service(service, servers.names)
+                .on_request("lease", CardLine::Text(lease, Tone::Neutral))
+        }
         State::Storage(storage) => file(protocol, storage),
         State::Worker(worker) => {
             let lease = match &*servers.states[SERVICE.index()] {
@@ -87,7 +91,7 @@ fn one_worker(worker: &Worker, valid: Option<u64>) -> Card {
     let (token, doing) = match worker.task {
         Task::Rests => {
             let done = format!("{} done", counted(worker.done, "update"));
-            return card("idle", Tone::Following).text(done, Tone::Neutral);
+            return card("idle", Tone::Following).about("done").text(done, Tone::Neutral);
         }
         Task::Waits => {
             return card("waiter", Tone::Trying).value(Chip::tentative("wants the lock"));

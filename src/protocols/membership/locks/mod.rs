@@ -147,7 +147,7 @@ impl Protocol for Locks {
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TOPICS: &'static [&'static str] =
-        &["lock", "token", "waiting", "file", "fence", "outcome", "doing"];
+        &["lock", "token", "waiting", "file", "fence", "outcome", "doing", "done", "lease"];
     const ALARMS: &'static [&'static str] = &[Note::LeaseOver.id(), Note::Refused.id()];
     const FRESH_COMMAND: Option<FreshCommand> =
         Some(FreshCommand::new(NodeId(2), &["update"], &[Note::Written.id()]));

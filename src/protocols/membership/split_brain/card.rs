@@ -6,7 +6,7 @@ use super::{ARBITER, Arbiter, Msg, SplitBrain, State, Timer, view};
 use crate::protocols::blocks::phrases::counted;
 use crate::sim::protocol::Servers;
 use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, Chip, Icon, Remark, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
 
 pub(super) fn name(protocol: &SplitBrain, node: NodeId) -> Option<String> {
     match protocol.arbiter {
@@ -30,8 +30,11 @@ fn one_server(server: &Server, is_split: bool) -> Card {
         .about("writes")
         .value(Chip::new(finished, if is_split { Tone::Violated } else { Tone::Settled }))
         .timer(Timer::Silence.id());
+    let stored = format!("has {}", counted(server.log.len(), "write"));
+    card = card.on_request("stored", CardLine::Value(Chip::new(stored, Tone::Neutral)));
     if server.log.len() > server.finished {
         card = card
+            .about("unfinished")
             .value(Chip::tentative(format!("{} unfinished", server.log.len() - server.finished)));
     }
 

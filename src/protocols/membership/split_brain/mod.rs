@@ -169,7 +169,7 @@ impl Protocol for SplitBrain {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["writes", "mode", "vote"];
+    const TOPICS: &'static [&'static str] = &["writes", "mode", "vote", "unfinished", "stored"];
     const ALARMS: &'static [&'static str] = &[info::Note::Silent.id()];
     const NEEDS: &'static [Need] =
         &[Need::one_of(Flaw::OrderNotAwaited.id(), Param::ARBITER.name, &["witness", "stonith"])];
@@ -266,6 +266,11 @@ impl Protocol for SplitBrain {
 
     fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
         card::remark(servers)
+    }
+
+    /// A routine question to the witness.
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Ask(_, None))
     }
 
     fn message_words(&self, msg: &Msg, names: NodeNames) -> String {

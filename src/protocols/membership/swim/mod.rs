@@ -177,7 +177,7 @@ impl Protocol for Swim {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["opinion", "probing"];
+    const TOPICS: &'static [&'static str] = &["opinion", "probing", "helpers"];
     const ALARMS: &'static [&'static str] = &[Note::NoAnswer.id(), Note::Suspected.id()];
     type State = State;
     type Msg = Msg;
@@ -273,6 +273,11 @@ impl Protocol for Swim {
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
         card::card(node, servers)
+    }
+
+    /// A probe or an answer that carries no claim.
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Ping(_, claims) | Msg::Ack(_, claims) if claims.is_empty())
     }
 
     fn message_words(&self, msg: &Msg, names: NodeNames) -> String {
