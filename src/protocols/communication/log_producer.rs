@@ -298,7 +298,7 @@ impl Producer {
     pub fn card(&self, setting: &str) -> Card {
         let text = format!("{} of {} confirmed", self.confirmed.len(), self.produced);
         let tone = if self.waiting() > 0 { Tone::Trying } else { Tone::Neutral };
-        Card::new(Icon::Person, setting, Tone::Client).text(text, tone)
+        Card::new(Icon::Person, setting, Tone::Client).about("confirmed").text(text, tone)
     }
 }
 

@@ -10,11 +10,13 @@ use super::{COORDINATOR, EventLog, PRODUCER, State, node_of, partition_at};
 use crate::protocols::blocks::phrases::counted;
 use crate::sim::protocol::Servers;
 use crate::types::NodeId;
-use crate::view::{Card, Cell, Chip, Count, Field, Icon, NodeView, Panel, Tone, Value};
+use crate::view::{Card, CardLine, Cell, Chip, Count, Field, Icon, NodeView, Panel, Tone, Value};
 
 const TOPICS: [&str; 2] = ["orders", "returns"];
 /// How many records a partition's card shows.
 const CHIPS_MAX: u64 = 7;
+/// How many keys, or handled records, a line names.
+const NAMED_MAX: usize = 3;
 /// How many records the inspector shows.
 const CELLS_MAX: u64 = 64;
 
@@ -118,13 +120,22 @@ impl EventLog {
 
     pub(super) fn card_of(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
         match &*servers.states[node.index()] {
-            State::Producer(producer) => producer.card(""),
+            State::Producer(producer) => self.with_routes(producer.card(""), servers),
             State::Coordinator(groups) => self.coordinator_card(groups, servers),
             State::Partition(_) => self.partition_card(partition_at(node), servers),
             State::Consumer(consumer) => {
                 self.consumer_card(consumer, node, servers.up[node.index()])
             }
         }
+    }
+
+    /// Offers the latest key of each partition, with the partition that it has selected.
+    fn with_routes(&self, card: Card, servers: &Servers<'_, Self>) -> Card {
+        self.all_partitions().fold(card, |card, index| {
+            let Some(record) = partition(servers, index).log.last() else { return card };
+            let route = format!("{} → {}", verbatim(&record.key), self.short_name(index));
+            card.on_request("routes", CardLine::Text(route, Tone::Neutral))
+        })
     }
 
     /// The offsets around the saved one, in the colours of what the first group has done with them.
@@ -147,7 +158,9 @@ impl EventLog {
         });
         let lag = log.len() - saved;
         let card = Card::new(Icon::Store, format!("lag {lag}"), Tone::Neutral);
-        card.marked(chips, (saved - first) as usize, "offset saved")
+        let card = card.about("offsets").marked(chips, (saved - first) as usize, "offset saved");
+        let latest = log.range(log.len().saturating_sub(CHIPS_MAX), log.len());
+        with_keys(card, latest.map(|record| verbatim(&record.key)).collect())
     }
 
     fn consumer_card(&self, consumer: &Consumer, node: NodeId, is_up: bool) -> Card {
@@ -169,12 +182,13 @@ impl EventLog {
             1 => String::new(),
             _ => format!("group {}", self.group_of(node) + 1),
         };
-        Card::new(Icon::Server, group, Tone::Following).text(reads, tone).text(last, Tone::Neutral)
+        let card = Card::new(Icon::Server, group, Tone::Following).about("reads").text(reads, tone);
+        card.about("last").text(last, Tone::Neutral).on_request("work", work(consumer))
     }
 
     /// The partitions show only the first group's offsets, so two groups get their lags here.
     fn coordinator_card(&self, groups: &[Group], servers: &Servers<'_, Self>) -> Card {
-        let card = Card::new(Icon::Hub, "", Tone::Neutral);
+        let card = Card::new(Icon::Hub, "", Tone::Neutral).about("group");
         groups.iter().zip(1..).fold(card, |card, (group, nth)| {
             let text = match group.phase {
                 Phase::Stable if self.groups == 1 => format!("generation {}", group.generation),
@@ -209,4 +223,36 @@ impl EventLog {
         });
         Panel::Counts { title: LAG, counts: counts.collect() }
     }
+}
+
+/// Offers the keys of a partition's latest records: one for each record, and each key once.
+fn with_keys(card: Card, keys: Vec<String>) -> Card {
+    let mut distinct: Vec<&str> = Vec::new();
+    for key in keys.iter().rev() {
+        if distinct.len() < NAMED_MAX && !distinct.contains(&key.as_str()) {
+            distinct.insert(0, key);
+        }
+    }
+    let text = match distinct.len() {
+        0 => "no key yet".to_string(),
+        1 => format!("key {}", distinct[0]),
+        _ => format!("keys {}", distinct.join(", ")),
+    };
+    let chips = keys.iter().map(|key| Chip::new(key.as_str(), Tone::Neutral)).collect();
+    card.on_request("records", CardLine::Sequence(chips))
+        .on_request("keys", CardLine::Text(text, Tone::Neutral))
+}
+
+/// The offsets of the latest records that a consumer has handled.
+fn work(consumer: &Consumer) -> CardLine {
+    let end = consumer.journal.len();
+    let first = end.saturating_sub(NAMED_MAX as u64);
+    let offsets: Vec<String> =
+        consumer.journal.range(first, end).map(|it| format!("#{}", it.offset)).collect();
+    let text = match (end, first) {
+        (0, _) => "did nothing".to_string(),
+        (_, 0) => format!("did {}", offsets.join(" ")),
+        _ => format!("did … {}", offsets.join(" ")),
+    };
+    CardLine::Text(text, Tone::Neutral)
 }

@@ -142,6 +142,8 @@ impl Protocol for InSyncReplicas {
     const RULES: &'static [RuleGroup] = info::RULES;
     const COUNTS_LOST_DISKS: bool = true;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] =
+        &["confirmed", "in_sync", "minimum", "elections", "read", "log", "records", "disk"];
     const ENTRANCE: Option<NodeId> = Some(PRODUCER);
     const HAS_TIMEOUTS: bool = false;
     const ALARMS: &'static [&'static str] = &[

@@ -10,7 +10,8 @@ use super::{Acks, CONSUMER, CONTROLLER, FIRST_BROKER, InSyncReplicas, PRODUCER, 
 use crate::sim::protocol::Servers;
 use crate::types::{NodeId, NodeNames};
 use crate::view::{
-    Card, Cell, Chip, Field, Head, Icon, MatrixRow, NodeView, Panel, PanelMark, Spot, Tone, Value,
+    Card, CardLine, Cell, Chip, Field, Head, Icon, MatrixRow, NodeView, Panel, PanelMark, Spot,
+    Tone, Value,
 };
 
 const WATERMARK: &str = "watermark";
@@ -102,7 +103,7 @@ impl InSyncReplicas {
             }),
             State::Controller(it) => self.controller_card(&it.metadata, servers.names),
             State::Consumer(reader) => {
-                let card = Card::new(Icon::Person, "", Tone::Client);
+                let card = Card::new(Icon::Person, "", Tone::Client).about("read");
                 match reader.consumed.last() {
                     None => card.text("nothing read", Tone::Neutral),
                     Some(_) => card.sequence(reader.consumed.chips()),
@@ -120,7 +121,11 @@ impl InSyncReplicas {
             None => "no leader".to_string(),
         };
         let minimum = format!("minimum: {}", self.min_in_sync);
-        Card::new(Icon::Hub, "", Tone::Neutral).text(text, tone).text(minimum, Tone::Neutral)
+        let elections = if self.unclean { "unclean: on" } else { "unclean: off" };
+        let card = Card::new(Icon::Hub, "", Tone::Neutral).about("in_sync").text(text, tone);
+        card.about("minimum")
+            .text(minimum, Tone::Neutral)
+            .on_request("elections", CardLine::Text(elections.to_string(), Tone::Neutral))
     }
 
     /// Every node is linked to the broker that it takes for the leader, and every broker to the
@@ -179,5 +184,20 @@ fn broker_card(broker: &Broker, is_in_sync: bool) -> Card {
                 Chip::tentative(number)
             }
         });
-    card.marked(chips, (watermark - first) as usize, WATERMARK)
+    let card = card.about("log").marked(chips, (watermark - first) as usize, WATERMARK);
+    let card = card.on_request("records", records(broker));
+    match broker.was_damaged {
+        true => card.on_request("disk", CardLine::Text("lost its disk".to_string(), Tone::Suspect)),
+        false => card,
+    }
+}
+
+/// What a broker stores, without its watermark.
+fn records(broker: &Broker) -> CardLine {
+    let text = match (broker.log.entries().last(), broker.log.len()) {
+        (None, _) => return CardLine::Text("no record".to_string(), Tone::Neutral),
+        (Some(only), 1) => format!("record {}", only.record.number),
+        (_, count) => format!("{count} records"),
+    };
+    CardLine::Value(Chip::new(text, Tone::Neutral))
 }

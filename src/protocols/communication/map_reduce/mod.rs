@@ -46,7 +46,7 @@ mod worker;
 
 use self::coordinator::Coordinator;
 use self::files::Files;
-use self::message::{Msg, Timer};
+use self::message::{Msg, Stage, Timer};
 use self::text::{LETTERS_MAX, Text};
 use self::worker::Worker;
 use crate::protocols::blocks::warnings::unless_longer;
@@ -116,6 +116,8 @@ impl Protocol for MapReduce {
     const RULES: &'static [RuleGroup] = info::RULES;
     const COUNTS_LOST_DISKS: bool = true;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] =
+        &["progress", "maps", "backup", "output", "sum", "doubled", "work"];
     const HAS_SERVICE_TIME: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::WorkerFailed.id()];
     type State = State;
@@ -234,6 +236,10 @@ impl Protocol for MapReduce {
 
     fn view(&self, state: &State, _names: NodeNames) -> NodeView {
         view::node(state)
+    }
+
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Status(status) if status.stage != Stage::Done)
     }
 
     fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {

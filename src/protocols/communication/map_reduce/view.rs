@@ -14,7 +14,9 @@ use crate::order::SortShort;
 use crate::protocols::blocks::murmur::partition_of;
 use crate::protocols::blocks::phrases::counted;
 use crate::types::MILLISECOND;
-use crate::view::{Card, Chip, Head, Icon, MatrixRow, NodeView, Panel, Spot, Tone, Unit, Value};
+use crate::view::{
+    Card, CardLine, Chip, Head, Icon, MatrixRow, NodeView, Panel, Spot, Tone, Unit, Value,
+};
 
 /// The most letters of a map task's words that fit at the head of its row.
 const HEAD_MAX: usize = 16;
@@ -86,7 +88,7 @@ fn table<'a>(title: &'static str, pairs: impl Iterator<Item = &'a Pair>, durable
 
 pub(super) fn card(state: &State) -> Card {
     match state {
-        State::Coordinator(coordinator) => coordinator_card(&coordinator.job),
+        State::Coordinator(coordinator) => coordinator_card(coordinator),
         State::Files(files) => files_card(files),
         State::Worker(worker) => worker_card(worker),
     }
@@ -100,7 +102,8 @@ fn progress(job: &Job) -> [(u64, u64); 2] {
     })
 }
 
-fn coordinator_card(job: &Job) -> Card {
+fn coordinator_card(coordinator: &Coordinator) -> Card {
+    let job = &coordinator.job;
     let chip = match (*job.took, progress(job)) {
         (Some(us), _) => {
             let rounded = Unit::Time.show((us / MILLISECOND * MILLISECOND) as i64);
@@ -109,7 +112,15 @@ fn coordinator_card(job: &Job) -> Card {
         (_, [(done, all), _]) if done < all => Chip::tentative(format!("{done} of {all} mapped")),
         (_, [_, (done, all)]) => Chip::tentative(format!("{done} of {all} reduced")),
     };
-    Card::new(Icon::Hub, "", Tone::Leading).value(chip)
+    let [(done, all), _] = progress(job);
+    let tone = if done < all { Tone::Trying } else { Tone::Settled };
+    let maps = CardLine::Value(Chip::new(format!("{done} of {all} mapped"), tone));
+    let backup = match job.tasks.keys().find(|task| coordinator.running(**task).count() > 1) {
+        Some(task) => CardLine::Text(format!("{task} runs twice"), Tone::Trying),
+        None => CardLine::Text("no backup runs".to_string(), Tone::Neutral),
+    };
+    let card = Card::new(Icon::Hub, "", Tone::Leading).about("progress").value(chip);
+    card.on_request("maps", maps).on_request("backup", backup)
 }
 
 /// The first few items, and the number of the others.
@@ -132,10 +143,27 @@ fn files_card(files: &Files) -> Card {
     let mut lines: Vec<&Pair> = files.lines().collect();
     lines.sort_short_by_key(|(word, count)| (Reverse(*count), word));
     let card = Card::new(Icon::Store, counted(lines.len() as u64, "line"), Tone::Neutral);
+    let sum: u64 = lines.iter().map(|pair| pair.1).sum();
+    let sum = CardLine::Value(Chip::new(format!("sum: {sum}"), Tone::Neutral));
+    let card = card.on_request("sum", sum).on_request("doubled", doubled(files)).about("output");
     match lines.is_empty() {
         true => card.text("no file yet", Tone::Neutral),
         false => card.text(first_few(lines.into_iter().map(unbroken)), Tone::Settled),
     }
+}
+
+/// The words that have more than one line in the output.
+fn doubled(files: &Files) -> CardLine {
+    let mut lines = BTreeMap::<&str, u64>::new();
+    for (word, _) in files.lines() {
+        *lines.entry(&**word).or_default() += 1;
+    }
+    lines.retain(|_, count| *count > 1);
+    if lines.is_empty() {
+        return CardLine::Text("no word twice".to_string(), Tone::Neutral);
+    }
+    let words = first_few(lines.into_keys().map(verbatim));
+    CardLine::Text(format!("twice: {words}"), Tone::Violated)
 }
 
 fn worker_card(worker: &Worker) -> Card {
@@ -158,7 +186,7 @@ fn worker_card(worker: &Worker) -> Card {
         Activity::Idle | Activity::Done if worker.map_output.is_empty() => "no pairs".to_string(),
         Activity::Idle | Activity::Done => first_few(map_output(worker).map(unbroken)),
     };
-    card.text(text, Tone::Neutral)
+    card.about("work").text(text, Tone::Neutral)
 }
 
 impl MapReduce {
