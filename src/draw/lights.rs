@@ -155,8 +155,7 @@ impl<'a> Leaves<'a> {
         let words = words.to_lowercase();
         let found = joined.match_indices(&words).map(|(at, _)| at..at + words.len());
         let whole = found.filter(|at| {
-            !joined[..at.start].ends_with(char::is_alphanumeric)
-                && !joined[at.end..].starts_with(char::is_alphanumeric)
+            !goes_on(joined[..at.start].chars().rev()) && !goes_on(joined[at.end..].chars())
         });
         let rows_of = |at: std::ops::Range<usize>| {
             let met = spans.iter().filter(|(_, span)| span.start < at.end && at.start < span.end);
@@ -172,6 +171,14 @@ impl<'a> Leaves<'a> {
             let (right, bottom) = (all.right().max(area.right()), all.bottom().max(area.bottom()));
             Area { at, width: right - at.x, height: bottom - at.y }
         })
+    }
+}
+
+/// Returns true if the characters next to some words continue them, as `0.` does before `4`.
+fn goes_on(mut next: impl Iterator<Item = char>) -> bool {
+    match next.next() {
+        Some('.') => next.next().is_some_and(|after| after.is_ascii_digit()),
+        first => first.is_some_and(char::is_alphanumeric),
     }
 }
 

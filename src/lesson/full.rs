@@ -33,7 +33,8 @@ struct Further {
 impl FullLesson {
     /// A lesson with nothing beyond its released part.
     pub(super) fn new(lesson: Lesson) -> FullLesson {
-        FullLesson { lesson, advice: Vec::new(), directions: Vec::new() }
+        let directions = vec![Direction::default(); lesson.steps.len()];
+        FullLesson { lesson, advice: Vec::new(), directions }
     }
 
     /// What a step says about its picture.
@@ -64,8 +65,10 @@ impl FullLesson {
 
     /// Reads the JSON that this or an earlier release has written.
     pub fn from_json(json: &str) -> Option<FullLesson> {
-        let Further { directions } = serde_json::from_str(json).ok()?;
-        Some(FullLesson { directions, ..FullLesson::new(serde_json::from_str(json).ok()?) })
+        let Further { mut directions } = serde_json::from_str(json).ok()?;
+        let lesson: Lesson = serde_json::from_str(json).ok()?;
+        directions.resize_with(lesson.steps.len(), Direction::default);
+        Some(FullLesson { directions, ..FullLesson::new(lesson) })
     }
 }
 

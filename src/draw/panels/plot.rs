@@ -123,8 +123,12 @@ pub(super) fn plot(
         drawing.push(Element::text(middle, size, x.label).middle().fill(Colour::Ink2));
     }
     if is_timed {
-        let free = if is_low { width_of(y.label) + 8.0 } else { field.left };
-        mark_incidents(incidents, &field, (size, free), &mut drawing);
+        // Above a low plot, the words share their row with the name of the axis.
+        let above = match is_low {
+            true => Point::new(width_of(y.label) + 8.0, size),
+            false => Point::new(field.left, field.top - size * 0.5),
+        };
+        mark_incidents(incidents, &field, size, above, &mut drawing);
     }
 
     let bar = between(apart * 0.7, 1.0, 44.0);
@@ -140,22 +144,27 @@ pub(super) fn plot(
     drawing
 }
 
-/// Draws a line at each incident, and its words above the plot if there is room to the right of `free`.
-fn mark_incidents(
-    all: &[Incident],
-    field: &Field,
-    (size, free): (f64, f64),
-    drawing: &mut Drawing,
-) {
-    let mut end = drawing.width;
+/// Draws a line at each incident. Its words stand in the row that begins at `above`, or else in the
+/// top row of the plot.
+fn mark_incidents(all: &[Incident], field: &Field, size: f64, above: Point, drawing: &mut Drawing) {
+    let inside = Point::new(field.left + 3.0, field.top + size * 1.1);
+    let mut rows = [(above, drawing.width), (inside, field.right)];
     for Incident { at, words } in all.iter().filter(|it| it.at as i64 >= field.x.0) {
         let (x, width) = (field.x(*at as i64).min(field.right), text::width(words, size, false));
-        let line = Element::line(Point::new(x, field.top - 6.0), Point::new(x, field.bottom));
+        let line = Element::line(Point::new(x, field.top - 3.0), Point::new(x, field.bottom));
         drawing.push(line.stroke(Colour::Ink3, 1.0).dashed(3.0, 3.0).label(&**words));
-        let left = (x - width / 2.0).max(free).min(end - width);
-        if left >= free && (left - 4.0..=left + width + 4.0).contains(&x) {
-            drawing.push(Element::text(Point::new(left, field.top - size * 0.9), size, &**words));
-            end = left - 8.0;
+        let places = [(0, x - width / 2.0), (1, x + 3.0), (1, x - width - 3.0)].into_iter();
+        let mut places = places.map(|(row, left)| match rows[row] {
+            (start, end) if row == 0 => (row, left.max(start.x).min(end - width)),
+            _ => (row, left),
+        });
+        let fits = |&(row, left): &(usize, f64)| {
+            let is_free = left >= rows[row].0.x && left + width <= rows[row].1 + 0.01;
+            is_free && (left - 4.0..=left + width + 4.0).contains(&x)
+        };
+        if let Some((row, left)) = places.find(fits) {
+            drawing.push(Element::text(Point::new(left, rows[row].0.y), size, &**words));
+            rows[row].1 = left - 8.0;
         }
     }
 }

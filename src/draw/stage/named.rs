@@ -138,5 +138,7 @@ pub(super) fn picture(
     let at = area.at.moved(x.max(0.0) / 2.0, y.max(0.0) * 0.4);
     let title = Element::text(Point::new(area.middle().x, at.y - 6.0), 13.0, panel.title());
     let title = is_titled.then(|| title.middle().bold().fill(Colour::Ink2));
-    [drawing.placed(at)].into_iter().chain(title).collect()
+    // It has no paint, and gives the light of a marked picture its size.
+    let bounds = Element::rect(at, drawing.width, drawing.height);
+    [bounds, drawing.placed(at)].into_iter().chain(title).collect()
 }
