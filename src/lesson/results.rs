@@ -159,11 +159,29 @@ pub(super) fn untagged(html: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use super::Results;
     use crate::lesson::read::read;
     use crate::lesson::testing::LESSON;
 
     fn fingerprint(id: &str, text: &str) -> String {
         read(id, text).expect("a lesson").fingerprint()
+    }
+
+    #[test]
+    fn results_follow_their_tasks_into_another_version() {
+        let mut results = Results::new(&read("a", LESSON).expect("a lesson"));
+        (results.records[0].answer, results.records[0].words) = (Some(1), vec!["One".into()]);
+        let answer = |old: &str, new: &str| {
+            let lesson = read("a", &LESSON.replace(old, new)).expect("a lesson");
+            let carried = results.clone().carried_over(&lesson);
+            assert!(carried.is_of(&lesson));
+            (carried.records[0].step, carried.records[0].answer)
+        };
+        assert_eq!(answer("## One leader", "## Before\nNew.\n\n## One leader"), (1, Some(1)));
+        let further = "choice: Three | count leader = 3\nchoice: Two";
+        assert_eq!(answer("choice: Two", further), (0, Some(2)));
+        assert_eq!(answer("choice: One", "choice: A single one"), (0, None));
+        assert_eq!(answer("## One leader", "## Another task"), (0, None));
     }
 
     #[test]

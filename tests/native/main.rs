@@ -15,6 +15,7 @@ mod completion;
 mod coordinator_crash;
 mod course;
 mod diagram;
+mod evidence;
 mod expected;
 mod explore;
 mod flexible_quorums;

@@ -78,7 +78,9 @@ pub fn ControlBar(props: &ControlBarProps) -> Html {
                     }
                     <p class="clock" aria-hidden="true">
                         <span id="clock">{describe::clock(view.now)}</span>
-                        <span class="total">{format!(" of {}", describe::seconds(view.end))}</span>
+                        if view.end > 0 {
+                            <span class="total">{format!(" of {}", describe::seconds(view.end))}</span>
+                        }
                     </p>
                     {invitation}
                     <button type="button" id="controls" class="chip" aria-controls="transport"

@@ -190,6 +190,8 @@ fn every_server_has_a_place_a_name_and_a_card_in_plain_words() {
                 assert!(card.timer.is_none_or(declared), "{file}: {card:?}");
                 let identifiers = texts(card).into_iter().filter(|text| text.contains('_'));
                 faults.extend(identifiers.map(|text| format!("{id}: `{text}` on a card")));
+                let unknown = card.topics().filter(|topic| !entry.topics.contains(topic));
+                faults.extend(unknown.map(|topic| format!("{id}: `{topic}` is not in `TOPICS`")));
             }
         });
         if is_plain_card {

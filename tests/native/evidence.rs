@@ -1,0 +1,249 @@
+//! The picture shows what the text says: in every step of the course, and wherever an author directs it.
+
+use std::collections::BTreeSet;
+
+use interleave::draw::{Drawing, Element, Point, Shape, stage, still::Still};
+use interleave::lesson::evidence::{self, SCREENS};
+use interleave::lesson::moment::Moment;
+use interleave::lesson::read::read_full;
+use interleave::lesson::{FullLesson, Task, library};
+use interleave::scenario::thing::Part;
+use interleave::scenario::{parse, parse_full};
+use interleave::sim::info::ParamKind;
+use interleave::sim::session::Watch;
+
+const PHONE: (f64, f64) = SCREENS[0].stage;
+
+/// Runs `check` over every step of the course, and fails with all complaints at once.
+fn each_step(check: impl Fn(&FullLesson, usize) -> Vec<String>) {
+    let lessons = library::all_full().expect("every lesson can be read");
+    let complaints = |lesson: &FullLesson| -> Vec<String> {
+        let of_step = |place| {
+            let found = check(lesson, place).into_iter();
+            found.map(move |it| format!("{}, step {}: {it}", lesson.id, place + 1))
+        };
+        (0..lesson.steps.len()).flat_map(of_step).collect()
+    };
+    let wrong: Vec<String> = lessons.iter().flat_map(complaints).collect();
+    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+/// The texts of a drawing, from back to front.
+fn texts(drawing: &Drawing) -> Vec<String> {
+    let mut all = Vec::new();
+    for element in &drawing.elements {
+        element.visit_texts(Point::default(), &mut |element, _| {
+            if let Shape::Text { text, .. } = &element.shape {
+                all.push(text.to_string());
+            }
+        });
+    }
+    all
+}
+
+/// The elements of a class.
+fn of_class<'a>(elements: &'a [Element], class: &str) -> Vec<&'a Element> {
+    let own = |element: &'a Element| match element.class == class {
+        true => vec![element],
+        false => of_class(&element.children, class),
+    };
+    elements.iter().flat_map(own).collect()
+}
+
+#[test]
+fn what_a_step_names_is_drawn_on_every_screen_and_an_open_answer_is_not() {
+    each_step(|lesson, place| {
+        evidence::review(lesson, place).into_iter().map(|problem| problem.message).collect()
+    });
+}
+
+#[test]
+fn every_step_names_its_evidence_and_has_something_on_its_stage() {
+    each_step(|lesson, place| {
+        let mut moment = Moment::of(lesson, place, false).expect("a moment");
+        let is_named = moment.staging.shown().any(|thing| !matches!(thing.part, Part::Slider(_)));
+        let words = texts(&moment.stage(PHONE, false));
+        let is_empty = words.len() < 2 || words.iter().any(|it| it.starts_with("Nothing has"));
+        let faults = [
+            (lesson.direction(place).is_empty() || !is_named, "it names no evidence"),
+            (is_empty, "its stage is empty"),
+        ];
+        faults.iter().filter(|(is_so, _)| *is_so).map(|(_, what)| what.to_string()).collect()
+    });
+}
+
+#[test]
+fn a_step_brings_at_most_three_new_terms() {
+    each_step(|lesson, place| {
+        let step = &lesson.steps[place];
+        let texts = match &step.task {
+            Task::Predict(it) => [&*step.html, &it.question, &it.why].concat(),
+            Task::Exercise(it) => [&*step.html, &it.goal, &it.why].concat(),
+            Task::Read | Task::Explore(_) => step.html.clone(),
+        };
+        let terms = texts.split("<em>").skip(1).filter_map(|rest| rest.split("</em>").next());
+        let count = terms.collect::<BTreeSet<_>>().len();
+        Vec::from_iter((count > 3).then(|| format!("{count} terms")))
+    });
+}
+
+#[test]
+fn twenty_lessons_have_a_slider_and_every_slider_changes_its_picture() {
+    let mut with_slider = BTreeSet::new();
+    let mut idle = Vec::new();
+    for lesson in library::all_full().expect("every lesson can be read") {
+        for (place, step) in lesson.steps.iter().enumerate() {
+            let moment = Moment::of(&lesson, place, false).expect("a moment");
+            for name in moment.staging.sliders() {
+                with_slider.insert(lesson.id.clone());
+                assert!(matches!(step.task, Task::Read | Task::Explore(_)), "{}", lesson.id);
+                // In free play the reader's own actions bring out the difference.
+                if step.task == Task::Read && name != "load" && !matters(&lesson, place, name) {
+                    idle.push(format!("{}, step {}: {name}", lesson.id, place + 1));
+                }
+            }
+        }
+    }
+    assert!(with_slider.len() >= 20, "{with_slider:?}");
+    assert_eq!(idle, [""; 0]);
+}
+
+/// Returns true if some stop of a slider gives a step other words on its stage.
+fn matters(lesson: &FullLesson, place: usize, name: &str) -> bool {
+    let words = |lesson: &FullLesson| {
+        Moment::of(lesson, place, false).map(|mut moment| texts(&moment.stage(PHONE, false)))
+    };
+    let text = &lesson.steps[place].scenario;
+    let entry = parse(text).scenario.expect("a scenario").entry;
+    let knob = entry.knobs.iter().find(|knob| knob.param == name).expect(name);
+    let given = words(lesson).expect("a moment");
+    let param = entry.info.params.iter().find(|param| param.name == name).expect(name);
+    let stops = match param.kind {
+        ParamKind::Flag { .. } => &["on", "off"],
+        ParamKind::Choice { words } => words,
+        _ => knob.stops,
+    };
+    stops.iter().any(|stop| {
+        let with_stop = |line: &str| match line.split(' ').next() == Some(entry.info.id) {
+            true => {
+                let others = line.split(' ').filter(|word| word.split('=').next() != Some(name));
+                format!("{} {name}={stop}\n", Vec::from_iter(others).join(" "))
+            }
+            false => format!("{line}\n"),
+        };
+        let mut changed = lesson.clone();
+        changed.lesson.steps[place].scenario = text.lines().map(with_stop).collect();
+        words(&changed).is_ok_and(|words| words != given)
+    })
+}
+
+/// The review of the picture of a small lesson with one part replaced.
+fn review_with(part: &str, replacement: &str) -> String {
+    const LESSON: &str = "---\ntitle: T\nquestion: Q?\ntopic: T\nabout: raft\ndescription: D.\n---\n\
+        ```scenario\ninterleave 1\nraft nodes=3 clients=0\nstage graph\nuntil 2s\n```\n\
+        ## One\n[Three servers](see:n1,n2,n3) wait.\n```stage\nat: 0s\nshow: timer\n```\n\
+        ```predict\nquestion: Q?\nrun to: 1s\nchoice: One | count leader = 1\n\
+        choice: None | count leader = 0\nwhy not: N.\nwhy: It [leads](see:role).\n```\n";
+    assert!(LESSON.contains(part), "{part}");
+    let lesson = read_full("x", &LESSON.replace(part, replacement)).expect("a lesson");
+    Vec::from_iter(evidence::review(&lesson, 0).iter().map(ToString::to_string)).join("\n")
+}
+
+#[test]
+fn the_review_finds_each_way_in_which_a_picture_fails_its_text() {
+    assert_eq!(review_with("Q?", "Q?"), "");
+    for (part, replacement, problem) in [
+        ("show: timer", "show: timmer", "the stage has no `timmer`; did you mean `timer`?"),
+        ("see:n1,n2,n3", "see:RequestVote", "what “Three servers” marks is not drawn"),
+        ("see:n1,n2,n3", "see:n1 \"leader\"", "what “Three servers” marks is not drawn"),
+        ("[Three servers](see:n1,n2,n3)", "[Term 7](see:n1.role)", "marks a thing that says"),
+        ("nodes=3", "nodes=40", "is not drawn"),
+        ("[leads](see:role)", "leads", "mark in the `why`"),
+        ("[leads](see:role)", "[leads](see:n1 \"n1\")", "is drawn while the prediction is open"),
+        ("(see:role).", "(see:role) for 4711 ms.", "the 4711 of the `why` is not on the stage"),
+    ] {
+        let found = review_with(part, replacement);
+        assert!(found.contains(problem), "{replacement}: {found}");
+    }
+}
+
+/// The stage of a scenario on a phone.
+fn drawn(lines: &str, at_ms: u64) -> Drawing {
+    let scenario = parse_full(&format!("interleave 1\n{lines}\nuntil 9s\n")).expect(lines);
+    let mut run = scenario.start(Watch::ALL).expect("a run");
+    let lanes = stage::lanes(&scenario, &*run);
+    let mut still = Still::of(&scenario, &*run, &lanes);
+    run.run_to(at_ms * 1_000, u64::MAX);
+    still.follow(&scenario, &*run);
+    still.stage(&mut *run, PHONE)
+}
+
+fn count(drawing: &Drawing, words: &str) -> usize {
+    texts(drawing).iter().filter(|text| text.contains(words)).count()
+}
+
+#[test]
+fn a_scenario_shows_and_hides_things_for_a_time_and_the_later_line_wins() {
+    let votes = |lines: &str, at_ms| count(&drawn(&format!("raft\n{lines}"), at_ms), "voted for:");
+    assert_eq!(votes("", 1_000), 0);
+    assert_eq!(votes("show voted_for", 1_000), 5);
+    assert_eq!(votes("show n2.voted_for", 1_000), 1);
+    assert_eq!(votes("show voted_for\nhide n2.voted_for", 1_000), 4);
+    assert_eq!(votes("hide n2.voted_for\nshow voted_for", 1_000), 5);
+    let timed = "show voted_for from 1s until 2s";
+    assert_eq!([999, 1_000, 1_999, 2_000].map(|at| votes(timed, at)), [0, 5, 5, 0]);
+}
+
+#[test]
+fn a_mark_lights_its_thing_until_the_next_caption() {
+    let lines = "raft\nsay 1s \"[Two servers](see:n1,n2) wait.\"\nsay 2s \"Nothing else.\"";
+    let lights = |at_ms| of_class(&drawn(lines, at_ms).elements, "lit").len();
+    assert_eq!([500, 1_500, 2_500].map(lights), [0, 2, 0]);
+    let scenario = parse_full(&format!("interleave 1\n{lines}\n")).expect("a scenario");
+    assert_eq!(scenario.says[0].text, "Two servers wait.");
+}
+
+#[test]
+fn directions_change_no_run() {
+    let digest = |lines: &str| {
+        let scenario = parse_full(&format!("interleave 1\nraft\n{lines}\n")).expect(lines);
+        let mut run = scenario.start(Watch::ALL).expect("a run");
+        run.run_to(2_000_000, u64::MAX);
+        run.digest()
+    };
+    assert_eq!(digest("show log timer\nhide messages"), digest(""));
+}
+
+#[test]
+fn a_wrong_direction_gets_its_position_and_cause() {
+    for (line, error) in [
+        ("show lgo", "line 3, column 6: the stage has no `lgo`; did you mean `log`?"),
+        ("hide n1", "line 3, column 6: a node cannot be hidden"),
+        ("show n1.remark", "line 3, column 6: the stage has no `remark`"),
+        ("show log from 2s until 1s", "line 3, column 18: this ends before it begins"),
+        ("say 1s \"[A](see:n9)\"", "line 3, column 8: the stage has no `n9`"),
+    ] {
+        let found = parse(&format!("interleave 1\nraft\n{line}\n")).diagnostics;
+        let found = found.first().map(ToString::to_string).unwrap_or_default();
+        assert!(found.starts_with(error), "{line}: {found}");
+    }
+}
+
+#[test]
+fn every_frame_under_load_has_requests_on_each_link_that_carries_them() {
+    // Users send to the balancer, and round robin sends to each of three servers.
+    for at_ms in (2_000..3_000).step_by(37) {
+        let drawing = drawn("balancing\nstage graph\nat 0s load 100/s", at_ms);
+        let streams = of_class(&drawing.elements, "stream");
+        let has_dots = |it: &&&Element| it.children[1].shape != Shape::Path(String::new());
+        assert_eq!(streams.iter().filter(has_dots).count(), 4, "at {at_ms} ms");
+    }
+    let quiet = drawn("balancing\nstage graph\nat 0s load 100/s\nat 1s load off", 3_000);
+    assert_eq!(of_class(&quiet.elements, "stream").len(), 0);
+}
+
+#[test]
+fn a_plot_names_the_faults_of_its_run() {
+    let lines = "balancing\nshow n1 \"latency\"\nat 0s load 50/s\nat 4s crash n3";
+    assert_eq!([3_000, 8_000].map(|at| count(&drawn(lines, at), " crashes")), [0, 1]);
+}
