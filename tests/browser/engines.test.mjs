@@ -10,7 +10,7 @@ import { assert, dist, test } from './support.mjs';
 
 /** The engines that the page has requested, in order. */
 const engines = (server) =>
-  server.requests.map((path) => path.match(/split_(?!library|panels|diagram|lesson|pictures|glossary|host|files)(\w+)\.wasm$/)?.[1]).filter(Boolean);
+  server.requests.map((path) => path.match(/split_(?!controls|library|panels|diagram|lesson|pictures|glossary|host|files)(\w+)\.wasm$/)?.[1]).filter(Boolean);
 
 const PING = 'interleave 1\nping nodes=3\nseed 1\nuntil 2s\n';
 

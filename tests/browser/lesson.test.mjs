@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setFrameMs } from './clock.mjs';
-import { assert, dist, ready, test } from './support.mjs';
+import { assert, dist, eventually, ready, test } from './support.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const FROZEN = { clock: { frameMs: 0 } };
@@ -33,6 +33,22 @@ async function watch(page, press) {
   await press(page.getByRole('button', { name: 'To the end' }));
 }
 
+/** Checks that marks have their lights on the stage. Those that may mean a message are on the canvas. */
+const areLit = (page, marks = []) => eventually(async () => {
+  const lit = await page.locator('#stage .lit').evaluateAll((all) => all.map(({ dataset }) => Number(dataset.phrase)));
+  const mayBeMessage = ({ things }) => /^$|messages|[A-Z]\w*(,|$)/.test(things);
+  assert.deepEqual(marks.filter((mark, number) => !lit.includes(number) && !mayBeMessage(mark)), []);
+});
+
+/** Checks that nothing covers the elements, and that the reader need not scroll to them. */
+const isInSight = (page, selector) => eventually(async () => {
+  const hidden = await page.locator(selector).evaluateAll((all) => all.filter((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return !element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  }).map((element) => element.textContent));
+  assert.deepEqual(hidden, []);
+});
+
 /** Takes the first answer on the screen, and returns whether it was right. */
 async function predict(page, press) {
   const first = page.locator('.predict .choice').first();
@@ -42,6 +58,7 @@ async function predict(page, press) {
   const verdict = await page.locator('#lesson-result strong').innerText();
   const isRight = await first.evaluate((button) => button.classList.contains('right'));
   assert.match(verdict, isRight ? /^Correct/ : /^Not quite/);
+  await isInSight(page, '#lesson-result strong, .predict .choice.right');
   return isRight;
 }
 
@@ -58,14 +75,17 @@ async function solve(page, press, { moves, goal }) {
 async function play(fixture, id, press) {
   const { page } = fixture;
   const steps = await visit(fixture, id);
+  const { directions } = JSON.parse(await page.locator('#lesson').textContent());
   let [score, tasks] = [0, 0];
   for (const [place, step] of steps.entries()) {
     await heading(page, step).waitFor();
     const { Predict: prediction, Exercise: exercise } = step.task;
-    if ((prediction || exercise) && step.play_to > step.at) await watch(page, press);
+    if (step.play_to > step.at) await watch(page, press);
+    await areLit(page, directions[place].marks);
     if (exercise) await solve(page, press, exercise);
     if (exercise || (prediction && await predict(page, press))) score += 1;
     if (exercise || prediction) tasks += 1;
+    if (exercise || prediction) await areLit(page, directions[place].proofs);
     if (place < steps.length - 1) await press(page.locator('#lesson-next'));
   }
   assert.match(await page.locator('.hand-in summary').innerText(), new RegExp(`: ${score} of ${tasks}\\.`));
@@ -109,6 +129,42 @@ test('a step has an address, waits for its reader, and is replayed', PHONE, asyn
   await at(steps[2].play_to, 'paused');
   await page.locator('#lesson-next').tap();
   await page.waitForURL(/\?step=4$/);
+});
+
+// The review of lessons draws them at these sizes: `SCREENS` in src/lesson/evidence.rs.
+for (const [screen, [width, height], query, least] of [
+  ['a phone', [390, 768], '', [390, 368]],
+  ['a frame', [720, 480], '?embed=1', [440, 344]],
+  ['a laptop', [1366, 768], '', [960, 520]],
+  ['Present', [1366, 768], '?present=1', [900, 580]],
+]) {
+  test(`${screen} gives every kind of step the room that its review expects`, { viewport: { width, height }, ...FROZEN }, async ({ page, server }) => {
+    for (const id of ['who-is-in-charge', 'one-slow-server']) {
+      await page.goto(`${server.root}lessons/${id}/${query}`);
+      await ready(page);
+      for (const [place, step] of JSON.parse(await page.locator('#lesson').textContent()).steps.entries()) {
+        await page.locator('.lesson-steps button').nth(place).dispatchEvent('click');
+        await heading(page, step).waitFor();
+        await eventually(async () => {
+          const stage = await page.locator('#stage').boundingBox();
+          assert.ok(stage.width >= least[0] && stage.height >= least[1], `${step.title}: ${stage.width}×${stage.height}`);
+        });
+      }
+    }
+  });
+}
+
+test('a slider of a step computes its run again, up to the same moment', { ...PHONE, ...FROZEN }, async ({ page, server }) => {
+  await page.goto(`${server.root}lessons/a-log-that-never-ends/?step=2`);
+  await ready(page);
+  await watch(page, FINGER);
+  const rest = page.locator('#app[data-time="520000"][data-status=paused]');
+  await rest.waitFor();
+  const before = await page.locator('#stage').textContent();
+  await page.locator('input[name=snapshot]').fill('0');
+  await eventually(async () => assert.notEqual(await page.locator('#stage').textContent(), before));
+  await rest.waitFor();
+  assert.match(await page.evaluate(() => interleave.text()), /^raft (?!.*snapshot=4)/m);
 });
 
 test('terms are explained on hover, on focus and on a tap', async ({ page, server, fresh }) => {

@@ -48,6 +48,8 @@ const CHECKS = {
   async 'the home page starts and lists the lessons'(browser, { server }) {
     await open(browser, server.root);
     await waitFor(browser, '.stage .node');
+    await browser.run(() => location.assign('#course'));
+    await waitFor(browser, '[data-lesson]');
     const listed = await browser.run(() => [...document.querySelectorAll('[data-lesson]')].map((link) => link.dataset.lesson));
     assert.deepEqual([...new Set(listed)].sort(), LESSONS);
   },
@@ -56,8 +58,12 @@ const CHECKS = {
     await open(browser, `${server.root}lessons/who-is-in-charge/`);
     assert.equal(await styleOf(browser, '#lesson-step dfn', 'textDecorationLine'), 'underline');
     const { steps } = JSON.parse(await textOf(browser, '#lesson'));
-    for (const [place, { task }] of steps.entries()) {
+    for (const [place, { task, at, play_to: playTo }] of steps.entries()) {
       await waitFor(browser, `.lesson-steps li:nth-child(${place + 1}) [aria-current]`);
+      if (playTo > at) {
+        await press(browser, '#lesson-play');
+        await waitFor(browser, `#app[data-status=paused][data-time="${playTo}"]`);
+      }
       if (task.Predict) {
         await press(browser, '.predict .choice');
         await waitForText(browser, '.predict [role=status] strong', /^(Correct|Not quite)/);

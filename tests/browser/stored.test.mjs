@@ -51,9 +51,9 @@ test('a lesson continues at the stored step', async ({ context, page, server }) 
   await page.locator('#lesson-step').getByRole('heading', { name: 'A vote', exact: true }).waitFor();
 });
 
-test('the home page marks the finished lesson', async ({ context, page, server }) => {
+test('the old address of the course marks the finished lesson', async ({ context, page, server }) => {
   await restoreStorage(context);
-  await page.goto(server.root);
+  await page.goto(`${server.root}#course`);
   const marked = page.locator('[data-lesson]', { hasText: '· done' });
   await marked.first().waitFor({ state: 'attached' });
   const ids = await marked.evaluateAll((items) => items.map((item) => item.dataset.lesson));
@@ -89,7 +89,8 @@ test('the site has the pages and scripts of the releases', () => {
 test('the home page has the stored theme, and continues with the last lesson', async ({ context, page, server }) => {
   await restoreStorage(context, { ...HOMEWORK, 'interleave.lesson.which-edit-came-first': '1' });
   await page.goto(server.root);
-  await page.locator('html[data-theme=dark] #continue[href="lessons/who-is-in-charge/"]').waitFor({ state: 'attached' });
+  await page.getByRole('link', { name: 'Continue the course' }).click();
+  await page.locator('html[data-theme=dark] #continue[href="../lessons/who-is-in-charge/"]').waitFor({ state: 'attached' });
 });
 
 test('a lesson link finds the stored results, and a result link shows them', async ({ context, open, page }) => {
