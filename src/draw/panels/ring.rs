@@ -3,7 +3,10 @@
 //! A few tokens stand on the ring as circles with their names. Where there are many, as on a hash
 //! ring with virtual nodes, the names stand outside, at the longest arcs. Each key is an element with
 //! a key of its own, so that it glides in the page when it goes to another owner. Thousands of keys
-//! are drawn as bars instead, each as long as the number of keys in its direction.
+//! are drawn as bars instead, each as long as the number of keys in its direction. On the
+//! stage, a few keys are boxes with their names: see `few`.
+
+mod few;
 
 use std::f64::consts::TAU;
 use std::fmt::Write;
@@ -38,6 +41,10 @@ pub(super) fn ring(
     let owners = ring_owners(places);
     let tokens: Vec<&RingPlace> = places.iter().filter(|place| place.token).collect();
     let keys: Vec<&RingPlace> = places.iter().filter(|place| !place.token).collect();
+    let parts = few::Parts { owners: &owners, tokens: &tokens, keys: &keys, way };
+    if let Some(drawing) = few::draw(&parts, room).filter(|_| arrows.is_empty()) {
+        return drawing;
+    }
     let notes = notes(&owners, &tokens, &keys, way.is_some(), size, room);
     let widest = tokens.iter().map(|token| text::width(&token.spot.label, size, true));
     let widest = widest.fold(0.0, f64::max);

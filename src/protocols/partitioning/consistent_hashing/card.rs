@@ -6,6 +6,9 @@ use super::view::standing;
 use crate::protocols::blocks::phrases::counted;
 use crate::view::{Card, Chip, Icon, Tone};
 
+/// The topics of the lines.
+pub(super) const TOPICS: &[&str] = &["keys", "old_ring", "sending"];
+
 /// A server. `latest` is the number of the manager's membership.
 pub(super) fn server(state: &State, latest: u64) -> Card {
     let (role, _, tone) = standing(state);
@@ -18,14 +21,16 @@ pub(super) fn server(state: &State, latest: u64) -> Card {
     }
 
     let held = counted(state.keys.len(), "key");
-    card = card.value(match state.layout.membership.has(state.me.0) {
+    card = card.about("keys").value(match state.layout.membership.has(state.me.0) {
         false if !state.keys.is_empty() => Chip::tentative(held),
         _ => Chip::new(held, Tone::Neutral),
     });
 
     if state.number() < latest {
-        card = card.text(format!("old ring: {} of {latest}", state.number()), Tone::Suspect);
+        let text = format!("old ring: {} of {latest}", state.number());
+        card = card.about("old_ring").text(text, Tone::Suspect);
     }
+    let card = card.about("sending");
     match (state.to_hand_over(), state.pending.first()) {
         (0, None) => card,
         (0, Some(pending)) => card.text(format!("copying {}", pending.key.name), Tone::Trying),

@@ -225,6 +225,7 @@ impl Protocol for ConsistentHashing {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = card::TOPICS;
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[info::Note::GivenUp.id()];
     const SENT_ONCE: &'static [&'static str] = &["Replicate", "Transfer"];
@@ -360,6 +361,10 @@ impl Protocol for ConsistentHashing {
 
     fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
         messages::words(msg)
+    }
+
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Report(_))
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {

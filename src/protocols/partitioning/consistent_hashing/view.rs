@@ -203,7 +203,11 @@ fn ring(
         if heir != *node {
             spot = spot.tone(Tone::Trying);
         }
-        spot = spot.strong(before.as_ref().is_some_and(|it| it.owner(key.hash) != node.0));
+        let former = before.as_ref().map(|it| NodeId(it.owner(key.hash))).filter(|it| it != node);
+        spot = spot.strong(former.is_some());
+        if let Some(former) = former.filter(|_| keys.len() <= DESCRIBED_MAX) {
+            spot = spot.tag(format!("from {}", names.name(former)));
+        }
         let at = position(key.hash);
         places.push(RingPlace { at, token: false, spot: spot.of(Pointer::Node(*node)) });
     }

@@ -1,0 +1,222 @@
+//! So few keys that a reader can follow each one: they are boxes with their names, in the colours of
+//! their owners. On a ring, a spoke leads from each key to its place. Without tokens, a place means
+//! nothing, so the keys stand in a column for each owner.
+
+use super::{Circle, NAMED_MAX, arcs, member, names, owner_name, path};
+use crate::draw::panels::notes::Notes;
+use crate::draw::panels::{Room, count, covered};
+use crate::draw::{Area, Colour, Drawing, Element, Point, text};
+use crate::view::{RingOwner, RingPlace, Spot, Tone};
+
+/// The most keys that are drawn as boxes.
+const KEYS_MAX: usize = 24;
+/// The most owners that they may have.
+const OWNERS_MAX: usize = 6;
+/// The distance of two boxes.
+const GAP: f64 = 4.0;
+/// The step by which a box moves inward until it finds room.
+const INWARD: f64 = 2.0;
+
+/// The parts of a ring.
+pub(super) struct Parts<'a> {
+    pub owners: &'a [RingOwner<'a>],
+    pub tokens: &'a [&'a RingPlace],
+    pub keys: &'a [&'a RingPlace],
+    pub way: Option<(u32, u32)>,
+}
+
+/// Draws the keys as boxes, if the stage has room for all of them.
+pub(super) fn draw(parts: &Parts<'_>, room: &Room) -> Option<Drawing> {
+    let size = room.largest();
+    let is_few = (1..=KEYS_MAX).contains(&parts.keys.len()) && parts.owners.len() <= OWNERS_MAX;
+    if !room.large || !is_few || parts.keys.iter().any(|key| key.spot.generation.is_none()) {
+        return None;
+    }
+    let small = (size - 1.0).max(12.0);
+    let widths = parts.keys.iter().map(|key| text::width(&key.spot.label, small, true));
+    let chip = Area::new(widths.fold(size, f64::max) + 7.0, size * 1.45);
+    if chip.width > size * 4.0 {
+        return None;
+    }
+    let notes = notes(parts, size, room);
+    let height = room.height - notes.height();
+    let drawing = match parts.tokens.is_empty() {
+        true => columns(parts, chip, height, room)?,
+        false => around(parts, chip, height, room)?,
+    };
+    let width = drawing.width.max(notes.width());
+    let mut whole = Drawing::new(width, drawing.height, "");
+    let left = (width - drawing.width) / 2.0;
+    whole.push(drawing.placed(Point::new(left, 0.0)));
+    notes.draw(&mut whole);
+    Some(whole)
+}
+
+fn is_moving(spot: &Spot) -> bool {
+    spot.tone == Tone::Trying
+}
+
+fn colour(generation: Option<u64>) -> Colour {
+    generation.map_or(Colour::Ink3, Colour::generation)
+}
+
+/// Gives each owner's share of the ring, and counts the keys that move. That line is always there, so
+/// that the ring keeps its size.
+fn notes(parts: &Parts<'_>, size: f64, room: &Room) -> Notes {
+    let mut notes = Notes::new(size, room);
+    for owner in parts.owners.iter().filter(|owner| owner.tokens > 0) {
+        let dot = Element::circle(Point::new(6.0, 0.0), 5.0).fill(colour(owner.generation));
+        let share = match owner.tokens as usize == parts.tokens.len() {
+            true => 100,
+            false => (owner.arcs * 100 + (1 << 31)) >> 32,
+        };
+        notes.explain(dot, format!("{} {share}%", owner.name));
+    }
+    let moving = parts.keys.iter().filter(|key| is_moving(&key.spot)).count();
+    let moved = parts.keys.iter().filter(|key| key.spot.strong).count();
+    let keys = |number| count(number, "key", "keys");
+    let mark = Element::rect(Point::new(0.0, -4.5), 12.0, 9.0).corner(3.0).stroke(Colour::Ink, 2.0);
+    match (moving, moved) {
+        (0, 0) if parts.tokens.is_empty() => notes.say(keys(parts.keys.len())),
+        (0, 0) => notes.say("Each server’s share of the ring"),
+        (0, _) => notes.explain(mark, format!("{} moved at the last change", keys(moved))),
+        _ => notes.explain(mark.dashed(2.0, 2.0), format!("{} on the move", keys(moving))),
+    }
+    notes
+}
+
+/// Draws a key around a point. It glides in the page when that point changes.
+fn key(spot: &Spot, at: Point, chip: Area, room: &Room) -> Element {
+    let size = (room.largest() - 1.0).max(12.0);
+    let corner = Point::new(-chip.width / 2.0, -chip.height / 2.0);
+    let shape =
+        Element::rect(corner, chip.width, chip.height).corner(5.0).fill(colour(spot.generation));
+    let shape = match (is_moving(spot), spot.strong) {
+        (true, _) => shape.stroke(Colour::Ink, 2.0).dashed(3.0, 2.0),
+        (_, true) => shape.stroke(Colour::Ink, 2.5),
+        _ => shape,
+    };
+    let label = Element::text(Point::new(0.0, size * 0.36), size, &*spot.label).middle();
+    let label = if spot.strong { label.bold() } else { label };
+    let group = Element::group(at).class("glide").key(spot.id);
+    room.leads(group, spot.of, &spot.text()).child(shape).child(label.fill(Colour::OnGen))
+}
+
+/// Draws a column of keys below each owner. Beside a key that has moved stands its tag.
+fn columns(parts: &Parts<'_>, chip: Area, height: f64, room: &Room) -> Option<Drawing> {
+    let size = room.largest();
+    let small = (size - 1.0).max(12.0);
+    let pitch = (room.width / parts.owners.len() as f64).min(size * 10.0);
+    let tags = parts.keys.iter().map(|key| text::width(&key.spot.tag, small, false));
+    let wide = chip.width + GAP + tags.fold(small * 3.6, f64::max);
+    let longest = f64::from(parts.owners.iter().map(|owner| owner.keys).max()?);
+    let top = size * 3.0;
+    let step = ((height - top) / longest).min(chip.height * 1.8);
+    if wide + GAP > pitch || step < chip.height + GAP {
+        return None;
+    }
+    let mut drawing = Drawing::new(pitch * parts.owners.len() as f64, top + step * longest, "");
+    let left = |column: usize| pitch * column as f64 + (pitch - wide) / 2.0;
+    for (column, owner) in parts.owners.iter().enumerate() {
+        let at = Point::new(left(column), size * 1.3);
+        let name = Element::text(at, size + 2.0, owner_name(owner, room)).bold();
+        let keys = count(owner.keys as usize, "key", "keys");
+        drawing.push(name);
+        drawing.push(Element::text(at.moved(wide, 0.0), small, keys).end().fill(Colour::Ink2));
+        drawing.push(Element::rect(at.moved(0.0, 7.0), wide, 5.0).fill(colour(owner.generation)));
+    }
+    let mut filled = [0.0_f64; OWNERS_MAX];
+    let mut boxes = Element::group(Point::default());
+    for RingPlace { spot, .. } in parts.keys.iter().copied() {
+        let column = parts.owners.iter().position(|it| it.generation == spot.generation)?;
+        let y = top + step * filled[column] + chip.height / 2.0;
+        filled[column] += 1.0;
+        boxes.push(key(spot, Point::new(left(column) + chip.width / 2.0, y), chip, room));
+        if !spot.tag.is_empty() {
+            let at = Point::new(left(column) + chip.width + GAP, y + small * 0.36);
+            drawing.push(Element::text(at, small, &*spot.tag).fill(Colour::Ink2));
+        }
+    }
+    // The boxes come first, so that the page finds them in the same place when the columns change.
+    drawing.elements.insert(0, boxes);
+    Some(drawing)
+}
+
+/// Draws the ring with the keys inside.
+fn around(parts: &Parts<'_>, chip: Area, height: f64, room: &Room) -> Option<Drawing> {
+    let Parts { owners, tokens, keys, way } = *parts;
+    let size = room.largest();
+    let circle = |margin: (f64, f64)| {
+        let radius = (room.width / 2.0 - margin.0).min(height / 2.0 - margin.1).min(size * 17.0);
+        Circle { at: Point::new(radius + margin.0, radius + margin.1), radius }
+    };
+    // A disc has the first word of a label. The notes have all of it.
+    let short = |spot: &Spot| spot.label.split(' ').next().unwrap_or_default().to_string();
+    let widths = tokens.iter().map(|token| text::width(&short(&token.spot), size, true));
+    let badge = (widths.fold(0.0, f64::max) / 2.0 + size * 0.35).max(size * 0.95);
+    let inner = circle((badge + 2.0, badge + 2.0));
+    let has_discs =
+        badge <= size * 2.0 && tokens.len() <= NAMED_MAX && inner.apart(tokens, badge - 2.0);
+    let outside = (size * 3.8, size * 1.4 + 8.0);
+    let circle = if has_discs { inner } else { circle(outside) };
+    if circle.radius < size * 6.0 {
+        return None;
+    }
+
+    let disc = |token: &&RingPlace| {
+        let at = circle.point(token.at, 1.0).moved(-badge, -badge);
+        Area { at, width: badge * 2.0, height: badge * 2.0 }
+    };
+    let mut taken: Vec<Area> = tokens.iter().filter(|_| has_discs).map(disc).collect();
+    let mut points = Vec::new();
+    for place in keys {
+        points.push(settle(place.at, chip, &circle, &mut taken)?);
+    }
+    // Keys on the move step inward until they have arrived.
+    for (place, point) in keys.iter().zip(&mut points).filter(|(it, _)| is_moving(&it.spot)) {
+        *point = settle(place.at, chip, &circle, &mut taken).unwrap_or(*point);
+    }
+
+    let mut drawing = Drawing::new(circle.at.x * 2.0, circle.at.y * 2.0, "");
+    let [mut rim, mut boxes] = [(); 2].map(|()| Element::group(Point::default()));
+    for (place, point) in keys.iter().zip(points) {
+        let spoke = Element::line(circle.point(place.at, 1.0), point);
+        rim.push(spoke.stroke(colour(place.spot.generation), 1.5));
+        boxes.push(key(&place.spot, point, chip, room));
+    }
+    for owner in owners.iter().filter(|owner| owner.tokens > 0 && owner.generation.is_some()) {
+        rim.push(arcs(owner, tokens, &circle, room));
+    }
+    if let Some((from, to)) = way {
+        rim.push(path(from, to, &circle));
+    }
+    drawing.push(rim);
+    drawing.push(boxes);
+    let (at, all) = (circle.at.moved(0.0, size * 0.36), count(keys.len(), "key", "keys"));
+    if !taken.iter().any(|other| other.meets(covered(at, &all, size))) {
+        drawing.push(Element::text(at, size, all).middle().bold());
+    }
+    if !has_discs {
+        names(tokens, owners, &circle, size, (outside.0 + size, room), &mut drawing);
+    }
+    for token in tokens.iter().filter(|_| has_discs) {
+        let spot = Spot { label: short(&token.spot), ..token.spot.clone() };
+        drawing.push(member(&spot, circle.point(token.at, 1.0), badge, size, room));
+    }
+    Some(drawing)
+}
+
+/// Finds the outermost free room for a box in the direction of a place, and takes it.
+fn settle(at: u32, chip: Area, circle: &Circle, taken: &mut Vec<Area>) -> Option<Point> {
+    let rim = circle.point(at, 1.0);
+    let (dx, dy) = ((rim.x - circle.at.x).abs(), (rim.y - circle.at.y).abs());
+    let reach = (dx * chip.width + dy * chip.height) / 2.0 / circle.radius;
+    let outer = circle.radius - circle.line() / 2.0 - reach - GAP;
+    let area =
+        |point: Point| Area { at: point.moved(-chip.width / 2.0, -chip.height / 2.0), ..chip };
+    let point = (0..(outer / INWARD) as u32)
+        .map(|nth| circle.point(at, (outer - f64::from(nth) * INWARD) / circle.radius))
+        .find(|point| !taken.iter().any(|other| other.meets(area(*point).grown(GAP * 0.75))))?;
+    taken.push(area(point));
+    Some(point)
+}
