@@ -1,5 +1,6 @@
 //! The cards of the servers, and the commands that the directory's card offers.
 
+use super::contents::listed;
 use super::map::{Map, Scheme};
 use super::state::{Directory, Phase, Router, Shard, State, shards};
 use super::words::letter;
@@ -9,10 +10,29 @@ use crate::protocols::blocks::phrases::counted;
 use crate::service::{Records, Service, Shortcut};
 use crate::sim::protocol::Servers;
 use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, Chip, Icon, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Tone};
 
 /// A card names the keys of a shard up to this number, and counts them beyond it.
 const NAMED_MAX: usize = 6;
+
+/// The topics of the lines. Those from `routes` on are drawn only on request.
+pub(super) const TOPICS: &[&str] = &[
+    "version",
+    "ranges",
+    "asked",
+    "moves",
+    "range",
+    "keys",
+    "activity",
+    "routes",
+    "names",
+    "row",
+    "changed",
+    "requests",
+    "longest_list",
+];
+/// A card offers its longest list of the index only if the shard has at most this many entries.
+const INDEXED_MAX: u64 = 64;
 
 impl Sharding {
     pub(super) fn server_card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
@@ -25,7 +45,7 @@ impl Sharding {
 
     fn router_card(&self, router: &Router, servers: &Servers<'_, Self>) -> Card {
         let latest = servers.states[DIRECTORY.index()].directory().map(|it| it.map.version);
-        let card = Card::new(Icon::Balancer, "", Tone::Neutral);
+        let card = Card::new(Icon::Balancer, "", Tone::Neutral).about("version");
         let card = match &router.map {
             _ if self.scheme == Scheme::Directory => card.text("asks for each key", Tone::Neutral),
             None => card.text("has no map", Tone::Suspect),
@@ -35,9 +55,10 @@ impl Sharding {
             Some(map) => card.value(Chip::new(format!("map {}", map.version), Tone::Neutral)),
         };
         let card = match &router.map {
-            Some(map) if self.scheme == Scheme::Range => card.set(self.ranges(map)),
+            Some(map) if self.scheme == Scheme::Range => self.with_ranges(card, map),
             _ => card,
         };
+        let card = card.about("asked");
         match (router.pending.len() as u64, router.costs.last_shards) {
             (0, 0) => card,
             (0, asked) => {
@@ -52,11 +73,13 @@ impl Sharding {
             Scheme::Directory => format!("lists {}", counted(directory.buckets.len(), "key")),
             _ => format!("map {}", directory.map.version),
         };
-        let card = Card::new(Icon::Hub, "", Tone::Leading).value(Chip::new(holds, Tone::Neutral));
+        let card = Card::new(Icon::Hub, "", Tone::Leading).about("version");
+        let card = card.value(Chip::new(holds, Tone::Neutral));
         let card = match self.scheme {
-            Scheme::Range => card.set(self.ranges(&directory.map)),
+            Scheme::Range => self.with_ranges(card, &directory.map),
             Scheme::Hash | Scheme::Directory => card,
         };
+        let card = card.about("moves");
         match &directory.running {
             Some(job) => {
                 let (from, to) = (names.name(job.from), names.name(job.to));
@@ -69,13 +92,18 @@ impl Sharding {
         }
     }
 
-    fn ranges(&self, map: &Map) -> Vec<Chip> {
+    /// Adds the ranges of a map in one line, and offers a line for each of the first ones.
+    fn with_ranges(&self, mut card: Card, map: &Map) -> Card {
+        for (span, shard) in map.ranges().take(Card::LINES_MAX) {
+            let route = format!("{} → {}", self.label(&span), letter(shard));
+            card = card.on_request("routes", CardLine::Text(route, Tone::Neutral));
+        }
         let text = |(span, shard)| format!("{} {}", self.label(&span), letter(shard));
-        map.ranges().map(|range| Chip::new(text(range), Tone::Neutral)).collect()
+        card.about("ranges").set(map.ranges().map(|range| Chip::new(text(range), Tone::Neutral)))
     }
 
     fn shard_card(&self, node: NodeId, shard: &Shard, servers: &Servers<'_, Self>) -> Card {
-        let mut card = Card::new(Icon::Store, "shard", Tone::Following);
+        let mut card = Card::new(Icon::Store, "shard", Tone::Following).about("range");
         if self.scheme != Scheme::Directory {
             let others = || shards(servers.states).filter(|(other, _)| *other != node);
             let owned = shard.owned.iter().map(|span| {
@@ -90,15 +118,47 @@ impl Sharding {
         }
 
         let live = || shard.rows.iter().filter(|(_, row)| row.value.is_some());
+        card = self.with_offers(card, shard).about("keys");
         card = match live().take(NAMED_MAX + 1).count() {
             0 => card.text("no keys", Tone::Neutral),
             1..=NAMED_MAX => card.set(keys(shard, servers)),
             _ => card.text(counted(live().count() as u64, "key"), Tone::Neutral),
         };
         match self.activity(shard) {
-            Some((text, tone)) => card.text(text, tone),
+            Some((text, tone)) => card.about("activity").text(text, tone),
             None => card,
         }
+    }
+
+    /// Offers the lines of a shard that authors may ask for.
+    fn with_offers(&self, mut card: Card, shard: &Shard) -> Card {
+        let text = |text: String| CardLine::Text(text, Tone::Neutral);
+        let served: Vec<&str> = shard.values().map(|(place, _)| &*place.key).collect();
+        card = card.on_request("names", text(listed(&served)));
+        card = card.on_request("requests", text(counted(shard.served, "request")));
+
+        // The row with the most writes, or else the first one.
+        let live = shard
+            .rows
+            .iter()
+            .filter_map(|(place, row)| Some((place, row.version, row.value.as_ref()?)));
+        if let Some((place, _, value)) = live.min_by_key(|(_, version, _)| u64::MAX - *version) {
+            let row = format!("{}={value}", place.key);
+            let is_owned = shard.owned.contains(place);
+            let chip = if is_owned { Chip::new(row, Tone::Neutral) } else { Chip::tentative(row) };
+            card = card.on_request("row", CardLine::Value(chip));
+        }
+        if let Some(place) = shard.outgoing.as_ref().and_then(|it| it.changed.first()) {
+            let line = CardLine::Text(format!("resend {}", place.key), Tone::Suspect);
+            card = card.on_request("changed", line);
+        }
+        if shard.rows.len().max(shard.index.len()) <= INDEXED_MAX {
+            let longest = self.lists(shard).into_iter().max_by_key(|(_, keys)| keys.len());
+            if let Some((value, keys)) = longest {
+                card = card.on_request("longest_list", text(format!("{value}: {}", listed(&keys))));
+            }
+        }
+        card
     }
 
     fn activity(&self, shard: &Shard) -> Option<(String, Tone)> {

@@ -62,6 +62,7 @@
 //! Data-Intensive Applications* (2017), chapter 6.
 
 mod card;
+mod contents;
 mod directory;
 mod index;
 mod info;
@@ -95,7 +96,7 @@ use crate::sim::Demand;
 use crate::sim::Need;
 use crate::sim::command::Command;
 use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params};
+use crate::sim::info::{Info, Knob, Params, StagePart};
 use crate::sim::load::Arrival;
 use crate::sim::load::size_with;
 use crate::sim::protocol::{self, Answer, Protocol, Request, Servers, TimerTag};
@@ -166,6 +167,9 @@ impl Protocol for Sharding {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const TOPICS: &'static [&'static str] = card::TOPICS;
+    const PICTURES: &'static [StagePart] =
+        &[StagePart::Picture(contents::KEYS), StagePart::Picture(contents::INDEX)];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::WrongShard.id()];
     const SENT_ONCE: &'static [&'static str] = &["Execute", "Search", "Index"];

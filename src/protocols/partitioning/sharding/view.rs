@@ -62,15 +62,8 @@ impl Sharding {
         let rows = shard.values().map(|(place, value)| (place.key.to_string(), value.to_string()));
         let mut panels = vec![Panel::Table { title: "rows", rows: rows.collect(), durable: true }];
 
-        let mut pairs: Vec<(&str, &str)> = match self.global_index {
-            true => shard.indexed().map(|(value, key)| (&**value, &**key)).collect(),
-            false => shard.values().map(|(place, value)| (&**value, &*place.key)).collect(),
-        };
-        pairs.sort_unstable();
-        let entries = pairs.chunk_by(|one, other| one.0 == other.0).map(|group| {
-            let keys: Vec<&str> = group.iter().map(|(_, key)| *key).collect();
-            (group[0].0.to_string(), keys.join(" "))
-        });
+        let lists = self.lists(shard).into_iter();
+        let entries = lists.map(|(value, keys)| (value.to_string(), keys.join(" ")));
         panels.push(Panel::Table { title: "index", rows: entries.collect(), durable: true });
         panels
     }
@@ -79,7 +72,13 @@ impl Sharding {
         let router = servers.states[ROUTER.index()].router();
         let directory = servers.states[DIRECTORY.index()].directory();
         let Some((router, directory)) = router.zip(directory) else { return Vec::new() };
-        vec![self.maps(router, directory), served(servers), costs(router, servers)]
+        vec![
+            self.maps(router, directory),
+            served(servers),
+            costs(router, servers),
+            self.keys_picture(&directory.map, servers),
+            self.index_picture(servers),
+        ]
     }
 
     /// The directory's map, and below it the router's copy if that differs.
