@@ -56,12 +56,12 @@ use crate::protocols::blocks::clocks::vector::Vector;
 use crate::service::{Nothing, Shortcut};
 use crate::sim::command::Command;
 use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params, StagePart};
+use crate::sim::info::{Info, Knob, Params};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
 use crate::sim::rules::RuleGroup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Value};
+use crate::view::{Card, MessageView, NodeView, Panel, Remark, Value};
 
 /// How many events a process keeps for display.
 const SHOWN_MAX: usize = 48;
@@ -156,7 +156,6 @@ impl Protocol for Clocks {
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TOPICS: &'static [&'static str] = &["lamport", "vector", "hybrid"];
-    const PICTURES: &'static [StagePart] = &[StagePart::Picture(view::LATEST)];
     type State = State;
     type Msg = Message;
     type Service = Nothing;
@@ -242,6 +241,13 @@ impl Protocol for Clocks {
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
         view::card(&servers.states[node.index()])
+    }
+
+    fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
+        // In a busy run it would flicker, and with these flaws the vectors do not tell the truth.
+        let is_quiet = self.every.is_none();
+        let is_sound = !self.timestamp_not_carried && !self.clock_forgotten;
+        if is_quiet && is_sound { view::remark(servers) } else { None }
     }
 
     fn shortcuts(&self, _state: &State, me: NodeId, names: NodeNames) -> Vec<Shortcut> {

@@ -8,13 +8,12 @@ use crate::protocols::blocks::clocks::lamport::Timestamp;
 use crate::sim::protocol::Servers;
 use crate::types::{NodeId, NodeNames};
 use crate::view::{
-    Card, Cell, Chip, Field, Head, Icon, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value,
+    Card, Cell, Chip, Field, Head, Icon, MatrixRow, MessageView, NodeView, Panel, Remark, Spot,
+    Tone, Value,
 };
 
 /// The length of the list of the last events.
 const LISTED: usize = 12;
-/// The title of the table that says in words how the latest events are related.
-pub(super) const LATEST: &str = "their latest events";
 
 /// A process. Its generation is its Lamport time, so that equal times have the same colour.
 pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
@@ -48,6 +47,25 @@ pub(super) fn card(state: &State) -> Card {
         .text(format!("vector {}", vector.show()), Tone::Neutral)
         .about("hybrid")
         .text(format!("hybrid {}", hybrid.show()), Tone::Neutral)
+}
+
+/// Says how the latest events of the first and the last process are related.
+pub(super) fn remark(servers: &Servers<'_, Clocks>) -> Option<Remark> {
+    let (first, last) = (servers.states.first()?, servers.states.last()?);
+    let (a, b) = (first.journal.last.last()?, last.journal.last.last()?);
+    let (one, other) = (servers.names.name(first.me), servers.names.name(last.me));
+    let before = |earlier: &str, later: &str| {
+        Remark::new(format!("{earlier} before {later}"), "their latest events", Tone::Settled)
+    };
+    match a.stamps.vector.compare(&b.stamps.vector) {
+        Some(Ordering::Less) => Some(before(&one, &other)),
+        Some(Ordering::Greater) => Some(before(&other, &one)),
+        Some(Ordering::Equal) => None,
+        None => {
+            let detail = format!("latest events of {one} and {other}");
+            Some(Remark::new("concurrent", detail, Tone::Trying))
+        }
+    }
 }
 
 /// A message, in the colour of the time at which it was sent.
@@ -84,29 +102,7 @@ fn cell(event: &StampedEvent, names: NodeNames) -> Cell {
 }
 
 pub(super) fn picture(servers: &Servers<'_, Clocks>) -> Vec<Panel> {
-    vec![last_events(servers), compared(servers), latest(servers)]
-}
-
-/// Says of each two processes whether the latest event of one happened before that of the other.
-fn latest(servers: &Servers<'_, Clocks>) -> Panel {
-    let mut events: Vec<(String, &StampedEvent)> = Vec::new();
-    for state in servers.states {
-        events.extend(state.journal.last.last().map(|it| (servers.names.name(state.me), it)));
-    }
-    let mut rows = Vec::new();
-    for (place, (one, a)) in events.iter().enumerate() {
-        for (other, b) in &events[place + 1..] {
-            let relation = match a.stamps.vector.compare(&b.stamps.vector) {
-                Some(Ordering::Less) => format!("{one} before {other}"),
-                Some(Ordering::Greater) => format!("{other} before {one}"),
-                Some(Ordering::Equal) => "equal vectors".to_string(),
-                None => "concurrent".to_string(),
-            };
-            rows.push((format!("{one} and {other}"), relation));
-        }
-    }
-    rows.truncate(LISTED);
-    Panel::Table { title: LATEST, rows, durable: true }
+    vec![last_events(servers), compared(servers)]
 }
 
 /// The last events with their timestamps, in Lamport's total order.
