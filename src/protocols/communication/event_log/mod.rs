@@ -162,8 +162,18 @@ impl Protocol for EventLog {
     const RULES: &'static [RuleGroup] = info::RULES;
     const COUNTS_LOST_DISKS: bool = true;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] =
-        &["confirmed", "routes", "offsets", "records", "keys", "reads", "last", "work", "group"];
+    const TOPICS: &'static [&'static str] = &[
+        "confirmed",
+        "routes",
+        "offsets",
+        "records",
+        "keys",
+        "reads",
+        "last",
+        "work",
+        "group",
+        "size",
+    ];
     const ENTRANCE: Option<NodeId> = Some(PRODUCER);
     const HAS_TIMEOUTS: bool = false;
     const RATES: &'static [u32] = &[0, 2, 5, 10, 20, 30, 50, 100];

@@ -188,7 +188,9 @@ impl EventLog {
 
     /// The partitions show only the first group's offsets, so two groups get their lags here.
     fn coordinator_card(&self, groups: &[Group], servers: &Servers<'_, Self>) -> Card {
-        let card = Card::new(Icon::Hub, "", Tone::Neutral).about("group");
+        let members: usize = groups.iter().map(|group| group.members.len()).sum();
+        let size = CardLine::Text(counted(members as u64, "member"), Tone::Neutral);
+        let card = Card::new(Icon::Hub, "", Tone::Neutral).on_request("size", size).about("group");
         groups.iter().zip(1..).fold(card, |card, (group, nth)| {
             let text = match group.phase {
                 Phase::Stable if self.groups == 1 => format!("generation {}", group.generation),

@@ -109,7 +109,13 @@ impl InSyncReplicas {
                     Some(_) => card.sequence(reader.consumed.chips()),
                 }
             }
-            State::Broker(it) => broker_card(it, metadata(servers).in_sync.contains(&node)),
+            State::Broker(it) => {
+                let card = broker_card(it, metadata(servers).in_sync.contains(&node));
+                // With `flush`, the damage may also come from a power cut.
+                let loss = if self.flush_us == 0 { "lost its disk" } else { "was damaged" };
+                let loss = CardLine::Text(loss.to_string(), Tone::Suspect);
+                if it.was_damaged { card.on_request("disk", loss) } else { card }
+            }
         }
     }
 
@@ -185,11 +191,7 @@ fn broker_card(broker: &Broker, is_in_sync: bool) -> Card {
             }
         });
     let card = card.about("log").marked(chips, (watermark - first) as usize, WATERMARK);
-    let card = card.on_request("records", records(broker));
-    match broker.was_damaged {
-        true => card.on_request("disk", CardLine::Text("lost its disk".to_string(), Tone::Suspect)),
-        false => card,
-    }
+    card.on_request("records", records(broker))
 }
 
 /// What a broker stores, without its watermark.
