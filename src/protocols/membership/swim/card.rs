@@ -1,10 +1,10 @@
 //! What the stage shows: the cards of the members, and the words on their messages.
 
 use super::{Msg, Probe, Status, Swim, Timer, view};
-use crate::protocols::blocks::phrases::{counted, listed};
+use crate::protocols::blocks::phrases::listed;
 use crate::sim::protocol::Servers;
 use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, CardLine, Chip, Icon, Tone};
+use crate::view::{Card, Chip, Icon, Tone};
 
 /// A member's opinion of the others, and its present probe.
 pub(super) fn card(node: NodeId, servers: &Servers<'_, Swim>) -> Card {
@@ -34,10 +34,6 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, Swim>) -> Card {
 
     let Some(probe) = state.probe else { return card };
     let target = names.name(probe.target);
-    if let Some((asked, _)) = probe.asked {
-        let text = format!("asked {}", counted(asked, "other"));
-        card = card.on_request("helpers", CardLine::Text(text, Tone::Trying));
-    }
     match probe {
         Probe { answered: true, .. } => {
             card.about("probing").text(format!("reached {target}"), Tone::Neutral)

@@ -177,7 +177,7 @@ impl Protocol for Swim {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["opinion", "probing", "helpers"];
+    const TOPICS: &'static [&'static str] = &["opinion", "probing"];
     const ALARMS: &'static [&'static str] = &[Note::NoAnswer.id(), Note::Suspected.id()];
     type State = State;
     type Msg = Msg;
