@@ -2,10 +2,13 @@
 //! their owners. On a ring, a spoke leads from each key to its place. Without tokens, a place means
 //! nothing, so the keys stand in a column for each owner.
 
-use super::{Circle, NAMED_MAX, arcs, member, names, owner_name, path};
+use std::f64::consts::TAU;
+
+use super::{Circle, arcs, member, owner_name, path};
 use crate::draw::panels::notes::Notes;
 use crate::draw::panels::{Room, count, covered};
 use crate::draw::{Area, Colour, Drawing, Element, Point, text};
+use crate::order::SortShort;
 use crate::view::{RingOwner, RingPlace, Spot, Tone};
 
 /// The most keys that are drawn as boxes.
@@ -14,8 +17,14 @@ const KEYS_MAX: usize = 24;
 const OWNERS_MAX: usize = 6;
 /// The distance of two boxes.
 const GAP: f64 = 4.0;
-/// The step by which a box moves inward until it finds room.
-const INWARD: f64 = 2.0;
+/// The step by which a box moves until it finds room.
+const STEP: f64 = 3.0;
+/// The most discs of one owner.
+const DISCS_MAX: usize = 2;
+/// Up to this many tokens are marked by dots.
+const DOTTED_MAX: usize = 48;
+/// Below this width, small type leaves more room for the keys.
+const NARROW: f64 = 500.0;
 
 /// The parts of a ring.
 pub(super) struct Parts<'a> {
@@ -27,14 +36,14 @@ pub(super) struct Parts<'a> {
 
 /// Draws the keys as boxes, if the stage has room for all of them.
 pub(super) fn draw(parts: &Parts<'_>, room: &Room) -> Option<Drawing> {
-    let size = room.largest();
+    let size = font(room);
     let is_few = (1..=KEYS_MAX).contains(&parts.keys.len()) && parts.owners.len() <= OWNERS_MAX;
     if !room.large || !is_few || parts.keys.iter().any(|key| key.spot.generation.is_none()) {
         return None;
     }
-    let small = (size - 1.0).max(12.0);
+    let small = size - 1.0;
     let widths = parts.keys.iter().map(|key| text::width(&key.spot.label, small, true));
-    let chip = Area::new(widths.fold(size, f64::max) + 7.0, size * 1.45);
+    let chip = Area::new(widths.fold(size, f64::max) + 6.0, size * 1.35);
     if chip.width > size * 4.0 {
         return None;
     }
@@ -50,6 +59,10 @@ pub(super) fn draw(parts: &Parts<'_>, room: &Room) -> Option<Drawing> {
     whole.push(drawing.placed(Point::new(left, 0.0)));
     notes.draw(&mut whole);
     Some(whole)
+}
+
+fn font(room: &Room) -> f64 {
+    if room.width < NARROW { 13.0 } else { room.largest() }
 }
 
 fn is_moving(spot: &Spot) -> bool {
@@ -87,7 +100,7 @@ fn notes(parts: &Parts<'_>, size: f64, room: &Room) -> Notes {
 
 /// Draws a key around a point. It glides in the page when that point changes.
 fn key(spot: &Spot, at: Point, chip: Area, room: &Room) -> Element {
-    let size = (room.largest() - 1.0).max(12.0);
+    let size = font(room) - 1.0;
     let corner = Point::new(-chip.width / 2.0, -chip.height / 2.0);
     let shape =
         Element::rect(corner, chip.width, chip.height).corner(5.0).fill(colour(spot.generation));
@@ -104,8 +117,8 @@ fn key(spot: &Spot, at: Point, chip: Area, room: &Room) -> Element {
 
 /// Draws a column of keys below each owner. Beside a key that has moved stands its tag.
 fn columns(parts: &Parts<'_>, chip: Area, height: f64, room: &Room) -> Option<Drawing> {
-    let size = room.largest();
-    let small = (size - 1.0).max(12.0);
+    let size = font(room);
+    let small = size - 1.0;
     let pitch = (room.width / parts.owners.len() as f64).min(size * 10.0);
     let tags = parts.keys.iter().map(|key| text::width(&key.spot.tag, small, false));
     let wide = chip.width + GAP + tags.fold(small * 3.6, f64::max);
@@ -145,29 +158,20 @@ fn columns(parts: &Parts<'_>, chip: Area, height: f64, room: &Room) -> Option<Dr
 /// Draws the ring with the keys inside.
 fn around(parts: &Parts<'_>, chip: Area, height: f64, room: &Room) -> Option<Drawing> {
     let Parts { owners, tokens, keys, way } = *parts;
-    let size = room.largest();
-    let circle = |margin: (f64, f64)| {
-        let radius = (room.width / 2.0 - margin.0).min(height / 2.0 - margin.1).min(size * 17.0);
-        Circle { at: Point::new(radius + margin.0, radius + margin.1), radius }
-    };
-    // A disc has the first word of a label. The notes have all of it.
-    let short = |spot: &Spot| spot.label.split(' ').next().unwrap_or_default().to_string();
-    let widths = tokens.iter().map(|token| text::width(&short(&token.spot), size, true));
+    let size = font(room);
+    let widths = tokens.iter().map(|token| text::width(first_word(&token.spot), size, true));
     let badge = (widths.fold(0.0, f64::max) / 2.0 + size * 0.35).max(size * 0.95);
-    let inner = circle((badge + 2.0, badge + 2.0));
-    let has_discs =
-        badge <= size * 2.0 && tokens.len() <= NAMED_MAX && inner.apart(tokens, badge - 2.0);
-    let outside = (size * 3.8, size * 1.4 + 8.0);
-    let circle = if has_discs { inner } else { circle(outside) };
-    if circle.radius < size * 6.0 {
+    let radius = (room.width.min(height) / 2.0 - badge - 2.0).min(size * 17.0);
+    if badge > size * 2.0 || radius < size * 7.0 {
         return None;
     }
-
-    let disc = |token: &&RingPlace| {
-        let at = circle.point(token.at, 1.0).moved(-badge, -badge);
-        Area { at, width: badge * 2.0, height: badge * 2.0 }
+    let middle = radius + badge + 2.0;
+    let circle = Circle { at: Point::new(middle, middle), radius };
+    let discs = discs(tokens, &circle, badge);
+    let around = |token: &&RingPlace| {
+        Area { at: circle.point(token.at, 1.0), width: 0.0, height: 0.0 }.grown(badge - 2.0)
     };
-    let mut taken: Vec<Area> = tokens.iter().filter(|_| has_discs).map(disc).collect();
+    let mut taken: Vec<Area> = discs.iter().map(around).collect();
     let mut points = Vec::new();
     for place in keys {
         points.push(settle(place.at, chip, &circle, &mut taken)?);
@@ -196,27 +200,68 @@ fn around(parts: &Parts<'_>, chip: Area, height: f64, room: &Room) -> Option<Dra
     if !taken.iter().any(|other| other.meets(covered(at, &all, size))) {
         drawing.push(Element::text(at, size, all).middle().bold());
     }
-    if !has_discs {
-        names(tokens, owners, &circle, size, (outside.0 + size, room), &mut drawing);
+    for token in tokens.iter().filter(|_| tokens.len() <= DOTTED_MAX) {
+        let dot = Element::circle(circle.point(token.at, 1.0), circle.line() * 0.45);
+        drawing.push(dot.fill(colour(token.spot.generation)).stroke(Colour::Ink2, 1.5));
     }
-    for token in tokens.iter().filter(|_| has_discs) {
-        let spot = Spot { label: short(&token.spot), ..token.spot.clone() };
+    for token in discs {
+        let spot = Spot { label: first_word(&token.spot).to_string(), ..token.spot.clone() };
         drawing.push(member(&spot, circle.point(token.at, 1.0), badge, size, room));
     }
     Some(drawing)
 }
 
-/// Finds the outermost free room for a box in the direction of a place, and takes it.
+/// A disc has the first word of a label. The notes have all of it.
+fn first_word(spot: &Spot) -> &str {
+    spot.label.split(' ').next().unwrap_or_default()
+}
+
+/// Chooses the tokens that are discs with names: for each owner those at the ends of its longest arcs,
+/// as far as they do not touch.
+fn discs<'a>(tokens: &[&'a RingPlace], circle: &Circle, badge: f64) -> Vec<&'a RingPlace> {
+    let mut before = tokens.last().map_or(0, |last| last.at);
+    let mut ends: Vec<(u32, &'a RingPlace)> = Vec::new();
+    for token in tokens.iter().copied() {
+        ends.push((token.at.wrapping_sub(before), token));
+        before = token.at;
+    }
+    ends.sort_short_by_key(|(length, _)| std::cmp::Reverse(*length));
+    let mut discs: Vec<&'a RingPlace> = Vec::new();
+    for round in 0..DISCS_MAX {
+        for (_, token) in ends.iter().copied() {
+            let at = circle.point(token.at, 1.0);
+            let own = discs.iter().filter(|it| it.spot.generation == token.spot.generation).count();
+            let is_free =
+                discs.iter().all(|it| circle.point(it.at, 1.0).distance(at) > badge * 1.8);
+            if own <= round && is_free {
+                discs.push(token);
+            }
+        }
+    }
+    discs
+}
+
+/// Finds the free room for a box that is nearest to a place, and takes it. A box rather moves inward
+/// than sideways, where it could stand at another arc.
 fn settle(at: u32, chip: Area, circle: &Circle, taken: &mut Vec<Area>) -> Option<Point> {
-    let rim = circle.point(at, 1.0);
-    let (dx, dy) = ((rim.x - circle.at.x).abs(), (rim.y - circle.at.y).abs());
-    let reach = (dx * chip.width + dy * chip.height) / 2.0 / circle.radius;
-    let outer = circle.radius - circle.line() / 2.0 - reach - GAP;
-    let area =
-        |point: Point| Area { at: point.moved(-chip.width / 2.0, -chip.height / 2.0), ..chip };
-    let point = (0..(outer / INWARD) as u32)
-        .map(|nth| circle.point(at, (outer - f64::from(nth) * INWARD) / circle.radius))
-        .find(|point| !taken.iter().any(|other| other.meets(area(*point).grown(GAP * 0.75))))?;
-    taken.push(area(point));
-    Some(point)
+    let turn = (STEP / circle.radius / TAU * 4_294_967_296.0) as i32;
+    let point = |inward: i32, sideways: i32| {
+        let at = at.wrapping_add_signed(turn.wrapping_mul(sideways));
+        let rim = circle.point(at, 1.0);
+        let (dx, dy) = ((rim.x - circle.at.x).abs(), (rim.y - circle.at.y).abs());
+        let reach = (dx * chip.width + dy * chip.height) / 2.0 / circle.radius;
+        let away = circle.line() / 2.0 + reach + GAP + f64::from(inward) * STEP;
+        circle.point(at, 1.0 - away / circle.radius)
+    };
+    for distance in 0..(circle.radius / STEP) as i32 {
+        for sideways in -distance / 2..=distance / 2 {
+            let point = point(distance - 2 * sideways.abs(), sideways);
+            let area = Area { at: point.moved(-chip.width / 2.0, -chip.height / 2.0), ..chip };
+            if !taken.iter().any(|other| other.meets(area.grown(GAP * 0.75))) {
+                taken.push(area);
+                return Some(point);
+            }
+        }
+    }
+    None
 }

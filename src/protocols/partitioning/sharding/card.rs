@@ -15,7 +15,7 @@ use crate::view::{Card, CardLine, Chip, Icon, Tone};
 /// A card names the keys of a shard up to this number, and counts them beyond it.
 const NAMED_MAX: usize = 6;
 
-/// The topics of the lines. Those from `routes` on are drawn only on request.
+/// The topics of the lines. Those from `names` on are drawn only on request.
 pub(super) const TOPICS: &[&str] = &[
     "version",
     "ranges",
@@ -24,7 +24,6 @@ pub(super) const TOPICS: &[&str] = &[
     "range",
     "keys",
     "activity",
-    "routes",
     "names",
     "row",
     "changed",
@@ -92,12 +91,7 @@ impl Sharding {
         }
     }
 
-    /// Adds the ranges of a map in one line, and offers a line for each of the first ones.
-    fn with_ranges(&self, mut card: Card, map: &Map) -> Card {
-        for (span, shard) in map.ranges().take(Card::LINES_MAX) {
-            let route = format!("{} → {}", self.label(&span), letter(shard));
-            card = card.on_request("routes", CardLine::Text(route, Tone::Neutral));
-        }
+    fn with_ranges(&self, card: Card, map: &Map) -> Card {
         let text = |(span, shard)| format!("{} {}", self.label(&span), letter(shard));
         card.about("ranges").set(map.ranges().map(|range| Chip::new(text(range), Tone::Neutral)))
     }

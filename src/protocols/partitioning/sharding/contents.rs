@@ -36,7 +36,7 @@ fn stored<'a>(shard: &'a Shard, span: &'a Span) -> Vec<&'a Place> {
 
 fn cell(row: usize, node: NodeId, keys: &[&str], tone: Tone) -> Spot {
     let spot = Spot::new((row as u64) << 32 | u64::from(node.0), listed(keys));
-    spot.tone(tone).generation(node.0.into()).of(Pointer::Node(node))
+    spot.tone(tone).of(Pointer::Node(node))
 }
 
 fn matrix(title: &'static str, rows: Vec<MatrixRow>, servers: &Servers<'_, Sharding>) -> Panel {
@@ -69,7 +69,7 @@ impl Sharding {
                 let places = stored(shard, &span);
                 let keys: Vec<&str> = places.iter().map(|place| &*place.key).collect();
                 let is_served = places.iter().all(|place| shard.owned.contains(place));
-                let tone = if is_served { Tone::Settled } else { Tone::Trying };
+                let tone = if is_served { Tone::Leading } else { Tone::Trying };
                 let is_shown = node == owner || !keys.is_empty();
                 spots.push(is_shown.then(|| cell(row, node, &keys, tone)));
             }
@@ -94,7 +94,7 @@ impl Sharding {
             let mut spots = Vec::new();
             for (node, lists) in &all {
                 let list = lists.iter().find(|(other, _)| *other == value);
-                spots.push(list.map(|(_, keys)| cell(row, *node, keys, Tone::Settled)));
+                spots.push(list.map(|(_, keys)| cell(row, *node, keys, Tone::Leading)));
             }
             rows.push(MatrixRow { head: Head::new(value), spots, marks: Vec::new() });
         }
