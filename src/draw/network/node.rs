@@ -10,6 +10,7 @@ use crate::draw::scale::SMALLEST;
 use crate::draw::scene::{Scene, SharedNode};
 use crate::draw::{Area, Colour, Element, Point, between, fixed, text};
 use crate::draw::{client, lights};
+use crate::scenario::thing::Part;
 use crate::sim::info::StagePart;
 use crate::sim::session::{NodeSnapshot, TimerSnapshot};
 use crate::types::{NodeId, Time};
@@ -140,7 +141,10 @@ impl Node {
     fn dot(&self) -> Vec<Element> {
         let (node, radius) = (&self.snapshot, self.layout.radius_of(self.snapshot.id));
         let tone = self.face.card.tone;
-        let mut out = toned(node, tone, !self.breaks.is_empty(), radius);
+        // The square has no paint. It is what a mark on the node lights.
+        let square = Element::rect(Point::new(-radius, -radius), 2.0 * radius, 2.0 * radius);
+        let mut out = vec![square.of(Part::Whole.word())];
+        out.extend(toned(node, tone, !self.breaks.is_empty(), radius));
         if node.up {
             out.pop();
             // All dots of a kind are labelled alike, so the widest label decides.

@@ -1,16 +1,24 @@
-//! A trace without the clocks that an author has hidden.
+//! A trace without the clocks and messages that an author has hidden.
 
 use crate::diagram::trace::{Entry, Host, InFlight, Reading, Trace};
 use crate::scenario::staging::Staging;
 use crate::scenario::thing::Part;
 use crate::sim::info::Info;
 use crate::sim::status::Condition;
+use crate::types::NodeId;
 
 /// The trace of a run of a protocol, under an author's directions.
 pub(crate) struct Staged<'a> {
     pub trace: &'a mut dyn Trace,
     pub staging: &'a Staging,
     pub info: &'static Info,
+}
+
+impl Staged<'_> {
+    /// Returns true if a host's messages of a kind are hidden, or all of them.
+    fn hides(&self, from: u32, kind: Option<&'static str>) -> bool {
+        self.staging.hides(from.try_into().ok().map(NodeId), Part::Messages(kind))
+    }
 }
 
 impl Trace for Staged<'_> {
@@ -39,7 +47,9 @@ impl Trace for Staged<'_> {
     }
 
     fn entry(&mut self, number: u64) -> Option<Entry> {
-        self.trace.entry(number)
+        let mut entry = self.trace.entry(number)?;
+        entry.messages.retain(|it| !self.hides(it.from, Some(it.kind)));
+        Some(entry)
     }
 
     fn describe(&mut self, number: u64) -> [String; 2] {
@@ -51,7 +61,11 @@ impl Trace for Staged<'_> {
     }
 
     fn says(&mut self, number: u64) -> String {
-        self.trace.says(number)
+        let messages = self.trace.entry(number).map(|entry| entry.messages).unwrap_or_default();
+        match messages.iter().any(|it| self.hides(it.from, Some(it.kind))) {
+            true => String::new(),
+            false => self.trace.says(number),
+        }
     }
 
     fn readings(&mut self, number: u64) -> Vec<Reading> {
@@ -71,6 +85,8 @@ impl Trace for Staged<'_> {
     }
 
     fn in_flight(&mut self) -> Vec<InFlight> {
-        self.trace.in_flight()
+        let mut all = self.trace.in_flight();
+        all.retain(|it| !self.hides(it.from, None));
+        all
     }
 }
