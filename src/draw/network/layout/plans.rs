@@ -4,6 +4,7 @@ use super::{Arrangement, Columns, NARROW, Places, Plan, Rows};
 use crate::draw::network::arrange::{self, client_size, full_width};
 use crate::draw::network::card::CardSize;
 use crate::draw::network::cluster::{CARDS_MAX, Cluster, Needs};
+use crate::draw::network::lines::Fit;
 use crate::draw::{Area, Point, between};
 use crate::types::{NodeId, NodeNames};
 use crate::view;
@@ -62,6 +63,7 @@ impl Places {
 
     /// Cards in the shape of the system or in the one that the user has chosen; dots if none fit.
     fn stand_freely(&mut self, cluster: &Cluster, arrangement: &Arrangement) {
+        let needs = &cluster.needs;
         let mut cluster = cluster.clone();
         let strict = matches!(arrangement.plan, Plan::Row | Plan::Tiers);
         if strict {
@@ -70,10 +72,20 @@ impl Places {
         let area = self.area.grown(-MARGIN);
         let few = self.nodes.len() <= CARDS_MAX as usize;
         let fitting = |cluster: &Cluster| few.then(|| arrange::arrange(cluster, area, strict))?;
-        let found = fitting(&cluster).or_else(|| {
-            cluster.islands.take()?;
-            fitting(&cluster)
-        });
+        let mut found = fitting(&cluster);
+        // Islands take much room. They give way if cards, or what an author has named on them, need it.
+        let names = self.names;
+        let suffices = |found: &Option<([CardSize; 2], _)>| {
+            let is_server = |node| !names.is_client(node);
+            let keeps_pins = |size| !needs.insists || needs.fit(size, &is_server) > Fit::Missing;
+            found.as_ref().map(|([size, _], _)| keeps_pins(*size))
+        };
+        if suffices(&found) != Some(true) && cluster.islands.take().is_some() {
+            let without = fitting(&cluster);
+            if suffices(&without) > suffices(&found) {
+                found = without;
+            }
+        }
         let Some((sizes, placement)) = found else { return self.stand_in_a_grid() };
         (self.cards, self.islands) = (Some(sizes), placement.islands);
         for (node, at) in placement.places {
