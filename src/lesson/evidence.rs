@@ -7,7 +7,7 @@ use super::{FullLesson, Step, Task};
 use crate::draw::lights::{Leaf, Leaves};
 use crate::draw::scale::{SMALLEST, decimal};
 use crate::draw::{Area, Drawing, fixed};
-use crate::scenario::staging::Phrase;
+use crate::scenario::staging::{Phrase, SEE};
 use crate::scenario::thing::{Part, Thing};
 use crate::sim::info::StagePart;
 
@@ -38,9 +38,14 @@ const ROUGHLY: f64 = 0.2;
 /// Returns the problems of a step's picture. A word that names nothing is an error, and the rest advice.
 /// A step without directions has none.
 pub fn review(lesson: &FullLesson, place: usize) -> Vec<Problem> {
-    let Some(step) = lesson.steps.get(place).filter(|_| !lesson.direction(place).is_empty()) else {
+    let Some(step) = lesson.steps.get(place) else { return Vec::new() };
+    if has_unread_mark(step) {
+        let what = "a mark is shown as text; write it as [words](see:THING,THING \"words\")";
+        return vec![Problem::advice(step.line, what.to_string())];
+    }
+    if lesson.direction(place).is_empty() {
         return Vec::new();
-    };
+    }
     match findings(lesson, place, step) {
         Ok(findings) => {
             let advice = |(what, screens): (String, Vec<&str>)| match screens.len() {
@@ -51,6 +56,16 @@ pub fn review(lesson: &FullLesson, place: usize) -> Vec<Problem> {
         }
         Err(message) => vec![Problem { line: step.line, is_error: true, message }],
     }
+}
+
+/// Returns true if something that was meant as a mark is no link of Markdown.
+fn has_unread_mark(step: &Step) -> bool {
+    let task: &[&String] = match &step.task {
+        Task::Predict(it) => &[&it.question, &it.why],
+        Task::Exercise(it) => &[&it.goal, &it.why],
+        Task::Read | Task::Explore(_) => &[],
+    };
+    task.iter().chain([&&step.html]).any(|html| html.contains(&["](", SEE].concat()))
 }
 
 /// Each finding, with the screens on which it is made.

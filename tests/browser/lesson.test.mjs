@@ -37,6 +37,8 @@ async function watch(page, press) {
 const areLit = (page, marks = []) => eventually(async () => {
   const lit = await page.locator('#stage .lit').evaluateAll((all) => all.map(({ dataset }) => Number(dataset.phrase)));
   const mayBeMessage = ({ things }) => /^$|messages|[A-Z]\w*(,|$)/.test(things);
+  // So is the space-time diagram.
+  if (await page.locator('#stage-lanes').count()) marks = marks.filter(({ things }) => things === 'remark');
   assert.deepEqual(marks.filter((mark, number) => !lit.includes(number) && !mayBeMessage(mark)), []);
 });
 

@@ -157,6 +157,7 @@ fn the_review_finds_each_way_in_which_a_picture_fails_its_text() {
         ("see:n1,n2,n3", "see:RequestVote", "what “Three servers” marks is not drawn"),
         ("see:n1,n2,n3", "see:n1 \"leader\"", "what “Three servers” marks is not drawn"),
         ("[Three servers](see:n1,n2,n3)", "[Term 7](see:n1.role)", "marks a thing that says"),
+        ("see:n1,n2,n3", "see:n1, n2", "a mark is shown as text"),
         ("nodes=3", "nodes=40", "is not drawn"),
         ("[leads](see:role)", "leads", "mark in the `why`"),
         ("[leads](see:role)", "[leads](see:n1 \"n1\")", "is drawn while the prediction is open"),

@@ -13,9 +13,11 @@ use super::read;
 use super::text::{EventDetails, EventTable, Search, describe_event};
 use crate::diagram::camera::Axis;
 use crate::diagram::trace::Host;
+use crate::draw::lights::light;
+use crate::draw::notices::Notices;
 use crate::draw::scale;
 use crate::draw::spacetime::{self, LEAST_PITCH, Lanes, MARGIN};
-use crate::draw::{between, fixed};
+use crate::draw::{Area, Drawing, between, fixed};
 use crate::player::panes::Dialog;
 use crate::player::scene::Selection;
 use crate::player::shell::Shell;
@@ -24,6 +26,7 @@ use crate::types::NodeId;
 use crate::ui::components::button::{IconButton, SmallButton};
 use crate::ui::components::icons::icon;
 use crate::ui::components::menu::{self, Menu};
+use crate::ui::figure::Figure;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{self, Paint, Store, View, use_store};
 
@@ -150,6 +153,8 @@ fn Field(props: &FieldProps) -> Html {
         let size = (f64::from(stage.client_width()), f64::from(stage.client_height()));
         scale::of_stage(size, shell.presenting, view.staging.insists())
     });
+    let foot = stage.as_ref().filter(|_| view.staging.insists()).map(Element::client_width);
+    let foot = foot.map(|width| notices(view, f64::from(width) / scale));
     let lanes = Lanes::new(hosts.len(), &state.folded, (size.0 / scale, size.1 / scale));
     use_effect_with((live.clone(), lanes.clone(), scale), |(live, lanes, scale)| {
         live.lay_out(lanes.clone(), *scale);
@@ -207,7 +212,7 @@ fn Field(props: &FieldProps) -> Html {
     let shown = (0..).zip(&hosts).filter(|(lane, _)| !state.folded.contains(lane));
     let names: Vec<&str> =
         state.folded.iter().filter_map(|lane| Some(&*hosts.get(*lane as usize)?.name)).collect();
-    html! {
+    let field = html! {
         <div ref={field} class={classes!("field", lanes.down.then_some("down"))} tabindex="0"
             role="application" id={if *fill { "stage-lanes" } else { "lanes" }}
             aria-roledescription="space-time diagram"
@@ -230,6 +235,20 @@ fn Field(props: &FieldProps) -> Html {
             </ul>
             <canvas ref={canvas} aria-hidden="true" {style} />
         </div>
+    };
+    html! { <>{field}{foot.unwrap_or_default()}</> }
+}
+
+/// The remark and the notice of a violation, which an author's marks may mean.
+fn notices(view: &View, width: f64) -> Html {
+    let notices = Notices::of(&view.staged);
+    let mut drawing = Drawing::new(width, notices.height(width), "Notices");
+    drawing.push(notices.element(Area::new(width, drawing.height)));
+    light(&mut drawing.elements, None, &view.staging.phrases);
+    html! {
+        if notices != Notices::default() {
+            <Figure {drawing} names={view.names} class="foot" />
+        }
     }
 }
 
