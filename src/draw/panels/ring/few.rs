@@ -48,7 +48,9 @@ pub(super) fn draw(parts: &Parts<'_>, room: &Room) -> Option<Drawing> {
         return None;
     }
     let notes = notes(parts, size, room);
-    let height = room.height - notes.height();
+    // Notes that fit on one line still get two, so that the ring keeps its size when they change.
+    let lines = if parts.tokens.is_empty() { 1.0 } else { 2.0 };
+    let height = room.height - notes.height().max(notes.line() * lines + 6.0);
     let drawing = match parts.tokens.is_empty() {
         true => columns(parts, chip, height, room)?,
         false => around(parts, chip, height, room)?,
@@ -73,8 +75,7 @@ fn colour(generation: Option<u64>) -> Colour {
     generation.map_or(Colour::Ink3, Colour::generation)
 }
 
-/// Gives each owner's share of the ring, and counts the keys that move. That line is always there, so
-/// that the ring keeps its size.
+/// Gives each owner's share of the ring, and counts the keys that move.
 fn notes(parts: &Parts<'_>, size: f64, room: &Room) -> Notes {
     let mut notes = Notes::new(size, room);
     for owner in parts.owners.iter().filter(|owner| owner.tokens > 0) {
