@@ -108,15 +108,15 @@ fn twenty_lessons_have_a_slider_and_every_slider_changes_its_picture() {
     assert_eq!(idle, [""; 0]);
 }
 
-/// Returns true if some stop of a slider gives a step other words on its stage.
+/// Returns true if some stop of a slider gives a step another drawing.
 fn matters(lesson: &FullLesson, place: usize, name: &str) -> bool {
-    let words = |lesson: &FullLesson| {
-        Moment::of(lesson, place, false).map(|mut moment| texts(&moment.stage(PHONE, false)))
+    let picture = |lesson: &FullLesson| {
+        Moment::of(lesson, place, false).map(|mut moment| moment.stage(PHONE, false))
     };
     let text = &lesson.steps[place].scenario;
     let entry = parse(text).scenario.expect("a scenario").entry;
     let knob = entry.knobs.iter().find(|knob| knob.param == name).expect(name);
-    let given = words(lesson).expect("a moment");
+    let given = picture(lesson).expect("a moment");
     let param = entry.info.params.iter().find(|param| param.name == name).expect(name);
     let stops = match param.kind {
         ParamKind::Flag { .. } => &["on", "off"],
@@ -133,7 +133,7 @@ fn matters(lesson: &FullLesson, place: usize, name: &str) -> bool {
         };
         let mut changed = lesson.clone();
         changed.lesson.steps[place].scenario = text.lines().map(with_stop).collect();
-        words(&changed).is_ok_and(|words| words != given)
+        picture(&changed).is_ok_and(|drawing| drawing != given)
     })
 }
 
@@ -158,7 +158,7 @@ fn the_review_finds_each_way_in_which_a_picture_fails_its_text() {
         ("see:n1,n2,n3", "see:n1 \"leader\"", "what “Three servers” marks is not drawn"),
         ("[Three servers](see:n1,n2,n3)", "[Term 7](see:n1.role)", "marks a thing that says"),
         ("see:n1,n2,n3", "see:n1, n2", "a mark is shown as text"),
-        ("nodes=3", "nodes=40", "is not drawn"),
+        ("nodes=3 clients=0", "nodes=9 clients=16", "`timer` is not drawn"),
         ("[leads](see:role)", "leads", "mark in the `why`"),
         ("[leads](see:role)", "[leads](see:n1 \"n1\")", "is drawn while the prediction is open"),
         ("(see:role).", "(see:role) for 4711 ms.", "the 4711 of the `why` is not on the stage"),
