@@ -51,11 +51,11 @@ impl Direction {
         obey(&mut staging, &self.orders)?;
         let marked = || marks.iter().chain(&proofs).flat_map(|phrase| &phrase.things);
         // A mark on a line of all cards leaves it hidden on a card that the step has singled out.
-        let is_exception = |(shown, thing): &(bool, Thing)| {
+        let is_exception = |(shown, thing): &&(bool, Thing)| {
             let is_marked = marked().any(|it| (it.node, it.part) == (thing.node, thing.part));
             !shown && thing.node.is_some() && !is_marked
         };
-        let exceptions = Vec::from_iter(staging.orders.iter().cloned().filter(is_exception));
+        let exceptions = Vec::from_iter(staging.orders.iter().filter(is_exception).cloned());
         staging.orders.extend(marked().map(|thing| (true, thing.clone())).chain(exceptions));
         if !is_answered {
             obey(&mut staging, &self.withheld)?;

@@ -158,7 +158,7 @@ fn the_review_finds_each_way_in_which_a_picture_fails_its_text() {
         ("see:n1,n2,n3", "see:n1 \"leader\"", "what “Three servers” marks is not drawn"),
         ("[Three servers](see:n1,n2,n3)", "[Term 7](see:n1.role)", "marks a thing that says"),
         ("see:n1,n2,n3", "see:n1, n2", "a mark is shown as text"),
-        ("nodes=3 clients=0", "nodes=9 clients=16", "`timer` is not drawn"),
+        ("show: timer", "show: c1", "the stage has no `c1`"),
         ("[leads](see:role)", "leads", "mark in the `why`"),
         ("[leads](see:role)", "[leads](see:n1 \"n1\")", "is drawn while the prediction is open"),
         ("(see:role).", "(see:role) for 4711 ms.", "the 4711 of the `why` is not on the stage"),

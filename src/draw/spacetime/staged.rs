@@ -17,7 +17,7 @@ pub(crate) struct Staged<'a> {
 impl Staged<'_> {
     /// Returns true if a host's messages of a kind are hidden, or all of them.
     fn hides(&self, from: u32, kind: Option<&'static str>) -> bool {
-        self.staging.hides(from.try_into().ok().map(NodeId), Part::Messages(kind))
+        self.staging.hides(Some(NodeId(from)), Part::Messages(kind))
     }
 }
 
