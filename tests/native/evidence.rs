@@ -248,3 +248,19 @@ fn a_plot_names_the_faults_of_its_run() {
     let lines = "balancing\nshow n1 \"latency\"\nat 0s load 50/s\nat 4s crash n3";
     assert_eq!([3_000, 8_000].map(|at| count(&drawn(lines, at), " crashes")), [0, 1]);
 }
+
+#[test]
+fn a_ring_of_few_keys_fills_a_phone_and_names_each_key() {
+    let lines = "consistent_hashing nodes=4 clients=0 copies=1 tokens=1 keys=20\nshow \"ring\"";
+    let (drawing, mut keys) = (drawn(lines, 100), Vec::new());
+    for element in &drawing.elements {
+        element.visit_texts(Point::default(), &mut |element, area| match &element.shape {
+            Shape::Text { text, .. } if text.starts_with('k') && text.len() <= 3 => keys.push(area),
+            _ => {}
+        });
+    }
+    assert_eq!(keys.len(), 20);
+    let left = keys.iter().map(|key| key.at.x).fold(f64::MAX, f64::min);
+    let right = keys.iter().map(|key| key.right()).fold(0.0, f64::max);
+    assert!(right - left > PHONE.0 / 2.0, "from {left} to {right}");
+}
