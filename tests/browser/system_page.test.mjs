@@ -9,7 +9,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile:
 const table = (page, title) => page.locator(`h3:text-is("${title}") + p + table`);
 
 test('every system shows each flaw at a rule, and fits a phone', PHONE, async ({ page, server }) => {
-  for (const id of readdirSync(join(dist, 'systems'))) {
+  for (const id of readdirSync(join(dist, 'systems')).filter((name) => name !== 'index.html')) {
     await page.goto(`${server.root}systems/${id}/`);
     const flaws = await table(page, 'Flaws').locator('tbody th').allTextContents();
     const atRules = await page.locator('.pseudocode li .left-out > code:first-child').allTextContents();

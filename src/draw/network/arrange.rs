@@ -79,7 +79,8 @@ pub fn arrange(cluster: &Cluster, area: Area, strict: bool) -> Option<([CardSize
     let wide = sizes(needs).into_iter().filter(|_| needs.insists && cluster.names.clients > 0);
     let wide = wide.map(|(worth, size)| (worth - CLIENT_WORTH, [size, CardSize::new(CLIENT.1, 1)]));
     for (worth, sizes) in full.chain(small).chain(wide) {
-        let worth = worth + fit_worth(cluster, sizes);
+        // The shape that a reader has chosen comes before what an engine has pinned.
+        let worth = worth + if strict && !needs.insists { 0.0 } else { fit_worth(cluster, sizes) };
         if best.as_ref().is_some_and(|best| best.0 >= worth + room_worth(CLEARANCE.2)) {
             continue;
         }
