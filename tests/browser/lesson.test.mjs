@@ -141,7 +141,7 @@ for (const [screen, [width, height], query, least] of [
   ['Present', [1366, 768], '?present=1', [900, 580]],
 ]) {
   test(`${screen} gives every kind of step the room that its review expects`, { viewport: { width, height }, ...FROZEN }, async ({ page, server }) => {
-    for (const id of ['who-is-in-charge', 'one-slow-server']) {
+    for (const id of ['who-is-in-charge', 'one-slow-server', 'which-keys-have-to-move']) {
       await page.goto(`${server.root}lessons/${id}/${query}`);
       await ready(page);
       for (const [place, step] of JSON.parse(await page.locator('#lesson').textContent()).steps.entries()) {

@@ -306,9 +306,14 @@ pub(crate) fn marked_picture(
         let title = Element::text(at.moved(0.0, -12.0), 13.0, title).bold();
         title.fill(Colour::Ink2)
     });
-    let mut group = group.child(drawing.placed(at));
+    let mut group = group.child(bounds(at, &drawing)).child(drawing.placed(at));
     group.children.extend(head);
     group
+}
+
+/// A rectangle without paint, which gives the light of a marked picture its size.
+fn bounds(at: Point, picture: &Drawing) -> Element {
+    Element::rect(at, picture.width, picture.height)
 }
 
 /// Returns the stage of a run, or of two side by side, at the present moment and without anything

@@ -138,7 +138,5 @@ pub(super) fn picture(
     let at = area.at.moved(x.max(0.0) / 2.0, y.max(0.0) * 0.4);
     let title = Element::text(Point::new(area.middle().x, at.y - 6.0), 13.0, panel.title());
     let title = is_titled.then(|| title.middle().bold().fill(Colour::Ink2));
-    // It has no paint, and gives the light of a marked picture its size.
-    let bounds = Element::rect(at, drawing.width, drawing.height);
-    [bounds, drawing.placed(at)].into_iter().chain(title).collect()
+    [super::bounds(at, &drawing), drawing.placed(at)].into_iter().chain(title).collect()
 }

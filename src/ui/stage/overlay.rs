@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::roster::Roster;
 use super::typing::TextFields;
 use crate::draw::network::Layout;
+use crate::player::passage::Sequel;
 use crate::player::shell::Shell;
 use crate::player::stage::Camera;
 use crate::ui::components::menu::{Menu, is_offered};
@@ -33,9 +34,11 @@ pub fn Overlay(props: &OverlayProps) -> Html {
     let OverlayProps { view, shell, layout, camera, lane } = props;
     let active = use_store().lane() == *lane;
     let (offered, has_graph) = (is_offered(&shell.query), layout.names.servers > 0);
+    // Where a lesson only asks to watch, the picture needs the room.
+    let only_watches = view.passage.as_ref().is_some_and(|it| it.sequel == Sequel::None);
     html! {
         <>
-            if offered && !has_graph {
+            if offered && !has_graph && !only_watches {
                 <Roster view={view.clone()} lane={*lane} {active}
                     open={shell.context.map(|context| context.what)} />
             }
