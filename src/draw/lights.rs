@@ -17,6 +17,8 @@ const NODE: &str = "data-node";
 const MESSAGE: &str = "data-message";
 /// The class of a light.
 const LIT: &str = "lit";
+/// The size of the light around a dot.
+const DOT: f64 = 28.0;
 /// A light that is higher than this is an outline.
 const FILLED_MAX: f64 = 56.0;
 
@@ -49,6 +51,8 @@ pub(crate) struct Leaf<'a> {
     pub text: Option<(&'a str, f64)>,
     /// True if it hides what is behind it.
     pub is_opaque: bool,
+    /// True for a light text, which stands on something dark.
+    is_inverse: bool,
     /// The number of its element, in the order of drawing.
     number: usize,
     scope: Scope<'a>,
@@ -87,8 +91,11 @@ impl<'a> Leaves<'a> {
         scope.node = element.tag(NODE).and_then(|it| it.parse().ok()).map(NodeId).or(scope.node);
         scope.is_message |= element.tag(MESSAGE).is_some();
         let number = *count;
-        let mut add =
-            |area, text, is_opaque| self.0.push(Leaf { area, text, is_opaque, number, scope });
+        let is_inverse = element.fill == Some(Colour::Paper);
+        let mut add = |area, text: Option<_>, is_opaque| {
+            let is_inverse = is_inverse && text.is_some();
+            self.0.push(Leaf { area, text, is_opaque, is_inverse, number, scope });
+        };
         match &element.shape {
             Shape::Group(at) => {
                 let inner =
@@ -199,7 +206,7 @@ pub(crate) fn light(elements: &mut Vec<Element>, node: Option<NodeId>, phrases: 
             let (Some(area), Some(first)) = (leaves.around(&place), place.first()) else {
                 continue;
             };
-            let Leaf { scope, text, .. } = leaves.0[*first];
+            let Leaf { scope, text, is_inverse, .. } = leaves.0[*first];
             let is_solid = scope.word == Part::Whole.word() || scope.is_message;
             let area = match leaves.0.get(first.wrapping_sub(1)) {
                 // Words on a pill light the whole pill.
@@ -209,6 +216,11 @@ pub(crate) fn light(elements: &mut Vec<Element>, node: Option<NodeId>, phrases: 
             let area = Area { at: area.at.moved(-scope.origin.x, -scope.origin.y), ..area };
             let light = match is_solid || area.height > FILLED_MAX {
                 true => Element::area(area.grown(3.0)).corner(11.0).stroke(LIGHT, 4.0),
+                // A highlighter would not show on a dark dot.
+                false if is_inverse => {
+                    let around = Area::around(area.middle(), (area.width + 16.0).max(DOT), DOT);
+                    Element::area(around).corner(DOT / 2.0).stroke(LIGHT, 4.0)
+                }
                 false => highlight(area),
             };
             lights

@@ -2,7 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { setFrameMs } from './clock.mjs';
+import { setFrameMs, waitForFrames } from './clock.mjs';
 import { assert, dist, eventually, ready, test } from './support.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -155,6 +155,21 @@ for (const [screen, [width, height], query, least] of [
     }
   });
 }
+
+test('an almost square diagram keeps its direction', FROZEN, async ({ page, server }) => {
+  await page.goto(`${server.root}lessons/what-happened-before-what/`);
+  await ready(page);
+  for (let height = 600; height <= 700; height += 20) {
+    await page.setViewportSize({ width: 390, height });
+    const seen = new Set();
+    await waitForFrames(page, 4);
+    for (let frame = 0; frame < 4; frame += 1) {
+      await waitForFrames(page, 1);
+      seen.add(await page.locator('#stage-lanes').getAttribute('class'));
+    }
+    assert.equal(seen.size, 1, `at a height of ${height} px`);
+  }
+});
 
 test('a slider of a step computes its run again, up to the same moment', { ...PHONE, ...FROZEN }, async ({ page, server }) => {
   await page.goto(`${server.root}lessons/a-log-that-never-ends/?step=2`);

@@ -67,9 +67,14 @@ pub(super) fn counts(scene: &Scene, places: &Places, space: &mut Space) -> Vec<E
         let near = [above, Point::new(middle.x + aside, top), Point::new(middle.x - aside, top)];
         let anywhere = (above, (card.width / 2.0 + 70.0, card.height + 44.0));
         let wishes = near.map(|at| (at, (30.0, 4.0))).into_iter();
-        let count = wishes
-            .chain([anywhere])
-            .find_map(|(at, reach)| space.label(&words, true, at, reach))?;
+        let place = |space: &mut Space| {
+            wishes.chain([anywhere]).find_map(|(at, reach)| space.label(&words, true, at, reach))
+        };
+        // Across a partition it would seem to count the other side.
+        let count = match places.islands.iter().find(|island| island.contains(middle)) {
+            Some(island) => space.within(island.inset([-away, 0.0, -away, 0.0]), place),
+            None => place(space),
+        }?;
         Some(count.fill(colour(nth)).class("count").of(Part::Quorum.word()).of_node(node.id))
     };
     gathered(scene).enumerate().filter_map(count).collect()

@@ -155,7 +155,12 @@ fn Field(props: &FieldProps) -> Html {
     });
     let foot = stage.as_ref().filter(|_| view.staging.insists()).map(Element::client_width);
     let foot = foot.map(|width| notices(view, f64::from(width) / scale));
-    let lanes = Lanes::new(hosts.len(), &state.folded, (size.0 / scale, size.1 / scale));
+    let mut lanes = Lanes::new(hosts.len(), &state.folded, (size.0 / scale, size.1 / scale));
+    // The names take room from the canvas on the side that the direction chooses. So a canvas that is
+    // almost square would turn back and forth.
+    if let Some(field) = field.cast::<Element>().filter(|_| *fill) {
+        lanes.down = field.client_height() > field.client_width();
+    }
     use_effect_with((live.clone(), lanes.clone(), scale), |(live, lanes, scale)| {
         live.lay_out(lanes.clone(), *scale);
         if let Some(diagram) = stage.and_then(|stage| stage.first_element_child()) {
