@@ -234,7 +234,12 @@ pub(crate) fn light(elements: &mut Vec<Element>, node: Option<NodeId>, phrases: 
 fn insert(elements: &mut Vec<Element>, lights: &[(usize, Element)], count: &mut usize) {
     for mut element in std::mem::take(elements) {
         *count += 1;
+        let before = elements.len();
         elements.extend(lights.iter().filter(|it| it.0 == *count).map(|it| it.1.clone()));
+        if elements.len() > before && matches!(element.shape, Shape::Text { .. }) {
+            // The halo of a label would cover its light.
+            element.stroke = None;
+        }
         insert(&mut element.children, lights, count);
         elements.push(element);
     }

@@ -88,6 +88,8 @@ async function play(fixture, id, press) {
     if (exercise || (prediction && await predict(page, press))) score += 1;
     if (exercise || prediction) tasks += 1;
     if (exercise || prediction) await areLit(page, directions[place].proofs);
+    assert.doesNotMatch(await page.locator('.control-bar').innerText(), /Nothing has happened| receives |gets the command/);
+    await isInSight(page, '.lane .stage');
     if (place < steps.length - 1) await press(page.locator('#lesson-next'));
   }
   assert.match(await page.locator('.hand-in summary').innerText(), new RegExp(`: ${score} of ${tasks}\\.`));

@@ -4,7 +4,7 @@
 //! arrows are subdued.
 
 use super::notes::Notes;
-use super::{Room, boxes};
+use super::{Room, boxes, count};
 use crate::draw::scale::SMALLEST;
 use crate::draw::{Colour, Drawing, Element, Point, between, text};
 use crate::order::SortShort;
@@ -179,11 +179,12 @@ impl Layout {
             }
         }
         layout.cost += missing * 20;
+        let (nodes, labels) = (count(hidden, "node", "nodes"), count(missing, "label", "labels"));
         match (hidden, missing) {
             (0, 0) => {}
-            (0, _) => layout.notes.say(format!("{missing} labels left out")),
-            (_, 0) => layout.notes.say(format!("{hidden} nodes left out")),
-            _ => layout.notes.say(format!("{hidden} nodes and {missing} labels left out")),
+            (0, _) => layout.notes.say(format!("{labels} left out")),
+            (_, 0) => layout.notes.say(format!("{nodes} left out")),
+            _ => layout.notes.say(format!("{nodes} and {labels} left out")),
         }
         layout
     }

@@ -42,7 +42,10 @@ impl Player {
     /// Writes captions for the action that the user has just taken, and for its consequences.
     pub fn comment(&mut self) {
         let Some(event) = self.present_event() else { return };
-        let action = self.teller().sentence(&event);
+        let action = match self.keeps_silent(&event) {
+            true => String::new(),
+            false => self.teller().sentence(&event),
+        };
         let (run, slice) = (self.session(), Slice::begin(self.clock));
         if run.setup().manual {
             return;

@@ -12,6 +12,7 @@ use crate::player::seek::{BATCH_SIZE, Slice};
 use crate::player::teller::Teller;
 use crate::scenario::staging::Staging;
 use crate::service::ServiceInfo;
+use crate::sim::action::Action;
 use crate::sim::session::{Mark, NodeSnapshot, Session};
 use crate::sim::tally::Tally;
 use crate::sim::trace::{Event, EventKind};
@@ -215,9 +216,10 @@ impl Player {
             return Some(Caption { text: text.clone(), written: true });
         }
 
-        // A lesson has its own text, so only what the reader does is commented on.
+        // A lesson has its own text, so only what the reader does is commented on, until the
+        // explanation of the task takes over.
         let is_guided = self.is_guided();
-        if is_guided && !own {
+        if is_guided && (!own || self.passage().is_some_and(|passage| passage.is_answered)) {
             return None;
         }
         let event = explain::latest(self.tree.session_mut());
@@ -231,10 +233,18 @@ impl Player {
         };
         let text = match event.filter(is_newer) {
             Some(event) if explain::is_over(&event, self.session()) => return None,
+            Some(event) if self.keeps_silent(&event) => return None,
             Some(event) => teller.sentence(&event).into(),
             None => comment?.1.clone(),
         };
-        Some(Caption { text, written: false })
+        (!text.is_empty()).then_some(Caption { text, written: false })
+    }
+
+    /// Returns true if a lesson has no caption for an event: a command that its engine has no words for.
+    pub(super) fn keeps_silent(&self, event: &Event) -> bool {
+        self.is_guided()
+            && matches!(event.kind, EventKind::Action { action: Action::Command { .. }, .. })
+            && explain::main_note(event, self.session().info()).is_none()
     }
 
     fn branch_rows(&self) -> Vec<BranchRow> {
