@@ -76,7 +76,7 @@ impl Progress {
             Some(results) => results.carried_over(&lesson),
             None => Results::new(&lesson),
         };
-        let task = TaskState::default();
+        let (step, task) = (step.min(lesson.steps.len() - 1), TaskState::default());
         let mut progress = Progress { lesson, step, task, results, seed, shown: Vec::new() };
         progress.go(step);
         progress
@@ -371,6 +371,11 @@ mod tests {
         assert_eq!((outcome.right, outcome.attempts), (true, 2));
         assert_eq!(outcome.answer, Some((1, "One".to_string())));
         assert_eq!((second.results().records[0].answer, second.results().score()), (Some(0), 0));
+    }
+
+    #[test]
+    fn a_step_past_the_end_is_the_last_one() {
+        assert_eq!([3, 99].map(|step| visit(LESSON, step, None).place()), [2, 2]);
     }
 
     #[test]

@@ -158,6 +158,38 @@ for (const [screen, [width, height], query, least] of [
   });
 }
 
+test('a key that changes its server glides there', PHONE, async ({ page, server }) => {
+  await page.goto(`${server.root}lessons/which-keys-have-to-move/?step=2`);
+  await ready(page);
+  await page.locator('#stage .glide').first().waitFor();
+  await page.evaluate(() => {
+    globalThis.glided = new Set();
+    addEventListener('transitionrun', ({ target, propertyName }) => {
+      if (propertyName === 'transform' && target.matches('.glide')) globalThis.glided.add(target);
+    });
+  });
+  await page.locator('.predict .choice').first().tap();
+  await page.locator('#lesson-result strong').waitFor();
+  await page.waitForFunction(() => globalThis.glided.size >= 16);
+});
+
+test('an address past the last step leads to that step', async ({ page, server }) => {
+  await page.goto(`${server.root}lessons/who-is-in-charge/?step=99`);
+  await ready(page);
+  await heading(page, JSON.parse(await page.locator('#lesson').textContent()).steps.at(-1)).waitFor();
+});
+
+test('the stage of a lesson shows no other run while its engine loads', async ({ context, page, server }) => {
+  let release;
+  const released = new Promise((done) => { release = done; });
+  await context.route('**/split_consistent_hashing.wasm', (route) => released.then(() => route.continue()));
+  await page.goto(`${server.root}lessons/which-keys-have-to-move/`, { waitUntil: 'commit' });
+  await page.locator('#lesson-step').waitFor();
+  assert.equal(await page.locator('#stage').isVisible(), false);
+  release();
+  await page.locator('#stage .glide').first().waitFor();
+});
+
 test('an almost square diagram keeps its direction', FROZEN, async ({ page, server }) => {
   await page.goto(`${server.root}lessons/what-happened-before-what/`);
   await ready(page);

@@ -219,6 +219,8 @@ fn directions_change_no_run() {
 fn a_wrong_direction_gets_its_position_and_cause() {
     for (line, error) in [
         ("show lgo", "line 3, column 6: the stage has no `lgo`; did you mean `log`?"),
+        ("say 1s \"[A](see:n1\"", "line 3, column 8: a mark is incomplete"),
+        ("say 1s \"[A](see: \"x\")\"", "line 3, column 19: this `\"` ends the caption"),
         ("hide n1", "line 3, column 6: a node cannot be hidden"),
         ("show n1.remark", "line 3, column 6: the stage has no `remark`"),
         ("show log from 2s until 1s", "line 3, column 18: this ends before it begins"),

@@ -251,7 +251,11 @@ impl<'a> Lexer<'a> {
         let length = self.column - column;
         self.skip(is_zero_width);
         if self.peek().is_some_and(|letter| !is_space(letter)) {
-            self.blame(self.column, 1, "a space must follow the closing `\"`");
+            let message = match text.contains("](see:") {
+                true => "this `\"` ends the caption; write the words of a mark in single quotes",
+                false => "a space must follow the closing `\"`",
+            };
+            self.blame(self.column, 1, message);
         }
         if !is_straight {
             // French typography puts no-break spaces inside the quotes.

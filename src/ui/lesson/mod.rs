@@ -57,7 +57,8 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
     let is_answered = state.answer.is_some() || matches!(state.verdict, Verdict::Solved(_));
     let may_go_on = progress.is_complete() && !awaits_play;
     html! {
-        <section class={classes!("lesson", is_answered.then_some("answered"))} aria-label="Lesson">
+        <section class={classes!("lesson", is_answered.then_some("answered"))} aria-label="Lesson"
+            data-engines={visit.has_engines().then_some("")}>
             <header class="lesson-head">
                 <h1>{lesson.title.clone()}</h1>
                 <span>{format!("{} of {count}", place + 1)}</span>

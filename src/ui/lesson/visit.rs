@@ -95,8 +95,12 @@ impl Visit {
     /// Returns false while the step's engines are loading, and the run belongs to another step.
     pub fn is_ready(&self) -> bool {
         let protocols = protocols_in(&self.progress().step().scenario);
-        protocols.iter().all(|listing| listing.entry().is_some())
-            && protocols.iter().any(|listing| listing.id == self.store.scene().info.id)
+        self.has_engines() && protocols.iter().any(|it| it.id == self.store.scene().info.id)
+    }
+
+    /// Returns true once the step's engines have arrived.
+    pub fn has_engines(&self) -> bool {
+        protocols_in(&self.progress().step().scenario).iter().all(|it| it.entry().is_some())
     }
 
     /// Returns true until the reader has watched what the step plays.

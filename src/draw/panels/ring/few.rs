@@ -58,8 +58,10 @@ pub(super) fn draw(parts: &Parts<'_>, room: &Room) -> Option<Drawing> {
     let width = drawing.width.max(notes.width());
     let mut whole = Drawing::new(width, drawing.height, "");
     let left = (width - drawing.width) / 2.0;
-    whole.push(drawing.placed(Point::new(left, 0.0)));
     notes.draw(&mut whole);
+    // The page matches elements from the end of their list. So the boxes and all groups around them come
+    // last: then a box stays the same element, and can glide.
+    whole.push(drawing.placed(Point::new(left, 0.0)));
     Some(whole)
 }
 
@@ -151,8 +153,7 @@ fn columns(parts: &Parts<'_>, chip: Area, height: f64, room: &Room) -> Option<Dr
             drawing.push(Element::text(at, small, &*spot.tag).fill(Colour::Ink2));
         }
     }
-    // The boxes come first, so that the page finds them in the same place when the columns change.
-    drawing.elements.insert(0, boxes);
+    drawing.push(boxes);
     Some(drawing)
 }
 
@@ -196,7 +197,6 @@ fn around(parts: &Parts<'_>, chip: Area, height: f64, room: &Room) -> Option<Dra
         rim.push(path(from, to, &circle));
     }
     drawing.push(rim);
-    drawing.push(boxes);
     let (at, all) = (circle.at.moved(0.0, size * 0.36), count(keys.len(), "key", "keys"));
     if !taken.iter().any(|other| other.meets(covered(at, &all, size))) {
         drawing.push(Element::text(at, size, all).middle().bold());
@@ -209,6 +209,7 @@ fn around(parts: &Parts<'_>, chip: Area, height: f64, room: &Room) -> Option<Dra
         let spot = Spot { label: first_word(&token.spot).to_string(), ..token.spot.clone() };
         drawing.push(member(&spot, circle.point(token.at, 1.0), badge, size, room));
     }
+    drawing.push(boxes);
     Some(drawing)
 }
 

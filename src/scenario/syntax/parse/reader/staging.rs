@@ -8,7 +8,7 @@ use crate::scenario::Scenario;
 use crate::scenario::limits::MAX_REMARKS;
 use crate::scenario::syntax::cursor::{Cursor, Read};
 use crate::scenario::syntax::diagnostic::Diagnostic;
-use crate::scenario::syntax::staging::{Cue, Marking, Staging};
+use crate::scenario::syntax::staging::{Cue, Marking, SEE, Staging};
 use crate::scenario::syntax::thing::Things;
 use crate::types::Time;
 
@@ -57,6 +57,9 @@ impl Reader {
     pub(super) fn caption(&mut self, cursor: &mut Cursor<'_>, at: Time) -> Read<String> {
         let token = cursor.text("the caption in quotes")?;
         let (plain, marks) = Marking::split(&token.text);
+        if plain.contains(&["](", SEE].concat()) {
+            return Err(cursor.at(token, "a mark is incomplete; write it as [words](see:THING)"));
+        }
         for mark in marks {
             self.wish(cursor, (token.column, token.length), at..Time::MAX, Wish::Mark(mark))?;
         }
