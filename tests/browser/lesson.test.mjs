@@ -33,13 +33,12 @@ async function watch(page, press) {
   await press(page.getByRole('button', { name: 'To the end' }));
 }
 
-/** Checks that marks have their lights on the stage. Those that may mean a message are on the canvas. */
+/** Checks that marks have their lights on the stage. The canvas has those of messages, timers and diagrams. */
 const areLit = (page, marks = []) => eventually(async () => {
   const lit = await page.locator('#stage .lit').evaluateAll((all) => all.map(({ dataset }) => Number(dataset.phrase)));
-  const mayBeMessage = ({ things }) => /^$|messages|[A-Z]\w*(,|$)/.test(things);
-  // So is the space-time diagram.
-  if (await page.locator('#stage-lanes').count()) marks = marks.filter(({ things }) => things === 'remark');
-  assert.deepEqual(marks.filter((mark, number) => !lit.includes(number) && !mayBeMessage(mark)), []);
+  const isDiagram = await page.locator('#stage-lanes').count() > 0;
+  const mayBePainted = ({ things }) => (isDiagram ? things !== 'remark' : /^$|messages|timer|[A-Z]\w*(,|$)/.test(things));
+  assert.deepEqual(marks.filter((mark, number) => !lit.includes(number) && !mayBePainted(mark)), []);
 });
 
 /** Checks that nothing covers the elements, and that the reader need not scroll to them. */
