@@ -189,16 +189,17 @@ impl LiveDiagram {
     /// Keeps the present in view. When it reaches the end of the view, the diagram makes room as long
     /// as all events are legible, and moves along after that.
     fn follow(&self, diagram: &mut Diagram, lanes: &Lanes, view: &View, player: &mut Reader) {
+        // A run that moves and stops during a transition is followed after it.
+        if self.transition.get().is_some() {
+            return;
+        }
         let moved = self.position.replace(view.position) != view.position;
         let Some(now) = view.now.filter(|_| moved || player.playing()) else { return };
         if !player.playing() {
             self.follows.set(true);
         }
         let (x, length) = (diagram.moment(view.position, now), lanes.length());
-        if !self.follows.get()
-            || self.transition.get().is_some()
-            || (0.0..=length - END).contains(&x)
-        {
+        if !self.follows.get() || (0.0..=length - END).contains(&x) {
             return;
         }
         let head = player.session().head();
@@ -220,11 +221,10 @@ impl LiveDiagram {
         let part = between((browser::now_ms() - start) / TRANSITION_MS, 0.0, 1.0);
         // Ease in and out.
         diagram.camera = from.towards(&to, part * part * (3.0 - 2.0 * part));
-        if part < 1.0 {
-            self.store.schedule_frame();
-        } else {
+        if part >= 1.0 {
             self.transition.set(None);
         }
+        self.store.schedule_frame();
     }
 
     /// Enlarges the time axis by a factor. What stands at `at` stays there; without it the present
