@@ -18,16 +18,18 @@ pub struct Screen {
     pub name: &'static str,
     /// The width and the height of the stage.
     pub stage: (f64, f64),
+    /// The height in free play, where buttons for the nodes may stand under the stage.
+    pub in_free_play: f64,
     /// True for the large type of a presentation.
     pub presenting: bool,
 }
 
 /// A phone of 390×768, a frame of 720×480, and a laptop of 1366×768 with and without Present.
 pub const SCREENS: [Screen; 4] = [
-    Screen { name: "on a phone", stage: (390.0, 368.0), presenting: false },
-    Screen { name: "in a frame", stage: (440.0, 344.0), presenting: false },
-    Screen { name: "on a laptop", stage: (960.0, 520.0), presenting: false },
-    Screen { name: "in Present", stage: (900.0, 580.0), presenting: true },
+    Screen { name: "on a phone", stage: (390.0, 368.0), in_free_play: 368.0, presenting: false },
+    Screen { name: "in a frame", stage: (440.0, 342.0), in_free_play: 298.0, presenting: false },
+    Screen { name: "on a laptop", stage: (960.0, 516.0), in_free_play: 472.0, presenting: false },
+    Screen { name: "in Present", stage: (900.0, 532.0), in_free_play: 488.0, presenting: true },
 ];
 
 /// Words before a number that allow it to differ from the stage's by [`ROUGHLY`].
@@ -81,11 +83,15 @@ fn findings(lesson: &FullLesson, place: usize, step: &Step) -> Result<Findings, 
     let mut answered = why.map(|_| Moment::of(lesson, place, true)).transpose()?;
     let mut all = Findings::new();
     for screen in &SCREENS {
-        let drawing = open.stage(screen.stage, screen.presenting);
+        let size = match step.task {
+            Task::Explore(_) => (screen.stage.0, screen.in_free_play),
+            _ => screen.stage,
+        };
+        let drawing = open.stage(size, screen.presenting);
         let before = Sight::of(&drawing);
         let mut found = before.lacks(&open, answered.as_ref());
         if let Some((answered, why)) = answered.as_mut().zip(why) {
-            let drawing = answered.stage(screen.stage, screen.presenting);
+            let drawing = answered.stage(size, screen.presenting);
             let after = Sight::of(&drawing);
             let lacks = after.lacks(answered, None).into_iter();
             found.extend(lacks.map(|what| format!("after the answer, {what}")));

@@ -54,8 +54,9 @@ const isInSight = (page, selector) => eventually(async () => {
 async function predict(page, press) {
   const first = page.locator('.predict .choice').first();
   await press(first);
-  await press(page.getByRole('button', { name: /^(Show the result now|Watch again)$/ }));
-  // A question about the present moment is decided at once, and the press has started it again.
+  // A question about the present moment is decided at once.
+  const next = page.getByRole('button', { name: /^(Show the result now|Watch again)$/ });
+  if (await next.innerText() !== 'Watch again') await press(next);
   const verdict = await page.locator('#lesson-result strong').innerText();
   const isRight = await first.evaluate((button) => button.classList.contains('right'));
   assert.match(verdict, isRight ? /^Correct/ : /^Not quite/);
@@ -136,10 +137,10 @@ test('a step has an address, waits for its reader, and is replayed', PHONE, asyn
 
 // The review of lessons draws them at these sizes: `SCREENS` in src/lesson/evidence.rs.
 for (const [screen, [width, height], query, least] of [
-  ['a phone', [390, 768], '', [390, 368]],
-  ['a frame', [720, 480], '?embed=1', [440, 344]],
-  ['a laptop', [1366, 768], '', [960, 520]],
-  ['Present', [1366, 768], '?present=1', [900, 580]],
+  ['a phone', [390, 768], '', [390, 368, 368]],
+  ['a frame', [720, 480], '?embed=1', [440, 342, 298]],
+  ['a laptop', [1366, 768], '', [960, 516, 472]],
+  ['Present', [1366, 768], '?present=1', [900, 532, 488]],
 ]) {
   test(`${screen} gives every kind of step the room that its review expects`, { viewport: { width, height }, ...FROZEN }, async ({ page, server }) => {
     for (const id of ['who-is-in-charge', 'one-slow-server', 'which-keys-have-to-move']) {
@@ -150,7 +151,7 @@ for (const [screen, [width, height], query, least] of [
         await heading(page, step).waitFor();
         await eventually(async () => {
           const stage = await page.locator('#stage').boundingBox();
-          assert.ok(stage.width >= least[0] && stage.height >= least[1], `${step.title}: ${stage.width}×${stage.height}`);
+          assert.ok(stage.width >= least[0] && stage.height >= least[step.task.Explore ? 2 : 1], `${step.title}: ${stage.width}×${stage.height}`);
         });
       }
     }
