@@ -7,7 +7,7 @@ use crate::protocols::blocks::accounts::is_person;
 use crate::protocols::transactions::bank_words;
 use crate::service::{Account, BankOp};
 use crate::sim::protocol::Servers;
-use crate::view::{Card, Chip, Icon, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Tone};
 
 type All<'a> = Servers<'a, AtomicCommit>;
 
@@ -17,6 +17,7 @@ pub fn coordinator(protocol: &AtomicCommit, servers: &All<'_>) -> Card {
     let card = Card::new(Icon::Hub, "", Tone::Leading).about("decision");
     if let Some(led) = state.led.first() {
         let (chip, progress) = progress(state, led, servers.names.servers);
+        let card = with_grounds(card, state, led.task.id);
         let card = card.value(chip).about("progress").text(progress, Tone::Neutral);
         return card.timer(Timer::Timeout.id()).about("purpose").text(
             format!("T{}: {}", led.task.id, bank_words::purpose(&led.task.op)),
@@ -32,13 +33,25 @@ pub fn coordinator(protocol: &AtomicCommit, servers: &All<'_>) -> Card {
             .value(Chip::new("no decision", Tone::Suspect))
             .text("in its log", Tone::Neutral);
     };
-    let card = card.value(decided(outcome.commit));
+    let card = with_grounds(card, state, id).value(decided(outcome.commit));
     match protocol.variant {
         Variant::TwoPhase | Variant::PresumedAbort => {
             card.about("progress").text(format!("has forgotten T{id}"), Tone::Neutral)
         }
         Variant::ThreePhase | Variant::Consensus => card,
     }
+}
+
+/// Offers what a commit rests on: the votes, and the record on the coordinator's disk.
+fn with_grounds(card: Card, state: &State, id: Id) -> Card {
+    let is_announced = state.disk.decided.iter().any(|it| it.task.id == id && it.commit);
+    if !is_announced && !state.disk.outcome(id).is_some_and(|outcome| outcome.commit) {
+        return card;
+    }
+
+    let line = |text: &str| CardLine::Text(text.into(), Tone::Neutral);
+    card.on_request("grounds", line("all voted yes"))
+        .on_request("grounds", line("“commit” is on disk"))
 }
 
 /// The transaction that a server is busy with, or else the one that ended there last.
@@ -117,6 +130,9 @@ pub fn participant(state: &State, servers: &All<'_>) -> Card {
     );
     match holder {
         Some(joined) => with_lock(card, state, joined, servers),
+        None if last.is_some() => {
+            card.on_request("unlocked", CardLine::Text("lock released".into(), Tone::Neutral))
+        }
         None => card,
     }
 }

@@ -273,7 +273,7 @@ impl Protocol for AtomicCommit {
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TOPICS: &'static [&'static str] =
-        &["decision", "progress", "purpose", "balances", "lock", "waits"];
+        &["decision", "progress", "purpose", "balances", "lock", "waits", "grounds", "unlocked"];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] =
         &[Note::Blocked.id(), Note::TakesOver.id(), Note::DecisionRepeated.id()];

@@ -6,7 +6,7 @@ use super::view::cell;
 use crate::protocols::blocks::accounts::is_shown;
 use crate::protocols::transactions::bank_words;
 use crate::service::Account;
-use crate::view::{Card, Chip, Icon, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Tone};
 
 /// How many records the card shows.
 const RECORDS_MAX: usize = 3;
@@ -39,11 +39,22 @@ pub fn database(state: &State) -> Card {
         1 => card.text("1 page not on disk", Tone::Suspect),
         pages => card.text(format!("{pages} pages not on disk"), Tone::Suspect),
     };
-    let card = card.about("records");
+    let card = card.on_request("saved", saved(state)).about("records");
     match log(state) {
         records if records.is_empty() => card.text("empty log", Tone::Neutral),
         records => card.sequence(records),
     }
+}
+
+/// How much of the log would survive a crash.
+fn saved(state: &State) -> CardLine {
+    let (text, tone) = match (state.disk.log.len(), state.tail.len()) {
+        (0, 0) => ("no record on disk".to_string(), Tone::Neutral),
+        (_, 0) => ("the log is on disk".to_string(), Tone::Settled),
+        (0, _) => ("the log is only in memory".to_string(), Tone::Suspect),
+        (disk, tail) => (format!("log: {disk} on disk, {tail} in memory"), Tone::Suspect),
+    };
+    CardLine::Text(text, tone)
 }
 
 /// The last records of the log. Those that are only in memory are tentative.

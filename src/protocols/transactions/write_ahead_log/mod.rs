@@ -109,7 +109,7 @@ impl Protocol for WriteAheadLog {
     const NEEDS_KEYS: &'static [&'static str] = &[Property::PaidOnce.id()];
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["balances", "pages", "records"];
+    const TOPICS: &'static [&'static str] = &["balances", "pages", "records", "saved"];
     const PICTURES: &'static [StagePart] = &[StagePart::Picture(view::MEMORY_AND_DISK)];
     const TAKES_USERS: bool = true;
     type State = State;
