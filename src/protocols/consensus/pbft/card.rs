@@ -9,9 +9,12 @@ use crate::service::{KeyValue, Service};
 use crate::sim::protocol::Servers;
 use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
 
-pub(super) fn card(pbft: &Pbft, state: &State) -> Card {
+pub(super) fn card(pbft: &Pbft, state: &State, servers: &Servers<'_, Pbft>) -> Card {
     match state {
-        State::Replica(replica) => replica_card(pbft, replica),
+        State::Replica(replica) => {
+            let card = with_outcome(replica_card(pbft, replica), replica);
+            with_new_view(card, pbft, replica, servers)
+        }
         State::Proxy(proxy) => proxy_card(pbft, proxy),
     }
 }
@@ -53,6 +56,36 @@ fn with_reports(card: Card, replica: &Replica) -> Card {
         count => format!("{count} reports: {}", last.command.short()),
     };
     card.on_request("reports", CardLine::Text(text, Tone::Leading))
+}
+
+/// Offers the last request that a replica has executed.
+fn with_outcome(card: Card, replica: &Replica) -> Card {
+    let line = match view::content(replica, replica.log.len()) {
+        Some((command, _)) => {
+            CardLine::Text(format!("executed {}", command.short()), Tone::Settled)
+        }
+        None => CardLine::Text("executed nothing".to_string(), Tone::Neutral),
+    };
+    card.on_request("outcome", line)
+}
+
+/// Offers what the primary of a replica's view has announced: on its own card the first request, and
+/// on the card of a waiting backup whether the announcement fails the check. The backup stores no
+/// verdict, so that line appears as soon as the announcement is sent.
+fn with_new_view(card: Card, pbft: &Pbft, replica: &Replica, servers: &Servers<'_, Pbft>) -> Card {
+    let primary = pbft.primary(replica.view);
+    let announced = servers.states[primary.index()].replica().and_then(|it| it.new_view.as_ref());
+    let Some(new_view) = announced.filter(|it| it.view == replica.view) else { return card };
+    if replica.me == primary {
+        let Some(first) = new_view.kept.first() else { return card };
+        let text = format!("claims {}", first.command.short());
+        card.on_request("claim", CardLine::Text(text, Tone::Neutral))
+    } else if !replica.is_active && !pbft.accepts(new_view) {
+        let text = format!("rejects view {}", replica.view);
+        card.on_request("verdict", CardLine::Text(text, Tone::Violated))
+    } else {
+        card
+    }
 }
 
 /// The replies to the latest call, in the order of the replicas.

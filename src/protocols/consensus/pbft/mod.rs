@@ -165,7 +165,7 @@ impl Protocol for Pbft {
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TOPICS: &'static [&'static str] =
-        &["log", "lie", "progress", "reports", "replies", "rule"];
+        &["log", "lie", "progress", "outcome", "reports", "claim", "verdict", "replies", "rule"];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] =
         &[Note::PrimarySuspected.id(), Note::RequestBroadcast.id()];
@@ -319,7 +319,7 @@ impl Protocol for Pbft {
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Pbft>) -> Card {
-        card::card(self, &servers.states[node.index()])
+        card::card(self, &servers.states[node.index()], servers)
     }
 
     fn remark(&self, servers: &Servers<'_, Pbft>) -> Option<Remark> {

@@ -104,13 +104,17 @@ impl Pbft {
         if (view, true) <= (replica.view, replica.is_active) {
             return;
         }
-        if self.flaws.new_view_unchecked
-            || new_view.kept == self.carried_over(view, &new_view.changes)
-        {
+        if self.accepts(&new_view) {
             self.enter_view(replica, new_view, cx);
         } else {
             cx.report(Note::NewViewRejected, || [view.into(), self.primary(view).into()]);
         }
+    }
+
+    /// Returns true if a new view passes a backup's check.
+    pub(super) fn accepts(&self, new_view: &NewView) -> bool {
+        self.flaws.new_view_unchecked
+            || new_view.kept == self.carried_over(new_view.view, &new_view.changes)
     }
 
     /// Catches up with the longest log, and prepares again what may be committed.
