@@ -46,6 +46,11 @@ impl Cache {
         self.entries.iter().map(|(key, entry)| (*key, entry.version))
     }
 
+    /// When the first copy expires, by the cache's monotonic clock; `Time::MAX` means never.
+    pub(super) fn next_expiry(&self) -> Option<Time> {
+        self.entries.values().map(|entry| entry.expires_at).min()
+    }
+
     /// The valid tokens, by their keys.
     pub(super) fn tokens(&self) -> impl ExactSizeIterator<Item = (Key, u64)> {
         self.leases.iter().map(|(key, lease)| (*key, lease.token))

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::super::server::field;
+use super::super::server::{field, millis};
 use super::super::users::{self, USERS};
 use super::app::{App, Step};
 use super::cache::Cache;
@@ -15,6 +15,7 @@ use crate::sim::load::Slowdown;
 use crate::sim::meter::Metric;
 use crate::sim::protocol::Servers;
 use crate::sim::truth::Truth;
+use crate::types::Time;
 use crate::view::{Arrangement, Board, Card, CardLine, Chip, Icon, NodeView, Panel, Tone, Value};
 
 /// A card shows at most so many keys: the lowest, which are the most popular.
@@ -28,7 +29,9 @@ pub fn fill(board: &mut Board, config: &Caching, servers: &Servers<'_, Caching>,
             users::card().about("rate").text("no load", Tone::Neutral)
         }
         State::Users(_) => users::with_load(users::card(), truth),
-        State::Cache(cache) => cache_card(cache, database),
+        State::Cache(cache) => {
+            cache_card(cache, database).on_request("expiry", expiry(cache, truth))
+        }
         State::Database(database) => database_card(config, database, truth),
         State::App(app) => app_card(app, database),
     };
@@ -72,6 +75,16 @@ fn cache_card(cache: &Cache, database: &Database) -> Card {
             .text(hits, Tone::Neutral)
             .on_request("lease", CardLine::Text("no valid lease".to_string(), Tone::Neutral)),
     }
+}
+
+/// How long the first copy has left to live.
+fn expiry(cache: &Cache, truth: Truth<'_>) -> CardLine {
+    let text = match cache.next_expiry() {
+        None => "nothing to expire".to_string(),
+        Some(Time::MAX) => "never expires".to_string(),
+        Some(end) => format!("expires in {}", millis(end.saturating_sub(truth.monotonic(CACHE)))),
+    };
+    CardLine::Text(text, Tone::Neutral)
 }
 
 /// The database. Under load its work comes first, and otherwise its rows.
