@@ -26,7 +26,14 @@ pub(super) fn card(protocol: &Locks, node: NodeId, servers: &Servers<'_, Locks>)
             lock_service(service, servers.names)
                 .on_request("lease", CardLine::Text(lease, Tone::Neutral))
         }
-        State::Storage(storage) => file(protocol, storage),
+        State::Storage(storage) => {
+            let latest = &storage.journal[storage.journal.len().saturating_sub(2)..];
+            let accepted = latest.iter().filter(|entry| entry.accepted);
+            accepted.fold(file(protocol, storage), |card, entry| {
+                let write = format!("{} wrote {}", servers.names.name(entry.worker), entry.value);
+                card.on_request("history", CardLine::Text(write, Tone::Neutral))
+            })
+        }
         State::Worker(worker) => {
             let lease = match &*servers.states[SERVICE.index()] {
                 State::Service(service) => service.lease.filter(|lease| lease.holder == node),

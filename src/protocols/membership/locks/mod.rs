@@ -146,8 +146,9 @@ impl Protocol for Locks {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] =
-        &["lock", "token", "waiting", "file", "fence", "outcome", "doing", "done", "lease"];
+    const TOPICS: &'static [&'static str] = &[
+        "lock", "token", "waiting", "file", "fence", "outcome", "doing", "done", "lease", "history",
+    ];
     const ALARMS: &'static [&'static str] = &[Note::LeaseOver.id(), Note::Refused.id()];
     const FRESH_COMMAND: Option<FreshCommand> =
         Some(FreshCommand::new(NodeId(2), &["update"], &[Note::Written.id()]));

@@ -4,7 +4,7 @@ use super::{Msg, Probe, Status, Swim, Timer, view};
 use crate::protocols::blocks::phrases::listed;
 use crate::sim::protocol::Servers;
 use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, Chip, Icon, Tone};
+use crate::view::{Card, CardLine, Chip, Icon, Tone};
 
 /// A member's opinion of the others, and its present probe.
 pub(super) fn card(node: NodeId, servers: &Servers<'_, Swim>) -> Card {
@@ -17,6 +17,15 @@ pub(super) fn card(node: NodeId, servers: &Servers<'_, Swim>) -> Card {
     }
     if state.incarnation > 0 {
         card = card.detail(format!("incarnation {}", state.incarnation));
+    }
+    let objections = match state.incarnation {
+        0 => CardLine::Text("has not objected".to_string(), Tone::Neutral),
+        _ => CardLine::Text("was suspected, objected".to_string(), Tone::Settled),
+    };
+    card = card.on_request("objections", objections);
+    if let Some((helper, target)) = *state.journal.helped {
+        let helped = format!("{} reached {} for me", names.name(helper), names.name(target));
+        card = card.on_request("helper", CardLine::Text(helped, Tone::Settled));
     }
 
     let [suspects, dead] = [Status::Suspect, Status::Dead].map(|status| state.considers(status));

@@ -122,6 +122,8 @@ struct Journal {
     accused: Unhashed<bool>,
     /// The highest incarnation of itself that it has heard to be suspected or dead.
     accusation: Option<u32>,
+    /// The latest indirect probe that succeeded: the member that was asked, and the target.
+    helped: Unhashed<Option<(NodeId, NodeId)>>,
 }
 
 /// A probe of the present period.
@@ -177,7 +179,7 @@ impl Protocol for Swim {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
-    const TOPICS: &'static [&'static str] = &["opinion", "probing"];
+    const TOPICS: &'static [&'static str] = &["opinion", "probing", "helper", "objections"];
     const ALARMS: &'static [&'static str] = &[Note::NoAnswer.id(), Note::Suspected.id()];
     type State = State;
     type Msg = Msg;
@@ -427,6 +429,7 @@ impl Swim {
         {
             if !probe.answered && from != probe.target {
                 cx.report(Note::ReachedByOthers, || [probe.target.into(), from.into()]);
+                *state.journal.helped = Some((from, probe.target));
             }
             probe.answered = true;
             return cx.cancel_timer(Timer::Answer);
