@@ -57,7 +57,7 @@ impl Card {
 
     /// Offers a line that is drawn only if an author asks for its topic.
     pub fn on_request(mut self, topic: &'static str, line: CardLine) -> Card {
-        self.extras.push((topic, line));
+        self.offer(topic, line);
         self
     }
 
@@ -79,17 +79,27 @@ impl Card {
     }
 
     /// Adds a line after the others.
-    pub(crate) fn push(&mut self, topic: &'static str, line: CardLine) {
+    pub fn push(&mut self, topic: &'static str, line: CardLine) {
         self.topics.push((self.lines.len(), topic));
         self.lines.push(line);
     }
 
     /// Adds a line before the others.
-    pub(crate) fn push_front(&mut self, topic: &'static str, line: CardLine) {
+    pub fn push_front(&mut self, topic: &'static str, line: CardLine) {
         self.topics.iter_mut().for_each(|(first, _)| *first += 1);
         self.topics.insert(0, (0, topic));
         self.lines.insert(0, line);
         self.pins.lines += usize::from(self.pins.lines > 0);
+    }
+
+    /// Offers a line like [`Card::on_request`], after the others that are offered.
+    pub fn offer(&mut self, topic: &'static str, line: CardLine) {
+        self.extras.push((topic, line));
+    }
+
+    /// Offers a line like [`Card::on_request`], before the others that are offered.
+    pub fn offer_front(&mut self, topic: &'static str, line: CardLine) {
+        self.extras.insert(0, (topic, line));
     }
 
     /// Removes all lines, and returns them with their topics.

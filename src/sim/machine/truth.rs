@@ -85,7 +85,7 @@ impl<'a> Truth<'a> {
     }
 
     /// The link that needs longest to send what waits for it, and that time, if anything waits.
-    pub(crate) fn longest_backlog(self) -> Option<([NodeId; 2], Time)> {
+    pub fn longest_backlog(self) -> Option<([NodeId; 2], Time)> {
         self.core.longest_backlog()
     }
 

@@ -149,7 +149,7 @@ pub(super) fn offer_promise(card: &mut Card, raft: &Raft, state: &State, clock: 
         0 => "no promise".to_string(),
         left => format!("promise {left} ms"),
     };
-    card.extras.push(("promise", CardLine::Text(text, Tone::Neutral)));
+    card.offer("promise", CardLine::Text(text, Tone::Neutral));
 }
 
 /// Adds what is left of a leader's lease, by its own clock.

@@ -40,7 +40,7 @@ pub(super) fn offer_silences(board: &mut Board, monitor: &State, clock: Time) {
         let Some(latest) = watched.arrivals.latest else { continue };
         let text = format!("silent {} ms", clock.saturating_sub(latest) / MILLISECOND);
         let tone = if watched.suspected { Tone::Suspect } else { Tone::Neutral };
-        card.extras.push(("silence", CardLine::Text(text, tone)));
+        card.offer("silence", CardLine::Text(text, tone));
     }
 }
 

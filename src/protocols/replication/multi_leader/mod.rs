@@ -338,7 +338,7 @@ impl Protocol for MultiLeader {
 
     fn true_board(&self, board: &mut Board, servers: &Servers<'_, Self>, truth: Truth<'_>) {
         for (card, state) in board.cards.iter_mut().zip(servers.states) {
-            card.extras.insert(0, ("clock", clock_line(truth.clock(state.me))));
+            card.offer_front("clock", clock_line(truth.clock(state.me)));
         }
     }
 

@@ -69,7 +69,7 @@ pub(super) fn add_truth(board: &mut Board, servers: &Servers<'_, Ntp>, truth: Tr
         if let Some([t1, t2, t3, t4]) = state.exchange.map(|exchange| exchange.true_stamps) {
             for (way, took) in [("question", t2 - t1), ("answer", t4 - t3)] {
                 let line = CardLine::Text(format!("{way}: {}", written(took)), Tone::Neutral);
-                card.extras.push(("ways", line));
+                card.offer("ways", line);
             }
         }
 

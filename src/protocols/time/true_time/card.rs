@@ -65,7 +65,7 @@ pub(super) fn add_truth(
             }
             for (end, time) in [("earliest", now.earliest), ("latest", now.latest)] {
                 let line = CardLine::Text(format!("{end} {}", written(time)), Tone::Neutral);
-                card.extras.push(("ends", line));
+                card.offer("ends", line);
             }
         } else {
             add("interval", "time unknown".to_string(), Tone::Suspect);
