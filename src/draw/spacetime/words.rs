@@ -3,7 +3,7 @@
 use super::{View, latest_stamped, relation};
 use crate::diagram::cone::{Focus, Relation};
 use crate::diagram::trace::Trace;
-use crate::sim::action::{Action, Delay, Direction, Target};
+use crate::sim::action::{Action, Delay, Direction, MessageRef, RuleEffect, Target};
 use crate::sim::info::ClockForm;
 use crate::types::{NodeNames, Span};
 
@@ -73,11 +73,27 @@ pub fn intervention(action: &Action, names: NodeNames) -> Option<String> {
         Target::All => "all".to_string(),
         Target::Role(role) => format!("the {role}"),
     };
+    let message = |message: &MessageRef| match message {
+        MessageRef::Named(it) => format!("a message from {}", names.name(it.from)),
+        MessageRef::Oldest { from, .. } => format!("a message from {}", names.name(*from)),
+    };
     Some(match action {
         Action::Partition(_) => "the network splits".to_string(),
         Action::Heal => "the network is whole again".to_string(),
         Action::Isolate(node) => format!("{} is cut off", name(node)),
         Action::Cut(one, other, _) => format!("no link between {} and {}", name(one), name(other)),
+        Action::Drop(it) => format!("{} is lost", message(it)),
+        Action::Duplicate(it) => format!("{} is duplicated", message(it)),
+        Action::Delay(it, by) => format!("{} is delayed by {}", message(it), Span(*by)),
+        Action::Rule(rule) => {
+            let fate = match rule.effect {
+                RuleEffect::Drop => "lost".to_string(),
+                RuleEffect::Duplicate => "duplicated".to_string(),
+                RuleEffect::Delay(by) => format!("delayed by {}", Span(by)),
+            };
+            let kind = rule.kind.as_ref().map(|kind| format!("{kind} ")).unwrap_or_default();
+            format!("{kind}messages {} → {} are {fate}", name(&rule.from), name(&rule.to))
+        }
         Action::Link(from, to, direction, change) => {
             let arrow = if *direction == Direction::OneWay { "→" } else { "↔" };
             let takes = match change.delay? {
@@ -89,4 +105,27 @@ pub fn intervention(action: &Action, names: NodeNames) -> Option<String> {
         }
         _ => return None,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::sim::action::Rule;
+    use crate::types::{MILLISECOND, NodeId};
+
+    #[test]
+    fn the_fate_of_messages_is_told_in_words() {
+        let (from, to, kind) = (NodeId(0), NodeId(1), Some("Call".to_string()));
+        let one = MessageRef::Oldest { from, to, kind: kind.clone() };
+        let (from, to) = (Target::Node(from), Target::Node(to));
+        let rule = Rule { until: 1, effect: RuleEffect::Drop, from, to, kind };
+        let names = NodeNames { servers: 2, clients: 0 };
+        for (action, words) in [
+            (Action::Drop(one.clone()), "a message from n1 is lost"),
+            (Action::Delay(one, 5 * MILLISECOND), "a message from n1 is delayed by 5ms"),
+            (Action::Rule(rule), "Call messages n1 → n2 are lost"),
+        ] {
+            assert_eq!(intervention(&action, names).as_deref(), Some(words));
+        }
+    }
 }
