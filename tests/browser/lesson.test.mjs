@@ -35,7 +35,7 @@ async function watch(page, press) {
 
 /** Checks that marks have their lights on the stage. The canvas has those of messages, timers and diagrams. */
 const areLit = (page, marks = []) => eventually(async () => {
-  const lit = await page.locator('#stage .lit').evaluateAll((all) => all.map(({ dataset }) => Number(dataset.phrase)));
+  const lit = await page.locator('.stage .lit').evaluateAll((all) => all.map(({ dataset }) => Number(dataset.phrase)));
   const isDiagram = await page.locator('#stage-lanes').count() > 0;
   const mayBePainted = ({ things }) => (isDiagram ? things !== 'remark' : /^$|messages|timer|[A-Z]\w*(,|$)/.test(things));
   assert.deepEqual(marks.filter((mark, number) => !lit.includes(number) && !mayBePainted(mark)), []);
