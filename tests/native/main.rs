@@ -3,6 +3,7 @@
 //! They are one executable, so the engines are compiled only once. `cargo test --test native laws`
 //! runs the tests of one module.
 
+mod answers;
 mod atomic_commit;
 mod ben_or;
 mod captions;

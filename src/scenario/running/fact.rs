@@ -8,11 +8,15 @@ use crate::scenario::syntax::action::print_target;
 use crate::scenario::syntax::expect::{
     CallState, Condition, Counted, Fact, FieldFact, LoadFact, Op, as_number,
 };
+use crate::scenario::syntax::units::show_share;
 use crate::sim::action::Target;
 use crate::sim::meter::{Metric, rounded};
 use crate::sim::session::{Call, NodeSnapshot, Outcome, Session};
 use crate::types::{NodeId, Span, Time};
 use crate::view::{Panel, Value, show_generation};
+
+/// Passing over this many open requests costs about as much as reading a node.
+const REQUESTS_PER_LOOK: u64 = 500;
 
 /// A position of a run at which facts are evaluated. Each node's state is read at most once.
 pub struct Scene<'a> {
@@ -167,18 +171,28 @@ impl<'a> Scene<'a> {
         if holds { Ok(()) } else { Err(format!("{}.{} was {shown}", snapshot.name, fact.name)) }
     }
 
+    /// The value that a fact compares. `None` for a latency if nothing was answered.
+    pub(crate) fn measure(&self, fact: &LoadFact, now: Time) -> Option<u64> {
+        match self.session.truth().and_then(|truth| truth.meter()) {
+            Some(meter) if fact.is_share => {
+                self.looks.set(self.looks.get() + meter.open() as u64 / REQUESTS_PER_LOOK);
+                Some(meter.share(fact.metric, fact.recent, now))
+            }
+            Some(meter) if fact.recent => meter.recent(fact.metric, now),
+            Some(meter) => meter.total(fact.metric),
+            None => (!fact.metric.is_latency()).then_some(0),
+        }
+    }
+
     fn judge_load(&self, fact: &LoadFact, now: Time) -> Judged {
-        let LoadFact { metric, recent, op, value } = *fact;
-        let found = match self.session.truth().and_then(|truth| truth.meter()) {
-            Some(meter) if recent => meter.recent(metric, now),
-            Some(meter) => meter.total(metric),
-            None => (!metric.is_latency()).then_some(0),
-        };
+        let LoadFact { metric, op, value, is_share, .. } = *fact;
+        let found = self.measure(fact, now);
         // A percentile is an estimate, so it also equals its first two digits.
         let is_rough = matches!(metric, Metric::Percentile(..100)) && !op.is_order();
         let compared = |found| if is_rough && rounded(found) == value { value } else { found };
         match found.ok_or("no request was answered")? {
             found if op.compare(compared(found), value) => Ok(()),
+            found if is_share => Err(format!("it was {}", show_share(found as u32))),
             found if metric.is_latency() => Err(format!("it was {}", Span(found))),
             found => Err(format!("it was {found}")),
         }

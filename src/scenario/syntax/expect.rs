@@ -65,6 +65,20 @@ pub enum When {
     Never,
 }
 
+/// What the word `end` reads as, until the end of the run is known.
+pub(super) const END: Time = Time::MAX;
+
+impl Expectation {
+    /// Replaces each [`END`] by the end of the run.
+    pub(super) fn end_at(&mut self, until: Time) {
+        if let Expectation::Fact(When::By(at) | When::At(at) | When::During(_, at), _) = self
+            && *at == END
+        {
+            *at = until;
+        }
+    }
+}
+
 /// A statement about a run that is true or false.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
@@ -107,7 +121,7 @@ pub enum Fact {
     Load(LoadFact),
 }
 
-/// `load.p99 < 100ms`, or `load.recent.answered >= 200`.
+/// `load.p99 < 100ms`, `load.recent.answered >= 200`, or `load.errors < 1%`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct LoadFact {
@@ -117,8 +131,12 @@ pub struct LoadFact {
     pub recent: bool,
     /// The comparison operator.
     pub op: Op,
-    /// A count, or a time in microseconds.
+    /// A count, a time in microseconds, or a share in parts per million.
     pub value: u64,
+    /// True if the count is compared as a share of the requests; see [`Meter::share`].
+    ///
+    /// [`Meter::share`]: crate::sim::meter::Meter::share
+    pub is_share: bool,
 }
 
 /// `n3.commit_index >= 1`, or `leader.match_index.n2 >= 4`.
@@ -230,18 +248,18 @@ pub fn read_expectation(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<E
     let words = ["by", "at", "from", "always", "never", "violated", "history", "recovered", "not"];
     let expectation = match cursor.choice(&words)? {
         "by" => {
-            let time = cursor.time()?;
+            let time = read_time_or_end(cursor)?;
             Expectation::Fact(When::By(time), read_fact(cursor, known)?)
         }
         "at" => {
-            let time = cursor.time()?;
+            let time = read_time_or_end(cursor)?;
             Expectation::Fact(When::At(time), read_fact(cursor, known)?)
         }
         "from" => {
             let from = cursor.time()?;
             cursor.keyword("to")?;
             let token = cursor.peek();
-            let to = cursor.time()?;
+            let to = read_time_or_end(cursor)?;
             if let (Some(token), true) = (token, to < from) {
                 return Err(cursor.at(token, "the end is before the start"));
             }
@@ -262,6 +280,13 @@ pub fn read_expectation(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<E
     };
     cursor.finish()?;
     Ok(expectation)
+}
+
+fn read_time_or_end(cursor: &mut Cursor<'_>) -> Read<Time> {
+    match cursor.take_if("end") {
+        true => Ok(END),
+        false => cursor.time().map_err(|fault| fault.offering(vec!["end".to_string()])),
+    }
 }
 
 /// Parses an expectation about the history. The allowed words depend on the protocol's promise.
@@ -368,15 +393,32 @@ fn read_metric(cursor: &mut Cursor<'_>, known: ActionContext, word: Part<'_>) ->
     }
     let name = word.text.strip_prefix(RECENT);
     let name = name.map(|text| Part { text, column: word.column + RECENT.len() as u32 });
-    let names = Metric::NAMED.map(|(name, _)| name);
-    let (_, metric) = Metric::NAMED[cursor.one_of(name.unwrap_or(word), &names)?];
+    let (recent, name) = (name.is_some(), name.unwrap_or(word));
+    let percentile = name.text.strip_prefix('p').filter(|it| !it.starts_with(['0', '+']));
+    let percentile = percentile.and_then(|it| it.parse().ok()).filter(|percent| *percent < 100);
+    let metric = match percentile {
+        Some(percent) => Metric::Percentile(percent),
+        None => Metric::NAMED[cursor.one_of(name, &Metric::NAMED.map(|(name, _)| name))?].1,
+    };
 
     let op = read_named(cursor, OPS, "a comparison")?;
-    let value = match metric.is_latency() {
-        true => cursor.time()?,
-        false => cursor.number("a number", 0, u64::MAX)?,
+    let share = cursor.peek().filter(|token| token.text.ends_with('%'));
+    let value = match share {
+        _ if metric.is_latency() => cursor.time()?,
+        Some(token) if !metric.is_fate() => {
+            let message = format_args!("{} is not a share of the requests", quote(name.text));
+            let expected =
+                "a number; `answered`, `errors`, `refused` and `timed_out` can be shares";
+            return Err(cursor.at(token, message).expected(expected));
+        }
+        Some(_) => {
+            let form = "a share such as `0.5%`";
+            let token = cursor.word(form)?;
+            cursor.convert(token, form, units::read_share)?.into()
+        }
+        None => cursor.number("a number", 0, u64::MAX)?,
     };
-    Ok(Fact::Load(LoadFact { metric, recent: name.is_some(), op, value }))
+    Ok(Fact::Load(LoadFact { metric, recent, op, value, is_share: share.is_some() }))
 }
 
 fn read_role(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<usize> {

@@ -64,6 +64,11 @@ impl Metric {
     pub fn is_latency(self) -> bool {
         matches!(self, Metric::Mean | Metric::Percentile(_))
     }
+
+    /// Returns true if it counts the requests that have ended in some way.
+    pub fn is_fate(self) -> bool {
+        matches!(self, Metric::Answered | Metric::Refused | Metric::TimedOut | Metric::Errors)
+    }
 }
 
 /// The measurements of a run.
@@ -187,6 +192,28 @@ impl Meter {
     pub fn recent(&self, metric: Metric, now: Time) -> Option<u64> {
         let needs_latencies = matches!(metric, Metric::Percentile(_));
         self.read(&self.sum(last_second(now), needs_latencies), metric)
+    }
+
+    /// A count of [fates](Metric::is_fate) as a share of the requests that have ended, in parts per
+    /// million: in the whole run, or in the `recent` second. [Overdue](Meter::overdue) requests count as
+    /// timed out, so a stalled system has errors however patient its users are. Only none is 0, and only
+    /// all is 100 %.
+    pub fn share(&self, metric: Metric, recent: bool, now: Time) -> u64 {
+        let count = |metric| if recent { self.recent(metric, now) } else { self.total(metric) };
+        let (count, overdue) = (|metric| count(metric).unwrap_or(0), self.overdue(now));
+        let all = count(Metric::Answered) + count(Metric::Errors) + overdue;
+        let is_overdue = matches!(metric, Metric::TimedOut | Metric::Errors);
+        match count(metric) + if is_overdue { overdue } else { 0 } {
+            0 => 0,
+            part => (part * 1_000_000 / all).max(1),
+        }
+    }
+
+    /// The number of open requests that have waited for more than a second, and longer than any
+    /// answered one.
+    pub fn overdue(&self, now: Time) -> u64 {
+        let usual = self.total.latencies.0.last().map_or(0, |(longest, _)| *longest).max(SECOND);
+        self.open.values().filter(|arrived_at| **arrived_at + usual < now).count() as u64
     }
 
     /// Returns true if a request has arrived and not ended.

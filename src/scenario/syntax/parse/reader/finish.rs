@@ -7,7 +7,7 @@ use crate::scenario::Scenario;
 use crate::scenario::limits::{AFTER_LAST, DEFAULT_UNTIL, MAX_DIAGNOSTICS, MAX_TIME};
 use crate::scenario::syntax::cursor::{looks_like_node, node_list};
 use crate::scenario::syntax::diagnostic::{Diagnostic, Fault, one_of, quote, words_of};
-use crate::scenario::syntax::expect::{Expect, Expectation, Fact, FieldFact, When};
+use crate::scenario::syntax::expect::{END, Expect, Expectation, Fact, FieldFact, When};
 use crate::scenario::syntax::lex::Lexed;
 use crate::sim::action::{Action, Scheduled, Target};
 use crate::sim::info::Params;
@@ -117,7 +117,10 @@ pub(crate) fn last_time(action: &Scheduled) -> Time {
 /// The latest time that an expectation names.
 fn expected_at(what: &Expectation) -> Option<Time> {
     match what {
-        Expectation::Fact(When::By(at) | When::At(at) | When::During(_, at), _) => Some(*at),
+        Expectation::Fact(When::During(from, END), _) => Some(*from),
+        Expectation::Fact(When::By(at) | When::At(at) | When::During(_, at), _) => {
+            Some(*at).filter(|at| *at != END)
+        }
         _ => None,
     }
 }

@@ -45,6 +45,10 @@ pub(super) fn read(
             scenario.beside = Some(Box::new(beside));
         }
     }
+    if let Some(Scenario { expects, beside, until, .. }) = &mut scenario {
+        let second = beside.iter_mut().flat_map(|it| &mut it.expects);
+        expects.iter_mut().chain(second).for_each(|expect| expect.what.end_at(*until));
+    }
     let cues = scenario.as_ref().map(|it| staging::cues(reader.written, it, &mut diagnostics));
     diagnostics.sort_short_by_key(|fault| (fault.line, fault.column));
     diagnostics.truncate(MAX_DIAGNOSTICS);

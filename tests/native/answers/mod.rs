@@ -1,0 +1,3 @@
+//! Goals, the breaking point, and single faults.
+
+mod goals;
