@@ -107,6 +107,13 @@ pub enum Command {
     EditLog(LogText),
     /// Restart the run with a changed text, and return to the current moment.
     Rerun(String),
+    /// Replace the text as one step of undo, and go on from the current moment.
+    Revise {
+        /// The new text.
+        text: String,
+        /// The change in words, for undo and screen readers.
+        what: String,
+    },
     /// Set the size of the stage.
     Resize(f64, f64),
     /// Change the arrangement of the stage.
@@ -242,6 +249,7 @@ impl Command {
         };
         dialog
             || matches!(self, Command::Press(_, Pressing::Free | Pressing::Turn))
+            || matches!(self, Command::Revise { .. })
             || matches!(
                 self,
                 Act(_) | ActAll(_) | Form(_) | Redo | Rerun(_) | Script(_) | Tune(_) | Undo

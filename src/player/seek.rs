@@ -112,6 +112,14 @@ impl Seek {
         stages
     }
 
+    /// The time at which it ends, if that is its target.
+    pub(super) fn time(&self) -> Option<Time> {
+        match self.stages.first()? {
+            Stage::Time(at) => Some(*at),
+            _ => None,
+        }
+    }
+
     /// Continues until the slice is over. Ready at the end of the seek; the error says why it ended
     /// at another position.
     pub fn advance(&mut self, run: &mut dyn Session, slice: &Slice) -> Poll<Result<(), String>> {

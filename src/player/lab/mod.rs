@@ -6,6 +6,7 @@ mod frame;
 mod open;
 mod perform;
 mod reader;
+mod revise;
 mod script;
 mod stage;
 #[cfg(test)]

@@ -54,6 +54,7 @@ impl Lab {
             Command::Act(action) => return self.act(vec![action]),
             Command::ActAll(actions) => return self.act(actions),
             Command::Tune(setting) => return self.tune(&setting),
+            Command::Revise { text, what } => return self.revise(&text, &what),
             Command::Undo => return Some(self.undo(true)),
             Command::Redo => return Some(self.undo(false)),
             Command::Script(input) => return self.edit_script(input),

@@ -300,6 +300,12 @@ impl Player {
         true
     }
 
+    /// Returns the time and whether the run plays, as they will be after the current seek.
+    pub(super) fn heading(&self) -> (Time, bool) {
+        let target = self.seek.as_ref().and_then(Seek::time);
+        (target.unwrap_or(self.session().now()), self.playing || self.then_play_to.is_some())
+    }
+
     /// Returns true during a seek.
     pub fn seeking(&self) -> bool {
         self.seek.is_some()
