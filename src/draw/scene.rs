@@ -14,6 +14,7 @@ use crate::sim::core::REQUEST;
 use crate::sim::full_verdict::FullVerdict;
 use crate::sim::info::{Info, StagePart};
 use crate::sim::load::Slowdown;
+use crate::sim::region::Region;
 use crate::sim::session::{Call, Flight, LinkSnapshot, Loss, NodeSnapshot, Session};
 use crate::sim::status;
 use crate::sim::stream::Sampled;
@@ -88,6 +89,8 @@ pub struct FullScene {
     pub(crate) stream: Rc<Vec<Sampled>>,
     /// The latest faults and changes of the load, if a plot can mark them.
     pub(crate) incidents: Rc<Vec<Incident>>,
+    /// The regions of the scenario.
+    pub regions: Rc<Vec<Region>>,
 }
 
 impl Deref for FullScene {
@@ -137,6 +140,13 @@ pub struct LinkPair {
     pub there: LinkSnapshot,
     /// The link from `b` to `a`.
     pub back: LinkSnapshot,
+}
+
+impl LinkPair {
+    /// Returns true if exactly one of its ends is in a region.
+    pub(crate) fn leaves(&self, region: &Region) -> bool {
+        region.nodes.contains(&self.a) != region.nodes.contains(&self.b)
+    }
 }
 
 impl FullScene {
@@ -210,12 +220,26 @@ impl FullScene {
             words: Rc::new(words),
             usual_delay: session.setup().network.delay,
         };
-        FullScene { scene, full_verdicts: Rc::new(full_verdicts), background, stream, incidents }
+        let (full_verdicts, regions) = (Rc::new(full_verdicts), Rc::new(session.setup().regions()));
+        FullScene { scene, full_verdicts, background, stream, incidents, regions }
+    }
+
+    /// Returns true if a region has links to other nodes, and all of them are cut.
+    pub(crate) fn is_cut_off(&self, region: &Region) -> bool {
+        let mut border = self.links.iter().filter(|link| link.leaves(region)).peekable();
+        border.peek().is_some() && border.all(|link| link.there.cut && link.back.cut)
     }
 
     /// Returns the part that a [`Scene`] holds.
     pub fn into_released(self) -> Scene {
-        let FullScene { scene, full_verdicts: _, background: _, stream: _, incidents: _ } = self;
+        let FullScene {
+            scene,
+            full_verdicts: _,
+            background: _,
+            stream: _,
+            incidents: _,
+            regions: _,
+        } = self;
         scene
     }
 }

@@ -24,6 +24,7 @@ const GAP: f64 = 4.0;
 pub fn main_choices(scene: &Scene, session: &dyn Session, what: Selection) -> Vec<Choice> {
     let mut list = match what {
         Selection::Node(node) => shortcuts(scene, session, node),
+        Selection::Region(_) => return choices(scene, what),
         _ => Vec::new(),
     };
     list.truncate(MAIN_SHORTCUTS);
@@ -54,7 +55,7 @@ fn main_keys(scene: &Scene, what: Selection) -> &'static str {
     match what {
         // A client needs the room for its requests.
         Selection::Node(node) if scene.node(node).is_some_and(|it| it.client && !it.paused) => "I",
-        Selection::Node(_) => "CZI",
+        Selection::Node(_) | Selection::Region(_) => "CZI",
         Selection::Link(..) => "XH",
         // A message that waits can be delivered, and one that travels can be delayed.
         Selection::Message(name) => match scene.flights.iter().find(|it| it.name == name) {
@@ -75,7 +76,7 @@ pub fn items(
     let (what, style) = (context.what, shell.menu);
     if style.pills {
         let mut list = main_choices(scene, session, what);
-        if !list.is_empty() {
+        if !list.is_empty() && !matches!(what, Selection::Region(_)) {
             let all = Command::Menu(context, MenuStyle { pills: false, focus: true, ..style });
             list.push(Choice::new("More…", "Shows all actions.", all));
         }

@@ -143,6 +143,8 @@ pub enum Selection {
     Link(NodeId, NodeId),
     /// A message.
     Message(MessageName),
+    /// A region, by its index in the scenario.
+    Region(usize),
 }
 
 impl Scene {
@@ -163,6 +165,9 @@ impl Scene {
             Selection::Node(node) => self.teller.name(node),
             Selection::Link(a, b) => {
                 format!("Link between {} and {}", self.teller.name(a), self.teller.name(b))
+            }
+            Selection::Region(place) => {
+                self.regions.get(place).map(|it| format!("Region {}", it.name)).unwrap_or_default()
             }
             Selection::Message(name) => {
                 let text = name.text(self.names);

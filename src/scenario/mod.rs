@@ -207,7 +207,8 @@ impl Scenario {
 
     /// Describes the settings of this run alone that cannot work on a network.
     pub(crate) fn warnings_on(&self, network: LinkConditions) -> Vec<String> {
-        let (Setup { params, clients, .. }, round_trip) = (&self.setup, network.round_trip());
+        let (Setup { params, clients, .. }, round_trip) =
+            (&self.setup, self.setup.slowest_link(network).round_trip());
         let mut warnings = self.entry.warnings(params, round_trip);
         if params.clients > 0 {
             let timeout = ("clients timeout", clients.timeout);

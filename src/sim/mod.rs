@@ -23,7 +23,7 @@ mod basics;
 pub use basics::{chunks, digest, rng};
 
 mod description;
-pub use description::{action, command, full_verdict, info, keys, load, roles, verdict};
+pub use description::{action, command, full_verdict, info, keys, load, region, roles, verdict};
 
 mod machine;
 pub use description::demand::Demand;

@@ -4,6 +4,7 @@ use super::{View, latest_stamped, relation};
 use crate::diagram::cone::{Focus, Relation};
 use crate::diagram::trace::Trace;
 use crate::sim::action::{Action, Delay, Direction, MessageRef, RuleEffect, Target};
+use crate::sim::explain::is_proper_name;
 use crate::sim::info::ClockForm;
 use crate::types::{NodeNames, Span};
 
@@ -71,6 +72,7 @@ pub fn intervention(action: &Action, names: NodeNames) -> Option<String> {
     let name = |target: &Target| match target {
         Target::Node(node) => names.name(*node),
         Target::All => "all".to_string(),
+        Target::Role(name) if is_proper_name(name) => name.clone(),
         Target::Role(role) => format!("the {role}"),
     };
     let message = |message: &MessageRef| match message {

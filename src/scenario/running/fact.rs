@@ -11,6 +11,7 @@ use crate::scenario::syntax::expect::{
 use crate::scenario::syntax::units::show_share;
 use crate::sim::action::Target;
 use crate::sim::meter::{Metric, rounded};
+use crate::sim::region;
 use crate::sim::session::{Call, NodeSnapshot, Outcome, Session};
 use crate::types::{NodeId, Span, Time};
 use crate::view::{Panel, Value, show_generation};
@@ -126,7 +127,12 @@ impl<'a> Scene<'a> {
         };
         let Some(role) = protocols::roles(self.session.info()).find(|role| role.is_named(word))
         else {
-            let members = self.session.setup().groups().filter(|(name, _)| name == word);
+            let (setup, regions) = (self.session.setup(), self.session.setup().regions());
+            if let Some(place) = region::named(&regions, word) {
+                let own = servers.filter(|node| regions[place].nodes.contains(node));
+                return own.map(|node| self.snapshot(node)).collect();
+            }
+            let members = setup.groups().filter(|(name, _)| region::same_name(name, word));
             return members.map(|(_, node)| self.snapshot(node)).collect();
         };
         let snapshots = servers.map(|node| self.snapshot(node));

@@ -7,6 +7,7 @@ use super::lex::{Lexed, Token, is_quote};
 use crate::protocols;
 use crate::sim::action::Target;
 use crate::sim::info::Info;
+use crate::sim::region::same_name;
 use crate::types::{NodeId, NodeNames, Time};
 
 use super::units;
@@ -22,7 +23,7 @@ pub struct Cursor<'a> {
     end: u32,
     /// A keyword that was allowed at this position but is not there.
     untaken: Option<&'static str>,
-    /// The names of the groups that earlier lines have defined.
+    /// The names of the regions, and of the groups that earlier lines have defined.
     groups: &'a [String],
 }
 
@@ -260,8 +261,11 @@ impl<'a> Cursor<'a> {
             return Ok(Target::All);
         }
         let roles = role_words(info);
-        if find_role(info, part.text).is_some() || self.groups.iter().any(|it| it == part.text) {
+        if find_role(info, part.text).is_some() {
             return Ok(Target::Role(part.text.to_string()));
+        }
+        if let Some(name) = self.groups.iter().find(|name| same_name(name, part.text)) {
+            return Ok(Target::Role(name.clone()));
         }
         let message = format_args!("there is no node or role {}", quote(part.text));
         let fault = self.at_part(part, message).expected(target_list(names, info));

@@ -2,7 +2,7 @@
 //! groups: `group east n1 n2`.
 
 use super::cursor::{Cursor, Read, find_role, looks_like_node};
-use super::lex::Lexed;
+use super::lex::{Lexed, Token};
 use super::spelling::VERBS;
 use crate::sim::info::Info;
 use crate::sim::session::Setup;
@@ -49,9 +49,22 @@ pub fn read_group(
     ids: NodeNames,
     info: &Info,
 ) -> Read<(String, Vec<NodeId>)> {
-    let expected = "a name of its own, such as `east`";
+    let name = read_target_name(cursor, info, "a name of its own, such as `east`")?;
+    let mut members = vec![cursor.node(ids)?];
+    while cursor.peek().is_some() {
+        members.push(cursor.node(ids)?);
+    }
+    Ok((name.text.to_string(), members))
+}
+
+/// Reads the name that a line gives to a group or a region.
+pub fn read_target_name<'a>(
+    cursor: &mut Cursor<'a>,
+    info: &Info,
+    expected: &str,
+) -> Read<&'a Token<'a>> {
     let token = cursor.word(expected)?;
-    let name = &*token.text;
+    let name = &*token.text.to_ascii_lowercase();
     let is_plain = name.starts_with(char::is_alphabetic)
         && name.chars().all(|letter| letter.is_alphanumeric() || matches!(letter, '-' | '_'));
     if !is_plain || name.chars().count() > NAME_MAX {
@@ -64,12 +77,7 @@ pub fn read_group(
     if is_word || looks_like_node(name) || find_role(info, name).is_some() {
         return Err(cursor.at(token, "this word already has a meaning").expected(expected));
     }
-
-    let mut members = vec![cursor.node(ids)?];
-    while cursor.peek().is_some() {
-        members.push(cursor.node(ids)?);
-    }
-    Ok((name.to_string(), members))
+    Ok(token)
 }
 
 /// Returns the line with a node's id in place of its name, if a name of one word stands at `column`.
@@ -81,13 +89,17 @@ pub fn with_id<'l, 'g>(
     given: impl Iterator<Item = (NodeId, &'g [String])>,
     job: impl Fn(NodeId) -> Option<String>,
 ) -> Option<Lexed<'l>> {
-    const LINES_WITHOUT_NODES: [&str; 8] =
-        ["interleave", "title", "seed", "until", "poster", "say", "stage", "clients"];
+    const LINES_WITHOUT_NODES: [&str; 9] =
+        ["interleave", "title", "seed", "until", "poster", "say", "stage", "clients", "between"];
     let place = lexed.tokens.iter().position(|token| token.column == column && !token.quoted)?;
     let text = &lexed.tokens[place].text;
     // A field follows its node after a dot.
     let (word, field) = text.split_at(text.find('.').unwrap_or(text.len()));
-    if ids.find(word).is_some() || LINES_WITHOUT_NODES.contains(&&*lexed.tokens[0].text) {
+    let is_region = place == 1 && lexed.tokens[0].text == Setup::REGION;
+    if is_region
+        || ids.find(word).is_some()
+        || LINES_WITHOUT_NODES.contains(&&*lexed.tokens[0].text)
+    {
         return None;
     }
 

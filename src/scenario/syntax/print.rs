@@ -4,10 +4,11 @@ use std::fmt::Write;
 
 use super::action::{print_scheduled, print_untimed};
 use super::lex::{bare_or_quoted, quoted};
-use super::units::show_change;
+use super::units::{show_change, show_delay};
 use crate::scenario::{LANES, Scenario, VERSION};
 use crate::sim::action::LinkChange;
 use crate::sim::info::Params;
+use crate::sim::region;
 use crate::sim::session::{ClientRules, LinkConditions, Setup};
 use crate::types::Span;
 
@@ -29,6 +30,7 @@ impl Scenario {
         if names.clients > 0 && setup.clients != self.entry.client_rules() {
             let _ = writeln!(out, "clients{}", print_client_rules(&setup.clients));
         }
+        self.print_regions(&mut out);
         if !self.stage.is_empty() {
             let names: Vec<String> = self.stage.iter().map(|part| part.name()).collect();
             let _ = writeln!(out, "stage {}", names.join(" "));
@@ -72,7 +74,8 @@ impl Scenario {
         let (names, setup) = (self.names(), &self.setup);
         let flaws = self.entry.info.flaws.iter().zip(&setup.params.flaws);
         let flaws = flaws.filter(|(_, on)| **on).map(|(flaw, _)| format!("flaw {}", flaw.id));
-        let given = setup.given.iter().map(|(node, words)| {
+        let given = setup.given.iter().filter(|(_, words)| !region::is_entry(words));
+        let given = given.map(|(node, words)| {
             let words: Vec<_> = words.iter().map(|word| bare_or_quoted(word)).collect();
             match &words[..] {
                 [first, group] if first == Setup::GROUP => {
@@ -88,6 +91,23 @@ impl Scenario {
         });
         let expects = self.expects.iter().map(|expect| format!("expect {}", expect.text));
         flaws.chain(given).chain(script).chain(expects).collect()
+    }
+
+    fn print_regions(&self, out: &mut String) {
+        let regions = self.setup.regions();
+        for region in &regions {
+            let _ = write!(out, "region {}", region.name);
+            for node in &region.nodes {
+                let _ = write!(out, " {}", self.names().name(*node));
+            }
+            out.push('\n');
+        }
+        for region in &regions {
+            for (other, delay) in &region.delays {
+                let _ =
+                    writeln!(out, "between {} {other} one_way={}", region.name, show_delay(*delay));
+            }
+        }
     }
 
     fn print_protocol(&self, out: &mut String, before: &str) {

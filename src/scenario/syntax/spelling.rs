@@ -54,6 +54,8 @@ enum Next {
     Time,
     /// The node after `given`.
     Given,
+    /// The name after `region`, which keeps its capitals.
+    Region,
     /// The name of an operation or of a given state.
     Operation,
     /// A word of an action on messages.
@@ -93,7 +95,10 @@ fn walk(tokens: Vec<Token<'_>>) -> (Vec<Token<'_>>, Next) {
         let is_kind = next == Next::Message
             && matches!(&done[..], [.., arrow, _] if arrow.text == ">")
             && token.text.starts_with(|first: char| first.is_ascii_alphabetic());
-        if !is_kind && token.text.contains(|letter: char| letter.is_ascii_uppercase()) {
+        if !is_kind
+            && next != Next::Region
+            && token.text.contains(|letter: char| letter.is_ascii_uppercase())
+        {
             token.text.to_mut().make_ascii_lowercase();
         }
 
@@ -116,6 +121,8 @@ fn after(now: Next, word: &str) -> Next {
         (Next::Start, "first" | "second") | (Next::Time, _) => Next::Start,
         (Next::Start, "at") => Next::Time,
         (Next::Start, "given") => Next::Given,
+        (Next::Start, "region") => Next::Region,
+        (Next::Region, _) | (Next::Start, "between") => Next::Language,
         (Next::Start, "expect") => Next::Fact,
         (Next::Start, "from") => Next::Message,
         (Next::Start, _) if OF_MESSAGES.contains(&word) => Next::Message,

@@ -179,10 +179,16 @@ pub fn action(action: &Action, names: NodeNames) -> String {
     })
 }
 
+/// Returns true for a word that no role could be, and that needs no article: `Frankfurt`, `us-east`.
+pub(crate) fn is_proper_name(word: &str) -> bool {
+    word.contains(|letter: char| !letter.is_ascii_lowercase() && letter != '_')
+}
+
 fn target(target: &Target, names: NodeNames) -> String {
     match target {
         Target::Node(node) => names.name(*node),
         Target::All => "every server".to_string(),
+        Target::Role(name) if is_proper_name(name) => name.clone(),
         Target::Role(role) => format!("the {}", role.replace('_', " ")),
     }
 }

@@ -47,7 +47,8 @@ pub enum Target {
     Node(NodeId),
     /// Every server.
     All,
-    /// The nodes in that role (`RoleInfo::id` or its plural) or group: the word of the scenario.
+    /// The nodes in that role (`RoleInfo::id` or its plural), group or region: the word of the
+    /// scenario.
     Role(String),
 }
 

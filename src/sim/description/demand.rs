@@ -50,7 +50,7 @@ impl Demand {
                 rate: load.rate,
                 key_rate,
                 is_even,
-                network,
+                network: setup.slowest_link(network),
             }));
         }
         demands

@@ -8,6 +8,7 @@ pub mod info;
 pub mod keys;
 pub mod load;
 pub(super) mod need;
+pub mod region;
 pub mod roles;
 pub(super) mod setup;
 pub(super) mod texts;

@@ -20,7 +20,7 @@ pub struct Setup {
     pub manual: bool,
     /// The given initial states of nodes: the node and the words. The words `name Alice` name the
     /// node, and `group east` put it into a group; it may be a client. These and the word `absent`
-    /// do not reach the protocol.
+    /// do not reach the protocol, nor do the entries of [regions](crate::sim::region).
     pub given: Vec<(NodeId, Vec<String>)>,
     /// The actions, in order of time.
     pub script: Vec<Scheduled>,
@@ -135,10 +135,13 @@ impl Setup {
 
     /// Returns true if a `given` line has words for the protocol, which may refuse them.
     pub(crate) fn gives_states(&self) -> bool {
-        self.given.iter().any(|(_, words)| {
-            let is_label = words.first().is_some_and(|it| it == Setup::NAME || it == Setup::GROUP);
-            !is_label && words[..] != [Setup::ABSENT]
-        })
+        self.given.iter().any(|(_, words)| !Setup::is_label(words) && words[..] != [Setup::ABSENT])
+    }
+
+    /// Returns true for the words of a `given` entry about a name, a group or a region.
+    pub(crate) fn is_label(words: &[String]) -> bool {
+        words.first().is_some_and(|it| it == Setup::NAME || it == Setup::GROUP)
+            || super::region::is_entry(words)
     }
 
     /// Returns true if an action sets a load or one of its limits.

@@ -42,13 +42,14 @@ impl Cluster {
         let names = NodeNames { servers: setup.params.servers, clients: setup.params.clients };
         let timers = kind.info.timers.len().max(CLIENT_TIMERS.len() + users::TIMERS.len());
         let mut core = Core::new(names, setup.seed, setup.network, setup.manual, timers);
+        core.network.set_regions(setup.regions());
         core.own_work = names
             .servers()
             .map(|it| u64::from(engine.works(it)) << (it.0 % 64))
             .fold(0, |all, it| all | it);
 
         for (place, (node, words)) in setup.given.iter().enumerate() {
-            if words.first().is_some_and(|word| word == Setup::NAME || word == Setup::GROUP) {
+            if Setup::is_label(words) {
                 continue;
             }
             if names.is_client(*node) {

@@ -12,6 +12,7 @@ use crate::sim::description::info::MarkKind;
 use crate::sim::description::load::{
     Load, MAX_KEYS, MAX_PATIENCE, MAX_QUEUE, MAX_RATE, MAX_SKEW, Slowdown, USUAL_PATIENCE,
 };
+use crate::sim::description::region::{self, Region, same_name};
 use crate::sim::description::roles::Role;
 use crate::sim::machine::network::ActiveRule;
 use crate::sim::machine::stream::Flow;
@@ -139,6 +140,7 @@ fn known_target(cluster: &Cluster, target: &Target) -> ActionResult {
         Target::All => Ok(()),
         Target::Role(word) if role(cluster, word).is_some() => Ok(()),
         Target::Role(word) if !members(cluster, word).is_empty() => Ok(()),
+        Target::Role(word) if region(cluster, word).is_some() => Ok(()),
         Target::Role(word) => Err(format!("`{word}` is neither a node nor a role")),
     }
 }
@@ -169,7 +171,12 @@ fn role(cluster: &Cluster, word: &str) -> Option<Role> {
 /// The nodes of the group with that name.
 fn members(cluster: &Cluster, word: &str) -> Vec<NodeId> {
     let groups = cluster.world.groups.iter();
-    groups.filter(|(name, _)| name == word).map(|(_, node)| *node).collect()
+    groups.filter(|(name, _)| same_name(name, word)).map(|(_, node)| *node).collect()
+}
+
+fn region<'a>(cluster: &'a Cluster, word: &str) -> Option<&'a Region> {
+    let regions = cluster.world.core.network.regions();
+    region::named(regions, word).map(|place| &regions[place])
 }
 
 /// Applies an action. The error says why it has no effect.
@@ -226,7 +233,7 @@ pub fn perform(cluster: &mut Cluster, action: &Action, record: &mut Record) -> A
             c.world.core.network.link_mut(from, to).apply(change);
         }),
         Action::Network(change) => {
-            cluster.world.core.network.links_mut().for_each(|link| link.apply(change));
+            cluster.world.core.network.change_all(change);
             Ok(())
         }
         Action::Drop(message) => {
@@ -324,8 +331,11 @@ pub fn resolve(cluster: &Cluster, target: &Target) -> Result<Vec<NodeId>, String
         Target::All => Ok(names.servers().collect()),
         Target::Role(word) => {
             let Some(role) = role(cluster, word) else {
-                let members = Some(members(cluster, word)).filter(|nodes| !nodes.is_empty());
-                return members.ok_or_else(|| format!("there is no role `{word}`"));
+                let (nodes, otherwise) = match region(cluster, word) {
+                    Some(region) => (region.nodes.clone(), format!("no node is in {word}")),
+                    None => (members(cluster, word), format!("there is no role `{word}`")),
+                };
+                return if nodes.is_empty() { Err(otherwise) } else { Ok(nodes) };
             };
             let views = names
                 .servers()
@@ -343,6 +353,13 @@ pub fn resolve(cluster: &Cluster, target: &Target) -> Result<Vec<NodeId>, String
             if found.is_empty() { Err(format!("no node is {word} now")) } else { Ok(found) }
         }
     }
+}
+
+/// Like [`resolve`], for an action on servers. The clients of a region are not affected.
+fn servers(cluster: &Cluster, target: &Target) -> Result<Vec<NodeId>, String> {
+    let mut nodes = resolve(cluster, target)?;
+    nodes.retain(|node| !cluster.world.names().is_client(*node));
+    if nodes.is_empty() { Err("it has no servers".to_string()) } else { Ok(nodes) }
 }
 
 fn find(cluster: &Cluster, message: &MessageRef) -> Result<u32, String> {
@@ -403,7 +420,7 @@ fn send_command(
     words: &[String],
     record: &mut Record,
 ) -> ActionResult {
-    let nodes = resolve(cluster, target)?;
+    let nodes = servers(cluster, target)?;
     record.node = single(&nodes);
     let mut why = None;
     let mut told = false;
@@ -427,7 +444,7 @@ fn send_command(
 }
 
 fn crash(cluster: &mut Cluster, target: &Target, record: &mut Record) -> ActionResult {
-    let nodes = resolve(cluster, target)?;
+    let nodes = servers(cluster, target)?;
     record.node = single(&nodes);
     let up: Vec<NodeId> =
         nodes.into_iter().filter(|node| cluster.world.core.up[node.index()]).collect();
@@ -439,10 +456,14 @@ fn crash(cluster: &mut Cluster, target: &Target, record: &mut Record) -> ActionR
 }
 
 fn restart(cluster: &mut Cluster, target: &Target, record: &mut Record) -> ActionResult {
-    let nodes = resolve(cluster, target)?;
+    let nodes = servers(cluster, target)?;
     record.node = single(&nodes);
-    let down: Vec<NodeId> =
+    let mut down: Vec<NodeId> =
         nodes.into_iter().filter(|node| !cluster.world.core.up[node.index()]).collect();
+    // A region comes back as it was before its crash.
+    if matches!(target, Target::Role(word) if region(cluster, word).is_some()) {
+        down.retain(|node| !Truth::of(&cluster.world).is_absent(*node));
+    }
     if down.is_empty() {
         return Err("it is already up".to_string());
     }
@@ -451,7 +472,7 @@ fn restart(cluster: &mut Cluster, target: &Target, record: &mut Record) -> Actio
 }
 
 fn start(cluster: &mut Cluster, target: &Target, record: &mut Record) -> ActionResult {
-    let mut nodes = resolve(cluster, target)?;
+    let mut nodes = servers(cluster, target)?;
     record.node = single(&nodes);
     nodes.retain(|node| Truth::of(&cluster.world).is_absent(*node));
     if nodes.is_empty() {
@@ -467,7 +488,7 @@ fn on_nodes(
     record: &mut Record,
     change: impl Fn(&mut Cluster, NodeId, &mut Record),
 ) -> ActionResult {
-    let nodes = resolve(cluster, target)?;
+    let nodes = servers(cluster, target)?;
     record.node = single(&nodes);
     nodes.into_iter().for_each(|node| change(cluster, node, record));
     Ok(())

@@ -50,7 +50,7 @@ fn judge_any(cluster: &Cluster, setup: &Setup, fault_free_since: Option<Time>) -
 pub fn judge(cluster: &Cluster, setup: &Setup, fault_free_since: Time) -> Recovery {
     let Cluster { world, engine } = cluster;
     let (up, names, now) = (&world.core.up, world.names(), world.core.now);
-    let time = engine.recovery_time(&setup.params);
+    let time = setup.stretched(engine.recovery_time(&setup.params), PROMPT);
     let patience = time.saturating_add(setup.clients.patience(names.servers));
     let is_over = |since: Time, length: Time| now >= since.saturating_add(length);
     // The time since which no call has been open.

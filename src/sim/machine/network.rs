@@ -1,7 +1,10 @@
 //! The links between nodes: connectivity, delay and loss.
 
+use std::rc::Rc;
+
 use crate::sim::basics::rng::{Rng, Stream, high_half, mix};
 use crate::sim::description::action::{Delay, LinkChange, RuleEffect};
+use crate::sim::description::region::{Region, delay_between};
 use crate::sim::description::setup::LinkConditions;
 use crate::types::{NodeId, NodeNames, Time};
 
@@ -11,6 +14,7 @@ pub struct Network {
     nodes: u32,
     links: Box<[Link]>,
     rules: Vec<ActiveRule>,
+    regions: Rc<[Region]>,
 }
 
 /// A directed link.
@@ -106,7 +110,44 @@ impl Network {
                 last_due: 0,
             })
             .collect();
-        Network { nodes, links, rules: Vec::new() }
+        Network { nodes, links, rules: Vec::new(), regions: Rc::default() }
+    }
+
+    /// Gives the links between regions their delays.
+    pub(in crate::sim) fn set_regions(&mut self, regions: Vec<Region>) {
+        self.regions = regions.into();
+        self.restore_distances();
+    }
+
+    /// The regions of the scenario.
+    pub(in crate::sim) fn regions(&self) -> &[Region] {
+        &self.regions
+    }
+
+    /// Changes every link. A new delay is for the links within a region, and those between regions
+    /// get the delay of their pair again.
+    pub(in crate::sim) fn change_all(&mut self, change: &LinkChange) {
+        self.links_mut().for_each(|link| link.apply(change));
+        if change.delay.is_some() {
+            self.restore_distances();
+        }
+    }
+
+    fn restore_distances(&mut self) {
+        if self.regions.is_empty() {
+            return;
+        }
+        for index in 0..self.links.len() {
+            if let Some(delay) = self.distance(index) {
+                self.links[index].conditions.delay = delay;
+            }
+        }
+    }
+
+    /// The delay that its regions give to the link with an index, if it connects two.
+    fn distance(&self, index: usize) -> Option<Delay> {
+        let (from, to) = (index as u32 / self.nodes, index as u32 % self.nodes);
+        delay_between(&self.regions, NodeId(from), NodeId(to))
     }
 
     /// The link from one node to another.
@@ -126,11 +167,14 @@ impl Network {
         self.links.iter_mut()
     }
 
-    /// Returns true if every link delivers everything within a time.
+    /// Returns true if every link delivers everything within a time, or within the delay between
+    /// its regions.
     pub fn is_fault_free(&self, within: Time) -> bool {
-        self.links.iter().all(|link| {
+        self.links.iter().enumerate().all(|(index, link)| {
             let longest = link.conditions.delay.longest();
-            !link.cut && !link.held && link.conditions.loss_ppm == 0 && longest <= within
+            let is_prompt =
+                longest <= within || self.distance(index).is_some_and(|it| longest <= it.longest());
+            !link.cut && !link.held && link.conditions.loss_ppm == 0 && is_prompt
         })
     }
 

@@ -695,7 +695,8 @@ impl Session for Run {
     }
 
     fn judge_in_turns(&self, promise: Consistency, limits: Limits) -> Work<Judgement> {
-        let recovery_time = self.live.engine.recovery_time(&self.setup.params).max(QUIET);
+        let recovery_time = self.live.engine.recovery_time(&self.setup.params);
+        let recovery_time = self.setup.stretched(recovery_time, recovery::PROMPT).max(QUIET);
         let fault_free =
             self.fault_free_since(CALM).map(|since| FaultFree { since, recovery_time });
         self.live.engine.callers().judge(promise, self.names(), fault_free, limits)

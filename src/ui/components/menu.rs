@@ -119,8 +119,10 @@ pub fn Menu(props: &MenuProps) -> Html {
 
     let list = store.read(|run| items(view, run.session(), shell, context, *has_graph));
     let title = view.cast.retell(&view.describe(context.what));
+    let is_region = matches!(context.what, Selection::Region(_));
     let hint = match () {
         () if view.locked => "This page is read-only.",
+        () if list.is_empty() && is_region => "This region has no nodes.",
         () if list.is_empty() => "This message has arrived, so you can no longer change it.",
         () => "",
     };
@@ -199,6 +201,7 @@ fn restore_focus(store: &Store, context: Context) {
     let id = match context.what {
         _ if store.page().menu.in_diagram => "lanes".to_string(),
         Selection::Node(node) => format!("focus-{}", store.scene().name(node)),
+        Selection::Region(place) => format!("region-{place}"),
         _ if browser::element("stage-lanes").is_some() => "stage-lanes".to_string(),
         _ => "stage".to_string(),
     };

@@ -5,6 +5,7 @@ mod link;
 mod message;
 mod node;
 mod overview;
+mod region;
 mod why;
 
 use std::rc::Rc;
@@ -41,7 +42,7 @@ pub struct InspectorProps {
 #[component]
 pub fn Inspector(props: &InspectorProps) -> Html {
     let InspectorProps { view, selection, why } = props;
-    let view = view.clone();
+    let (store, view) = (use_store(), view.clone());
     if let Some(why) = why {
         return html! { <Explanation {view} why={why.clone()} /> };
     }
@@ -50,6 +51,7 @@ pub fn Inspector(props: &InspectorProps) -> Html {
         Some(Selection::Node(node)) => html! { <NodeDetails {view} {node} /> },
         Some(Selection::Link(a, b)) => html! { <LinkDetails {view} {a} {b} /> },
         Some(Selection::Message(name)) => html! { <MessageDetails {view} {name} /> },
+        Some(Selection::Region(place)) => region::details(&store, &view, place),
     }
 }
 

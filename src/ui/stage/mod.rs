@@ -395,7 +395,7 @@ fn highlights(layout: &Layout, highlights: &[Highlight]) -> Vec<Element> {
     let mark = |highlight: &Highlight| match highlight.what {
         Selection::Node(node) => Some(outline(layout, node, layout.at(node))),
         Selection::Link(a, b) => Some(Element::path(way::path(&layout.line(a, b)))),
-        Selection::Message(_) => None,
+        Selection::Message(_) | Selection::Region(_) => None,
     };
     highlights.iter().filter_map(mark).map(|mark| mark.class("marked")).collect()
 }
@@ -415,6 +415,7 @@ fn Notes(props: &NotesProps) -> Html {
         Selection::Node(node) => names.name(node),
         Selection::Link(a, b) => format!("{}–{}", names.name(a), names.name(b)),
         Selection::Message(message) => message.text(*names),
+        Selection::Region(_) => String::new(),
     };
     let notes = highlights.iter().filter(|highlight| !highlight.note.is_empty());
     let notes = notes.map(|Highlight { what, note }| {
@@ -461,6 +462,7 @@ pub fn selected_by(store: &Store, element: &DomElement) -> Option<Selection> {
             let (a, b) = rest.split_once('-')?;
             Some(Selection::Link(names.find(a)?, names.find(b)?))
         }
+        "region" => rest.parse().ok().map(Selection::Region),
         "message" => MessageName::parse(rest, names).map(Selection::Message),
         _ => None,
     }

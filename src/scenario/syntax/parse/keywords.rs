@@ -22,6 +22,8 @@ pub const KEYWORDS: &[&str] = &[
     "flaw",
     "given",
     "group",
+    "region",
+    "between",
     "clock",
     "at",
     "from",

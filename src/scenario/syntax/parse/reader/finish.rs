@@ -29,7 +29,7 @@ impl Reader {
         params.flaws = std::mem::take(&mut self.flaws);
         let given = self.given.iter().map(|(_, node, words)| (*node, words.clone())).collect();
         let (script_lines, script) = std::mem::take(&mut self.script).into_iter().unzip();
-        let setup = Setup {
+        let mut setup = Setup {
             params,
             seed: self.seed,
             network: self.network,
@@ -38,6 +38,7 @@ impl Reader {
             given,
             script,
         };
+        setup.add_regions(&self.regions);
         if !self.has_wrong_settings {
             self.check_against_run(entry, &setup, lines);
         }

@@ -2,6 +2,7 @@
 
 mod finish;
 mod protocol;
+mod regions;
 mod script;
 mod settings;
 mod staging;
@@ -26,6 +27,7 @@ use crate::scenario::syntax::naming::with_id;
 use crate::scenario::{Document, FullScenario, LANES, Say, Scenario};
 use crate::sim::action::Scheduled;
 use crate::sim::info::{Params, StagePart};
+use crate::sim::region::Region;
 use crate::sim::session::{ClientRules, LinkConditions};
 use crate::types::{NodeId, NodeNames, Time};
 
@@ -111,7 +113,9 @@ struct Reader {
     manual: bool,
     flaws: Vec<bool>,
     given: Vec<(u32, NodeId, Vec<String>)>,
+    /// The names of groups and regions, which are targets.
     groups: Vec<String>,
+    regions: Vec<Region>,
     script: Vec<(u32, Scheduled)>,
     /// The time of the previous action line. A line without a time comes after it.
     last_at: Time,
@@ -138,6 +142,7 @@ impl Reader {
         if let Some(entry) = entry {
             self.flaws = vec![false; entry.info.flaws.len()];
             self.clients = entry.client_rules();
+            self.declare_regions(lines, entry.info);
         }
         for (place, lexed) in lines.iter().enumerate() {
             if self.faults.len() > MAX_DIAGNOSTICS {
@@ -264,6 +269,8 @@ impl Reader {
             "clients" => self.clients(cursor, known),
             "given" => self.given(cursor, known),
             "group" => self.group(cursor, known),
+            "region" => self.region(cursor, known),
+            "between" => self.between(cursor),
             "at" => self.at(cursor, known),
             "from" => self.rule(cursor, known),
             "expect" => self.expect(cursor, known),
@@ -277,6 +284,7 @@ impl Reader {
         let free = |word: &str| {
             let is_taken = self.seen.contains_key(word)
                 || word == "beside" && self.manual
+                || word == "between" && self.regions.len() < 2
                 || word == "clients" && known.is_some_and(|known| known.names.clients == 0);
             !is_taken
         };

@@ -6,10 +6,11 @@ use crate::scenario::syntax::action::{ActionContext, read_conditions};
 use crate::scenario::syntax::cursor::{Cursor, Read};
 use crate::scenario::syntax::diagnostic::{Diagnostic, one_of, words_of};
 use crate::scenario::syntax::head::read_client_rules;
-use crate::scenario::syntax::lex::quoted;
+use crate::scenario::syntax::lex::{Token, quoted};
 use crate::scenario::syntax::naming::{read_group, read_name};
 use crate::sim::info::Info;
 use crate::sim::info::StagePart;
+use crate::sim::region;
 use crate::sim::session::Setup;
 
 impl Reader {
@@ -143,6 +144,7 @@ impl Reader {
     pub(super) fn given(&mut self, cursor: &mut Cursor<'_>, known: ActionContext) -> Read<()> {
         cursor.take();
         let node = cursor.node(known.names)?;
+        let first = cursor.peek();
         let words = if known.names.is_client(node) || cursor.sees(Setup::NAME) {
             let others = self.given.iter().map(|(_, node, words)| (*node, &words[..]));
             read_name(cursor, node, known.names, others)?
@@ -153,6 +155,10 @@ impl Reader {
         } else {
             cursor.take_rest().iter().map(|token| token.text.to_string()).collect()
         };
+        if let Some(token) = first.filter(|_| region::is_entry(&words)) {
+            let fault = cursor.at(token, "a region has a line of its own");
+            return Err(fault.expected("`region Frankfurt n1 n2`"));
+        }
         if self.given.len() >= MAX_ACTIONS {
             return Err(too_many(cursor, "`given` lines", MAX_ACTIONS));
         }
@@ -162,6 +168,10 @@ impl Reader {
 
     pub(super) fn group(&mut self, cursor: &mut Cursor<'_>, known: ActionContext) -> Read<()> {
         cursor.take();
+        let is_region = |token: &&Token<'_>| region::named(&self.regions, &token.text).is_some();
+        if let Some(token) = cursor.peek().filter(is_region) {
+            return Err(cursor.at(token, "a region has this name").expected("a name of its own"));
+        }
         let (name, members) = read_group(cursor, known.names, known.info())?;
         let words = vec![Setup::GROUP.to_string(), name.clone()];
         for node in members {
