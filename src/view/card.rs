@@ -325,27 +325,6 @@ impl Remark {
     }
 }
 
-/// The servers of a cluster as the stage shows them.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Board {
-    /// A card for each server. A crashed one shows what is on its stable storage.
-    pub cards: Vec<Card>,
-    /// Where they stand.
-    pub arrangement: Arrangement,
-    /// A fact about all of them.
-    pub remark: Option<Remark>,
-    /// The pairs of servers that talk to each other, if the arrangement does not imply them.
-    pub links: Option<Vec<(NodeId, NodeId)>>,
-}
-
-impl Board {
-    /// Creates a board of peers on a circle.
-    pub fn new(cards: Vec<Card>) -> Board {
-        Board { cards, arrangement: Arrangement::Circle, remark: None, links: None }
-    }
-}
-
 /// The names under which readers know the nodes: `Coordinator`, `Alice`, or else `n2`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cast {

@@ -4,8 +4,10 @@
 //! tone, a generation, a mark), and the style sheet its look. The same values are the text
 //! alternative of the picture, and the `expect` lines of scenarios are checked against them.
 
+mod board;
 mod card;
 mod panel;
+mod stack;
 pub mod writing;
 
 use std::rc::Rc;
@@ -13,8 +15,10 @@ use std::rc::Rc;
 pub use crate::types::{
     MICROSECOND, MILLISECOND, MessageName, NodeId, NodeNames, SECOND, Span, Time,
 };
+pub use board::Board;
 pub use card::*;
 pub use panel::*;
+pub(crate) use stack::Stack;
 
 /// The meaning of an item, for the style sheet. Colour never carries a fact alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

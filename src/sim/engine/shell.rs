@@ -537,10 +537,9 @@ impl<P: Protocol> Engine for Shell<P> {
             cards.push(self.protocol.card(node, &servers));
         }
         let mut board = Board {
-            cards,
             arrangement: self.protocol.arrangement(names),
             remark: self.protocol.remark(&servers),
-            links: None,
+            ..Board::new(cards)
         };
         self.protocol.true_board(&mut board, &servers, Truth::of(world));
         board
