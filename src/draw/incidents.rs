@@ -2,9 +2,9 @@
 
 use crate::sim::action::{Action, Target};
 use crate::sim::explain;
-use crate::sim::load::Slowdown;
+use crate::sim::load::{Load, Slowdown};
 use crate::sim::session::Session;
-use crate::types::Time;
+use crate::types::{Span, Time};
 use crate::view::Cast;
 
 /// A plot marks at most this many.
@@ -33,6 +33,10 @@ fn words(action: &Action, run: &dyn Session) -> Option<String> {
             let verb = if *by == Slowdown::NONE { "recovers" } else { "slows" };
             format!("{} {verb}", run.names().name(*node))
         }
+        Action::Load(Load { rate, hold: Some(time), .. }) => {
+            format!("{rate}/s for {}", Span(*time))
+        }
+        Action::Load(load) if load.ramp.is_some() => format!("ramp to {}/s", load.rate),
         Action::Load(load) => format!("load {}/s", load.rate),
         Action::Command { words, .. } => words.join(" ").replace('_', " "),
         Action::Partition(_) | Action::Cut(..) => "cut".to_string(),

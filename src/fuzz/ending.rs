@@ -2,6 +2,7 @@
 
 use crate::scenario::Scenario;
 use crate::scenario::limits::MAX_TIME;
+use crate::sim::Curve;
 use crate::sim::action::{Action, LinkChange, Moment, Rule, RuleEffect, Scheduled, Target};
 use crate::sim::load::{Load, Slowdown};
 use crate::sim::recovery::PROMPT;
@@ -91,7 +92,8 @@ pub fn last_disturbance(setup: &Setup) -> Time {
         Action::Rule(rule) => rule.until,
         _ => scheduled.moment.at,
     });
-    ends.max().unwrap_or(0)
+    let load_settles = Curve::all(&setup.script).last().map(|curve| curve.end().0);
+    ends.chain(load_settles).max().unwrap_or(0)
 }
 
 /// How long after [`last_disturbance`] a late message can still arrive; 0 if no message is late.

@@ -36,6 +36,8 @@ pub enum Subject {
     Link(NodeId, NodeId, Direction),
     /// The conditions on every link.
     Network,
+    /// A change of the load, perhaps as a ramp or a spike.
+    Load,
     /// Delay a message.
     Delay(MessageName),
     /// A partition of the network.

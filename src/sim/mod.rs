@@ -26,6 +26,7 @@ mod description;
 pub use description::{action, command, full_verdict, info, keys, load, region, roles, verdict};
 
 mod machine;
+pub(crate) use description::curve::Curve;
 pub use description::demand::Demand;
 pub use description::need::Need;
 pub use machine::gauge::Jobs;

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::scenario::diagnostic::{nearest, one_of, quote};
 use crate::scenario::revise::HeadPlace;
 use crate::scenario::{Document, Scenario, parse};
+use crate::sim::Curve;
 use crate::sim::action::{Action, Moment, Scheduled};
 use crate::sim::load::{Load, MAX_RATE};
 use crate::types::SECOND;
@@ -104,7 +105,7 @@ impl Plan {
         let scenarios = scenarios.collect::<Result<Vec<_>, _>>()?;
         check_requests(&scenarios, request.seeds)?;
         let mut warnings: Vec<String> = scenarios.iter().flat_map(Scenario::warnings).collect();
-        let mut given = rates(&scenario).map(|(_, rate)| rate).filter(|rate| *rate > 0);
+        let mut given = rates(&scenario).filter(|rate| *rate > 0);
         let first = given.next();
         if axes.iter().any(|it| it.0 == RATE) && given.any(|rate| Some(rate) != first) {
             warnings.push(
@@ -246,13 +247,13 @@ fn set_rate(scenario: &mut Scenario, rate: u32) -> Result<(), String> {
 }
 
 fn first_rate(scenario: &Scenario) -> Option<u32> {
-    rates(scenario).map(|(_, rate)| rate).find(|rate| *rate > 0)
+    rates(scenario).find(|rate| *rate > 0)
 }
 
-/// The time and the rate of each `load` line.
-fn rates(scenario: &Scenario) -> impl Iterator<Item = (u64, u32)> {
+/// The rate of each `load` line.
+fn rates(scenario: &Scenario) -> impl Iterator<Item = u32> {
     scenario.setup.script.iter().filter_map(|scheduled| match scheduled.action {
-        Action::Load(load) => Some((scheduled.moment.at.min(scenario.until), load.rate)),
+        Action::Load(load) => Some(load.rate),
         _ => None,
     })
 }
@@ -261,10 +262,7 @@ fn rates(scenario: &Scenario) -> impl Iterator<Item = (u64, u32)> {
 fn check_requests(scenarios: &[Scenario], seeds: u64) -> Result<(), String> {
     let mut requests = 0;
     for scenario in scenarios {
-        let ends = rates(scenario).skip(1).map(|(at, _)| at).chain([scenario.until]);
-        let periods =
-            rates(scenario).zip(ends).map(|((from, rate), to)| (to - from) * u64::from(rate));
-        match periods.sum::<u64>().div_ceil(SECOND) {
+        match Curve::expected_requests(&scenario.setup.script, scenario.until) {
             0 => {
                 return Err(
                     "no request arrives before the end; add a `load` line, or sweep over `rate`"

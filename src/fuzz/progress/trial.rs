@@ -24,7 +24,15 @@ pub(super) const WINDOW: Time = 3 * SECOND;
 /// The lowest and the highest rate of requests, in a second.
 const RATES: (u64, u64) = (1, 100);
 /// No load at all.
-const IDLE: Load = Load { rate: 0, keys: None, skew: None, even: Some(true), patience: None };
+const IDLE: Load = Load {
+    rate: 0,
+    keys: None,
+    skew: None,
+    even: Some(true),
+    patience: None,
+    ramp: None,
+    hold: None,
+};
 /// The fewest and the most keys.
 const KEYS: (u64, u64) = (2, 50);
 /// The highest share of its time that a server works, in tenths of a per cent.

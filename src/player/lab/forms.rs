@@ -25,6 +25,7 @@ use crate::service::{self, Shortcut};
 use crate::sim::action::Direction;
 use crate::sim::command::example;
 use crate::sim::info::ParamKind;
+use crate::sim::load::MAX_RATE;
 use crate::sim::session::{LinkConditions, Setup};
 use crate::types::{NodeId, Span};
 
@@ -37,6 +38,7 @@ const DELAYS: &[&str] = &["10ms", "5ms..20ms", "150ms..250ms", "5ms+exp(30ms)"];
 const SHARES: &[&str] = &["0%", "5%", "50%", "100%"];
 const ORDERS: [&str; 2] = ["any", "fifo"];
 const SPANS: &[&str] = &["50ms", "200ms", "1s"];
+const PHASES: &[&str] = &["1s", "3s", "10s"];
 const OFFSETS: &[&str] = &["-100ms", "0s", "+20ms", "+1s"];
 const DRIFTS: &[&str] = &["-10%", "+0ppm", "+200ppm", "+10%"];
 
@@ -306,6 +308,16 @@ fn open(lab: &Lab, subject: Subject) -> Option<FormState> {
             conditions(&mut fields, &[]);
             let doc = "How all links treat messages from now on.";
             ("Every link".to_string(), doc, "network".to_string())
+        }
+        Subject::Load => {
+            let rate = format!("{}/s", (2 * scene.rate).clamp(10, MAX_RATE));
+            fields.add("", "rate", rate, "Requests a second, or `off`.", Kind::Text(&[]));
+            let doc = "A ramp: the time in which the rate gets there. Empty for a jump.";
+            fields.add("over", "over", String::new(), doc, Kind::Text(PHASES));
+            let doc = "A spike: how long the rate stays before it returns. Empty for no return.";
+            fields.add("for", "for", String::new(), doc, Kind::Text(PHASES));
+            let doc = "How many requests users send from now on.";
+            ("Ramp or spike".to_string(), doc, "load".to_string())
         }
         Subject::Delay(message) => {
             let text = message.text(scene.names);

@@ -231,7 +231,7 @@ const WORDS: &[(&str, &str)] = &[
     ("slow", "a server needs more time for its work"),
     ("serve", "gives a server a service time and a queue"),
     ("bandwidth", "limits the bytes a second on links"),
-    ("load", "requests arrive at a rate"),
+    ("load", "requests arrive at a rate, in a ramp or in a spike"),
     ("all", "every server"),
     (">", "one way"),
     ("<>", "both ways"),

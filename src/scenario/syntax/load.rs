@@ -8,19 +8,25 @@ use crate::types::{Span, Time};
 const RATE_FORM: &str = "a rate such as `200/s`, or `off`";
 const FACTOR_FORM: &str = "a factor such as `4x`; `1x` is the usual speed";
 const BANDWIDTH_FORM: &str = "a bandwidth such as `500kB/s` or `1.5MB/s`, or `off`";
-const LOAD_SETTINGS: &[&str] = &["keys", "skew", "spacing", "patience"];
+const LOAD_SETTINGS: &[&str] = &["over", "for", "keys", "skew", "spacing", "patience"];
 const INBOX_SETTINGS: &[&str] = &["time", "queue"];
 
-/// Reads `200/s keys=100 skew=1.2 spacing=even patience=5s`. A system that `has_timeouts` takes no patience.
+/// Reads `200/s over=1s for=3s keys=100 skew=1.2 spacing=even patience=5s`. A system that `has_timeouts`
+/// takes no patience.
 pub fn read_load(cursor: &mut Cursor<'_>, has_timeouts: bool) -> Read<Load> {
     let token = cursor.word(RATE_FORM)?;
     let mut load = Load::at(cursor.convert(token, RATE_FORM, read_rate)?);
     let (expected, names) = match has_timeouts {
-        true => ("`keys=`, `skew=` or `spacing=`", &LOAD_SETTINGS[..3]),
-        false => ("`keys=`, `skew=`, `spacing=` or `patience=`", LOAD_SETTINGS),
+        true => ("`over=`, `for=`, `keys=`, `skew=` or `spacing=`", &LOAD_SETTINGS[..5]),
+        false => ("`over=`, `for=`, `keys=`, `skew=`, `spacing=` or `patience=`", LOAD_SETTINGS),
     };
     while let Some((name, value)) = cursor.setting(expected, names)? {
         let twice = match name.text {
+            "over" | "for" => {
+                let time = cursor.convert_part(value, units::TIME_FORM, read_phase)?;
+                let phase = if name.text == "over" { &mut load.ramp } else { &mut load.hold };
+                phase.replace(time).is_some()
+            }
             "keys" => {
                 let keys = cursor.number_in(value, "a number of keys", 1, MAX_KEYS.into())?;
                 load.keys.replace(keys as u32).is_some()
@@ -73,6 +79,13 @@ fn read_patience(word: &str) -> Result<Time, String> {
     }
 }
 
+fn read_phase(word: &str) -> Result<Time, String> {
+    match units::read_time(word)? {
+        0 => Err("a ramp or a spike must take some time".to_string()),
+        time => Ok(time),
+    }
+}
+
 fn read_hundredths(number: &str) -> Result<u64, String> {
     let wrong = || "this is not a number with at most two decimals".to_string();
     read_scaled(&with_decimal_point(number)?, 100).ok_or_else(wrong)
@@ -82,6 +95,8 @@ fn read_hundredths(number: &str) -> Result<u64, String> {
 pub fn show_load(load: &Load) -> String {
     let words = [
         Some(if load.rate == 0 { "off".to_string() } else { format!("{}/s", load.rate) }),
+        load.ramp.map(|time| format!("over={}", Span(time))),
+        load.hold.map(|time| format!("for={}", Span(time))),
         load.keys.map(|keys| format!("keys={keys}")),
         load.skew.map(|skew| format!("skew={}", decimal(skew.into(), 100))),
         load.even.map(|even| format!("spacing={}", if even { "even" } else { "random" })),

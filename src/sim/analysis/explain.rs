@@ -163,9 +163,7 @@ pub fn action(action: &Action, names: NodeNames) -> String {
                 _ => format!("{links} carries {}", show_bandwidth(*rate)),
             }
         }
-        Action::Load(Load { rate: 0, .. }) => "no more requests arrive".to_string(),
-        Action::Load(Load { rate: 1, .. }) => "users now send 1 request a second".to_string(),
-        Action::Load(Load { rate, .. }) => format!("users now send {rate} requests a second"),
+        Action::Load(change) => load(change),
         Action::Rule(Rule { until, effect, from, to, kind }) => {
             let kind = kind.as_ref().map_or(String::new(), |kind| format!("{kind} "));
             let fate = match effect {
@@ -182,6 +180,20 @@ pub fn action(action: &Action, names: NodeNames) -> String {
 /// Returns true for a word that no role could be, and that needs no article: `Frankfurt`, `us-east`.
 pub(crate) fn is_proper_name(word: &str) -> bool {
     word.contains(|letter: char| !letter.is_ascii_lowercase() && letter != '_')
+}
+
+fn load(&Load { rate, ramp, hold, .. }: &Load) -> String {
+    let rate_words = format!("{rate} request{} a second", if rate == 1 { "" } else { "s" });
+    let change = match ramp {
+        Some(time) => format!("the load moves to {rate_words} over {}", Span(time)),
+        None if rate == 0 => "no more requests arrive".to_string(),
+        None => format!("users now send {rate_words}"),
+    };
+    match hold {
+        Some(time) if ramp.is_some() => format!("{change}, and back after {}", Span(time)),
+        Some(time) => format!("{change} for {}", Span(time)),
+        None => change,
+    }
 }
 
 fn target(target: &Target, names: NodeNames) -> String {

@@ -1,6 +1,7 @@
 //! What a scenario asks of its servers, as far as its text tells. Warnings compare it with their limits.
 
 use super::action::{Action, Delay};
+use super::curve::Curve;
 use super::load::{Load, USUAL_KEYS};
 use super::setup::{LinkConditions, Setup};
 use crate::types::Time;
@@ -25,24 +26,33 @@ impl Demand {
         Demand { rate, key_rate: 0, is_even: true, network }
     }
 
-    /// The demand after each action that changes it. With `links`, one link stands for the network.
+    /// The demand after each action that changes it, at the highest rate before the next such action.
+    /// With `links`, one link stands for the network.
     pub(crate) fn all(setup: &Setup, links: bool) -> Vec<Demand> {
         let (mut load, mut network) = (Load::default(), setup.network);
-        let mut link = None;
+        let (mut link, mut curve) = (None, Curve::default());
         let mut demands = Vec::new();
-        for scheduled in &setup.script {
+        let changes = setup.script.iter().filter(|it| match it.action {
+            Action::Load(_) | Action::Network(_) => true,
+            Action::Link(..) => links,
+            _ => false,
+        });
+        let ends = changes.clone().skip(1).map(|it| it.moment.at).chain([Time::MAX]);
+        for (scheduled, end) in changes.zip(ends) {
             match &scheduled.action {
                 Action::Load(new) => {
                     let (keys, skew) = (new.keys.or(load.keys), new.skew.or(load.skew));
                     load = Load { keys, skew, even: new.even.or(load.even), ..*new };
+                    curve = curve.changed(new, scheduled.moment.at);
                 }
                 Action::Network(change) => {
                     network = network.changed(change);
                     link = link.map(|it: LinkConditions| it.changed(change));
                 }
-                Action::Link(.., change) if links => link = Some(network.changed(change)),
+                Action::Link(.., change) => link = Some(network.changed(change)),
                 _ => continue,
             }
+            load.rate = curve.peak(scheduled.moment.at, end);
             let key_rate = (f64::from(load.rate) * top_share(load)) as u32;
             let networks = link.into_iter().chain([network]).filter(|_| load.rate > 0);
             let is_even = load.even == Some(true);

@@ -28,6 +28,8 @@ pub(crate) const USUAL_PATIENCE: Time = 2 * SECOND;
 pub const HIGH_RATES: &[u32] = &[0, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000];
 /// The longest patience.
 pub(crate) const MAX_PATIENCE: Time = 3_600 * SECOND;
+/// The longest ramp or spike.
+pub(crate) const MAX_PHASE: Time = 4 * 3_600 * SECOND;
 
 /// How often runs with `load`, `serve`, `slow` or `bandwidth` have changed, while others stayed as they
 /// were. For such a run, it adds to the revision of the protocol.
@@ -52,6 +54,11 @@ pub struct Load {
     pub even: Option<bool>,
     /// How long a user of the clients waits for an answer, with all retries.
     pub patience: Option<Time>,
+    /// The rate moves linearly from the present one to `rate` in this time. It holds for this change only.
+    pub ramp: Option<Time>,
+    /// The rate stays for this long after its ramp. Then it returns, with a ramp of the same length, to
+    /// what it would be without this change. It holds for this change only.
+    pub hold: Option<Time>,
 }
 
 impl Load {

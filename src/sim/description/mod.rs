@@ -2,6 +2,7 @@
 
 pub mod action;
 pub mod command;
+pub(super) mod curve;
 pub mod full_verdict;
 pub mod demand;
 pub mod info;

@@ -10,7 +10,8 @@ use crate::sim::description::action::{Action, Direction, MessageRef, Rule, Targe
 use crate::sim::description::command::{self, Command};
 use crate::sim::description::info::MarkKind;
 use crate::sim::description::load::{
-    Load, MAX_KEYS, MAX_PATIENCE, MAX_QUEUE, MAX_RATE, MAX_SKEW, Slowdown, USUAL_PATIENCE,
+    Load, MAX_KEYS, MAX_PATIENCE, MAX_PHASE, MAX_QUEUE, MAX_RATE, MAX_SKEW, Slowdown,
+    USUAL_PATIENCE,
 };
 use crate::sim::description::region::{self, Region, same_name};
 use crate::sim::description::roles::Role;
@@ -112,6 +113,8 @@ fn check_load(cluster: &Cluster, load: &Load) -> ActionResult {
         "the users of this system have their timeouts in its parameters".to_string()
     } else if load.patience.is_some_and(|time| !(1..=MAX_PATIENCE).contains(&time)) {
         format!("the patience must be from 1us to {}", Span(MAX_PATIENCE))
+    } else if [load.ramp, load.hold].iter().flatten().any(|it| !(1..=MAX_PHASE).contains(it)) {
+        format!("a ramp or a spike must last from 1us to {}", Span(MAX_PHASE))
     } else {
         return Ok(());
     };
@@ -298,7 +301,8 @@ fn set_load(Cluster { world, engine }: &mut Cluster, load: &Load) {
     traffic.longest_patience = traffic.longest_patience.max(traffic.patience);
     traffic.ends_requests = engine.entrance().is_some() && !engine.has_timeouts();
     traffic.next_at = traffic.arrivals.change(*load, now);
-    world.core.stream = Flow::at_rate(world.core.stream.take(), load.rate);
+    let rate = traffic.arrivals.curve().at(now);
+    world.core.stream = Flow::at_rate(world.core.stream.take(), rate);
     world.expect_user();
 }
 

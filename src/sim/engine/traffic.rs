@@ -6,6 +6,7 @@
 
 use super::cluster::{ARRIVAL, Cluster};
 use crate::sim::description::load::{Fate, MAX_OPEN};
+use crate::sim::machine::stream::Flow;
 use crate::sim::machine::trace::EventKind;
 use crate::sim::machine::users;
 use crate::sim::machine::world::Record;
@@ -21,7 +22,12 @@ impl Cluster {
         }
         let (arrival, next_at) = traffic.arrivals.take();
         let rng = traffic.arrivals.rng_for(arrival);
-        traffic.next_at = Some(next_at);
+        traffic.next_at = next_at;
+        let curve = traffic.arrivals.curve();
+        if curve.start() < curve.end().0 {
+            let rate = next_at.map_or(0, |at| curve.at(at));
+            self.world.core.stream = Flow::at_rate(self.world.core.stream.take(), rate);
+        }
         self.world.digest.word(4 << 32 | u64::from(arrival.key));
 
         let has_room = self.world.traffic().meter.open() < MAX_OPEN;

@@ -2,11 +2,15 @@
 //!
 //! It has a random stream of its own. So two runs of one seed get the same arrivals, whatever their
 //! protocols and faults.
+//!
+//! While the rate changes, the next request arrives when the integral of the rate has grown by an
+//! exponential amount with the mean 1. That makes a Poisson process with exactly that rate.
 
 use std::rc::Rc;
 
 use crate::sim::basics::rng::{Rng, mix};
 use crate::sim::description::action::Delay;
+use crate::sim::description::curve::Curve;
 use crate::sim::description::load::{Arrival, Load, USUAL_KEYS};
 use crate::types::{SECOND, Time};
 
@@ -20,7 +24,7 @@ const TOP_WEIGHT: f64 = (1u64 << 44) as f64;
 /// The state of the source.
 #[derive(Clone, Debug)]
 pub struct Arrivals {
-    rate: u32,
+    curve: Curve,
     skew: u32,
     even: bool,
     /// For each key, the sum of its weight and those of all lower keys.
@@ -34,12 +38,20 @@ impl Arrivals {
     /// Returns a source with the rate 0.
     pub fn new(seed: u64) -> Arrivals {
         let (weights, rng) = (weights(USUAL_KEYS, 0), Rng::new(mix(mix(seed) ^ STREAM)));
-        Arrivals { rate: 0, skew: 0, even: false, weights, rng, next_nanos: 0, count: 0 }
+        Arrivals {
+            curve: Curve::default(),
+            skew: 0,
+            even: false,
+            weights,
+            rng,
+            next_nanos: 0,
+            count: 0,
+        }
     }
 
-    /// The rate, in requests a second.
-    pub fn rate(&self) -> u32 {
-        self.rate
+    /// The rate over time.
+    pub fn curve(&self) -> &Curve {
+        &self.curve
     }
 
     /// Applies a change, and returns the time of the next arrival. Even arrivals begin at once.
@@ -49,14 +61,14 @@ impl Arrivals {
         if (keys, skew) != old {
             (self.weights, self.skew) = (weights(keys, skew), skew);
         }
-        (self.rate, self.even) = (load.rate, load.even.unwrap_or(self.even));
+        (self.curve, self.even) = (self.curve.changed(&load, now), load.even.unwrap_or(self.even));
 
         self.next_nanos = now * NANOS;
-        (self.rate > 0).then(|| if self.even { now } else { self.advance() })
+        if self.even && self.curve.at(now) > 0 { Some(now) } else { self.advance() }
     }
 
-    /// Returns the arrival that is due, and the time of the next one. The rate must not be 0.
-    pub fn take(&mut self) -> (Arrival, Time) {
+    /// Returns the arrival that is due, and the time of the next one, if there will be one.
+    pub fn take(&mut self) -> (Arrival, Option<Time>) {
         let draw = self.rng.below(self.weights[self.weights.len() - 1]);
         let key = self.weights.partition_point(|sum| *sum <= draw) as u32 + 1;
         self.count += 1;
@@ -74,12 +86,43 @@ impl Arrivals {
         Rng::new(mix({ self.rng }.next_u64() ^ arrival.number))
     }
 
-    fn advance(&mut self) -> Time {
-        let mean = (SECOND * NANOS).div_ceil(self.rate.into());
-        let random = Delay::Tail { base: 0, mean }.sample(self.rng.next_u64());
-        self.next_nanos += if self.even { mean } else { random };
-        self.next_nanos / NANOS
+    fn advance(&mut self) -> Option<Time> {
+        self.next_nanos = match *self.curve.since(self.next_nanos / NANOS) {
+            [(_, 0)] => return None,
+            [(_, rate)] => self.next_nanos + self.draw((SECOND * NANOS).div_ceil(rate.into())),
+            _ => {
+                let amount = self.draw(SECOND * NANOS);
+                integrate(&self.curve, self.next_nanos, amount as f64)?
+            }
+        };
+        Some(self.next_nanos / NANOS)
     }
+
+    /// An exponential amount with that mean, or the mean itself for even arrivals.
+    fn draw(&mut self, mean: u64) -> u64 {
+        let random = Delay::Tail { base: 0, mean }.sample(self.rng.next_u64());
+        if self.even { mean } else { random }
+    }
+}
+
+/// The time at which the integral of the rate since `start` reaches an amount, if it ever does. Times
+/// are in nanoseconds, so the amount is in billionths of a request.
+fn integrate(curve: &Curve, mut start: u64, mut amount: f64) -> Option<u64> {
+    for line in curve.since(start / NANOS).windows(2).filter(|line| line[0].0 < line[1].0) {
+        let [(from, first), (to, last)] =
+            [line[0], line[1]].map(|(at, rate)| (at * NANOS, f64::from(rate)));
+        let slope = (last - first) / (to - from) as f64;
+        let rate = first + slope * (start - from) as f64;
+        let area = (rate + last) / 2.0 * (to - start) as f64;
+        if amount < area {
+            // This solves `rate × gap + slope × gap² / 2 = amount`, also for the slope 0.
+            let final_rate = libm::sqrt((rate * rate + 2.0 * slope * amount).max(0.0));
+            return Some(to.min(start + (2.0 * amount / (rate + final_rate)).ceil() as u64));
+        }
+        (start, amount) = (to, amount - area);
+    }
+    let (_, rate) = curve.end();
+    (rate > 0).then(|| start + (amount / f64::from(rate)).ceil() as u64)
 }
 
 /// Zipf's law: key k has the weight 1 / k^s.
@@ -101,7 +144,7 @@ mod tests {
     fn draws(load: Load) -> Vec<(Arrival, Time)> {
         let mut source = Arrivals::new(1);
         source.change(load, 0);
-        (0..DRAWS).map(|_| source.take()).collect()
+        (0..DRAWS).map(|_| source.take()).map(|(it, next)| (it, next.expect("a rate"))).collect()
     }
 
     /// With the exponent 1, key k has the share 1 / (k H), and the harmonic number H(10) is 7381 / 2520.

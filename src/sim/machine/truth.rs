@@ -61,7 +61,7 @@ impl<'a> Truth<'a> {
 
     /// The rate at which requests arrive, in requests a second.
     pub fn rate(self) -> u32 {
-        self.traffic.map_or(0, |traffic| traffic.arrivals.rate())
+        self.traffic.map_or(0, |traffic| traffic.arrivals.curve().at(self.now()))
     }
 
     /// A sample of the messages that were sent lately under load, the oldest first.

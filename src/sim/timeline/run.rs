@@ -333,7 +333,8 @@ impl Run {
             Action::Rule(rule) => rule.until,
             _ => scheduled.moment.at,
         });
-        Some(faults.max().unwrap_or(0))
+        let load_settles = self.live.world.traffic.as_ref().map(|it| it.arrivals.curve().end().0);
+        Some(faults.chain(load_settles).max().unwrap_or(0))
     }
 
     /// The slot of a message that is in flight, or was lost lately.

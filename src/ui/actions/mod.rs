@@ -79,6 +79,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
                     </SmallButton>
                     if store.read(|player| player.takes_load()) {
                         <SmallButton onclick={dialog(Dialog::Load)}>{"Measure the load…"}</SmallButton>
+                        <SmallButton onclick={form(Subject::Load)}>{"Ramp or spike…"}</SmallButton>
                     }
                 </div>
             </section>

@@ -3,6 +3,7 @@
 mod formulas;
 mod limits;
 mod metrics;
+mod ramps;
 mod services;
 mod sweeps;
 mod users;
