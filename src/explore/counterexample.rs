@@ -17,8 +17,10 @@ use crate::fuzz::shrink::{shrink_in_turns, without_server};
 use crate::fuzz::{Violation, as_counterexample, judge, scenario_with};
 use crate::narration::captions;
 use crate::scenario::Scenario;
+use crate::scenario::limits::MAX_TIME;
 use crate::sim::info::Faults;
 use crate::sim::memory;
+use crate::sim::recovery::PROMPT;
 use crate::types::NodeId;
 
 /// How many states are expanded before the task yields.
@@ -156,6 +158,10 @@ async fn try_random_faults(
     for seed in 0..runs {
         let mut random = scenario_with(scenario.entry, seed.into(), params.clone());
         random.setup.given = scenario.setup.given.clone();
+        // Between regions, a recovery takes longer than the random run has allowed for.
+        let recovery = scenario.entry.recovery_time(&random.setup.params);
+        let extra = random.setup.stretched(recovery, PROMPT) - recovery;
+        random.until = MAX_TIME.min(random.until.saturating_add(extra));
         random.stage = scenario.stage.clone();
         let found = judge(&random)?;
         tried.set(Tried { runs: seed + 1, shrinking: found.violation.is_some(), ..tried.get() });

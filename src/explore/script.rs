@@ -2,6 +2,7 @@
 //! cover it, or it is a gap.
 
 use crate::sim::action::{Action, LinkChange, Rule, RuleEffect, Target};
+use crate::sim::region::{self, Region};
 use crate::sim::session::Setup;
 
 /// The actions of a scenario, sorted by what a search needs to cover them. A fault that lasts, such
@@ -27,14 +28,21 @@ impl Script {
             duplicates: u32::from(setup.network.duplicate_ppm > 0),
             ..Script::default()
         };
+        let regions = setup.regions();
         for scheduled in &setup.script {
-            script.add(&scheduled.action, setup.params.servers);
+            script.add(&scheduled.action, setup.params.servers, &regions);
         }
         script
     }
 
-    fn add(&mut self, action: &Action, servers: u32) {
-        let count = |target: &Target| if *target == Target::All { servers } else { 1 };
+    fn add(&mut self, action: &Action, servers: u32, regions: &[Region]) {
+        let count = |target: &Target| match target {
+            Target::All => servers,
+            Target::Role(name) if let Some(place) = region::named(regions, name) => {
+                regions[place].nodes.iter().filter(|node| node.0 < servers).count() as u32
+            }
+            _ => 1,
+        };
         match action {
             Action::Request { .. }
             | Action::Command { .. }

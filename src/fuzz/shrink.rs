@@ -8,7 +8,8 @@ use crate::scenario::Scenario;
 use crate::scenario::limits::AFTER_LAST;
 use crate::sim::action::{Action, MessageRef, Rule, Target};
 use crate::sim::info::Params;
-use crate::sim::session::LinkConditions;
+use crate::sim::region;
+use crate::sim::session::{LinkConditions, Setup};
 use crate::types::{MILLISECOND, NodeId, Time};
 
 /// How many runs the shrinking of one counterexample may take.
@@ -209,7 +210,14 @@ impl Shrinker {
 
     async fn simpler_setup(&mut self) {
         for place in (0..self.best.setup.given.len()).rev() {
-            self.attempt_with(|candidate| drop(candidate.setup.given.remove(place))).await;
+            let words = &self.best.setup.given[place].1;
+            // A region without members may still be named, so it goes only with all others.
+            if !region::is_entry(words) || words[0] == Setup::REGION {
+                self.attempt_with(|candidate| drop(candidate.setup.given.remove(place))).await;
+            }
+        }
+        if !self.best.setup.regions().is_empty() {
+            self.attempt_with(without_regions).await;
         }
         let defaults = Params::defaults(self.best.entry.info);
         for (place, value) in defaults.values.iter().enumerate() {
@@ -268,6 +276,19 @@ impl Shrinker {
     }
 }
 
+/// Removes all regions from a scenario, with the actions that name one.
+fn without_regions(scenario: &mut Scenario) {
+    let (regions, setup) = (scenario.setup.regions(), &mut scenario.setup);
+    setup.given.retain(|(_, words)| !region::is_entry(words));
+    setup.script.retain_mut(|line| {
+        let mut names_one = false;
+        for_each_target(&mut line.action, &mut |target| {
+            names_one |= regions.iter().any(|region| region.target() == *target);
+        });
+        !names_one
+    });
+}
+
 /// Removes the last server from a scenario, with everything that names it.
 pub fn without_server(scenario: &mut Scenario, gone: NodeId) {
     let old = scenario.names();
@@ -299,37 +320,14 @@ fn rename(action: &mut Action, renamed: &dyn Fn(NodeId) -> NodeId) {
 }
 
 fn rename_with(action: &mut Action, renamed: &mut dyn FnMut(NodeId) -> NodeId) {
-    let mut target = |target: &mut Target| {
+    for_each_target(action, &mut |target| {
         if let Target::Node(node) = target {
             *node = renamed(*node);
         }
-    };
+    });
     match action {
-        Action::Crash(node)
-        | Action::Restart(node)
-        | Action::Resume(node)
-        | Action::Isolate(node)
-        | Action::Start(node)
-        | Action::Wipe(node)
-        | Action::Slow(node, _)
-        | Action::Serve(node, _)
-        | Action::Pause { target: node, .. }
-        | Action::Fire { target: node, .. }
-        | Action::Clock { target: node, .. } => target(node),
-        Action::Partition(sides) => sides.iter_mut().flatten().for_each(target),
-        Action::Cut(from, to, _)
-        | Action::Hold(from, to, _)
-        | Action::Release(from, to, _)
-        | Action::Link(from, to, _, _)
-        | Action::Bandwidth(Some((from, to, _)), _)
-        | Action::Rule(Rule { from, to, .. }) => {
-            target(from);
-            target(to);
-        }
-        Action::Heal | Action::Network(_) | Action::Bandwidth(None, _) | Action::Load(_) => {}
         Action::Request { client, .. } => *client = renamed(*client),
-        Action::Command { target: node, words } => {
-            target(node);
+        Action::Command { words, .. } => {
             // Servers keep their names, because only the last one is ever removed.
             let named =
                 words.iter().skip(1).filter_map(|word| word.strip_prefix('n')?.parse().ok());
@@ -347,5 +345,42 @@ fn rename_with(action: &mut Action, renamed: &mut dyn FnMut(NodeId) -> NodeId) {
                 *to = renamed(*to);
             }
         },
+        _ => {}
+    }
+}
+
+fn for_each_target(action: &mut Action, target: &mut dyn FnMut(&mut Target)) {
+    match action {
+        Action::Crash(node)
+        | Action::Restart(node)
+        | Action::Resume(node)
+        | Action::Isolate(node)
+        | Action::Start(node)
+        | Action::Wipe(node)
+        | Action::Slow(node, _)
+        | Action::Serve(node, _)
+        | Action::Pause { target: node, .. }
+        | Action::Command { target: node, .. }
+        | Action::Fire { target: node, .. }
+        | Action::Clock { target: node, .. } => target(node),
+        Action::Partition(sides) => sides.iter_mut().flatten().for_each(target),
+        Action::Cut(from, to, _)
+        | Action::Hold(from, to, _)
+        | Action::Release(from, to, _)
+        | Action::Link(from, to, _, _)
+        | Action::Bandwidth(Some((from, to, _)), _)
+        | Action::Rule(Rule { from, to, .. }) => {
+            target(from);
+            target(to);
+        }
+        Action::Heal
+        | Action::Network(_)
+        | Action::Bandwidth(None, _)
+        | Action::Load(_)
+        | Action::Request { .. }
+        | Action::Drop(_)
+        | Action::Duplicate(_)
+        | Action::Delay(..)
+        | Action::Deliver(_) => {}
     }
 }

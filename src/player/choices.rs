@@ -8,7 +8,7 @@ use super::stage::{self, PendingCommand};
 use crate::service::{ServiceInfo, Shortcut, title};
 use crate::sim::action::{Action, Delay, Direction, LinkChange, MessageRef, Target};
 use crate::sim::load::Slowdown;
-use crate::sim::region::{Region, place_of};
+use crate::sim::region::{Region, delay_between, place_of};
 use crate::sim::session::{Flight, LinkSnapshot, Session};
 use crate::types::{NodeId, Time};
 
@@ -83,7 +83,7 @@ pub fn choices(scene: &Scene, what: Selection) -> Vec<Choice> {
         }
         Selection::Link(a, b) => {
             if let Some(link) = scene.link(a, b) {
-                for_link(&mut list, link);
+                for_link(&mut list, scene, link);
             }
         }
         Selection::Region(place) => {
@@ -319,7 +319,7 @@ fn reconnect_region(scene: &Scene, region: &Region) -> Vec<Action> {
 }
 
 #[inline(never)]
-fn for_link(list: &mut List, link: &LinkPair) {
+fn for_link(list: &mut List, scene: &Scene, link: &LinkPair) {
     let way = Direction::BothWays;
     let (a, b) = (|| Target::Node(link.a), || Target::Node(link.b));
     let (label, doc, action): (_, _, LinkAction) = match link.there.cut && link.back.cut {
@@ -332,14 +332,14 @@ fn for_link(list: &mut List, link: &LinkPair) {
         false => ("Hold", "Messages wait until the link is released, both ways.", Action::Hold),
     };
     list.act(label, doc, "H", action(a(), b(), way));
-    conditions(list, link.a, link.b, way);
+    conditions(list, scene, (link.a, link.b), way);
     let doc = "Sets delay, loss, duplicates and order to exact values, both ways.";
     list.form("Exactly…", doc, "E", Subject::Link(link.a, link.b, way));
 }
 
 /// Adds the actions on one direction of a link.
 #[inline(never)]
-pub fn this_way(from: NodeId, to: NodeId, link: &LinkSnapshot) -> Vec<Choice> {
+pub fn this_way(scene: &Scene, from: NodeId, to: NodeId, link: &LinkSnapshot) -> Vec<Choice> {
     let way = Direction::OneWay;
     let (a, b) = (|| Target::Node(from), || Target::Node(to));
     let mut list = List::default();
@@ -355,7 +355,7 @@ pub fn this_way(from: NodeId, to: NodeId, link: &LinkSnapshot) -> Vec<Choice> {
         }
     };
     list.act(label, doc, "", action(a(), b(), way));
-    conditions(&mut list, from, to, way);
+    conditions(&mut list, scene, (from, to), way);
     let doc = "Sets delay, loss, duplicates and order to exact values, this way.";
     list.form("Exactly, this way…", doc, "", Subject::Link(from, to, way));
     list.0
@@ -366,10 +366,19 @@ type LinkAction = fn(Target, Target, Direction) -> Action;
 
 /// Adds choices of network conditions for a link, in one direction or in both.
 #[inline(never)]
-fn conditions(list: &mut List, a: NodeId, b: NodeId, way: Direction) {
+fn conditions(list: &mut List, scene: &Scene, (a, b): (NodeId, NodeId), way: Direction) {
     let unchanged = LinkChange::default();
     let slow = Delay::Uniform { lo: 150_000, hi: 250_000 };
-    let good = Delay::Uniform { lo: 5_000, hi: 20_000 };
+    let (good, as_usual) = match scene.regions.is_empty() {
+        true => (
+            Delay::Uniform { lo: 5_000, hi: 20_000 },
+            "Messages take 5 to 20 ms, and none is lost.",
+        ),
+        false => (
+            delay_between(&scene.regions, a, b).unwrap_or(scene.usual_delay),
+            "Messages take their usual time, and none is lost.",
+        ),
+    };
     let kinds = [
         ("Slow", "Messages take 150 to 250 ms.", LinkChange { delay: Some(slow), ..unchanged }),
         (
@@ -379,7 +388,7 @@ fn conditions(list: &mut List, a: NodeId, b: NodeId, way: Direction) {
         ),
         (
             "Good",
-            "Messages take 5 to 20 ms, and none is lost.",
+            as_usual,
             LinkChange { delay: Some(good), loss_ppm: Some(0), duplicate_ppm: Some(0), fifo: None },
         ),
     ];

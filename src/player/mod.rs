@@ -29,6 +29,8 @@ pub mod analysis;
 pub mod spacetime;
 pub mod tuning;
 
+pub mod regions;
+
 pub mod command;
 pub mod effect;
 

@@ -97,6 +97,8 @@ pub enum Dialog {
     Repair,
     /// Open a log of another system.
     Import,
+    /// Change the regions.
+    Regions,
     /// Find a counterexample.
     Find,
     /// The figures of the load, and sweeps.

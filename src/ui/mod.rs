@@ -34,6 +34,7 @@ pub mod library;
 pub mod load;
 pub mod progress;
 pub mod properties;
+pub mod regions;
 pub mod rules;
 pub mod script;
 pub mod share;

@@ -65,6 +65,7 @@ mod raft_etcd;
 mod raft_extensions;
 mod raft_quorum;
 mod recorded_histories;
+mod regions;
 mod regressions;
 mod saga;
 mod scenario;

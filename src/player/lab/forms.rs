@@ -306,7 +306,12 @@ fn open(lab: &Lab, subject: Subject) -> Option<FormState> {
         }
         Subject::Network => {
             conditions(&mut fields, &[]);
-            let doc = "How all links treat messages from now on.";
+            let doc = match scene.regions.is_empty() {
+                true => "How all links treat messages from now on.",
+                false => {
+                    "How all links treat messages from now on. The delay is that within a region."
+                }
+            };
             ("Every link".to_string(), doc, "network".to_string())
         }
         Subject::Load => {

@@ -10,6 +10,7 @@ use crate::player::command::Presentation;
 use crate::player::effect::Effect;
 use crate::player::panes::{Dialog, Tab};
 use crate::player::passage::Sequel;
+use crate::player::scene::Selection;
 use crate::player::shell::{Notice, StageOnly};
 use crate::player::source::{self, OpenError, Opened};
 use crate::player::stage::StageState;
@@ -94,6 +95,10 @@ impl Lab {
         }
         self.analyzer = Analyzer::default();
 
+        // An index may mean another region now.
+        if matches!(self.shell.selection, Some(Selection::Region(_))) {
+            (self.shell.selection, self.shell.context) = (None, None);
+        }
         self.shell.fit(names, was);
         if self.is_alike() {
             // The same nodes may have other pictures now, or another run beside them.

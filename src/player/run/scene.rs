@@ -107,7 +107,8 @@ impl Player {
 
     /// Returns true while the speed leaves no more than a glimpse of each message.
     fn races(&self) -> bool {
-        let longest = self.session().setup().network.delay.longest() as f64;
+        let setup = self.session().setup();
+        let longest = setup.slowest_link(setup.network).delay.longest() as f64;
         match self.narrated() {
             true => self.playing && is_under_load(self.session()) && !self.holds_caption(),
             false => self.playing && longest / self.speed < GLIMPSE_US,

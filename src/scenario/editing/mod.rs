@@ -2,4 +2,5 @@
 
 pub mod complete;
 pub(super) mod edit;
+pub mod regions;
 pub mod revise;

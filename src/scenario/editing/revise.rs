@@ -1,6 +1,7 @@
 //! Edits the head of a text: a setting, a flaw or the seed. Everything else stays as the user wrote
 //! it, including spaces and comments.
 
+use super::regions;
 use crate::protocols;
 use crate::scenario::syntax::lex::{Token, lex};
 use crate::scenario::{Document, LANES};
@@ -90,7 +91,7 @@ impl Document {
 
     /// Returns the document with a value of the head replaced or added. Without a value, the
     /// setting is removed and its default applies. The parser checks the new value. Names of two
-    /// runs are removed if they can be wrong now.
+    /// runs are removed if they can be wrong now, and regions follow a new number of nodes.
     pub fn with_head(&self, place: HeadPlace<'_>, value: Option<&str>) -> Document {
         let mut lines = self.lines().to_vec();
         match (self.find_head(place), value) {
@@ -104,10 +105,32 @@ impl Document {
             (None, None) => {}
             (None, Some(value)) => add(&mut lines, place, &place.word(value)),
         }
+        if let Some((letter, counts)) = self.recounted(place, value) {
+            regions::recount(&mut lines, letter, counts);
+        }
         if place.is_named() {
             lines.retain(|line| !is_name(line));
         }
         Document::from_lines(lines)
+    }
+
+    /// If a change is one of `nodes` or `clients`, returns the letter of these nodes, and their
+    /// number before and after it.
+    fn recounted(&self, place: HeadPlace<'_>, value: Option<&str>) -> Option<(char, (u32, u32))> {
+        let listing = protocols::listing(place.line)?;
+        let (letter, bounds) = match place.name {
+            "nodes" => ('n', listing.servers),
+            "clients" => ('c', listing.clients),
+            _ => return None,
+        };
+        let old = self.lines().iter().find_map(|line| {
+            let lexed = lex(line);
+            let token = place.rest(&lexed.tokens)?.iter().find(|token| place.is_at(token))?;
+            token.text.split_once('=')?.1.parse().ok()
+        });
+        let new = value.map_or(Some(bounds.default), |value| value.parse().ok())?;
+        let is_valid = (bounds.min..=bounds.max).contains(&new);
+        is_valid.then_some((letter, (old.unwrap_or(bounds.default), new)))
     }
 
     /// Returns the document of one of two runs alone, without the lines about the other. For the

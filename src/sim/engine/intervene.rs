@@ -237,6 +237,11 @@ pub fn perform(cluster: &mut Cluster, action: &Action, record: &mut Record) -> A
         }),
         Action::Network(change) => {
             cluster.world.core.network.change_all(change);
+            if record.on && change.delay.is_some() && cluster.world.core.network.regions().len() > 1
+            {
+                let text = "The new delay is that within a region; between regions, it is as usual";
+                record.note("regions", text.to_string());
+            }
             Ok(())
         }
         Action::Drop(message) => {

@@ -68,6 +68,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
                     <SmallButton onclick={form(Subject::Network)}>
                         {"Network conditions…"}
                     </SmallButton>
+                    <SmallButton onclick={dialog(Dialog::Regions)}>{"Regions…"}</SmallButton>
                 </div>
             </section>
             <section>

@@ -16,6 +16,7 @@ use crate::ui::help::Help;
 use crate::ui::lesson::summary::summary;
 use crate::ui::library::Library;
 use crate::ui::load::Load;
+use crate::ui::regions::Regions;
 use crate::ui::share::{Format, Share};
 use crate::ui::state::store::{View, use_store};
 use crate::ui::traces::import::Import;
@@ -75,6 +76,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             }
             None => return Html::default(),
         },
+        Dialog::Regions => (title("Regions"), true, html! { <Regions view={view.clone()} /> }),
         Dialog::Find => (title("Find a counterexample"), true, html! { <Find /> }),
         Dialog::Load => (title("Load"), true, html! { <Load view={view.clone()} /> }),
         Dialog::Import => (title("Open a log"), true, html! { <Import log={shell.log.clone()} /> }),

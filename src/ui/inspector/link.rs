@@ -57,7 +57,7 @@ fn direction(
         <>
             <h3>{format!("{} → {}", view.teller.name(from), view.teller.name(to))}</h3>
             if !view.locked {
-                {actions(store, this_way(from, to, link))}
+                {actions(store, this_way(view, from, to, link))}
             }
             {table([
                 ("state", html! { state }),

@@ -4,9 +4,11 @@ use yew::prelude::*;
 
 use super::{Header, actions, node_button};
 use crate::player::choices::choices;
+use crate::player::panes::Dialog;
 use crate::player::scene::Selection;
 use crate::scenario::units::show_delay;
-use crate::ui::state::store::{Store, View};
+use crate::ui::components::button::SmallButton;
+use crate::ui::state::store::{Command, Store, View};
 
 /// The details of the region with an index.
 pub fn details(store: &Store, view: &View, place: usize) -> Html {
@@ -15,6 +17,13 @@ pub fn details(store: &Store, view: &View, place: usize) -> Html {
         <article class="inspect" data-inspect={region.name.clone()}>
             <Header kind="region">{&region.name}</Header>
             {actions(store, choices(view, Selection::Region(place)))}
+            if !view.locked {
+                <p class="row">
+                    <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Regions)))}>
+                        {"Change the regions…"}
+                    </SmallButton>
+                </p>
+            }
             <table class="fields">
                 <tbody>
                     <tr>

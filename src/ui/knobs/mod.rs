@@ -4,11 +4,15 @@ use yew::prelude::*;
 
 use crate::player::command::Pressing;
 use crate::player::describe;
+use crate::player::panes::Dialog;
+use crate::player::query::Controls;
 use crate::player::tuning::{self, Dial, Setting};
+use crate::protocols;
 use crate::scenario::thing::{LOAD, Part};
 use crate::sim::action::Action;
 use crate::sim::info::ParamValue;
 use crate::sim::load::Load;
+use crate::ui::components::button::SmallButton;
 use crate::ui::components::switch::Switch;
 use crate::ui::components::warnings::warnings;
 use crate::ui::hooks::browser;
@@ -49,8 +53,13 @@ pub fn Knobs(props: &KnobsProps) -> Html {
         };
         html! { <Slider name={LOAD} label="Load" {texts} {at} {onpick} /> }
     });
+    // A design has its own button for regions, among those for its parts.
+    let is_composed =
+        protocols::find(props.view.info.id).is_some_and(|entry| entry.info.id == "design");
+    let is_full = store.query().controls == Controls::Full && !store.page().presenting;
+    let has_regions = is_full && !props.named && !plays_on && !is_composed;
     html! {
-        if !dials.is_empty() || load.is_some() {
+        if !dials.is_empty() || load.is_some() || has_regions {
             <section class="knobs" aria-label="Parameters">
                 if let Some(load) = load {
                     {load}
@@ -60,6 +69,14 @@ pub fn Knobs(props: &KnobsProps) -> Html {
                 }
                 for dial in dials {
                     <Knob key={dial.param} dial={dial.clone()} />
+                }
+                if has_regions {
+                    <span class="knob">
+                        <SmallButton id="regions"
+                            onclick={store.on(Command::Dialog(Some(Dialog::Regions)))}>
+                            {"Regions…"}
+                        </SmallButton>
+                    </span>
                 }
             </section>
         }
