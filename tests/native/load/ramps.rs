@@ -3,7 +3,6 @@
 use interleave::scenario::parse;
 use interleave::sim::meter::Metric;
 use interleave::sim::session::{Recovery, Watch};
-use interleave::sweep::{Plan, Request};
 use interleave::types::{SECOND, Time};
 
 use super::{MS, played, read, total};
@@ -135,19 +134,4 @@ fn a_warning_counts_the_highest_rate_that_is_reached() {
     assert!(warns("at 0s load 1/s\nat 1s load 1000/s for=1s"));
     assert!(warns("at 0s load 1000/s over=1000s"));
     assert!(!warns("at 0s load 1000/s over=1000s\nat 1s load off"));
-}
-
-/// The ramp has 500,000 requests, and the spike 100,000.
-#[test]
-fn a_sweep_expects_the_integral_and_scales_a_spike() {
-    let plan = |lines: &str, over: &str, seeds| {
-        let text = format!("interleave 1\noverload\n{lines}\nuntil 200s\n");
-        Plan::new(&Request { text, over: vec![over.to_string()], seeds })
-    };
-    let lines = "at 0s load 10000/s over=100s\nat 100s load off\nat 150s load 10000/s for=10s";
-    let refusal = plan(lines, "rate=10000", 20).err().expect("too many");
-    assert!(refusal.contains("about 12000000 requests"), "{refusal}");
-
-    let texts = plan("at 0s load 10/s\nat 1s load 50/s for=2s", "rate=30", 1).unwrap().texts();
-    assert!(texts[0].contains("load 150/s for=2s"), "{}", texts[0]);
 }

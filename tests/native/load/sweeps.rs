@@ -141,3 +141,17 @@ fn a_bad_or_too_large_sweep_is_refused_before_it_runs() {
         assert!(output.status.code() == Some(2) && said.contains(cause), "{args}: {said}");
     }
 }
+
+/// The ramp has 500,000 requests, and the spike 100,000.
+#[test]
+fn a_sweep_expects_the_integral_of_the_rate_and_scales_a_spike() {
+    let lines = "overload\nat 0s load 10000/s over=100s\nat 100s load off\n\
+        at 150s load 10000/s for=10s\nuntil 200s";
+    let refusal = String::from_utf8(sweep(lines, "--over rate=10000 --seeds 20").stderr).unwrap();
+    assert!(refusal.contains("about 12000000 requests"), "{refusal}");
+
+    let lines = "overload\nat 0s load 1/s spacing=even\nat 2s load 5/s for=2s\nuntil 10s";
+    let run = &runs(lines, "--over rate=10 --seeds 1")[0];
+    let rate = run["answered_per_s"].as_f64().unwrap_or_else(|| panic!("{run}"));
+    assert!((rate - 18.0).abs() < 0.3, "{run}");
+}
