@@ -1,28 +1,12 @@
-//! The balancer: its settings, its open requests, and the policies by which it picks a server.
+//! The balancer: its settings and its open requests.
 
 use std::collections::BTreeMap;
 
+use super::super::picking::{Backend, Picker, Policy};
 use super::info::Note;
-use super::policy::Policy;
 use super::{Balancing, Call, FIRST_SERVER, Msg, Timer, USERS};
-use crate::protocols::blocks::placement::rendezvous::Rendezvous;
-use crate::protocols::blocks::placement::{Placement, Server, hash};
 use crate::sim::protocol::Cx;
 use crate::types::NodeId;
-
-/// What the balancer knows about a server.
-#[derive(Clone, Debug, Hash)]
-#[doc(hidden)]
-pub struct Backend {
-    pub node: NodeId,
-    /// A server of weight 0 is drained: it gets no new requests.
-    pub weight: u32,
-    /// nginx's `current_weight`.
-    pub credit: i64,
-    /// The number of requests that it has not answered yet.
-    pub connections: u32,
-    pub sent: u64,
-}
 
 /// A change that the properties follow. Servers are indices of [`Balancer::backends`].
 #[derive(Clone, Copy, Debug, Hash)]
@@ -49,8 +33,7 @@ pub struct Balancer {
 
 impl Balancer {
     pub fn new(policy: Policy, weights: impl IntoIterator<Item = u32>) -> Balancer {
-        let backend =
-            |(id, weight)| Backend { node: NodeId(id), weight, credit: 0, connections: 0, sent: 0 };
+        let backend = |(id, weight)| Backend::new(NodeId(id), weight);
         let backends = (FIRST_SERVER.0..).zip(weights).map(backend).collect();
         Balancer { policy, backends, open: BTreeMap::new(), turn: 0, latest: None }
     }
@@ -143,58 +126,10 @@ impl Balancer {
         cx: &mut Cx<'_, Balancing>,
     ) -> Option<usize> {
         let servers: Vec<usize> = self.in_service().collect();
-        let count = servers.len() as u32;
-        if count < 2 {
-            return servers.first().copied();
-        }
-        match self.policy {
-            Policy::RoundRobin | Policy::Weighted => self.most_credit(protocol, &servers),
-            Policy::Random => Some(servers[cx.choose(count) as usize]),
-            Policy::LeastConnections => {
-                let (earlier, later) =
-                    servers.split_at(servers.partition_point(|&it| it < self.turn as usize));
-                let server = self.least_busy(later.iter().chain(earlier).copied())?;
-                self.turn = server as u32 + 1;
-                Some(server)
-            }
-            Policy::TwoChoices => {
-                let first = cx.choose(count);
-                let second = (first + 1 + cx.choose(count - 1)) % count;
-                self.least_busy([first, second].map(|place| servers[place as usize]))
-            }
-            Policy::Hash => Some(owner(protocol, key, &servers)),
-        }
+        let mut picker = Picker::new(self.policy, &mut self.backends, &mut self.turn);
+        (picker.credit_reset, picker.hash_mod_n) = (protocol.credit_reset, protocol.hash_mod_n);
+        picker.pick(&servers, key, cx)
     }
-
-    /// Smooth weighted round robin. With equal weights, it takes the servers in turn.
-    fn most_credit(&mut self, protocol: &Balancing, servers: &[usize]) -> Option<usize> {
-        let mut total = 0;
-        for &server in servers {
-            let share = i64::from(self.policy.share(self.backends[server].weight));
-            self.backends[server].credit += share;
-            total += share;
-        }
-        let richest = servers.iter().copied().min_by_key(|&it| -self.backends[it].credit)?;
-        let credit = &mut self.backends[richest].credit;
-        *credit = if protocol.credit_reset { 0 } else { *credit - total };
-        Some(richest)
-    }
-
-    /// The first of the servers with the fewest connections.
-    fn least_busy(&self, servers: impl IntoIterator<Item = usize>) -> Option<usize> {
-        servers.into_iter().min_by_key(|&server| self.backends[server].connections)
-    }
-}
-
-/// The server of a key, among at least one.
-fn owner(protocol: &Balancing, key: u32, servers: &[usize]) -> usize {
-    let key = hash(&key.to_le_bytes(), 0);
-    if protocol.hash_mod_n {
-        return servers[(key % servers.len() as u64) as usize];
-    }
-    let bidders: Vec<Server> =
-        servers.iter().map(|&it| Server { id: it as u32, weight: 1 }).collect();
-    Rendezvous::new(&bidders).owner(key) as usize
 }
 
 /// The place of a node among the servers.

@@ -1,6 +1,6 @@
 //! The static description: parameters, flaws, properties, notes and rules.
 
-use super::policy::{Policy, WEIGHT_MAX};
+use super::super::picking::{Policy, WEIGHT_MAX};
 use super::{Msg, Timer};
 use crate::protocols::services::users::{ANSWERED, ERROR_SWALLOWED, NO_REQUEST_VANISHES};
 use crate::sim::info::*;

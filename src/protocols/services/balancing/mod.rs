@@ -31,12 +31,11 @@
 
 mod balancer;
 mod info;
-mod policy;
 mod properties;
 mod view;
 
 use self::balancer::Balancer;
-use self::policy::{Policy, WEIGHT_MAX};
+use super::picking::{Policy, WEIGHT_MAX};
 use super::server::{Server, letter};
 use super::users::{USERS, Users};
 use crate::protocols::blocks::warnings::{ROOM_FOR_BURSTS, unless_longer};

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use super::super::picking::Policy;
 use super::BALANCER;
 use super::balancer::{Balancer, Change};
 use super::info::Property;
-use super::policy::Policy;
 use crate::protocols::blocks::phrases::counted;
 use crate::sim::verdict::Verdicts;
 use crate::types::NodeNames;

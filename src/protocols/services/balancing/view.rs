@@ -1,7 +1,8 @@
 //! Cards, fields, and what a tap on the balancer offers.
 
-use super::balancer::{Backend, Balancer};
-use super::policy::Policy;
+use super::super::picking::Backend;
+use super::super::picking::Policy;
+use super::balancer::Balancer;
 use super::{BALANCER, Balancing, Call, FIRST_SERVER, Msg, Node};
 use crate::order::SortShort;
 use crate::protocols::services::server::{Server, field, letter, millis};
