@@ -22,6 +22,8 @@ pub mod sim;
 
 pub mod diagram;
 
+mod blueprint;
+
 pub mod protocols;
 
 pub mod scenario;

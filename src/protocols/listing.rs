@@ -33,6 +33,8 @@ pub struct Listing {
     pub first_rate: u32,
     /// See [`Info::revision`].
     pub(crate) revision: u32,
+    /// See [`Protocol::IS_COMPOSED`].
+    pub(crate) is_composed: bool,
     location: Location,
 }
 
@@ -61,6 +63,7 @@ impl Listing {
             service,
             first_rate,
             revision,
+            is_composed: P::IS_COMPOSED,
             location,
         }
     }

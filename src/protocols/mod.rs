@@ -4,6 +4,7 @@
 //! makes the catalog from these lines, in their order: the module `multi_paxos` must define the
 //! protocol `MultiPaxos`. Code that several protocols share belongs in [`blocks`].
 
+use crate::blueprint::Composer;
 use crate::protocols::blocks::phrases::counted;
 use crate::service::{OpError, Service, ServiceInfo, workload};
 use crate::sim::action::Action;
@@ -164,6 +165,8 @@ pub struct Entry {
     /// True if its servers need time for their work.
     pub has_service_time: bool,
     pub(crate) fuzzing: Fuzzing,
+    /// What reads its parts, if it is composed of parts.
+    pub(crate) composer: Option<Composer>,
     node_name: fn(&Params, NodeId) -> Option<String>,
     parse_op: fn(&[&str]) -> Result<String, OpError>,
     generate_op: fn(&mut dyn FnMut(u32) -> u32) -> String,
@@ -240,6 +243,7 @@ impl Entry {
                 replaceable: P::replaceable,
                 fresh_command: P::FRESH_COMMAND,
             },
+            composer: if P::IS_COMPOSED { Some(Composer::NEW) } else { None },
             node_name: node_name::<P>,
             parse_op: parse_op::<P::Service>,
             generate_op: generate_op::<P::Service>,
@@ -264,6 +268,11 @@ impl Entry {
     /// Returns true if the action `load` works in a cluster with these nodes.
     pub fn takes_load(&self, names: NodeNames) -> bool {
         self.entrance.is_some() || names.clients > 0 && !self.service.ops.is_empty()
+    }
+
+    /// Returns true if its text has the parts and calls of a design.
+    pub fn is_composed(&self) -> bool {
+        self.composer.is_some()
     }
 
     /// Returns the default behaviour of its clients.

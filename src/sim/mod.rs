@@ -20,6 +20,7 @@
 //!   computed only if a trace is kept.
 
 mod basics;
+pub(crate) use basics::quantity;
 pub use basics::{chunks, digest, rng};
 
 mod description;

@@ -18,6 +18,7 @@ const LAYERS: &[&str] = &[
     "check",
     "sim",
     "diagram",
+    "blueprint",
     "protocols",
     "scenario",
     "fuzz",

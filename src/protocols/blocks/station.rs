@@ -59,6 +59,11 @@ impl<J> Station<J> {
         Some(job)
     }
 
+    /// The job whose timer has that key. It keeps its worker until [`Station::finish`].
+    pub fn served(&self, key: u64) -> Option<&J> {
+        self.running.get(&key).map(|(job, _)| job)
+    }
+
     /// Removes the waiting jobs that are no longer wanted, and returns them.
     pub fn discard(&mut self, unwanted: impl Fn(&J) -> bool) -> Vec<J> {
         let (gone, kept): (VecDeque<_>, _) = self.waiting.drain(..).partition(|it| unwanted(&it.0));

@@ -13,3 +13,4 @@ pub mod scaling;
 pub mod overload;
 pub mod microservices;
 pub mod caching;
+pub mod design;

@@ -125,8 +125,9 @@ impl<'a> Scene<'a> {
             Target::All => return servers.map(|node| self.snapshot(node)).collect(),
             Target::Role(word) => word,
         };
-        let Some(role) = protocols::roles(self.session.info()).find(|role| role.is_named(word))
-        else {
+        let is_group = || self.session.setup().groups().any(|(name, _)| name == word);
+        let role = protocols::roles(self.session.info()).find(|role| role.is_named(word));
+        let Some(role) = role.filter(|_| !is_group()) else {
             let (setup, regions) = (self.session.setup(), self.session.setup().regions());
             if let Some(place) = region::named(&regions, word) {
                 let own = servers.filter(|node| regions[place].nodes.contains(node));

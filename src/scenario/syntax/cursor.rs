@@ -261,11 +261,12 @@ impl<'a> Cursor<'a> {
             return Ok(Target::All);
         }
         let roles = role_words(info);
-        if find_role(info, part.text).is_some() {
-            return Ok(Target::Role(part.text.to_string()));
-        }
+        // A part of a design may have the name of a role.
         if let Some(name) = self.groups.iter().find(|name| same_name(name, part.text)) {
             return Ok(Target::Role(name.clone()));
+        }
+        if find_role(info, part.text).is_some() {
+            return Ok(Target::Role(part.text.to_string()));
         }
         let message = format_args!("there is no node or role {}", quote(part.text));
         let fault = self.at_part(part, message).expected(target_list(names, info));

@@ -4,6 +4,7 @@ use super::action::{second_setting, unknown_setting};
 use super::cursor::{Cursor, Part, Read};
 use super::diagnostic::{one_of, quote, words_of};
 use super::units;
+use crate::protocols;
 use crate::scenario::limits::MAX_NODES;
 use crate::sim::info::{Info, ParamInfo, ParamKind, ParamValue, Params};
 use crate::sim::session::ClientRules;
@@ -23,6 +24,12 @@ pub fn read_params(
     if let Some(names) = shared {
         (params.servers, params.clients) = (names.servers, names.clients);
         settings.clear();
+    }
+    if protocols::listing(info.id).is_some_and(|listing| listing.is_composed)
+        && let Some(token) = cursor.peek()
+    {
+        let fault = cursor.at(token, "a design has no settings here, and its parts give its nodes");
+        return Err(fault.expected("a line for each part, such as `service App replicas=3`"));
     }
     settings.extend(words_of(info.params, |param| param.name));
     let expected = "a setting such as `nodes=3`";

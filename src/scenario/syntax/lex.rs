@@ -9,7 +9,7 @@
 
 use std::borrow::Cow;
 
-use super::spelling::respell;
+use super::spelling::{respell, respell_design};
 pub use super::token::Token;
 use crate::scenario::limits::MAX_STRING;
 
@@ -39,6 +39,15 @@ pub struct LexFault {
 
 /// Splits a line into words. Accepts any input and takes linear time.
 pub fn lex(line: &str) -> Lexed<'_> {
+    split(line, respell)
+}
+
+/// Like [`lex`] for a part, call or kind of request of a design, whose names keep their capitals.
+pub(crate) fn as_written(line: &str) -> Lexed<'_> {
+    split(line, respell_design)
+}
+
+fn split<'a>(line: &'a str, respell: fn(Vec<Token<'a>>) -> Vec<Token<'a>>) -> Lexed<'a> {
     let rest = line.char_indices().peekable();
     let mut lexer = Lexer { line, rest, column: 1, fault: None, has_open_quote: false };
     lexer.skip(|letter| is_gap(letter) || letter == '>');

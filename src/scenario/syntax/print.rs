@@ -5,6 +5,7 @@ use std::fmt::Write;
 use super::action::{print_scheduled, print_untimed};
 use super::lex::{bare_or_quoted, quoted};
 use super::units::{show_change, show_delay};
+use crate::blueprint;
 use crate::scenario::{LANES, Scenario, VERSION};
 use crate::sim::action::LinkChange;
 use crate::sim::info::Params;
@@ -74,10 +75,16 @@ impl Scenario {
         let (names, setup) = (self.names(), &self.setup);
         let flaws = self.entry.info.flaws.iter().zip(&setup.params.flaws);
         let flaws = flaws.filter(|(_, on)| **on).map(|(flaw, _)| format!("flaw {}", flaw.id));
-        let given = setup.given.iter().filter(|(_, words)| !region::is_entry(words));
+        let is_composed = self.entry.is_composed();
+        // The names, groups and goals of a design follow from its lines.
+        let given = setup.given.iter().filter(|(_, words)| match is_composed {
+            true => blueprint::is_line(words),
+            false => !region::is_entry(words),
+        });
         let given = given.map(|(node, words)| {
             let words: Vec<_> = words.iter().map(|word| bare_or_quoted(word)).collect();
             match &words[..] {
+                _ if is_composed => words.join(" "),
                 [first, group] if first == Setup::GROUP => {
                     format!("group {group} {}", names.name(*node))
                 }
@@ -97,7 +104,7 @@ impl Scenario {
         let regions = self.setup.regions();
         for region in &regions {
             let _ = write!(out, "region {}", region.name);
-            for node in &region.nodes {
+            for node in region.nodes.iter().filter(|_| !self.entry.is_composed()) {
                 let _ = write!(out, " {}", self.names().name(*node));
             }
             out.push('\n');
@@ -114,7 +121,7 @@ impl Scenario {
         let info = self.entry.info;
         let params = &self.setup.params;
         let _ = write!(out, "{before}{}", info.id);
-        if before.is_empty() {
+        if before.is_empty() && !self.entry.is_composed() {
             let _ = write!(out, " nodes={}", params.servers);
         }
         if before.is_empty() && info.clients.max > 0 {

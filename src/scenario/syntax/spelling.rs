@@ -50,6 +50,10 @@ const COMPARISONS: [&str; 6] = ["=", "!=", "<", "<=", ">", ">="];
 enum Next {
     /// The first word of a line, or of an action.
     Start,
+    /// The first word of a line of a design.
+    DesignStart,
+    /// A name or a setting of a design, like all that follow.
+    Design,
     /// The time after `at`.
     Time,
     /// The node after `given`.
@@ -70,17 +74,21 @@ enum Next {
 
 /// Respells the tokens of a line.
 pub fn respell(tokens: Vec<Token<'_>>) -> Vec<Token<'_>> {
-    walk(tokens).0
+    walk(tokens, Next::Start).0
+}
+
+/// Respells the tokens of a line of a design, in which all but the first words keep their capitals.
+pub fn respell_design(tokens: Vec<Token<'_>>) -> Vec<Token<'_>> {
+    walk(tokens, Next::DesignStart).0
 }
 
 /// Returns true if a further word at the end of the line would be the user's own.
 pub fn ends_in_own_words(tokens: Vec<Token<'_>>) -> bool {
-    walk(tokens).1 == Next::Own
+    walk(tokens, Next::Start).1 == Next::Own
 }
 
-fn walk(tokens: Vec<Token<'_>>) -> (Vec<Token<'_>>, Next) {
+fn walk(tokens: Vec<Token<'_>>, mut next: Next) -> (Vec<Token<'_>>, Next) {
     let mut done: Vec<Token<'_>> = Vec::with_capacity(tokens.len());
-    let mut next = Next::Start;
     for mut token in tokens {
         // `given n1 Alice=10` sets a key.
         if next == Next::Operation && token.text.contains('=') {
@@ -96,7 +104,7 @@ fn walk(tokens: Vec<Token<'_>>) -> (Vec<Token<'_>>, Next) {
             && matches!(&done[..], [.., arrow, _] if arrow.text == ">")
             && token.text.starts_with(|first: char| first.is_ascii_alphabetic());
         if !is_kind
-            && next != Next::Region
+            && !matches!(next, Next::Region | Next::Design)
             && token.text.contains(|letter: char| letter.is_ascii_uppercase())
         {
             token.text.to_mut().make_ascii_lowercase();
@@ -119,6 +127,8 @@ fn walk(tokens: Vec<Token<'_>>) -> (Vec<Token<'_>>, Next) {
 fn after(now: Next, word: &str) -> Next {
     match (now, word) {
         (Next::Start, "first" | "second") | (Next::Time, _) => Next::Start,
+        (Next::DesignStart, "first" | "second") => now,
+        (Next::DesignStart, _) => Next::Design,
         (Next::Start, "at") => Next::Time,
         (Next::Start, "given") => Next::Given,
         (Next::Start, "region") => Next::Region,
@@ -155,5 +165,7 @@ fn continues(last: &str, word: &str, next: Next) -> bool {
     }
     let in_setting = last.contains('=') || word.starts_with('=');
     let joins = |sign: &&str| last.ends_with(sign) || word.starts_with(sign);
-    next == Next::Language && in_setting && ["=", "..", "+"].iter().any(joins)
+    matches!(next, Next::Language | Next::Design)
+        && in_setting
+        && ["=", "..", "+"].iter().any(joins)
 }

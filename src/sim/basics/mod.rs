@@ -2,4 +2,5 @@
 
 pub mod chunks;
 pub mod digest;
+pub mod quantity;
 pub mod rng;

@@ -339,7 +339,8 @@ pub fn resolve(cluster: &Cluster, target: &Target) -> Result<Vec<NodeId>, String
         Target::Node(node) => Ok(vec![*node]),
         Target::All => Ok(names.servers().collect()),
         Target::Role(word) => {
-            let Some(role) = role(cluster, word) else {
+            let Some(role) = role(cluster, word).filter(|_| members(cluster, word).is_empty())
+            else {
                 let (nodes, otherwise) = match region(cluster, word) {
                     Some(region) => (region.nodes.clone(), format!("no node is in {word}")),
                     None => (members(cluster, word), format!("there is no role `{word}`")),

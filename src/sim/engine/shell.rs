@@ -246,7 +246,7 @@ enum Event<'a, P: Protocol> {
 impl<P: Protocol> Shell<P> {
     /// Creates an engine with nodes that have not started yet.
     pub fn make(setup: &Setup) -> Box<dyn Engine> {
-        let protocol = P::new(&setup.params);
+        let protocol = P::of_setup(setup);
         let names = NodeNames { servers: setup.params.servers, clients: setup.params.clients };
         let mut states = Vec::with_capacity(names.servers as usize);
         for node in names.servers() {

@@ -1,5 +1,6 @@
 //! The words that begin a line, and what they make of it.
 
+use crate::blueprint;
 use crate::protocols::LISTINGS;
 use crate::scenario::LANES;
 use crate::scenario::syntax::action::{ActionContext, VERBS};
@@ -37,6 +38,18 @@ pub const OF_ONE: &[&str] = &["title", "flaw", "given", "at", "from", "expect"];
 
 pub(super) fn is_beside(lexed: &Lexed<'_>) -> bool {
     lexed.tokens.first().is_some_and(|token| !token.quoted && token.text == "beside")
+}
+
+/// Returns the run that a line is about, if it begins with `first` or `second`.
+pub(super) fn lane_of(lexed: &Lexed<'_>) -> Option<usize> {
+    let first = lexed.tokens.first().filter(|token| !token.quoted)?;
+    LANES.iter().position(|lane| *lane == first.text)
+}
+
+/// Returns true for a part, a call or a kind of request.
+pub(super) fn is_of_design(lexed: &Lexed<'_>) -> bool {
+    let keyword = lexed.tokens.get(usize::from(lane_of(lexed).is_some()));
+    keyword.is_some_and(|token| !token.quoted && blueprint::KEYWORDS.contains(&&*token.text))
 }
 
 pub(super) fn is_clock_off(lexed: &Lexed<'_>) -> bool {

@@ -6,14 +6,14 @@
 mod keywords;
 mod reader;
 
-use self::keywords::is_beside;
 pub use self::keywords::{KEYWORDS, OF_ONE};
+use self::keywords::{is_beside, is_of_design};
 pub(crate) use self::reader::last_time;
 use super::diagnostic::Diagnostic;
 use super::document::Document;
 use super::encoding;
 use super::full::FullScenario;
-use super::lex::{Lexed, lex};
+use super::lex::{Lexed, as_written, lex};
 use super::unsupported::Unsupported;
 use crate::protocols::{self, Entry, Listing};
 use crate::scenario::Scenario;
@@ -82,9 +82,15 @@ pub fn parse_full_with(text: &str, own: &'static [Entry]) -> Result<FullScenario
         return Err(vec![*Diagnostic::new(1, 1, 0, message)]);
     }
     let document = Document::parse(text);
-    let lexed: Vec<Lexed<'_>> = document.lines().iter().map(|line| lex(line)).collect();
+    let mut lexed: Vec<Lexed<'_>> = document.lines().iter().map(|line| lex(line)).collect();
     if lexed.iter().filter_map(protocol_of).any(|listing| listing.entry().is_none()) {
         return Err(Vec::new());
+    }
+    if lexed.iter().filter_map(protocol_of).any(|listing| listing.is_composed) {
+        let lines = lexed.iter_mut().zip(document.lines());
+        lines
+            .filter(|(lexed, _)| is_of_design(lexed))
+            .for_each(|(it, line)| *it = as_written(line));
     }
     let full = reader::read(&lexed, own)?;
     Ok(FullScenario { document, ..full })

@@ -34,7 +34,7 @@ use crate::sim::description::info::{Faults, Info, Knob, Params, StagePart};
 use crate::sim::description::load::{Arrival, USUAL_SIZE};
 use crate::sim::description::need::Need;
 use crate::sim::description::roles::FormerRole;
-use crate::sim::description::setup::LinkConditions;
+use crate::sim::description::setup::{LinkConditions, Setup};
 use crate::sim::description::verdict::Verdicts;
 pub use crate::sim::machine::core::TimerTag;
 use crate::sim::machine::truth::Truth;
@@ -76,9 +76,16 @@ pub trait Protocol: Clone + 'static {
     const TAKES_USERS: bool = false;
     /// True if the handlers use [`Cx::work`].
     const HAS_SERVICE_TIME: bool = false;
+    /// True if its text has the parts and calls of a design, from which the nodes follow.
+    const IS_COMPOSED: bool = false;
 
     /// Creates the protocol. The parameters are complete and within their bounds.
     fn new(params: &Params) -> Self;
+
+    /// Creates the protocol of a run, if that depends on more than the parameters.
+    fn of_setup(setup: &Setup) -> Self {
+        Self::new(&setup.params)
+    }
 
     /// The state of a node before its first start. Timers are set in [`Protocol::on_start`].
     fn init(&self, me: NodeId) -> Self::State;

@@ -27,6 +27,9 @@ impl Reader {
         let until = self.end();
         self.check_times(until);
         params.flaws = std::mem::take(&mut self.flaws);
+        if self.is_composed {
+            self.promise_goals(entry.info);
+        }
         let given = self.given.iter().map(|(_, node, words)| (*node, words.clone())).collect();
         let (script_lines, script) = std::mem::take(&mut self.script).into_iter().unzip();
         let mut setup = Setup {
@@ -100,7 +103,7 @@ impl Reader {
             }
         };
         for expect in &self.expects {
-            if let Some(fault) = check_field(expect, &*session, lines) {
+            if let Some(fault) = check_field(expect, &*session, self.is_composed, lines) {
                 self.faults.push(*fault);
             }
         }
@@ -126,11 +129,19 @@ fn expected_at(what: &Expectation) -> Option<Time> {
     }
 }
 
-fn check_field(expect: &Expect, session: &dyn Session, lines: &[Lexed<'_>]) -> Option<Fault> {
+fn check_field(
+    expect: &Expect,
+    session: &dyn Session,
+    is_composed: bool,
+    lines: &[Lexed<'_>],
+) -> Option<Fault> {
     let Expectation::Fact(_, Fact::Field(fact)) = &expect.what else { return None };
     let has_it = |node: &NodeId| session.node(*node).view.field(&fact.name).is_some();
-    let node = match fact.target {
-        Target::Node(node) => node,
+    let part = session.setup().groups().find(|(name, _)| {
+        is_composed && matches!(&fact.target, Target::Role(word) if word == name)
+    });
+    let node = match (&fact.target, part) {
+        (&Target::Node(node), _) | (_, Some((_, node))) => node,
         _ => session.names().servers().find(has_it).unwrap_or(NodeId(0)),
     };
     let view = session.node(node).view;

@@ -1,5 +1,6 @@
 //! Reads the lines of a text once for each of its runs, and passes each line to its parser.
 
+mod design;
 mod finish;
 mod protocol;
 mod regions;
@@ -15,6 +16,7 @@ use super::keywords::{
     KEYWORDS, OF_ONE, clock_off, is_action, is_beside, is_client_name, is_clock_off,
     is_known_start, unknown_start,
 };
+use crate::blueprint;
 use crate::order::SortShort;
 use crate::protocols::{Entry, LISTINGS};
 use crate::scenario::limits::MAX_DIAGNOSTICS;
@@ -100,6 +102,8 @@ struct Reader {
     paired: bool,
     /// The run for which the lines are parsed: 0 or 1.
     lane: usize,
+    /// True if the protocol is composed of parts.
+    is_composed: bool,
     /// True if a setting of the protocol is wrong, so that no run can start.
     has_wrong_settings: bool,
     /// Header lines that may occur only once, and the line number of each.
@@ -135,7 +139,7 @@ impl Reader {
             protocol = self.find_beside(lines, protocol);
         }
         self.manual = lines.iter().any(is_clock_off);
-        let (entry, params) = match protocol {
+        let (entry, mut params) = match protocol {
             Some((entry, params)) => (Some(entry), params),
             None => (None, None),
         };
@@ -143,6 +147,10 @@ impl Reader {
             self.flaws = vec![false; entry.info.flaws.len()];
             self.clients = entry.client_rules();
             self.declare_regions(lines, entry.info);
+            if let Some(composer) = entry.composer {
+                self.is_composed = true;
+                params = params.and_then(|params| self.compose(composer, lines, params));
+            }
         }
         for (place, lexed) in lines.iter().enumerate() {
             if self.faults.len() > MAX_DIAGNOSTICS {
@@ -218,6 +226,13 @@ impl Reader {
                 None => Ok(()),
             },
             "network" => self.network(cursor),
+            _ if self.is_design_word(word) => Ok(()),
+            "given" | "group" if self.is_composed => {
+                let message = format_args!("a design has no {} lines", quote(word));
+                Err(cursor
+                    .at(first, message)
+                    .expected("the names of its parts and regions as targets"))
+            }
             _ if self.protocol(word).is_some() => Ok(()),
             _ => match known {
                 Some(known) => self.line_of_run(cursor, word, known),
@@ -227,6 +242,11 @@ impl Reader {
                 None => Err(unknown_start(cursor).offering(self.starts(None))),
             },
         }
+    }
+
+    /// Returns true for the first word of a line that [`Reader::compose`] has read.
+    fn is_design_word(&self, word: &str) -> bool {
+        self.is_composed && blueprint::KEYWORDS.contains(&word)
     }
 
     /// Parses a line about only one of two runs.
@@ -248,8 +268,13 @@ impl Reader {
             return Ok(());
         }
         let next = cursor.word(&one_of(OF_ONE))?;
-        if !OF_ONE.contains(&&*next.text) {
-            return Err(cursor.unknown(next, "cannot apply to only one run", OF_ONE));
+        if !OF_ONE.contains(&&*next.text) && !self.is_design_word(&next.text) {
+            let own = if self.is_composed { blueprint::KEYWORDS } else { &[] };
+            return Err(cursor.unknown(
+                next,
+                "cannot apply to only one run",
+                &[OF_ONE, own].concat(),
+            ));
         }
         if next.text == "title" {
             return self.name(cursor);
@@ -284,13 +309,15 @@ impl Reader {
         let free = |word: &str| {
             let is_taken = self.seen.contains_key(word)
                 || word == "beside" && self.manual
+                || matches!(word, "given" | "group") && self.is_composed
                 || word == "between" && self.regions.len() < 2
                 || word == "clients" && known.is_some_and(|known| known.names.clients == 0);
             !is_taken
         };
         let keywords = KEYWORDS.iter().filter(|word| free(word) && **word != "interleave");
         let lanes = LANES.iter().filter(|_| self.paired);
-        let keywords = keywords.chain(lanes);
+        let keywords =
+            keywords.chain(lanes).chain(blueprint::KEYWORDS.iter().filter(|_| self.is_composed));
         let mut words: Vec<String> = keywords
             .map(|word| if *word == "clock" { "clock off" } else { word }.to_string())
             .collect();

@@ -147,7 +147,8 @@ fn read_beside_line(
     let service = first.service.id;
     let fitting: Vec<_> = LISTINGS
         .iter()
-        .filter(|other| other.service == service && fits(other.servers, other.clients))
+        .filter(|other| other.service == service && other.is_composed == first.is_composed())
+        .filter(|other| fits(other.servers, other.clients))
         .map(|other| other.id)
         .collect();
     let token = cursor.word(&one_of(&fitting))?;
@@ -156,6 +157,13 @@ fn read_beside_line(
         let what = format!("is not a protocol of the service of {}", first.info.title);
         return Err(cursor.unknown(token, &what, &fitting));
     };
+    if entry.is_composed() != first.is_composed() {
+        return Err(cursor.unknown(
+            token,
+            "cannot stand here: only a design runs beside a design",
+            &fitting,
+        ));
+    }
     if !fits(entry.info.servers, entry.info.clients) {
         let Count { min, max, .. } = entry.info.servers;
         let clients = entry.info.clients.max;

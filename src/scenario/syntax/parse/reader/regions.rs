@@ -41,6 +41,10 @@ impl Reader {
             return Err(cursor.at(token, "this name is already in use").expected(NAME_FORM));
         }
 
+        if let Some(token) = cursor.peek().filter(|_| self.is_composed) {
+            let fault = cursor.at(token, "the parts of a design name their regions");
+            return Err(fault.expected("`in=` on the line of a part"));
+        }
         while let Some(token) = cursor.peek() {
             let is_free = |word: &str| {
                 known.names.find(word).is_some_and(|it| place_of(&self.regions, it).is_none())

@@ -1,0 +1,80 @@
+//! The graph of calls: its cycles, its fan-out, and the parts that it does not connect.
+
+use super::model::{Blueprint, Gap, Kind};
+use super::problem::Problem;
+use super::settings::FAN_OUT_MAX;
+
+/// Returns the first cycle, or the first part at which a request causes too many calls.
+pub fn check(blueprint: &Blueprint) -> Result<(), Problem> {
+    let mut known = vec![None; blueprint.parts.len()];
+    for part in 0..blueprint.parts.len() {
+        fan_out(blueprint, part, &mut Vec::new(), &mut known)?;
+    }
+    Ok(())
+}
+
+/// The most calls that a request at a part causes. `path` has the parts that have led there.
+fn fan_out(
+    blueprint: &Blueprint,
+    index: usize,
+    path: &mut Vec<usize>,
+    known: &mut [Option<u64>],
+) -> Result<u64, Problem> {
+    if let Some(calls) = known[index] {
+        return Ok(calls);
+    }
+    let (part, mut total) = (&blueprint.parts[index], 0);
+    path.push(index);
+    for call in &part.calls {
+        if let Some(start) = path.iter().position(|part| *part == call.callee) {
+            let round = path[start..].iter().chain([&call.callee]);
+            let round = Vec::from_iter(round.map(|part| blueprint.parts[*part].name.as_str()));
+            let message = format!("{} would call itself: {}", round[0], round.join(" > "));
+            return Err(Problem::new(call.line, 3, message).expected("calls without a cycle"));
+        }
+        let calls = u64::from(call.times) * (1 + fan_out(blueprint, call.callee, path, known)?);
+        total = if part.kind == Kind::Balancer { calls.max(total) } else { calls + total };
+        if total > FAN_OUT_MAX {
+            let message = format!("a request to {} would cause {total} calls", part.name);
+            let problem = Problem::new(call.line, 3, message);
+            return Err(problem.expected(format!("at most {FAN_OUT_MAX}")));
+        }
+    }
+    path.pop();
+    known[index] = Some(total);
+    Ok(total)
+}
+
+impl Blueprint {
+    /// The connection that a part lacks, if it lacks one.
+    pub fn gap(&self, index: usize) -> Option<Gap> {
+        let part = &self.parts[index];
+        let calls = || self.parts.iter().flat_map(|part| &part.calls);
+        let passes_on = match part.kind {
+            Kind::Users | Kind::Balancer | Kind::Queue => true,
+            Kind::Cache => calls().any(|call| call.callee == index),
+            Kind::Service | Kind::Database => false,
+        };
+        if !self.is_reached(index) {
+            return Some(Gap::NotCalled);
+        }
+        (passes_on && part.calls.is_empty()).then_some(Gap::CallsNothing)
+    }
+
+    fn is_reached(&self, index: usize) -> bool {
+        let mut reached = vec![0];
+        let mut next = 0;
+        while let Some(&part) = reached.get(next) {
+            for call in &self.parts[part].calls {
+                if call.cache == Some(index) {
+                    return true;
+                }
+                if !reached.contains(&call.callee) {
+                    reached.push(call.callee);
+                }
+            }
+            next += 1;
+        }
+        reached.contains(&index)
+    }
+}

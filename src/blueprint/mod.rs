@@ -1,0 +1,79 @@
+//! A design as data: its parts, their calls and the kinds of request.
+//!
+//! `docs/design-text.md` describes the lines. They reach this layer as lists of words, so that it
+//! knows neither the lexer nor the engine: the parser has a [`Composer`] turn them into
+//! entries of [`Setup::given`], and the engine and the page's forms get a [`Blueprint`] back from
+//! these entries. So a design is an ordinary setup, which can be swept, fuzzed and printed.
+
+mod graph;
+mod model;
+mod nodes;
+mod problem;
+mod read;
+mod settings;
+mod values;
+
+pub use model::*;
+pub use problem::{Line, Problem};
+pub use settings::*;
+
+use self::nodes::Composition;
+use crate::sim::session::Setup;
+use crate::types::NodeId;
+
+/// The first word of an entry of [`Setup::given`] that makes a property a goal of the design.
+pub const PROMISE: &str = "promise";
+
+/// What the parser needs of this layer. The page gets these functions only with the engine.
+#[derive(Clone, Copy)]
+pub struct Composer {
+    /// Takes the lines of each run, the index of one run, and the names of the regions.
+    pub compose: fn(&[Vec<Line>], usize, &[String]) -> Composed,
+    /// See [`Blueprint::warnings`].
+    pub warnings: fn(&Setup) -> Vec<String>,
+}
+
+type Composed = Result<Composition, Vec<Problem>>;
+
+impl Composer {
+    pub const NEW: Composer = Composer {
+        compose: nodes::compose,
+        warnings: |setup| Blueprint::of(setup).map(|it| it.warnings()).unwrap_or_default(),
+    };
+}
+
+impl Blueprint {
+    /// The design of a text without parts: only the users.
+    pub fn empty() -> Blueprint {
+        let mut blueprint = read::read(&[]).expect("no lines have no problem");
+        blueprint.parts[0].nodes.push(NodeId(0));
+        blueprint
+    }
+
+    /// The design of a setup. Only a setup that no text has given can have a problem, whose line is
+    /// then the place in [`Setup::given`].
+    pub fn of(setup: &Setup) -> Result<Blueprint, Problem> {
+        let lines = (0..).zip(&setup.given).filter(|(_, (_, words))| is_line(words));
+        let lines = lines.map(|(number, (_, words))| Line { number, words: words.clone() });
+        let mut blueprint = read::read(&Vec::from_iter(lines)).map_err(|mut all| all.remove(0))?;
+        nodes::place(&mut blueprint, setup)?;
+        Ok(blueprint)
+    }
+
+    /// Describes what is probably not meant, one sentence each.
+    pub fn warnings(&self) -> Vec<String> {
+        let sentence = |part: usize| {
+            let name = &self.parts[part].name;
+            Some(match self.gap(part)? {
+                Gap::NotCalled => format!("no request reaches {name}; connect a part to it."),
+                Gap::CallsNothing => format!("{name} calls nothing; connect it to a part."),
+            })
+        };
+        (0..self.parts.len()).filter_map(sentence).collect()
+    }
+}
+
+/// Returns true if these words of [`Setup::given`] are a line of a design.
+pub fn is_line(words: &[String]) -> bool {
+    words.first().is_some_and(|first| KEYWORDS.contains(&first.as_str()))
+}

@@ -1,0 +1,291 @@
+//! A node of a database: its queries, and the replication from a primary to its replicas.
+//!
+//! The primary sends each write once. A replica that makes no progress, or that follows another
+//! primary's history, gets a snapshot.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+
+use super::directory::Report;
+use super::env::{Engine, Env};
+use super::info::Note;
+use super::jobs::Jobs;
+use super::messages::{Ask, Failure, Msg, Receipt, Timer};
+use super::nodes::Nodes;
+use super::store::{Batch, Store};
+use crate::blueprint::{Access, DatabaseRules, Reads};
+use crate::sim::declare::Unhashed;
+use crate::types::{MILLISECOND, NodeId, Time};
+
+/// The time between two looks at the replicas' progress.
+pub const REPAIR_PERIOD: Time = 500 * MILLISECOND;
+/// The most batches that a replica keeps while it waits for an earlier one. A snapshot replaces them.
+const EARLY_MAX: usize = 1_000;
+
+/// A primary or a replica.
+#[derive(Clone, Debug, Hash)]
+pub struct Database {
+    rules: Unhashed<DatabaseRules>,
+    shard: u8,
+    /// On stable storage, like the next two.
+    pub store: Store,
+    pub is_primary: bool,
+    /// True from the loss of its disk until it has a snapshot or is made the primary.
+    pub is_blank: bool,
+    /// The primary's writes that wait for their lag, each with the time at which that ends.
+    unsent: VecDeque<(Time, u32, u64)>,
+    replicas: BTreeMap<NodeId, Progress>,
+    /// The synchronous writes that wait for replicas: their positions and jobs.
+    unconfirmed: VecDeque<(u64, u64)>,
+    /// A replica's batches that have overtaken others, by the position that they follow.
+    early: BTreeMap<u64, Batch>,
+}
+
+/// What a primary knows of a replica.
+#[derive(Clone, Copy, Debug, Default, Hash)]
+struct Progress {
+    /// Its position in this primary's history, if that is known.
+    position: Option<u64>,
+    /// What had been sent to it at the last look.
+    due: u64,
+}
+
+impl Database {
+    pub fn new(rules: DatabaseRules, shard: usize, is_primary: bool) -> Database {
+        let (unsent, replicas, unconfirmed, early) = Default::default();
+        let (rules, shard, store) = (Unhashed(rules), shard as u8, Store::new(1));
+        Database {
+            rules,
+            shard,
+            store,
+            is_primary,
+            is_blank: false,
+            unsent,
+            replicas,
+            unconfirmed,
+            early,
+        }
+    }
+
+    pub fn crashed(&self) -> Database {
+        let empty = Database::new(*self.rules, self.shard.into(), self.is_primary);
+        Database { store: self.store.clone(), is_blank: self.is_blank, ..empty }
+    }
+
+    /// Without failover, a primary that has lost its disk begins a new history, and its replicas
+    /// follow it. Any other node waits for data.
+    pub fn wiped(&self) -> Database {
+        let is_primary = self.is_primary && self.rules.failover.is_none();
+        let store = Store::new(self.store.epoch + u64::from(is_primary));
+        Database { store, is_primary, is_blank: !is_primary, ..self.crashed() }
+    }
+
+    pub fn on_start<P: Engine>(&mut self, env: &mut Env<'_, '_, P>) {
+        if self.is_primary {
+            self.meet_replicas(env);
+        }
+        if env.part.copies > 1 {
+            env.cx.set_timer(Timer::Repair, REPAIR_PERIOD, REPAIR_PERIOD);
+        }
+    }
+
+    /// Answers a query whose time is over. A synchronous write keeps its connection and waits.
+    pub fn serve<P: Engine>(
+        &mut self,
+        id: u64,
+        ask: Ask,
+        jobs: &mut Jobs,
+        env: &mut Env<'_, '_, P>,
+    ) {
+        let needs_primary = ask.access == Access::Write || self.rules.reads == Reads::Primary;
+        if self.is_blank || needs_primary && !self.is_primary {
+            return jobs.answer(id, Err(Failure::WrongNode), env);
+        }
+        if ask.access == Access::Read {
+            let read =
+                Receipt::Read { part: env.index as u8, version: self.store.version(ask.key) };
+            return jobs.answer(id, Ok(vec![read]), env);
+        }
+
+        self.store.write(ask.key, ask.number);
+        self.unconfirmed.push_back((self.store.position, id));
+        if !self.replicas.is_empty() {
+            let lag = if self.rules.is_sync { 0 } else { self.rules.lag };
+            self.unsent.push_back((env.cx.monotonic() + lag, ask.key, ask.number));
+            if self.unsent.len() == 1 {
+                self.ship(env);
+            }
+        }
+        self.confirm(jobs, env);
+    }
+
+    /// Sends the writes whose lag is over. At a high rate they go in batches, ten within a lag.
+    pub fn ship<P: Engine>(&mut self, env: &mut Env<'_, '_, P>) {
+        let (now, after) = (env.cx.monotonic(), self.sent());
+        let due = self.unsent.partition_point(|(at, ..)| *at <= now);
+        if due > 0 {
+            let writes = self.unsent.drain(..due).map(|(_, key, version)| (key, version)).collect();
+            let batch = Batch { epoch: self.store.epoch, after, writes };
+            for replica in self.replicas.keys() {
+                env.cx.send(*replica, Msg::Replicate(batch.clone()));
+            }
+        }
+        if let Some((at, ..)) = self.unsent.front() {
+            let wait = (at - now).max(self.rules.lag / 10);
+            env.cx.set_timer(Timer::Ship, wait, wait);
+        }
+    }
+
+    pub fn on_replicate<P: Engine>(
+        &mut self,
+        from: NodeId,
+        batch: Batch,
+        env: &mut Env<'_, '_, P>,
+    ) {
+        if batch.epoch != self.store.epoch || self.is_primary || self.is_blank {
+            return;
+        }
+        if self.early.len() < EARLY_MAX || batch.after <= self.store.position {
+            self.early.insert(batch.after, batch);
+        }
+        self.catch_up(from, env);
+    }
+
+    pub fn on_snapshot<P: Engine>(
+        &mut self,
+        from: NodeId,
+        store: &Store,
+        jobs: &mut Jobs,
+        env: &mut Env<'_, '_, P>,
+    ) {
+        if store.epoch < self.store.epoch + u64::from(self.is_primary) {
+            return;
+        }
+        if store.epoch > self.store.epoch {
+            self.step_down(jobs, env);
+            self.early.clear();
+        }
+        if self.is_blank || (store.epoch, store.position) > (self.store.epoch, self.store.position)
+        {
+            (self.store, self.is_blank) = (store.clone(), false);
+            env.cx.report(Note::Restored, || [from.into()]);
+        }
+        self.catch_up(from, env);
+    }
+
+    /// Notes how far a replica has come. One that is blank says so with the epoch 0.
+    pub fn on_replicated<P: Engine>(
+        &mut self,
+        from: NodeId,
+        (epoch, position): (u64, u64),
+        jobs: &mut Jobs,
+        env: &mut Env<'_, '_, P>,
+    ) {
+        let Some(progress) = self.replicas.get_mut(&from) else { return };
+        match epoch {
+            0 => progress.position = None,
+            _ if epoch == self.store.epoch => {
+                progress.position = progress.position.max(Some(position))
+            }
+            _ => {}
+        }
+        self.confirm(jobs, env);
+    }
+
+    /// Sends a snapshot to each replica that lacks what was sent a period ago.
+    pub fn repair<P: Engine>(&mut self, env: &mut Env<'_, '_, P>) {
+        let sent = self.sent();
+        for (replica, progress) in &mut self.replicas {
+            if progress.position < Some(std::mem::replace(&mut progress.due, sent)) {
+                env.cx.send(*replica, Msg::Snapshot(Rc::new(self.store.clone())));
+            }
+        }
+        let primary = env.directory.shards[usize::from(self.shard)].primary;
+        if self.is_blank && primary != env.cx.me() {
+            env.cx.send(primary, Msg::Replicated { epoch: 0, position: 0 });
+        }
+        env.cx.set_timer(Timer::Repair, REPAIR_PERIOD, REPAIR_PERIOD);
+    }
+
+    /// Takes the role that a new directory gives it.
+    pub fn on_orders<P: Engine>(&mut self, jobs: &mut Jobs, env: &mut Env<'_, '_, P>) {
+        let roles = env.directory.shards[usize::from(self.shard)];
+        if roles.epoch > self.store.epoch {
+            if roles.primary != env.cx.me() {
+                return self.step_down(jobs, env);
+            }
+            self.resign(jobs, env);
+            self.store.begin(roles.epoch);
+            (self.is_primary, self.is_blank) = (true, false);
+            env.cx.report(Note::Promoted, || [roles.epoch.into()]);
+            self.meet_replicas(env);
+            self.repair(env);
+        }
+        self.confirm(jobs, env);
+    }
+
+    /// Fills in its part of a report to the control.
+    pub fn report(&self, report: &mut Report) {
+        let confirmed =
+            self.unconfirmed.front().map_or(self.store.position, |(first, _)| first - 1);
+        let caught_up = self.replicas.iter().filter(|(_, it)| it.position >= Some(confirmed));
+        report.caught_up = caught_up.map(|(replica, _)| *replica).collect();
+        report.progress = (!self.is_blank).then_some((self.store.epoch, self.store.position));
+    }
+
+    /// The position up to which the primary has sent its writes.
+    fn sent(&self) -> u64 {
+        self.store.position - self.unsent.len() as u64
+    }
+
+    /// Begins to lead the other nodes of the shard. Only at the very start are their data known.
+    fn meet_replicas<P: Engine>(&mut self, env: &Env<'_, '_, P>) {
+        let others = env.plan.shards[usize::from(self.shard)].nodes - Nodes::one(env.cx.me());
+        let position = ((self.store.epoch, self.store.position) == (1, 0)).then_some(0);
+        self.replicas = others.iter().map(|node| (node, Progress { position, due: 0 })).collect();
+    }
+
+    /// Answers the writes that all awaited replicas have.
+    fn confirm<P: Engine>(&mut self, jobs: &mut Jobs, env: &mut Env<'_, '_, P>) {
+        let waits = self.rules.is_sync && !env.flaws.answers_early;
+        let awaited = env.directory.shards[usize::from(self.shard)].awaited;
+        let awaited = self.replicas.iter().filter(|(node, _)| waits && awaited.has(**node));
+        let safe = awaited.map(|(_, it)| it.position.unwrap_or(0)).min().unwrap_or(u64::MAX);
+        while let Some((position, job)) = self.unconfirmed.pop_front_if(|(it, _)| *it <= safe) {
+            let wrote = Receipt::Wrote { shard: self.shard, epoch: self.store.epoch, position };
+            jobs.answer(job, Ok(vec![wrote]), env);
+        }
+    }
+
+    /// Applies the batches that fit, and tells the primary.
+    fn catch_up<P: Engine>(&mut self, primary: NodeId, env: &mut Env<'_, '_, P>) {
+        while let Some(first) =
+            self.early.first_entry().filter(|it| *it.key() <= self.store.position)
+        {
+            let batch = first.remove();
+            let known = (self.store.position - batch.after).min(batch.writes.len() as u64);
+            for (key, version) in &batch.writes[known as usize..] {
+                self.store.write(*key, *version);
+            }
+        }
+        env.cx.send(
+            primary,
+            Msg::Replicated { epoch: self.store.epoch, position: self.store.position },
+        );
+    }
+
+    fn step_down<P: Engine>(&mut self, jobs: &mut Jobs, env: &mut Env<'_, '_, P>) {
+        if self.is_primary {
+            env.cx.report(Note::SteppedDown, || []);
+            self.resign(jobs, env);
+        }
+    }
+
+    /// Forgets all but its data, and fails the writes that still wait.
+    fn resign<P: Engine>(&mut self, jobs: &mut Jobs, env: &mut Env<'_, '_, P>) {
+        for (_, job) in &self.unconfirmed {
+            jobs.answer(*job, Err(Failure::WrongNode), env);
+        }
+        *self = Database { is_primary: false, ..self.crashed() };
+    }
+}

@@ -1,0 +1,310 @@
+//! # Your own design: parts that compose
+//!
+//! ## Problem
+//! A real system is a balancer, services, caches, databases and queues at once. Its slowest
+//! requests, its errors and its stale reads come from the way in which they meet, which no model of
+//! a single part shows.
+//!
+//! ## Idea
+//! The lines of `docs/design-text.md` name the parts and their calls, and each replica is a node.
+//! All parts take *jobs*, which wait for a worker, work, and make their calls step by step (`jobs`),
+//! and all make calls with the same timeouts and cures (`caller`, `routes`). Each kind adds its own
+//! state: `users`, `cache`, `database`, `queue`, `service`. Requests carry real keys, and answers
+//! say which versions were read and written, so hit rates and stale reads are results.
+//!
+//! ## Messages
+//! `Call`, and `Answer`, `Miss` or `Error`; `Fill` for a cache. `Probe` and `Alive` for health.
+//! `Replicate`, `Snapshot` and `Replicated` within a database. `Report` and `Orders` for the
+//! `control`, which decides on failover and autoscaling.
+//!
+//! ## Guarantees
+//! No request vanishes, no expired value is served, and queues keep their messages.
+//! `read_your_writes` and `acknowledged_kept` are promised if the design guarantees them, and also
+//! if an `expect` line makes them goals, which the design may then fail.
+//!
+//! ## How to break it
+//! Raise the load, restart the cache, or crash a primary whose replica lags. The flaws are
+//! `error_swallowed`, `answers_early`, `promotes_any_replica`, `hit_renews_ttl` and `delivers_once`.
+//!
+//! ## What is left out
+//! A crashed node is silent, and refuses no connection. No call is cancelled, and there are no
+//! deadlines or hedges (see `microservices`). All calls of a request use its one key, and all writes
+//! can be repeated. Reads and writes take the same time, and a replica applies writes in none. There
+//! are no transactions, and one primary takes all writes of a shard. The replicas of a queue do not
+//! copy each other's messages. Balancers and queues need no time unless `serve` gives them some. The
+//! users and the control are single nodes outside of all regions. A replica that autoscaling has
+//! not started is a machine that runs and reports, but takes no requests.
+//!
+//! ## Reference
+//! Beyer et al., "Site Reliability Engineering", chapters 20 to 22. Nygard, "Release It!", the
+//! chapters on stability. Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013. The manuals
+//! of Kafka (Replication) and Kubernetes (Horizontal Pod Autoscaling).
+
+mod autoscaler;
+mod cache;
+mod caller;
+mod cards;
+mod control;
+mod database;
+mod directory;
+mod env;
+mod info;
+mod jobs;
+mod lru;
+mod machine;
+mod messages;
+mod node;
+mod nodes;
+mod plan;
+mod properties;
+mod queue;
+mod routes;
+mod rules;
+mod service;
+mod store;
+mod table;
+mod users;
+mod view;
+
+use std::rc::Rc;
+
+use self::control::Control;
+use self::directory::{Directory, REPORT_PERIOD};
+use self::env::Env;
+use self::info::{Flaws, Note, Property};
+use self::machine::Machine;
+use self::messages::{Msg, Timer};
+use self::node::Node;
+use self::plan::Plan;
+use super::users::USERS;
+use crate::blueprint::{self, Blueprint};
+use crate::service::Nothing;
+use crate::sim::info::{Info, Params};
+use crate::sim::load::{Arrival, USUAL_SIZE, size_with};
+use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::rules::RuleGroup;
+use crate::sim::session::Setup;
+use crate::sim::truth::Truth;
+use crate::sim::verdict::Verdicts;
+use crate::types::{NodeId, NodeNames, SECOND, Time};
+use crate::view::{Board, Card, Field, Icon, MessageView, NodeView, Tone};
+
+/// A design.
+#[derive(Clone, Debug)]
+pub struct Design {
+    plan: Rc<Plan>,
+    flaws: Flaws,
+    seed: u64,
+    /// The properties that `expect` lines name.
+    goals: Vec<&'static str>,
+    /// What is wrong with a setup that no text has given.
+    problem: Option<String>,
+}
+
+impl Design {
+    /// Runs a handler of a node that belongs to a part.
+    #[inline(always)]
+    fn handle(
+        &self,
+        node: &mut Node,
+        cx: &mut Cx<'_, Self>,
+        handler: impl FnOnce(&mut Machine, &mut Env<'_, '_, Self>),
+    ) {
+        let Node::Machine(machine) = node else { return };
+        let (plan, index, directory) =
+            (&*self.plan, machine.part.into(), &machine.directory.clone());
+        let env =
+            &mut Env { plan, flaws: self.flaws, part: plan.part(index), index, directory, cx };
+        handler(machine, env);
+        machine.settle(env);
+    }
+
+    fn crashed(&self, old: &Node, loses_disk: bool) -> Node {
+        match old {
+            Node::Machine(machine) => {
+                Node::Machine(Box::new(machine.crashed(&self.plan, loses_disk)))
+            }
+            _ => old.clone(),
+        }
+    }
+}
+
+impl Protocol for Design {
+    const INFO: &'static Info = info::INFO;
+    const RULES: &'static [RuleGroup] = rules::RULES;
+    const TOPICS: &'static [&'static str] = cards::TOPICS;
+    const IS_COMPOSED: bool = true;
+    const ENTRANCE: Option<NodeId> = Some(USERS);
+    const RATES: &'static [u32] =
+        &[0, 1, 10, 50, 100, 200, 400, 700, 1_000, 1_500, 2_000, 3_000, 5_000, 7_000, 10_000];
+    const HAS_SERVICE_TIME: bool = true;
+    const ALARMS: &'static [&'static str] =
+        &[Note::Unhealthy.id(), Note::Failover.id(), Note::OutOfSync.id(), Note::Restored.id()];
+    const SENT_ONCE: &'static [&'static str] = &["Replicate"];
+    type State = Node;
+    type Msg = Msg;
+    type Service = Nothing;
+    type Monitor = properties::Monitor;
+
+    fn new(params: &Params) -> Design {
+        let plan = Rc::new(Plan::new(Blueprint::empty(), params.servers));
+        Design { plan, flaws: Flaws::of(params), seed: 0, goals: Vec::new(), problem: None }
+    }
+
+    fn of_setup(setup: &Setup) -> Design {
+        let empty = Design { seed: setup.seed, ..Design::new(&setup.params) };
+        let is_goal =
+            |id: &&str| setup.given.iter().any(|(_, it)| it[..] == [blueprint::PROMISE, *id]);
+        let goals = Property::INFOS.iter().map(|property| property.id).filter(is_goal).collect();
+        match Blueprint::of(setup) {
+            Ok(blueprint) => {
+                Design { plan: Rc::new(Plan::new(blueprint, setup.params.servers)), goals, ..empty }
+            }
+            Err(problem) => Design { problem: Some(problem.message), ..empty },
+        }
+    }
+
+    fn init(&self, me: NodeId) -> Node {
+        let (plan, directory) = (&*self.plan, Rc::new(Directory::new(&self.plan)));
+        match plan.part_of(me) {
+            Some(part) => Node::Machine(Box::new(Machine::new(me, part, plan, directory))),
+            None if plan.blueprint.control == Some(me) => {
+                Node::Control(Control::new(plan, directory))
+            }
+            None => Node::Unused,
+        }
+    }
+
+    fn given(&self, _node: &mut Node, words: &[&str]) -> Result<(), String> {
+        match words.first() {
+            Some(first) if blueprint::KEYWORDS.contains(first) || *first == blueprint::PROMISE => {
+                self.problem.clone().map_or(Ok(()), Err)
+            }
+            _ => Err("a design takes no given states".to_string()),
+        }
+    }
+
+    fn on_start(&self, node: &mut Node, cx: &mut Cx<'_, Self>) {
+        if let Node::Control(_) = node {
+            cx.set_timer(Timer::Report, REPORT_PERIOD, REPORT_PERIOD);
+        }
+        self.handle(node, cx, |machine, env| machine.on_start(env));
+    }
+
+    fn on_crash(&self, old: &Node, _me: NodeId) -> Node {
+        self.crashed(old, false)
+    }
+
+    /// The control stands for a replicated store, which no single disk takes with it.
+    fn on_wipe(&self, old: &Node, _me: NodeId) -> Node {
+        self.crashed(old, true)
+    }
+
+    fn on_arrival(&self, node: &mut Node, arrival: Arrival, cx: &mut Cx<'_, Self>) {
+        self.handle(node, cx, |machine, env| machine.on_arrival(arrival, self.seed, env));
+    }
+
+    fn on_message(&self, node: &mut Node, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
+        match (&mut *node, &msg) {
+            (Node::Control(control), Msg::Report(report)) => {
+                control.on_report(from, *report, &self.plan, cx)
+            }
+            (Node::Machine(machine), Msg::Orders(new))
+                if new.version > machine.directory.version =>
+            {
+                machine.directory = new.clone();
+            }
+            _ => {}
+        }
+        self.handle(node, cx, |machine, env| machine.on_message(from, msg, env));
+    }
+
+    fn on_timer(&self, node: &mut Node, timer: TimerTag, cx: &mut Cx<'_, Self>) {
+        match node {
+            Node::Control(control) => control.on_tick(&self.plan, self.flaws, cx),
+            _ => self.on_timer_for(node, timer, 0, cx),
+        }
+    }
+
+    fn on_timer_for(&self, node: &mut Node, timer: TimerTag, key: u64, cx: &mut Cx<'_, Self>) {
+        self.handle(node, cx, |machine, env| machine.on_timer(timer.into(), key, env));
+    }
+
+    fn works(&self, server: NodeId) -> bool {
+        self.plan.part_of(server).is_some_and(|part| self.plan.part(part).workers.is_some())
+    }
+
+    fn kind(msg: &Msg) -> usize {
+        msg.kind()
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        match msg {
+            Msg::Replicate(batch) => size_with(batch.writes.len()),
+            Msg::Snapshot(store) => size_with(store.keys()),
+            _ => USUAL_SIZE,
+        }
+    }
+
+    fn view(&self, node: &Node, _names: NodeNames) -> NodeView {
+        view::node(node, &self.plan)
+    }
+
+    fn true_fields(&self, node: &Node, _me: NodeId, truth: Truth<'_>) -> Vec<Field> {
+        view::true_fields(node, truth)
+    }
+
+    fn message_view(&self, msg: &Msg, _names: NodeNames) -> MessageView {
+        view::message(msg, &self.plan)
+    }
+
+    fn message_words(&self, msg: &Msg, _names: NodeNames) -> String {
+        view::words(msg)
+    }
+
+    fn is_background(&self, msg: &Msg) -> bool {
+        matches!(msg, Msg::Probe | Msg::Alive | Msg::Report(_))
+    }
+
+    /// All cards need the truth, so [`Protocol::true_board`] replaces this one.
+    fn card(&self, _node: NodeId, _servers: &Servers<'_, Self>) -> Card {
+        Card::new(Icon::Server, "", Tone::Neutral)
+    }
+
+    fn true_board(&self, board: &mut Board, servers: &Servers<'_, Self>, truth: Truth<'_>) {
+        cards::Sight { plan: &self.plan, states: servers.states, up: servers.up, truth }
+            .fill(board);
+    }
+
+    fn waive(&self, verdicts: &mut Verdicts) {
+        use Property::{AcknowledgedKept, MessagesKept, NothingExpired, ReadYourWrites};
+        for property in [ReadYourWrites, AcknowledgedKept, NothingExpired, MessagesKept] {
+            let why = properties::not_guaranteed(property, &self.plan);
+            verdicts.waive(property, why.filter(|_| !self.goals.contains(&property.id())));
+        }
+    }
+
+    fn observe_truth(
+        &self,
+        monitor: &mut Self::Monitor,
+        (servers, truth): (&Servers<'_, Self>, Truth<'_>),
+        node: NodeId,
+        verdicts: &mut Verdicts,
+    ) {
+        properties::check(
+            &self.plan,
+            monitor,
+            (servers.states, truth),
+            (node, servers.names),
+            verdicts,
+        );
+    }
+
+    fn recovery_time(_params: &Params) -> Time {
+        10 * SECOND
+    }
+
+    fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
+        properties::unrecovered(&self.plan, servers.states, servers.names)
+    }
+}

@@ -1,0 +1,160 @@
+//! The properties, and which of them a design promises.
+
+use std::rc::Rc;
+
+use super::super::users::{USERS, check_open};
+use super::info::Property;
+use super::machine::Own;
+use super::node::{Node, authority};
+use super::plan::Plan;
+use super::users::{StaleRead, Users};
+use crate::blueprint::{Access, Details, Kind, Reads};
+use crate::protocols::blocks::phrases::counted;
+use crate::sim::truth::Truth;
+use crate::sim::verdict::Verdicts;
+use crate::types::{NodeId, NodeNames, Span};
+
+/// What the properties have already looked at.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    writes: u64,
+}
+
+/// Why a design does not guarantee a property, if it does not.
+pub fn not_guaranteed(property: Property, plan: &Plan) -> Option<&'static str> {
+    let (parts, requests) = (&plan.blueprint.parts, plan.blueprint.requests.len());
+    let mut parts = parts.iter().enumerate();
+    match property {
+        Property::ReadYourWrites => parts.find_map(|(index, part)| match part.details {
+            Details::Cache(_) => Some("a cache can hold an old value"),
+            Details::Queue(_) => {
+                let writes =
+                    |access| (0..requests).any(|it| plan.surely_written(index, it, access) != 0);
+                (writes(Access::Read) || writes(Access::Write)).then_some("writes wait in a queue")
+            }
+            Details::Database(rules) if rules.failover.is_some() => {
+                Some("a node that failover has left behind can serve old values")
+            }
+            Details::Database(rules) if part.copies > 1 && !rules.is_sync => {
+                (rules.reads != Reads::Primary).then_some("replicas lag behind their primary")
+            }
+            _ => None,
+        }),
+        Property::AcknowledgedKept => parts.find_map(|(_, part)| match part.details {
+            Details::Database(rules) if rules.failover.is_some() && !rules.is_sync => {
+                Some("failover can promote a replica that lags")
+            }
+            _ => None,
+        }),
+        Property::NothingExpired => {
+            let has_ttl = parts
+                .any(|(_, it)| matches!(it.details, Details::Cache(rules) if rules.ttl.is_some()));
+            (!has_ttl).then_some("no cache has a time to live")
+        }
+        Property::MessagesKept => {
+            (!parts.any(|(_, it)| it.kind == Kind::Queue)).then_some("there is no queue")
+        }
+        Property::NoRequestVanishes | Property::Answered => None,
+    }
+}
+
+/// Checks what an event at a node can have changed.
+pub fn check(
+    plan: &Plan,
+    monitor: &mut Monitor,
+    (states, truth): (&[Rc<Node>], Truth<'_>),
+    (node, names): (NodeId, NodeNames),
+    verdicts: &mut Verdicts,
+) {
+    let (Some(machine), Some(users)) =
+        (states[node.index()].machine(), states[USERS.index()].users())
+    else {
+        return;
+    };
+    let name = || names.name(node);
+    match (&machine.own, plan.part(machine.part.into()).details) {
+        (Own::Users(_), _) => {
+            check_open(machine.jobs.len(), truth, verdicts);
+            if let Some(StaleRead { number, key, part, missed }) = users.last_stale {
+                verdicts.report(Property::ReadYourWrites, &[USERS], || {
+                    let store = &plan.part(part.into()).name;
+                    format!("request {number} read key {key} of {store} without its user's write of request {missed}")
+                });
+            }
+            if std::mem::replace(&mut monitor.writes, users.writes) != users.writes {
+                (0..plan.shards.len())
+                    .for_each(|it| check_shard(plan, it, users, states, names, verdicts));
+            }
+        }
+        (Own::Database(_), _) => {
+            plan.shard_of(node)
+                .inspect(|shard| check_shard(plan, *shard, users, states, names, verdicts));
+        }
+        (Own::Cache(cache), Details::Cache(rules)) => {
+            if let Some(ttl) = rules.ttl.filter(|ttl| cache.oldest_hit > *ttl) {
+                verdicts.report(Property::NothingExpired, &[node], || {
+                    let (age, ttl) = (Span(cache.oldest_hit), Span(ttl));
+                    format!(
+                        "{} served a value that was {age} old, with a time to live of {ttl}",
+                        name()
+                    )
+                });
+            }
+        }
+        (Own::Queue(queue), _) => {
+            if queue.lost > 0 {
+                verdicts.report(Property::AcknowledgedKept, &[node], || {
+                    format!("{} has lost {}", name(), counted(queue.lost, "message"))
+                });
+            }
+            let known = queue.held() + queue.handled + queue.dead_letters + queue.lost;
+            if known < queue.accepted {
+                verdicts.report(Property::MessagesKept, &[node], || {
+                    format!("{} has dropped a message that no consumer has handled", name())
+                });
+            }
+        }
+        _ => {}
+    }
+}
+
+fn check_shard(
+    plan: &Plan,
+    shard: usize,
+    users: &Users,
+    states: &[Rc<Node>],
+    names: NodeNames,
+    verdicts: &mut Verdicts,
+) {
+    if let Some((node, database)) = authority(plan, shard, states)
+        && users.misses_any(&database.store, shard)
+    {
+        verdicts.report(Property::AcknowledgedKept, &[node], || {
+            let lost = counted(users.missing_from(&database.store, shard), "acknowledged write");
+            format!("{} has the data that count from now on, and lacks {lost}", names.name(node))
+        });
+    }
+}
+
+/// Names a replica that differs from its primary, or a shard without exactly one.
+pub fn unrecovered(plan: &Plan, states: &[Rc<Node>], names: NodeNames) -> Option<String> {
+    (0..plan.shards.len()).find_map(|shard| {
+        let (primary, truth) = authority(plan, shard, states)?;
+        plan.shards[shard].nodes.iter().find_map(|node| {
+            let it = states[node.index()].database()?;
+            let follows =
+                (it.store.epoch, it.store.position) == (truth.store.epoch, truth.store.position);
+            match (node == primary, it.is_primary) {
+                (true, false) => {
+                    Some(format!("{} has no primary", plan.part(plan.shards[shard].part).name))
+                }
+                (false, _) if !follows || it.is_blank => Some(format!(
+                    "{} does not have the data of {}",
+                    names.name(node),
+                    names.name(primary)
+                )),
+                _ => None,
+            }
+        })
+    })
+}
