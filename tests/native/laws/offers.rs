@@ -115,8 +115,10 @@ fn offers(lab: &mut Lab) -> Vec<Choice> {
         list.extend(choices(&scene, what));
         match what {
             Selection::Node(node) => list.extend(shortcuts(&scene, reader.session(), node)),
-            Selection::Link(a, b) => list.extend(this_way(a, b, &reader.session().link(a, b))),
-            Selection::Message(_) => {}
+            Selection::Link(a, b) => {
+                list.extend(this_way(&scene, a, b, &reader.session().link(a, b)));
+            }
+            Selection::Message(_) | Selection::Region(_) => {}
         }
     }
     let form = |subject| Choice::new("A form", "", Command::Form(FormCommand::Open(subject)));
@@ -172,6 +174,7 @@ fn crash_partition_request_and_drop_are_among_a_few_main_actions() {
                 }
                 Selection::Link(..) => has("Cut") || has("Restore"),
                 Selection::Message(_) => has("Drop"),
+                Selection::Region(_) => has("Cut off") || has("Reconnect"),
             };
             if !complete || main.len() > 6 {
                 let labels: Vec<&str> = main.iter().map(|choice| &*choice.label).collect();
