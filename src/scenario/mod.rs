@@ -17,7 +17,7 @@ pub use syntax::{
 };
 
 mod editing;
-pub use editing::{complete, regions, revise};
+pub use editing::{complete, design, regions, revise};
 
 mod running;
 pub use running::{fact, run, trace};

@@ -4,12 +4,13 @@
 //! caret, and the parser's error lists the words that it knows there. So completion covers
 //! everything that the parser reads, and offers nothing that the parser rejects.
 
+use crate::blueprint::{self, Setting};
 use crate::check::isolation::Kind;
 use crate::protocols::{self, Entry};
-use crate::scenario::Document;
 use crate::scenario::parse_full;
 use crate::scenario::syntax::diagnostic::Diagnostic;
 use crate::scenario::syntax::lex::lex;
+use crate::scenario::{Document, LANES};
 use crate::service::Consistency;
 
 /// A word that the parser always rejects.
@@ -150,6 +151,9 @@ fn describe(word: &str, head: &str, entry: Option<&Entry>) -> &'static str {
     if let Some(listing) = protocols::listing(word).filter(|_| first || beside) {
         return listing.title;
     }
+    if let Some(setting) = design_setting(word, head) {
+        return setting.doc;
+    }
     let own = entry.and_then(|entry| {
         let info = entry.info;
         if let Some(name) = word.strip_suffix('=') {
@@ -178,6 +182,19 @@ fn describe(word: &str, head: &str, entry: Option<&Entry>) -> &'static str {
     }
 }
 
+/// Returns the setting that a word such as `workers=` is after the `head` of a line of a design.
+fn design_setting(word: &str, head: &str) -> Option<&'static Setting> {
+    let tokens = lex(head).tokens;
+    let first = &*tokens.iter().find(|token| !LANES.contains(&&*token.text))?.text;
+    let mut kinds = blueprint::Kind::ALL.into_iter();
+    let settings = match first {
+        "request" => blueprint::REQUEST_SETTINGS.to_vec(),
+        "call" => kinds.flat_map(blueprint::Kind::call_settings).collect(),
+        _ => kinds.find(|kind| kind.word() == first)?.settings(),
+    };
+    settings.into_iter().find(|setting| word.strip_suffix('=') == Some(setting.name))
+}
+
 /// The meaning of each line, by its first word. Actions without a time are looked up below.
 const LINES: &[(&str, &str)] = &[
     ("interleave 1", "the version of this format"),
@@ -201,6 +218,14 @@ const LINES: &[(&str, &str)] = &[
     ("say", "a caption, in quotes"),
     ("expect", "a fact that the run must show"),
     ("until", "the end of the run"),
+    ("users", "the users of a design"),
+    ("request", "a kind of request, with its share"),
+    ("balancer", "a part that passes each request to one server"),
+    ("service", "a part with workers, which may call others"),
+    ("cache", "a part that keeps recently used keys"),
+    ("database", "a part that stores the keys, with replicas and shards"),
+    ("queue", "a part that holds messages for its consumers"),
+    ("call", "one part calls another"),
 ];
 
 /// The meaning of words that do not belong to a protocol.

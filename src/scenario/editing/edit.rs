@@ -59,7 +59,7 @@ impl Document {
                 true => print_untimed(before, wanted, names),
                 false => print_scheduled(wanted, names),
             };
-            inserts.push((place, format!("{}{text}", prefix(scenario, lanes))));
+            inserts.push((place, prefix(scenario, lanes) + &scenario.with_names(text)));
         }
         for (line, _) in old {
             lines[line as usize - 1] = None;
@@ -101,6 +101,23 @@ impl Document {
         let place = line as usize - 1;
         let comment = lex(&self.lines()[place]).comment.map(|comment| format!("  {comment}"));
         lines[place] = Some(format!("until {}{}", Span(until), comment.unwrap_or_default()));
+    }
+}
+
+impl Scenario {
+    /// Returns the line of an action as this text should have it. The ids of a design move with its
+    /// edits, so there it has the names of the nodes.
+    pub(crate) fn with_names(&self, line: String) -> String {
+        if !self.entry.is_composed() {
+            return line;
+        }
+        let mut named = String::new();
+        for word in line.split_inclusive([' ', '#']) {
+            let (id, end) = word.split_at(word.trim_end_matches([' ', '#']).len());
+            let name = self.names().find(id).and_then(|node| self.setup.name_of(node));
+            named.extend([name.as_deref().unwrap_or(id), end]);
+        }
+        named
     }
 }
 

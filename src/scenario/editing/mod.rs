@@ -1,6 +1,7 @@
 //! Changes to a text that keep its comments and layout, and completion.
 
 pub mod complete;
+pub mod design;
 pub(super) mod edit;
 pub mod regions;
 pub mod revise;

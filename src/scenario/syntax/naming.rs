@@ -93,8 +93,8 @@ pub fn with_id<'l, 'g>(
         ["interleave", "title", "seed", "until", "poster", "say", "stage", "clients", "between"];
     let place = lexed.tokens.iter().position(|token| token.column == column && !token.quoted)?;
     let text = &lexed.tokens[place].text;
-    // A field follows its node after a dot.
-    let (word, field) = text.split_at(text.find('.').unwrap_or(text.len()));
+    // A field follows its node after a dot, and the number of a message after a `#`.
+    let (word, field) = text.split_at(text.find(['.', '#']).unwrap_or(text.len()));
     let is_region = place == 1 && lexed.tokens[0].text == Setup::REGION;
     if is_region
         || ids.find(word).is_some()

@@ -1,0 +1,116 @@
+//! A line of a design, whose words can be changed without touching its spaces and its comment.
+
+use crate::blueprint::Kind;
+pub(super) use crate::blueprint::is_same_name as same;
+use crate::scenario::LANES;
+use crate::scenario::syntax::lex::{Token, as_written};
+
+/// A line with its words. They keep their capitals, and do not include `first` or `second`.
+#[derive(Clone, Debug)]
+pub(super) struct Line {
+    text: String,
+    /// The run that it belongs to, unless it applies to all.
+    pub lane: Option<usize>,
+    words: Vec<Token<'static>>,
+}
+
+impl Line {
+    pub fn new(text: impl Into<String>) -> Line {
+        let text = text.into();
+        let own = |word: Token<'_>| Token { text: word.text.into_owned().into(), ..word };
+        let mut words: Vec<Token<'static>> =
+            as_written(&text).tokens.into_iter().map(own).collect();
+        let first = words.first().filter(|word| !word.quoted);
+        let lane = LANES.iter().position(|lane| first.is_some_and(|it| same(&it.text, lane)));
+        words.drain(..usize::from(lane.is_some()));
+        Line { text, lane, words }
+    }
+
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+
+    /// The number of its words.
+    pub fn len(&self) -> usize {
+        self.words.len()
+    }
+
+    /// Returns a word; empty if it is missing or a quoted text.
+    pub fn word(&self, nth: usize) -> &str {
+        self.words.get(nth).filter(|word| !word.quoted).map_or("", |word| &word.text)
+    }
+
+    /// Its words with single spaces, as messages quote it.
+    pub fn quote(&self) -> String {
+        self.words.iter().map(|word| &*word.text).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Returns true if it begins with one of these words.
+    pub fn is(&self, keywords: &[&str]) -> bool {
+        keywords.iter().any(|keyword| same(self.word(0), keyword))
+    }
+
+    /// The kind of the part that it declares.
+    pub fn kind(&self) -> Option<Kind> {
+        Kind::ALL.into_iter().find(|kind| self.is(&[kind.word()]))
+    }
+
+    pub fn applies_to(&self, lane: usize) -> bool {
+        self.lane.is_none_or(|own| own == lane)
+    }
+
+    /// Returns the same line for one run, or for all.
+    pub fn for_lane(&self, lane: Option<usize>) -> Line {
+        let start = self.words.first().map_or(0, |word| word.column as usize - 1);
+        let rest: String = self.text.chars().skip(start).collect();
+        Line::new(lane.map_or(String::new(), |lane| format!("{} ", LANES[lane])) + &rest)
+    }
+
+    /// Its settings: the words with a `=`.
+    pub fn settings(&self) -> impl Iterator<Item = (&str, &str)> {
+        (0..self.len()).filter_map(|nth| self.word(nth).split_once('='))
+    }
+
+    pub fn get(&self, name: &str) -> Option<&str> {
+        self.settings().find(|(own, _)| same(own, name)).map(|(_, value)| value)
+    }
+
+    /// Replaces or adds a setting, or removes it if there is no value.
+    pub fn set(&mut self, name: &str, value: Option<&str>) {
+        let is_it = |word: &str| word.split_once('=').is_some_and(|(own, _)| same(own, name));
+        match ((0..self.len()).find(|nth| is_it(self.word(*nth))), value) {
+            (Some(nth), Some(value)) => self.replace(nth, &format!("{name}={value}")),
+            (Some(nth), None) => self.remove(nth),
+            (None, Some(value)) => {
+                let end = self.end_of(self.len() - 1);
+                self.splice(end, end, &format!(" {name}={value}"));
+            }
+            (None, None) => {}
+        }
+    }
+
+    pub fn replace(&mut self, nth: usize, by: &str) {
+        self.splice(self.words[nth].column, self.end_of(nth), by);
+    }
+
+    /// Removes a word other than the first, and the spaces before it.
+    pub fn remove(&mut self, nth: usize) {
+        self.splice(self.end_of(nth - 1), self.end_of(nth), "");
+    }
+
+    /// What is left if the line is removed: its comment.
+    pub fn comment(&self) -> Option<Line> {
+        as_written(&self.text).comment.map(Line::new)
+    }
+
+    fn end_of(&self, nth: usize) -> u32 {
+        self.words[nth].column + self.words[nth].length
+    }
+
+    /// Replaces the characters from one column up to another.
+    fn splice(&mut self, from: u32, to: u32, by: &str) {
+        let head = self.text.chars().take(from as usize - 1);
+        let tail = self.text.chars().skip(to as usize - 1);
+        *self = Line::new(head.chain(by.chars()).chain(tail).collect::<String>());
+    }
+}
