@@ -242,8 +242,8 @@ impl Command {
         let dialog = match self {
             // Users can change a shared run where they open it.
             Command::Dialog(Some(dialog)) => {
-                use Dialog::{Act, Find, Form, Partition, Share};
-                matches!(dialog, Act | Find | Form | Partition | Share)
+                use Dialog::{Act, Find, Form, New, Partition, Share};
+                matches!(dialog, Act | Find | Form | New | Partition | Share)
             }
             _ => false,
         };

@@ -6,6 +6,8 @@ use super::scene::Selection;
 /// A tab beside the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
+    /// The forms and the goals of a design.
+    Design,
     /// The inspector of the selection, or an overview.
     Inspect,
     /// The list of events.
@@ -26,7 +28,8 @@ pub enum Tab {
 
 impl Tab {
     /// Every panel, in the order of the tabs.
-    pub const ALL: [Tab; 8] = [
+    pub const ALL: [Tab; 9] = [
+        Tab::Design,
         Tab::Rules,
         Tab::Compare,
         Tab::Inspect,
@@ -38,20 +41,21 @@ impl Tab {
     ];
 
     /// Returns true if the address allows this panel. It names two of them `state` and `log`. A
-    /// locked run has neither the editor nor the branches.
+    /// locked run has neither the editors nor the branches.
     pub fn shown(self, query: &Query) -> bool {
         let name = match self {
             Tab::Inspect => "state",
             Tab::Events => "log",
             tab => tab.word(),
         };
-        let changes = matches!(self, Tab::Script | Tab::Branches);
+        let changes = matches!(self, Tab::Design | Tab::Script | Tab::Branches);
         query.shows(name, !query.embed) && (query.edit || !changes)
     }
 
     /// The text of the tab.
     pub fn title(self) -> &'static str {
         match self {
+            Tab::Design => "Design",
             Tab::Rules => "Rules",
             Tab::Compare => "Compare",
             Tab::Inspect => "Inspect",
@@ -66,6 +70,7 @@ impl Tab {
     /// The name of the panel in ids.
     pub fn word(self) -> &'static str {
         match self {
+            Tab::Design => "design",
             Tab::Rules => "rules",
             Tab::Compare => "compare",
             Tab::Inspect => "inspect",
@@ -85,6 +90,8 @@ pub enum Dialog {
     Help,
     /// The scenarios that come with the page.
     Library,
+    /// The starting points of a design.
+    New,
     /// A link to this run.
     Share,
     /// All actions on the run.

@@ -8,7 +8,7 @@ use super::fitting::Fitting;
 use super::form::FormState;
 use super::panes::{Context, Dialog, MenuStyle, Tab};
 use super::query::Query;
-use super::run::Player;
+use super::run::{DEFAULT_SPEED, Player};
 use super::scene::{Scene, Selection};
 use super::script::Editor;
 use super::seek::Progress;
@@ -88,6 +88,8 @@ pub struct Shell {
     pub tab: Tab,
     /// True if there are two runs side by side.
     pub pair: bool,
+    /// True if the run is a design of parts.
+    pub composed: bool,
     /// True while the page shows only stage and caption, in large type.
     pub presenting: bool,
     /// The open dialog.
@@ -157,9 +159,33 @@ impl Shell {
 
     /// The panels that the address allows and that have contents.
     pub fn tabs(&self) -> Vec<Tab> {
-        let there = |tab: &Tab| self.pair || *tab != Tab::Compare;
+        let there = |tab: &Tab| match tab {
+            Tab::Design => self.composed,
+            Tab::Compare => self.pair,
+            Tab::Clients => !self.composed,
+            _ => true,
+        };
         let wanted = |tab: &Tab| tab.shown(&self.query);
         Tab::ALL.into_iter().filter(there).filter(wanted).collect()
+    }
+
+    /// Notes what kind of run the page shows. Another kind opens its own tab, and a design plays in
+    /// real time, because its story takes seconds.
+    pub(super) fn welcome(&mut self, player: &mut Player) {
+        let scenario = &player.source().scenario;
+        let (pair, composed) = (scenario.beside.is_some(), scenario.entry.is_composed());
+        if (pair, composed) == (self.pair, self.composed) {
+            return;
+        }
+        if composed != self.composed && self.query.speed.is_none() {
+            player.speed = if composed { 1.0 } else { DEFAULT_SPEED };
+        }
+        (self.pair, self.composed) = (pair, composed);
+        self.tab = match () {
+            () if composed && Tab::Design.shown(&self.query) => Tab::Design,
+            () if pair => Tab::Compare,
+            () => Tab::Rules,
+        };
     }
 
     /// Adapts the page to another run. The layout and the selection stay if the nodes are the same.
@@ -186,6 +212,7 @@ impl Shell {
             tab: Tab::Rules,
             presenting,
             pair: false,
+            composed: false,
             dialog: None,
             context: None,
             menu: MenuStyle::LIST,

@@ -10,7 +10,7 @@ use super::{catalog, course, lesson, manual, systems};
 use crate::lesson::FullLesson;
 use crate::lesson::library::CHAPTERS;
 use crate::protocols::Family;
-use crate::scenario::library;
+use crate::scenario::{design, library, link, parse_full};
 
 /// The number of chapters whose first question the page shows.
 const QUESTIONS: usize = 6;
@@ -38,10 +38,20 @@ fn before(lessons: &[FullLesson]) -> Markup {
             h1 { "See how distributed systems work. Then break them." }
             p { "Real protocols run here, from consensus and transactions to queues and retry storms. Crash a server, raise the load, step back in time, and find out why each rule exists." }
             @if let Some(first) = lessons.first() {
-                p { a.begin href=(lesson::address(first)) { "Start the course" } }
+                p {
+                    a.begin href=(lesson::address(first)) { "Start the course" }
+                    @if let Some(address) = new_design() {
+                        " · " a.begin href=(address) { "Design your own system" }
+                    }
+                }
             }
         }
     }
+}
+
+/// The address of an empty design in the laboratory.
+fn new_design() -> Option<String> {
+    link::encode_full(&parse_full(design::EMPTY).ok()?, None).ok()
 }
 
 fn search_field() -> Markup {

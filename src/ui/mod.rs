@@ -23,6 +23,7 @@ pub mod branches;
 pub mod caption;
 pub mod clients;
 pub mod compare;
+mod design;
 pub mod events;
 pub mod find;
 pub mod help;

@@ -23,12 +23,14 @@ impl Lab {
                 Ok(new) => branched |= new,
                 Err(why) => {
                     let line = source::action_line(&action, self.player.session().names());
+                    let line = self.player.source().scenario.with_names(line);
                     failed = Some(format!("{line}: {why}"));
                     break;
                 }
             }
             done.push(self.scene.teller.action(&action));
-            written.extend(source::recorded_line(self.player.session(), &action));
+            let line = source::recorded_line(self.player.session(), &action);
+            written.extend(line.map(|line| self.player.source().scenario.with_names(line)));
         }
 
         let what = done.join(". ");

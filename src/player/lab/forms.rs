@@ -426,7 +426,8 @@ fn head(fields: &mut FormFields, lanes: &[(&'static Entry, Setup)]) {
     let counts =
         [("nodes", info.servers, params.servers), ("clients", info.clients, params.clients)];
     for (name, count, now) in counts {
-        if count.max > 0 {
+        // The nodes of a design follow from its parts.
+        if count.max > 0 && !entry.is_composed() {
             let doc = format!("From {} to {}.", count.min, count.max);
             fields.add(name, name, now.to_string(), &doc, Kind::Text(&[]));
         }
@@ -439,7 +440,9 @@ fn head(fields: &mut FormFields, lanes: &[(&'static Entry, Setup)]) {
     let now = beside.first().map_or("", |(entry, _)| entry.info.id).to_string();
     let doc = "Runs another protocol of the same service beside this one, with the same nodes, clients \
                and faults.";
-    fields.add("", "protocol", now, doc, Kind::Choice(others));
+    if !entry.is_composed() {
+        fields.add("", "protocol", now, doc, Kind::Choice(others));
+    }
     fields.group("Beside", "beside");
     for (entry, setup) in beside {
         settings(fields, entry, setup);

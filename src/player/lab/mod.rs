@@ -26,7 +26,7 @@ use super::analysis::{self, Analyzer};
 use super::command::{Command, WATCH_ONLY};
 use super::describe;
 use super::effect::Effect;
-use super::panes::{Dialog, Tab};
+use super::panes::Dialog;
 use super::run::Player;
 use super::scene::Scene;
 use super::shell::{Notice, Shell, StageOnly};
@@ -64,16 +64,13 @@ impl Lab {
     pub fn new(opened: Opened, mut shell: Shell, clock: fn() -> f64) -> Lab {
         let stage = StageState::new(shell.stage.plan, opened.tree.session(), &opened.source.lanes);
         shell.stage = StageOnly(Rc::new(stage));
-        shell.pair = opened.tree.session().beside().is_some();
-        if shell.pair {
-            shell.tab = Tab::Compare;
-        }
         if let Some(text) = opened.source.notice() {
             shell.notice.get_or_insert_with(|| Notice::new(text, false));
         }
 
         let mut player = Player::new(opened.tree, opened.source, clock);
         player.follow(&shell.query, shell.reduced_motion);
+        shell.welcome(&mut player);
         match (opened.at, opened.poster) {
             (Some(at), _) => player.seek_position(at),
             (None, Some(at)) => player.show_poster(at),

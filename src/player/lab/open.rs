@@ -4,11 +4,12 @@ use std::rc::Rc;
 
 use super::Lab;
 use super::turns::Turns;
+use super::undo::OPEN;
 use crate::lesson::hand_in;
 use crate::player::analysis::{Analysis, Analyzer};
 use crate::player::command::Presentation;
 use crate::player::effect::Effect;
-use crate::player::panes::{Dialog, Tab};
+use crate::player::panes::Dialog;
 use crate::player::passage::Sequel;
 use crate::player::scene::Selection;
 use crate::player::shell::{Notice, StageOnly};
@@ -38,7 +39,7 @@ impl Lab {
         if let Some(at) = opened.at {
             self.player.seek_position(at);
         }
-        self.undo.remember(&format!("open {title}"), left, self.shell.script.pending_draft());
+        self.undo.remember(&format!("{OPEN}{title}"), left, self.shell.script.pending_draft());
         self.resume = false;
 
         self.shell.script.set_draft(None);
@@ -85,7 +86,6 @@ impl Lab {
         self.turns = Turns::default();
         let session = self.player.session();
         let (names, was) = (session.names(), self.scene.names);
-        let pair = session.beside().is_some();
 
         // The results belong to another run, but the filter stays.
         let filter = std::mem::take(&mut self.shell.analysis.filter);
@@ -107,10 +107,7 @@ impl Lab {
         } else {
             self.reset_stage();
         }
-        if pair != self.shell.pair {
-            self.shell.pair = pair;
-            self.shell.tab = if pair { Tab::Compare } else { Tab::Rules };
-        }
+        self.shell.welcome(&mut self.player);
         Rc::make_mut(&mut self.shell.fitting.0).forget();
         self.shell.lay_out();
     }

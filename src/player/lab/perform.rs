@@ -218,13 +218,21 @@ impl Lab {
         if what.is_some() {
             self.inspect();
         } else if std::mem::take(&mut self.left_rules) {
-            self.shell.tab = Tab::Rules;
+            self.shell.tab = if self.shell.composed { Tab::Design } else { Tab::Rules };
         }
     }
 
-    /// Opens the inspector. The rules return when the selection is cleared.
+    /// Opens the inspector. The rules return when the selection is cleared. A part of a design opens
+    /// its form instead, unless the user has chosen the inspector.
     fn inspect(&mut self) {
-        self.left_rules |= self.shell.tab == Tab::Rules;
+        let is_part =
+            matches!(self.shell.selection, Some(Selection::Node(_) | Selection::Link(..)));
+        let has_form = is_part && self.shell.tabs().contains(&Tab::Design);
+        if has_form && (self.shell.tab != Tab::Inspect || std::mem::take(&mut self.left_rules)) {
+            self.shell.tab = Tab::Design;
+            return;
+        }
+        self.left_rules |= matches!(self.shell.tab, Tab::Rules | Tab::Design);
         self.shell.tab = Tab::Inspect;
     }
 

@@ -62,6 +62,11 @@ impl Reader<'_> {
         self.0.edited_script()
     }
 
+    /// Each change since the design was opened, with the text before it; the latest first.
+    pub fn earlier_designs(&self) -> Vec<(Rc<str>, String)> {
+        self.0.undo.earlier_designs()
+    }
+
     /// The clients' history, with a verdict unless the run plays.
     pub fn history(&mut self) -> Rc<CheckedHistory> {
         let Lab { analyzer, player, shell, .. } = &mut *self.0;

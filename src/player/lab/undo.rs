@@ -79,6 +79,12 @@ impl Undo {
         some
     }
 
+    /// Each change since the design was opened, with the text before it; the latest first.
+    pub(super) fn earlier_designs(&self) -> Vec<(Rc<str>, String)> {
+        let own = self.done.iter().rev().take_while(|entry| !entry.what.starts_with(OPEN));
+        own.map_while(|entry| Some((entry.what.clone(), entry.run.as_ref()?.design()?))).collect()
+    }
+
     /// Ends an edit, so that further typing starts another one.
     pub fn close_edit(&mut self) {
         self.editing = false;
@@ -86,6 +92,8 @@ impl Undo {
 }
 
 const EDIT: &str = "edit of the text";
+/// The beginning of the description of a change that has opened another scenario.
+pub(super) const OPEN: &str = "open ";
 
 impl Lab {
     /// Undoes the last change or redoes it. Returns a message for the live region.

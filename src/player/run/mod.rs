@@ -66,7 +66,7 @@ pub struct Player {
     pub(super) playing: bool,
     /// True if it shows a preview picture. Playback then starts at the beginning.
     poster: bool,
-    speed: f64,
+    pub(super) speed: f64,
     pub(super) carry: f64,
     pub(super) stop_at: Option<Time>,
     pub(super) narration: Narration,
@@ -112,6 +112,11 @@ pub struct Checkpoint {
 }
 
 impl Checkpoint {
+    /// The text of its run, if that is a design.
+    pub(super) fn design(&self) -> Option<String> {
+        self.source.scenario.entry.is_composed().then(|| self.source.text(self.tree.session()))
+    }
+
     /// See [`Tree::forget_one`].
     pub(crate) fn forget_one(&mut self) -> bool {
         self.tree.forget_one()

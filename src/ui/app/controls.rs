@@ -5,9 +5,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::control_bar::ControlBar;
-use super::deferred;
 use super::header::{FrameHeader, Header};
 use super::side::Side;
+use super::{deferred, design};
 use crate::on_demand::{Part, part};
 use crate::player::shell::Shell;
 use crate::ui::knobs::{Bottlenecks, Knobs};
@@ -66,7 +66,9 @@ fn render(place: Place, view: View, shell: Rc<Shell>) -> Html {
         Place::Knobs if view.staging.insists() && view.passage.is_some() => Html::default(),
         Place::Knobs => html! { <Bottlenecks {view} /> },
         Place::Bar(guided) => html! { <ControlBar {view} {shell} {guided} /> },
-        Place::Side => html! { <Side {view} {shell} is_loaded={deferred::get().is_some()} /> },
+        Place::Side => html! {
+            <Side {view} {shell} is_loaded={deferred::get().is_some()} has_editor={design::is_loaded()} />
+        },
     }
 }
 

@@ -11,6 +11,7 @@ use crate::ui::actions::Actions;
 use crate::ui::actions::form::Form;
 use crate::ui::actions::partition::Partition;
 use crate::ui::components::modal::Modal;
+use crate::ui::design::start::Start;
 use crate::ui::find::Find;
 use crate::ui::help::Help;
 use crate::ui::lesson::summary::summary;
@@ -51,6 +52,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             (title("Help"), true, html! { <Help {keys} {announce} /> })
         }
         Dialog::Library => (title("Scenarios"), true, html! { <Library {edit} {on_log} /> }),
+        Dialog::New => (title("New design"), true, html! { <Start /> }),
         Dialog::Share => {
             (title("Share"), false, html! { <Share view={view.clone()} {edit} {format} /> })
         }

@@ -77,6 +77,12 @@ pub fn Header(props: &HeaderProps) -> Html {
                 </nav>
             }
             <nav aria-label="Page">
+                if *edit {
+                    <IconButton icon="in" id="new" label="New design" opens_dialog={true}
+                        onclick={store.on(Command::Dialog(Some(Dialog::New)))}>
+                        <span aria-hidden="true">{"New"}</span>
+                    </IconButton>
+                }
                 {opener("book", "library", "Scenarios", Dialog::Library)}
                 <IconButton icon="present" id="present" label="Present" keys="Shift+F" class="wide"
                     onclick={store.on(Command::Presenting(true))}>

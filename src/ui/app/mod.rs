@@ -3,6 +3,7 @@
 mod control_bar;
 pub mod controls;
 mod deferred;
+mod design;
 mod dialogs;
 mod header;
 mod input;
@@ -65,7 +66,9 @@ pub fn App(props: &AppProps) -> Html {
         },
     );
     use_effect(browser::focus_new_menu);
-    let is_loading = deferred::use_loading(store, shell) | deferred::use_diagram(store, shell);
+    let is_loading = deferred::use_loading(store, shell)
+        | deferred::use_diagram(store, shell)
+        | design::use_loading(store, view, shell);
     let (query, is_home) = (&shell.query, home::is_here());
     let full = query.controls == Controls::Full && !shell.presenting;
     // A frame shows the panels that its author has asked for, also on a slide.
@@ -106,11 +109,18 @@ pub fn App(props: &AppProps) -> Html {
                     if !full {
                         {at(Place::FrameHeader)}
                     }
+                    if let Some(bar) = design::at(design::Place::Above, throttled, shell) {
+                        {bar}
+                    }
                     <section class="scene" aria-label="Stage">
-                        <Stages model={model.clone()} has_diagram={deferred::diagram().is_some()} />
+                        <Stages model={model.clone()}
+                            loaded={(deferred::diagram().is_some(), design::is_loaded())} />
                         {at(Place::Tools)}
                     </section>
                     {at(Place::Knobs)}
+                    if let Some(below) = design::at(design::Place::Below, throttled, shell) {
+                        {below}
+                    }
                     if let Some(diagram) = deferred::diagram().filter(|_| shell.diagram.open) {
                         {diagram(throttled.clone(), shell.clone(), false)}
                     }
@@ -169,13 +179,13 @@ fn use_model(store: &Store) -> Model {
 #[derive(Properties)]
 struct StagesProps {
     model: Model,
-    /// True once the space-time diagram is loaded.
-    has_diagram: bool,
+    /// Whether the space-time diagram and the editor of designs are loaded.
+    loaded: (bool, bool),
 }
 
 impl PartialEq for StagesProps {
     fn eq(&self, other: &StagesProps) -> bool {
-        let is_as_loaded = self.has_diagram == other.has_diagram;
+        let is_as_loaded = self.loaded == other.loaded;
         let (Model { scene, shell, .. }, other) = (&self.model, &other.model);
         is_as_loaded
             && *scene == other.scene
@@ -191,7 +201,8 @@ fn Stages(props: &StagesProps) -> Html {
     let Model { scene, throttled, shell } = &props.model;
     let stage = |view: View, lane: usize| {
         let (layout, stage) = (shell.layouts[lane].clone(), shell.stage.0.clone());
-        html! { <Stage {view} shell={shell.clone()} {layout} {stage} {lane} /> }
+        let handles = design::at(design::Place::Stage, scene, shell).filter(|_| lane == scene.lane);
+        html! { <Stage {view} shell={shell.clone()} {layout} {stage} {lane} {handles} /> }
     };
     let Some(lanes) = scene.0.pair() else {
         return match shell.stage.parts(0).first() {

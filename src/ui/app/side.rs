@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::deferred;
+use super::{deferred, design};
 use crate::player::panes::Tab;
 use crate::player::shell::Shell;
 use crate::ui::components::warnings::warnings;
@@ -21,12 +21,14 @@ pub struct SideProps {
     pub shell: Rc<Shell>,
     /// True once the panels behind the other tabs have arrived.
     pub is_loaded: bool,
+    /// True once the editor of designs has arrived.
+    pub has_editor: bool,
 }
 
 /// The tabs and the open panel. Empty if the address asks for no panel.
 #[component]
 pub fn Side(props: &SideProps) -> Html {
-    let SideProps { view, shell, is_loaded } = props;
+    let SideProps { view, shell, is_loaded, .. } = props;
     let store = use_store();
     let onkeydown = use_callback(store.clone(), |event, store| on_key(store, &event));
     let tabs = shell.tabs();
@@ -48,6 +50,8 @@ pub fn Side(props: &SideProps) -> Html {
                 aria-labelledby={id(current)}>
                 if current == Tab::Rules {
                     <Rules view={view.clone()} selection={shell.selection} />
+                } else if current == Tab::Design {
+                    {design::at(design::Place::Panel, view, shell).unwrap_or_default()}
                 } else if let Some(later) = deferred::get().filter(|_| *is_loaded) {
                     {(later.panel)(&store, current, view, shell)}
                 }

@@ -4,8 +4,9 @@ use std::ops::Range;
 
 use yew::prelude::*;
 
+use crate::blueprint::KEYWORDS;
 use crate::scenario::lex::{Token, lex};
-use crate::scenario::{Diagnostic, action};
+use crate::scenario::{Diagnostic, LANES, action};
 
 /// Properties of [`Line`].
 #[derive(Properties, PartialEq)]
@@ -78,8 +79,17 @@ fn colour(text: &str, styles: &mut [Style]) {
         let place = span(from, to, styles.len());
         styles[place].iter_mut().for_each(|style| style.colour = Some(colour));
     };
-    for token in &lexed.tokens {
-        if let Some(colour) = colour_of(token) {
+    let start = usize::from(lexed.tokens.first().is_some_and(|it| LANES.contains(&&*it.text)));
+    let keyword = lexed.tokens.get(start).map_or("", |token| &token.text);
+    for (nth, token) in lexed.tokens.iter().enumerate() {
+        // A line of a design has its keyword and then names.
+        let of_design = match nth.checked_sub(start).filter(|_| KEYWORDS.contains(&keyword)) {
+            Some(0) => Some("tk-keyword"),
+            Some(1) => Some("tk-who"),
+            Some(3) if keyword == "call" => Some("tk-who"),
+            _ => None,
+        };
+        if let Some(colour) = of_design.or(colour_of(token)) {
             mark(token.column, token.column + token.length, colour);
         }
     }

@@ -57,6 +57,8 @@ pub struct StageProps {
     pub stage: Rc<StageState>,
     /// The index of the run that it shows, if there are two.
     pub lane: usize,
+    /// The controls with which a design is edited. They lie over the picture.
+    pub handles: Option<Html>,
 }
 
 /// More messages than this get no targets of their own; the list of messages has them.
@@ -101,7 +103,7 @@ pub fn Stage(props: &StageProps) -> Html {
             }
         }
     });
-    let StageProps { view, shell, layout, stage, lane } = props;
+    let StageProps { view, shell, layout, stage, lane, handles } = props;
     let need = if layout.pictures.is_empty() { Need::None } else { Need::Now };
     let is_loading = use_part(&store, shell, &PICTURES, need);
     let pictures = layout.pictures.iter().copied().filter(|_| PICTURES.get().is_some());
@@ -149,6 +151,9 @@ pub fn Stage(props: &StageProps) -> Html {
                 </g>
             </svg>
             <canvas aria-hidden="true" ref={canvas} />
+            if let Some(handles) = handles.clone().filter(|_| *tool == Tool::None) {
+                {handles}
+            }
             if active {
                 <Notes highlights={shell.highlights.clone()} names={view.names} />
                 <ToolHint view={view.clone()} layout={layout.clone()} stage={stage.clone()} />

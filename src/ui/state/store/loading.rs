@@ -122,7 +122,7 @@ impl Store {
             return self.send_after("the forms".to_string(), FORMS.load(), command);
         }
         let needs_library = match &command {
-            Command::Dialog(Some(Dialog::Library)) => !library::is_loaded(),
+            Command::Dialog(Some(Dialog::Library | Dialog::New)) => !library::is_loaded(),
             Command::OpenLibrary(id) => is_in_unloaded_library(Some(id.clone())),
             Command::OpenFragment(link) => is_in_unloaded_library(link::library_id(link)),
             _ => false,

@@ -1,0 +1,80 @@
+//! The editor of designs and their answers, at their places in the page. Only a design needs them, so
+//! they are in a file of their own.
+
+use yew::prelude::*;
+
+use crate::on_demand::{Part, part};
+use crate::player::panes::Tab;
+use crate::player::scene::Scene;
+use crate::player::shell::Shell;
+use crate::ui::components::loading::{Need, use_part};
+use crate::ui::design::bar::Bar;
+use crate::ui::design::form::Form;
+use crate::ui::design::handles::Handles;
+use crate::ui::state::store::{Store, View};
+
+/// A place in the page.
+#[derive(Clone, Copy)]
+pub enum Place {
+    /// Above the stage.
+    Above,
+    /// Over the stage of the selected run.
+    Stage,
+    /// Below the stage and its sliders.
+    Below,
+    /// The panel of the tab.
+    Panel,
+}
+
+type Render = fn(Place, View, &Shell) -> Html;
+
+static PART: Part<Render> = part!(composer, Render, render);
+
+/// Returns true if the run is a design that the user edits here: with its tab, or in the exercise of
+/// a lesson.
+fn is_editable(scene: &Scene, shell: &Shell) -> bool {
+    let is_exercise = scene
+        .passage
+        .as_ref()
+        .is_some_and(|passage| passage.sequel == crate::player::passage::Sequel::Free);
+    shell.composed && !shell.presenting && (is_exercise || Tab::Design.shown(&shell.query))
+}
+
+/// Loads the editor when it is needed. Returns true while it is on its way.
+#[hook]
+pub fn use_loading(store: &Store, scene: &Scene, shell: &Shell) -> bool {
+    use_part(store, shell, &PART, if is_editable(scene, shell) { Need::Now } else { Need::None })
+}
+
+/// Returns true once it has arrived.
+pub fn is_loaded() -> bool {
+    PART.get().is_some()
+}
+
+/// Returns what stands at a place, if the run is a design.
+pub fn at(place: Place, view: &View, shell: &Shell) -> Option<Html> {
+    PART.get().filter(|_| is_editable(view, shell)).map(|render| render(place, view.clone(), shell))
+}
+
+fn render(place: Place, view: View, shell: &Shell) -> Html {
+    let selection = shell.selection;
+    match place {
+        Place::Above => html! { <Bar {view} /> },
+        Place::Stage => {
+            let (layout, camera) = (shell.layouts[view.lane].clone(), shell.stage.camera);
+            html! { <Handles {view} {selection} {layout} {camera} /> }
+        }
+        Place::Below => html! {
+            <div class="design-below">
+                if !Tab::Design.shown(&shell.query) {
+                    <Form view={view.clone()} {selection} floats=true />
+                }
+            </div>
+        },
+        Place::Panel => html! {
+            <>
+                <Form view={view.clone()} {selection} />
+            </>
+        },
+    }
+}

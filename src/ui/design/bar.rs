@@ -1,0 +1,79 @@
+//! The buttons above the stage: one for each kind of part, one for regions, and *Compare*.
+
+use yew::prelude::*;
+
+use super::comparison::COMPARISON;
+use super::editor::{Editor, HEADING, refusal, use_editor};
+use crate::blueprint::Kind;
+use crate::player::panes::{Dialog, Tab};
+use crate::scenario::design::Edit;
+use crate::ui::hooks::browser;
+use crate::ui::state::store::{Command, View};
+
+const KINDS: [Kind; 5] = [Kind::Service, Kind::Balancer, Kind::Cache, Kind::Database, Kind::Queue];
+const COPIED: &str = "“After” is a copy of your design. Edits now change it, and “Before” stays.";
+
+/// Properties of [`Bar`].
+#[derive(Properties, PartialEq)]
+pub struct BarProps {
+    /// The run.
+    pub view: View,
+}
+
+/// The bar. It brings the style sheet of the whole editor.
+#[component]
+pub fn Bar(props: &BarProps) -> Html {
+    let editor = use_editor();
+    let refused = use_state(|| None::<(Editor, String)>);
+    let on = |press: fn(&Editor, usize) -> Result<(), String>, nth: usize| {
+        let (editor, refused) = (editor.clone(), refused.setter());
+        move |_| refused.set(press(&editor, nth).err().map(|why| (editor.clone(), why)))
+    };
+    let label = |title: &'static str| html! { <><span aria-hidden="true">{"+"}</span>{title}</> };
+    html! {
+        <section class="design-bar" aria-label="Add to the design">
+            <style>{include_str!("design.css")}</style>
+            for (nth, kind) in KINDS.into_iter().enumerate() {
+                <button type="button" class="chip" id={format!("design-add-{nth}")}
+                    aria-label={format!("Add {}", kind.title())} onclick={on(add, nth)}>
+                    {label(kind.title())}
+                </button>
+            }
+            <button type="button" class="chip" aria-label="Add Region" aria-haspopup="dialog"
+                onclick={editor.store.on(Command::Dialog(Some(Dialog::Regions)))}>
+                {label("Region")}
+            </button>
+            if props.view.passage.is_none() {
+                <button type="button" class="chip" id="design-compare" onclick={on(compare, 0)}
+                    title="Keep this design, and edit a copy beside it">
+                    <span aria-hidden="true">{"◫"}</span>{"Compare"}
+                </button>
+            }
+            if let Some((_, why)) = refused.as_ref().filter(|(of, _)| *of == editor) {
+                {refusal(None, why)}
+            }
+        </section>
+    }
+}
+
+fn add(editor: &Editor, nth: usize) -> Result<(), String> {
+    editor.apply(&Edit::AddPart(KINDS[nth]))?;
+    editor.store.send(Command::Tab(Tab::Design));
+    browser::later(0.0, || browser::focus_in_place(HEADING));
+    Ok(())
+}
+
+/// Starts a comparison, or shows the controls of the present one.
+fn compare(editor: &Editor, _: usize) -> Result<(), String> {
+    let store = &editor.store;
+    if editor.outline.is_paired {
+        browser::later(0.0, || browser::focus(COMPARISON));
+    } else {
+        editor.apply(&Edit::Compare(None))?;
+        store.send(Command::SelectLane(1));
+        store.send(Command::Notify(COPIED.to_string(), false));
+    }
+    editor.select(None);
+    store.send(Command::Tab(Tab::Design));
+    Ok(())
+}

@@ -1,0 +1,50 @@
+//! The form of the whole design, while no part is selected.
+
+use yew::prelude::*;
+
+use super::comparison::comparison;
+use super::editor::{Editor, HEADING};
+use super::field::Field;
+use crate::scenario::design::{Edit, PartLine};
+
+/// Properties of [`Overview`].
+#[derive(Properties, PartialEq)]
+pub struct OverviewProps {
+    pub editor: Editor,
+}
+
+/// The title, a button for each part, and the comparison if there is one.
+#[component]
+pub fn Overview(props: &OverviewProps) -> Html {
+    let editor = &props.editor;
+    let parts = &editor.outline.parts;
+    let hint = match () {
+        () if parts.len() == 1 => "Add a part with the buttons above the stage.",
+        () if parts.iter().any(|part| editor.gap(&part.item.name).is_some()) => {
+            "To connect two parts, drag the handle of the caller onto the other part, or press one \
+             after the other."
+        }
+        () => "Select a part to change it.",
+    };
+    let opener = |part: &PartLine| {
+        let (editor, name) = (editor.clone(), part.item.name.clone());
+        html! {
+            <button type="button" class="small" aria-label={format!("Edit {name}")}
+                onclick={move |_| editor.open(Some(&name))}>
+                {&part.item.name}
+            </button>
+        }
+    };
+    html! {
+        <section class="design-overview" aria-labelledby={HEADING}>
+            <h2 id={HEADING} tabindex="-1">{"Design"}</h2>
+            <p class="doc">{hint}</p>
+            <div class="actions">{for parts.iter().map(opener)}</div>
+            <Field id="design-title" label="Title" value={editor.title.clone()}
+                oncommit={editor.on(Edit::Title)} />
+            if editor.outline.is_paired {
+                {comparison(editor)}
+            }
+        </section>
+    }
+}
