@@ -13,6 +13,8 @@ use crate::types::NodeId;
 const OF: &str = "data-of";
 /// The attribute that holds the number of a node.
 const NODE: &str = "data-node";
+/// The attribute that holds the numbers of the further nodes of a stack.
+const STACKED: &str = "data-stacked";
 /// The attribute of a message.
 const MESSAGE: &str = "data-message";
 /// The class of a light.
@@ -31,6 +33,14 @@ impl Element {
     /// Says which node the element belongs to.
     pub(crate) fn of_node(self, node: NodeId) -> Element {
         self.attribute(NODE, node.0)
+    }
+
+    /// Says that the element also stands for a node that has no card.
+    pub(crate) fn stands_for(&mut self, node: NodeId) {
+        match self.attributes.iter_mut().find(|(name, _)| *name == STACKED) {
+            Some((_, nodes)) => *nodes += &format!(" {}", node.0),
+            None => self.attributes.push((STACKED, node.0.to_string())),
+        }
     }
 
     /// Says that the element is a message of a kind.
@@ -63,6 +73,7 @@ pub(crate) struct Leaf<'a> {
 struct Scope<'a> {
     origin: Point,
     node: Option<NodeId>,
+    stacked: &'a str,
     word: &'a str,
     is_message: bool,
     /// The numbers of the tagged element around it, and of its parent.
@@ -89,6 +100,7 @@ impl<'a> Leaves<'a> {
             (scope.word, scope.owner) = (word, *count);
         }
         scope.node = element.tag(NODE).and_then(|it| it.parse().ok()).map(NodeId).or(scope.node);
+        scope.stacked = element.tag(STACKED).unwrap_or(scope.stacked);
         scope.is_message |= element.tag(MESSAGE).is_some();
         let number = *count;
         let is_inverse = element.fill == Some(Colour::Paper);
@@ -124,7 +136,7 @@ impl<'a> Leaves<'a> {
 
     /// Returns each place at which a thing is drawn, as the indices of its leaves.
     pub fn find(&self, thing: &Thing) -> Vec<Vec<usize>> {
-        let is_inside = |Scope { node, word, is_message, .. }: Scope<'_>| {
+        let is_inside = |Scope { node, stacked, word, is_message, .. }: Scope<'_>| {
             let is_part = match thing.part {
                 Part::Whole if !thing.text.is_empty() => !is_message || thing.node.is_none(),
                 Part::Messages(None) => is_message,
@@ -133,7 +145,8 @@ impl<'a> Leaves<'a> {
                 Part::Picture(StagePart::Graph) => word == Part::Whole.word(),
                 part => word == part.word(),
             };
-            is_part && (thing.node.is_none() || thing.node == node)
+            let is_behind = |it: NodeId| stacked.split(' ').any(|other| other.parse() == Ok(it.0));
+            is_part && (thing.node == node || thing.node.is_none_or(is_behind))
         };
         let inside: Vec<usize> =
             (0..self.0.len()).filter(|it| is_inside(self.0[*it].scope)).collect();

@@ -12,6 +12,7 @@ pub mod client;
 mod colour;
 mod element;
 pub mod faults;
+pub(crate) mod groups;
 pub(crate) mod incidents;
 pub(crate) mod lights;
 pub mod network;

@@ -20,7 +20,7 @@ use crate::sim::status;
 use crate::sim::stream::Sampled;
 use crate::sim::verdict::Verdict;
 use crate::types::{MessageName, NodeId, NodeNames, Time};
-use crate::view::{Board, Card, Cast, Cell, Panel, Tone, Value};
+use crate::view::{Board, Card, Cast, Cell, Panel, Stack, Tone, Value};
 
 /// A scene holds at most this many messages.
 pub const FLIGHTS_MAX: usize = 1_000;
@@ -165,7 +165,8 @@ impl FullScene {
         pictures: Rc<Vec<Panel>>,
     ) -> FullScene {
         let names = session.names();
-        let links = links(session);
+        let board = session.board();
+        let links = links(session, &board);
         let cut = |a: u32, b: u32| {
             session.link(NodeId(a), NodeId(b)).cut && session.link(NodeId(b), NodeId(a)).cut
         };
@@ -216,18 +217,12 @@ impl FullScene {
             last_calls: Rc::new(last_calls),
             pictures,
             cast: Rc::new(cast),
-            board: Rc::new(session.board()),
+            board: Rc::new(board),
             words: Rc::new(words),
             usual_delay: session.setup().network.delay,
         };
         let (full_verdicts, regions) = (Rc::new(full_verdicts), Rc::new(session.setup().regions()));
         FullScene { scene, full_verdicts, background, stream, incidents, regions }
-    }
-
-    /// Returns true if a region has links to other nodes, and all of them are cut.
-    pub(crate) fn is_cut_off(&self, region: &Region) -> bool {
-        let mut border = self.links.iter().filter(|link| link.leaves(region)).peekable();
-        border.peek().is_some() && border.all(|link| link.there.cut && link.back.cut)
     }
 
     /// Returns the part that a [`Scene`] holds.
@@ -313,6 +308,12 @@ impl Scene {
         self.sides.iter().any(|side| *side != 0)
     }
 
+    /// Returns true if a region has links to other nodes, and all of them are cut.
+    pub(crate) fn is_cut_off(&self, region: &Region) -> bool {
+        let mut border = self.links.iter().filter(|link| link.leaves(region)).peekable();
+        border.peek().is_some() && border.all(|link| link.there.cut && link.back.cut)
+    }
+
     /// The latest call of a client.
     pub fn last_call(&self, client: NodeId) -> Option<&Call> {
         self.last_calls.iter().find(|call| call.client == client)
@@ -396,12 +397,24 @@ fn same_but_for_time(a: &NodeSnapshot, b: &NodeSnapshot) -> bool {
         && a.view == b.view
 }
 
-/// Every link that can carry a message: clients do not communicate with each other.
-fn links(session: &dyn Session) -> Vec<LinkPair> {
+/// Every link that can carry a message: clients do not communicate with each other, and the parts of a
+/// composed system only as its arrows say.
+fn links(session: &dyn Session, board: &Board) -> Vec<LinkPair> {
     let names = session.names();
+    // For each node, a bit for each node that it talks to.
+    let mut peers = vec![if board.stacks.is_empty() { u128::MAX } else { 0 }; names.all().count()];
+    let bits = |stack: &Stack| stack.nodes.iter().fold(0, |bits, node| bits | 1 << node.0);
+    let own = board.stacks.iter().map(|stack| (stack, stack));
+    let calls = board.arrows.iter().map(|&(from, to)| (&board.stacks[from], &board.stacks[to]));
+    for (one, other) in own.chain(calls).flat_map(|(one, other)| [(one, other), (other, one)]) {
+        let others = if one.is_minor { u128::MAX } else { bits(other) };
+        one.nodes.iter().for_each(|node| peers[node.index()] |= others);
+    }
+    let talks = |a: NodeId, b: NodeId| peers[a.index()] >> (b.0 % u128::BITS) & 1 == 1;
+
     let mut links = Vec::new();
     for a in names.servers() {
-        for b in names.all().skip(a.index() + 1) {
+        for b in names.all().skip(a.index() + 1).filter(|b| talks(a, *b) || talks(*b, a)) {
             links.push(LinkPair { a, b, there: session.link(a, b), back: session.link(b, a) });
         }
     }

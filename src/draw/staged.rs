@@ -7,15 +7,16 @@ use super::scene::{FullScene, SharedNode};
 use crate::order::SortShort;
 use crate::scenario::staging::Staging;
 use crate::scenario::thing::{Part, Thing};
-use crate::sim::session::{Flight, NodeSnapshot};
+use crate::sim::session::{Flight, Loss, NodeSnapshot};
 use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, CardLine, Cast, Field, Pins, Tone};
+use crate::view::{Card, CardLine, Cast, Field, Pins, Stack, Tone, stack};
 
 impl FullScene {
     /// Returns the scene as the stage shows it. Background messages lose their words, unless the author
     /// shows them or the `caption` speaks of them. In a stream, all messages are background.
     pub fn staged(&self, staging: &Staging, caption: &str) -> FullScene {
         let mut staged = self.clone();
+        staged.stage_stacks(staging);
         staged.stage_messages(staging, caption);
         if staging.orders.is_empty() {
             return staged;
@@ -24,6 +25,11 @@ impl FullScene {
         let board = Rc::make_mut(&mut scene.board);
         for (card, node) in board.cards.iter_mut().zip(&self.nodes) {
             staging.card(card, node.id, (self.names, &self.cast), &|| node.view.fields.clone());
+        }
+        for Stack { nodes, card, .. } in &mut board.stacks {
+            let Some(&node) = nodes.first() else { continue };
+            let fields = || self.nodes[node.index()].view.fields.clone();
+            staging.card(card, node, (self.names, &self.cast), &fields);
         }
         board.remark.take_if(|_| staging.hides(None, Part::Remark));
         if staging.hides(None, Part::Violation) {
@@ -38,9 +44,32 @@ impl FullScene {
         staged
     }
 
+    /// Opens the stacks of which the author shows a replica behind the first, unless the reader has
+    /// closed them.
+    fn stage_stacks(&mut self, staging: &Staging) {
+        let board = self.board.clone();
+        let mut shown: Vec<&str> = Vec::new();
+        for node in staging.shown().filter_map(|thing| thing.node) {
+            let stack = board.stack_of(node).filter(|stack| stack.nodes[0] != node);
+            if let Some(stack) = stack.filter(|stack| !shown.contains(&&*stack.name)) {
+                stack::toggle(&mut Rc::make_mut(&mut self.scene.board).opened, &stack.name);
+                shown.push(&stack.name);
+            }
+        }
+    }
+
+    /// Returns true if the stage has a way for a message. Between parts, a stream stands for all
+    /// messages that move, and probes are left out.
+    pub(crate) fn has_way(&self, flight: &Flight) -> bool {
+        let is_news = || self.stream.is_empty() && !self.background.contains(&flight.name);
+        self.board.stacks.is_empty()
+            || (flight.held || is_news()) && self.board.carries(flight.name.from, flight.to)
+    }
+
     fn stage_messages(&mut self, staging: &Staging, caption: &str) {
+        let whole = self.clone();
         let wants = |it: &Flight| staging.wants(Some(it.name.from), Part::Messages(Some(it.kind)));
-        let is_seen = |flight: &Flight| wants(flight) != Some(false);
+        let is_seen = |flight: &Flight| wants(flight) != Some(false) && whole.has_way(flight);
         let told = |(flight, words): (&Flight, &str)| {
             let is_subject = || {
                 let first = words.split([' ', ',', ':']).next().unwrap_or_default();
@@ -55,11 +84,14 @@ impl FullScene {
         let words = self.worded().filter(|(flight, _)| is_seen(flight)).map(told).collect();
         let scene = &mut self.scene;
         scene.words = Rc::new(words);
-        if staging.orders.iter().any(|(shown, it)| !shown && matches!(it.part, Part::Messages(_))) {
+        let hides = |(shown, it): &(bool, Thing)| !shown && matches!(it.part, Part::Messages(_));
+        if staging.orders.iter().any(hides) || !whole.board.stacks.is_empty() {
             // A crowd stays without words, however many of it are hidden.
             Rc::make_mut(&mut scene.flights).retain(is_seen);
             Rc::make_mut(&mut scene.words).resize(scene.flights.len(), String::new());
-            Rc::make_mut(&mut scene.losses).retain(|loss| is_seen(&loss.flight));
+            Rc::make_mut(&mut scene.losses).retain(|Loss { flight, .. }| {
+                wants(flight) != Some(false) && whole.board.carries(flight.name.from, flight.to)
+            });
         }
     }
 }

@@ -114,6 +114,8 @@ pub enum Command {
         /// The change in words, for undo and screen readers.
         what: String,
     },
+    /// Show each replica of a node's part, or their stack again.
+    ToggleStack(NodeId),
     /// Set the size of the stage.
     Resize(f64, f64),
     /// Change the arrangement of the stage.

@@ -1,6 +1,6 @@
 //! The menu of a node, a link or a message: what it lists, and where it stands.
 
-use super::choices::{Choice, choices, shortcuts};
+use super::choices::{Choice, choices, shortcuts, stacked};
 use super::command::Command;
 use super::panes::{Context, MenuStyle};
 use super::scene::{Scene, Selection};
@@ -37,7 +37,7 @@ pub fn main_choices(scene: &Scene, session: &dyn Session, what: Selection) -> Ve
         _ => choice.key.is_some_and(|key| keys.contains(key)),
     };
     list.extend(choices(scene, what).into_iter().filter(is_main));
-    list
+    stacked(scene, what, list, true)
 }
 
 /// All actions on a node. Those in the words of its protocol come first.

@@ -161,10 +161,16 @@ impl Scene {
 
     /// Describes a selected item.
     pub fn describe(&self, what: Selection) -> String {
+        let board = &self.staged.board;
+        let closed = |node| board.stack_of(node).filter(|stack| !board.is_open(stack));
         match what {
-            Selection::Node(node) => self.teller.name(node),
+            Selection::Node(node) => match closed(node).filter(|stack| stack.nodes[0] == node) {
+                Some(stack) => stack.name.clone(),
+                None => self.teller.name(node),
+            },
             Selection::Link(a, b) => {
-                format!("Link between {} and {}", self.teller.name(a), self.teller.name(b))
+                let name = |node| closed(node).map_or(self.teller.name(node), |it| it.name.clone());
+                format!("Link between {} and {}", name(a), name(b))
             }
             Selection::Region(place) => {
                 self.regions.get(place).map(|it| format!("Region {}", it.name)).unwrap_or_default()

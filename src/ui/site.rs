@@ -10,6 +10,7 @@ use crate::on_demand::{Part, part};
 use crate::protocols::LISTINGS;
 use crate::scenario::library;
 use crate::site::{self, Folder};
+use crate::ui::state::store::loading::load_groups;
 
 type Generate = fn(JsValue) -> Result<usize, String>;
 
@@ -27,7 +28,7 @@ impl Build {
 
     /// Loads all engines and scenarios, writes the pages, and reports their number.
     pub async fn write_pages(self) {
-        let mut is_loaded = library::load().await && PART.load().await;
+        let mut is_loaded = library::load().await && PART.load().await && load_groups().await;
         for listing in LISTINGS {
             is_loaded &= listing.load().await;
         }

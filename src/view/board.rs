@@ -1,5 +1,6 @@
 //! The board: all cards of a cluster, and how they belong together.
 
+use super::Tone;
 use super::card::{Arrangement, Card, Remark};
 use super::stack::Stack;
 use crate::types::NodeId;
@@ -34,5 +35,35 @@ impl Board {
     /// The stack that holds a node.
     pub(crate) fn stack_of(&self, node: NodeId) -> Option<&Stack> {
         self.stacks.iter().find(|stack| stack.nodes.contains(&node))
+    }
+
+    /// Returns true if a stack shows each of its replicas.
+    pub(crate) fn is_open(&self, stack: &Stack) -> bool {
+        stack.nodes.len() > 1 && self.opened.contains(&stack.name)
+    }
+
+    /// Returns true if the stage shows messages between two nodes: they have different cards, and
+    /// neither only manages the others.
+    pub(crate) fn carries(&self, from: NodeId, to: NodeId) -> bool {
+        match [from, to].map(|node| self.stack_of(node).filter(|stack| !stack.is_minor)) {
+            [Some(one), Some(other)] => !one.nodes.contains(&to) || self.is_open(other),
+            _ => self.stacks.is_empty(),
+        }
+    }
+
+    /// The stacks and arrows without anything that changes from moment to moment.
+    pub(crate) fn outline(&self) -> Board {
+        let blank = |stack: &Stack| {
+            let mut card = Card::new(stack.card.icon, "", Tone::Neutral);
+            card.pins.lines = stack.card.pins.lines;
+            Stack { name: stack.name.clone(), nodes: stack.nodes.clone(), card, ..*stack }
+        };
+        let (arrows, opened) = (self.arrows.clone(), self.opened.clone());
+        Board {
+            stacks: self.stacks.iter().map(blank).collect(),
+            arrows,
+            opened,
+            ..Board::new(vec![])
+        }
     }
 }

@@ -7,7 +7,7 @@
 mod board;
 mod card;
 mod panel;
-mod stack;
+pub(crate) mod stack;
 pub mod writing;
 
 use std::rc::Rc;

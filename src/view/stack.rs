@@ -17,3 +17,11 @@ pub(crate) struct Stack {
     /// True if it only manages the others. Its messages and links are not drawn.
     pub is_minor: bool,
 }
+
+/// Opens the stacks of a name if they are closed, and else closes them.
+pub(crate) fn toggle(opened: &mut Vec<String>, name: &str) {
+    match opened.iter().position(|other| other == name) {
+        Some(place) => _ = opened.remove(place),
+        None => opened.push(name.to_string()),
+    }
+}

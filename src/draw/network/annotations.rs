@@ -36,7 +36,14 @@ impl Annotations {
             all.over = rows(scene, layout, logs, words);
             all.over.iter().for_each(|element| all.space.take_texts(element));
         }
-        all.islands(scene, layout, beyond);
+        if let Some(grouping) = &layout.grouping {
+            let [under, over] = grouping.annotate(scene, layout, &mut all.space);
+            all.under = under;
+            all.over.extend(over);
+        }
+        if layout.grouping.as_ref().is_none_or(|grouping| !grouping.shows_partition(scene)) {
+            all.islands(scene, layout, beyond);
+        }
         if logs.is_none() {
             all.under.extend(quorum::rings(scene, layout));
             all.over.extend(quorum::counts(scene, layout, &mut all.space));

@@ -94,7 +94,7 @@ pub fn arrange(cluster: &Cluster, area: Area, strict: bool) -> Option<([CardSize
 }
 
 /// The worth of what cards of some sizes show of their pinned parts.
-fn fit_worth(cluster: &Cluster, [server, client]: [CardSize; 2]) -> f64 {
+pub fn fit_worth(cluster: &Cluster, [server, client]: [CardSize; 2]) -> f64 {
     let Cluster { needs, names, .. } = cluster;
     let worth = |fit| match fit {
         Fit::Missing => 0.0,
@@ -123,7 +123,7 @@ fn room_worth(clearance: f64) -> f64 {
 }
 
 /// The sizes of cards with their worth, roughly from the largest to the smallest.
-fn sizes(needs: &Needs) -> Vec<(f64, CardSize)> {
+pub fn sizes(needs: &Needs) -> Vec<(f64, CardSize)> {
     let full = full_width(needs);
     let mut sizes = Vec::new();
     let needed = needs.lines.clamp(1, Card::LINES_MAX);

@@ -102,7 +102,7 @@ pub enum Condition {
 pub struct Face {
     /// The name under which readers know the node.
     pub name: String,
-    /// Its id.
+    /// Its id; empty if readers know it only by its name, which is then shortened if it must be.
     pub id: String,
     /// Its role and its values.
     pub card: Card,
@@ -219,8 +219,9 @@ impl Face {
                 .into_iter()
                 .find(|(name, size, icon)| icon + text::width(name, *size, true) <= room)
         };
-        let (name, name_size, indent) =
-            fitting(room - word).or(fitting(room)).unwrap_or((id, NAME_SIZE, ICON));
+        let clipped = text::clip(name, SMALLEST, true, room);
+        let last = if id.is_empty() { (&*clipped, SMALLEST, 0.0) } else { (id, NAME_SIZE, ICON) };
+        let (name, name_size, indent) = fitting(room - word).or(fitting(room)).unwrap_or(last);
         if indent > 0.0 {
             let colour = self.accent().unwrap_or(Colour::Ink3);
             out.push(icon::icon(sign, Point::new(PAD + 8.0, middle), colour));
@@ -254,7 +255,7 @@ impl Face {
                     .of(Part::Role.word()),
             );
         }
-        if name != id && text::width(id, SMALLEST, false) + 5.0 <= left {
+        if name != id && !id.is_empty() && text::width(id, SMALLEST, false) + 5.0 <= left {
             let at = Point::new(PAD + used + 5.0, at.y);
             out.push(Element::text(at, SMALLEST, id).fill(Colour::Ink3));
         }

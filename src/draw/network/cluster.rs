@@ -6,7 +6,7 @@ use crate::draw::notices::Notices;
 use crate::draw::scene::Scene;
 use crate::draw::sides::{self, Sides};
 use crate::types::NodeNames;
-use crate::view::Arrangement;
+use crate::view::{Arrangement, Board};
 
 /// The facts about a run on which its layout depends. Few events change them.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,6 +22,8 @@ pub struct Cluster {
     pub needs: Needs,
     /// True if all links have the same fault, which is then named once.
     pub troubled: bool,
+    /// The stacks and arrows of a composed system.
+    pub(in crate::draw) outline: Board,
 }
 
 impl Cluster {
@@ -29,7 +31,7 @@ impl Cluster {
     pub fn new(scene: &Scene, needs: &Needs) -> Cluster {
         let mut needs = needs.clone();
         needs.notices.widen(Notices::of(scene));
-        if needs.insists {
+        if needs.insists && scene.board.stacks.is_empty() {
             needs.widen(scene);
         }
         Cluster {
@@ -38,12 +40,19 @@ impl Cluster {
             islands: sides::islands(scene),
             needs,
             troubled: faults::everywhere(scene).is_some(),
+            outline: scene.board.outline(),
         }
     }
 
     /// Peers with ordinary cards, of which nothing else is known.
     pub fn plain(names: NodeNames) -> Cluster {
         let needs = Needs { lines: 1, values: 160.0, ..Needs::default() };
-        Cluster { names, shape: Arrangement::Circle, islands: None, needs, troubled: false }
+        let (shape, outline) = (Arrangement::Circle, Board::new(Vec::new()));
+        Cluster { names, shape, islands: None, needs, troubled: false, outline }
+    }
+
+    /// Returns true for the parts of a composed system.
+    pub(in crate::draw) fn is_composed(&self) -> bool {
+        !self.outline.stacks.is_empty()
     }
 }

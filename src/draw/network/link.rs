@@ -48,9 +48,11 @@ const MANY: u32 = 12;
 impl Link {
     /// The links of a scene that are drawn.
     pub fn all(scene: &Scene, layout: &Layout) -> Vec<Link> {
-        let sides = partition::islands(scene).unwrap_or_default();
+        let bundled = layout.grouping.as_ref().and_then(|grouping| grouping.links(scene));
+        let sides =
+            bundled.is_none().then(|| partition::islands(scene)).flatten().unwrap_or_default();
         let common = faults::everywhere(scene);
-        let many = layout.crowded || scene.names.servers > MANY;
+        let many = bundled.is_none() && (layout.crowded || scene.names.servers > MANY);
         let link = |link: &LinkPair| {
             let apart = partition::separates(&sides, link);
             let trouble = Trouble::of_pair(link, scene).filter(|it| Some(*it) != common);
@@ -82,7 +84,7 @@ impl Link {
                 evident,
             })
         };
-        scene.links.iter().filter_map(link).collect()
+        bundled.as_ref().unwrap_or(&scene.links).iter().filter_map(link).collect()
     }
 
     /// A description in words.
@@ -94,19 +96,24 @@ impl Link {
             _ => &self.trouble.map(|it| format!(", {}", it.words())).unwrap_or_default(),
         };
         let names = self.layout.names;
-        format!("Link between {} and {}{state}", names.name(self.a), names.name(self.b))
+        match self.layout.grouping.as_ref().and_then(|it| it.link_name(self.a, self.b)) {
+            Some(name) => name + state,
+            None => {
+                format!("Link between {} and {}{state}", names.name(self.a), names.name(self.b))
+            }
+        }
     }
 
     /// The picture.
     pub fn elements(&self) -> Vec<Element> {
+        if self.trouble.is_none() && !self.evident {
+            return Vec::new();
+        }
         let line = self.layout.line(self.a, self.b);
-        let stroke = Element::path(way::path(&line));
+        let stroke = Element::path(self.layout.track(self.a, self.b));
         let trouble = match self.trouble {
             _ if self.apart => return Vec::new(),
-            None if self.evident => {
-                return vec![stroke.stroke(Colour::Line, 1.25).class("way idle")];
-            }
-            None => return Vec::new(),
+            None => return vec![stroke.stroke(Colour::Line, 1.25).class("way idle")],
             Some(trouble) => trouble,
         };
         let stroke = stroke.stroke(colour(trouble), 1.25).class("way");

@@ -6,7 +6,7 @@
 //! views.
 
 pub mod annotations;
-mod arrange;
+pub(super) mod arrange;
 pub mod badge;
 pub mod card;
 pub mod cluster;
@@ -63,7 +63,7 @@ pub(super) fn with_stream(
     out.extend(Link::all(scene, layout).iter().flat_map(Link::elements));
     out.extend(stream);
     out.extend(message::within(scene, layout, RECENT, space));
-    for id in scene.names.all() {
+    for id in layout.drawn() {
         let node = Node::new(scene, id, layout, logs.as_ref());
         let group = Element::group(layout.at(id)).class(node.class()).of_node(id);
         out.push(Element { children: node.elements(), ..group });

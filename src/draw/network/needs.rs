@@ -3,6 +3,8 @@
 //! Cards keep their size while a run plays, so the size cannot follow what they show at one moment.
 //! [`Needs::survey`] plays the beginning of the run in advance and notes the largest contents.
 
+use std::rc::Rc;
+
 use super::card::{CardSize, Condition, Face, head_width, line_width, role_in_full};
 use super::lines::Fit;
 use crate::draw::client;
@@ -10,6 +12,7 @@ use crate::draw::notices::Notices;
 use crate::draw::scene::{Scene, slowed};
 use crate::scenario::staging::Staging;
 use crate::scenario::thing::Part;
+use crate::sim::region::Region;
 use crate::sim::session::Session;
 use crate::types::{NodeId, Time};
 use crate::view::{Board, Card, Cast, Panel, Pins, Tone};
@@ -61,6 +64,8 @@ pub struct Needs {
     pub(crate) insists: bool,
     /// The pictures that the author has named, each with its least height and the one it would like.
     pub(in crate::draw) pictures: Vec<(&'static str, (f64, f64))>,
+    /// The regions, each of which needs a frame.
+    pub(in crate::draw) regions: Rc<[Region]>,
 }
 
 impl Needs {
@@ -74,7 +79,13 @@ impl Needs {
     pub(crate) fn staged(session: &dyn Session, staging: &Staging, until: Option<Time>) -> Needs {
         let (names, cast) = (session.names(), session.cast());
         let open = session.setup().script.is_empty() && !staging.insists();
-        let mut needs = Needs { open, insists: staging.insists(), ..Needs::default() };
+        let regions = session.setup().regions().into();
+        let mut needs = Needs { open, insists: staging.insists(), regions, ..Needs::default() };
+        // The size of a part's card follows from its name.
+        if !session.board().stacks.is_empty() {
+            needs.note_pictures(session, staging);
+            return needs;
+        }
         if names.servers + names.clients > CARDS_MAX {
             return needs;
         }
@@ -101,14 +112,18 @@ impl Needs {
             }
         }
         needs.note(&*run, &cast, staging);
-        if needs.insists {
-            let scene = Scene::of(&*run, "");
+        needs.note_pictures(&*run, staging);
+        needs
+    }
+
+    fn note_pictures(&mut self, run: &dyn Session, staging: &Staging) {
+        if self.insists {
+            let scene = Scene::of(run, "");
             for thing in staging.shown() {
                 let Part::Picture(part) = thing.part else { continue };
-                needs.pictures.extend(part.panel().map(|it| (it, heights(scene.part(part)))));
+                self.pictures.extend(part.panel().map(|it| (it, heights(scene.part(part)))));
             }
         }
-        needs
     }
 
     fn note(&mut self, run: &dyn Session, cast: &Cast, staging: &Staging) {

@@ -62,8 +62,12 @@ impl Node {
             () => Condition::Running,
         };
         let (id, card) = (snapshot.name.clone(), scene.card(node));
+        let mut face = Face { name: scene.cast.name(node).to_string(), id, card, condition };
+        if let Some(grouping) = &layout.grouping {
+            grouping.dress(scene, node, &mut face);
+        }
         Node {
-            face: Face { name: scene.cast.name(node).to_string(), id, card, condition },
+            face,
             snapshot,
             layout: layout.clone(),
             logs: logs.cloned(),
@@ -78,12 +82,29 @@ impl Node {
         }
     }
 
+    /// Returns true if another node looks the same. Under load the state of a stack's first replica
+    /// changes with every frame, and its card far less often.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn looks_like(&self, other: &Node) -> bool {
+        let state =
+            |it: &Node| (it.snapshot.id, it.snapshot.up, it.snapshot.paused, it.snapshot.view.role);
+        match self.layout.has_stacks() {
+            true => {
+                self.layout == other.layout
+                    && self.face == other.face
+                    && state(self) == state(other)
+            }
+            false => self == other,
+        }
+    }
+
     /// The CSS classes for its kind and state.
     pub fn class(&self) -> String {
         let node = &self.snapshot;
+        let is_down = matches!(self.face.condition, Condition::Crashed | Condition::Absent);
         let mut class = format!("node tone-{}", node.view.tone.word());
         for (so, word) in [
-            (!node.up, " down"),
+            (is_down, " down"),
             (node.paused, " paused"),
             (node.client, " client"),
             (!self.breaks.is_empty(), " violating"),
@@ -113,7 +134,10 @@ impl Node {
         if !self.breaks.is_empty() {
             parts.push(format!("breaks: {}", self.breaks.join(", ")));
         }
-        parts.join(", ")
+        match &self.layout.grouping {
+            Some(grouping) => grouping.describe(node.id, &self.face, parts.join(", ")),
+            None => parts.join(", "),
+        }
     }
 
     /// The picture, with the middle of the node as its origin.
@@ -121,6 +145,11 @@ impl Node {
         let (node, layout) = (&self.snapshot, &self.layout);
         let Some(size) = layout.card(node.id) else { return self.dot() };
         let mut out = self.face.elements(size);
+        for replica in
+            layout.names.all().filter(|it| *it != node.id && layout.shown(*it) == Some(node.id))
+        {
+            out.iter_mut().for_each(|element| element.stands_for(replica));
+        }
         if let (Some(rows), Some(logs), Some(cells)) = (&layout.rows, &self.logs, node.log()) {
             out.push(logs::row(node, cells, rows, logs, layout.at(node.id)).of(lights::LOG));
         }

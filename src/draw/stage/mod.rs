@@ -9,7 +9,7 @@ use super::network::Cluster;
 use super::network::layout::{Arrangement, Frame, Layout, Places, Plan};
 use super::notices::Notices;
 use super::scene::Scene;
-use super::{Area, Colour, Drawing, Element, Point, between, faults, notices, panels};
+use super::{Area, Colour, Drawing, Element, Point, between, faults, groups, notices, panels};
 use crate::order::SortShort;
 use crate::scenario::Scenario;
 use crate::scenario::staging::Staging;
@@ -58,6 +58,9 @@ pub fn lanes(scenario: &Scenario, session: &dyn Session) -> Vec<Lane> {
     let pair = runs.len() > 1;
     let lane = |((scenario, name), run): ((&Scenario, String), &dyn Session)| {
         let mut parts = parts(scenario, run);
+        if !run.setup().regions().is_empty() {
+            parts = beside_frames(parts);
+        }
         if pair {
             // Numbers are the easiest to compare.
             parts
@@ -80,6 +83,17 @@ fn parts(scenario: &Scenario, session: &dyn Session) -> Vec<StagePart> {
         _ => true,
     };
     scenario.entry.info.stage.iter().filter(exists).copied().collect()
+}
+
+/// Nodes in the frames of regions cannot stand around a picture or above it, so it stands beside them.
+fn beside_frames(parts: Vec<StagePart>) -> Vec<StagePart> {
+    let apart = |part| match part {
+        StagePart::Around(title) | StagePart::Under(title) => {
+            vec![StagePart::Graph, StagePart::Picture(title)]
+        }
+        part => vec![part],
+    };
+    parts.into_iter().flat_map(apart).collect()
 }
 
 impl Lane {
@@ -128,6 +142,12 @@ pub fn arrange(
     size: (f64, f64),
     scale: f64,
 ) -> Layout {
+    if cluster.is_composed() && (parts.is_empty() || plan(parts).is_some()) {
+        let foot = foot_area(cluster, cluster.troubled, size);
+        let frame =
+            Frame { size, scale, area: Area::new(size.0, foot.at.y), pictures: vec![], foot };
+        return groups::composed(cluster, frame, arrangement, parts);
+    }
     if cluster.needs.insists && parts.len() > 1 {
         let has_network = plan(parts).is_some();
         let foot = foot_area(cluster, cluster.troubled || !has_network, size);
@@ -140,7 +160,7 @@ pub fn arrange(
         (area.is_some(), Frame { size, scale, area: area.unwrap_or_default(), pictures, foot })
     };
     match divided(cluster.troubled) {
-        (true, frame) => Layout::of(cluster, frame, arrangement),
+        (true, frame) => groups::network(cluster, frame, arrangement),
         // Without a network, the faults have a line of their own.
         (false, _) => {
             let empty = Cluster::plain(NodeNames { servers: 0, clients: 0 });

@@ -4,7 +4,7 @@ use crate::draw::incidents::Incident;
 use crate::draw::network::layout::{Arrangement, Frame, Layout, Plan};
 use crate::draw::network::lines::Fit;
 use crate::draw::network::{Cluster, Needs};
-use crate::draw::{Area, Colour, Element, Point, panels};
+use crate::draw::{Area, Colour, Element, Point, groups, panels};
 use crate::sim::info::StagePart;
 use crate::types::{NodeId, NodeNames};
 use crate::view::Panel;
@@ -57,7 +57,8 @@ pub(super) fn arrange(
     });
     let mut best: Option<(Fit, Layout)> = None;
     for (area, rest) in beside.chain(below) {
-        let layout = Layout::of(cluster, frame(area, stacked(&panels, needs, rest)), arrangement);
+        let layout =
+            groups::network(cluster, frame(area, stacked(&panels, needs, rest)), arrangement);
         let fit = match (arrangement.plan, &layout.rows, layout.card(NodeId(0))) {
             (Plan::Rows, Some(_), _) => Fit::Whole,
             (Plan::Rows, None, _) | (_, _, None) => Fit::Missing,

@@ -120,6 +120,7 @@ impl Lab {
 
     /// Discards the user's arrangement of the stage, except for the kind of layout.
     fn reset_stage(&mut self) {
+        self.player.opened.clear();
         let (plan, lanes) = (self.shell.stage.plan, &self.player.source().lanes);
         self.shell.stage = StageOnly(Rc::new(StageState::new(plan, self.player.session(), lanes)));
     }

@@ -16,6 +16,7 @@ use crate::player::spacetime::LogText;
 use crate::player::stage::StageCommand;
 use crate::scenario::limits::MAX_TIME;
 use crate::types::NodeId;
+use crate::view::stack;
 
 impl Lab {
     /// Executes a command. Returns the announcement for screen readers, if there is one.
@@ -79,6 +80,7 @@ impl Lab {
             Command::Diagram(command) => return shell.diagram.apply(command, player),
             Command::Highlight(things) => shell.highlights = Rc::new(things),
             Command::Stage(change) => return self.arrange(change),
+            Command::ToggleStack(node) => return self.toggle_stack(node),
             Command::Resize(width, height) => shell.resize(width, height),
             Command::TabStop(node) => {
                 shell.stop = node;
@@ -274,6 +276,18 @@ impl Lab {
         self.select(Some(context.what));
         self.shell.context = Some(context);
         self.shell.menu = MenuStyle { resumes: was_paused || pauses, ..style };
+    }
+
+    fn toggle_stack(&mut self, node: NodeId) -> Option<String> {
+        let board = self.scene.staged.board.clone();
+        let stack = board.stack_of(node)?;
+        stack::toggle(&mut self.player.opened, &stack.name);
+        self.select(Some(Selection::Node(stack.nodes[0])));
+        self.shell.stop = stack.nodes[0];
+        // The card of any other replica is gone, and the focus must not go with it.
+        self.effects.extend((node != stack.nodes[0]).then_some(Effect::Focus("stage")));
+        let form = if board.is_open(stack) { "one card" } else { "a card each" };
+        Some(format!("The replicas of {} have {form}.", stack.name))
     }
 
     fn arrange(&mut self, change: StageCommand) -> Option<String> {

@@ -76,6 +76,8 @@ pub struct Player {
     locked: bool,
     labels: BTreeMap<u32, Rc<str>>,
     snapshots: Vec<SharedNode>,
+    /// The names of the stacks that the reader has opened.
+    pub(super) opened: Vec<String>,
     before: Option<(u64, Rc<NodeSnapshot>)>,
     /// The same for the other of two runs.
     beside: Vec<SharedNode>,
@@ -149,6 +151,7 @@ impl Player {
             locked: false,
             labels: BTreeMap::default(),
             snapshots: Vec::new(),
+            opened: Vec::new(),
             before: None,
             beside: Vec::new(),
             pictures: Default::default(),

@@ -46,7 +46,8 @@ impl Player {
         let caption = self.caption(&teller);
         let staging = Rc::new(self.staging(caption.as_ref().is_some_and(|it| it.written)));
         let (said, passage) = (caption.clone().map(|it| it.text), self.passage().cloned());
-        let directed = (&staging, said.as_deref().unwrap_or_default());
+        let opened = self.opened.clone();
+        let directed = (&staging, said.as_deref().unwrap_or_default(), &opened[..]);
         let captions = self.caption_state();
         let branches = self.branch_rows();
         let marks = self.marks();
@@ -284,9 +285,10 @@ fn lane_scene(
     title: Rc<str>,
     teller: Rc<Teller>,
     (snapshots, pictures): (&[SharedNode], &Rc<Vec<Panel>>),
-    (staging, caption): (&Rc<Staging>, &str),
+    (staging, caption, opened): (&Rc<Staging>, &str, &[String]),
 ) -> Scene {
-    let drawing = draw::FullScene::new(session, title, snapshots.to_vec(), pictures.clone());
+    let mut drawing = draw::FullScene::new(session, title, snapshots.to_vec(), pictures.clone());
+    Rc::make_mut(&mut drawing.scene.board).opened = opened.to_vec();
     let flags = &session.setup().params.flaws;
     let flaws = session.info().flaws.iter().zip(flags).filter(|(_, on)| **on);
     Scene {

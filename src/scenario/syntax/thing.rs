@@ -3,6 +3,7 @@
 use super::diagnostic::{nearest, quote};
 use crate::scenario::Scenario;
 use crate::sim::info::StagePart;
+use crate::sim::region::same_name;
 use crate::sim::session::Watch;
 use crate::types::NodeId;
 
@@ -186,7 +187,7 @@ impl<'a> Things<'a> {
         })
     }
 
-    /// Finds a node by its id, or by its name without spaces.
+    /// Finds a node by its id, or by its name without spaces. The name of a group means its first node.
     fn node(&self, word: &str) -> Option<NodeId> {
         let Scenario { entry, setup, .. } = self.scenario;
         let is_named = |node: &NodeId| {
@@ -194,7 +195,9 @@ impl<'a> Things<'a> {
             name.is_some_and(|name| name.replace(' ', "").eq_ignore_ascii_case(word))
         };
         let names = self.scenario.names();
-        names.find(word).or_else(|| names.all().find(is_named))
+        let of_part =
+            || setup.groups().find(|(part, _)| same_name(part, word)).map(|(_, node)| node);
+        names.find(word).or_else(|| names.all().find(is_named)).or_else(of_part)
     }
 
     fn unknown(&self, word: &str, fits: &dyn Fn(Part) -> bool) -> String {

@@ -27,9 +27,10 @@ use crate::draw::incidents::Incident;
 use crate::draw::lights::light;
 use crate::draw::network::card::CORNER;
 use crate::draw::network::space::Space;
-use crate::draw::network::{Annotations, Layout, Link, Logs, Node, message, partition, pill, way};
+use crate::draw::network::{Annotations, Layout, Link, Logs, Node, message, partition, pill};
 use crate::draw::scene::WORDED_MAX;
-use crate::draw::{Area, Element, Point, fixed, stage};
+use crate::draw::{Area, Element, Point, fixed, groups, stage};
+use crate::player::choices::STACKS;
 use crate::player::command::Highlight;
 use crate::player::describe;
 use crate::player::scene::Selection;
@@ -106,6 +107,7 @@ pub fn Stage(props: &StageProps) -> Html {
     let StageProps { view, shell, layout, stage, lane, handles } = props;
     let need = if layout.pictures.is_empty() { Need::None } else { Need::Now };
     let is_loading = use_part(&store, shell, &PICTURES, need);
+    let is_grouping = use_groups(&store, view, shell);
     let pictures = layout.pictures.iter().copied().filter(|_| PICTURES.get().is_some());
     // Only the stage of the selected run is interactive. The other one shows the same details.
     let active = store.lane() == *lane;
@@ -124,7 +126,7 @@ pub fn Stage(props: &StageProps) -> Html {
             id={if active { "stage" } else { "stage-beside" }}
             aria-label={format!("{}: {} nodes", view.title, view.nodes.len())}
             aria-keyshortcuts="M L R + - 0" data-hand={hand}
-            data-loading={is_loading.then_some("")}
+            data-loading={(is_loading || is_grouping).then_some("")}
             data-racing={view.racing.then_some("true")}>
             <svg role="presentation" aria-hidden={(!active).then_some("true")}
                 viewBox={format!("0 0 {} {}", fixed(layout.width), fixed(layout.height))}
@@ -158,10 +160,30 @@ pub fn Stage(props: &StageProps) -> Html {
                 <Notes highlights={shell.highlights.clone()} names={view.names} />
                 <ToolHint view={view.clone()} layout={layout.clone()} stage={stage.clone()} />
             }
-            <Overlay view={view.clone()} shell={shell.clone()} layout={layout.clone()}
-                camera={stage.camera} lane={*lane} />
+            if !is_grouping {
+                <Overlay view={view.clone()} shell={shell.clone()} layout={layout.clone()}
+                    camera={stage.camera} lane={*lane} />
+            }
         </div>
     }
+}
+
+/// Loads the code for stacks and regions if the run has any, and lays out the stage when it is there.
+/// Returns true while it is on its way.
+#[hook]
+fn use_groups(store: &Store, view: &View, shell: &Shell) -> bool {
+    let is_needed = !view.regions.is_empty() || !view.board.stacks.is_empty();
+    let need = if is_needed { Need::Now } else { Need::None };
+    let lacks_layouts = use_part(store, shell, &groups::PART, need);
+    let lacks_choices = use_part(store, shell, &STACKS, need);
+    let (store, was_loading) = (store.clone(), use_mut_ref(|| false));
+    use_effect_with(is_needed && groups::PART.get().is_none(), move |is_missing| {
+        if was_loading.replace(*is_missing) && !is_missing {
+            let (width, height) = store.page().fitting.size;
+            store.send(Command::Resize(width, height));
+        }
+    });
+    lacks_layouts || lacks_choices
 }
 
 /// The cluster, from back to front.
@@ -182,20 +204,32 @@ fn network(props: &StageProps, tool: &Tool, active: bool) -> Html {
         let (key, what) = (format!("{}-{}", link.a.0, link.b.0), Selection::Link(link.a, link.b));
         html! { <LinkFigure {key} {link} selected={selection == Some(what)} /> }
     };
-    let event = view.event.as_ref().filter(|_| scene.flights.len() <= GLOWS && !view.racing);
+    let is_calm = scene.flights.len() <= GLOWS && !view.racing;
+    let event = view
+        .event
+        .as_ref()
+        .filter(|_| is_calm && (!layout.has_stacks() || scene.stream.is_empty()));
+    let selected = match selection {
+        Some(Selection::Node(node)) => layout.shown(node),
+        _ => None,
+    };
+    let stop = layout.shown(shell.stop).unwrap_or(NodeId(0));
     html! {
         <>
             <Layer elements={under} />
             <g>{ for Link::all(scene, layout).into_iter().map(link) }</g>
             <g>
-                for id in view.names.all() {
-                    <NodeFigure key={id.0} node={Node::new(scene, id, layout, logs.as_ref())} {active}
-                        selected={selection == Some(Selection::Node(id))} tab={shell.stop == id}
+                for id in layout.drawn() {
+                    <NodeFigure key={id.0} node={Looks(Node::new(scene, id, layout, logs.as_ref()))} {active}
+                        selected={selected == Some(id)} tab={stop == id}
                         staging={view.staging.clone()}
-                        changed_at={event.filter(|event| event.node == Some(id)).map(|it| it.step)} />
+                        changed_at={event.filter(|event| event.node.and_then(|it| layout.shown(it)) == Some(id)).map(|it| it.step)} />
                 }
             </g>
             <Layer elements={over} />
+            if let Some(grouping) = &layout.grouping {
+                {regions(grouping.heads(scene), selection, active)}
+            }
             if active {
                 <Layer elements={highlights(layout, &shell.highlights)} />
             }
@@ -204,6 +238,21 @@ fn network(props: &StageProps, tool: &Tool, active: bool) -> Html {
             }
         </>
     }
+}
+
+/// The names of regions, which can be focused and pressed.
+fn regions(heads: Vec<(Area, String)>, selection: Option<Selection>, active: bool) -> Html {
+    let target = |(place, (area, label)): (usize, (Area, String))| {
+        let [x, y, width, height] =
+            [area.at.x, area.at.y, area.width, area.height].map(|length| fixed(length).to_string());
+        html! {
+            <rect class="target" role="button" tabindex={active.then_some("0")} {x} {y} {width} {height}
+                rx="12" id={active.then(|| format!("region-{place}"))}
+                data-select={format!("region:{place}")} aria-label={label}
+                aria-pressed={(selection == Some(Selection::Region(place))).to_string()} />
+        }
+    };
+    html! { <g>{ for heads.into_iter().enumerate().map(target) }</g> }
 }
 
 /// Properties of [`Layer`].
@@ -260,10 +309,19 @@ fn Picture(props: &PictureProps) -> Html {
     picture.iter().map(|element| render(element, *names)).collect()
 }
 
+/// A node that equals those which look the same.
+struct Looks(Node);
+
+impl PartialEq for Looks {
+    fn eq(&self, other: &Looks) -> bool {
+        self.0.looks_like(&other.0)
+    }
+}
+
 /// Properties of [`NodeFigure`].
 #[derive(Properties, PartialEq)]
 struct NodeFigureProps {
-    node: Node,
+    node: Looks,
     /// True on the stage of the selected run. Only there does the node have an id, which must be
     /// unique on a page.
     active: bool,
@@ -278,7 +336,7 @@ struct NodeFigureProps {
 /// A node, with the halo around it that is pressed and focused.
 #[component]
 fn NodeFigure(props: &NodeFigureProps) -> Html {
-    let NodeFigureProps { node, active, selected, tab, changed_at, staging } = props;
+    let NodeFigureProps { node: Looks(node), active, selected, tab, changed_at, staging } = props;
     let (snapshot, layout) = (&node.snapshot, &node.layout);
     let Area { width, height, .. } = layout.rect(snapshot.id);
     let halo = Area::around(Point::default(), width, height).grown(HALO);
@@ -346,7 +404,7 @@ fn LinkFigure(props: &LinkFigureProps) -> Html {
         <g class={classes!("link", selected.then_some("selected"))} tabindex="-1" role="button"
             data-select={format!("link:{}-{}", names.name(link.a), names.name(link.b))}
             aria-label={link.label()} aria-pressed={selected.to_string()}>
-            <path class="hit" d={way::path(&link.layout.line(link.a, link.b))} />
+            <path class="hit" d={link.layout.track(link.a, link.b)} />
             <g aria-hidden="true">
                 { for elements.iter().map(|element| render(element, names)) }
             </g>
@@ -399,7 +457,7 @@ fn outline(layout: &Layout, node: NodeId, at: Point) -> Element {
 fn highlights(layout: &Layout, highlights: &[Highlight]) -> Vec<Element> {
     let mark = |highlight: &Highlight| match highlight.what {
         Selection::Node(node) => Some(outline(layout, node, layout.at(node))),
-        Selection::Link(a, b) => Some(Element::path(way::path(&layout.line(a, b)))),
+        Selection::Link(a, b) => Some(Element::path(layout.track(a, b))),
         Selection::Message(_) | Selection::Region(_) => None,
     };
     highlights.iter().filter_map(mark).map(|mark| mark.class("marked")).collect()

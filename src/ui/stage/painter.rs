@@ -178,7 +178,7 @@ impl Painter {
 
         let sent = |it: &&Flight| {
             let is_hidden = scene.staging.hides(Some(it.name.from), Part::Messages(Some(it.kind)));
-            it.sent_at as f64 <= shown + 0.5 && !is_hidden
+            it.sent_at as f64 <= shown + 0.5 && !is_hidden && staged.has_way(it)
         };
         let flights: Vec<&Flight> =
             arriving.iter().chain(scene.flights.iter()).filter(sent).collect();
@@ -220,7 +220,7 @@ impl Painter {
         light(&mut messages, None, &scene.staging.phrases);
         messages.iter().chain(&selected).for_each(|it| self.draw(it));
         // Cards and labels are elements under the canvas, and nothing may cover them.
-        let cards = layout.names.all().filter(|_| !layout.crowded).map(|node| layout.rect(node));
+        let cards = layout.drawn().filter(|_| !layout.crowded).map(|node| layout.rect(node));
         for Area { at, width, height } in cards.chain(self.labels.iter().copied()) {
             context.clear_rect(at.x, at.y, width, height);
         }
@@ -261,7 +261,7 @@ impl Painter {
         let reach = self.reach() * scale;
         let mut heaps = Vec::with_capacity(flights.len());
         for flight in flights {
-            let at = match flight.due_at.filter(|_| !flight.held) {
+            let at = match flight.due_at.filter(|_| !flight.held && !layout.has_stacks()) {
                 None => place(layout, scene, flight, shown, &waiting),
                 Some(due) => {
                     let ends = (flight.name.from, flight.to);

@@ -1,12 +1,14 @@
 //! The positions of everything on the stage. Both the elements of a drawing and the page's canvas
 //! use them.
 
+mod grouping;
 mod paths;
 mod plans;
 
 use std::ops::Deref;
 use std::rc::Rc;
 
+pub(crate) use self::grouping::Grouping;
 use super::card::CardSize;
 use super::cluster::Cluster;
 use super::space::Space;
@@ -222,15 +224,21 @@ pub struct Places {
     pub islands: Vec<Area>,
     /// The area that the servers of [`Plan::Around`] stand around.
     middle: Option<Area>,
-    nodes: Vec<Point>,
+    pub(in crate::draw) nodes: Vec<Point>,
+    /// For each node, the one whose card stands for it; empty if each has its own.
+    pub(in crate::draw) shown: Vec<Option<NodeId>>,
+    /// The node that only manages the others, and whose card has no lines.
+    pub(in crate::draw) minor: Option<NodeId>,
+    /// The stacks and regions.
+    pub(crate) grouping: Option<Rc<dyn Grouping>>,
     /// The sizes of the cards of servers and of clients.
     cards: Option<[CardSize; 2]>,
     shape: view::Arrangement,
     /// The room for the arcs of messages, beside rows or above columns.
-    pub(super) arcs: f64,
+    pub(in crate::draw) arcs: f64,
     /// The pairs of nodes whose path is not straight, and how far it bends.
-    bends: Vec<((NodeId, NodeId), f64)>,
-    /// True if an author has named the pictures.
+    pub(in crate::draw) bends: Vec<((NodeId, NodeId), f64)>,
+    /// True if the pictures have narrow margins, as those do that an author has named.
     pub(in crate::draw) insists: bool,
 }
 
@@ -244,7 +252,7 @@ pub const REACH: f64 = 11.0;
 pub const EDGE: f64 = 0.04;
 
 impl Places {
-    fn empty(cluster: &Cluster, frame: Frame) -> Places {
+    pub(in crate::draw) fn empty(cluster: &Cluster, frame: Frame) -> Places {
         let Frame { size: (width, height), scale, area, pictures, foot } = frame;
         Places {
             width,
@@ -263,12 +271,41 @@ impl Places {
             islands: Vec::new(),
             middle: None,
             nodes: vec![area.middle(); cluster.names.all().count()],
+            shown: Vec::new(),
+            minor: None,
+            grouping: None,
             cards: None,
             shape: cluster.shape.clone(),
             arcs: 0.0,
             bends: Vec::new(),
             insists: cluster.needs.insists,
         }
+    }
+
+    /// Gives servers and clients cards of these sizes.
+    pub(in crate::draw) fn set_cards(&mut self, sizes: [CardSize; 2]) {
+        self.cards = Some(sizes);
+        (self.radius, self.brief) = (sizes[0].height() / 2.0, sizes[0].lines == 0);
+    }
+
+    /// Returns the layout of these places in their groups.
+    pub(in crate::draw) fn grouped(self, grouping: impl Grouping + 'static) -> Layout {
+        Layout(Rc::new(Places { grouping: Some(Rc::new(grouping)), ..self }))
+    }
+
+    /// The node whose card stands for a node: itself, or the first of its closed stack.
+    pub(crate) fn shown(&self, node: NodeId) -> Option<NodeId> {
+        self.shown.get(node.index()).copied().unwrap_or(Some(node))
+    }
+
+    /// The nodes that have a card or a dot.
+    pub(crate) fn drawn(&self) -> impl Iterator<Item = NodeId> {
+        self.names.all().filter(|node| self.shown(*node) == Some(*node))
+    }
+
+    /// Whether the cards are those of a composed system.
+    pub(crate) fn has_stacks(&self) -> bool {
+        !self.shown.is_empty()
     }
 
     /// Whether the network is laid out for a phone.
@@ -303,7 +340,8 @@ impl Places {
 
     /// The size of a node's card; `None` for a dot.
     pub fn card(&self, node: NodeId) -> Option<CardSize> {
-        self.cards.map(|sizes| sizes[usize::from(self.names.is_client(node))])
+        let size = self.cards?[usize::from(self.names.is_client(node))];
+        Some(if self.minor == Some(node) { CardSize { lines: 0, ..size } } else { size })
     }
 
     /// The area of a node's card, or the square around its dot.
@@ -339,7 +377,10 @@ impl Places {
 
     /// Whether there is room for links. Elsewhere they would clutter the little that messages have.
     pub fn shows_links(&self) -> bool {
-        !self.has_middle() && self.rows.is_none() && self.columns.is_none()
+        !self.has_middle()
+            && self.rows.is_none()
+            && self.columns.is_none()
+            && self.grouping.is_none()
     }
 
     /// Whether the picture shows the link between two nodes while nothing is wrong with it: links
@@ -360,7 +401,7 @@ impl Places {
     /// The area of the network, without its nodes, logs and pictures.
     pub fn space(&self) -> Space {
         let mut space = Space::new(self.area.inset([6.0, 2.0, 6.0, 2.0]));
-        self.names.all().for_each(|node| space.take(self.rect(node)));
+        self.drawn().for_each(|node| space.take(self.rect(node)));
         let logs =
             self.rows.map(|rows| self.area.inset([rows.logs - self.area.at.x, 0.0, 0.0, 0.0]));
         let pictures = [logs, self.middle, self.columns.map(|columns| columns.area)];
@@ -372,7 +413,7 @@ impl Places {
     pub fn neighbour(&self, node: NodeId, dx: f64, dy: f64) -> Option<NodeId> {
         let from = self.at(node);
         let mut best: Option<(f64, NodeId)> = None;
-        for other in self.names.all().filter(|other| *other != node) {
+        for other in self.drawn().filter(|other| *other != node) {
             let to = self.at(other);
             let (x, y) = (to.x - from.x, to.y - from.y);
             let ahead = x * dx + y * dy;

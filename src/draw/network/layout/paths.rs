@@ -23,7 +23,29 @@ impl Places {
 
     /// The point at a fraction of a path, from 0 to 1.
     pub fn along(&self, from: NodeId, to: NodeId, part: f64) -> Point {
-        point_on(&self.way(from, to), part)
+        let (way, part) = self.leg(from, to, part);
+        point_on(&way, part)
+    }
+
+    /// The curve on which a message is after a fraction of its way, and the fraction of that curve.
+    /// Only a route around other cards has more than one.
+    pub(crate) fn leg(&self, from: NodeId, to: NodeId, part: f64) -> ([Point; 3], f64) {
+        self.routed(from, to, part).unwrap_or_else(|| (self.way(from, to), part))
+    }
+
+    pub(in crate::draw) fn routed(
+        &self,
+        from: NodeId,
+        to: NodeId,
+        part: f64,
+    ) -> Option<([Point; 3], f64)> {
+        self.grouping.as_ref()?.leg(from, to, part)
+    }
+
+    /// The whole line of a link in SVG syntax.
+    pub(crate) fn track(&self, a: NodeId, b: NodeId) -> String {
+        let route = self.grouping.as_ref().and_then(|grouping| grouping.track(a, b));
+        route.map_or_else(|| path(&self.line(a, b)), str::to_string)
     }
 
     /// The path of a message in SVG syntax.
@@ -37,6 +59,9 @@ impl Places {
     }
 
     fn curve(&self, from: NodeId, to: NodeId, lane: f64) -> [Point; 3] {
+        if let Some((middle, _)) = self.routed(from, to, 0.5) {
+            return middle;
+        }
         let (one, other) = (self.rect(from).grown(GAP), self.rect(to).grown(GAP));
         let (a, b) = (one.middle(), other.middle());
         // The two directions of an arc differ in depth and in their ends.
@@ -75,7 +100,7 @@ impl Places {
     }
 
     /// The pairs of cards with another card between them, and how far their path bends to the right.
-    pub(super) fn detours(&self) -> Vec<((NodeId, NodeId), f64)> {
+    pub(in crate::draw) fn detours(&self) -> Vec<((NodeId, NodeId), f64)> {
         let cards: Vec<Area> =
             self.names.all().map(|node| self.rect(node).grown(LANE + 3.0)).collect();
         let pairs = self

@@ -28,7 +28,7 @@ const MIDDLE: f64 = 340.0;
 
 impl Places {
     /// Places the nodes by a plan, or by the next best if it does not fit.
-    pub(super) fn follow(&mut self, cluster: &Cluster, arrangement: &Arrangement) {
+    pub(in crate::draw) fn follow(&mut self, cluster: &Cluster, arrangement: &Arrangement) {
         let (names, needs) = (self.names, &cluster.needs);
         match arrangement.plan {
             _ if names.servers == 0 => return,

@@ -81,8 +81,8 @@ impl<'a> Pill<'a> {
         now: f64,
         waiting: &Waiting,
     ) -> Pill<'a> {
-        let way = places.way(flight.name.from, flight.to);
         let part = message::progress(places, scene, flight, now, waiting);
+        let (way, part) = places.leg(flight.name.from, flight.to, part);
         Pill { flight, look: Look::of(flight, scene), way, part, words: None, recedes: false }
     }
 
@@ -196,8 +196,8 @@ pub fn losses(scene: &Scene) -> Vec<&Loss> {
 /// A lost message: its line ends at a cross.
 pub fn lost(loss: &Loss, scene: &Scene, places: &Places) -> Element {
     let flight = &loss.flight;
-    let way = places.way(flight.name.from, flight.to);
-    let part = places.crossing(&way).unwrap_or(message::lost_at(loss).min(0.88));
+    let (way, part) = places.leg(flight.name.from, flight.to, message::lost_at(loss).min(0.88));
+    let part = places.crossing(&way).unwrap_or(part);
     let [behind, _] = way::split(&way, part);
     let line = Element::path(way::path(&behind)).stroke(Look::of(flight, scene).colour, 1.25);
     let cross = Element::group(behind[2]).child(message::cross());

@@ -8,8 +8,9 @@ use wasm_bindgen_futures::spawn_local;
 use super::{Command, Store, address};
 use crate::draw::incidents::Incident;
 use crate::draw::network::Layout;
-use crate::draw::{Area, Element, stage};
+use crate::draw::{Area, Element, groups, stage};
 use crate::on_demand::{Part, part};
+use crate::player::choices::STACKS;
 use crate::player::form::FormCommand;
 use crate::player::lab::forms::FORMS;
 use crate::player::panes::Dialog;
@@ -30,6 +31,17 @@ pub(crate) type DrawPicture =
 /// The first protocol has no such pictures on its stage. They come with any other engine, or when
 /// the stage asks for them.
 pub(crate) static PICTURES: Part<DrawPicture> = part!(pictures, DrawPicture, stage::marked_picture);
+
+/// Loads what draws stacks and regions, and acts on them.
+pub(crate) async fn load_groups() -> bool {
+    groups::PART.load().await && STACKS.load().await
+}
+
+/// Returns true if a text has regions or parts, for which the code is not loaded.
+fn lacks_groups(text: &str) -> bool {
+    let is_it = |word: &str| ["region", "users"].iter().any(|it| it.eq_ignore_ascii_case(word));
+    STACKS.get().is_none() && text.lines().filter_map(|it| it.split_whitespace().next()).any(is_it)
+}
 
 /// Returns the protocols that a text names and whose engines are not loaded.
 fn missing_engines(text: &str) -> Vec<&'static Listing> {
@@ -52,7 +64,10 @@ async fn load_engines(engines: Vec<&'static Listing>) -> bool {
 
 /// Loads the engines that a text names. Returns false if one of them could not be loaded.
 pub async fn load_for_text(text: &str) -> bool {
-    load_engines(missing_engines(text)).await
+    let loaded = load_engines(missing_engines(text)).await;
+    // If they fail, the stage offers to try again.
+    _ = lacks_groups(text) && load_groups().await;
+    loaded
 }
 
 /// Loads the missing engines of a text in the background, and then calls `reparse`: errors and

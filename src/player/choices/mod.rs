@@ -1,10 +1,14 @@
 //! The actions on a node, a link, a message or a region. The inspector's buttons, the menu on the stage and
 //! the keys all use this list, so that they offer the same actions.
 
+mod stacks;
+
 use super::command::Command;
 use super::form::{FormCommand, Subject};
 use super::scene::{LinkPair, Scene, Selection, SharedNode};
 use super::stage::{self, PendingCommand};
+#[cfg(target_arch = "wasm32")]
+use crate::on_demand::{Part, part};
 use crate::service::{ServiceInfo, Shortcut, title};
 use crate::sim::action::{Action, Delay, Direction, LinkChange, MessageRef, Target};
 use crate::sim::load::Slowdown;
@@ -62,8 +66,34 @@ impl List {
     }
 }
 
+/// The actions on stacks are in the file that draws them.
+#[cfg(target_arch = "wasm32")]
+pub static STACKS: Part<Adapt> = part!(groups as stacks, Adapt, stacks::adapt);
+
+#[cfg(target_arch = "wasm32")]
+type Adapt = fn(&Scene, Selection, &mut Vec<Choice>, bool);
+
+/// Lets some actions apply to the stack or the arrow that stands for the selection, if one does.
+pub(super) fn stacked(
+    scene: &Scene,
+    what: Selection,
+    mut list: Vec<Choice>,
+    is_main: bool,
+) -> Vec<Choice> {
+    #[cfg(target_arch = "wasm32")]
+    let Some(adapt) = STACKS.get() else { return list };
+    #[cfg(not(target_arch = "wasm32"))]
+    let adapt = stacks::adapt;
+    adapt(scene, what, &mut list, is_main);
+    list
+}
+
 /// All actions on the selection.
 pub fn choices(scene: &Scene, what: Selection) -> Vec<Choice> {
+    stacked(scene, what, unstacked(scene, what), false)
+}
+
+fn unstacked(scene: &Scene, what: Selection) -> Vec<Choice> {
     let mut list = List::default();
     if scene.locked {
         // Actions on the view do not change the run.

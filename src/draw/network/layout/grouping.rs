@@ -1,0 +1,41 @@
+//! What the stage asks of a layout whose nodes stand in stacks or regions.
+
+use std::fmt::Debug;
+
+use super::Places;
+use crate::draw::network::card::Face;
+use crate::draw::network::space::Space;
+use crate::draw::scene::{LinkPair, Scene};
+use crate::draw::{Element, Point};
+use crate::types::NodeId;
+
+/// The stacks, arrows and frames of a layout. The page loads their code only for a run that has any.
+pub(crate) trait Grouping: Debug {
+    /// Like [`Places::leg`], if a route joins the cards of two nodes.
+    fn leg(&self, from: NodeId, to: NodeId, part: f64) -> Option<([Point; 3], f64)>;
+
+    /// That route in SVG syntax.
+    fn track(&self, a: NodeId, b: NodeId) -> Option<&str>;
+
+    /// That route in words: `App calls Orders`.
+    fn link_name(&self, a: NodeId, b: NodeId) -> Option<String>;
+
+    /// The link that stands for each route; `None` if the nodes are peers.
+    fn links(&self, scene: &Scene) -> Option<Vec<LinkPair>>;
+
+    /// Changes the face of a node that is a replica, or stands for a stack.
+    fn dress(&self, scene: &Scene, node: NodeId, face: &mut Face);
+
+    /// A card in words, given the `usual` ones for its node.
+    fn describe(&self, node: NodeId, face: &Face, usual: String) -> String;
+
+    /// What lies under links and cards, and what stands over them.
+    fn annotate(&self, scene: &Scene, places: &Places, space: &mut Space) -> [Vec<Element>; 2];
+
+    /// Returns true if frames and arrows show the partition, so that its sides need no tint.
+    fn shows_partition(&self, scene: &Scene) -> bool;
+
+    /// The place of each region's name, and the region in words.
+    #[cfg(target_arch = "wasm32")]
+    fn heads(&self, scene: &Scene) -> Vec<(crate::draw::Area, String)>;
+}
