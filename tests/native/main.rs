@@ -15,6 +15,7 @@ mod compatibility;
 mod completion;
 mod coordinator_crash;
 mod course;
+mod design_engine;
 mod diagram;
 mod evidence;
 mod expected;

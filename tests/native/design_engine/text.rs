@@ -1,0 +1,135 @@
+//! The lines of a design: names, errors, warnings, and two designs side by side.
+
+use interleave::scenario::{parse, parse_full};
+use interleave::sim::session::Watch;
+
+use super::{HEAD, check, read};
+
+const SHOP: &str = "region East\nregion West\nbalancer Front\nservice App replicas=2 in=East,West\n\
+                    database Orders shards=2 replicas=1 in=east\ncache Cache\ncall Users > Front\n\
+                    call Front > App\ncall App > Orders cache=Cache\nat 0s load 50/s\n";
+
+fn names(lines: &str) -> Vec<String> {
+    let session = read(lines).start(Watch::RAW).expect("it starts");
+    session.names().servers().map(|node| session.cast().name(node).to_string()).collect()
+}
+
+#[test]
+fn the_nodes_and_their_names_follow_from_the_parts() {
+    assert_eq!(names(""), ["Users"]);
+    assert_eq!(
+        names(SHOP).join(" "),
+        "Users Front App-1 App-2 Orders-A1 Orders-A2 Orders-B1 Orders-B2 Cache Control"
+    );
+}
+
+#[test]
+fn parts_replicas_and_regions_are_targets() {
+    check(&format!(
+        "{SHOP}at 1s crash West\nat 2s crash orders\nat 3s crash Cache-1\n\
+         expect at 1s App-2 down\nexpect at 1s count down = 1\nexpect at 2s count down = 5\n\
+         expect at 3s Cache down"
+    ));
+    // A part's name wins over the role of the same name.
+    check("cache cache replicas=2\ncache Other\nat 1s crash cache\nexpect at 1s count down = 2");
+}
+
+#[test]
+fn a_printed_design_gives_the_same_setup() {
+    let beside = "beside design\nsecond queue Mails\nsecond call App > Mails\n";
+    for lines in [SHOP.to_string(), format!("{SHOP}{beside}expect always read_your_writes")] {
+        let scenario = read(&lines);
+        let again = parse(&scenario.to_text()).scenario.expect("it parses");
+        for (one, other) in scenario.lanes().zip(again.lanes()) {
+            assert_eq!(one.setup, other.setup);
+        }
+    }
+}
+
+#[test]
+fn a_pasted_design_is_read_as_it_was_meant() {
+    let plain = read("service Käse replicas=2 time=1.5ms errors=1%\ncall Users > Käse");
+    let pasted = read("> Service Käse Replicas = 2 TIME=1,5 ms errors=1 %\nCall users > käse");
+    let digest = |scenario: &interleave::scenario::FullScenario| {
+        scenario.start(Watch::RAW).expect("it starts").digest()
+    };
+    assert_eq!(digest(&plain), digest(&pasted));
+}
+
+#[test]
+fn two_designs_share_the_nodes_of_parts_with_one_name() {
+    let lines = "beside design\nfirst service App replicas=2\nsecond service App replicas=3\n\
+                 second cache Cache\ncall Users > App\nat 1s crash App-2\nat 2s crash Cache\n";
+    assert_eq!(names(lines), ["Users", "App-1", "App-2", "App-3", "Cache"]);
+    check(&format!(
+        "{lines}first expect at 1s count backend = 1\nsecond expect at 1s count backend = 2\n\
+         first expect at 0s Users.machines = 2\nsecond expect at 0s Users.machines = 4"
+    ));
+}
+
+#[test]
+fn an_error_names_its_part_and_points_at_its_word() {
+    for (lines, word, message) in [
+        ("service A\nservice B\ncall A > B\ncall B > A", "A", "A would call itself: A > B > A"),
+        ("service A\ncall A > A", "A", "A would call itself"),
+        ("service A replicas=40\nservice B replicas=24", "A", "the design has 65 nodes"),
+        ("database A replicas=62", "A", "with the 63 of A, the design has 65 nodes"),
+        ("service A replicas=64", "64", "A cannot have `replicas=64`: this is out of range"),
+        ("service A replicas=99999999999999999999", "99999999999999999999", "out of range"),
+        ("service A replicas=3 max=2", "2", "A starts with 3 replicas"),
+        ("service A time=9ms p99=8ms", "8ms", "of A is below its median"),
+        ("service A time=exp(9ms) p99=80ms", "80ms", "follows from its exponential time"),
+        ("service A time=5", "5", "this time has no unit"),
+        ("service A wrokers=2", "wrokers=2", "A has no setting `wrokers`"),
+        ("service A queue=1 queue=2", "queue=2", "A has `queue` twice"),
+        ("service A\ncache a", "a", "there is already a part a"),
+        ("service A replicas=2\ncache A-2", "A-2", "the name of a region or a replica"),
+        ("service A in=Mars", "Mars", "A cannot be in `Mars`"),
+        ("service n2", "n2", "already has a meaning"),
+        ("service replicas=2", "replicas=2", "the name comes first"),
+        ("service @SUM", "@SUM", "does not begin with a letter"),
+        ("service a<b>", "a<b>", "a character that a name cannot have"),
+        ("users A\nusers B", "users", "only one part for its users"),
+        ("service A\ncall A > B", "B", "there is no part `B`"),
+        ("service A\ncall A B", "B", "an arrow is missing"),
+        ("service A\ncall A > Users", "Users", "A cannot call Users"),
+        ("service A\ndatabase D\ncall D > A", "A", "a database only answers"),
+        ("service A\ndatabase D\ncall A > D cache=A", "A", "cannot use `A` as its cache"),
+        ("service A\ncall Users > A for=buy", "buy", "no kind of request `buy`"),
+        ("request a share=60%\nrequest b share=50%", "50%", "with b, the shares exceed 100%"),
+        ("request a share=60%", "60%", "below 100%"),
+        (
+            "service A\nservice B\nservice C\ncall A > B times=40\ncall B > C times=40",
+            "B",
+            "a request to A would cause 1640 calls",
+        ),
+        ("given n1 name Bob", "given", "a design has no `given` lines"),
+        ("beside microservices", "microservices", "only a design runs beside a design"),
+    ] {
+        let text = format!("{HEAD}{lines}\n");
+        let errors = parse_full(&text).err().unwrap_or_else(|| panic!("{lines} is accepted"));
+        let [error] = &errors[..] else { panic!("{lines}: {errors:#?}") };
+        let line = text.lines().nth(error.line as usize - 1).expect("its line");
+        let marked: String =
+            line.chars().skip(error.column as usize - 1).take(error.length as usize).collect();
+        assert!(marked == word && error.message.contains(message), "{lines}: {marked:?} {error}");
+    }
+}
+
+#[test]
+fn a_missing_connection_is_a_warning_and_the_design_runs() {
+    let lines =
+        "balancer Front\nservice App\ndatabase Store\ncall Users > Front\ncall App > Store\n";
+    assert_eq!(
+        read(lines).warnings(),
+        [
+            "Front calls nothing; connect it to a part.",
+            "no request reaches App; connect a part to it.",
+            "no request reaches Store; connect a part to it."
+        ]
+    );
+    check(&format!(
+        "{lines}at 0s load 10/s\nexpect at end load.answered = 0\nexpect at end load.refused > 0"
+    ));
+    assert_eq!(read(SHOP).warnings(), [""; 0]);
+}
