@@ -209,14 +209,16 @@ impl Shrinker {
     }
 
     async fn simpler_setup(&mut self) {
+        // The text of a design says where its parts are.
+        let is_movable = !self.best.entry.is_composed();
         for place in (0..self.best.setup.given.len()).rev() {
             let words = &self.best.setup.given[place].1;
             // A region without members may still be named, so it goes only with all others.
-            if !region::is_entry(words) || words[0] == Setup::REGION {
+            if !region::is_entry(words) || is_movable && words[0] == Setup::REGION {
                 self.attempt_with(|candidate| drop(candidate.setup.given.remove(place))).await;
             }
         }
-        if !self.best.setup.regions().is_empty() {
+        if is_movable && !self.best.setup.regions().is_empty() {
             self.attempt_with(without_regions).await;
         }
         let defaults = Params::defaults(self.best.entry.info);

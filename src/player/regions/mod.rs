@@ -3,11 +3,12 @@
 pub mod survey;
 
 use super::tuning::without_story;
+use crate::protocols;
 use crate::scenario::lex::lex;
 use crate::scenario::regions::{add, place, remove, rename, set_delay};
 use crate::scenario::revise::HeadPlace;
-use crate::scenario::{Diagnostic, Document, Scenario, parse_full};
-use crate::sim::region::{Region, named, same_name};
+use crate::scenario::{Diagnostic, Document, FullScenario, Scenario, parse_full};
+use crate::sim::region::{MAX_REGIONS, Region, named, same_name};
 use crate::types::NodeId;
 
 /// The names that new regions get.
@@ -73,6 +74,10 @@ pub fn apply(text: &str, edit: &Edit) -> Result<Edited, String> {
             if !same_name(name, new) && !is_free(scenario, &regions, new) {
                 return Err("this name is already in use".to_string());
             }
+            // A bad name has its own error, and not that of a line which uses it.
+            if regions.len() < MAX_REGIONS {
+                read(&add(&old, new))?;
+            }
             (rename(&old, name, new), format!("{name} renamed to {new}"))
         }
         Edit::Remove(place) => {
@@ -114,7 +119,7 @@ fn three(mut document: Document, scenario: &Scenario) -> Document {
     for (one, other, delay) in DELAYS {
         document = set_delay(&document, NAMES[one], NAMES[other], delay);
     }
-    if scenario.entry.info.id == "design" {
+    if scenario.entry.is_composed() {
         return document;
     }
 
@@ -134,7 +139,7 @@ fn with_nearby(document: &Document, delay: &str) -> Document {
 /// Turns a story into comments, because it is about another run. The `expect` lines of a text
 /// without captions, or of a design, are goals, and stay.
 fn untold(document: &Document, scenario: &Scenario) -> Document {
-    if !scenario.says.is_empty() && scenario.entry.info.id != "design" {
+    if !scenario.says.is_empty() && !scenario.entry.is_composed() {
         return without_story(document);
     }
     let is_caption = |line: &str| lex(line).tokens.first().is_some_and(|it| it.text == "say");
@@ -180,7 +185,7 @@ fn value(typed: &str) -> Result<String, &'static str> {
     }
 }
 
-fn read(document: &Document) -> Result<crate::scenario::FullScenario, String> {
+fn read(document: &Document) -> Result<FullScenario, String> {
     parse_full(&document.to_string()).map_err(|errors| {
         // An error in another line is a consequence, which the user must be able to find.
         let line = errors.first().and_then(|it| document.lines().get(it.line as usize - 1));
@@ -188,7 +193,7 @@ fn read(document: &Document) -> Result<crate::scenario::FullScenario, String> {
             let first = lex(line).tokens.into_iter().next().map(|token| token.text.into_owned());
             first.is_some_and(|word| {
                 ["region", "between", "network"].contains(&&*word)
-                    || crate::protocols::listing(&word).is_some()
+                    || protocols::listing(&word).is_some()
             })
         };
         match line.filter(|line| !is_own(line)) {

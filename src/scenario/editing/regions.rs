@@ -4,13 +4,13 @@
 
 use std::ops::Range;
 
-use crate::protocols;
 use crate::scenario::syntax::cursor::looks_like_node;
-use crate::scenario::syntax::lex::{Token, lex};
-use crate::scenario::{Document, Scenario, parse_full};
+use crate::scenario::syntax::lex::{Token, as_written, lex};
+use crate::scenario::{Document, LANES, Scenario, parse_full};
 use crate::sim::region::same_name;
 use crate::sim::session::Setup;
 use crate::types::NodeId;
+use crate::{blueprint, protocols};
 
 const BETWEEN: &str = "between";
 
@@ -153,14 +153,13 @@ fn names_in(line: &str, name: &str) -> Vec<Range<usize>> {
 
 /// Returns a line with a region renamed or removed in its setting `in=Frankfurt,Virginia`.
 fn with_homes(line: &str, old: &str, new: Option<&str>) -> String {
-    let tokens = lex(line).tokens;
+    let tokens = as_written(line).tokens;
+    let first = tokens.iter().find(|token| !LANES.contains(&&*token.text));
+    let is_part = first.is_some_and(|token| blueprint::KEYWORDS.contains(&&*token.text));
     let is_setting = |token: &Token<'_>| {
         !token.quoted && token.text.get(..3).is_some_and(|it| it.eq_ignore_ascii_case("in="))
     };
-    let place = tokens.iter().position(is_setting);
-    let Some(place) =
-        place.filter(|_| begins(line, &["balancer", "service", "cache", "database", "queue"]))
-    else {
+    let Some(place) = tokens.iter().position(is_setting).filter(|_| is_part) else {
         return line.to_string();
     };
     let names = tokens[place].text[3..].split(',');

@@ -54,8 +54,7 @@ pub fn Knobs(props: &KnobsProps) -> Html {
         html! { <Slider name={LOAD} label="Load" {texts} {at} {onpick} /> }
     });
     // A design has its own button for regions, among those for its parts.
-    let is_composed =
-        protocols::find(props.view.info.id).is_some_and(|entry| entry.info.id == "design");
+    let is_composed = protocols::find(props.view.info.id).is_some_and(|entry| entry.is_composed());
     let is_full = store.query().controls == Controls::Full && !store.page().presenting;
     let has_regions = is_full && !props.named && !plays_on && !is_composed;
     html! {

@@ -41,7 +41,8 @@ fn subjects(lab: &Lab) -> Vec<Selection> {
     let nodes = scene.names.all().map(Selection::Node).collect();
     let links = scene.links.iter().map(|link| Selection::Link(link.a, link.b)).collect();
     let messages = scene.flights.iter().map(|flight| Selection::Message(flight.name)).collect();
-    [nodes, links, messages].into_iter().flat_map(ends).collect()
+    let regions = (0..scene.regions.len()).map(Selection::Region).collect();
+    [nodes, links, messages, regions].into_iter().flat_map(ends).collect()
 }
 
 /// Checks that an action survives as a line of the text, and has an effect on a copy of the run.

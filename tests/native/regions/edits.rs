@@ -18,7 +18,9 @@ fn one_edit_spreads_five_servers_over_three_regions() {
 #[test]
 fn every_protocol_can_be_spread() {
     for listing in LISTINGS {
-        let text = edited(&format!("interleave 1\n{}\n", listing.id), Edit::Three);
+        let is_composed = listing.entry().is_some_and(|entry| entry.is_composed());
+        let parts = if is_composed { "users Users\n" } else { "" };
+        let text = edited(&format!("interleave 1\n{}\n{parts}", listing.id), Edit::Three);
         assert_eq!(read(&text).setup.regions().len(), 3, "{text}");
     }
 }
@@ -49,6 +51,19 @@ fn a_removed_region_takes_its_delays_and_actions_along_and_says_so() {
     let head = THREE.lines().filter(|line| !line.contains("Ireland"));
     assert_eq!(removed.text, head.map(|line| format!("{line}\n")).collect::<String>() + kept);
     assert_eq!(removed.what, "Ireland removed, with the actions and goals that name it");
+}
+
+#[test]
+fn the_parts_of_a_design_follow_their_regions() {
+    let text = "interleave 1\ndesign\nbeside design\nregion West\nregion East\nusers Users\n\
+                service App replicas=2 in=West,east workers=4\nsecond database Orders in=East # far\n\
+                call Users > App\nsecond call App > Orders\n";
+    let struck = format!("{text}first at 1s crash East\n");
+    let renamed = struck.replace("east", "East").replace("East", "Asia");
+    assert_eq!(edited(&struck, Edit::Rename(1, "Asia".into())), renamed);
+    let removed = text.replace("region East\n", "").replace(",east", "").replace(" in=East", "");
+    assert_eq!(edited(&struck, Edit::Remove(1)), removed);
+    assert!(apply(text, &Edit::Rename(1, "orders".into())).is_err_and(|it| it.contains("in use")));
 }
 
 #[test]

@@ -50,6 +50,14 @@ fn a_wrong_line_has_an_error_at_its_cause() {
 }
 
 #[test]
+fn a_region_of_a_design_lists_no_members() {
+    let text =
+        "interleave 1\ndesign\nusers Users\nservice App\ncall Users > App\nregion West App\n";
+    let errors = parse_full(text).err().expect("it is refused");
+    assert!(errors[0].column == 13 && errors[0].text().contains("`in=West`"), "{errors:?}");
+}
+
+#[test]
 fn completion_offers_regions_and_the_nodes_that_are_in_none() {
     let offered = |line: &str| {
         let text = format!("{}{line}", THREE.replace("Ireland n3 n4", "Ireland n3"));

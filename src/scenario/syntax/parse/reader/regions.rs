@@ -45,6 +45,11 @@ impl Reader {
             let fault = cursor.at(token, "the parts of a design name their regions");
             return Err(fault.expected("`in=` on the line of a part"));
         }
+        if let Some(token) = cursor.peek().filter(|_| known.entry.is_composed()) {
+            let fault = cursor.at(token, "the parts of a design choose their regions");
+            let name = &self.regions[place].name;
+            return Err(fault.expected(format_args!("`in={name}` on the line of a part")));
+        }
         while let Some(token) = cursor.peek() {
             let is_free = |word: &str| {
                 known.names.find(word).is_some_and(|it| place_of(&self.regions, it).is_none())
