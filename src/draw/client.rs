@@ -2,6 +2,7 @@
 
 use crate::sim::explain::capitalized;
 use crate::sim::session::{Call, Outcome};
+use crate::types::{MILLISECOND, Span};
 use crate::view::{Card, Icon, Tone};
 
 /// The card of a client, from its last call. The lines are alternatives, the fullest first: a
@@ -15,6 +16,20 @@ pub fn card(call: Option<&Call>) -> Card {
     card.text(format!("{}: {state}", request(&call.op)), tone)
         .text(format!("{verb}: {state}"), tone)
         .text(brief, tone)
+}
+
+/// The same with the time that an answered call has taken, which is what regions are about.
+pub(super) fn card_with_latency(call: &Call) -> Card {
+    let Outcome::Done { at, .. } = call.outcome else { return card(Some(call)) };
+    let time = match at.saturating_sub(call.called_at) {
+        time @ ..MILLISECOND => Span(time).to_string(),
+        time => format!("{} ms", (time + MILLISECOND / 2) / MILLISECOND),
+    };
+    let (state, tone) = outcome(call);
+    Card::new(Icon::Person, "", Tone::Neutral)
+        .text(format!("{}: {state} in {time}", request(&call.op)), tone)
+        .text(format!("{state} in {time}"), tone)
+        .text(time, tone)
 }
 
 /// The card of a client that only serves the users of a load, of whom so many wait for an answer.

@@ -12,7 +12,7 @@ use crate::draw::network::space::Space;
 use crate::draw::network::way::arrowhead;
 use crate::draw::scale::SMALLEST;
 use crate::draw::scene::{LinkPair, Scene};
-use crate::draw::{Area, Colour, Element, Point, sides, text};
+use crate::draw::{Area, Colour, Element, Point, client, sides, text};
 use crate::sim::region::Region;
 use crate::types::NodeId;
 use crate::view::CardLine;
@@ -178,6 +178,9 @@ impl Grouping for Picture {
         match scene.board.stack_of(node) {
             Some(stack) if scene.board.is_open(stack) => stacks::replica(scene, node, face),
             Some(stack) => *face = stacks::face(scene, stack),
+            None if let Some(call) = scene.last_call(node) => {
+                face.card = client::card_with_latency(call);
+            }
             None => {}
         }
     }

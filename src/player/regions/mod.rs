@@ -5,7 +5,7 @@ pub mod survey;
 use super::tuning::without_story;
 use crate::protocols;
 use crate::scenario::lex::lex;
-use crate::scenario::regions::{add, place, remove, rename, set_delay};
+use crate::scenario::regions::{add, place, remove, rename, set_delay, without_captions};
 use crate::scenario::revise::HeadPlace;
 use crate::scenario::{Diagnostic, Document, FullScenario, Scenario, parse_full};
 use crate::sim::region::{MAX_REGIONS, Region, named, same_name};
@@ -139,13 +139,10 @@ fn with_nearby(document: &Document, delay: &str) -> Document {
 /// Turns a story into comments, because it is about another run. The `expect` lines of a text
 /// without captions, or of a design, are goals, and stay.
 fn untold(document: &Document, scenario: &Scenario) -> Document {
-    if !scenario.says.is_empty() && !scenario.entry.is_composed() {
-        return without_story(document);
+    match scenario.says.is_empty() || scenario.entry.is_composed() {
+        true => without_captions(document, scenario.until),
+        false => without_story(document),
     }
-    let is_caption = |line: &str| lex(line).tokens.first().is_some_and(|it| it.text == "say");
-    let lines = document.lines().iter();
-    let lines = lines.map(|line| format!("{}{line}\n", if is_caption(line) { "# " } else { "" }));
-    Document::parse(&lines.collect::<String>())
 }
 
 /// Returns true if no region, group or node has a name.

@@ -3,5 +3,6 @@
 pub mod complete;
 pub mod design;
 pub(super) mod edit;
+mod line;
 pub mod regions;
 pub mod revise;

@@ -2,63 +2,62 @@
 //!
 //! The parser checks new names and delays, when the caller reads the changed text.
 
-use std::ops::Range;
-
+use super::line::{Line, document_of, lines_of, silence_captions};
+use crate::protocols::LISTINGS;
 use crate::scenario::syntax::cursor::looks_like_node;
-use crate::scenario::syntax::lex::{Token, as_written, lex};
-use crate::scenario::{Document, LANES, Scenario, parse_full};
+use crate::scenario::{Document, Scenario, parse_full};
 use crate::sim::region::same_name;
-use crate::sim::session::Setup;
-use crate::types::NodeId;
-use crate::{blueprint, protocols};
+use crate::types::{NodeId, Time};
 
+const REGION: &str = "region";
 const BETWEEN: &str = "between";
 
 /// Returns the document with a further region, which has no nodes.
 pub fn add(document: &Document, name: &str) -> Document {
-    let mut lines = document.lines().to_vec();
-    let place = after_last(&lines, &[Setup::REGION]).unwrap_or_else(|| end_of_head(&lines));
-    lines.insert(place, format!("{} {name}", Setup::REGION));
-    Document::from_lines(lines)
+    let mut lines = lines_of(document);
+    let mut head = vec!["beside", "seed", "network", "clients"];
+    head.extend(LISTINGS.iter().map(|listing| listing.id));
+    let place = after_last(&lines, &[REGION]).or_else(|| after_last(&lines, &head));
+    lines.insert(place.unwrap_or(lines.len()), Line::new(format!("{REGION} {name}")));
+    document_of(&lines)
 }
 
 /// Returns the document with another name for a region, also in `in=` settings, actions and
 /// expectations. Captions, keys and values keep their words.
 pub fn rename(document: &Document, old: &str, new: &str) -> Document {
-    let mut lines = document.lines().to_vec();
+    let mut lines = lines_of(document);
     for line in &mut lines {
-        for place in names_in(line, old).into_iter().rev() {
-            *line = replaced(line, place, new);
+        if let Some(nth) = mention(line, old) {
+            line.replace(nth, new);
         }
-        *line = with_homes(line, old, Some(new));
+        rehome(line, old, Some(new));
     }
-    mend_uses(&mut lines, old, &|line, place| Some(replaced(line, place, new)));
-    Document::from_lines(lines)
+    mend_uses(&mut lines, old, Some(new));
+    document_of(&lines)
 }
 
 /// Returns the document without a region, its delays, and the actions and expectations that name
 /// it. Its nodes are then in no region.
 pub fn remove(document: &Document, name: &str) -> Document {
-    let others = document.lines().iter().filter(|line| names_in(line, name).is_empty());
-    let mut lines: Vec<String> = others.map(|line| with_homes(line, name, None)).collect();
-    mend_uses(&mut lines, name, &|_, _| None);
-    Document::from_lines(lines)
+    let kept =
+        |line: Line| if mention(&line, name).is_some() { line.comment() } else { Some(line) };
+    let mut lines: Vec<Line> = lines_of(document).into_iter().filter_map(kept).collect();
+    lines.iter_mut().for_each(|line| rehome(line, name, None));
+    mend_uses(&mut lines, name, None);
+    document_of(&lines)
 }
 
 /// Returns the document with the delay between two regions, as a scenario writes it: `45ms`.
 pub fn set_delay(document: &Document, one: &str, other: &str, delay: &str) -> Document {
-    let mut lines = document.lines().to_vec();
-    let is_theirs = |line: &&mut String| {
-        begins(line, &[BETWEEN]) && [one, other].iter().all(|it| !names_in(line, it).is_empty())
-    };
+    let mut lines = lines_of(document);
+    let is_theirs = |line: &&mut Line| [one, other].iter().all(|it| mention(line, it).is_some());
     if let Some(line) = lines.iter_mut().find(is_theirs) {
-        let setting = lex(line).tokens.get(3).map(span);
-        *line = replaced(line, setting.unwrap_or_else(|| end(line)), &format!("one_way={delay}"));
+        line.set("one_way", Some(delay));
     } else {
-        let place = after_last(&lines, &[Setup::REGION, BETWEEN]).unwrap_or(lines.len());
-        lines.insert(place, format!("{BETWEEN} {one} {other} one_way={delay}"));
+        let place = after_last(&lines, &[REGION, BETWEEN]).unwrap_or(lines.len());
+        lines.insert(place, Line::new(format!("{BETWEEN} {one} {other} one_way={delay}")));
     }
-    Document::from_lines(lines)
+    document_of(&lines)
 }
 
 /// Returns the document with a node in a region, or in none. `scenario` is the parsed document.
@@ -71,155 +70,104 @@ pub fn place(
     let id = scenario.names().name(node);
     let job = scenario.entry.node_name(&scenario.setup.params, node);
     let names = [Some(id.clone()), scenario.setup.name_of(node), job];
-    let mut lines = document.lines().to_vec();
+    let mut lines = lines_of(document);
     remove_members(&mut lines, &|word| names.iter().flatten().any(|name| same_name(name, word)));
 
-    let is_home = |line: &&mut String| {
-        begins(line, &[Setup::REGION]) && region.is_some_and(|it| !names_in(line, it).is_empty())
+    let is_home = |line: &&mut Line| {
+        line.is(&[REGION]) && region.is_some_and(|it| mention(line, it).is_some())
     };
     if let Some(line) = lines.iter_mut().find(is_home) {
-        append(line, &id);
+        line.push(&id);
     }
-    Document::from_lines(lines)
+    document_of(&lines)
+}
+
+/// Returns the document of a design with its captions and their claims as comments. Its goals stay.
+pub(crate) fn without_captions(document: &Document, end: Time) -> Document {
+    let mut lines = lines_of(document);
+    silence_captions(&mut lines, end);
+    document_of(&lines)
 }
 
 /// Adapts the regions to another number of servers (`n`) or clients (`c`). Nodes that no longer
 /// exist leave. If regions have nodes of that kind, each new one joins the region with the fewest.
-pub(super) fn recount(lines: &mut [String], letter: char, (old, new): (u32, u32)) {
+pub(super) fn recount(document: &Document, letter: char, (old, new): (u32, u32)) -> Document {
     let number = |word: &str| {
-        word.strip_prefix(letter).filter(|_| looks_like_node(word))?.parse::<u32>().ok()
+        let word = word.to_ascii_lowercase();
+        word.strip_prefix(letter).filter(|_| looks_like_node(&word))?.parse::<u32>().ok()
     };
-    let size = |line: &String| {
-        lex(line).tokens.iter().skip(2).filter(|token| number(&token.text).is_some()).count()
-    };
-    remove_members(lines, &|word| number(word).is_some_and(|number| number > new));
+    let size = |line: &Line| (2..line.len()).filter_map(|nth| number(line.word(nth))).count();
+    let mut lines = lines_of(document);
+    remove_members(&mut lines, &|word| number(word).is_some_and(|number| number > new));
 
-    let mut homes: Vec<&mut String> =
-        lines.iter_mut().filter(|line| begins(line, &[Setup::REGION])).collect();
-    if homes.iter().all(|line| size(line) == 0) {
-        return;
-    }
-    for number in (old..new).map(|index| index + 1) {
+    let mut homes: Vec<&mut Line> = lines.iter_mut().filter(|line| line.is(&[REGION])).collect();
+    let has_any = homes.iter().any(|line| size(line) > 0);
+    for index in (old..new).filter(|_| has_any) {
         if let Some(line) = homes.iter_mut().min_by_key(|line| size(line)) {
-            append(line, &format!("{letter}{number}"));
+            line.push(&format!("{letter}{}", index + 1));
         }
     }
+    document_of(&lines)
 }
 
-/// Changes or removes each line that still uses the name of a region which has gone. The parser
-/// finds them, because only it can tell `crash Rome` from `put city Rome`.
-fn mend_uses(
-    lines: &mut Vec<String>,
-    name: &str,
-    mend: &dyn Fn(&str, Range<usize>) -> Option<String>,
-) {
+/// Renames each use of a region that has gone, or removes its line. The parser finds the uses,
+/// because only it can tell `crash Rome` from `put city Rome`.
+fn mend_uses(lines: &mut Vec<Line>, old: &str, new: Option<&str>) {
     // A line has one error at a time, and a text only so many.
-    let mut is_mending = true;
+    let mut is_mending = new.is_none_or(|new| !same_name(old, without_field(new).0));
     while std::mem::take(&mut is_mending) {
-        let mut errors = parse_full(&lines.join("\n")).err().unwrap_or_default();
+        let mut errors = parse_full(&document_of(lines).to_string()).err().unwrap_or_default();
         errors.dedup_by_key(|error| error.line);
         for error in errors.iter().rev() {
-            let (at, from) = (error.line as usize - 1, error.column as usize - 1);
-            let Some(line) = lines.get(at) else { continue };
-            let word = word_at(line, from);
-            if !same_name(&word, name) {
+            let at = error.line as usize - 1;
+            let Some(nth) = lines.get(at).and_then(|line| line.word_at(error.column)) else {
+                continue;
+            };
+            let word = lines[at].word(nth).to_string();
+            let (name, field) = without_field(&word);
+            if !same_name(name, old) {
                 continue;
             }
-            match mend(line, from..from + word.chars().count()) {
-                // The parser refuses the new name too.
-                Some(mended) if same_name(&word_at(&mended, from), name) => continue,
-                Some(mended) => lines[at] = mended,
-                None => drop(lines.remove(at)),
+            match new {
+                Some(new) => lines[at].replace(nth, &format!("{new}{field}")),
+                None => drop(lines.splice(at..=at, lines[at].comment())),
             }
             is_mending = true;
         }
     }
 }
 
-/// The name that begins at a character of a line.
-fn word_at(line: &str, from: usize) -> String {
-    let is_letter = |letter: &char| letter.is_alphanumeric() || matches!(letter, '-' | '_');
-    line.chars().skip(from).take_while(is_letter).collect()
+/// Splits `Frankfurt.commit_index` before its dot.
+fn without_field(word: &str) -> (&str, &str) {
+    word.split_at(word.find('.').unwrap_or(word.len()))
 }
 
-/// Returns where a `region` or `between` line names a region.
-fn names_in(line: &str, name: &str) -> Vec<Range<usize>> {
-    let count =
-        usize::from(begins(line, &[Setup::REGION])) + 2 * usize::from(begins(line, &[BETWEEN]));
-    let tokens = lex(line).tokens;
-    let names = tokens.iter().skip(1).take(count);
-    names.filter(|token| same_name(&token.text, name)).map(span).collect()
+/// Returns the word with which a `region` or `between` line names a region.
+fn mention(line: &Line, name: &str) -> Option<usize> {
+    let count = usize::from(line.is(&[REGION])) + 2 * usize::from(line.is(&[BETWEEN]));
+    (1..=count).find(|nth| same_name(line.word(*nth), name))
 }
 
-/// Returns a line with a region renamed or removed in its setting `in=Frankfurt,Virginia`.
-fn with_homes(line: &str, old: &str, new: Option<&str>) -> String {
-    let tokens = as_written(line).tokens;
-    let first = tokens.iter().find(|token| !LANES.contains(&&*token.text));
-    let is_part = first.is_some_and(|token| blueprint::KEYWORDS.contains(&&*token.text));
-    let is_setting = |token: &Token<'_>| {
-        !token.quoted && token.text.get(..3).is_some_and(|it| it.eq_ignore_ascii_case("in="))
-    };
-    let Some(place) = tokens.iter().position(is_setting).filter(|_| is_part) else {
-        return line.to_string();
-    };
-    let names = tokens[place].text[3..].split(',');
-    if !names.clone().any(|name| same_name(name, old)) {
-        return line.to_string();
-    }
-    let names: Vec<&str> =
-        names.filter_map(|name| if same_name(name, old) { new } else { Some(name) }).collect();
-    match names.is_empty() {
-        true => without(line, &tokens, place),
-        false => replaced(line, span(&tokens[place]), &format!("in={}", names.join(","))),
+/// Renames or removes a region in the setting `in=Frankfurt,Virginia` of a part.
+fn rehome(line: &mut Line, old: &str, new: Option<&str>) {
+    let Some(homes) = line.get("in").filter(|_| line.kind().is_some()) else { return };
+    let names = homes.split(',').filter_map(|it| if same_name(it, old) { new } else { Some(it) });
+    let names = names.collect::<Vec<_>>().join(",");
+    if names != homes {
+        line.set("in", Some(&*names).filter(|names| !names.is_empty()));
     }
 }
 
-fn remove_members(lines: &mut [String], is_gone: &dyn Fn(&str) -> bool) {
-    for line in lines.iter_mut().filter(|line| begins(line, &[Setup::REGION])) {
-        let old = line.clone();
-        let tokens = lex(&old).tokens;
-        for place in (2..tokens.len()).rev().filter(|place| is_gone(&tokens[*place].text)) {
-            *line = without(line, &tokens, place);
+fn remove_members(lines: &mut [Line], is_gone: &dyn Fn(&str) -> bool) {
+    for line in lines.iter_mut().filter(|line| line.is(&[REGION])) {
+        for nth in (2..line.len()).rev() {
+            if is_gone(line.word(nth)) {
+                line.remove(nth);
+            }
         }
     }
 }
 
-fn begins(line: &str, words: &[&str]) -> bool {
-    lex(line).tokens.first().is_some_and(|token| !token.quoted && words.contains(&&*token.text))
-}
-
-fn after_last(lines: &[String], words: &[&str]) -> Option<usize> {
-    lines.iter().rposition(|line| begins(line, words)).map(|place| place + 1)
-}
-
-/// The place after the protocol, its seed and its network.
-fn end_of_head(lines: &[String]) -> usize {
-    let mut words = vec!["beside", "seed", "network", "clients"];
-    words.extend(protocols::LISTINGS.iter().map(|listing| listing.id));
-    after_last(lines, &words).unwrap_or(lines.len())
-}
-
-/// The characters of a word in its line.
-fn span(token: &Token<'_>) -> Range<usize> {
-    let from = token.column as usize - 1;
-    from..from + token.length as usize
-}
-
-/// The empty span after the last word of a line.
-fn end(line: &str) -> Range<usize> {
-    let end = lex(line).end as usize - 1;
-    end..end
-}
-
-fn append(line: &mut String, word: &str) {
-    *line = replaced(line, end(line), &format!(" {word}"));
-}
-
-/// Returns a line without one of its further words, and without the spaces before that.
-fn without(line: &str, tokens: &[Token<'_>], place: usize) -> String {
-    replaced(line, span(&tokens[place - 1]).end..span(&tokens[place]).end, "")
-}
-
-fn replaced(line: &str, span: Range<usize>, by: &str) -> String {
-    line.chars().take(span.start).chain(by.chars()).chain(line.chars().skip(span.end)).collect()
+fn after_last(lines: &[Line], words: &[&str]) -> Option<usize> {
+    lines.iter().rposition(|line| line.is(words)).map(|place| place + 1)
 }

@@ -105,13 +105,14 @@ impl Document {
             (None, None) => {}
             (None, Some(value)) => add(&mut lines, place, &place.word(value)),
         }
-        if let Some((letter, counts)) = self.recounted(place, value) {
-            regions::recount(&mut lines, letter, counts);
-        }
         if place.is_named() {
             lines.retain(|line| !is_name(line));
         }
-        Document::from_lines(lines)
+        let document = Document::from_lines(lines);
+        match self.recounted(place, value) {
+            Some((letter, counts)) => regions::recount(&document, letter, counts),
+            None => document,
+        }
     }
 
     /// If a change is one of `nodes` or `clients`, returns the letter of these nodes, and their

@@ -66,9 +66,6 @@ pub fn Knobs(props: &KnobsProps) -> Html {
                 if props.view.passage.is_none() {
                     <Bottlenecks view={props.view.clone()} />
                 }
-                for dial in dials {
-                    <Knob key={dial.param} dial={dial.clone()} />
-                }
                 if has_regions {
                     <span class="knob">
                         <SmallButton id="regions"
@@ -76,6 +73,9 @@ pub fn Knobs(props: &KnobsProps) -> Html {
                             {"Regions…"}
                         </SmallButton>
                     </span>
+                }
+                for dial in dials {
+                    <Knob key={dial.param} dial={dial.clone()} />
                 }
             </section>
         }

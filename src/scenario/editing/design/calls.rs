@@ -1,9 +1,9 @@
 //! Connects parts, and changes, orders and removes their calls.
 
-use super::line::{Line, same};
 use super::text::{Step, Text};
 use super::value;
 use crate::blueprint::Kind;
+use crate::scenario::editing::line::{Line, same};
 
 impl Text {
     /// Lets one part call another. A cache takes its usual place: beside the database of a service,

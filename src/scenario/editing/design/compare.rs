@@ -1,9 +1,9 @@
 //! Puts two designs side by side in one text.
 
-use super::line::{Line, same};
 use super::text::Text;
 use crate::blueprint::KEYWORDS;
 use crate::protocols;
+use crate::scenario::editing::line::{Line, same};
 
 impl Text {
     /// Returns the text of the edited run, without the one beside it.

@@ -1,11 +1,11 @@
 //! Edits what the users ask for: the kinds of request, the load and the length of the run. Two designs
 //! side by side get the same requests, so these edits split no line.
 
-use super::line::{Line, same};
 use super::outline::{USUAL_REQUESTS, is_load};
 use super::text::{Step, Text};
 use super::value;
 use crate::blueprint::{KEYWORDS, Kind, REQUEST_SETTINGS};
+use crate::scenario::editing::line::{Line, same};
 use crate::scenario::syntax::units::{read_moment, read_time};
 use crate::sim::load::MAX_RATE;
 use crate::types::{MILLISECOND, Span, Time};

@@ -4,7 +4,6 @@
 //! that has its default is left out of its line. The parser checks the result, so a form allows the
 //! same values as the text and shows the same messages.
 
-mod line;
 mod text;
 mod value;
 
@@ -17,10 +16,11 @@ mod compare;
 mod references;
 
 pub use self::demand::Surge;
-use self::line::Line;
 pub use self::outline::{Item, Outline, PartLine};
 use self::references::{Change, Names};
 use self::text::{Step, Text};
+use super::line::Line;
+use super::line::silence_captions;
 use crate::blueprint::Kind;
 use crate::scenario::Document;
 use crate::scenario::syntax::lex::quoted;
@@ -106,7 +106,7 @@ impl Document {
         };
         let changes_run = text.document() != *self
             && !matches!(edit, Edit::RenamePart(..) | Edit::RenameRequest(..) | Edit::Title(_));
-        let had_captions = changes_run && text.silence_captions(end);
+        let had_captions = changes_run && silence_captions(&mut text.lines, end);
         text.follow(&Change { before, after: Names::of(&text)?, renamed });
         text.parse()?;
 

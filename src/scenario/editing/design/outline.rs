@@ -1,10 +1,10 @@
 //! A design as its text says it, for forms: parts, calls, kinds of request and load, each with the
 //! settings that its line has.
 
-use super::line::{Line, same};
 use super::text::Text;
 use crate::blueprint::{KEYWORDS, Kind};
 use crate::scenario::Document;
+use crate::scenario::editing::line::{Line, same};
 
 /// The kinds of request of a design that declares none.
 pub(super) const USUAL_REQUESTS: [&str; 2] = ["request read", "request write share=10% does=write"];

@@ -1,9 +1,9 @@
 //! Adds, changes, renames and removes parts.
 
-use super::line::{Line, same};
 use super::text::{Step, Text};
 use super::value;
 use crate::blueprint::Kind;
+use crate::scenario::editing::line::{Line, same};
 
 impl Text {
     /// Adds a part that nothing calls yet, and returns its name.

@@ -1,12 +1,11 @@
 //! Keeps actions, expectations and directions right when parts and replicas are renamed, move to other
 //! ids or go.
 
-use super::line::{Line, same};
 use super::text::{Step, Text};
+use crate::scenario::editing::line::{Line, same};
 use crate::scenario::syntax::lex::is_quote;
 use crate::scenario::syntax::spelling::VERBS;
-use crate::scenario::syntax::units::read_time;
-use crate::types::{NodeNames, Time};
+use crate::types::NodeNames;
 
 /// The first words of the lines that can name a part or a node.
 const REFERRING: &[&str] = &["at", "from", "expect", "show", "hide", "group", "given"];
@@ -129,27 +128,6 @@ impl Text {
         self.removed.extend(gone);
         self.lines[at] = line;
     }
-
-    /// Turns the captions into comments, with the expectations under them that check their claims
-    /// before the `end`. Returns true if there were any.
-    pub fn silence_captions(&mut self, end: Time) -> bool {
-        let (mut said_at, mut had_any) = (None, false);
-        for line in &mut self.lines {
-            let is_claim = line.is(&["expect"]) && read_time(line.word(2)).ok() == said_at;
-            if line.is(&["say"]) {
-                said_at = read_time(line.word(1)).ok();
-                had_any = true;
-            } else if !is_claim || said_at.is_none_or(|at| at == end && is_goal(line)) {
-                continue;
-            }
-            *line = Line::new(format!("# {}", line.text()));
-        }
-        had_any
-    }
-}
-
-fn is_goal(line: &Line) -> bool {
-    line.word(3).starts_with("load.")
 }
 
 /// Splits a word that may name a part or a node from the field or message after it.

@@ -1,7 +1,7 @@
 //! The lines of a design during an edit. Of two designs side by side, it changes only one.
 
-use super::line::{Line, same};
 use crate::blueprint::{KEYWORDS, Kind};
+use crate::scenario::editing::line::{Line, document_of, lines_of, same};
 use crate::scenario::{Diagnostic, Document, FullScenario, parse_full};
 
 /// The result of a step of an edit. The error says why the edit is refused.
@@ -19,7 +19,7 @@ pub(super) struct Text {
 
 impl Text {
     pub fn new(document: &Document, lane: usize) -> Text {
-        let mut lines: Vec<Line> = document.lines().iter().map(Line::new).collect();
+        let mut lines = lines_of(document);
         // A text may leave the users out, but an edit needs their line.
         if lines.iter().all(|line| line.kind() != Some(Kind::Users)) {
             let at = lines.iter().position(|line| line.is(KEYWORDS)).unwrap_or(lines.len());
@@ -29,7 +29,7 @@ impl Text {
     }
 
     pub fn document(&self) -> Document {
-        Document::from_lines(self.lines.iter().map(|line| line.text().to_string()).collect())
+        document_of(&self.lines)
     }
 
     pub fn is_paired(&self) -> bool {

@@ -1,8 +1,8 @@
 //! What users type into a form, as a word of a line.
 
-use super::line::same;
 use super::text::Step;
 use crate::blueprint::{Form, Setting};
+use crate::scenario::editing::line::same;
 use crate::scenario::syntax::lex::as_written;
 use crate::scenario::syntax::units::{read_share, read_time};
 

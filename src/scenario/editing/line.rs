@@ -1,9 +1,11 @@
-//! A line of a design, whose words can be changed without touching its spaces and its comment.
+//! A line of a text, whose words can be changed without touching its spaces and its comment.
 
 use crate::blueprint::Kind;
 pub(super) use crate::blueprint::is_same_name as same;
-use crate::scenario::LANES;
 use crate::scenario::syntax::lex::{Token, as_written};
+use crate::scenario::syntax::units::read_time;
+use crate::scenario::{Document, LANES};
+use crate::types::Time;
 
 /// A line with its words. They keep their capitals, and do not include `first` or `second`.
 #[derive(Clone, Debug)]
@@ -38,6 +40,11 @@ impl Line {
     /// Returns a word; empty if it is missing or a quoted text.
     pub fn word(&self, nth: usize) -> &str {
         self.words.get(nth).filter(|word| !word.quoted).map_or("", |word| &word.text)
+    }
+
+    /// Returns the index of the word that begins at a column.
+    pub fn word_at(&self, column: u32) -> Option<usize> {
+        self.words.iter().position(|word| word.column == column)
     }
 
     /// Its words with single spaces, as messages quote it.
@@ -81,12 +88,15 @@ impl Line {
         match ((0..self.len()).find(|nth| is_it(self.word(*nth))), value) {
             (Some(nth), Some(value)) => self.replace(nth, &format!("{name}={value}")),
             (Some(nth), None) => self.remove(nth),
-            (None, Some(value)) => {
-                let end = self.end_of(self.len() - 1);
-                self.splice(end, end, &format!(" {name}={value}"));
-            }
+            (None, Some(value)) => self.push(&format!("{name}={value}")),
             (None, None) => {}
         }
+    }
+
+    /// Adds a word after the last one.
+    pub fn push(&mut self, word: &str) {
+        let end = self.end_of(self.len() - 1);
+        self.splice(end, end, &format!(" {word}"));
     }
 
     pub fn replace(&mut self, nth: usize, by: &str) {
@@ -113,4 +123,33 @@ impl Line {
         let tail = self.text.chars().skip(to as usize - 1);
         *self = Line::new(head.chain(by.chars()).chain(tail).collect::<String>());
     }
+}
+
+pub(super) fn lines_of(document: &Document) -> Vec<Line> {
+    document.lines().iter().map(Line::new).collect()
+}
+
+pub(super) fn document_of(lines: &[Line]) -> Document {
+    Document::from_lines(lines.iter().map(|line| line.text.clone()).collect())
+}
+
+/// Turns the captions into comments, with the expectations under them that check their claims
+/// before the `end`. Returns true if there were any.
+pub(super) fn silence_captions(lines: &mut [Line], end: Time) -> bool {
+    let (mut said_at, mut had_any) = (None, false);
+    for line in lines {
+        let is_claim = line.is(&["expect"]) && read_time(line.word(2)).ok() == said_at;
+        if line.is(&["say"]) {
+            said_at = read_time(line.word(1)).ok();
+            had_any = true;
+        } else if !is_claim || said_at.is_none_or(|at| at == end && is_goal(line)) {
+            continue;
+        }
+        *line = Line::new(format!("# {}", line.text()));
+    }
+    had_any
+}
+
+fn is_goal(line: &Line) -> bool {
+    line.word(3).starts_with("load.")
 }
