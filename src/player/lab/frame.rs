@@ -50,6 +50,9 @@ impl Lab {
         if advance.changed {
             let was = self.scene.clone();
             self.refresh_scene();
+            if sought {
+                self.shell.progress = None;
+            }
             let announcement = if playing {
                 self.playback_announcement(&was)
             } else if sought || was.playing {

@@ -20,6 +20,10 @@ impl Lab {
         let (now, plays) = self.player.heading();
         let end = opened.source.scenario.until;
         let left = self.player.replace(opened.tree, opened.source, false);
+        // Of a design and its new copy, the user edits the copy.
+        if !self.shell.pair && self.player.session().beside().is_some() {
+            self.player.switch_lane();
+        }
         let closed = self.player.passage().filter(|passage| passage.sequel != Sequel::Free);
         let stop = closed.map_or(MAX_TIME, Passage::to);
         let is_still = now == 0 && self.shell.reduced_motion;

@@ -57,7 +57,7 @@ fn render(place: Place, view: View, shell: Rc<Shell>) -> Html {
         Place::FrameHeader => html! { <FrameHeader {view} {shell} /> },
         Place::Tools => html! { <StageTools {view} {shell} /> },
         Place::Knobs if query.edit && query.shows("knobs", !query.embed) => {
-            html! { <Knobs {view} /> }
+            html! { <AllKnobs {view} /> }
         }
         Place::Knobs if query.edit && view.staging.sliders().next().is_some() => {
             html! { <Knobs {view} named=true /> }
@@ -70,6 +70,18 @@ fn render(place: Place, view: View, shell: Rc<Shell>) -> Html {
             <Side {view} {shell} is_loaded={deferred::get().is_some()} has_editor={design::is_loaded()} />
         },
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct AllKnobsProps {
+    view: View,
+}
+
+#[component]
+fn AllKnobs(props: &AllKnobsProps) -> Html {
+    let store = use_store();
+    let onrate = use_callback(store, |rate, store| design::take_rate(store, rate));
+    html! { <Knobs view={props.view.clone()} {onrate} /> }
 }
 
 #[derive(Properties, PartialEq)]

@@ -11,6 +11,7 @@ use crate::ui::components::loading::{Need, use_part};
 use crate::ui::design::bar::Bar;
 use crate::ui::design::form::Form;
 use crate::ui::design::handles::Handles;
+use crate::ui::design::rate::set_rate;
 use crate::ui::state::store::{Store, View};
 
 /// A place in the page.
@@ -26,9 +27,13 @@ pub enum Place {
     Panel,
 }
 
-type Render = fn(Place, View, &Shell) -> Html;
+#[derive(Clone, Copy)]
+struct Composer {
+    render: fn(Place, View, &Shell) -> Html,
+    set_rate: fn(&Store, u32) -> bool,
+}
 
-static PART: Part<Render> = part!(composer, Render, render);
+static PART: Part<Composer> = part!(composer, Composer, Composer { render, set_rate });
 
 /// Returns true if the run is a design that the user edits here: with its tab, or in the exercise of
 /// a lesson.
@@ -53,7 +58,15 @@ pub fn is_loaded() -> bool {
 
 /// Returns what stands at a place, if the run is a design.
 pub fn at(place: Place, view: &View, shell: &Shell) -> Option<Html> {
-    PART.get().filter(|_| is_editable(view, shell)).map(|render| render(place, view.clone(), shell))
+    PART.get()
+        .filter(|_| is_editable(view, shell))
+        .map(|it| (it.render)(place, view.clone(), shell))
+}
+
+/// Offers the editor a rate from the slider. Returns true if it has made an edit of it.
+pub fn take_rate(store: &Store, rate: u32) -> bool {
+    let composer = PART.get().filter(|_| is_editable(&store.scene(), &store.page()));
+    composer.is_some_and(|it| (it.set_rate)(store, rate))
 }
 
 fn render(place: Place, view: View, shell: &Shell) -> Html {

@@ -70,7 +70,6 @@ fn compare(editor: &Editor, _: usize) -> Result<(), String> {
         browser::later(0.0, || browser::focus(COMPARISON));
     } else {
         editor.apply(&Edit::Compare(None))?;
-        store.send(Command::SelectLane(1));
         store.send(Command::Notify(COPIED.to_string(), false));
     }
     editor.select(None);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::blueprint::{Blueprint, Gap, is_same_name};
+use crate::blueprint::{Blueprint, Gap};
 use crate::player::lab::Reader;
 use crate::player::scene::Selection;
 use crate::scenario::Document;
@@ -71,11 +71,25 @@ impl Design {
         }
     }
 
-    /// Returns true if one part can begin to call another.
+    /// Returns true if one part can begin to call another, without a cycle.
     pub fn can_connect(&self, from: &PartLine, to: &PartLine) -> bool {
         from.kind.callees().contains(&to.kind)
-            && !is_same_name(&from.item.name, &to.item.name)
             && from.call_to(&to.item.name).is_none()
+            && !self.reaches(to, from)
+    }
+
+    /// Returns true if a part is the other one, or a chain of calls leads there.
+    fn reaches(&self, from: &PartLine, to: &PartLine) -> bool {
+        let (mut found, mut next) = (vec![&from.item.name], 0);
+        while let Some(part) = found.get(next).and_then(|name| self.outline.part(name)) {
+            for callee in part.calls.iter().filter_map(|call| self.outline.part(&call.name)) {
+                if !found.contains(&&callee.item.name) {
+                    found.push(&callee.item.name);
+                }
+            }
+            next += 1;
+        }
+        found.contains(&&to.item.name)
     }
 }
 
@@ -110,6 +124,11 @@ pub fn use_editor() -> Editor {
 }
 
 impl Editor {
+    /// The editor of the present text, outside of a component.
+    pub fn of(store: &Store) -> Editor {
+        Editor { store: store.clone(), design: Rc::new(store.read(|run| Design::of(run))) }
+    }
+
     /// Runs the design with an edit, or returns why that is refused.
     pub fn apply(&self, edit: &Edit) -> Result<(), String> {
         let store = &self.store;

@@ -10,7 +10,7 @@ use crate::draw::{Area, Point, between};
 use crate::player::scene::Selection;
 use crate::player::stage::Camera;
 use crate::scenario::design::{Edit, PartLine};
-use crate::ui::components::button::{IconButton, SmallButton};
+use crate::ui::components::button::IconButton;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, View};
 
@@ -80,7 +80,7 @@ impl LayerProps {
             let at = Point::new(at.x * layout.scale, at.y * layout.scale);
             Area { at, width: width * k, height: height * k }
         };
-        let drawn = nodes.iter().copied();
+        let drawn = layout.drawn().filter(|node| nodes.contains(node));
         drawn.map(|node| on_screen(layout.rect(node))).collect()
     }
 
@@ -205,7 +205,7 @@ fn handle(
             if matches!(*state, Gesture::Held(..)) || event.detail() == 0 {
                 state.set(Gesture::Chosen(from));
                 browser::later(0.0, || {
-                    let first = browser::first(".design-target, .design-hint button");
+                    let first = browser::first(".design-target").or(browser::first(".design-hint"));
                     first.iter().for_each(|first| browser::focus_in_place(&first.id()));
                 });
             }
@@ -264,17 +264,19 @@ fn targets(
         }
     };
     let hint = match callees(props, from).next() {
-        Some(_) => format!("Select the part that {caller} calls."),
-        None => format!("There is no further part that {caller} can call."),
+        Some(_) => "Select the part that it calls",
+        None => "Add a part that it can call",
     };
+    // Only the caller's own card is certain to cover no target.
+    let card = props.cards(from).first().copied().unwrap_or_default();
     html! {
         <>
             <div class="design-ground" onclick={cancel.clone()} />
+            <button type="button" class="design-hint" id="design-cancel" style={cover(card)}
+                aria-label={format!("{caller}: {hint}, or cancel")} onclick={cancel}>
+                <b>{caller}</b>{hint}
+            </button>
             <>{for callees(props, from).enumerate().map(target)}</>
-            <p class="design-hint" role="status">
-                {hint}
-                <SmallButton id="design-cancel" onclick={cancel}>{"Cancel"}</SmallButton>
-            </p>
         </>
     }
 }

@@ -21,4 +21,5 @@ mod overview;
 pub mod bar;
 pub mod form;
 pub mod handles;
+pub mod rate;
 pub mod start;

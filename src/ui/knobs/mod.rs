@@ -26,6 +26,9 @@ pub struct KnobsProps {
     /// True for only those that the author has named.
     #[prop_or_default]
     pub named: bool,
+    /// Gets a rate from the slider first, and returns true if it needs no action then.
+    #[prop_or_default]
+    pub onrate: Option<Callback<u32, bool>>,
 }
 
 /// The knobs of the selected run.
@@ -43,8 +46,11 @@ pub fn Knobs(props: &KnobsProps) -> Html {
     let plays_on = props.view.passage.is_some();
     let load = rates.iter().position(|stop| *stop == rate).filter(|_| is_shown(LOAD)).map(|at| {
         let texts: Vec<String> = rates.iter().map(|rate| format!("{rate} a second")).collect();
-        let store = store.clone();
+        let (store, onrate) = (store.clone(), props.onrate.clone());
         let onpick = move |at: usize| {
+            if onrate.as_ref().is_some_and(|onrate| onrate.emit(rates[at])) {
+                return;
+            }
             store.send(Command::Act(Action::Load(Load::at(rates[at]))));
             // A lesson's run rests, and a load shows only while time passes.
             if plays_on {

@@ -109,7 +109,9 @@ impl Gestures {
     fn on(self: Rc<Gestures>, event: &Event) {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let Some(target) = target else { return };
-        if target.closest(OWN).ok().flatten().is_some() && self.grab.get() == Grab::Nothing {
+        // A control may have been removed by its own handler.
+        let is_own = target.closest(OWN).ok().flatten().is_some() || !target.is_connected();
+        if is_own && self.grab.get() == Grab::Nothing {
             return;
         }
         let key = event.dyn_ref::<KeyboardEvent>();
