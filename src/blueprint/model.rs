@@ -32,7 +32,7 @@ pub struct Request {
 }
 
 /// What a request or a call does with its key.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Access {
     Read,
     Write,

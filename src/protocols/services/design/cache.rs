@@ -7,6 +7,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use super::caller::longest_call;
 use super::env::{Engine, Env};
 use super::info::Note;
 use super::jobs::Jobs;
@@ -16,9 +17,6 @@ use crate::blueprint::{Access, CacheRules};
 use crate::sim::declare::Unhashed;
 use crate::sim::load::MAX_KEYS;
 use crate::types::{SECOND, Time};
-
-/// How long a caller has to fill in the key that it has missed.
-pub const LEASE: Time = 2 * SECOND;
 
 /// A node of a cache. A crash empties it.
 #[derive(Clone, Debug, Hash)]
@@ -84,6 +82,12 @@ impl Recent {
 /// The key of an entry. The keys of different callees do not collide.
 fn entry_key(ask: Ask) -> u32 {
     u32::from(ask.beside) * MAX_KEYS + ask.key
+}
+
+/// How long a caller has to fill in the key that it has missed: as long as its call can take.
+fn lease_time<P: Engine>(env: &Env<'_, '_, P>) -> Time {
+    let calls = env.plan.blueprint.parts.iter().flat_map(|part| &part.calls);
+    calls.filter(|call| call.cache == Some(env.index)).map(longest_call).max().unwrap_or(0)
 }
 
 impl Cache {
@@ -236,7 +240,7 @@ impl Cache {
         }
         // The cache's own calls have timeouts, but a caller may crash.
         if self.rules.coalesces && is_beside {
-            env.cx.set_timer_for(Timer::Lease, key.into(), LEASE);
+            env.cx.set_timer_for(Timer::Lease, key.into(), lease_time(env));
         }
         match jobs.get_mut(id) {
             Some(job) if !is_beside => job.lease = lease,

@@ -9,7 +9,7 @@ use super::messages::{Ask, Failure, Msg, Outcome, Timer};
 use super::nodes::Nodes;
 use super::plan::Plan;
 use super::routes::Routes;
-use crate::blueprint::{Access, Details, Guards, Kind, Part};
+use crate::blueprint::{Access, Call, Details, Guards, Kind, Part};
 use crate::types::{MILLISECOND, NodeId, SECOND, Time};
 use crate::view::Value;
 
@@ -94,6 +94,18 @@ pub enum Reply {
 
 fn breaker_rule(guards: Guards) -> Option<BreakerRule> {
     guards.breaker.map(|cooldown| BreakerRule { window: 10, cooldown, trials: 3 })
+}
+
+fn backoff(guards: Guards) -> Option<Backoff> {
+    guards.backoff.map(|base| Backoff { base, cap: BACKOFF_MAX, jitter: guards.has_jitter })
+}
+
+/// The longest time of a call, with all its attempts and its detour through a cache.
+pub fn longest_call(call: &Call) -> Time {
+    let Guards { timeout, retries, .. } = call.guards;
+    let waits = (0..retries).filter_map(|retry| Some(backoff(call.guards)?.wait(retry).longest()));
+    let detour = call.cache.map_or(0, |_| timeout.max(CACHE_TIMEOUT));
+    (1 + Time::from(retries)) * timeout + waits.sum::<Time>() + detour
 }
 
 impl Caller {
@@ -312,12 +324,7 @@ impl Caller {
             return self.leave_callee(open, outcome, env);
         }
 
-        let backoff = guards.backoff.map(|base| Backoff {
-            base,
-            cap: BACKOFF_MAX,
-            jitter: guards.has_jitter,
-        });
-        let wait = backoff.map(|backoff| env.cx.sample(backoff.wait(open.retries)));
+        let wait = backoff(guards).map(|backoff| env.cx.sample(backoff.wait(open.retries)));
         open.retries += 1;
         self.retries += 1;
         env.cx.count_attempt();

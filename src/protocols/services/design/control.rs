@@ -43,7 +43,7 @@ impl Control {
         let parts = (0..).zip(&plan.blueprint.parts);
         let autoscalers =
             parts.filter_map(|(index, part)| Some((index, Autoscaler::new(part.scaling()?.least))));
-        let first = Report { progress: Some((1, 0)), ..Report::default() };
+        let first = Report { progress: Some((1, 0)), busy: Some(0), ..Report::default() };
         let reports = plan.reporters.iter().map(|node| (node, (first, 0))).collect();
         Control {
             directory,
@@ -179,8 +179,7 @@ impl Control {
         let in_order = [running - next.starting, running & next.starting, self.heard(spare, FRESH)];
         let wanted: Nodes =
             in_order.into_iter().flat_map(Nodes::iter).take(size as usize).collect();
-        let ready = (wanted - spare)
-            .filter(|node| !next.starting.has(node) || self.report(node).busy.is_some());
+        let ready = (wanted - spare).filter(|node| self.report(node).busy.is_some());
         next.absent = (next.absent - nodes) | (nodes - wanted);
         next.starting = (next.starting - nodes) | (wanted - ready);
     }

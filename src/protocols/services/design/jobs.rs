@@ -10,8 +10,11 @@ use crate::blueprint::{Kind, Mode, Part, WHOLE, Work};
 use crate::protocols::blocks::station::{Size, Station};
 use crate::sim::action::Delay;
 use crate::sim::protocol::{Cx, Protocol};
-use crate::types::{NodeId, Time};
+use crate::types::{NodeId, SECOND, Time};
 use crate::view::Value;
+
+/// The longest work, which outlasts every run. The tail of a wide distribution would overflow a time.
+const WORK_MAX: Time = 24 * 3_600 * SECOND;
 
 /// The requests that a node has taken and not ended.
 #[derive(Clone, Debug, Hash)]
@@ -54,7 +57,8 @@ fn draw<P: Protocol>(work: Work, cx: &mut Cx<'_, P>) -> Time {
             // The transform of Box and Muller makes a normal variable of two uniform ones.
             let [u, v] = [(); 2].map(|()| f64::from(cx.choose(u32::MAX) + 1) / f64::from(u32::MAX));
             let normal = libm::sqrt(-2.0 * libm::log(u)) * libm::cos(std::f64::consts::TAU * v);
-            libm::round(median as f64 * libm::exp(Work::sigma(median, p99) * normal)) as Time
+            let time = median as f64 * libm::exp(Work::sigma(median, p99) * normal);
+            WORK_MAX.min(libm::round(time) as Time)
         }
     }
 }

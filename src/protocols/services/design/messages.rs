@@ -8,6 +8,7 @@ use crate::blueprint::Access;
 
 crate::messages! {
     #[derive(Clone, Debug, Hash)]
+    #[doc(hidden)]
     pub enum Msg {
         /// Read or write this key for a request.
         Call { id: u64, ask: Ask },

@@ -11,6 +11,7 @@ use crate::types::NodeId;
 
 /// The state of a node.
 #[derive(Clone, Debug, Hash)]
+#[doc(hidden)]
 pub enum Node {
     Machine(Box<Machine>),
     Control(Control),

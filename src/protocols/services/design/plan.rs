@@ -1,5 +1,7 @@
 //! What follows from a design and never changes in a run: which node is what, and where.
 
+use std::collections::BTreeMap;
+
 use super::nodes::Nodes;
 use crate::blueprint::{Access, Blueprint, Call, Gap, Kind, Mode, Part, WHOLE};
 use crate::protocols::blocks::placement::hash;
@@ -19,6 +21,8 @@ pub struct Plan {
     members: Vec<Nodes>,
     /// The part of each node, and the nodes of its region.
     places: Vec<(Option<usize>, Nodes)>,
+    /// It has the entries of all queues.
+    written: Written,
 }
 
 /// A primary with its replicas.
@@ -61,7 +65,15 @@ impl Plan {
             }
         }
         let gaps = (0..parts.len()).map(|part| blueprint.gap(part)).collect();
-        Plan { blueprint, shards, reporters, gaps, members, places }
+        let mut written = Written::new();
+        for queue in (0..parts.len()).filter(|part| parts[*part].kind == Kind::Queue) {
+            for request in 0..blueprint.requests.len() {
+                for access in [Access::Read, Access::Write] {
+                    find_written(parts, (queue, request, access), &mut written);
+                }
+            }
+        }
+        Plan { blueprint, shards, reporters, gaps, members, places, written }
     }
 
     pub fn part(&self, index: usize) -> &Part {
@@ -111,23 +123,36 @@ impl Plan {
         1 + (callees & ((1 << callee) - 1)).count_ones() as u8
     }
 
-    /// The databases, a bit for each part, that a request which a part completes has surely written.
-    pub fn surely_written(&self, index: usize, request: usize, access: Access) -> u64 {
-        let part = self.part(index);
-        let is_sure = |call: &&Call| {
-            let is_awaited = call.mode != Mode::Async && !call.is_optional;
-            let may_be_cached =
-                call.cache.is_some() && call.access.unwrap_or(access) == Access::Read;
-            call.is_for(request) && call.chance == WHOLE && is_awaited && !may_be_cached
-        };
-        let behind = part.calls.iter().filter(is_sure);
-        let behind =
-            behind.map(|it| self.surely_written(it.callee, request, it.access.unwrap_or(access)));
-        match part.kind {
-            Kind::Database => u64::from(access == Access::Write) << index,
-            Kind::Cache if access == Access::Read => 0,
-            Kind::Balancer => behind.reduce(|all, one| all & one).unwrap_or(0),
-            _ => behind.fold(0, |all, one| all | one),
-        }
+    /// The databases, a bit for each part, that the consumers of a queue's message surely write.
+    pub fn surely_written(&self, queue: usize, request: usize, access: Access) -> u64 {
+        self.written[&(queue, request, access)]
     }
+}
+
+/// The databases that a request which a part completes has surely written, by the index of the part,
+/// the kind of request and what the call does.
+type Written = BTreeMap<(usize, usize, Access), u64>;
+
+/// Finds an entry of [`Written`]. Balancers multiply the paths, so each is found only once.
+fn find_written(parts: &[Part], key: (usize, usize, Access), known: &mut Written) -> u64 {
+    if let Some(written) = known.get(&key) {
+        return *written;
+    }
+    let (index, request, access) = key;
+    let is_sure = |call: &&Call| {
+        let is_awaited = call.mode != Mode::Async && !call.is_optional;
+        let may_be_cached = call.cache.is_some() && call.access.unwrap_or(access) == Access::Read;
+        call.is_for(request) && call.chance == WHOLE && is_awaited && !may_be_cached
+    };
+    let behind = parts[index].calls.iter().filter(is_sure);
+    let behind = behind
+        .map(|it| find_written(parts, (it.callee, request, it.access.unwrap_or(access)), known));
+    let written = match parts[index].kind {
+        Kind::Database => u64::from(access == Access::Write) << index,
+        Kind::Cache if access == Access::Read => 0,
+        Kind::Balancer => behind.reduce(|all, one| all & one).unwrap_or(0),
+        _ => behind.fold(0, |all, one| all | one),
+    };
+    known.insert(key, written);
+    written
 }
