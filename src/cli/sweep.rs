@@ -24,7 +24,7 @@ Examples:
 pub struct Options {
     #[arg(help = values::SCENARIO)]
     scenario: String,
-    /// `rate`, `nodes`, `clients` or a parameter, with values such as `3,5` or `100..500:100`; can be repeated
+    /// `rate`, `nodes`, `clients`, a parameter, or a setting of a design's part as in `App.replicas`, with values such as `3,5` or `100..500:100`; can be repeated
     #[arg(long, value_name = "SETTING=VALUES")]
     over: Vec<String>,
     /// The number of seeds for each combination of values

@@ -2,13 +2,14 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::blueprint::{Blueprint, Kind, is_same_name};
 use crate::scenario::diagnostic::{nearest, one_of, quote};
 use crate::scenario::revise::HeadPlace;
 use crate::scenario::{Document, Scenario, parse};
 use crate::sim::Curve;
 use crate::sim::action::{Action, Moment, Scheduled};
 use crate::sim::load::{Load, MAX_RATE};
-use crate::types::SECOND;
+use crate::types::{NodeId, SECOND};
 
 /// The most runs of a sweep.
 const MAX_RUNS: u64 = 1_000;
@@ -23,7 +24,7 @@ pub(super) const RATE: &str = "rate";
 pub struct Request {
     /// The text of the scenario.
     pub text: String,
-    /// Each is a setting with its values: `nodes=3,5`, or `rate=100..500:100`.
+    /// Each is a setting with its values: `nodes=3,5`, `App.replicas=2,4`, or `rate=100..500:100`.
     pub over: Vec<String>,
     /// How many seeds each combination of values gets, from the scenario's own on.
     pub seeds: u64,
@@ -32,7 +33,9 @@ pub struct Request {
 /// The runs of a sweep.
 pub struct Plan {
     /// The settings that vary. The first is the horizontal axis of the plot.
-    pub settings: Vec<&'static str>,
+    pub settings: Vec<String>,
+    /// The name of the first without its part, for that axis.
+    pub axis: Option<&'static str>,
     /// The seeds.
     pub seeds: Vec<u64>,
     /// Every combination of values. The first setting changes fastest.
@@ -50,12 +53,47 @@ pub struct Point {
 }
 
 /// The settings over which a scenario can be swept.
-pub fn settings(scenario: &Scenario) -> Vec<&'static str> {
+pub fn settings(scenario: &Scenario) -> Vec<String> {
+    if scenario.entry.is_composed() {
+        return [RATE.to_string()].into_iter().chain(part_settings(scenario)).collect();
+    }
     let info = scenario.entry.info;
     let counts = [("nodes", info.servers), ("clients", info.clients)];
     let counts =
         counts.into_iter().filter(|(_, count)| count.min < count.max).map(|(name, _)| name);
-    [RATE].into_iter().chain(counts).chain(info.params.iter().map(|param| param.name)).collect()
+    let params = info.params.iter().map(|param| param.name);
+    [RATE].into_iter().chain(counts).chain(params).map(str::to_string).collect()
+}
+
+/// The settings of all parts of a design: `App.replicas`.
+fn part_settings(scenario: &Scenario) -> impl Iterator<Item = String> {
+    let parts = Blueprint::of(&scenario.setup).map(|design| design.parts).unwrap_or_default();
+    parts.into_iter().flat_map(|part| {
+        part.kind.settings().into_iter().map(move |it| format!("{}.{}", part.name, it.name))
+    })
+}
+
+/// The name of a setting without its part.
+fn own_name(scenario: &Scenario, setting: &str) -> Option<&'static str> {
+    let params = scenario.entry.info.params.iter().map(|param| param.name);
+    let of_parts = Kind::ALL.into_iter().flat_map(Kind::settings).map(|it| it.name);
+    let mut names = [RATE, "nodes", "clients"].into_iter().chain(params).chain(of_parts);
+    names.find(|name| setting.rsplit('.').next() == Some(name))
+}
+
+/// Gives a setting of a part a value. Only the text of the result is valid, not its nodes.
+fn set_part(scenario: &mut Scenario, (part, setting): (&str, &str), value: &str) {
+    let given = &mut scenario.setup.given;
+    let is_part =
+        |words: &[String]| Kind::ALL.iter().any(|it| it.word() == words[0]) && words[1] == part;
+    let place = given.iter().position(|(_, words)| is_part(words)).unwrap_or_else(|| {
+        // Only the users need no line.
+        given.push((NodeId(0), vec![Kind::Users.word().to_string(), part.to_string()]));
+        given.len() - 1
+    });
+    let words = &mut given[place].1;
+    words.retain(|word| word.split_once('=').is_none_or(|(it, _)| !is_same_name(it, setting)));
+    words.push(format!("{setting}={value}"));
 }
 
 /// Rates around that of the scenario's first load, or else the upper stops of its slider.
@@ -81,8 +119,14 @@ impl Plan {
         if !scenario.entry.takes_load(scenario.names()) || scenario.setup.manual {
             return Err("a sweep measures a load, and this run takes none".to_string());
         }
-        let mut axes: Vec<(&'static str, Vec<String>)> = Vec::new();
+        let mut axes: Vec<(String, Vec<String>)> = Vec::new();
         for word in &request.over {
+            if scenario.entry.is_composed() && word.starts_with("nodes=") {
+                let example = "`App.replicas=2,4,8`";
+                return Err(format!(
+                    "the nodes of a design follow from its parts; sweep over a setting of one, such as {example}"
+                ));
+            }
             let (setting, values) = read_axis(word, &settings(&scenario))?;
             if axes.iter().any(|(other, _)| *other == setting) {
                 return Err(format!("`{setting}` is swept twice"));
@@ -118,7 +162,8 @@ impl Plan {
 
         let seeds = (0..request.seeds).map(|nth| scenario.setup.seed.wrapping_add(nth)).collect();
         Ok(Plan {
-            settings: axes.iter().map(|(setting, _)| *setting).collect(),
+            axis: axes.first().and_then(|(setting, _)| own_name(&scenario, setting)),
+            settings: axes.into_iter().map(|(setting, _)| setting).collect(),
             seeds,
             points,
             warnings,
@@ -147,6 +192,10 @@ impl Point {
                 set_rate(&mut scenario, rate).map_err(in_context)?;
                 (Document::parse(&scenario.to_text()), rate.to_string())
             }
+            _ if let Some(place) = setting.split_once('.') => {
+                set_part(&mut scenario, place, value);
+                (Document::parse(&scenario.to_text()), value.to_string())
+            }
             name => {
                 let place = HeadPlace { line: scenario.entry.info.id, name };
                 (self.document.with_head(place, Some(value)), value.to_string())
@@ -164,15 +213,19 @@ fn read(text: &str) -> Result<Scenario, String> {
 }
 
 /// Reads `nodes=3,5` or `rate=100..500:100`.
-fn read_axis(word: &str, known: &[&'static str]) -> Result<(&'static str, Vec<String>), String> {
+fn read_axis(word: &str, known: &[String]) -> Result<(String, Vec<String>), String> {
+    let known = &Vec::from_iter(known.iter().map(String::as_str));
     let (name, list) = word.split_once('=').ok_or_else(|| {
         format!("{} has no values; expected a setting such as `rate=100,200,400`", quote(word))
     })?;
-    let setting = known.iter().find(|it| **it == name.trim()).ok_or_else(|| {
-        let hint = nearest(name, known).map(|near| format!("did you mean `{near}`?"));
-        let hint = hint.unwrap_or_else(|| format!("expected {}", one_of(known)));
-        format!("{} is not a setting of this scenario; {hint}", quote(name))
-    })?;
+    let setting = known
+        .iter()
+        .find(|it| **it == name.trim() || it.contains('.') && is_same_name(it, name.trim()))
+        .ok_or_else(|| {
+            let hint = nearest(name, known).map(|near| format!("did you mean `{near}`?"));
+            let hint = hint.unwrap_or_else(|| format!("expected {}", one_of(known)));
+            format!("{} is not a setting of this scenario; {hint}", quote(name))
+        })?;
 
     let mut values: Vec<String> = Vec::new();
     for item in list.split(',').map(str::trim) {
@@ -197,7 +250,7 @@ fn read_axis(word: &str, known: &[&'static str]) -> Result<(&'static str, Vec<St
             return Err(format!("`{setting}` has more than {MAX_RUNS} values"));
         }
     }
-    Ok((setting, values))
+    Ok((setting.to_string(), values))
 }
 
 /// Reads `100..500:100`.

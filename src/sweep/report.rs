@@ -22,7 +22,7 @@ impl<'a> Report<'a> {
     /// A head, and a row for each combination of values: the means over its seeds, and the range of the
     /// figure at that place in [`FIGURES`]. A column without any value is left out.
     pub fn table(self, figure: usize) -> Vec<Vec<String>> {
-        let mut head: Vec<String> = self.plan.settings.iter().map(|it| it.to_string()).collect();
+        let mut head: Vec<String> = self.plan.settings.clone();
         head.extend(FIGURES.iter().map(|it| it.name.to_string()));
         head.extend(["open", "busiest"].map(str::to_string));
         head.push(format!("range of {}", FIGURES[figure].name));
@@ -68,7 +68,7 @@ impl<'a> Report<'a> {
 
     /// A row for each run.
     pub fn csv(self) -> String {
-        let mut head: Vec<String> = self.plan.settings.iter().map(|it| it.to_string()).collect();
+        let mut head: Vec<String> = self.plan.settings.clone();
         head.push("seed".to_string());
         head.extend(FIGURES.iter().map(|it| format!("{}{}", it.name, it.suffix)));
         head.extend(["open", "busiest", "problem"].map(str::to_string));
@@ -99,8 +99,8 @@ impl<'a> Report<'a> {
     pub fn plot(self, figure: usize) -> Panel {
         let along: Option<Vec<(Unit, i64)>> =
             self.plan.points.iter().map(|point| number(point.values.first()?)).collect();
-        let x = match (&along, self.plan.settings.first()) {
-            (Some(_), Some(&RATE)) => Axis::from("requests a second", Unit::Number, 0, 1),
+        let x = match (&along, self.plan.axis) {
+            (Some(_), Some(RATE)) => Axis::from("requests a second", Unit::Number, 0, 1),
             (Some(along), Some(setting)) => Axis::new(setting, along[along.len() - 1].0),
             _ => Axis::from("row of the table", Unit::Number, 0, self.plan.points.len() as i64 + 1),
         };

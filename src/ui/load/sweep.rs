@@ -87,8 +87,8 @@ pub fn Sweep(props: &SweepProps) -> Html {
         return html! { <p>{"Correct the script first: it does not run."}</p> };
     };
 
-    let words = [settings(scenario), [&[NOTHING], &settings(scenario)[..]].concat()];
-    let chosen = words.iter().zip(&form.axes).map(|(words, (at, values))| (words[*at], values));
+    let words = [settings(scenario), [&[NOTHING.to_string()], &settings(scenario)[..]].concat()];
+    let chosen = words.iter().zip(&form.axes).map(|(words, (at, values))| (&*words[*at], values));
     let over = chosen.filter(|(word, _)| *word != NOTHING).map(|(word, it)| format!("{word}={it}"));
     let request = Request { text: text.clone(), over: over.collect(), seeds: SEEDS[form.seeds].0 };
     let onclick = {
@@ -185,7 +185,7 @@ fn change<T>(form: &UseStateHandle<Form>, set: impl Fn(&mut Form, T) + 'static) 
 fn axis(
     form: &UseStateHandle<Form>,
     place: usize,
-    words: &[&'static str],
+    words: &[String],
     (id, label, values_label): (&'static str, &'static str, &'static str),
 ) -> Html {
     let (chosen, values) = form.axes[place].clone();
@@ -195,7 +195,7 @@ fn axis(
     });
     html! {
         <div class="setting">
-            <Choice {id} {label} words={words.to_vec()} {chosen} {onchoose} />
+            <Choice {id} {label} names={words.to_vec()} {chosen} {onchoose} />
             if words[chosen] != NOTHING {
                 <input type="text" aria-label={values_label} value={values} {oninput}
                     autocapitalize="off" spellcheck="false" />
