@@ -13,6 +13,7 @@ use crate::exchange::recorded::{RECORDED, Recorded};
 use crate::player::panes::Dialog;
 use crate::protocols::{LISTINGS, Listing};
 use crate::scenario::VERSION;
+use crate::scenario::design::EMPTY;
 use crate::scenario::library::{self, LibraryEntry, Summary};
 
 fn all_rows() -> Vec<Rc<Summary>> {
@@ -203,6 +204,9 @@ fn Logs(props: &LogsProps) -> Html {
 
 /// Returns a scenario of the protocol with its defaults and a random seed.
 fn empty_text(listing: &Listing) -> String {
+    if listing.is_composed {
+        return EMPTY.to_string();
+    }
     let seed = getrandom::u32().unwrap_or(1) % 9_999 + 1;
     let clients = match listing.clients.max {
         0 => String::new(),
