@@ -24,6 +24,21 @@ use crate::types::NodeId;
 /// The first word of an entry of [`Setup::given`] that makes a property a goal of the design.
 pub const PROMISE: &str = "promise";
 
+/// The lines of a small design with every kind of part, for benchmarks and for the list of fields.
+pub const SAMPLE: &str = "\
+balancer Balancer
+service App replicas=2 max=3
+cache Cache
+queue Queue
+service Worker
+database Database replicas=1
+call Users > Balancer
+call Balancer > App
+call App > Database cache=Cache
+call App > Queue for=write
+call Queue > Worker
+";
+
 /// What the parser needs of this layer. The page gets these functions only with the engine.
 #[derive(Clone, Copy)]
 pub struct Composer {

@@ -13,8 +13,10 @@ use super::gaps::Gaps;
 use super::schedules::{Bounds, Schedules};
 use super::search::{End, Limits, Search};
 use crate::check::turns::end_turn;
-use crate::fuzz::shrink::{shrink_in_turns, without_server};
-use crate::fuzz::{Violation, as_counterexample, judge, scenario_with};
+use crate::fuzz::shrink::{shrink_actions, shrink_in_turns, without_server};
+use crate::fuzz::{
+    Violation, as_counterexample, judge, scenario_with, with_faults, without_faults,
+};
 use crate::narration::captions;
 use crate::scenario::Scenario;
 use crate::scenario::limits::MAX_TIME;
@@ -70,9 +72,10 @@ pub struct Counterexample {
 }
 
 /// Returns true if the search respects the protocol's assumptions. A protocol that takes a timeout
-/// as proof of a crash fails in runs that its authors exclude.
+/// as proof of a crash fails in runs that its authors exclude. A design has no requests but those
+/// of its load, which needs a clock.
 pub fn can_search(scenario: &Scenario) -> bool {
-    scenario.entry.tolerates(&scenario.setup.params) == Faults::Any
+    !scenario.entry.is_composed() && scenario.entry.tolerates(&scenario.setup.params) == Faults::Any
 }
 
 /// Looks for a counterexample. Returns `None` if there is none within the plan. The error says why the
@@ -118,7 +121,8 @@ async fn search(
 ) -> Result<Option<(Scenario, Violation)>, String> {
     let mut smaller = scenario.clone();
     let least = scenario.entry.info.servers.min;
-    while smaller.setup.params.servers > plan.servers.max(least) {
+    let can_shrink = !scenario.entry.is_composed();
+    while can_shrink && smaller.setup.params.servers > plan.servers.max(least) {
         let last = NodeId(smaller.setup.params.servers - 1);
         without_server(&mut smaller, last);
     }
@@ -145,30 +149,43 @@ async fn search(
     Ok(violation.map(|violation| (search.model().counterexample(&actions, &states), violation)))
 }
 
-/// Tries random requests and faults on the cluster of the scenario.
+/// Tries random requests and faults on the cluster of the scenario. A design keeps its load.
 async fn try_random_faults(
     scenario: &Scenario,
     runs: u32,
     tried: &Cell<Tried>,
 ) -> Result<Option<(Scenario, Violation)>, String> {
-    let mut params = scenario.setup.params.clone();
-    if params.clients == 0 {
-        params.clients = CLIENTS.min(scenario.entry.info.clients.max);
-    }
+    let design = (runs > 0 && scenario.entry.is_composed()).then(|| without_faults(scenario));
     for seed in 0..runs {
-        let mut random = scenario_with(scenario.entry, seed.into(), params.clone());
-        random.setup.given = scenario.setup.given.clone();
-        // Between regions, a recovery takes longer than the random run has allowed for.
-        let recovery = scenario.entry.recovery_time(&random.setup.params);
-        let extra = random.setup.stretched(recovery, PROMPT) - recovery;
-        random.until = MAX_TIME.min(random.until.saturating_add(extra));
-        random.stage = scenario.stage.clone();
+        let random = match &design {
+            Some(design) => with_faults(design, seed.into()),
+            None => random_run(scenario, seed.into()),
+        };
         let found = judge(&random)?;
         tried.set(Tried { runs: seed + 1, shrinking: found.violation.is_some(), ..tried.get() });
         end_turn().await;
         if let Some(violation) = found.violation {
-            return Ok(Some(shrink_in_turns(&random, &violation).await));
+            return Ok(Some(match design {
+                Some(_) => shrink_actions(&random, &violation).await,
+                None => shrink_in_turns(&random, &violation).await,
+            }));
         }
     }
     Ok(None)
+}
+
+/// The cluster of a scenario, with the requests and faults of a seed.
+fn random_run(scenario: &Scenario, seed: u64) -> Scenario {
+    let mut params = scenario.setup.params.clone();
+    if params.clients == 0 {
+        params.clients = CLIENTS.min(scenario.entry.info.clients.max);
+    }
+    let mut random = scenario_with(scenario.entry, seed, params);
+    random.setup.given = scenario.setup.given.clone();
+    // Between regions, a recovery takes longer than the random run has allowed for.
+    let recovery = scenario.entry.recovery_time(&random.setup.params);
+    let extra = random.setup.stretched(recovery, PROMPT) - recovery;
+    random.until = MAX_TIME.min(random.until.saturating_add(extra));
+    random.stage = scenario.stage.clone();
+    random
 }

@@ -1,10 +1,13 @@
 //! Benchmark workloads for the kernel, native and in the browser, and a baseline to compare with.
 //!
-//! Each workload is a cluster of five servers without faults. The caller measures the time.
+//! Each workload is a cluster of five servers, or a small design, without faults. The caller measures
+//! the time.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
+use super::designs::setup_of;
+use crate::blueprint::SAMPLE;
 use crate::fuzz;
 use crate::protocols::{self, Entry};
 use crate::sim::action::{Action, Moment, Scheduled};
@@ -90,6 +93,10 @@ impl Workload {
 }
 
 fn setup(entry: &'static Entry, clients: u32) -> Setup {
+    if entry.is_composed() {
+        let rate = u64::from(clients) * SECOND / BETWEEN_REQUESTS;
+        return setup_of(entry, &format!("{SAMPLE}seed 1\nat 0s load {rate}/s"));
+    }
     let info = entry.info;
     let mut params = Params::defaults(info);
     params.servers = 5u32.clamp(info.servers.min, info.servers.max);

@@ -36,7 +36,8 @@ pub fn await_recovery(scenario: &mut Scenario) {
     let Scenario { entry, setup, until, .. } = scenario;
     let arrived = (*until).max(last_disturbance(setup) + longest_delay(setup));
     let patience = setup.clients.patience(setup.params.servers);
-    *until = MAX_TIME.min(arrived + entry.recovery_time(&setup.params) + patience);
+    let recovery = setup.stretched(entry.recovery_time_of(setup), PROMPT);
+    *until = MAX_TIME.min(arrived + recovery + patience);
 }
 
 /// Lets the run continue while the clients work through the requests that they have queued, for at

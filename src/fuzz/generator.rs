@@ -1,6 +1,7 @@
 //! The state of the generator of a scenario, and its random draws.
 
 use super::ending::cut_script;
+use super::targets::name_single_nodes;
 use crate::order::SortShort;
 use crate::protocols::Entry;
 use crate::scenario::Scenario;
@@ -72,7 +73,7 @@ impl Generator {
         script.retain(|it| (self.entry.fuzzing.tolerates_action)(&params, &it.action));
         script.sort_short_by_key(|scheduled| scheduled.moment);
         let (seed, given) = (self.seed, std::mem::take(&mut self.given));
-        Scenario {
+        let mut scenario = Scenario {
             title: String::new(),
             name: String::new(),
             entry: self.entry,
@@ -85,7 +86,11 @@ impl Generator {
             stage: Vec::new(),
             poster: None,
             beside: None,
+        };
+        if self.entry.is_composed() {
+            name_single_nodes(&mut scenario.setup);
         }
+        scenario
     }
 
     /// Adds the given states and the actions of another run.

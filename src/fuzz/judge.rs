@@ -193,7 +193,7 @@ fn must_have_recovered(scenario: &Scenario) -> bool {
     let flawed = setup.params.flaws.contains(&true);
     // A delayed message is a fault until it arrives.
     let delayed = longest_delay(setup);
-    let due = last_disturbance(setup) + delayed + entry.recovery_time(&setup.params);
+    let due = last_disturbance(setup) + delayed + entry.recovery_time_of(setup);
     !flawed && can_recover(scenario) && (delayed == 0 || *until >= due)
 }
 

@@ -11,6 +11,7 @@
 
 pub mod anomalies;
 pub mod bench;
+mod designs;
 mod ending;
 mod faults;
 mod generator;
@@ -22,17 +23,21 @@ pub mod progress;
 mod requests;
 mod settings;
 pub mod shrink;
+mod smaller_designs;
+mod targets;
 
 pub use judge::{Examination, Found, Violation, ViolationKind, as_counterexample, examine, judge};
 pub use requests::operation;
 
+use crate::blueprint::{Blueprint, SAMPLE};
 use crate::protocols::Entry;
 use crate::scenario::Scenario;
 use crate::sim::action::Action;
 use crate::sim::info::Params;
 use crate::sim::load::Load;
-use crate::sim::session::LinkConditions;
-use crate::types::SECOND;
+use crate::sim::session::{LinkConditions, Setup};
+use crate::types::{MILLISECOND, SECOND, Time};
+use designs::Range;
 use generator::Generator;
 
 #[doc(hidden)]
@@ -54,6 +59,9 @@ const SHORT_EVENTS: u64 = 4_000;
 
 /// A long run ends after about this many events.
 const LONG_EVENTS: u64 = 400_000;
+
+/// The tick of the faults of a design. Its timeouts and its failover take seconds.
+const DESIGN_TICK: Time = 4 * MILLISECOND;
 
 /// What a short seed concentrates on.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -92,16 +100,55 @@ pub fn params(entry: &'static Entry, seed: u64) -> Params {
     short_params(&mut Generator::new(entry, seed), None)
 }
 
-/// The scenario of a seed for a cluster with given parameters.
-pub fn scenario_with(entry: &'static Entry, seed: u64, params: Params) -> Scenario {
-    short(Generator::new(entry, seed), params)
+/// The scenario of a seed for a cluster with given parameters. A composed protocol gets a random
+/// design, which has its own number of nodes.
+pub fn scenario_with(entry: &'static Entry, seed: u64, mut params: Params) -> Scenario {
+    let mut generator = Generator::new(entry, seed);
+    if entry.is_composed() {
+        params = generator.design(params, Range::Usual);
+    }
+    short(generator, params)
+}
+
+/// Returns a design as it is without its actions: with its network, and with its load or else a
+/// light one. It ends early if it would take too long to try many faults on it.
+pub(crate) fn without_faults(design: &Scenario) -> Scenario {
+    let mut generator = Generator::new(design.entry, design.setup.seed);
+    let mut setup = Setup { manual: false, ..design.setup.clone() };
+    setup.script.retain(|line| matches!(line.action, Action::Load(_)));
+    let until = design.until.max(SECOND);
+    if setup.script.is_empty() {
+        generator.push(0, Action::Load(Load::at(20)));
+    }
+    let (params, setting) = (setup.params.clone(), (setup.network, setup.clients));
+    generator.adopt(setup);
+    let mut scenario = generator.finish(params, setting, until);
+    ending::limit_events(&mut scenario, LONG_EVENTS);
+    Scenario { stage: design.stage.clone(), ..scenario }
+}
+
+/// Returns a design from [`without_faults`] with another seed and a few random faults.
+pub(crate) fn with_faults(design: &Scenario, seed: u64) -> Scenario {
+    let Scenario { entry, setup, until, .. } = design;
+    let mut generator = Generator::new(entry, seed);
+    generator.tick = DESIGN_TICK;
+    for _ in 0..generator.log_uniform(1, 7) {
+        let at = generator.below(until.div_ceil(DESIGN_TICK)) * DESIGN_TICK;
+        generator.fault(at, design.names());
+    }
+    generator.adopt(setup.clone());
+    let scenario = generator.finish(setup.params.clone(), (setup.network, setup.clients), *until);
+    Scenario { stage: design.stage.clone(), ..scenario }
 }
 
 /// Returns the long scenario of a seed: at least 1,000 requests or commands, during most of which
 /// one server or client is away.
 pub fn long_scenario(entry: &'static Entry, seed: u64, flaw: Option<usize>) -> Scenario {
     let mut generator = Generator::new(entry, seed);
-    let params = generator.lasting_params(flaw);
+    let mut params = generator.lasting_params(flaw);
+    if entry.is_composed() {
+        params = generator.random_design(params, Range::Usual);
+    }
     let network = generator.lasting_conditions();
     let clients = generator.lasting_client_rules();
     let until = generator.absence(&params);
@@ -121,9 +168,14 @@ pub fn long_scenario(entry: &'static Entry, seed: u64, flaw: Option<usize>) -> S
 /// benchmarks. If `absence` is true, the last server is down during most of them.
 pub fn steady(entry: &'static Entry, requests: u64, absence: bool) -> Scenario {
     let mut generator = Generator::new(entry, 1);
-    let params = Params::defaults(entry.info);
-    let names = generator::names(&params);
-    let until = generator.steady(names, requests, names.servers().last().filter(|_| absence));
+    let mut params = Params::defaults(entry.info);
+    let mut last = generator::names(&params).servers().last();
+    if entry.is_composed() {
+        let setup = designs::setup_of(entry, SAMPLE);
+        last = Blueprint::of(&setup).ok().and_then(|mut design| design.parts.pop()?.nodes.pop());
+        params = generator.adopt_design(params, setup);
+    }
+    let until = generator.steady(generator::names(&params), requests, last.filter(|_| absence));
     if entry.entrance.is_some() {
         generator.push(0, Action::Load(Load::at((requests * SECOND).div_ceil(until) as u32)));
     }
@@ -140,7 +192,13 @@ pub fn sessions(entry: &'static Entry, seed: u64) -> Scenario {
 }
 
 fn short_params(generator: &mut Generator, flaw: Option<usize>) -> Params {
-    match Focus::of(generator.seed) {
+    let focus = Focus::of(generator.seed);
+    if generator.entry.is_composed() {
+        let params = generator.usual_params(flaw);
+        let range = if focus == Focus::Parameters { Range::Whole } else { Range::Usual };
+        return generator.design(params, range);
+    }
+    match focus {
         Focus::Parameters => generator.any_params(flaw),
         Focus::Faults | Focus::LateMessages => generator.usual_params(flaw),
     }
@@ -159,6 +217,10 @@ fn short(mut generator: Generator, params: Params) -> Scenario {
         0 => entry.client_rules(),
         _ => generator.client_rules(),
     };
+
+    if entry.is_composed() {
+        generator.tick = DESIGN_TICK;
+    }
 
     let late = match focus {
         Focus::Faults => false,

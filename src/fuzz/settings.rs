@@ -16,7 +16,7 @@ const TICKS: (Time, Time) = (5, 400 * MILLISECOND);
 const SMALL_CLUSTER: u32 = 9;
 
 /// Rounds down to two significant digits, so that texts stay readable.
-fn rounded(number: u64) -> u64 {
+pub fn rounded(number: u64) -> u64 {
     let unit = 10u64.pow(number.checked_ilog10().unwrap_or(0).saturating_sub(1));
     number / unit * unit
 }
@@ -113,7 +113,7 @@ impl Generator {
     }
 
     /// A number from a whole range. Both ends are more likely than their neighbours.
-    fn any(&mut self, min: u64, max: u64) -> u64 {
+    pub fn any(&mut self, min: u64, max: u64) -> u64 {
         match self.below(12) {
             0 => min,
             1 => max,

@@ -1,12 +1,14 @@
-//! Shrinks a counterexample: fewer lines, an earlier end, fewer nodes and rounder numbers, as long
-//! as the run violates the same property.
+//! Shrinks a counterexample: fewer lines, an earlier end, fewer nodes or a smaller design, and
+//! rounder numbers, as long as the run violates the same property.
 
+use super::smaller_designs::Smaller;
+use super::targets::for_each_target;
 use super::{Violation, ViolationKind, judge};
 use crate::check::turns::{end_turn, finish};
 use crate::order::SortShort;
 use crate::scenario::Scenario;
 use crate::scenario::limits::AFTER_LAST;
-use crate::sim::action::{Action, MessageRef, Rule, Target};
+use crate::sim::action::{Action, MessageRef, Target};
 use crate::sim::info::Params;
 use crate::sim::region;
 use crate::sim::session::{LinkConditions, Setup};
@@ -30,8 +32,24 @@ pub fn shrink(scenario: &Scenario, violation: &Violation) -> (Scenario, Violatio
 
 /// The same as an async function that yields between runs.
 pub async fn shrink_in_turns(scenario: &Scenario, violation: &Violation) -> (Scenario, Violation) {
+    shrink_within(scenario, violation, false).await
+}
+
+/// The same for a user's design, which keeps its parts and its network.
+pub(crate) async fn shrink_actions(
+    scenario: &Scenario,
+    violation: &Violation,
+) -> (Scenario, Violation) {
+    shrink_within(scenario, violation, true).await
+}
+
+async fn shrink_within(
+    scenario: &Scenario,
+    violation: &Violation,
+    keeps_setup: bool,
+) -> (Scenario, Violation) {
     let (best, violation) = (scenario.clone(), violation.clone());
-    let mut shrinker = Shrinker { best, violation, runs: 0, events: 0 };
+    let mut shrinker = Shrinker { best, violation, keeps_setup, runs: 0, events: 0 };
     shrinker.end_at_violation().await;
     // The lines of a long scenario can use up all runs.
     if shrinker.best.setup.script.len() > MAX_SLIDING {
@@ -61,6 +79,8 @@ pub async fn shrink_in_turns(scenario: &Scenario, violation: &Violation) -> (Sce
 struct Shrinker {
     best: Scenario,
     violation: Violation,
+    /// True if only the actions may change.
+    keeps_setup: bool,
     runs: u32,
     events: u64,
 }
@@ -182,7 +202,28 @@ impl Shrinker {
         self.attempt_with(remove).await
     }
 
+    /// Removes parts, calls and settings, until none can go.
+    async fn smaller_design(&mut self) {
+        let (mut smaller, mut place, mut failures) = (Smaller::new(&self.best), 0, 0);
+        while failures < smaller.ways() && !self.is_spent() {
+            place %= smaller.ways();
+            if let Some(candidate) = smaller.way(place, &self.best)
+                && self.attempt(candidate).await
+            {
+                (smaller, failures) = (Smaller::new(&self.best), 0);
+            } else {
+                (place, failures) = (place + 1, failures + 1);
+            }
+        }
+    }
+
     async fn fewer_nodes(&mut self) {
+        if self.keeps_setup {
+            return;
+        }
+        if self.best.entry.is_composed() {
+            return self.smaller_design().await;
+        }
         let least = self.best.entry.info.servers.min;
         while self.best.setup.params.servers > least {
             let last = NodeId(self.best.setup.params.servers - 1);
@@ -208,18 +249,25 @@ impl Shrinker {
         }
     }
 
-    async fn simpler_setup(&mut self) {
-        // The text of a design says where its parts are.
-        let is_movable = !self.best.entry.is_composed();
+    async fn fewer_givens(&mut self) {
         for place in (0..self.best.setup.given.len()).rev() {
             let words = &self.best.setup.given[place].1;
             // A region without members may still be named, so it goes only with all others.
-            if !region::is_entry(words) || is_movable && words[0] == Setup::REGION {
+            if !region::is_entry(words) || words[0] == Setup::REGION {
                 self.attempt_with(|candidate| drop(candidate.setup.given.remove(place))).await;
             }
         }
-        if is_movable && !self.best.setup.regions().is_empty() {
+        if !self.best.setup.regions().is_empty() {
             self.attempt_with(without_regions).await;
+        }
+    }
+
+    async fn simpler_setup(&mut self) {
+        if self.keeps_setup {
+            return;
+        }
+        if !self.best.entry.is_composed() {
+            self.fewer_givens().await;
         }
         let defaults = Params::defaults(self.best.entry.info);
         for (place, value) in defaults.values.iter().enumerate() {
@@ -348,41 +396,5 @@ fn rename_with(action: &mut Action, renamed: &mut dyn FnMut(NodeId) -> NodeId) {
             }
         },
         _ => {}
-    }
-}
-
-fn for_each_target(action: &mut Action, target: &mut dyn FnMut(&mut Target)) {
-    match action {
-        Action::Crash(node)
-        | Action::Restart(node)
-        | Action::Resume(node)
-        | Action::Isolate(node)
-        | Action::Start(node)
-        | Action::Wipe(node)
-        | Action::Slow(node, _)
-        | Action::Serve(node, _)
-        | Action::Pause { target: node, .. }
-        | Action::Command { target: node, .. }
-        | Action::Fire { target: node, .. }
-        | Action::Clock { target: node, .. } => target(node),
-        Action::Partition(sides) => sides.iter_mut().flatten().for_each(target),
-        Action::Cut(from, to, _)
-        | Action::Hold(from, to, _)
-        | Action::Release(from, to, _)
-        | Action::Link(from, to, _, _)
-        | Action::Bandwidth(Some((from, to, _)), _)
-        | Action::Rule(Rule { from, to, .. }) => {
-            target(from);
-            target(to);
-        }
-        Action::Heal
-        | Action::Network(_)
-        | Action::Bandwidth(None, _)
-        | Action::Load(_)
-        | Action::Request { .. }
-        | Action::Drop(_)
-        | Action::Duplicate(_)
-        | Action::Delay(..)
-        | Action::Deliver(_) => {}
     }
 }

@@ -194,6 +194,7 @@ pub(crate) struct Fuzzing {
     pub settling_time: fn(&Params) -> Time,
     pub replaceable: fn(&Params) -> &'static [&'static str],
     pub fresh_command: Option<FreshCommand>,
+    own_recovery_time: Option<fn(&Setup) -> Option<Time>>,
 }
 
 /// Why a run cannot start: a given state is wrong.
@@ -242,6 +243,7 @@ impl Entry {
                 settling_time: P::settling_time,
                 replaceable: P::replaceable,
                 fresh_command: P::FRESH_COMMAND,
+                own_recovery_time: if P::IS_COMPOSED { Some(own_recovery_time::<P>) } else { None },
             },
             composer: if P::IS_COMPOSED { Some(Composer::NEW) } else { None },
             node_name: node_name::<P>,
@@ -347,6 +349,12 @@ impl Entry {
         (self.recovery_time)(params)
     }
 
+    /// The same for a run, whose design may decide it.
+    pub(crate) fn recovery_time_of(&self, setup: &Setup) -> Time {
+        let own = self.fuzzing.own_recovery_time.and_then(|time| time(setup));
+        own.unwrap_or_else(|| self.recovery_time(&setup.params))
+    }
+
     /// A random operation. Only for services that have any.
     pub fn generate_op(&self, choose: &mut dyn FnMut(u32) -> u32) -> String {
         (self.generate_op)(choose)
@@ -355,6 +363,10 @@ impl Entry {
 
 fn node_name<P: Protocol>(params: &Params, node: NodeId) -> Option<String> {
     P::new(params).node_name(node, NodeNames { servers: params.servers, clients: params.clients })
+}
+
+fn own_recovery_time<P: Protocol>(setup: &Setup) -> Option<Time> {
+    P::of_setup(setup).own_recovery_time()
 }
 
 fn parse_op<S: Service>(words: &[&str]) -> Result<String, OpError> {

@@ -152,7 +152,8 @@ impl Trial {
         if let Some(node) = names.servers().find(is_behind) {
             return Err(format!("{} has not rejoined the other replicas", names.name(node)));
         }
-        service.compare(usual, DETOUR * self.slowest.round_trip(), self.may_refuse())
+        let round_trip = self.calm.setup.slowest_link(self.slowest).round_trip();
+        service.compare(usual, DETOUR * round_trip, self.may_refuse())
     }
 }
 

@@ -1,5 +1,6 @@
 //! The settings, requests and faults of a trial.
 
+use crate::fuzz::designs::Range;
 use crate::fuzz::generator::{Generator, names};
 use crate::order::SortShort;
 use crate::protocols::Entry;
@@ -60,15 +61,20 @@ impl Trial {
     /// Returns the trial of a seed, unless its settings have a warning on every network.
     pub fn new(entry: &'static Entry, seed: u64) -> Option<Trial> {
         let mut generator = Generator::new(entry, mix(seed));
-        let params = match generator.rng.chance(250_000) {
+        let mut params = match generator.rng.chance(250_000) {
             true => Params::defaults(entry.info),
             false => generator.usual_params(None),
         };
+        if entry.is_composed() {
+            params = generator.random_design(params, Range::Calm);
+        }
         let (network, slowest) = generator.networks(&params)?;
         let rules = entry.client_rules();
         let timeout = rules.timeout.max(SECOND).max(CLIENT_ROUND_TRIPS * slowest.round_trip());
 
-        let recovery = entry.recovery_time(&params).next_multiple_of(SECOND);
+        let setting = (network, ClientRules { timeout, ..rules });
+        let design = generator.finish(params.clone(), setting, 0).setup;
+        let recovery = entry.recovery_time_of(&design).next_multiple_of(SECOND);
         let start = recovery.min(WARM_UP_MAX);
         // A user whose request was lost waits for two timeouts, and that is no error of the window.
         let patience = entry.entrance.map_or(0, |_| (2 * timeout).next_multiple_of(SECOND));
@@ -77,13 +83,14 @@ impl Trial {
         generator.steady_requests(&params, start, until);
         generator.slow_links(&params, slowest.delay.longest() - network.delay.longest(), until);
         generator.seed = seed;
-        let setting = (network, ClientRules { timeout, ..rules });
+        generator.adopt(design.clone());
         let calm = generator.finish(params.clone(), setting, until);
 
         let faults = match generator.lost_disk(&params, start) {
             Some(wipe) => vec![wipe],
             None => {
                 generator.trouble(&params, start);
+                generator.adopt(design);
                 generator.finish(params, setting, start + TROUBLE).setup.script
             }
         };

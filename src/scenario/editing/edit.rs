@@ -104,23 +104,6 @@ impl Document {
     }
 }
 
-impl Scenario {
-    /// Returns the line of an action as this text should have it. The ids of a design move with its
-    /// edits, so there it has the names of the nodes.
-    pub(crate) fn with_names(&self, line: String) -> String {
-        if !self.entry.is_composed() {
-            return line;
-        }
-        let mut named = String::new();
-        for word in line.split_inclusive([' ', '#']) {
-            let (id, end) = word.split_at(word.trim_end_matches([' ', '#']).len());
-            let name = self.names().find(id).and_then(|node| self.setup.name_of(node));
-            named.extend([name.as_deref().unwrap_or(id), end]);
-        }
-        named
-    }
-}
-
 /// Inserts new lines after old ones: `(2, text)` goes after the second old line.
 fn weave(lines: Vec<Option<String>>, inserts: Vec<(usize, String)>) -> Document {
     let mut out = Vec::with_capacity(lines.len() + inserts.len());

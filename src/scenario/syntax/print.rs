@@ -96,8 +96,24 @@ impl Scenario {
             true => print_untimed(before, scheduled, names),
             false => print_scheduled(scheduled, names),
         });
+        let script = script.map(|line| self.with_names(line));
         let expects = self.expects.iter().map(|expect| format!("expect {}", expect.text));
         flaws.chain(given).chain(script).chain(expects).collect()
+    }
+
+    /// Returns the line of an action as this text should have it. The ids of a design move with its
+    /// edits, so there it has the names of the nodes.
+    pub(crate) fn with_names(&self, line: String) -> String {
+        if !self.entry.is_composed() {
+            return line;
+        }
+        let mut named = String::new();
+        for word in line.split_inclusive([' ', '#']) {
+            let (id, end) = word.split_at(word.trim_end_matches([' ', '#']).len());
+            let name = self.names().find(id).and_then(|node| self.setup.name_of(node));
+            named.extend([name.as_deref().unwrap_or(id), end]);
+        }
+        named
     }
 
     fn print_regions(&self, out: &mut String) {

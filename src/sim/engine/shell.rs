@@ -605,7 +605,7 @@ impl<P: Protocol> Engine for Shell<P> {
     }
 
     fn recovery_time(&self, params: &Params) -> Time {
-        P::recovery_time(params)
+        self.protocol.own_recovery_time().unwrap_or_else(|| P::recovery_time(params))
     }
 
     fn unrecovered(&self, up: &[bool], names: NodeNames) -> Option<String> {

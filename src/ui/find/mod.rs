@@ -140,12 +140,22 @@ fn Panel(props: &PanelProps) -> Html {
             search.start(Job { text: scenario.to_text(), plan: choices.plan() });
         }
     };
+    let (subject, method) = match scenario.entry.is_composed() {
+        true => (
+            "this design",
+            "The search keeps its parts, network and load, and tries random faults. It cannot try \
+             every order of events, because a load needs a clock.",
+        ),
+        false => (
+            scenario.entry.info.title,
+            "The search uses the servers, parameters and requests of the open scenario.",
+        ),
+    };
     html! {
         <>
             <p class="doc">
-                {format!("A counterexample is a run in which {} violates one of its properties. The \
-                    search uses the servers, parameters and requests of the open scenario.",
-                    scenario.entry.info.title)}
+                {format!("A counterexample is a run in which {subject} violates one of its \
+                    properties. {method}")}
             </p>
             <fieldset class="gaps" disabled={running}>
                 <Flaws scenario={props.scenario.clone()} choices={choices.clone()} />
@@ -224,9 +234,11 @@ fn SearchOptions(props: &PartProps) -> Html {
         <>
             <h3>{"Where to look"}</h3>
             <div class="ask">
-                <Choice id="find-method" label="Runs" words={methods.collect::<Vec<_>>()}
-                    chosen={chosen.unwrap_or(0)}
-                    onchoose={change(choices, |choices, to| choices.method = METHODS[to].0)} />
+                if !scenario.entry.is_composed() {
+                    <Choice id="find-method" label="Runs" words={methods.collect::<Vec<_>>()}
+                        chosen={chosen.unwrap_or(0)}
+                        onchoose={change(choices, |choices, to| choices.method = METHODS[to].0)} />
+                }
                 if method != Method::RandomFaults {
                     if least < most {
                         <Choice id="find-servers" label="Servers" words={NUMBERS[least..most].to_vec()}

@@ -58,10 +58,12 @@ mod nodes;
 mod plan;
 mod properties;
 mod queue;
+mod recovery;
 mod routes;
 mod rules;
 mod service;
 mod store;
+mod stories;
 mod table;
 mod users;
 mod view;
@@ -79,14 +81,16 @@ use self::plan::Plan;
 use super::users::USERS;
 use crate::blueprint::{self, Blueprint};
 use crate::service::Nothing;
+use crate::sim::Demand;
 use crate::sim::info::{Info, Params};
 use crate::sim::load::{Arrival, USUAL_SIZE, size_with};
 use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use crate::sim::rng::Rng;
 use crate::sim::rules::RuleGroup;
-use crate::sim::session::Setup;
+use crate::sim::session::{LinkConditions, Setup};
 use crate::sim::truth::Truth;
 use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
+use crate::types::{NodeId, NodeNames, Time};
 use crate::view::{Board, Card, Field, Icon, MessageView, NodeView, Tone};
 
 /// A design.
@@ -95,6 +99,8 @@ pub struct Design {
     plan: Rc<Plan>,
     flaws: Flaws,
     seed: u64,
+    /// The longest round trip without faults.
+    round_trip: Time,
     /// The properties that `expect` lines name.
     goals: Vec<&'static str>,
     /// What is wrong with a setup that no text has given.
@@ -138,8 +144,15 @@ impl Protocol for Design {
     const RATES: &'static [u32] =
         &[0, 1, 10, 50, 100, 200, 400, 700, 1_000, 1_500, 2_000, 3_000, 5_000, 7_000, 10_000];
     const HAS_SERVICE_TIME: bool = true;
-    const ALARMS: &'static [&'static str] =
-        &[Note::Unhealthy.id(), Note::Failover.id(), Note::OutOfSync.id(), Note::Restored.id()];
+    const ALARMS: &'static [&'static str] = &[
+        Note::TimedOut.id(),
+        Note::Retry.id(),
+        Note::Redelivered.id(),
+        Note::Unhealthy.id(),
+        Note::Failover.id(),
+        Note::OutOfSync.id(),
+        Note::Restored.id(),
+    ];
     const SENT_ONCE: &'static [&'static str] = &["Replicate"];
     type State = Node;
     type Msg = Msg;
@@ -148,11 +161,19 @@ impl Protocol for Design {
 
     fn new(params: &Params) -> Design {
         let plan = Rc::new(Plan::new(Blueprint::empty(), params.servers));
-        Design { plan, flaws: Flaws::of(params), seed: 0, goals: Vec::new(), problem: None }
+        Design {
+            plan,
+            flaws: Flaws::of(params),
+            seed: 0,
+            round_trip: 0,
+            goals: Vec::new(),
+            problem: None,
+        }
     }
 
     fn of_setup(setup: &Setup) -> Design {
-        let empty = Design { seed: setup.seed, ..Design::new(&setup.params) };
+        let round_trip = setup.slowest_link(LinkConditions::default()).round_trip();
+        let empty = Design { seed: setup.seed, round_trip, ..Design::new(&setup.params) };
         let is_goal =
             |id: &&str| setup.given.iter().any(|(_, it)| it[..] == [blueprint::PROMISE, *id]);
         let goals = Property::INFOS.iter().map(|property| property.id).filter(is_goal).collect();
@@ -300,11 +321,32 @@ impl Protocol for Design {
         );
     }
 
-    fn recovery_time(_params: &Params) -> Time {
-        10 * SECOND
+    fn own_recovery_time(&self) -> Option<Time> {
+        Some(recovery::time(&self.plan))
     }
 
     fn unrecovered(&self, servers: &Servers<'_, Self>) -> Option<String> {
-        properties::unrecovered(&self.plan, servers.states, servers.names)
+        recovery::unrecovered(&self.plan, servers.states, servers.names)
+    }
+
+    fn is_beyond_repair(&self, servers: &Servers<'_, Self>) -> bool {
+        recovery::is_beyond_repair(&self.plan, self.round_trip, servers.states, servers.names)
+    }
+
+    /// The timeouts of a calm design are chosen for the default network.
+    fn allows_calm(_params: &Params, demand: Demand) -> bool {
+        demand.network.round_trip() <= LinkConditions::default().round_trip()
+    }
+
+    fn replaceable(_params: &Params) -> &'static [&'static str] {
+        &["replica", "primary", "cache", "backend"]
+    }
+
+    fn position(&self, node: NodeId, servers: &Servers<'_, Self>) -> Option<u64> {
+        recovery::position(&self.plan, servers.states, node)
+    }
+
+    fn story(params: &Params, rng: &mut Rng) -> Vec<String> {
+        stories::story(Flaws::of(params), rng)
     }
 }

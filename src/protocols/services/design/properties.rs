@@ -135,26 +135,3 @@ fn check_shard(
         });
     }
 }
-
-/// Names a replica that differs from its primary, or a shard without exactly one.
-pub fn unrecovered(plan: &Plan, states: &[Rc<Node>], names: NodeNames) -> Option<String> {
-    (0..plan.shards.len()).find_map(|shard| {
-        let (primary, truth) = authority(plan, shard, states)?;
-        plan.shards[shard].nodes.iter().find_map(|node| {
-            let it = states[node.index()].database()?;
-            let follows =
-                (it.store.epoch, it.store.position) == (truth.store.epoch, truth.store.position);
-            match (node == primary, it.is_primary) {
-                (true, false) => {
-                    Some(format!("{} has no primary", plan.part(plan.shards[shard].part).name))
-                }
-                (false, _) if !follows || it.is_blank => Some(format!(
-                    "{} does not have the data of {}",
-                    names.name(node),
-                    names.name(primary)
-                )),
-                _ => None,
-            }
-        })
-    })
-}

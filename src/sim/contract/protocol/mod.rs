@@ -374,6 +374,11 @@ pub trait Protocol: Clone + 'static {
         2 * SECOND
     }
 
+    /// The same for a protocol that [is composed](Protocol::IS_COMPOSED), whose parts decide it.
+    fn own_recovery_time(&self) -> Option<Time> {
+        None
+    }
+
     /// Returns what has not recovered after that time, such as copies that differ or a lock that is
     /// still held. The kernel itself checks that every call has its answer, and that a fresh request
     /// completes.
@@ -464,7 +469,7 @@ pub trait Protocol: Clone + 'static {
 
     /// Random lines of a scenario for a short fuzzed run: `given` lines, and actions that aim at a
     /// rare situation. With an `until` line they replace the fuzzer's own pattern, and otherwise
-    /// they add to it.
+    /// they add to it. Those of a composed protocol include its design; without any, it gets a random one.
     fn story(params: &Params, rng: &mut Rng) -> Vec<String> {
         let _ = (params, rng);
         Vec::new()
