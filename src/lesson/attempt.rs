@@ -11,7 +11,9 @@ use super::judge::{Condition, after};
 use super::language::{Language, words};
 use super::{Answers, Exercise, Prediction, Step, Suggestion};
 use crate::order::SortShort;
-use crate::scenario::action::{ActionContext, VERBS, parse_action, print_action, print_scheduled};
+use crate::scenario::action::{
+    ActionContext, VERBS, parse_action_in, print_action, print_scheduled,
+};
 use crate::scenario::limits::MAX_TIME;
 use crate::scenario::units::{read_moment, read_time};
 use crate::scenario::{FullScenario, parse_full};
@@ -354,7 +356,8 @@ fn read_scenario(text: &str) -> Result<FullScenario, String> {
 
 pub(super) fn read_action(scenario: &FullScenario, text: &str) -> Result<Action, String> {
     let known = ActionContext { entry: scenario.entry, names: scenario.names() };
-    parse_action(text, known).map_err(|fault| format!("`{text}`: {}", fault.message))
+    parse_action_in(text, known, &scenario.setup)
+        .map_err(|fault| format!("`{text}`: {}", fault.message))
 }
 
 /// Reads `at TIME ACTION` or `from TIME to TIME RULE`, and no other line of a scenario.

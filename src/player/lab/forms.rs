@@ -16,7 +16,7 @@ use crate::player::form::{FormCommand, FormField, FormState, Kind, Subject};
 use crate::player::panes::Dialog;
 use crate::player::scene::{LinkPair, Scene};
 use crate::protocols::{self, Entry};
-use crate::scenario::action::parse_action;
+use crate::scenario::action::parse_action_in;
 use crate::scenario::units::{
     DELAY_FORM, SHARE_FORM, TIME_FORM, show_delay, show_share, show_signed,
 };
@@ -173,7 +173,7 @@ fn read_line(lab: &Lab, form: &mut FormState) -> Option<Command> {
         }
         spans.push((from, text.chars().count() as u32 + 1));
     }
-    let refused = match parse_action(&text, context) {
+    let refused = match parse_action_in(&text, context, lab.player.session().setup()) {
         Ok(action) => match lab.player.session().check_action(&action) {
             Ok(()) => return Some(Command::Act(action)),
             Err(why) => (0, why),

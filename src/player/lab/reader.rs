@@ -13,7 +13,7 @@ use crate::player::rules::{self, Occasion};
 use crate::player::run::Player;
 use crate::player::script::ParsedScript;
 use crate::player::source::Shared;
-use crate::scenario::action::parse_action;
+use crate::scenario::action::parse_action_in;
 use crate::scenario::staging::Staging;
 use crate::sim::action::Action;
 use crate::sim::tally::Tally;
@@ -114,7 +114,7 @@ impl Reader<'_> {
     /// Parses an action in the format of a scenario: `crash n1`.
     pub fn action(&self, text: &str) -> Result<Action, String> {
         let context = self.0.action_context().ok_or("unknown protocol")?;
-        parse_action(text, context).map_err(|error| error.text())
+        parse_action_in(text, context, self.session().setup()).map_err(|error| error.text())
     }
 }
 

@@ -4,7 +4,8 @@ use std::fmt::Write;
 
 use super::cursor::{Cursor, Part, Read, looks_like_node, node_list, node_words, spelled};
 use super::diagnostic::{Diagnostic, Fault, one_of, quote, words_of};
-use super::lex::{Token, bare_or_quoted, lex};
+use super::lex::{Lexed, Token, bare_or_quoted, lex};
+use super::naming::with_id;
 pub use super::spelling::VERBS;
 use super::{load, units};
 use crate::protocols::Entry;
@@ -15,7 +16,7 @@ use crate::sim::action::{
 };
 use crate::sim::command;
 use crate::sim::info::{ArgInfo, ArgKind, Info};
-use crate::sim::session::LinkConditions;
+use crate::sim::session::{LinkConditions, Setup};
 use crate::types::{MessageName, NodeId, NodeNames, Span};
 
 /// The kinds of message that every protocol with clients has.
@@ -52,11 +53,30 @@ impl ActionContext {
 
 /// Parses a single action outside a scenario, such as `link n1 > n2 loss=5%` in a form.
 pub fn parse_action(text: &str, known: ActionContext) -> Read<Action> {
-    let lexed = lex(text);
-    if let Some(fault) = &lexed.fault {
-        return Err(Diagnostic::new(1, fault.column, fault.length, fault.message));
+    read_action(&mut Cursor::new(1, &lex_alone(text)?), known)
+}
+
+/// Like [`parse_action`], for a run: the action may use the names of its regions, groups and nodes.
+pub(crate) fn parse_action_in(text: &str, known: ActionContext, setup: &Setup) -> Read<Action> {
+    let regions = setup.regions().into_iter().map(|region| region.name);
+    let mut groups: Vec<String> = regions.chain(setup.groups().map(|it| it.0.into())).collect();
+    groups.dedup();
+    let mut lexed = lex_alone(text)?;
+    loop {
+        let read = read_action(&mut Cursor::new(1, &lexed).with_groups(&groups), known);
+        let Err(fault) = read else { return read };
+        let given = setup.given.iter().map(|(node, words)| (*node, &words[..]));
+        let job = |node| known.entry.node_name(&setup.params, node);
+        lexed = with_id(&lexed, fault.column, known.names, given, job).ok_or(fault)?;
     }
-    read_action(&mut Cursor::new(1, &lexed), known)
+}
+
+fn lex_alone(text: &str) -> Read<Lexed<'_>> {
+    let lexed = lex(text);
+    match &lexed.fault {
+        Some(fault) => Err(Diagnostic::new(1, fault.column, fault.length, fault.message)),
+        None => Ok(lexed),
+    }
 }
 
 /// Reads an action; the whole rest of the line must be one.

@@ -7,6 +7,7 @@ pub mod full_verdict;
 pub mod demand;
 pub mod info;
 pub mod keys;
+mod labels;
 pub mod load;
 pub(super) mod need;
 pub mod region;

@@ -133,17 +133,6 @@ impl Setup {
     /// The only word of a `given` line whose server does not start with the others.
     pub const ABSENT: &str = "absent";
 
-    /// Returns true if a `given` line has words for the protocol, which may refuse them.
-    pub(crate) fn gives_states(&self) -> bool {
-        self.given.iter().any(|(_, words)| !Setup::is_label(words) && words[..] != [Setup::ABSENT])
-    }
-
-    /// Returns true for the words of a `given` entry about a name, a group or a region.
-    pub(crate) fn is_label(words: &[String]) -> bool {
-        words.first().is_some_and(|it| it == Setup::NAME || it == Setup::GROUP)
-            || super::region::is_entry(words)
-    }
-
     /// Returns true if an action sets a load or one of its limits.
     pub(crate) fn has_load(&self) -> bool {
         self.script.iter().any(|scheduled| {

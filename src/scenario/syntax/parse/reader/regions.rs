@@ -42,10 +42,6 @@ impl Reader {
         }
 
         if let Some(token) = cursor.peek().filter(|_| self.is_composed) {
-            let fault = cursor.at(token, "the parts of a design name their regions");
-            return Err(fault.expected("`in=` on the line of a part"));
-        }
-        if let Some(token) = cursor.peek().filter(|_| known.entry.is_composed()) {
             let fault = cursor.at(token, "the parts of a design choose their regions");
             let name = &self.regions[place].name;
             return Err(fault.expected(format_args!("`in={name}` on the line of a part")));

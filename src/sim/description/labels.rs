@@ -1,0 +1,17 @@
+//! Tells the entries of [`Setup::given`] that only label nodes from those for the protocol.
+
+use super::region;
+use super::setup::Setup;
+
+impl Setup {
+    /// Returns true if a `given` line has words for the protocol, which may refuse them.
+    pub(crate) fn gives_states(&self) -> bool {
+        self.given.iter().any(|(_, words)| !Setup::is_label(words) && words[..] != [Setup::ABSENT])
+    }
+
+    /// Returns true for the words of a `given` entry about a name, a group or a region.
+    pub(crate) fn is_label(words: &[String]) -> bool {
+        words.first().is_some_and(|it| it == Setup::NAME || it == Setup::GROUP)
+            || region::is_entry(words)
+    }
+}
