@@ -40,6 +40,8 @@ pub mod draw;
 
 mod sweep;
 
+mod answers;
+
 pub mod lesson;
 
 #[doc(hidden)]

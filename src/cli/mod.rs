@@ -4,6 +4,7 @@
 //! a line on standard error for each error; 3: undecided. `docs/command-line.md` is the manual.
 
 mod anomalies;
+mod answers;
 mod bench;
 mod check;
 mod completions;
@@ -57,6 +58,8 @@ enum Command {
     List(list::Options),
     Run(run::Options),
     Sweep(sweep::Options),
+    BreakingPoint(answers::breaking_point::Options),
+    SingleFaults(answers::single_faults::Options),
     Draw(draw::Options),
     Import(import::Options),
     Check(check::Options),
@@ -135,6 +138,8 @@ impl Command {
             Command::List(options) => list::run(options, out),
             Command::Run(options) => run::run(options, out),
             Command::Sweep(options) => sweep::run(options, out),
+            Command::BreakingPoint(options) => answers::breaking_point::run(options, out),
+            Command::SingleFaults(options) => answers::single_faults::run(options, out),
             Command::Draw(options) => draw::run(options, out),
             Command::Import(options) => import::run(options, out),
             Command::Check(options) => check::run(options, out),
@@ -166,6 +171,8 @@ impl Command {
             | Command::Grade(_)
             | Command::Completions(_) => Some(0),
             Command::Import(_)
+            | Command::BreakingPoint(_)
+            | Command::SingleFaults(_)
             | Command::Check(_)
             | Command::Fuzz(_)
             | Command::Explore(_)

@@ -110,6 +110,10 @@ pub enum Dialog {
     Find,
     /// The figures of the load, and sweeps.
     Load,
+    /// The highest rate that keeps the goals.
+    BreakingPoint,
+    /// The single faults that break a goal.
+    SingleFaults,
 }
 
 /// A menu at a place of the stage.

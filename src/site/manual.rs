@@ -68,6 +68,7 @@ const INDEX: &[(&str, &[Part])] = &[
             "scenario-format": "The syntax of scenarios, and links.", "script";
             "system-notes": "Details of some systems that their tables leave out.", "";
             "load": "Arrivals, queues, bandwidth, metrics and sweeps.", "";
+            "design-answers": "The breaking point of a design, and the single faults that break it.", "capacity, bottleneck, SLO, single point of failure";
             "command-line": "Installation, commands and exit codes.", "CLI, terminal";
             "client-histories": "Checking histories of Jepsen, Elle and Porcupine.", "";
             "traces": "Importing logs of other programs, and exporting runs.", "ShiViz, Mermaid";

@@ -18,6 +18,7 @@ pub mod keys;
 pub mod panel_view;
 
 pub mod actions;
+pub mod answers;
 mod author;
 pub mod branches;
 pub mod caption;
@@ -87,6 +88,7 @@ pub fn main() {
         return spawn_local(async {
             match load::is_sweep(&worker) {
                 true => load::serve(worker).await,
+                false if answers::is_question(&worker) => answers::serve(worker).await,
                 false => find::serve(worker).await,
             }
         });

@@ -27,6 +27,7 @@ const LAYERS: &[&str] = &[
     "exchange",
     "draw",
     "sweep",
+    "answers",
     "lesson",
     "player",
     "parallel",

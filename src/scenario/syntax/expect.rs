@@ -237,6 +237,11 @@ impl Op {
         }
     }
 
+    /// Returns its sign.
+    pub(crate) fn word(self) -> &'static str {
+        OPS.iter().find(|(_, op)| *op == self).map_or("", |(word, _)| word)
+    }
+
     /// Returns true for comparisons that need an order.
     pub fn is_order(self) -> bool {
         !matches!(self, Op::Equal | Op::NotEqual)

@@ -80,6 +80,12 @@ pub fn Actions(props: &ActionsProps) -> Html {
                     </SmallButton>
                     if store.read(|player| player.takes_load()) {
                         <SmallButton onclick={dialog(Dialog::Load)}>{"Measure the load…"}</SmallButton>
+                        <SmallButton onclick={dialog(Dialog::BreakingPoint)}>
+                            {"Find the breaking point…"}
+                        </SmallButton>
+                        <SmallButton onclick={dialog(Dialog::SingleFaults)}>
+                            {"Try each single fault…"}
+                        </SmallButton>
                         <SmallButton onclick={form(Subject::Load)}>{"Ramp or spike…"}</SmallButton>
                     }
                 </div>

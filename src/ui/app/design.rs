@@ -7,6 +7,7 @@ use crate::on_demand::{Part, part};
 use crate::player::panes::Tab;
 use crate::player::scene::Scene;
 use crate::player::shell::Shell;
+use crate::ui::answers::{Goals, Questions};
 use crate::ui::components::loading::{Need, use_part};
 use crate::ui::design::bar::Bar;
 use crate::ui::design::form::Form;
@@ -79,6 +80,7 @@ fn render(place: Place, view: View, shell: &Shell) -> Html {
         }
         Place::Below => html! {
             <div class="design-below">
+                <div class="actions"><Questions /></div>
                 if !Tab::Design.shown(&shell.query) {
                     <Form view={view.clone()} {selection} floats=true />
                 }
@@ -87,6 +89,7 @@ fn render(place: Place, view: View, shell: &Shell) -> Html {
         Place::Panel => html! {
             <>
                 <Form view={view.clone()} {selection} />
+                <Goals {view} />
             </>
         },
     }

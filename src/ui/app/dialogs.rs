@@ -5,11 +5,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::repair::Repair;
+use crate::answers::Question;
 use crate::player::panes::Dialog;
 use crate::player::shell::Shell;
 use crate::ui::actions::Actions;
 use crate::ui::actions::form::Form;
 use crate::ui::actions::partition::Partition;
+use crate::ui::answers::Answer;
 use crate::ui::components::modal::Modal;
 use crate::ui::design::start::Start;
 use crate::ui::find::Find;
@@ -46,6 +48,8 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
     let Some(dialog) = shell.dialog else { return Html::default() };
     let title = |text: &'static str| AttrValue::Static(text);
     let edit = shell.query.edit;
+    let answer =
+        |question| html! { <Answer view={view.clone()} shell={shell.clone()} {question} /> };
     let (title, wide, body) = match dialog {
         Dialog::Help => {
             let (keys, announce) = (shell.keys, shell.announce);
@@ -81,6 +85,10 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
         Dialog::Regions => (title("Regions"), true, html! { <Regions view={view.clone()} /> }),
         Dialog::Find => (title("Find a counterexample"), true, html! { <Find /> }),
         Dialog::Load => (title("Load"), true, html! { <Load view={view.clone()} /> }),
+        Dialog::BreakingPoint => {
+            (title("The breaking point"), true, answer(Question::BreakingPoint))
+        }
+        Dialog::SingleFaults => (title("Single faults"), true, answer(Question::SingleFaults)),
         Dialog::Import => (title("Open a log"), true, html! { <Import log={shell.log.clone()} /> }),
     };
     html! { <Modal {title} {wide}>{body}</Modal> }

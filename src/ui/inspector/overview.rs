@@ -58,6 +58,12 @@ pub fn Overview(props: &OverviewProps) -> Html {
                         <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Load)))}>
                             {"Measure the load…"}
                         </SmallButton>
+                        <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::BreakingPoint)))}>
+                            {"Find the breaking point…"}
+                        </SmallButton>
+                        <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::SingleFaults)))}>
+                            {"Try each single fault…"}
+                        </SmallButton>
                     }
                 </div>
             }

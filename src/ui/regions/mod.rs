@@ -11,6 +11,7 @@ use super::components::code::with_code;
 use super::components::warnings::warnings;
 use super::hooks::browser;
 use super::state::store::{Command, Store, View, use_store};
+use crate::player::panes::Dialog;
 use crate::player::regions::{Edit, Edited, apply};
 use crate::protocols;
 use crate::scenario::units::show_delay;
@@ -59,6 +60,10 @@ pub fn Regions(props: &RegionsProps) -> Html {
                 <SmallButton key="add" id="regions-add" disabled={is_full}
                     onclick={form.on_click(Edit::Add, "regions-add")}>
                     {"Add a region"}
+                </SmallButton>
+                <SmallButton key="faults" disabled={is_empty}
+                    onclick={form.store.on(Command::Dialog(Some(Dialog::SingleFaults)))}>
+                    {"Try each single fault…"}
                 </SmallButton>
                 <SmallButton key="done" id="regions-done" primary={!is_empty}
                     onclick={form.store.on(Command::Dialog(None))}>

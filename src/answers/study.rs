@@ -1,0 +1,347 @@
+//! From the user's text to the texts of the runs that answer a question.
+
+use serde::{Deserialize, Serialize};
+
+use super::goal::Goal;
+use super::words::{show_rate, show_time};
+use crate::blueprint::{Blueprint, Kind};
+use crate::scenario::design::{Edit, Subject};
+use crate::scenario::expect::Expectation;
+use crate::scenario::lex::lex;
+use crate::scenario::revise::HeadPlace;
+use crate::scenario::{Document, FullScenario, LANES, Scenario, parse_full};
+use crate::sim::action::{Action, Moment, Scheduled};
+use crate::sim::load::{Load, MAX_RATE};
+use crate::sim::meter::SLICE;
+use crate::types::{SECOND, Span, Time};
+
+/// The load of a text that has none. It begins late enough for an election.
+const USUAL_LOAD: (Time, u32) = (SECOND, 20);
+/// The length of the ramp that fills caches before a steady load.
+const WARM_UP: Time = 3 * SECOND;
+/// A steady load lasts for about so many requests, but for at least and at most so many seconds.
+const STEADY: (u64, u64, u64) = (20_000, 3, 10);
+/// How long a run lasts at least after its fault: for a failover, a timeout and a last second.
+const AFTER_FAULT: Time = 5 * SECOND;
+
+/// A question about a scenario.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Question {
+    /// What is the highest rate that keeps the goals?
+    BreakingPoint,
+    /// Which loss of a node, a part or a region breaks a goal?
+    SingleFaults,
+}
+
+/// What a user asks.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Request {
+    /// The text of the scenario.
+    pub text: String,
+    /// The question.
+    pub question: Question,
+    /// True to keep the faults of the script, its changes of the load, and autoscaling.
+    pub as_written: bool,
+}
+
+/// A scenario, prepared for a question. Threads can share it.
+pub struct Study {
+    /// How the runs differ from the user's text, one sentence each.
+    pub notes: Vec<String>,
+    /// The title of each run side by side, or a single empty one.
+    pub titles: Vec<String>,
+    /// True if [`Request::as_written`] makes a difference.
+    pub has_options: bool,
+    /// True if the load of the text gives way to a steady one.
+    is_steady: bool,
+    /// The text with only the goals among its `expect` lines, and without captions.
+    text: String,
+}
+
+impl Study {
+    /// Checks a request, without running anything. The error says what is wrong with it.
+    pub fn new(request: &Request) -> Result<Study, String> {
+        let Request { text, question, as_written } = request;
+        let scenario = read(text)?;
+        if scenario.setup.manual {
+            return Err("goals need a clock; remove the line `clock off`".to_string());
+        }
+        let mut notes = Vec::new();
+        let mut document = with_only_goals(&scenario, *question, &mut notes)?;
+
+        let is_search = *question == Question::BreakingPoint;
+        let is_steady = is_search && !as_written;
+        let scaling = autoscaling(&scenario);
+        let has_options = scenario.lanes().any(|lane| {
+            lane.setup.script.iter().any(is_fault) || is_search && loads(lane).count() > 1
+        }) || is_search && !scaling.is_empty();
+        for (lane, name, most) in scaling.into_iter().filter(|_| is_steady) {
+            notes.push(format!("Autoscaling has already started all {most} replicas of {name}."));
+            let edit = Edit::Set(Subject::Part(name), "replicas", most.to_string());
+            document = document.with_edit(lane, &edit)?.document;
+        }
+
+        let prepared = read(&document.to_string())?;
+        let script = |lane| script_of(lane, *as_written, &mut notes);
+        let scripts: Vec<_> = prepared.lanes().map(script).collect();
+        let text = rewritten(&prepared, &scripts, prepared.until.max(USUAL_LOAD.0 + SECOND));
+        if scenario.lanes().any(|lane| takes_load(lane) && first_load(lane).is_none()) && !is_search
+        {
+            notes.push(format!("The text has no load, so it gets {}.", show_rate(USUAL_LOAD.1)));
+        }
+        if is_search && scenario.lanes().any(|lane| loads(lane).count() > 1) {
+            notes.push(String::from(match as_written {
+                true => {
+                    "A rate is that of the first `load` line. The others keep their ratio to it."
+                }
+                false => "A steady load replaces the changes of the load.",
+            }));
+        }
+
+        let mut unique: Vec<String> = Vec::new();
+        for note in notes {
+            unique.extend((!unique.contains(&note)).then_some(note));
+        }
+        let titles =
+            if scenario.beside.is_some() { scenario.lane_titles() } else { vec![String::new()] };
+        Ok(Study { notes: unique, titles, has_options, is_steady, text })
+    }
+
+    /// The highest rate that a run can be given.
+    pub(super) fn most(&self) -> Result<u32, String> {
+        let scenario = read(&self.text)?;
+        let most = scenario.lanes().filter(|_| !self.is_steady).filter_map(|lane| {
+            let peak = loads(lane).map(|(_, load)| load.rate).max()?;
+            Some((MAX_RATE * first_load(lane)?.1 / peak).max(1))
+        });
+        Ok(most.min().unwrap_or(MAX_RATE))
+    }
+
+    /// The text of the run at a rate, and the time from which that rate is steady, if it is.
+    pub(super) fn at_rate(&self, rate: u32) -> Result<(String, Option<Time>), String> {
+        let scenario = read(&self.text)?;
+        if !self.is_steady {
+            let scripts: Vec<_> = scenario.lanes().map(|lane| scaled(lane, rate)).collect();
+            return Ok((rewritten(&scenario, &scripts, scenario.until), None));
+        }
+        let has_cache = |lane| {
+            blueprint(lane).is_some_and(|it| it.parts.iter().any(|part| part.kind == Kind::Cache))
+        };
+        let ramp = scenario.lanes().any(has_cache).then_some(WARM_UP);
+        let from = begin(&scenario) + ramp.unwrap_or(0);
+        let (requests, least, most) = STEADY;
+        let until = from + requests.div_ceil(rate.into()).clamp(least, most) * SECOND;
+        let steady = |lane: &Scenario| {
+            let mut load = Load { rate, ramp, ..Load::default() };
+            let begin = first_load(lane).map_or(0, |(at, _)| at);
+            for (_, earlier) in loads(lane).filter(|(at, _)| *at <= begin) {
+                (load.keys, load.skew) = (earlier.keys.or(load.keys), earlier.skew.or(load.skew));
+                load.even = earlier.even.or(load.even);
+                load.patience = earlier.patience.or(load.patience);
+            }
+            let mut script = lane.setup.script.clone();
+            script.retain(|it| it.moment.at <= until && !matches!(it.action, Action::Load(_)));
+            insert(&mut script, begin, Action::Load(load));
+            script
+        };
+        let scripts: Vec<_> = scenario.lanes().map(steady).collect();
+        Ok((rewritten(&scenario, &scripts, until), Some(from)))
+    }
+
+    /// The time of a single fault: halfway from the beginning of the load to the end.
+    pub(super) fn fault_time(&self) -> Result<Time, String> {
+        let scenario = read(&self.text)?;
+        Ok(begin(&scenario).midpoint(scenario.until) / SLICE * SLICE)
+    }
+
+    /// The text of the run with a fault, or without one. Two designs side by side both get it.
+    pub(super) fn with_fault(&self, lane: usize, fault: Option<&Action>) -> Result<String, String> {
+        let (scenario, at) = (read(&self.text)?, self.fault_time()?);
+        let is_shared = scenario.lanes().all(|it| it.entry.is_composed());
+        let scripts = scenario.lanes().enumerate().map(|(other, scenario)| {
+            let mut script = scenario.setup.script.clone();
+            if let Some(fault) = fault.filter(|_| is_shared || other == lane) {
+                insert(&mut script, at, fault.clone());
+            }
+            script
+        });
+        Ok(rewritten(&scenario, &Vec::from_iter(scripts), scenario.until.max(at + AFTER_FAULT)))
+    }
+}
+
+/// Parses a text. The error is its first fault.
+pub(super) fn read(text: &str) -> Result<FullScenario, String> {
+    parse_full(text).map_err(|faults| faults.first().map(ToString::to_string).unwrap_or_default())
+}
+
+/// The design of a run, if it is one.
+pub(super) fn blueprint(lane: &Scenario) -> Option<Blueprint> {
+    lane.entry.is_composed().then(|| Blueprint::of(&lane.setup).ok())?
+}
+
+/// Returns the text without what is about one particular run, and with the goals that a question needs.
+fn with_only_goals(
+    scenario: &FullScenario,
+    question: Question,
+    notes: &mut Vec<String>,
+) -> Result<Document, String> {
+    let lanes = scenario.lanes().map(|lane| expects_of(lane, question, notes));
+    let lanes = lanes.collect::<Result<Vec<_>, _>>()?;
+    let is_kept = |line: &&String| {
+        let lexed = lex(line);
+        let first = lexed.tokens.iter().find(|token| !LANES.contains(&&*token.text));
+        !first.is_some_and(|it| {
+            ["say", "show", "hide", "poster", "expect", "until"].contains(&&*it.text)
+        })
+    };
+    let mut lines: Vec<String> =
+        scenario.document.lines().iter().filter(is_kept).cloned().collect();
+    lines.dedup_by(|line, before| line.is_empty() && before.is_empty());
+    for (lane, expects) in lanes.iter().enumerate() {
+        for expect in expects {
+            match lanes.iter().all(|other| other.contains(expect)) {
+                true => lines.extend((lane == 0).then(|| format!("expect {expect}"))),
+                false => lines.push(format!("{} expect {expect}", LANES[lane])),
+            }
+        }
+    }
+    lines.push(format!("until {}", Span(scenario.until)));
+    Ok(Document::parse(&lines.join("\n")))
+}
+
+/// The goals of a run as they follow `expect`, and the violations that it expects.
+fn expects_of(
+    lane: &Scenario,
+    question: Question,
+    notes: &mut Vec<String>,
+) -> Result<Vec<String>, String> {
+    let mut goals = Goal::all(lane);
+    let violated = lane.expects.iter().filter(|it| matches!(it.what, Expectation::Violated(_)));
+    let violated: Vec<String> = violated.map(|it| it.text.clone()).collect();
+    if goals.len() + violated.len() < lane.expects.len() {
+        notes.push("The `expect` lines that are no goals are left out.".to_string());
+    }
+
+    let has_latency = goals.iter().any(|goal| matches!(goal, Goal::Load(_)));
+    let (added, missing) = match question {
+        Question::SingleFaults if !takes_load(lane) && !goals.is_empty() => (Vec::new(), ""),
+        _ if !takes_load(lane) => return Err(without_load(lane, question)),
+        _ if goals.iter().any(Goal::bounds_errors) => (Vec::new(), ""),
+        Question::SingleFaults => (vec![Goal::RECOVERY], "errors"),
+        Question::BreakingPoint if has_latency => (vec![Goal::ERRORS], "errors"),
+        Question::BreakingPoint => (vec![Goal::LATENCY, Goal::ERRORS], "latency or errors"),
+    };
+    if !added.is_empty() {
+        let words = Vec::from_iter(added.iter().map(Goal::words)).join(", and ");
+        notes.push(format!("The text has no goal about {missing}, so it gets this: {words}."));
+    }
+    goals.extend(added);
+    Ok(goals.iter().map(Goal::expect).chain(violated).collect())
+}
+
+fn without_load(lane: &Scenario, question: Question) -> String {
+    let has_clients = lane.entry.info.clients.max > 0 && !lane.entry.service.ops.is_empty();
+    String::from(match question {
+        _ if has_clients => "this run takes no load; add `clients=1` to the protocol's line",
+        Question::BreakingPoint => "a breaking point is a rate, and this run takes no load",
+        Question::SingleFaults => {
+            "this run takes no load and has no goal; name a property with `expect always`"
+        }
+    })
+}
+
+/// The script of a run with a load, and without its faults unless it stays as it is written.
+fn script_of(lane: &Scenario, as_written: bool, notes: &mut Vec<String>) -> Vec<Scheduled> {
+    let mut script = lane.setup.script.clone();
+    let mut faults = script.iter().filter(|it| is_fault(it)).map(|it| it.moment.at);
+    if let Some(at) = faults.next().map(show_time) {
+        let (what, are) = match faults.next() {
+            Some(_) => (format!("faults from {at} on"), "are"),
+            None => (format!("fault at {at}"), "is"),
+        };
+        let fate = if as_written { "part of every run" } else { "left out" };
+        notes.push(format!("The script's {what} {are} {fate}."));
+    }
+    if !as_written {
+        script.retain(|it| !is_fault(it));
+        // Without users at the end, nothing would show whether the system has recovered.
+        let is_on = |it: &Scheduled| matches!(it.action, Action::Load(load) if load.rate > 0);
+        let last = script.iter().rfind(|it| is_on(it)).map_or(Time::MAX, |it| it.moment.at);
+        script.retain(|it| it.moment.at <= last || !matches!(it.action, Action::Load(_)));
+    }
+    if takes_load(lane) && first_load(lane).is_none() {
+        script.retain(|it| !matches!(it.action, Action::Load(_)));
+        insert(&mut script, USUAL_LOAD.0, Action::Load(Load::at(USUAL_LOAD.1)));
+    }
+    script
+}
+
+/// Returns true for a fault or its repair. What happens at the very start describes the system.
+fn is_fault(scheduled: &Scheduled) -> bool {
+    use Action::{Bandwidth, Command, Fire, Load, Request, Serve, Start};
+    let is_plain = matches!(
+        scheduled.action,
+        Request { .. }
+            | Command { .. }
+            | Fire { .. }
+            | Start(_)
+            | Serve(..)
+            | Bandwidth(..)
+            | Load(_)
+    );
+    !is_plain && scheduled.moment.at > 0
+}
+
+/// The run, the name and the most replicas of each part that autoscaling can enlarge.
+fn autoscaling(scenario: &Scenario) -> Vec<(usize, String, u32)> {
+    let designs =
+        scenario.lanes().enumerate().filter_map(|(lane, it)| Some((lane, blueprint(it)?)));
+    let parts = designs.flat_map(|(lane, it)| it.parts.into_iter().map(move |part| (lane, part)));
+    let parts = parts.filter(|(_, part)| part.scaling().is_some_and(|it| it.least < part.copies));
+    parts.map(|(lane, part)| (lane, part.name, part.copies)).collect()
+}
+
+/// The script of a run whose first load has a rate, and whose others keep their ratio to it.
+fn scaled(lane: &Scenario, rate: u32) -> Vec<Scheduled> {
+    let (first, mut script) = (first_load(lane).map_or(1, |it| it.1), lane.setup.script.clone());
+    for scheduled in &mut script {
+        if let Action::Load(load) = &mut scheduled.action {
+            load.rate = (load.rate * rate).div_ceil(first).min(MAX_RATE);
+        }
+    }
+    script
+}
+
+fn rewritten(scenario: &FullScenario, scripts: &[Vec<Scheduled>], until: Time) -> String {
+    let scripts: Vec<&[Scheduled]> = scripts.iter().map(Vec::as_slice).collect();
+    let (place, until) = (HeadPlace { line: "until", name: "" }, Span(until).to_string());
+    scenario.document.with_scripts(scenario, &scripts).with_head(place, Some(&until)).to_string()
+}
+
+fn insert(script: &mut Vec<Scheduled>, at: Time, action: Action) {
+    let place = script.partition_point(|it| it.moment.at <= at);
+    let before = place.checked_sub(1).map(|it| script[it].moment).filter(|it| it.at == at);
+    let moment = before.unwrap_or(Moment { at, slot: 0 });
+    script.insert(place, Scheduled { moment, action, recorded: false });
+}
+
+fn takes_load(lane: &Scenario) -> bool {
+    lane.entry.takes_load(lane.names())
+}
+
+fn loads(lane: &Scenario) -> impl Iterator<Item = (Time, Load)> {
+    lane.setup.script.iter().filter_map(|scheduled| match scheduled.action {
+        Action::Load(load) => Some((scheduled.moment.at, load)),
+        _ => None,
+    })
+}
+
+/// The time and the rate of the first load that is not off.
+fn first_load(lane: &Scenario) -> Option<(Time, u32)> {
+    loads(lane).map(|(at, load)| (at, load.rate)).find(|(_, rate)| *rate > 0)
+}
+
+/// The time from which every run has a load.
+fn begin(scenario: &Scenario) -> Time {
+    scenario.lanes().filter_map(first_load).map(|(at, _)| at).max().unwrap_or(0)
+}

@@ -1,0 +1,130 @@
+//! `interleave breaking-point`: searches the highest rate that keeps the goals.
+
+use clap::Args;
+use serde_json::{Value, json};
+
+use super::{Common, goals_as_json, link_of, title};
+use crate::answers::{BreakingPoint, Limit, Question, Standing, Study, Tried, show_rate};
+use crate::check::turns::finish;
+use crate::cli::progress::Progress;
+use crate::cli::{Out, Verdict};
+use crate::exchange::csv;
+use crate::parallel;
+use crate::sim::load::MAX_RATE;
+
+const EXAMPLES: &str = "\
+Examples:
+  interleave breaking-point raft-saturation
+  interleave breaking-point raft-saturation --require 150 --json
+
+Exit: 1 if the goals hold at no rate, or not at the required one; 3 if that rate is too high to try.";
+
+/// Searches the highest rate at which a scenario keeps its goals, and names what saturates
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Options {
+    #[command(flatten)]
+    common: Common,
+    /// Fail unless the goals hold at so many requests a second
+    #[arg(long, value_name = "RATE", value_parser = rate)]
+    require: Option<u32>,
+}
+
+/// Searches the limit of each run, two side by side at the same time.
+pub fn run(Options { common, require }: Options, out: &mut Out) -> Result<Verdict, String> {
+    let study = common.study(Question::BreakingPoint)?;
+    let lanes: Vec<usize> = (0..study.titles.len()).collect();
+    let answers = parallel::map(&lanes, |lane| {
+        let progress = Progress::spinner();
+        finish(BreakingPoint::find(&study, *lane, require, &|it| progress.describe(|| it.doing)))
+    });
+    let answers = answers.into_iter().collect::<Result<Vec<_>, _>>()?;
+
+    match (common.csv, common.json) {
+        (true, _) => out.text(&as_csv(&study, &answers)),
+        (_, true) => out.json(&as_json(&study, &answers, require)),
+        _ => lanes.iter().for_each(|lane| print(&study, *lane, &answers[*lane], require, out)),
+    }
+    let verdicts: Vec<_> = answers.iter().map(|it| meets(&it.limit, require)).collect();
+    Ok(match () {
+        () if verdicts.contains(&Some(false)) => Verdict::Bad,
+        () if verdicts.contains(&None) => Verdict::Undecided,
+        () => Verdict::Good,
+    })
+}
+
+fn rate(word: &str) -> Result<u32, String> {
+    let rate = word.strip_suffix("/s").unwrap_or(word).parse().ok();
+    rate.filter(|rate| (1..=MAX_RATE).contains(rate))
+        .ok_or_else(|| format!("expected 1 to {MAX_RATE} requests a second"))
+}
+
+/// Whether the goals hold at the required rate, or else at any. `None` if that rate could not be tried.
+fn meets(limit: &Limit, require: Option<u32>) -> Option<bool> {
+    let holds = limit.holds.as_ref().is_some_and(|it| it.rate >= require.unwrap_or(0));
+    (holds || limit.breaks.is_some()).then_some(holds)
+}
+
+fn print(study: &Study, lane: usize, answer: &BreakingPoint, require: Option<u32>, out: &mut Out) {
+    if let Some(title) = title(study, lane) {
+        out.line(format!("{}{title}:", if lane > 0 { "\n" } else { "" }));
+    }
+    print_limit(&answer.limit, "The goals", out);
+    if let Some(others) = &answer.others {
+        out.line("");
+        print_limit(others, "The other goals", out);
+    }
+    if let Some(rate) = require.map(show_rate) {
+        out.line(match meets(&answer.limit, require) {
+            Some(true) => format!("ok: the goals hold at the required {rate}"),
+            Some(false) => format!("failed: the goals do not hold at the required {rate}"),
+            None => format!("undecided: the required {rate} could not be tried"),
+        });
+    }
+}
+
+fn print_limit(limit: &Limit, goals: &str, out: &mut Out) {
+    out.line(limit.headline(goals));
+    limit.cause.iter().map(|it| &it.words).chain(&limit.remarks).for_each(|it| out.line(it));
+    for tried in limit.holds.iter().chain(&limit.breaks) {
+        out.line(format!("At {}:", show_rate(tried.rate)));
+        tried.goals.iter().for_each(|it| out.line(format!("  {} {}", it.sign(), it.words())));
+        link_of(&tried.text).into_iter().for_each(|link| out.line(format!("  {link}")));
+    }
+}
+
+fn as_json(study: &Study, answers: &[BreakingPoint], require: Option<u32>) -> Value {
+    let tried = |it: &Tried| {
+        let (goals, link) = (goals_as_json(&it.goals), link_of(&it.text));
+        json!({ "rate": it.rate, "goals": goals, "text": it.text, "link": link })
+    };
+    let limit = |it: &Limit| {
+        let (holds, breaks) = (it.holds.as_ref().map(tried), it.breaks.as_ref().map(tried));
+        json!({ "holds": holds, "breaks": breaks, "cause": it.cause, "remarks": it.remarks, "runs": it.runs })
+    };
+    let lanes = answers.iter().enumerate().map(|(lane, answer)| {
+        let mut object = limit(&answer.limit);
+        object["title"] = json!(title(study, lane));
+        object["passed"] = json!(meets(&answer.limit, require));
+        object["other_goals"] = json!(answer.others.as_ref().map(limit));
+        object
+    });
+    json!({ "notes": study.notes, "required": require, "lanes": Vec::from_iter(lanes) })
+}
+
+fn as_csv(study: &Study, answers: &[BreakingPoint]) -> String {
+    let head = ["run", "holds_per_s", "breaks_per_s", "broken", "cause", "part", "explanation"];
+    let rows = answers.iter().zip(&study.titles).map(|(BreakingPoint { limit, .. }, title)| {
+        let rate = |it: &Option<Tried>| it.as_ref().map_or(String::new(), |it| it.rate.to_string());
+        let broken = limit.breaks.iter().flat_map(|it| &it.goals).filter(|it| it.is_broken());
+        let broken = Vec::from_iter(broken.map(Standing::words)).join("; ");
+        let (kind, part, words) = match &limit.cause {
+            Some(cause) => (&*cause.kind, cause.part.as_deref().unwrap_or(""), &*cause.words),
+            None => ("", "", ""),
+        };
+        let mut row = vec![csv::text(title), rate(&limit.holds), rate(&limit.breaks)];
+        row.extend([&*broken, kind, part, words].map(csv::text));
+        row
+    });
+    csv::table(&Vec::from_iter([head.map(str::to_string).to_vec()].into_iter().chain(rows)))
+}

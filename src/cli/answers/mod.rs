@@ -1,0 +1,61 @@
+//! The commands that ask about the goals of a scenario, and what they share.
+
+pub mod breaking_point;
+pub mod single_faults;
+
+use clap::Args;
+use serde_json::{Value, json};
+
+use super::{input, remark, values};
+use crate::answers::{Question, Request, Standing, Study};
+use crate::scenario::{link, parse_full};
+
+#[derive(Args)]
+struct Common {
+    #[arg(help = values::SCENARIO)]
+    scenario: String,
+    /// Keep the script's faults, its changes of the load, and the start-up of autoscaling
+    #[arg(long)]
+    as_written: bool,
+    /// Print CSV
+    #[arg(long)]
+    csv: bool,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
+impl Common {
+    /// Prepares the scenario, and says on standard error how its runs differ from its text.
+    fn study(&self, question: Question) -> Result<Study, String> {
+        if self.csv && self.json {
+            return Err(
+                "an answer is written in one format; leave out `--csv` or `--json`".to_string()
+            );
+        }
+        let input = input::load(&self.scenario)?;
+        input.warn();
+        let text = input.scenario.document.to_string();
+        let study = Study::new(&Request { text, question, as_written: self.as_written })?;
+        study.notes.iter().for_each(|note| remark(&format!("note: {note}")));
+        if study.has_options && !self.as_written {
+            remark("note: `--as-written` keeps the script as it is.");
+        }
+        Ok(study)
+    }
+}
+
+/// The link of a run, unless its text is too long for one.
+fn link_of(text: &str) -> Option<String> {
+    link::encode_full(&parse_full(text).ok()?, None).ok()
+}
+
+/// The title of one of two runs.
+fn title(study: &Study, lane: usize) -> Option<&str> {
+    Some(&*study.titles[lane]).filter(|title| !title.is_empty())
+}
+
+fn goals_as_json(goals: &[Standing]) -> Value {
+    let goal = |it: &Standing| json!({ "goal": it.goal, "expect": it.expect, "holds": it.holds, "value": it.value, "number": it.number });
+    goals.iter().map(goal).collect()
+}

@@ -1,0 +1,129 @@
+//! The form for the numbers of a goal.
+
+use yew::prelude::*;
+
+use crate::answers::{Goal, spaced};
+use crate::scenario::expect::{LoadFact, Op};
+use crate::scenario::units::{read_share, read_time, show_share};
+use crate::sim::meter::Metric;
+use crate::types::Span;
+use crate::ui::components::button::SmallButton;
+use crate::ui::hooks::browser;
+
+/// Properties of [`GoalForm`].
+#[derive(Properties, PartialEq)]
+pub struct GoalFormProps {
+    /// The goal.
+    pub fact: LoadFact,
+    /// Called with the changed goal, or with `None` if the user cancels.
+    pub onclose: Callback<Option<Goal>>,
+}
+
+/// What the user has entered.
+#[derive(Clone)]
+struct Entered {
+    percent: String,
+    bound: String,
+    recent: bool,
+    error: Option<String>,
+}
+
+/// The form. It takes the focus when it appears.
+#[component]
+pub fn GoalForm(props: &GoalFormProps) -> Html {
+    let GoalFormProps { fact, onclose } = props;
+    let entered = use_state(|| {
+        let percent =
+            if let Metric::Percentile(it) = fact.metric { it.to_string() } else { String::new() };
+        let bound = if fact.is_share {
+            show_share(fact.value as u32)
+        } else {
+            Span(fact.value).to_string()
+        };
+        Entered { percent, bound: spaced(&bound), recent: fact.recent, error: None }
+    });
+    let first = use_node_ref();
+    use_effect_with(first.clone(), |first| first.cast().iter().for_each(browser::focus_element));
+
+    let change = |set: fn(&mut Entered, String)| {
+        let entered = entered.clone();
+        move |event: InputEvent| {
+            let mut changed = Entered { error: None, ..(*entered).clone() };
+            set(&mut changed, browser::event_value(&event));
+            entered.set(changed);
+        }
+    };
+    let onsubmit = {
+        let (entered, fact, onclose) = (entered.clone(), fact.clone(), onclose.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            match read(&fact, &entered) {
+                Ok(fact) => onclose.emit(Some(Goal::Load(fact))),
+                Err(why) => entered.set(Entered { error: Some(why), ..(*entered).clone() }),
+            }
+        }
+    };
+    let label = match fact.metric {
+        Metric::Percentile(_) => "Within",
+        Metric::Mean => "Mean latency",
+        Metric::Answered => "Least share answered",
+        Metric::Refused => "Share refused",
+        Metric::TimedOut => "Share timed out",
+        _ => "Share that may fail",
+    };
+    html! {
+        <form class="ask" {onsubmit}>
+            if matches!(fact.metric, Metric::Percentile(_)) {
+                <label>
+                    {"% of answers"}
+                    <input type="text" inputmode="numeric" value={entered.percent.clone()}
+                        oninput={change(|it, text| it.percent = text)} />
+                </label>
+            }
+            <label>
+                {label}
+                <input type="text" ref={first} value={entered.bound.clone()} autocapitalize="off"
+                    spellcheck="false" oninput={change(|it, text| it.bound = text)} />
+            </label>
+            <label class="check">
+                <input type="checkbox" checked={entered.recent} oninput={change(|it, _| it.recent ^= true)} />
+                {"Only in the last second"}
+            </label>
+            if let Some(error) = &entered.error {
+                <p role="alert">{error}</p>
+            }
+            <button type="submit" class="small primary">{"Set"}</button>
+            <SmallButton onclick={onclose.reform(|_| None)}>{"Cancel"}</SmallButton>
+        </form>
+    }
+}
+
+/// Returns the goal with the entered numbers. A bare bound is in milliseconds or per cent.
+fn read(old: &LoadFact, entered: &Entered) -> Result<LoadFact, String> {
+    let mut fact = LoadFact { recent: entered.recent, ..old.clone() };
+    if let Metric::Percentile(percent) = &mut fact.metric {
+        let typed = entered.percent.trim_matches([' ', '%']).parse().ok();
+        let typed = typed.filter(|it| (1..=100).contains(it));
+        *percent = typed.ok_or("The share of answers is a whole number from 1 to 100.")?;
+    }
+    let mut bound = entered.bound.replace(' ', "").to_lowercase();
+    if bound.ends_with(|last: char| last.is_ascii_digit()) {
+        bound += if fact.is_share { "%" } else { "ms" };
+    }
+    if !fact.is_share {
+        let wrong = "The bound is a time above 0, such as 300 ms.";
+        fact.value = read_time(&bound).ok().filter(|time| *time > 0).ok_or(wrong)?;
+        return Ok(fact);
+    }
+    let share =
+        read_share(&bound).map_err(|_| "The bound is a share up to 100 %, such as 0.5 %.")?;
+    // No run has fewer than none, or more than all.
+    fact.op = match (fact.metric, share, fact.op) {
+        (Metric::Answered, 1_000_000, _) | (Metric::Answered, _, Op::Equal) => Op::AtLeast,
+        (Metric::Answered, _, op) => op,
+        (_, 0, _) | (_, _, Op::Equal) => Op::AtMost,
+        (_, _, op) => op,
+    };
+    fact.value = share.into();
+    Ok(fact)
+}

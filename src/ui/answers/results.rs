@@ -1,0 +1,126 @@
+//! The answer for one run, with buttons that open the runs behind it.
+
+use yew::prelude::*;
+
+use super::goals::sign;
+use crate::answers::{BreakingPoint, Limit, Outcome, Tried, Verdict, show_rate};
+use crate::types::Time;
+use crate::ui::components::button::SmallButton;
+use crate::ui::components::code::with_code;
+use crate::ui::state::store::{Command, Store};
+
+/// What is known about one of the runs side by side.
+#[derive(Clone, Default)]
+pub struct Lane {
+    pub title: String,
+    pub found: Option<BreakingPoint>,
+    /// The remarks on the run without a fault, and the time of the faults.
+    pub baseline: Option<(Vec<String>, Time)>,
+    pub outcomes: Vec<Outcome>,
+}
+
+impl Lane {
+    /// Returns true if one of its runs has this text.
+    pub fn has_run(&self, text: &str) -> bool {
+        let limits = self.found.iter().flat_map(|it| [&it.limit].into_iter().chain(&it.others));
+        let mut rates = limits.flat_map(|limit| limit.holds.iter().chain(&limit.breaks));
+        rates.any(|it| it.text == text) || self.outcomes.iter().any(|it| it.text == text)
+    }
+}
+
+/// Renders what is known. A count of the faults has to wait until all were tried.
+pub fn lane(store: &Store, place: usize, lane: &Lane, is_complete: bool) -> Html {
+    html! {
+        <section>
+            if !lane.title.is_empty() {
+                <h3>{&lane.title}</h3>
+            }
+            if let Some(found) = &lane.found {
+                {limit(store, place, &found.limit, "The goals")}
+                {for found.others.iter().map(|it| limit(store, place, it, "The other goals"))}
+            }
+            if let Some((remarks, at)) = &lane.baseline {
+                if is_complete {
+                    <p class="headline">{Outcome::headline(&lane.outcomes)}</p>
+                }
+                for remark in remarks {
+                    <p class="doc">{remark}</p>
+                }
+                for verdict in Verdict::ALL {
+                    {faults(store, place, *at, &lane.outcomes, verdict)}
+                }
+            }
+        </section>
+    }
+}
+
+fn limit(store: &Store, lane: usize, limit: &Limit, goals: &str) -> Html {
+    let run = |Tried { rate, text, goals }: &Tried| {
+        let label = format!("Open the run at {}", show_rate(*rate));
+        html! {
+            <li>
+                <div>
+                    <b>{format!("At {}", show_rate(*rate))}</b>
+                    for standing in goals {
+                        <p>{sign(standing)}{standing.words()}</p>
+                    }
+                </div>
+                <SmallButton {label} onclick={open(store, text, lane, None)}>{"Open"}</SmallButton>
+            </li>
+        }
+    };
+    html! {
+        <>
+            <p class="headline">{limit.headline(goals)}</p>
+            if let Some(cause) = &limit.cause {
+                <p class="cause">{&cause.words}</p>
+            }
+            for remark in &limit.remarks {
+                <p class="doc">{with_code(remark)}</p>
+            }
+            <ul class="runs">{for limit.holds.iter().chain(&limit.breaks).map(run)}</ul>
+        </>
+    }
+}
+
+fn faults(store: &Store, lane: usize, at: Time, all: &[Outcome], verdict: Verdict) -> Html {
+    let run = |outcome: &Outcome| {
+        let label = format!("Open the run in which {}", outcome.words);
+        html! {
+            <li>
+                <div><b>{&outcome.words}</b><p class="doc">{outcome.details()}</p></div>
+                <SmallButton {label} onclick={open(store, &outcome.text, lane, Some(at))}>
+                    {"Open"}
+                </SmallButton>
+            </li>
+        }
+    };
+    let heading = match verdict {
+        Verdict::Breaks => "✗ Breaks a goal",
+        Verdict::Undecided => "○ Undecided",
+        Verdict::Survived => "✓ Survived",
+    };
+    let runs: Vec<Html> = all.iter().filter(|it| it.verdict == verdict).map(run).collect();
+    html! {
+        if !runs.is_empty() {
+            <p class={classes!("group", verdict.word())}>{heading}</p>
+            <ul class={classes!("runs", verdict.word())}>{for runs}</ul>
+        }
+    }
+}
+
+/// Opens a run at its fault, or else plays it. The browser's Back returns to the user's text.
+fn open(store: &Store, text: &str, lane: usize, at: Option<Time>) -> Callback<MouseEvent> {
+    let (store, text) = (store.clone(), text.to_string());
+    Callback::from(move |_| {
+        store.send(Command::OpenText(text.clone()));
+        if lane != store.lane() {
+            store.send(Command::SelectLane(lane));
+        }
+        match at {
+            Some(at) => store.send(Command::SeekTime(at)),
+            None if store.page().reduced_motion => {}
+            None => store.send(Command::Watch),
+        }
+    })
+}
