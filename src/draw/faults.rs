@@ -3,7 +3,6 @@
 use super::Subject;
 use super::scene::{LinkPair, Scene};
 use super::sides::{islands, members, separates};
-use crate::sim::action::Delay;
 use crate::sim::session::LinkSnapshot;
 use crate::types::{NodeId, Span, Time};
 
@@ -35,13 +34,26 @@ pub enum Trouble {
 impl Trouble {
     /// Returns the trouble of one direction of a link, if it has any.
     pub fn of(link: &LinkSnapshot, scene: &Scene) -> Option<Trouble> {
+        Trouble::beyond(link, scene.usual_delay.mean())
+    }
+
+    /// Returns the troubles there and back. The delay between two regions is none.
+    fn of_ways(link: &LinkPair, scene: &Scene) -> [Option<Trouble>; 2] {
+        let usual = || scene.usual_delay.mean().max(scene.board.distance(link.a, link.b));
+        [&link.there, &link.back].map(|way| match Trouble::of(way, scene) {
+            Some(Trouble::Slow(_)) => Trouble::beyond(way, usual()),
+            other => other,
+        })
+    }
+
+    fn beyond(link: &LinkSnapshot, usual: Time) -> Option<Trouble> {
         let conditions = link.conditions;
-        let takes = mean(conditions.delay);
+        let takes = conditions.delay.mean();
         Some(match () {
             () if link.cut => Trouble::Cut,
             () if link.held => Trouble::Held,
             () if conditions.loss_ppm > 0 => Trouble::Lossy(conditions.loss_ppm),
-            () if takes / 3 > mean(scene.usual_delay) / 2 => Trouble::Slow(takes),
+            () if takes / 3 > usual / 2 => Trouble::Slow(takes),
             () if conditions.duplicate_ppm > 0 => Trouble::Doubling(conditions.duplicate_ppm),
             () => return None,
         })
@@ -49,7 +61,7 @@ impl Trouble {
 
     /// Returns the trouble of either direction of a link.
     pub fn of_pair(link: &LinkPair, scene: &Scene) -> Option<Trouble> {
-        let [there, back] = [link.there, link.back].map(|way| Trouble::of(&way, scene));
+        let [there, back] = Trouble::of_ways(link, scene);
         if back == Some(Trouble::Cut) { back } else { there.or(back) }
     }
 
@@ -70,17 +82,10 @@ impl Trouble {
     }
 }
 
-fn mean(delay: Delay) -> Time {
-    match delay {
-        Delay::Uniform { lo, hi } => lo.midpoint(hi),
-        Delay::Tail { base, mean } => base.saturating_add(mean),
-    }
-}
-
 /// Returns the trouble that all links have, unless they are cut. Cut links do not count.
 pub fn everywhere(scene: &Scene) -> Option<Trouble> {
-    let ways = scene.links.iter().flat_map(|link| [&link.there, &link.back]);
-    let mut troubles = ways.filter(|way| !way.cut).map(|way| Trouble::of(way, scene));
+    let ways = scene.links.iter().flat_map(|link| Trouble::of_ways(link, scene));
+    let mut troubles = ways.filter(|trouble| *trouble != Some(Trouble::Cut));
     let first = troubles.next()??;
     troubles.all(|other| other == Some(first)).then_some(first)
 }
@@ -123,8 +128,8 @@ pub fn all(scene: &Scene) -> Vec<Fault> {
         let Some(trouble) = Trouble::of_pair(link, scene).filter(|it| Some(*it) != common) else {
             continue;
         };
-        let has_it = |way: &LinkSnapshot| Trouble::of(way, scene) == Some(trouble);
-        let arrow = match (has_it(&link.there), has_it(&link.back)) {
+        let [there, back] = Trouble::of_ways(link, scene).map(|it| it == Some(trouble));
+        let arrow = match (there, back) {
             (true, true) => '↔',
             (true, false) => '→',
             (false, _) => '←',

@@ -165,7 +165,11 @@ impl FullScene {
         pictures: Rc<Vec<Panel>>,
     ) -> FullScene {
         let names = session.names();
-        let board = session.board();
+        let (mut board, regions) = (session.board(), Rc::new(session.setup().regions()));
+        for region in regions.iter() {
+            let delays = regions.iter().map(|other| region.delay_to(other).mean());
+            board.distances.push((region.nodes.clone(), delays.collect()));
+        }
         let links = links(session, &board);
         let cut = |a: u32, b: u32| {
             session.link(NodeId(a), NodeId(b)).cut && session.link(NodeId(b), NodeId(a)).cut
@@ -221,7 +225,7 @@ impl FullScene {
             words: Rc::new(words),
             usual_delay: session.setup().network.delay,
         };
-        let (full_verdicts, regions) = (Rc::new(full_verdicts), Rc::new(session.setup().regions()));
+        let full_verdicts = Rc::new(full_verdicts);
         FullScene { scene, full_verdicts, background, stream, incidents, regions }
     }
 
@@ -405,7 +409,8 @@ fn links(session: &dyn Session, board: &Board) -> Vec<LinkPair> {
     let mut peers = vec![if board.stacks.is_empty() { u128::MAX } else { 0 }; names.all().count()];
     let bits = |stack: &Stack| stack.nodes.iter().fold(0, |bits, node| bits | 1 << node.0);
     let own = board.stacks.iter().map(|stack| (stack, stack));
-    let calls = board.arrows.iter().map(|&(from, to)| (&board.stacks[from], &board.stacks[to]));
+    let calls = board.arrows.iter().chain(&board.standbys);
+    let calls = calls.map(|&(from, to)| (&board.stacks[from], &board.stacks[to]));
     for (one, other) in own.chain(calls).flat_map(|(one, other)| [(one, other), (other, one)]) {
         let others = if one.is_minor { u128::MAX } else { bits(other) };
         one.nodes.iter().for_each(|node| peers[node.index()] |= others);

@@ -3,7 +3,7 @@
 use super::Tone;
 use super::card::{Arrangement, Card, Remark};
 use super::stack::Stack;
-use crate::types::NodeId;
+use crate::types::{NodeId, Time};
 
 /// The servers of a cluster as the stage shows them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,8 +19,13 @@ pub struct Board {
     pub links: Option<Vec<(NodeId, NodeId)>>,
     /// The parts of a composed system. If there are any, a server in none of them is not drawn.
     pub(crate) stacks: Vec<Stack>,
-    /// The caller and the callee of each call, as indices of stacks.
+    /// The caller and the callee of each call, as indices of stacks. Between two stacks of one
+    /// part, the first copies its data to the second.
     pub(crate) arrows: Vec<(usize, usize)>,
+    /// The same for calls that are made only when the usual callee has failed.
+    pub(crate) standbys: Vec<(usize, usize)>,
+    /// The nodes of each region, and the mean delay from there to each region.
+    pub(crate) distances: Vec<(Vec<NodeId>, Vec<Time>)>,
     /// The names of the stacks that show each of their replicas.
     pub(crate) opened: Vec<String>,
 }
@@ -28,8 +33,15 @@ pub struct Board {
 impl Board {
     /// Creates a board of peers on a circle.
     pub fn new(cards: Vec<Card>) -> Board {
-        let (remark, links, stacks, arrows, opened) = Default::default();
-        Board { cards, arrangement: Arrangement::Circle, remark, links, stacks, arrows, opened }
+        let (remark, links, stacks, arrows, standbys, distances, opened) = Default::default();
+        let arrangement = Arrangement::Circle;
+        Board { cards, arrangement, remark, links, stacks, arrows, standbys, distances, opened }
+    }
+
+    /// The mean delay between the regions of two nodes; 0 unless they are in two.
+    pub(crate) fn distance(&self, a: NodeId, b: NodeId) -> Time {
+        let home = |node| self.distances.iter().position(|(nodes, _)| nodes.contains(&node));
+        home(a).zip(home(b)).filter(|(a, b)| a != b).map_or(0, |(a, b)| self.distances[a].1[b])
     }
 
     /// The stack that holds a node.
@@ -58,12 +70,12 @@ impl Board {
             card.pins.lines = stack.card.pins.lines;
             Stack { name: stack.name.clone(), nodes: stack.nodes.clone(), card, ..*stack }
         };
-        let (arrows, opened) = (self.arrows.clone(), self.opened.clone());
         Board {
             stacks: self.stacks.iter().map(blank).collect(),
-            arrows,
-            opened,
-            ..Board::new(vec![])
+            arrows: self.arrows.clone(),
+            standbys: self.standbys.clone(),
+            opened: self.opened.clone(),
+            ..Board::new(Vec::new())
         }
     }
 }

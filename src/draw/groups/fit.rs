@@ -95,7 +95,9 @@ fn peer_sizes(cluster: &Cluster) -> Vec<(f64, [CardSize; 2])> {
         let sizes = [server, CardSize { width: client.width.min(server.width), ..client }];
         (worth + fit_worth(cluster, sizes), sizes)
     };
-    sizes(&cluster.needs).into_iter().map(with_client).collect()
+    // Messages between regions need the room that magnified cards would take.
+    let sizes = sizes(&cluster.needs).into_iter().filter(|(_, size)| size.zoom == 1.0);
+    sizes.map(with_client).collect()
 }
 
 /// The blocks for each limit on lines and strips that changes anything, with their cost.

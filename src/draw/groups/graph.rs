@@ -26,7 +26,7 @@ pub struct Vertex {
 pub enum Bond {
     /// The first calls the second.
     Call,
-    /// The same, but the caller has a replica in its own region, which it prefers.
+    /// The same, but only when the usual callee has failed.
     Standby,
     /// Both belong to one part, and one copies the data of the other.
     Copy,
@@ -121,36 +121,34 @@ impl Graph {
             }
             cards.push(first..self.vertices.len());
         }
-        for &(caller, callee) in &board.arrows {
+        let calls = board.arrows.iter().map(|ends| (*ends, Bond::Call));
+        for ((caller, callee), bond) in
+            calls.chain(board.standbys.iter().map(|it| (*it, Bond::Standby)))
+        {
             if board.stacks[caller].name == board.stacks[callee].name {
                 let ends = cards[caller].clone().zip(cards[callee].clone()).take(1);
-                self.edges.extend(ends.map(|(from, to)| Edge { from, to, bond: Bond::Copy }));
+                let bond = if bond == Bond::Call { Bond::Copy } else { bond };
+                self.edges.extend(ends.map(|(from, to)| Edge { from, to, bond }));
                 continue;
             }
             for from in cards[caller].clone() {
                 for to in cards[callee].clone() {
-                    self.edges.push(Edge { from, to, bond: self.bond(from, to) });
+                    self.edges.push(Edge { from, to, bond });
                 }
             }
         }
         self.follow_calls();
     }
 
-    fn bond(&self, from: usize, to: usize) -> Bond {
-        let (home, callee) = (self.vertices[from].block, &self.vertices[to]);
-        let is_near = |other: &Vertex| other.name == callee.name && other.block == home;
-        match callee.block != home && self.vertices.iter().any(is_near) {
-            true => Bond::Standby,
-            false => Bond::Call,
-        }
-    }
-
     /// Puts each callee behind its callers. No chain of calls is longer than the number of cards.
     fn follow_calls(&mut self) {
         let (before, after) = (self.before(), self.after());
         for _ in 0..self.vertices.len() {
-            for &Edge { from, to, .. } in self.edges.iter().filter(|it| it.bond != Bond::Copy) {
+            for &Edge { from, to, .. } in &self.edges {
                 let (caller, callee) = (&self.vertices[from], &self.vertices[to]);
+                if caller.name == callee.name {
+                    continue;
+                }
                 let (depth, reach) = (caller.depth + 1, callee.reach + 1);
                 if caller.block != before && callee.block == before {
                     self.vertices[to].block = after;

@@ -257,6 +257,14 @@ impl Link {
 }
 
 impl Delay {
+    /// The mean of the delays.
+    pub(crate) fn mean(self) -> Time {
+        match self {
+            Delay::Uniform { lo, hi } => lo.midpoint(hi),
+            Delay::Tail { base, mean } => base.saturating_add(mean),
+        }
+    }
+
     /// The longest time that a message can take.
     pub fn longest(self) -> Time {
         match self {

@@ -10,9 +10,10 @@ use super::nodes::Nodes;
 use super::plan::Plan;
 use crate::blueprint::{CONTROL, Details, Gap, Kind};
 use crate::protocols::blocks::phrases::counted;
+use crate::sim::meter::Metric;
 use crate::sim::truth::Truth;
-use crate::types::{NodeId, SECOND, Span};
-use crate::view::{Board, Card, CardLine, Chip, Icon, Stack, Tone};
+use crate::types::{NodeId, SECOND};
+use crate::view::{Board, Card, CardLine, Icon, Stack, Tone};
 
 pub const TOPICS: &[&str] = &[
     "rate",
@@ -40,6 +41,8 @@ pub const TOPICS: &[&str] = &[
 
 /// From this busy share on, in per cent, a card warns.
 const CROWDED: u32 = 90;
+/// From this many waiting requests on, a part is overloaded.
+const BACKLOG: u32 = 10;
 
 /// Everything that a picture may know.
 #[derive(Clone, Copy)]
@@ -65,8 +68,11 @@ impl<'a> Sight<'a> {
                 // A stack always has a node, so that it keeps its place.
                 let nodes = Some(all - absent).filter(|it| !it.is_empty());
                 let nodes = nodes.unwrap_or_else(|| all.iter().take(1).collect());
-                let (name, room, card) =
-                    (part.name.clone(), all.len() as usize, self.card(index, nodes));
+                let (name, room) = (part.name.clone(), all.len() as usize);
+                let card = match nodes.iter().next().filter(|_| nodes.len() == 1) {
+                    Some(only) => board.cards[only.index()].clone(),
+                    None => self.card(index, nodes),
+                };
                 board.stacks.push(Stack {
                     name,
                     nodes: nodes.iter().collect(),
@@ -92,15 +98,12 @@ impl<'a> Sight<'a> {
                 is_minor: true,
             });
         }
-        board.arrows = self.arrows(&groups);
-        let first = |stack: usize| board.stacks[stack].nodes[0];
-        board.links =
-            Some(board.arrows.iter().map(|(from, to)| (first(*from), first(*to))).collect());
+        self.join(board, &groups);
     }
 
-    /// The calls that are made while all is well, and the replication between regions.
-    fn arrows(self, groups: &[(usize, Nodes)]) -> Vec<(usize, usize)> {
-        let (plan, mut arrows) = (self.plan, Vec::new());
+    /// Adds the calls between stacks, and the replication between regions.
+    fn join(self, board: &mut Board, groups: &[(usize, Nodes)]) {
+        let plan = self.plan;
         let stacks_of = |part: usize| (0..groups.len()).filter(move |it| groups[*it].0 == part);
         for (from, (part, nodes)) in groups.iter().enumerate() {
             let near = nodes.iter().next().map_or(Nodes::ALL, |node| plan.near(node));
@@ -108,16 +111,20 @@ impl<'a> Sight<'a> {
                 let primaries =
                     plan.shards.iter().filter(|it| it.part == callee).map(|it| it.first_primary);
                 let usual = plan.nodes(callee).preferring(near) | primaries.collect();
-                let used = stacks_of(callee).filter(|to| !(groups[*to].1 & usual).is_empty());
-                arrows.extend(Vec::from_iter(
-                    used.map(|to| (from, to)).filter(|it| !arrows.contains(it)),
-                ));
+                for to in stacks_of(callee) {
+                    let is_usual = !(groups[to].1 & usual).is_empty();
+                    let list = if is_usual { &mut board.arrows } else { &mut board.standbys };
+                    if !list.contains(&(from, to)) {
+                        list.push((from, to));
+                    }
+                }
             }
-            if plan.part(*part).kind == Kind::Database && stacks_of(*part).next() == Some(from) {
-                arrows.extend(stacks_of(*part).skip(1).map(|to| (from, to)));
+            if plan.part(*part).kind == Kind::Database {
+                let is_first = stacks_of(*part).next() == Some(from);
+                let list = if is_first { &mut board.arrows } else { &mut board.standbys };
+                list.extend(stacks_of(*part).filter(|to| *to > from).map(|to| (from, to)));
             }
         }
-        arrows
     }
 
     fn control(self) -> Option<&'a super::control::Control> {
@@ -139,7 +146,7 @@ impl<'a> Sight<'a> {
             Details::Balancer(rules) => self.balancer(rules.policy, running),
             Details::Service(_) => self.service(running),
             Details::Cache(rules) => self.cache(u64::from(rules.capacity * nodes.len()), running),
-            Details::Database(_) => self.database(nodes, running),
+            Details::Database(_) => self.database(nodes, running, part.nodes.len() == 1),
             Details::Queue(_) => self.queue(nodes),
         };
         if let Some(call) = self.machines(running).find_map(|(_, it)| it.caller.broken_off().next())
@@ -147,7 +154,7 @@ impl<'a> Sight<'a> {
             let callee = &self.plan.part(part.calls[call].callee).name;
             card.push_front(
                 "breaker",
-                CardLine::Text(format!("{callee}: breaker open"), Tone::Suspect),
+                CardLine::Text(format!("{callee}: breaker open"), Tone::Trying),
             );
         }
         if let Some(gap) = self.plan.gaps[index] {
@@ -155,7 +162,8 @@ impl<'a> Sight<'a> {
                 Gap::NotCalled => "nothing calls it",
                 Gap::CallsNothing => "calls nothing",
             };
-            card.push_front("warning", CardLine::Text(text.to_string(), Tone::Suspect));
+            card.push_front("warning", CardLine::Text(text.to_string(), Tone::Trying));
+            card.tone = Tone::Trying;
         }
         for (place, (topic, line)) in card.take_lines().into_iter().enumerate() {
             match place < Card::LINES_MAX {
@@ -166,8 +174,24 @@ impl<'a> Sight<'a> {
         card
     }
 
+    /// The rate in the head, and below it how long users wait and the worst that has happened to them.
     fn users(self) -> Card {
-        let mut card = users::with_load(users::card(), self.truth);
+        let (truth, mut card) = (self.truth, users::with_load(users::card(), self.truth));
+        let (answered, errors) = (truth.total(Metric::Answered), truth.total(Metric::Errors));
+        if answered + errors == 0 {
+            return card;
+        }
+        card.take_lines().into_iter().take(1).for_each(|(topic, line)| card.offer(topic, line));
+        card.role = format!("{}/s", truth.rate());
+
+        let p99 = (answered > 0).then(|| millis(truth.total(Metric::Percentile(99))));
+        let p99 = p99.map_or("no answers".to_string(), |time| format!("p99 {time}"));
+        let (mut card, fails_now) =
+            (card.about("latency").text(p99, Tone::Neutral), truth.recent().errors > 0);
+        if fails_now {
+            card.tone = Tone::Violated;
+            card.push_front("failed", users::failed(truth));
+        }
         let stale = self.states[USERS.index()].users().map_or(0, |users| users.stale_reads);
         let lost = lost_writes(self.plan, self.states);
         for (topic, count, noun) in [("lost", lost, "lost write"), ("stale", stale, "stale read")] {
@@ -175,6 +199,9 @@ impl<'a> Sight<'a> {
                 0 => card.offer(topic, CardLine::Text(format!("no {noun}"), Tone::Settled)),
                 _ => card.push(topic, CardLine::Text(counted(count, noun), Tone::Violated)),
             }
+        }
+        if !fails_now {
+            card.push("failed", users::failed(truth));
         }
         card
     }
@@ -190,18 +217,15 @@ impl<'a> Sight<'a> {
             }
             down => card
                 .about("healthy")
-                .text(format!("avoids {}", counted(down.into(), "server")), Tone::Suspect),
+                .text(format!("avoids {}", counted(down.into(), "server")), Tone::Trying),
         }
     }
 
     fn service(self, nodes: Nodes) -> Card {
         let starting = nodes & self.control().map_or(Nodes::NONE, |it| it.directory.starting);
-        let card =
-            self.with_usage(Card::new(Icon::Server, "", Tone::Following), nodes - starting, false);
-        match starting.len() {
-            0 => card,
-            count => card.about("starting").text(format!("{count} starting"), Tone::Trying),
-        }
+        let line = CardLine::Text(format!("{} starting", starting.len()), Tone::Trying);
+        let news = (!starting.is_empty()).then_some(("starting", line));
+        self.with_usage(Card::new(Icon::Server, "", Tone::Following), nodes - starting, false, news)
     }
 
     fn cache(self, capacity: u64, nodes: Nodes) -> Card {
@@ -214,40 +238,39 @@ impl<'a> Sight<'a> {
         }
         let rate = (100 * hits).checked_div(lookups);
         let rate = rate.map_or("no lookups".to_string(), |rate| format!("{rate} % hits"));
-        let card = Card::new(Icon::Store, "", Tone::Following)
-            .about("hits")
-            .value(Chip::new(rate, Tone::Neutral));
-        let card = card.about("keys").text(format!("{keys} of {capacity} keys"), Tone::Neutral);
-        match self.waiting(nodes) {
-            0..10 => card,
-            waiting => card.about("queue").queue(waiting, 0),
+        let mut card = Card::new(Icon::Store, "", Tone::Following);
+        if let waiting @ BACKLOG.. = self.waiting(nodes) {
+            card = Card::new(Icon::Store, "", Tone::Violated).about("queue").queue(waiting, 0);
         }
+        let card = card.about("hits").text(rate, Tone::Neutral);
+        card.about("keys").text(format!("{keys} of {capacity} keys"), Tone::Neutral)
     }
 
-    fn database(self, nodes: Nodes, running: Nodes) -> Card {
+    fn database(self, nodes: Nodes, running: Nodes, is_alone: bool) -> Card {
         let databases =
             || nodes.iter().filter_map(|node| Some((node, self.states[node.index()].database()?)));
         let (role, tone) = match databases().filter(|(_, it)| it.is_primary).count() {
+            _ if is_alone => ("", Tone::Following),
             0 if nodes.len() == 1 => ("replica", Tone::Following),
             0 => ("replicas", Tone::Following),
             _ if nodes.len() == 1 => ("primary", Tone::Leading),
-            _ => ("", Tone::Leading),
+            _ => ("", Tone::Following),
         };
-        let mut card = self.with_usage(Card::new(Icon::Store, role, tone), running, true);
         let behind = databases().filter(|(_, it)| !it.is_primary).filter_map(|(node, it)| {
             let (_, primary) = authority(self.plan, self.plan.shard_of(node)?, self.states)?;
             let shared = it.store.position.min(primary.store.end_of(it.store.epoch));
             Some(primary.store.position.saturating_sub(shared))
         });
-        match behind.max() {
-            Some(0) => card.push("behind", CardLine::Text("up to date".to_string(), Tone::Settled)),
-            Some(writes) => card.push(
-                "behind",
-                CardLine::Text(counted(writes, "write") + " behind", Tone::Suspect),
-            ),
-            None => {}
-        }
-        card
+        let behind = behind.max().map(|writes| match writes {
+            0 => CardLine::Text("up to date".to_string(), Tone::Settled),
+            _ => CardLine::Text(counted(writes, "write") + " behind", Tone::Trying),
+        });
+        self.with_usage(
+            Card::new(Icon::Store, role, tone),
+            running,
+            true,
+            behind.map(|it| ("behind", it)),
+        )
     }
 
     fn queue(self, nodes: Nodes) -> Card {
@@ -258,52 +281,58 @@ impl<'a> Sight<'a> {
                 age = age.max(queue.oldest().map(|since| self.truth.now() - since));
             }
         }
-        let oldest = match age {
-            None => Chip::new("empty", Tone::Neutral),
-            Some(age @ ..SECOND) => Chip::new(format!("oldest {}", millis(age)), Tone::Neutral),
-            Some(age) => {
-                Chip::new(format!("oldest {}", Span(age - age % (SECOND / 10))), Tone::Suspect)
-            }
+        let (oldest, tone) = match age {
+            None => ("empty".to_string(), Tone::Neutral),
+            Some(age @ ..SECOND) => (format!("oldest {}", millis(age)), Tone::Neutral),
+            Some(age) => (
+                format!("oldest {}.{} s", age / SECOND, age % SECOND / (SECOND / 10)),
+                Tone::Trying,
+            ),
         };
-        let mut card = Card::new(Icon::Queue, "", Tone::Following).about("oldest").value(oldest);
-        if waiting > 0 {
-            card = card.about("queue").queue(waiting, 0);
-        }
+        let border = if tone == Tone::Trying { tone } else { Tone::Following };
+        let mut card = Card::new(Icon::Queue, "", border).about("oldest").text(oldest, tone);
         if dead > 0 {
             card = card.about("dead").text(counted(dead, "dead letter"), Tone::Violated);
         }
-        card
+        card.about("queue").queue(waiting, 0)
     }
 
     fn waiting(self, nodes: Nodes) -> u32 {
         self.machines(nodes).map(|(_, it)| it.jobs.station.waiting().len() as u32).sum()
     }
 
-    /// Adds how busy the workers were in the last second, and their queue or their latency. Nodes
-    /// with different tasks are represented by the busiest.
-    fn with_usage(self, card: Card, nodes: Nodes, shows_busiest: bool) -> Card {
+    /// Adds how busy the workers were in the last second, some news, and their latency. A queue that
+    /// matters comes first. Nodes with different tasks are represented by the busiest.
+    fn with_usage(
+        self,
+        mut card: Card,
+        nodes: Nodes,
+        shows_busiest: bool,
+        news: Option<(&'static str, CardLine)>,
+    ) -> Card {
         let usages =
             Vec::from_iter(nodes.iter().map(|it| self.truth.recent_usage(it).unwrap_or_default()));
         let shares = usages.iter().map(|usage| usage.busy_permille / 10);
         let busy =
             if shows_busiest { shares.max() } else { shares.sum::<u32>().checked_div(nodes.len()) };
-        let busy = busy.unwrap_or(0);
-        let tone = if busy >= CROWDED { Tone::Suspect } else { Tone::Neutral };
-        let card = card.about("busy").value(Chip::new(format!("{busy} % busy"), tone));
+        let (busy, waiting) = (busy.unwrap_or(0), self.waiting(nodes));
+        let queue = CardLine::Queue { waiting, late: 0 };
+        match waiting >= BACKLOG || busy >= CROWDED && waiting > 0 {
+            true => card.push("queue", queue),
+            false => card.offer("queue", queue),
+        }
+        match (waiting, busy) {
+            (BACKLOG.., _) => card.tone = Tone::Violated,
+            (_, CROWDED..) => card.tone = Tone::Trying,
+            _ => {}
+        }
 
+        let tone = if busy >= CROWDED { Tone::Trying } else { Tone::Neutral };
+        card.push("busy", CardLine::Text(format!("{busy} % busy"), tone));
+        news.into_iter().for_each(|(topic, line)| card.push(topic, line));
         let latency = usages.iter().filter_map(|usage| usage.latency).max();
         let latency =
             latency.map_or("no answers".to_string(), |time| format!("takes {}", millis(time)));
-        let latency = CardLine::Text(latency, Tone::Neutral);
-        match self.waiting(nodes) {
-            waiting @ 1.. if busy >= CROWDED || waiting >= 10 => {
-                card.about("queue").queue(waiting, 0).on_request("latency", latency)
-            }
-            waiting => {
-                let mut card = card.on_request("queue", CardLine::Queue { waiting, late: 0 });
-                card.push("latency", latency);
-                card
-            }
-        }
+        card.about("latency").text(latency, Tone::Neutral)
     }
 }

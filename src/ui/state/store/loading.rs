@@ -21,6 +21,7 @@ use crate::protocols::Listing;
 use crate::scenario::parse::protocols_in;
 use crate::scenario::{library, link};
 use crate::sim::info::StagePart;
+use crate::sim::session::Setup;
 use crate::types::NodeNames;
 use crate::view::Panel;
 
@@ -39,8 +40,11 @@ pub(crate) async fn load_groups() -> bool {
 
 /// Returns true if a text has regions or parts, for which the code is not loaded.
 fn lacks_groups(text: &str) -> bool {
-    let is_it = |word: &str| ["region", "users"].iter().any(|it| it.eq_ignore_ascii_case(word));
-    STACKS.get().is_none() && text.lines().filter_map(|it| it.split_whitespace().next()).any(is_it)
+    let is_region = |word: &str| word.eq_ignore_ascii_case(Setup::REGION);
+    let has_regions = || text.lines().filter_map(|it| it.split_whitespace().next()).any(is_region);
+    let has_parts =
+        || protocols_in(text).iter().filter_map(|it| it.entry()).any(|it| it.is_composed());
+    STACKS.get().is_none() && (has_regions() || has_parts())
 }
 
 /// Returns the protocols that a text names and whose engines are not loaded.

@@ -2,6 +2,8 @@
 //!
 //! `ONLY=raft,saga-order` restricts the tests to the scenarios whose ids begin so.
 
+mod groups;
+
 use interleave::draw::still::Still;
 use interleave::draw::{Area, Drawing, Element, Point, Shape, stage};
 use interleave::scenario::{library, parse};
