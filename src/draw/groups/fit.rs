@@ -12,7 +12,8 @@ use crate::draw::{Area, between, text};
 use crate::order::SortShort;
 
 /// The widths of the cards of parts.
-const WIDTHS: [f64; 9] = [220.0, 192.0, 168.0, 148.0, 132.0, 116.0, 100.0, 84.0, 68.0];
+const WIDTHS: [f64; 11] =
+    [220.0, 192.0, 168.0, 148.0, 132.0, 122.0, 112.0, 100.0, 90.0, 80.0, 68.0];
 /// The width in which the values of a part read well.
 const READABLE: f64 = 148.0;
 /// The worth of a part's card by its number of lines.
@@ -117,7 +118,7 @@ fn shapes(cluster: &Cluster, graph: &Graph) -> Vec<(f64, Vec<Block>)> {
         for strip in LIMITS.into_iter().filter(|strip| *strip == usize::MAX || folds(strip)) {
             let block = |(nth, lines): (usize, &Vec<Vec<usize>>)| {
                 let frame = cluster.needs.regions.get(nth).map(frames::least_width);
-                Block::new(lines.clone(), strip, frame)
+                Block::new(lines.clone(), strip, frame).leaning(lean(graph, nth))
             };
             let cost = cost + FOLDED * (length.div_ceil(strip).max(1) - 1) as f64;
             shapes.push((cost, all.iter().enumerate().map(block).collect()));
@@ -126,10 +127,24 @@ fn shapes(cluster: &Cluster, graph: &Graph) -> Vec<(f64, Vec<Block>)> {
     shapes
 }
 
+/// The parts of a region that has only later ones stand at the end of its frame, beside their like.
+fn lean(graph: &Graph, block: usize) -> f64 {
+    let first = |is_meant: &dyn Fn(usize) -> bool| {
+        graph.vertices.iter().filter(|it| is_meant(it.block)).map(|it| it.depth).min()
+    };
+    match graph.is_composed && block < graph.regions {
+        true if first(&|it| it == block) > first(&|it| it < graph.regions) => 1.0,
+        true => -1.0,
+        false => 0.0,
+    }
+}
+
 /// The ways to put the blocks into groups, with their cost.
 fn groupings(graph: &Graph) -> Vec<(f64, Vec<Vec<usize>>)> {
     let outside = |block: usize| {
-        Vec::from_iter(graph.vertices.iter().any(|it| it.block == block).then_some(block))
+        Vec::from_iter(
+            graph.vertices.iter().any(|it| it.block == block && !it.is_minor).then_some(block),
+        )
     };
     let (before, after) = (outside(graph.before()), outside(graph.after()));
     let regions: Vec<usize> = (0..graph.regions).collect();
@@ -229,7 +244,7 @@ impl Search<'_> {
     fn gaps(&self, is_level: bool, zoom: f64) -> [Gap; 2] {
         let gaps = match (self.graph.is_composed, is_level) {
             (true, true) => [Gap(20.0, 52.0, 120.0), Gap(14.0, 22.0, 44.0)],
-            (true, false) => [Gap(20.0, 36.0, 64.0), Gap(14.0, 22.0, 56.0)],
+            (true, false) => [Gap(16.0, 36.0, 64.0), Gap(14.0, 22.0, 56.0)],
             // A message is wider than high.
             (false, true) => [Gap(12.0, 90.0, 130.0), Gap(10.0, 40.0, 70.0)],
             (false, false) => [Gap(10.0, 40.0, 70.0), Gap(12.0, 90.0, 130.0)],

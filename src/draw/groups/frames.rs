@@ -1,5 +1,7 @@
 //! Regions as frames with their names.
 
+use super::graph::Bond;
+use super::route::Route;
 use crate::draw::scale::SMALLEST;
 use crate::draw::scene::Scene;
 use crate::draw::{Area, Colour, Element, Point, text};
@@ -35,6 +37,19 @@ impl Framed {
         Framed { region: region.clone(), area, head: Area { width, height: HEAD, ..area }, room }
     }
 
+    /// Moves the name to the right until no call runs through it, if there is such a place.
+    pub fn clear_of(mut self, routes: &[Route]) -> Framed {
+        let shifts = (0..).map(|step| f64::from(step) * PADDING[0]);
+        let is_clear = |shift: &f64| {
+            let name = Area { at: self.head.at.moved(*shift, 0.0), ..self.head }.grown(-4.0);
+            routes.iter().all(|route| route.edge.bond == Bond::Standby || !route.meets(name))
+        };
+        let spare = self.room - self.head.width;
+        let shift = shifts.take_while(|shift| *shift <= spare).find(is_clear).unwrap_or(0.0);
+        (self.head.at.x, self.room) = (self.head.at.x + shift, self.room - shift);
+        self
+    }
+
     /// What is wrong with the whole region, if anything is.
     pub fn trouble(&self, scene: &Scene) -> Option<&'static str> {
         let is_drawn = |node| scene.board.stacks.is_empty() || scene.board.stack_of(node).is_some();
@@ -68,7 +83,7 @@ impl Framed {
             // It stands beside the name, or else on the lower edge.
             let at = match head.width + text::width(trouble, SMALLEST, true) + 3.0 <= *room {
                 true => Point::new(head.right() - 3.0, at.y),
-                false => Point::new(at.x, area.bottom() + 3.0),
+                false => Point::new(area.at.x + PADDING[0], area.bottom() + 3.0),
             };
             let trouble = Element::text(at, SMALLEST, trouble).bold().fill(Colour::Violated);
             words.push(trouble.stroke(Colour::ViolatedFill, 4.0));

@@ -18,6 +18,7 @@ pub struct Vertex {
     pub depth: usize,
     /// The number of calls in the longest chain that it starts.
     pub reach: usize,
+    /// True if it only manages the others, and stands in a corner.
     pub is_minor: bool,
 }
 
@@ -106,7 +107,6 @@ impl Graph {
             let each = if board.is_open(stack) { 1 } else { stack.nodes.len().max(1) };
             let touches = |&(from, to): &(usize, usize)| from == index || to == index;
             let depth = match stack.card.icon {
-                _ if stack.is_minor => 0,
                 Icon::Person => 0,
                 // A part without calls waits where its kind usually stands.
                 _ if board.arrows.iter().any(touches) => 1,
@@ -162,7 +162,7 @@ impl Graph {
     /// Divides the cards of a block into lines of at most `most` cards, each after its callers. If
     /// more are ready than fit, those go first that start the longest chains of calls.
     pub fn lines(&self, block: usize, most: usize) -> Vec<Vec<usize>> {
-        let all = 0..self.vertices.len();
+        let all = (0..self.vertices.len()).filter(|it| !self.vertices[*it].is_minor);
         let mut waiting: Vec<usize> = all.filter(|it| self.vertices[*it].block == block).collect();
         let (mut lines, mut depth) = (Vec::new(), 0);
         while !waiting.is_empty() {

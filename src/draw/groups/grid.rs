@@ -17,14 +17,20 @@ pub struct Block {
     pub strip: usize,
     /// The least width of its frame, if it has one.
     pub frame: Option<f64>,
+    /// Where its lines stand in a longer frame: from -1 at its start to 1 at its end.
+    pub lean: f64,
     /// The number of cards along and across it.
     cells: [usize; 2],
 }
 
 impl Block {
+    pub fn leaning(self, lean: f64) -> Block {
+        Block { lean, ..self }
+    }
+
     pub fn new(lines: Vec<Vec<usize>>, strip: usize, frame: Option<f64>) -> Block {
         let cells = [lines.len().min(strip), lines.chunks(strip).map(widest).sum()];
-        Block { lines, strip, frame, cells }
+        Block { lines, strip, frame, lean: 0.0, cells }
     }
 }
 
@@ -34,6 +40,7 @@ pub fn widest(lines: &[Vec<usize>]) -> usize {
 }
 
 /// A line of cards at its place.
+#[derive(Clone)]
 pub struct Line {
     pub cards: Vec<usize>,
     /// Its place along the stage.
@@ -149,14 +156,16 @@ impl Grid<'_> {
         let fitting = ((room[ACROSS] + gaps[ACROSS] + 0.5) / pitch) as usize;
         let places = if is_folded { block.cells[ACROSS] } else { fitting.max(block.cells[ACROSS]) };
 
+        let spare =
+            room[ALONG] + gaps[ALONG] - block.cells[ALONG] as f64 * (card[ALONG] + gaps[ALONG]);
+        let centre = middle[ALONG] + block.lean * spare.max(0.0) / 2.0;
         let mut first = middle[ACROSS] - (places as f64 - 1.0) * pitch / 2.0;
         let mut lines = Vec::new();
         for (nth, strip) in block.lines.chunks(block.strip).enumerate() {
             let places = if is_folded { widest(strip) } else { places };
             let step = (card[ALONG] + gaps[ALONG]) * if nth % 2 == 0 { 1.0 } else { -1.0 };
             for (place, cards) in strip.iter().enumerate() {
-                let at =
-                    middle[ALONG] + step * (place as f64 - (block.cells[ALONG] - 1) as f64 / 2.0);
+                let at = centre + step * (place as f64 - (block.cells[ALONG] - 1) as f64 / 2.0);
                 lines.push(Line { cards: cards.clone(), at, first, places, pitch });
             }
             first += places as f64 * pitch;

@@ -13,12 +13,14 @@ use crate::order::SortShort;
 const SWEEPS: usize = 8;
 /// With more edges than this, trying swaps takes too long.
 const SWAPPED_MAX: usize = 100;
+/// The place of a card that stands in no line.
+const ASIDE: Point = Point::new(-1e4, -1e4);
 
 /// Returns the middle of each card, with `x` along the stage and `y` across it. `card` is the size of
 /// a card in the same terms.
 pub fn order(graph: &Graph, lines: Vec<Line>, card: [f64; 2]) -> Vec<Point> {
-    let at = vec![Point::default(); graph.vertices.len()];
-    let mut order = Order { graph, edges: graph.evident().copied().collect(), lines, at, card };
+    let at = vec![ASIDE; graph.vertices.len()];
+    let mut order = Order { edges: graph.evident().copied().collect(), lines, at, card };
     (0..order.lines.len()).for_each(|line| order.centre(line));
     if graph.is_composed {
         order.sort();
@@ -30,15 +32,14 @@ pub fn order(graph: &Graph, lines: Vec<Line>, card: [f64; 2]) -> Vec<Point> {
     order.at
 }
 
-struct Order<'a> {
-    graph: &'a Graph,
+struct Order {
     edges: Vec<Edge>,
     lines: Vec<Line>,
     at: Vec<Point>,
     card: [f64; 2],
 }
 
-impl Order<'_> {
+impl Order {
     fn centre(&mut self, line: usize) {
         let Line { cards, at, first, places, pitch } = &self.lines[line];
         let free = (places - cards.len()) as f64;
@@ -60,8 +61,7 @@ impl Order<'_> {
     }
 
     fn sort(&mut self) {
-        let cards =
-            |order: &Order<'_>| Vec::from_iter(order.lines.iter().map(|it| it.cards.clone()));
+        let cards = |order: &Order| Vec::from_iter(order.lines.iter().map(|it| it.cards.clone()));
         let mut best = (self.cost(), cards(self));
         for sweep in 0..SWEEPS {
             let (forth, count) = (sweep % 2 == 0, self.lines.len());
@@ -139,7 +139,6 @@ impl Order<'_> {
             let (wish, weight) = match self.wish(card, neighbours).or(self.wish(card, (true, true)))
             {
                 Some(wish) => (shift(wish), 1.0),
-                None if self.graph.vertices[card].is_minor => (free, 0.01),
                 None => (shift(self.at[card].y), 0.01),
             };
             let mut run = (wish * weight, weight, 1);

@@ -3,11 +3,12 @@
 use super::delays::{self, Delays};
 use super::fit::{Fit, fit};
 use super::frames::{Framed, PADDING};
-use super::graph::Graph;
+use super::graph::{Graph, Vertex};
 use super::order::order;
 use super::picture::Picture;
 use super::route::{Route, Terrain};
 use super::stacks;
+use crate::draw::network::card::CardSize;
 use crate::draw::network::cluster::CARDS_MAX;
 use crate::draw::network::layout::{Arrangement, Frame, Layout, Places, Plan};
 use crate::draw::network::{Cluster, Needs};
@@ -19,6 +20,8 @@ use crate::types::{NodeId, NodeNames};
 
 /// The distance of cards and frames from the edge of the network.
 const MARGIN: f64 = 10.0;
+/// The width of a minor card.
+const MINOR: f64 = 90.0;
 /// The height of a picture below a composed system.
 const STRIP: f64 = 128.0;
 /// The least width of each of the pictures in that strip.
@@ -55,7 +58,7 @@ pub fn composed(
         let Fit { sizes: [card, _], lines, .. } =
             fit(cluster, &graph, area.grown(-MARGIN), arrangement.plan, between);
         let natural: usize = (0..=graph.after()).map(|it| graph.lines(it, usize::MAX).len()).sum();
-        card.lines > 0 && card.width >= 116.0 && lines.len() <= natural + 1
+        card.lines > 0 && card.width >= 112.0 && lines.len() <= natural + 1
     };
     let has_strip = needs.insists || !panels.is_empty() && height >= least && leaves_values();
     network(cluster, if has_strip { Frame { area, pictures, ..frame } } else { frame }, arrangement)
@@ -121,21 +124,57 @@ fn in_rows(cluster: &Cluster, frame: Frame, arrangement: &Arrangement) -> Option
     Some((places, frames, Vec::new()))
 }
 
+/// Fits the cards into an area, and returns their middles. A minor card gets a free corner, or else a
+/// strip of its own.
+fn fitted(cluster: &Cluster, graph: &Graph, area: Area, plan: Plan) -> (Fit, Vec<Point>) {
+    let attempt = |grid: Area| {
+        let fit = fit(cluster, graph, grid, plan, delays::room(&cluster.needs.regions));
+        let turned =
+            |[one, other]: [f64; 2]| if fit.is_level { [one, other] } else { [other, one] };
+        let size = [fit.sizes[0].width, fit.sizes[0].height()];
+        let mut middles = order(graph, fit.lines.clone(), turned(size));
+        for middle in &mut middles {
+            [middle.x, middle.y] = turned([middle.x, middle.y]);
+        }
+        let Some(minor) = graph.vertices.iter().position(|vertex| vertex.is_minor) else {
+            return (true, fit, middles);
+        };
+
+        let cards = middles.iter().map(|middle| Area::around(*middle, size[0], size[1]));
+        let taken: Vec<Area> = cards.chain(fit.areas[..graph.regions].iter().copied()).collect();
+        let CardSize { width, .. } = minor_size(&fit);
+        let height = minor_size(&fit).height();
+        let inner = area.inset([width, height, width, height].map(|it| it / 2.0));
+        let (left, top, right, bottom) = (inner.at.x, inner.at.y, inner.right(), inner.bottom());
+        let corners = [(left, bottom), (left, top), (right, top), (right, bottom)];
+        let corners = corners.map(|(x, y)| Point::new(x, y));
+        let is_free = |at: &&Point| {
+            taken.iter().all(|it| !it.meets(Area::around(**at, width, height).grown(MARGIN)))
+        };
+        let free = corners.iter().find(is_free);
+        middles[minor] = *free.unwrap_or(&corners[0]);
+        (free.is_some(), fit, middles)
+    };
+    let (_, fit, middles) = match attempt(area) {
+        (false, fit, _) => attempt(area.inset([0.0, 0.0, 0.0, minor_size(&fit).height() + MARGIN])),
+        found => found,
+    };
+    (fit, middles)
+}
+
+fn minor_size(fit: &Fit) -> CardSize {
+    CardSize::new(MINOR, 0).zoomed(fit.sizes[0].zoom)
+}
+
 fn in_blocks(cluster: &Cluster, graph: &Graph, frame: Frame, arrangement: &Arrangement) -> Placed {
     let (regions, names) = (&cluster.needs.regions[..], cluster.names);
-    let (area, plan) = (frame.area.grown(-MARGIN), arrangement.plan);
-    let Fit { sizes, is_level, areas, lines, gap } =
-        fit(cluster, graph, area, plan, delays::room(regions));
-    let turned = |[one, other]: [f64; 2]| if is_level { [one, other] } else { [other, one] };
-    let mut middles = order(graph, lines, turned([sizes[0].width, sizes[0].height()]));
-    for middle in &mut middles {
-        [middle.x, middle.y] = turned([middle.x, middle.y]);
-    }
-
+    let (fit, mut middles) = fitted(cluster, graph, frame.area.grown(-MARGIN), arrangement.plan);
+    let minor = graph.vertices.iter().find(|vertex| vertex.is_minor);
     let mut places = Places::empty(cluster, frame);
+    places.minor = minor.map(|vertex| (vertex.nodes[0], minor_size(&fit)));
+    let Fit { sizes, is_level, areas, gap, .. } = fit;
     places.set_cards(sizes);
     places.shown = shown(graph, names);
-    places.minor = graph.vertices.iter().find(|vertex| vertex.is_minor).map(|it| it.nodes[0]);
     for (vertex, middle) in graph.vertices.iter().zip(&mut middles) {
         if let Some((_, x, y)) = arrangement.moved.iter().find(|it| it.0 == vertex.nodes[0]) {
             // A card that the user has moved stays in its frame.
@@ -153,14 +192,14 @@ fn in_blocks(cluster: &Cluster, graph: &Graph, frame: Frame, arrangement: &Arran
         places.bends = places.detours();
     }
 
-    let framed = |(region, area): (&Region, &Area)| Framed::new(region, *area, area.width);
-    let frames: Vec<Framed> = regions.iter().zip(&areas).map(framed).collect();
-    let cards =
-        graph.vertices.iter().map(|it| stacks::outline(places.rect(it.nodes[0]), it.nodes.len()));
-    let heads = frames.iter().map(|frame| frame.head.inset([PADDING[0], 6.0, PADDING[2], 6.0]));
-    let (obstacles, margin) = (cards.chain(heads).collect(), between((gap - 7.0) / 2.0, 1.0, 10.0));
-    let terrain = Terrain { obstacles, bounds: places.area.grown(1.0), margin, is_level };
-    (places, frames, terrain.routes(&graph.edges, &middles))
+    let outline = |it: &Vertex| stacks::outline(places.rect(it.nodes[0]), it.nodes.len());
+    let obstacles = graph.vertices.iter().map(outline).collect();
+    let (bounds, margin) = (places.area.grown(1.0), between((gap - 7.0) / 2.0, 1.0, 10.0));
+    let routes = Terrain { obstacles, bounds, margin, is_level }.routes(&graph.edges, &middles);
+    let framed =
+        |(region, area): (&Region, &Area)| Framed::new(region, *area, area.width).clear_of(&routes);
+    let frames = regions.iter().zip(&areas).map(framed).collect();
+    (places, frames, routes)
 }
 
 /// For each node, the one whose card stands for it.

@@ -65,7 +65,7 @@ pub fn passes(from: Point, to: Point, area: Area) -> bool {
 
 /// What links have to avoid.
 pub struct Terrain {
-    /// The outline of each card, and then other obstacles.
+    /// The outline of each card.
     pub obstacles: Vec<Area>,
     /// The area that links do not leave.
     pub bounds: Area,

@@ -9,10 +9,12 @@ use super::way::{beside, point_on};
 use crate::draw::scene::FullScene;
 use crate::draw::{Colour, Element, Point, between};
 use crate::sim::stream::{KEPT, Sampled};
-use crate::types::{NodeId, SECOND};
+use crate::types::{NodeId, SECOND, Time};
 
 /// The radius of a dot.
 const DOT: f64 = 3.5;
+/// The length of an arrow that has room for all its dots.
+const ROOMY: Time = 113;
 /// The least and the greatest width of a band.
 const BAND: (f64, f64) = (3.0, 30.0);
 
@@ -36,7 +38,12 @@ pub(crate) fn elements(scene: &FullScene, places: &Places, now: f64) -> Vec<Elem
         let width = between(rate / f64::from(scene.rate.max(1)) * BAND.1 / 3.0, BAND.0, widest);
         let line = places.line(from, to);
         let leg = |part| places.routed(from, to, part).unwrap_or((line, part));
-        let dots: String = all.iter().filter_map(|sent| dot(sent, &leg, width, now)).collect();
+        // On the short arrows of a composed system, all dots would merge into a bar.
+        let length = leg(0.0).0[0].distance(leg(1.0).0[2]);
+        let has_room =
+            |sent: &&&Sampled| !places.has_stacks() || ((sent.at % ROOMY) as f64) < length;
+        let dots: String =
+            all.iter().filter(has_room).filter_map(|sent| dot(sent, &leg, width, now)).collect();
         let band = Element::path(places.track(from, to)).stroke(Colour::Leading, width);
         let dots = Element::path(dots).fill(Colour::Leading);
         Element::group(Point::default()).class("stream").child(band.opacity(0.15)).child(dots)

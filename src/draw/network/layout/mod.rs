@@ -227,8 +227,8 @@ pub struct Places {
     pub(in crate::draw) nodes: Vec<Point>,
     /// For each node, the one whose card stands for it; empty if each has its own.
     pub(in crate::draw) shown: Vec<Option<NodeId>>,
-    /// The node that only manages the others, and whose card has no lines.
-    pub(in crate::draw) minor: Option<NodeId>,
+    /// The node that only manages the others, with the size of its card.
+    pub(in crate::draw) minor: Option<(NodeId, CardSize)>,
     /// The stacks and regions.
     pub(crate) grouping: Option<Rc<dyn Grouping>>,
     /// The sizes of the cards of servers and of clients.
@@ -340,8 +340,10 @@ impl Places {
 
     /// The size of a node's card; `None` for a dot.
     pub fn card(&self, node: NodeId) -> Option<CardSize> {
-        let size = self.cards?[usize::from(self.names.is_client(node))];
-        Some(if self.minor == Some(node) { CardSize { lines: 0, ..size } } else { size })
+        match self.minor {
+            Some((minor, size)) if minor == node => Some(size),
+            _ => self.cards.map(|sizes| sizes[usize::from(self.names.is_client(node))]),
+        }
     }
 
     /// The area of a node's card, or the square around its dot.

@@ -327,6 +327,10 @@ impl<'a> Sight<'a> {
             _ => {}
         }
 
+        if nodes.is_empty() {
+            news.into_iter().for_each(|(topic, line)| card.push(topic, line));
+            return card;
+        }
         let tone = if busy >= CROWDED { Tone::Trying } else { Tone::Neutral };
         card.push("busy", CardLine::Text(format!("{busy} % busy"), tone));
         news.into_iter().for_each(|(topic, line)| card.push(topic, line));
