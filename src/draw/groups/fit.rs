@@ -29,6 +29,8 @@ const LIMITS: [usize; 11] = [usize::MAX, 16, 12, 10, 8, 6, 5, 4, 3, 2, 1];
 const TURNED: f64 = 45.0;
 /// The cost of dividing any line, and that of each line which this adds.
 const DIVIDED: (f64, f64) = (40.0, 6.0);
+/// The cost of consumers that stand before their queue.
+const TUCKED: f64 = 12.0;
 /// The cost of each further strip.
 const FOLDED: f64 = 100.0;
 /// The cost of two regions that are not neighbours, so that their delay cannot stand between them.
@@ -109,11 +111,13 @@ fn shapes(cluster: &Cluster, graph: &Graph) -> Vec<(f64, Vec<Block>)> {
     let breadth = natural.iter().map(|lines| widest(lines)).max().unwrap_or(0);
 
     let mut shapes = Vec::new();
-    for most in LIMITS.into_iter().filter(|most| *most == usize::MAX || *most < breadth) {
-        let all = lines_of(most);
+    let tucked = Vec::from_iter(natural.iter().map(|lines| graph.tucked(lines.clone())));
+    let divided = LIMITS.into_iter().filter(|most| *most < breadth).map(lines_of);
+    let divided = divided.map(|all| (if graph.is_composed { DIVIDED } else { (0.0, 0.0) }, all));
+    let whole = [((0.0, 0.0), natural.clone()), ((TUCKED, 0.0), tucked.clone())];
+    for (costs, all) in whole.into_iter().take(1 + usize::from(tucked != natural)).chain(divided) {
         let (length, added) = (longest(&all), longest(&all).saturating_sub(longest(&natural)));
-        let is_divided = graph.is_composed && most < breadth;
-        let cost = if is_divided { DIVIDED.0 + DIVIDED.1 * added as f64 } else { 0.0 };
+        let cost = costs.0 + costs.1 * added as f64;
         let folds = |strip: &usize| graph.is_composed && (2..length).contains(strip);
         for strip in LIMITS.into_iter().filter(|strip| *strip == usize::MAX || folds(strip)) {
             let block = |(nth, lines): (usize, &Vec<Vec<usize>>)| {

@@ -18,6 +18,8 @@ pub struct Vertex {
     pub depth: usize,
     /// The number of calls in the longest chain that it starts.
     pub reach: usize,
+    /// True for a queue, from which its callees fetch their work.
+    is_queue: bool,
     /// True if it only manages the others, and stands in a corner.
     pub is_minor: bool,
 }
@@ -85,8 +87,8 @@ impl Graph {
 
     fn add(&mut self, nodes: Vec<NodeId>, regions: &[Region]) -> &mut Vertex {
         let block = place_of(regions, nodes[0]).unwrap_or(self.before());
-        let (name, depth, reach, is_minor) = Default::default();
-        self.vertices.push(Vertex { nodes, name, block, depth, reach, is_minor });
+        let (name, depth, reach, is_queue, is_minor) = Default::default();
+        self.vertices.push(Vertex { nodes, name, block, depth, reach, is_queue, is_minor });
         self.vertices.last_mut().expect("it was just added")
     }
 
@@ -117,6 +119,7 @@ impl Graph {
             for nodes in stack.nodes.chunks(each) {
                 let vertex = self.add(nodes.to_vec(), regions);
                 (vertex.depth, vertex.is_minor) = (depth, stack.is_minor);
+                vertex.is_queue = stack.card.icon == Icon::Queue;
                 vertex.name.clone_from(&stack.name);
             }
             cards.push(first..self.vertices.len());
@@ -180,6 +183,25 @@ impl Graph {
             waiting.retain(|card| !line.contains(card));
             lines.extend((!line.is_empty()).then_some(line));
             depth += 1;
+        }
+        lines
+    }
+
+    /// Saves the last line if only consumers of queues stand in it, and the line before their queues
+    /// has room for them.
+    pub fn tucked(&self, mut lines: Vec<Vec<usize>>) -> Vec<Vec<usize>> {
+        let widest = lines.iter().map(Vec::len).max().unwrap_or(0);
+        let only_consumes = |card: &usize| {
+            let mut own =
+                self.edges.iter().filter(|it| it.from == *card || it.to == *card).peekable();
+            own.peek().is_some() && own.all(|it| it.to == *card && self.vertices[it.from].is_queue)
+        };
+        if let [.., before, _, last] = &mut lines[..]
+            && before.len() + last.len() <= widest
+            && last.iter().all(only_consumes)
+        {
+            before.append(last);
+            lines.pop();
         }
         lines
     }

@@ -30,7 +30,7 @@ const RAFT: &str = "raft nodes=5 clients=1\nregion Frankfurt n1 n2\nregion Virgi
 /// The stage of a text after some milliseconds, as its `show` lines and marks direct it.
 fn drawn(text: &str, at: Time, size: (f64, f64)) -> Drawing {
     let parsed = parse_full(&format!("interleave 1\n{text}\n"));
-    let scenario = parsed.scenario.unwrap_or_else(|| panic!("{text}: {:?}", parsed.diagnostics));
+    let scenario = parsed.unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
     let mut session = scenario.start(Watch::ALL).expect("it starts");
     let lanes = stage::lanes(&scenario, &*session);
     session.run_to(at * MILLISECOND, u64::MAX);
@@ -220,7 +220,7 @@ fn an_author_names_parts_and_replicas() {
     assert_eq!((busy(WEB), busy(&format!("{WEB}\nhide App.busy"))), (2, 1));
 
     for name in ["App", "App-3"] {
-        let stage = drawn(&format!("{WEB}\nat 0s say \"[It](see:{name}) works.\""), 500, WIDE);
+        let stage = drawn(&format!("{WEB}\nsay 0s \"[It](see:{name}) works.\""), 500, WIDE);
         let lights = all(&stage, "lit");
         assert!(lights.len() == 1 && cards(&stage, "App")[0].contains(lights[0].0), "{name}");
     }
