@@ -28,6 +28,7 @@ pub mod run;
 pub mod analysis;
 pub mod spacetime;
 pub mod tuning;
+pub mod design;
 
 pub mod regions;
 

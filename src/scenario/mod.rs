@@ -17,7 +17,8 @@ pub use syntax::{
 };
 
 mod editing;
-pub use editing::{complete, design, regions, revise};
+pub(crate) use editing::design;
+pub use editing::{complete, regions, revise};
 
 mod running;
 pub use running::{fact, run, trace};

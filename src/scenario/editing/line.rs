@@ -1,8 +1,8 @@
 //! A line of a text, whose words can be changed without touching its spaces and its comment.
 
-use crate::blueprint::Kind;
 pub(super) use crate::blueprint::is_same_name as same;
-use crate::scenario::syntax::lex::{Token, as_written};
+use crate::blueprint::{KEYWORDS, Kind};
+use crate::scenario::syntax::lex::{Token, as_written, lex};
 use crate::scenario::syntax::units::read_time;
 use crate::scenario::{Document, LANES};
 use crate::types::Time;
@@ -19,9 +19,7 @@ pub(super) struct Line {
 impl Line {
     pub fn new(text: impl Into<String>) -> Line {
         let text = text.into();
-        let own = |word: Token<'_>| Token { text: word.text.into_owned().into(), ..word };
-        let mut words: Vec<Token<'static>> =
-            as_written(&text).tokens.into_iter().map(own).collect();
+        let mut words = words(&text);
         let first = words.first().filter(|word| !word.quoted);
         let lane = LANES.iter().position(|lane| first.is_some_and(|it| same(&it.text, lane)));
         words.drain(..usize::from(lane.is_some()));
@@ -110,7 +108,7 @@ impl Line {
 
     /// What is left if the line is removed: its comment.
     pub fn comment(&self) -> Option<Line> {
-        as_written(&self.text).comment.map(Line::new)
+        lex(&self.text).comment.map(Line::new)
     }
 
     fn end_of(&self, nth: usize) -> u32 {
@@ -152,4 +150,20 @@ pub(super) fn silence_captions(lines: &mut [Line], end: Time) -> bool {
 
 fn is_goal(line: &Line) -> bool {
     line.word(3).starts_with("load.")
+}
+
+/// Splits a line as the parser does, but keeps the capitals of names.
+fn words(line: &str) -> Vec<Token<'static>> {
+    let usual = lex(line).tokens;
+    let keyword = usual.iter().find(|word| !LANES.contains(&&*word.text));
+    let is_design = keyword.is_some_and(|word| KEYWORDS.contains(&&*word.text));
+    let letters: Vec<char> = line.chars().collect();
+    let with_capitals = |word: Token<'_>| {
+        let written =
+            String::from_iter(&letters[word.column as usize - 1..][..word.length as usize]);
+        let text = if same(&written, &word.text) { written } else { word.text.into_owned() };
+        Token { text: text.into(), quoted: word.quoted, column: word.column, length: word.length }
+    };
+    let words = if is_design { as_written(line).tokens } else { usual };
+    words.into_iter().map(with_capitals).collect()
 }

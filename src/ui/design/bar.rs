@@ -5,8 +5,8 @@ use yew::prelude::*;
 use super::comparison::COMPARISON;
 use super::editor::{Editor, HEADING, refusal, use_editor};
 use crate::blueprint::Kind;
+use crate::player::design::Edit;
 use crate::player::panes::{Dialog, Tab};
-use crate::scenario::design::Edit;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, View};
 

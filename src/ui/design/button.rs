@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::editor::{Editor, refusal};
-use crate::scenario::design::Edit;
+use crate::player::design::Edit;
 
 /// Properties of [`Buttons`].
 #[derive(Properties, PartialEq)]

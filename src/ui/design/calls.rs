@@ -6,7 +6,7 @@ use super::button::Buttons;
 use super::editor::Editor;
 use super::settings::Settings;
 use crate::blueprint::{GUARDS, Kind};
-use crate::scenario::design::{Edit, PartLine, Subject};
+use crate::player::design::{Edit, PartLine, Subject};
 use crate::ui::hooks::browser;
 use crate::ui::state::store::Command;
 

@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use super::button::Buttons;
 use super::editor::Editor;
+use crate::player::design::{Edit, Outline};
 use crate::scenario::Document;
-use crate::scenario::design::{Edit, Outline};
 use crate::ui::components::lanes::titles;
 use crate::ui::state::store::Command;
 

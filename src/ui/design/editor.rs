@@ -6,10 +6,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::blueprint::{Blueprint, Gap};
+use crate::player::design::{self, Edit, Outline, PartLine};
 use crate::player::lab::Reader;
 use crate::player::scene::Selection;
 use crate::scenario::Document;
-use crate::scenario::design::{Edit, Outline, PartLine};
 use crate::types::{NodeId, Time};
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store, use_store};
@@ -133,7 +133,7 @@ impl Editor {
     pub fn apply(&self, edit: &Edit) -> Result<(), String> {
         let store = &self.store;
         let (text, before) = store.read(|run| (run.text(), Design::of(run)));
-        let edited = Document::parse(&text).with_edit(before.lane, edit)?;
+        let edited = design::apply(&Document::parse(&text), before.lane, edit)?;
         let new = edited.document.to_string();
         if new == text {
             return Ok(());

@@ -4,7 +4,7 @@
 //! It has no state but unfinished input. Each control makes an [`Edit`] of the scenario's text, which
 //! the parser checks and one command runs. A refusal stays with the control that has caused it.
 //!
-//! [`Edit`]: crate::scenario::design::Edit
+//! [`Edit`]: crate::player::design::Edit
 
 mod editor;
 

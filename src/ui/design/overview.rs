@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::comparison::comparison;
 use super::editor::{Editor, HEADING};
 use super::field::Field;
-use crate::scenario::design::{Edit, PartLine};
+use crate::player::design::{Edit, PartLine};
 
 /// Properties of [`Overview`].
 #[derive(Properties, PartialEq)]

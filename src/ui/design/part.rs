@@ -8,7 +8,7 @@ use super::field::Field;
 use super::settings::Settings;
 use super::users;
 use crate::blueprint::{Gap, IN, Kind, MAX, PATIENCE, READS, RETRIES, SYNC, Setting, TIMEOUT};
-use crate::scenario::design::{Edit, PartLine, Subject};
+use crate::player::design::{Edit, PartLine, Subject};
 use crate::ui::components::button::IconButton;
 use crate::ui::components::lanes::titles;
 use crate::ui::hooks::browser;

@@ -1,7 +1,7 @@
 //! The slider for the load, where no time is left in which a new rate could show.
 
 use super::editor::Editor;
-use crate::scenario::design::{Edit, Subject};
+use crate::player::design::{Edit, Subject};
 use crate::ui::state::store::{Command, Store};
 
 /// Edits the lasting rate of a design that rests at its start or its end, so that the goals answer at

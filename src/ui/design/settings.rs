@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::editor::Editor;
 use super::field::{Control, Field};
 use crate::blueprint::{Form, Kind, NODES_MAX, Setting};
-use crate::scenario::design::{Edit, Item, Subject};
+use crate::player::design::{Edit, Item, Subject};
 
 /// A line whose settings a form shows.
 pub struct Settings<'a> {

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::scenario::design::EMPTY;
+use crate::player::design::EMPTY;
 use crate::scenario::library;
 use crate::ui::state::store::{Command, use_store};
 

@@ -7,7 +7,7 @@ use super::editor::Editor;
 use super::field::{Control, Field};
 use super::settings::Settings;
 use crate::blueprint::REQUEST_SETTINGS;
-use crate::scenario::design::{Edit, Item, Subject, Surge};
+use crate::player::design::{Edit, Item, Subject, Surge};
 use crate::types::Span;
 
 /// A field of a `load` line: its setting, its label, its hint while it is empty, and its meaning.

@@ -12,7 +12,6 @@ use crate::types::{MILLISECOND, Span, Time};
 
 /// A change of the load.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Surge {
     /// The rate rises gradually, and stays.
     Ramp,

@@ -31,7 +31,6 @@ pub const EMPTY: &str = include_str!("empty.scenario");
 
 /// Something that has a line with settings.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Subject {
     /// A part, by its name.
     Part(String),
@@ -45,7 +44,6 @@ pub enum Subject {
 
 /// A change of a design.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Edit {
     /// Add a part with a free name.
     AddPart(Kind),
@@ -79,7 +77,6 @@ pub enum Edit {
 
 /// The result of an edit.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Edited {
     /// The new text, which is valid.
     pub document: Document,
@@ -94,7 +91,7 @@ pub struct Edited {
 impl Document {
     /// Applies an edit to the design of a run. Of two runs, the other one keeps its design. The error
     /// says why the result would not be valid.
-    pub fn with_edit(&self, lane: usize, edit: &Edit) -> Result<Edited, String> {
+    pub(crate) fn with_edit(&self, lane: usize, edit: &Edit) -> Result<Edited, String> {
         let mut text = Text::new(self, lane);
         let (end, before) = (text.parse()?.until, Names::of(&text)?);
         let (what, part) = apply(&mut text, edit, end)?;

@@ -11,7 +11,6 @@ pub(super) const USUAL_REQUESTS: [&str; 2] = ["request read", "request write sha
 
 /// The lines of one design.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Outline {
     /// The parts, in the order of their lines.
     pub parts: Vec<PartLine>,
@@ -29,7 +28,6 @@ pub struct Outline {
 
 /// A part with its calls.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct PartLine {
     /// Its kind.
     pub kind: Kind,
@@ -41,7 +39,6 @@ pub struct PartLine {
 
 /// A name with settings, as they are written.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Item {
     /// The name.
     pub name: String,

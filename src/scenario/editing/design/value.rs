@@ -20,7 +20,7 @@ pub(super) fn word(typed: &str, unit: &str) -> Step<String> {
     let mut word = String::new();
     for part in typed.split_whitespace() {
         let joins = word.ends_with(|last: char| last.is_ascii_digit())
-            && !part.starts_with(|first: char| first.is_ascii_digit());
+            && !part.contains(|letter: char| letter.is_ascii_digit());
         if !(word.is_empty() || word.ends_with(',') || joins) {
             return Err("a value is one word, without spaces".to_string());
         }
