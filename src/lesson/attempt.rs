@@ -2,27 +2,27 @@
 //!
 //! An attempt is judged by a replay of the lesson's own scenario with the reader's actions. So the
 //! page, the tests and the grading of homework agree, and nothing but actions can solve an exercise.
+//! An attempt at a [`Challenge`] is a design instead.
 
 use std::ops::ControlFlow;
 
 use serde::{Deserialize, Serialize};
 
+use super::challenge::{Challenge, Design, Trial};
 use super::judge::{Condition, after};
 use super::language::{Language, words};
+pub use super::runs::EVENTS_MAX;
+use super::runs::{advance, read_scenario, scenario_of};
 use super::{Answers, Exercise, Prediction, Step, Suggestion};
 use crate::order::SortShort;
+use crate::scenario::FullScenario;
 use crate::scenario::action::{
     ActionContext, VERBS, parse_action_in, print_action, print_scheduled,
 };
-use crate::scenario::limits::MAX_TIME;
 use crate::scenario::units::{read_moment, read_time};
-use crate::scenario::{FullScenario, parse_full};
 use crate::sim::action::{Action, Scheduled};
 use crate::sim::session::{Session, Watch};
 use crate::types::Time;
-
-/// A replay ends after this many events, so that no lesson and no attempt keeps a reader waiting.
-pub const EVENTS_MAX: u64 = 50_000;
 
 /// The number of actions in an attempt.
 const ACTIONS_MAX: usize = 200;
@@ -30,7 +30,8 @@ const ACTIONS_MAX: usize = 200;
 /// What a reader has done in an exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Attempt {
-    /// The actions, as lines of a scenario: `at 0.15s cut n1 > n2`.
+    /// The actions, as lines of a scenario: `at 0.15s cut n1 > n2`. In a challenge, the parts and
+    /// the calls of the design.
     pub actions: Vec<String>,
     /// The time that the run has reached.
     pub until: Time,
@@ -46,6 +47,13 @@ pub enum Verdict {
     Solved(Time),
     /// The attempt has broken a rule of the exercise. The sentence says which.
     Failed(String),
+}
+
+impl Verdict {
+    /// The verdict on a design.
+    pub(super) fn of(trial: &Trial) -> Verdict {
+        trial.failure.clone().map_or(Verdict::Solved(trial.run.now()), Verdict::Failed)
+    }
 }
 
 /// One part of what a button does.
@@ -70,7 +78,7 @@ impl Suggestion {
     }
 
     /// Splits the action at each `;`, except in quotes and in a last word such as `a;b`.
-    pub(super) fn parts(&self) -> impl Iterator<Item = &str> {
+    pub fn parts(&self) -> impl Iterator<Item = &str> {
         let (mut is_quoted, mut before, mut end) = (false, ' ', 0);
         let separates = move |letter: char| {
             end += letter.len_utf8();
@@ -97,19 +105,25 @@ impl Attempt {
         Attempt { actions: taken.map(|it| print_scheduled(it, names)).collect(), until }
     }
 
+    /// The attempt of a reader who hands in a design for the challenge of `step`.
+    pub fn with_design(step: &Step, design: &Design) -> Attempt {
+        Attempt { actions: design.lines(), until: step.rests_at() }
+    }
+
     /// The attempt of a reader who presses the buttons with these labels.
     pub fn by_buttons(
         step: &Step,
         exercise: &Exercise,
         labels: &[String],
     ) -> Result<Attempt, String> {
+        if exercise.is_challenge() {
+            return Ok(Attempt::with_design(step, &exercise.design_by_buttons(step, labels)?));
+        }
         let scenario = scenario_of(step)?;
         let mut session = scenario.start_alone(Watch::PROPERTIES)?;
         advance(&mut *session, step.rests_at())?;
         for label in labels {
-            let button = exercise.actions.iter().find(|button| button.text == *label);
-            let button = button.ok_or_else(|| format!("there is no button `{label}`"))?;
-            for part in button.moves()? {
+            for part in exercise.button(label)?.moves()? {
                 match part {
                     Move::Act(text) => {
                         session.act(read_action(&scenario, text)?)?;
@@ -131,6 +145,9 @@ impl Attempt {
 
     /// The attempt that an exercise gives as its solution.
     pub fn solution(step: &Step, exercise: &Exercise) -> Result<Attempt, String> {
+        if exercise.is_challenge() {
+            return Ok(Attempt::with_design(step, &exercise.solving_design(step)?));
+        }
         if !exercise.moves.is_empty() {
             return Attempt::by_buttons(step, exercise, &exercise.moves);
         }
@@ -158,6 +175,29 @@ impl Prediction {
 }
 
 impl Exercise {
+    fn button(&self, label: &str) -> Result<&Suggestion, String> {
+        let button = self.actions.iter().find(|button| button.text == label);
+        button.ok_or_else(|| format!("there is no button `{label}`"))
+    }
+
+    /// The design of `step` after the edits of the buttons with these labels.
+    pub(super) fn design_by_buttons(
+        &self,
+        step: &Step,
+        labels: &[String],
+    ) -> Result<Design, String> {
+        let press = |design: Design, label: &String| design.edited(self.button(label)?.parts());
+        labels.iter().try_fold(Design::of(&step.scenario)?, press)
+    }
+
+    /// The design that a challenge gives as its solution.
+    pub fn solving_design(&self, step: &Step) -> Result<Design, String> {
+        match self.moves.is_empty() {
+            true => Design::of(&step.scenario)?.edited(self.solution.iter().map(String::as_str)),
+            false => self.design_by_buttons(step, &self.moves),
+        }
+    }
+
     /// The buttons that `moves` names, in order.
     pub fn solving_buttons(&self) -> Vec<Suggestion> {
         let button = |label: &String| self.actions.iter().find(|button| button.text == *label);
@@ -207,6 +247,10 @@ impl Exercise {
         step: &Step,
         attempt: &Attempt,
     ) -> Result<(Verdict, Box<dyn Session>), String> {
+        if self.is_challenge() {
+            let trial = Challenge::new(step, self, language)?.test_lines(&attempt.actions)?;
+            return Ok((Verdict::of(&trial), trial.run));
+        }
         self.replay_with(language, step, scenario_of(step)?, Vec::new(), attempt)
     }
 
@@ -288,7 +332,7 @@ impl Exercise {
         until: Time,
     ) -> Result<Verdict, String> {
         let read = |text: &String| Condition::read(&step.scenario, text);
-        let goals = std::iter::once(&self.done_when).chain(&self.also).map(read);
+        let goals = self.goals().map(read);
         let goals: Vec<Condition> = goals.collect::<Result<_, _>>()?;
         let failures =
             self.fails_when.iter().map(|failure| Ok((read(&failure.when)?, &failure.text)));
@@ -331,27 +375,6 @@ fn is_fault(action: &Action) -> bool {
             | Action::Heal
             | Action::Deliver(_)
     )
-}
-
-/// Runs to a time, as the page does.
-pub(super) fn advance(session: &mut dyn Session, time: Time) -> Result<(), String> {
-    let time = time.min(MAX_TIME);
-    session.run_to(time, EVENTS_MAX.saturating_sub(session.step_count()));
-    match session.next_at() {
-        Some(at) if at <= time => Err(format!("the run has more than {EVENTS_MAX} events")),
-        _ => Ok(()),
-    }
-}
-
-pub(super) fn scenario_of(step: &Step) -> Result<FullScenario, String> {
-    read_scenario(&step.scenario)
-}
-
-fn read_scenario(text: &str) -> Result<FullScenario, String> {
-    parse_full(text).map_err(|faults| match faults.first() {
-        Some(fault) => format!("in the scenario, {fault}"),
-        None => "the scenario's engine is not loaded".to_string(),
-    })
 }
 
 pub(super) fn read_action(scenario: &FullScenario, text: &str) -> Result<Action, String> {

@@ -67,6 +67,11 @@ impl Prediction {
     }
 }
 
+/// Returns the property of a condition `violated PROPERTY`, with or without `not`.
+pub(super) fn property_in(condition: &str) -> Option<&str> {
+    after("violated", after("not", condition).unwrap_or(condition))
+}
+
 /// Reads a condition as a further line of a scenario. The error has no position, which would be in a
 /// line that the author has not written.
 fn expectation(scenario: &str, text: &str) -> Result<Expectation, String> {

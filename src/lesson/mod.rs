@@ -6,6 +6,7 @@
 //! scenario ([`judge`]). `docs/lessons.md` describes the format.
 
 pub mod attempt;
+pub mod challenge;
 pub mod course;
 pub mod definitions;
 pub mod direction;
@@ -30,6 +31,7 @@ pub mod read;
 pub mod results;
 pub mod review;
 mod revisions;
+mod runs;
 pub mod suspend;
 #[cfg(test)]
 pub(crate) mod testing;
@@ -186,7 +188,8 @@ pub struct Exercise {
     pub actions: Vec<Suggestion>,
     /// A solution, as action lines of a scenario. Tests run it, and readers can view it.
     pub solution: Vec<String>,
-    /// Further conditions that must hold together with `done_when`.
+    /// Further conditions that must hold together with `done_when`. Those of a
+    /// [`challenge`] end with its rules, as the file has them: `machines: 6`.
     #[serde(default)]
     pub also: Vec<String>,
     /// Conditions that end an attempt as a failure.

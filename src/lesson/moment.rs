@@ -1,6 +1,8 @@
 //! The moments of a step that a reader looks at, as pictures.
 
-use super::attempt::{Attempt, advance, scenario_of};
+use super::attempt::Attempt;
+use super::challenge::Challenge;
+use super::runs::{advance, read_scenario, scenario_of};
 use super::{FullLesson, Task};
 use crate::draw::Drawing;
 use crate::draw::stage::{self, Lane, still::Still};
@@ -28,14 +30,20 @@ impl Moment {
     pub fn of(lesson: &FullLesson, place: usize, is_answered: bool) -> Result<Moment, String> {
         let count = lesson.steps.len();
         let step = lesson.steps.get(place).ok_or(format!("the lesson has {count} steps"))?;
-        let scenario = scenario_of(step)?;
+        let challenge = Challenge::of(step, &lesson.language).filter(|_| is_answered);
+        let scenario = match (&step.task, challenge.transpose()?) {
+            (Task::Exercise(exercise), Some(challenge)) => {
+                read_scenario(&challenge.test(&exercise.solving_design(step)?)?.text)?
+            }
+            _ => scenario_of(step)?,
+        };
         let own = lesson.direction(place).staging(&Things::of(&scenario), is_answered)?;
         let mut run = scenario.start(Watch::ALL)?;
         let lanes = stage::lanes(&scenario, &*run);
         advance(&mut *run, step.at)?;
         let span = (run.fork(), step.ends_at());
         match &step.task {
-            Task::Exercise(exercise) if is_answered => {
+            Task::Exercise(exercise) if is_answered && !exercise.is_challenge() => {
                 let attempt = Attempt::solution(step, exercise)?;
                 let (_, solved) = exercise.replay(step, &attempt)?;
                 let mut with_moves = scenario.clone();

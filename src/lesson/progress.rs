@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::attempt::{Attempt, Verdict};
+use super::challenge::{Challenge, Design};
 use super::direction::Direction;
 use super::results::{Record, Results};
 use super::{Answers, Exercise, FullLesson, Lesson, Step, Task, WrongAttempt};
@@ -39,6 +40,8 @@ pub struct TaskState {
     options: Vec<(String, bool)>,
     /// True once the present attempt is counted.
     is_counted: bool,
+    /// The changes of the design that the verdict is about.
+    tested: Option<Vec<String>>,
 }
 
 /// The outcome of a task.
@@ -227,11 +230,52 @@ impl Progress {
                 self.task.right = Some((0..options.len()).filter(|it| options[*it].1).collect());
                 None
             }
+            Task::Exercise(exercise) if exercise.is_challenge() => None,
             Task::Exercise(exercise) if self.task.verdict == Verdict::Open => {
                 self.judge(step, exercise, run, moves)
             }
             _ => None,
         }
+    }
+
+    /// The challenge of the present step, if it has one. The error says why its rules cannot be read.
+    pub fn challenge(&self) -> Option<Result<Challenge, String>> {
+        Challenge::of(self.step(), &self.lesson.language)
+    }
+
+    /// Judges a design for the present challenge. Returns the scenario of the run that has decided.
+    pub fn test(&mut self, design: &Design) -> Option<String> {
+        let tried = self.challenge()?.and_then(|it| Ok((it.test(design)?, it.changes(design))));
+        let (trial, changes) = match tried {
+            Ok(tried) => tried,
+            Err(why) => {
+                self.task.verdict = Verdict::Failed(why);
+                return None;
+            }
+        };
+        // The same design again is the same attempt.
+        self.task.is_counted &= self.task.tested.as_ref() == Some(&changes);
+        self.conclude(Verdict::of(&trial), Attempt::with_design(self.step(), design), &changes);
+        self.task.tested = Some(changes);
+        Some(trial.text)
+    }
+
+    /// Withdraws the verdict on a design, unless that has exactly these changes.
+    pub fn revise(&mut self, changes: &[String]) {
+        if self.task.tested.as_ref().is_some_and(|tested| tested != changes) {
+            self.restart();
+        }
+    }
+
+    /// Returns the listed wrong attempt that has the design which has just failed.
+    pub fn failed_design(&self) -> Option<&WrongAttempt> {
+        let (exercise, tested) = (self.exercise()?, self.task.tested.as_ref()?);
+        let start = Design::of(&self.step().scenario).ok()?;
+        exercise.wrong.iter().find(|wrong| {
+            let design = exercise.design_by_buttons(self.step(), &wrong.moves);
+            let changes = design.map(|design| design.changes(&start)).unwrap_or_default();
+            changes.len() == tested.len() && changes.iter().all(|it| tested.contains(it))
+        })
     }
 
     /// The outcome of the present task, if it is decided.
@@ -273,7 +317,6 @@ impl Progress {
         moves: &[String],
     ) -> Option<u64> {
         let attempt = Attempt::of(run);
-        let has_begun = !moves.is_empty() || !attempt.actions.is_empty();
         let replayed = match self.task.is_demonstration && exercise.moves.is_empty() {
             // The lines of a `solution` are part of the run's text, and not actions of the reader.
             true => exercise.replay_solution(step, &attempt),
@@ -284,6 +327,13 @@ impl Progress {
             Err(why) => (Verdict::Failed(why), run.step_count()),
         };
 
+        self.conclude(verdict, attempt, moves);
+        (self.task.verdict != Verdict::Open).then_some(rest)
+    }
+
+    /// Counts an attempt, and keeps it if it is the first solution.
+    fn conclude(&mut self, verdict: Verdict, attempt: Attempt, moves: &[String]) {
+        let has_begun = !moves.is_empty() || !attempt.actions.is_empty();
         let is_solved = matches!(verdict, Verdict::Solved(_));
         if (has_begun || is_solved) && !self.task.is_counted && !self.task.is_demonstration {
             self.task.is_counted = true;
@@ -296,7 +346,6 @@ impl Progress {
             });
         }
         self.task.verdict = verdict;
-        (self.task.verdict != Verdict::Open).then_some(rest)
     }
 
     fn exercise(&self) -> Option<&Exercise> {
@@ -331,8 +380,9 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
-    use crate::lesson::attempt::{advance, read_action, scenario_of};
+    use crate::lesson::attempt::read_action;
     use crate::lesson::read::read;
+    use crate::lesson::runs::{advance, scenario_of};
     use crate::lesson::testing::LESSON;
     use crate::sim::session::Watch;
     use crate::types::SECOND;

@@ -3,13 +3,16 @@
 //! An error is a claim that the run refutes, or a task that cannot be done or judged. It keeps an
 //! author from sharing the lesson, and no reader from opening it. Every rule of style is advice.
 
-use super::attempt::{Attempt, Move, Verdict, advance, read_action};
+use super::attempt::{Attempt, Move, Verdict, read_action};
+use super::challenge::{Challenge, Design, RULE_KEYS, Rules};
 use super::direction::Direction;
 use super::evidence;
 use super::judge::{Condition, about};
+use super::language::Language;
 use super::lines::{Intact, Lines, Part};
 pub use super::problem::Problem;
 use super::problem::by_line;
+use super::runs::advance;
 use super::{Answers, Exercise, FullLesson, Lesson, Prediction, Step, Suggestion, Task};
 use crate::scenario::thing::Things;
 use crate::scenario::{FullScenario, parse_full};
@@ -115,6 +118,7 @@ impl Review<'_> {
 
         match &step.task {
             Task::Predict(it) if is_playable => self.prediction(it, &mut *session),
+            Task::Exercise(it) if is_playable && it.is_challenge() => self.challenge(it),
             Task::Exercise(it) if is_playable => self.exercise(it, scenario, &*session),
             _ => Ok(()),
         }
@@ -141,7 +145,8 @@ impl Review<'_> {
             }
             Task::Exercise(exercise) => {
                 self.read_exercise(exercise, scenario);
-                &exercise.facts
+                // Those of a challenge are read with the design of its solution.
+                if exercise.is_challenge() { &[] } else { &exercise.facts }
             }
         };
         let is_read = self.problems.len() == before;
@@ -155,8 +160,11 @@ impl Review<'_> {
         } else if self.lines.intact == Intact::All {
             self.error(self.line("done when", 0), "an exercise needs `done when`");
         }
-        self.conditions(Part::Task("and"), &exercise.also);
+        self.conditions(Part::Task("and"), exercise.goals().skip(1));
         self.conditions(Part::Task("fails when"), exercise.fails_when.iter().map(|it| &it.when));
+        if exercise.is_challenge() {
+            return self.read_challenge(exercise, scenario);
+        }
         self.each(Part::Task("try"), &exercise.actions, |it| read_button(scenario, it));
         if exercise.moves.is_empty() && !exercise.solution.is_empty() {
             let first = self.step.scenario.trim_end().lines().count() + 1;
@@ -164,6 +172,34 @@ impl Review<'_> {
             {
                 let place = (fault.line as usize).saturating_sub(first);
                 self.error(self.line("solution", place), fault.text());
+            }
+        }
+    }
+
+    /// Reads the rules of a challenge, and the edits of its buttons and of its solution.
+    fn read_challenge(&mut self, exercise: &Exercise, scenario: &FullScenario) {
+        if !scenario.entry.is_composed() || scenario.beside.is_some() {
+            return self.error(self.block(), "a challenge needs a scenario with a single design");
+        }
+        let start = match Design::of(&self.step.scenario) {
+            Ok(start) => start,
+            Err(why) => return self.error(self.step.scenario_line, why),
+        };
+        for key in RULE_KEYS {
+            let rules = exercise.rules().filter(|(known, _)| *known == key);
+            self.each(Part::Task(key), rules, |rule| Rules::read([rule], &start).map(drop));
+        }
+        self.each(Part::Task("try"), &exercise.actions, |it| start.edited(it.parts()).map(drop));
+        self.each(Part::Task("solution"), &exercise.solution, |it| start.edited([&**it]).map(drop));
+
+        if self.step.rests_at() == 0 && self.lines.intact == Intact::All {
+            let why =
+                "a design is judged where its step waits; set that time with `at` or `play to`";
+            self.error(self.block(), why);
+        }
+        for key in ["without", "faults"] {
+            if let Some(line) = self.lines.of(Part::Task(key)).first() {
+                self.advice(*line, "this line is not used: a design is judged without any actions");
             }
         }
     }
@@ -245,6 +281,41 @@ impl Review<'_> {
             let moves = wrong.moves.join("; ");
             Err(format!("the wrong attempt “{moves}” reaches the goal at {}", Span(at)))
         });
+        self.help(exercise);
+        Ok(())
+    }
+
+    fn challenge(&mut self, exercise: &Exercise) -> Result<(), Problem> {
+        let (step, goal) = (self.step, self.line("done when", 0));
+        let challenge = Challenge::new(step, exercise, &Language::default()).map_err(at(goal))?;
+        let test = |attempt: Result<Attempt, String>| challenge.test_lines(&attempt?.actions);
+        if challenge.test(challenge.start()).map_err(at(goal))?.failure.is_none() {
+            self.error(goal, "the design meets the goals before the reader changes anything");
+        }
+
+        if [&exercise.moves, &exercise.solution, &exercise.facts].iter().any(|it| !it.is_empty()) {
+            let line = self.line(if exercise.moves.is_empty() { "solution" } else { "moves" }, 0);
+            match test(Attempt::solution(step, exercise)).map(|it| (it.failure.clone(), it)) {
+                Ok((None, trial)) => self.each(Part::Task("fact"), &exercise.facts, |fact| {
+                    check(&trial.text, fact, &*trial.run)
+                }),
+                Ok((Some(why), _)) | Err(why) => {
+                    self.error(line, format!("the solution fails: {why}"));
+                }
+            }
+        }
+
+        self.each(Part::Task("wrong"), &exercise.wrong, |wrong| {
+            let moves = wrong.moves.join("; ");
+            let trial = test(Attempt::by_buttons(step, exercise, &wrong.moves))?;
+            trial.failure.map(drop).ok_or(format!("the wrong attempt “{moves}” meets the goals"))
+        });
+        self.help(exercise);
+        Ok(())
+    }
+
+    /// Advises on what an exercise lacks for its readers.
+    fn help(&mut self, exercise: &Exercise) {
         for (is_missing, what) in [
             (exercise.goal.is_empty(), "a `goal`"),
             (exercise.moves.is_empty(), "`moves`, so that its buttons solve it"),
@@ -256,7 +327,6 @@ impl Review<'_> {
                 self.advice(self.block(), format!("give the exercise {what}"));
             }
         }
-        Ok(())
     }
 
     /// Plays the solution, which stands at `line`. The error says why it is none.
@@ -294,7 +364,7 @@ impl Review<'_> {
 
     fn facts(&mut self, part: Part, facts: &[String], session: &dyn Session) {
         let step = self.step;
-        self.each(part, facts, |fact| check(step, fact, session));
+        self.each(part, facts, |fact| check(&step.scenario, fact, session));
     }
 
     /// Reports the error of each item at the line of that part.
@@ -336,12 +406,11 @@ fn at(line: usize) -> impl Fn(String) -> Problem {
 
 /// Says why the goal of an exercise does not hold, if it does not.
 fn missed_goal(step: &Step, exercise: &Exercise, session: &dyn Session) -> Option<String> {
-    let mut goals = std::iter::once(&exercise.done_when).chain(&exercise.also);
-    goals.find_map(|goal| check(step, goal, session).err())
+    exercise.goals().find_map(|goal| check(&step.scenario, goal, session).err())
 }
 
-fn check(step: &Step, text: &str, session: &dyn Session) -> Result<(), String> {
-    let checked = Condition::read(&step.scenario, text)?.check(session);
+fn check(scenario: &str, text: &str, session: &dyn Session) -> Result<(), String> {
+    let checked = Condition::read(scenario, text)?.check(session);
     checked.map_err(|why| format!("`{text}` does not hold at {}: {why}", Span(session.now())))
 }
 

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::attempt::scenario_of;
+use super::runs::scenario_of;
 use super::{Lesson, Step};
 use crate::scenario::Scenario;
 use crate::scenario::parse::protocols_in;

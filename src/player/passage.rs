@@ -1,7 +1,9 @@
 //! The part of a run that a step of a lesson is about.
 
+use std::fmt;
 use std::rc::Rc;
 
+use crate::lesson::challenge::Challenge;
 use crate::lesson::direction::Direction;
 use crate::lesson::{Step, Task};
 use crate::types::Time;
@@ -21,6 +23,35 @@ pub struct Passage {
     pub is_answered: bool,
     /// The author's directions.
     pub direction: Rc<Direction>,
+    /// Only a challenge has one, and only there may the reader edit the design.
+    pub guard: Option<Guard>,
+}
+
+/// Decides on the edits in a challenge. The function keeps that code out of the first download.
+#[derive(Clone)]
+pub struct Guard {
+    /// The challenge.
+    pub challenge: Rc<Challenge>,
+    check: fn(&Challenge, &str, &str) -> Result<(), String>,
+}
+
+impl Guard {
+    /// Checks an edit of the scenario's text. The error tells the reader why it is refused.
+    pub fn check(&self, before: &str, after: &str) -> Result<(), String> {
+        (self.check)(&self.challenge, before, after)
+    }
+}
+
+impl PartialEq for Guard {
+    fn eq(&self, other: &Guard) -> bool {
+        Rc::ptr_eq(&self.challenge, &other.challenge)
+    }
+}
+
+impl fmt::Debug for Guard {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("Guard")
+    }
 }
 
 /// How a run goes on after a step has been played.
@@ -44,7 +75,14 @@ impl Passage {
             _ => Sequel::Free,
         };
         let (from, rests_at, ends_at) = (step.at, step.rests_at(), step.ends_at());
-        Passage { from, rests_at, ends_at, sequel, is_answered: false, direction: direction.into() }
+        let direction = direction.into();
+        Passage { from, rests_at, ends_at, sequel, is_answered: false, direction, guard: None }
+    }
+
+    /// The same passage for a challenge. An edit changes the whole run, so Play repeats all of it.
+    pub fn guarded(self, challenge: Rc<Challenge>) -> Passage {
+        let guard = Some(Guard { challenge, check: Challenge::check_edit });
+        Passage { from: 0, sequel: Sequel::Turns, guard, ..self }
     }
 
     /// The time up to which the reader may watch.

@@ -1,6 +1,8 @@
 //! A student's moves as a scenario that the laboratory plays.
 
 use crate::lesson::attempt::{Attempt, Verdict};
+use crate::lesson::challenge::Challenge;
+use crate::lesson::language::Language;
 use crate::lesson::{Step, Task};
 use crate::scenario::lex::lex;
 use crate::scenario::link::{self, Position};
@@ -27,8 +29,17 @@ impl Replay {
         let Task::Exercise(exercise) = &step.task else {
             return Err("this step has no exercise".to_string());
         };
-        // This refuses every line that is not an action.
-        let (verdict, run) = exercise.replay(step, attempt)?;
+        // This refuses every line that is not an action, or part of a design.
+        let (verdict, run, text, actions) = match Challenge::of(step, &Language::default()) {
+            Some(challenge) => {
+                let trial = challenge?.test_lines(&attempt.actions)?;
+                (Verdict::of(&trial), trial.run, trial.text, &[][..])
+            }
+            None => {
+                let (verdict, run) = exercise.replay(step, attempt)?;
+                (verdict, run, step.scenario.clone(), &attempt.actions[..])
+            }
+        };
         let caption = match verdict {
             Verdict::Solved(_) => "The goal is reached.",
             Verdict::Open => "The attempt ends here, without reaching the goal.",
@@ -38,15 +49,15 @@ impl Replay {
         let is_kept = |line: &&str| {
             lex(line).tokens.first().is_none_or(|word| !REPLACED.contains(&&*word.text))
         };
-        let mut lines: Vec<String> =
-            step.scenario.lines().filter(is_kept).map(String::from).collect();
-        lines.extend(attempt.actions.iter().map(|line| line.replace(char::is_control, " ")));
+        let mut lines: Vec<String> = text.lines().filter(is_kept).map(String::from).collect();
+        lines.extend(actions.iter().map(|line| line.replace(char::is_control, " ")));
         lines.push(format!("say {} \"{caption}\"\n", Span(run.now())));
         let scenario = parse_full(&lines.join("\n"))
             .map_err(|faults| faults.first().map(ToString::to_string).unwrap_or_default())?;
 
         let moves = run.setup().script.iter().filter(|action| action.recorded);
-        let begin = moves.map(|action| action.moment.at).fold(step.rests_at(), u64::min);
+        let latest = if exercise.is_challenge() { 0 } else { step.rests_at() };
+        let begin = moves.map(|action| action.moment.at).fold(latest, u64::min);
         // A position comes after all that happens at its time, and the first move should be seen.
         let position = Position { at: begin.min(run.now()).saturating_sub(1), events: None };
         let fragment = link::encode_full(&scenario, Some(position)).map_err(|it| it.to_string())?;

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
+use super::challenge::Challenge;
 use super::course::{Course, Section};
 use super::language::words::{self, Word};
 use super::language::{Language, direction};
@@ -157,6 +158,7 @@ impl Sheet<'_> {
 
     fn exercise(&mut self, place: usize, exercise: &Exercise) -> Result<Markup, String> {
         let language = &self.lesson.language;
+        let challenge = Challenge::of(&self.lesson.steps[place], language).transpose()?;
         let explanation = html! {
             @if !exercise.moves.is_empty() {
                 p { (fill(language, words::PRESS, &[&language.sequence(&exercise.moves)])) }
@@ -169,6 +171,14 @@ impl Sheet<'_> {
             div.task {
                 p.kind { (say(language, words::EXERCISE)) }
                 p.question { (PreEscaped(&exercise.goal)) }
+                @if let Some(challenge) = &challenge {
+                    @if let Some(most) = challenge.machines_max() {
+                        p { (fill(language, words::MACHINES_MAX, &[&most.to_string()])) }
+                    }
+                    @for sentence in challenge.freedoms() {
+                        p { (sentence) }
+                    }
+                }
                 (buttons(language, &exercise.actions))
                 @if self.edition == Edition::Tasks {
                     p.blank { (say(language, words::YOUR_MOVES)) }

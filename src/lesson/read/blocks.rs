@@ -4,6 +4,7 @@ use super::entries::{Entries, Entry, entries, hint, is_gap, replaced, unknown};
 use super::fence::Kind;
 use super::markup::inline;
 use super::text::{self, COMMENT};
+use crate::lesson::challenge::RULE_KEYS;
 use crate::lesson::direction::{Direction, Order};
 use crate::lesson::lines::{Intact, Lines, Part};
 use crate::lesson::problem::Problem;
@@ -23,7 +24,7 @@ const PARTS_MAX: usize = 30;
 /// The maximum number of conditions and wrong attempts in one step. It limits the work of a review.
 const CHECKS_MAX: usize = 60;
 /// The keys of those lines.
-const CHECKS: [&str; 5] = ["fact", "choice", "and", "fails when", "wrong"];
+const CHECKS: [&str; 7] = ["fact", "choice", "and", "fails when", "wrong", "may change", "may add"];
 
 /// A step that is being read.
 pub struct Draft {
@@ -175,6 +176,7 @@ impl Draft {
         let has_all = are_complete && exercise.actions.len() == buttons.len();
         let known = Labels::of(&exercise.actions);
         let labels = |value: &str| if has_all { known.read(value) } else { Ok(Vec::new()) };
+        let mut rules = Vec::new();
         self.each(entries, Part::Task, problems, |draft, entry| {
             let value = entry.value.clone();
             match entry.key {
@@ -201,10 +203,12 @@ impl Draft {
                 "solution" => exercise.solution.push(value),
                 "hide" => draft.orders(entry, Part::Withheld)?,
                 "why" => exercise.why = draft.marked(entry, Part::Proof),
+                key if RULE_KEYS.contains(&key) => rules.push(format!("{key}: {value}")),
                 _ => exercise.facts.push(value),
             }
             Ok(())
         });
+        exercise.also.append(&mut rules);
         if let Some(line) = self.lines.of(Part::Task("solution")).first()
             && !exercise.moves.is_empty()
         {

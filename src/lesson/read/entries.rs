@@ -6,7 +6,7 @@ use crate::scenario::lex::{is_hidden, is_zero_width, lex};
 use crate::scenario::limits::MAX_DIAGNOSTICS;
 
 /// The keys of which every line counts. Of another key, only the last line does.
-const REPEATED: [&str; 12] = [
+const REPEATED: [&str; 14] = [
     "show",
     "hide",
     "fact",
@@ -15,6 +15,8 @@ const REPEATED: [&str; 12] = [
     "and",
     "fails when",
     "without",
+    "may change",
+    "may add",
     "try",
     "wrong",
     "hint",

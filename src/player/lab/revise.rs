@@ -11,6 +11,10 @@ impl Lab {
     /// Replaces the text as one step of undo, and shows the effect: the new run goes to the present
     /// moment and plays if the old one did. A run that has not begun starts.
     pub(super) fn revise(&mut self, text: &str, what: &str) -> Option<String> {
+        let guard = self.player.passage().and_then(|passage| passage.guard.as_ref());
+        if let Some(Err(why)) = guard.map(|guard| guard.check(&self.player.text(), text)) {
+            return self.notify(Notice::new(why, true));
+        }
         self.effects.push(Effect::ClaimAddress);
         let opened = match source::open_text(text) {
             Ok(opened) => opened,

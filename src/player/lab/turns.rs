@@ -243,7 +243,9 @@ mod tests {
         let steps = library::all().expect("lessons").into_iter().flat_map(|lesson| lesson.steps);
         let small = crate::lesson::read::read("x", crate::lesson::testing::LESSON);
         let exercises = steps.chain(small.expect("a lesson").steps).map(|step| match &step.task {
-            Task::Exercise(it) if !it.moves.is_empty() => Some((step.clone(), it.clone())),
+            Task::Exercise(it) if !it.moves.is_empty() && !it.is_challenge() => {
+                Some((step.clone(), it.clone()))
+            }
             _ => None,
         });
         exercises.flatten().collect()

@@ -107,7 +107,9 @@ fn rows(passage: &Passage, view: &View) -> (bool, bool) {
     let is_written = view.captions.all.iter().any(|(at, _)| passage.has_caption_at(*at));
     match passage.sequel {
         Sequel::None => (is_written, passage.from < passage.ends_at),
-        Sequel::Turns if view.now < passage.rests_at => (is_written, true),
+        Sequel::Turns if view.now < passage.rests_at || passage.guard.is_some() => {
+            (is_written, true)
+        }
         Sequel::Turns => (true, false),
         Sequel::Free => (true, true),
     }

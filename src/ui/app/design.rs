@@ -36,14 +36,11 @@ struct Composer {
 
 static PART: Part<Composer> = part!(composer, Composer, Composer { render, set_rate });
 
-/// Returns true if the run is a design that the user edits here: with its tab, or in the exercise of
+/// Returns true if the run is a design that the user edits here: with its tab, or in the challenge of
 /// a lesson.
 fn is_editable(scene: &Scene, shell: &Shell) -> bool {
-    let is_exercise = scene
-        .passage
-        .as_ref()
-        .is_some_and(|passage| passage.sequel == crate::player::passage::Sequel::Free);
-    shell.composed && !shell.presenting && (is_exercise || Tab::Design.shown(&shell.query))
+    let is_challenge = scene.passage.as_ref().is_some_and(|passage| passage.guard.is_some());
+    shell.composed && !shell.presenting && (is_challenge || Tab::Design.shown(&shell.query))
 }
 
 /// Loads the editor when it is needed. Returns true while it is on its way.

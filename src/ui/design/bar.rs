@@ -30,20 +30,21 @@ pub fn Bar(props: &BarProps) -> Html {
         move |_| refused.set(press(&editor, nth).err().map(|why| (editor.clone(), why)))
     };
     let label = |title: &'static str| html! { <><span aria-hidden="true">{"+"}</span>{title}</> };
+    let may_add = |kind: Kind| editor.challenge.as_ref().is_none_or(|it| it.may_add(kind));
     html! {
         <section class="design-bar" aria-label="Add to the design">
             <style>{include_str!("design.css")}</style>
-            for (nth, kind) in KINDS.into_iter().enumerate() {
+            for (nth, kind) in KINDS.into_iter().enumerate().filter(|(_, kind)| may_add(*kind)) {
                 <button type="button" class="chip" id={format!("design-add-{nth}")}
                     aria-label={format!("Add {}", kind.title())} onclick={on(add, nth)}>
                     {label(kind.title())}
                 </button>
             }
-            <button type="button" class="chip" aria-label="Add Region" aria-haspopup="dialog"
-                onclick={editor.store.on(Command::Dialog(Some(Dialog::Regions)))}>
-                {label("Region")}
-            </button>
             if props.view.passage.is_none() {
+                <button type="button" class="chip" aria-label="Add Region" aria-haspopup="dialog"
+                    onclick={editor.store.on(Command::Dialog(Some(Dialog::Regions)))}>
+                    {label("Region")}
+                </button>
                 <button type="button" class="chip" id="design-compare" onclick={on(compare, 0)}
                     title="Keep this design, and edit a copy beside it">
                     <span aria-hidden="true">{"◫"}</span>{"Compare"}

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::blueprint::{Blueprint, Gap};
+use crate::lesson::challenge::Challenge;
 use crate::player::design::{self, Edit, Outline, PartLine};
 use crate::player::lab::Reader;
 use crate::player::scene::Selection;
@@ -27,6 +28,8 @@ pub struct Design {
     pub title: String,
     /// The end of the run.
     pub until: Time,
+    /// The challenge of a lesson, which fixes most of the design.
+    pub challenge: Option<Rc<Challenge>>,
     blueprint: Option<Blueprint>,
 }
 
@@ -38,6 +41,7 @@ impl Design {
             lane,
             title: scenario.title.clone(),
             until: scenario.until,
+            challenge: run.passage().and_then(|it| Some(it.guard.as_ref()?.challenge.clone())),
             blueprint: Blueprint::of(run.session().setup()).ok(),
         }
     }
@@ -119,7 +123,8 @@ impl Deref for Editor {
 pub fn use_editor() -> Editor {
     let store = use_store();
     let version = store.read(|run| (run.parsed_script(), run.lane()));
-    let design = use_memo(version, |_| store.read(|run| Design::of(run)));
+    let guard = store.read(|run| run.passage()?.guard.clone());
+    let design = use_memo((version, guard), |_| store.read(|run| Design::of(run)));
     Editor { store, design }
 }
 

@@ -108,8 +108,10 @@ pub fn PartForm(props: &PartFormProps) -> Html {
             }
             if part.kind == Kind::Users {
                 {calls}
-                {users::load(editor)}
-                {users::requests(editor)}
+                if editor.challenge.is_none() {
+                    {users::load(editor)}
+                    {users::requests(editor)}
+                }
                 <h3>{"Patience"}</h3>
                 {fields}
             } else {

@@ -19,9 +19,12 @@ pub struct Settings<'a> {
 }
 
 impl Settings<'_> {
-    /// The fields of the `telling` settings, and folded below them those of the others.
+    /// The fields of the `telling` settings, and folded below them those of the others. In a challenge,
+    /// the free settings are the telling ones.
     pub fn fields(&self, all: &[&'static Setting], telling: impl Fn(&Setting) -> bool) -> Html {
-        let (first, rest): (Vec<&Setting>, Vec<_>) = all.iter().partition(|it| telling(it));
+        let (first, rest): (Vec<&Setting>, Vec<_>) =
+            all.iter().partition(|it| self.is_free(it).unwrap_or_else(|| telling(it)));
+        let is_fixed = self.editor.challenge.is_some();
         let changed = rest.iter().filter(|setting| self.item.get(setting.name).is_some()).count();
         html! {
             <>
@@ -29,8 +32,8 @@ impl Settings<'_> {
                 if !rest.is_empty() {
                     <details class="design-more">
                         <summary>
-                            {"More settings"}
-                            if changed > 0 {
+                            {if is_fixed { "Fixed settings" } else { "More settings" }}
+                            if changed > 0 && !is_fixed {
                                 {format!(" ({changed} changed)")}
                             }
                         </summary>
@@ -39,6 +42,15 @@ impl Settings<'_> {
                 }
             </>
         }
+    }
+
+    /// Says whether a challenge leaves a setting to the reader; `None` outside of challenges.
+    fn is_free(&self, setting: &Setting) -> Option<bool> {
+        let challenge = self.editor.challenge.as_ref()?;
+        let name = &self.caller.unwrap_or(self.item).name;
+        let part = self.editor.outline.parts.iter().find(|part| part.item.name == *name)?;
+        let callee = self.caller.map(|_| self.item.name.as_str());
+        Some(challenge.may_change((part.kind, name), callee, setting))
     }
 
     /// The field of a setting; nothing if the design has nothing that it could name.

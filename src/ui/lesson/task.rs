@@ -8,6 +8,7 @@ use super::raw;
 use super::speech::{fill, label, say};
 use super::visit::Visit;
 use crate::lesson::attempt::Verdict;
+use crate::lesson::challenge::Challenge;
 use crate::lesson::language::{Language, words};
 use crate::lesson::progress::Progress;
 use crate::lesson::{Answers, Exercise, Prediction, Suggestion, Task};
@@ -37,6 +38,9 @@ pub fn view(visit: &Rc<Visit>) -> Html {
 
 /// Returns the explanation of a listed wrong attempt, once its last wait is over.
 pub fn mistake(visit: &Visit) -> Option<String> {
+    if visit.challenge().is_some() {
+        return visit.progress().failed_design().map(|wrong| wrong.why.clone());
+    }
     let moves = visit.store.read(|run| (!run.is_in_turn()).then(|| run.moves()))?;
     visit.progress().mistake(&moves).map(|wrong| wrong.why.clone())
 }
@@ -129,7 +133,11 @@ fn predict(visit: &Rc<Visit>, prediction: &Prediction) -> Html {
 fn exercise(visit: &Rc<Visit>, exercise: &Exercise) -> Html {
     let progress = visit.progress();
     let (task, language) = (progress.task(), &progress.full_lesson().language);
-    let moves = visit.store.read(|run| run.moves());
+    let challenge = visit.challenge();
+    let (moves, moves_label) = match challenge {
+        Some(_) => (visit.draft().map(|it| it.changes.clone()).unwrap_or_default(), words::CHANGES),
+        None => (visit.store.read(|run| run.moves()), words::MOVES),
+    };
     let is_solved = matches!(task.verdict, Verdict::Solved(_));
 
     let mistake = mistake(visit);
@@ -144,21 +152,35 @@ fn exercise(visit: &Rc<Visit>, exercise: &Exercise) -> Html {
         }
         Verdict::Open => Html::default(),
     };
+    // A design that has failed is changed, and not begun anew.
+    let may_act = !task.is_demonstration
+        && if challenge.is_some() { !is_solved } else { task.verdict == Verdict::Open };
     let why = if is_solved { &exercise.why } else { mistake.as_deref().unwrap_or_default() };
 
     html! {
         <div class="task exercise" role="group" aria-label={label(language, words::EXERCISE)}>
             <p class="kind">{say(language, words::TRY_IT)}</p>
             <p class="question">{raw(&exercise.goal)}</p>
-            if task.verdict == Verdict::Open && !task.is_demonstration {
+            if let Some(challenge) = &challenge {
+                {rules(visit, challenge)}
+            }
+            if may_act {
                 {buttons(visit, &exercise.actions)}
             }
             if !moves.is_empty() {
-                <ol class="moves" aria-label={label(language, words::MOVES)}>
+                <ol class="moves" aria-label={label(language, moves_label)}>
                     for made in moves {
                         <li>{language.with_ids_isolated(&made)}</li>
                     }
                 </ol>
+            }
+            if may_act && challenge.is_some() {
+                <p class="test">
+                    <button type="button" id="lesson-test" class="small primary"
+                        disabled={!visit.is_ready()} onclick={visit.on(Visit::test)}>
+                        {say(language, words::TEST)}
+                    </button>
+                </p>
             }
             <div id={RESULT} role="status" tabindex="-1">
                 {result}
@@ -168,12 +190,35 @@ fn exercise(visit: &Rc<Visit>, exercise: &Exercise) -> Html {
                 }
             </div>
             <p class="more">
-                {restart(visit, has_failed)}
+                {restart(visit, has_failed && challenge.is_none())}
                 if !is_solved && !task.is_demonstration {
                     {help(visit, exercise)}
                 }
             </p>
         </div>
+    }
+}
+
+/// The limit on machines with their present number, and what the reader may change.
+fn rules(visit: &Visit, challenge: &Challenge) -> Html {
+    let progress = visit.progress();
+    let language = &progress.full_lesson().language;
+    let count = visit.draft().map(|draft| draft.machines);
+    html! {
+        <>
+            if let Some((count, most)) = count.zip(challenge.machines_max()) {
+                <p id="lesson-machines" class={classes!((count > most).then_some("wrong"))}
+                    aria-live="polite">
+                    {fill(language, words::MACHINES, &[&count.to_string(), &most.to_string()])}
+                </p>
+            }
+            <details class="lesson-before">
+                <summary>{say(language, words::FREEDOMS)}</summary>
+                for sentence in challenge.freedoms() {
+                    <p class="aside">{sentence}</p>
+                }
+            </details>
+        </>
     }
 }
 

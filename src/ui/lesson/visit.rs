@@ -10,6 +10,7 @@ use yew::functional::UseForceUpdateHandle;
 
 use super::bookmark;
 use crate::lesson::attempt::{Attempt, Verdict};
+use crate::lesson::challenge::{self, Challenge, Design};
 use crate::lesson::progress::Progress;
 use crate::lesson::{Answers, Exercise, FullLesson, Suggestion, Task};
 use crate::player::command::{Presentation, Pressing};
@@ -36,6 +37,22 @@ pub struct Visit {
     judge_at: Cell<f64>,
     /// True once the run has reached the time at which the present step rests.
     is_played: Cell<bool>,
+    /// The challenge of the present step.
+    challenge: RefCell<Option<Rc<Challenge>>>,
+    /// The design that was on the stage when it was last read.
+    draft: RefCell<Option<Rc<Draft>>>,
+    /// The run of a challenge that was last observed.
+    seen: Cell<(u32, u32)>,
+}
+
+/// The design on the stage of a challenge.
+pub struct Draft {
+    /// The run that has it.
+    run: (u32, u32),
+    design: Design,
+    /// How it differs from the design of the task.
+    pub changes: Vec<String>,
+    pub machines: u32,
 }
 
 impl Visit {
@@ -53,8 +70,8 @@ impl Visit {
             progress.recall_shown();
         }
         let progress = RefCell::new(progress);
-        let (turns, judge_at, is_played) = Default::default();
-        Visit { store, progress, redraw, turns, judge_at, is_played }
+        let (turns, judge_at, is_played, challenge, draft, seen) = Default::default();
+        Visit { store, progress, redraw, turns, judge_at, is_played, challenge, draft, seen }
     }
 
     pub fn progress(&self) -> Ref<'_, Progress> {
@@ -87,6 +104,7 @@ impl Visit {
 
     pub fn go(&self, step: usize) {
         self.turns.set(self.turns.get() + 1);
+        self.challenge.take();
         if self.change(|progress| progress.go(step)) {
             self.present();
         }
@@ -136,7 +154,58 @@ impl Visit {
         self.store.send(Command::Present(shown));
     }
 
+    /// The challenge of the present step, if it has one whose rules can be read.
+    pub fn challenge(&self) -> Option<Rc<Challenge>> {
+        let mut known = self.challenge.borrow_mut();
+        if known.is_none() {
+            *known = self.progress().challenge().and_then(Result::ok).map(Rc::new);
+        }
+        known.clone()
+    }
+
+    /// The design on the stage, once the stage shows the present challenge.
+    pub fn draft(&self) -> Option<Rc<Draft>> {
+        let challenge = self.challenge()?;
+        self.store.read(|run| {
+            run.passage()?
+                .guard
+                .as_ref()
+                .filter(|guard| Rc::ptr_eq(&guard.challenge, &challenge))?;
+            let mut known = self.draft.borrow_mut();
+            if known.as_ref().is_none_or(|draft| draft.run != run.run()) {
+                let design = Design::of(&run.text()).ok()?;
+                let changes = challenge.changes(&design);
+                let machines = challenge::machines(run.session());
+                *known = Some(Rc::new(Draft { run: run.run(), design, changes, machines }));
+            }
+            known.clone()
+        })
+    }
+
+    /// Judges the design on the stage.
+    pub fn test(&self) {
+        if let Some(draft) = self.draft() {
+            self.show_test(&draft.design);
+        }
+    }
+
+    /// Judges a design, and shows the end of the run that has decided.
+    fn show_test(&self, design: &Design) {
+        let Some(text) = self.change(|progress| progress.test(design)) else { return };
+        let mut shown = self.start();
+        shown.passage.is_answered = matches!(self.progress().task().verdict, Verdict::Solved(_));
+        (shown.scenario, shown.at) = (text.into(), shown.passage.rests_at);
+        self.store.send(Command::Present(shown));
+    }
+
     pub fn press(&self, button: &Suggestion) {
+        if let Some((challenge, draft)) = self.challenge().zip(self.draft()) {
+            let what = button.text.clone();
+            return self.store.send(match draft.design.edited(button.parts()) {
+                Ok(design) => Command::Revise { text: challenge.scenario(&design), what },
+                Err(why) => Command::Notify(why, true),
+            });
+        }
         let how =
             if self.progress().step().goes_by_turns() { Pressing::Turn } else { Pressing::Free };
         self.store.send(Command::Press(vec![button.clone()], how));
@@ -153,6 +222,12 @@ impl Visit {
     pub fn demonstrate(&self, exercise: &Exercise) {
         self.change(Progress::demonstrate);
         let step = self.progress().step().clone();
+        if exercise.is_challenge() {
+            return match exercise.solving_design(&step) {
+                Ok(design) => self.show_test(&design),
+                Err(why) => self.store.send(Command::Notify(why, true)),
+            };
+        }
         let start = self.start();
         if step.goes_by_turns() {
             self.store.send(Command::Present(Presentation { at: step.rests_at(), ..start }));
@@ -180,6 +255,13 @@ impl Visit {
         }
         if let Some(server) = self.picked_server().filter(|_| !self.awaits_play()) {
             return self.answer(server);
+        }
+        if let Some(draft) = self.draft() {
+            // The pane may render between a test and the arrival of its run.
+            if self.seen.replace(draft.run) != draft.run {
+                self.change(|progress| progress.revise(&draft.changes));
+            }
+            return;
         }
         if scene.playing && begin < self.judge_at.get() {
             return;
@@ -223,8 +305,11 @@ impl Visit {
 
     /// The beginning of the present step.
     fn start(&self) -> Presentation {
-        let progress = self.progress();
-        Presentation::of(progress.step(), progress.direction())
+        let mut start = Presentation::of(self.progress().step(), self.progress().direction());
+        if let Some(challenge) = self.challenge() {
+            start.passage = start.passage.guarded(challenge);
+        }
+        start
     }
 
     fn present(&self) {
