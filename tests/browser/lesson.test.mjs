@@ -65,11 +65,12 @@ async function predict(page, press) {
 }
 
 /** Presses the buttons of the solution. Playback stands still until the last one. */
-async function solve(page, press, { moves, goal }) {
+async function solve(page, press, { moves, goal, also }) {
   assert.ok(moves.length > 0, `no moves solve: ${goal}`);
   const exercise = page.getByRole('group', { name: 'Exercise' });
   for (const name of moves) await press(exercise.getByRole('button', { name, exact: true }));
   await setFrameMs(page, 100);
+  if (also.some((rule) => rule.startsWith('machines:'))) await press(page.locator('#lesson-test'));
   assert.equal(await page.locator('#lesson-result strong').innerText(), 'Done.', goal);
   await setFrameMs(page, 0);
 }

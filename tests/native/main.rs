@@ -7,6 +7,7 @@ mod answers;
 mod atomic_commit;
 mod ben_or;
 mod captions;
+mod challenges;
 mod chord;
 mod client_histories;
 mod command_line;
