@@ -76,26 +76,32 @@ pub struct Options {
 }
 
 #[derive(Clone, Copy, ValueEnum)]
-enum ThemeName {
+pub(super) enum ThemeName {
     Light,
     Dark,
     Print,
 }
 
+impl From<ThemeName> for Theme {
+    fn from(name: ThemeName) -> Theme {
+        match name {
+            ThemeName::Light => Theme::Light,
+            ThemeName::Dark => Theme::Dark,
+            ThemeName::Print => Theme::Print,
+        }
+    }
+}
+
+/// Checks the length of a side of a picture.
+pub(super) fn side(flag: &str, given: u64) -> Result<f64, String> {
+    let (least, most) = (SIDES.start(), SIDES.end());
+    let fault = || format!("`--{flag}` is {given}; expected {least} to {most} pixels");
+    SIDES.contains(&given).then_some(given as f64).ok_or_else(fault)
+}
+
 /// Runs a scenario up to a time and draws the stage, with title, time and caption.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
-    let theme = match options.theme {
-        ThemeName::Light => Theme::Light,
-        ThemeName::Dark => Theme::Dark,
-        ThemeName::Print => Theme::Print,
-    };
-    let side = |flag: &str, given: u64| match given {
-        side if SIDES.contains(&side) => Ok(side as f64),
-        side => {
-            let (least, most) = (SIDES.start(), SIDES.end());
-            Err(format!("`--{flag}` is {side}; expected {least} to {most} pixels"))
-        }
-    };
+    let theme = options.theme.into();
     let size = (side("width", options.width)?, side("height", options.height)?);
     if let Some(step) = options.step {
         let lesson = lesson::load(&options.scenario)?;
@@ -181,7 +187,7 @@ fn write(
     }
 }
 
-fn warn_of_missing_letters<'a>(drawings: impl IntoIterator<Item = &'a Drawing>) {
+pub(super) fn warn_of_missing_letters<'a>(drawings: impl IntoIterator<Item = &'a Drawing>) {
     if let Some(warning) = raster::missing_letters(drawings) {
         remark(&warning);
     }

@@ -28,6 +28,7 @@ mod properties;
 mod run;
 mod site;
 mod sweep;
+mod trace;
 mod usage;
 mod values;
 mod watch;
@@ -60,6 +61,7 @@ enum Command {
     Sweep(sweep::Options),
     BreakingPoint(answers::breaking_point::Options),
     SingleFaults(answers::single_faults::Options),
+    Trace(trace::Options),
     Draw(draw::Options),
     Import(import::Options),
     Check(check::Options),
@@ -140,6 +142,7 @@ impl Command {
             Command::Sweep(options) => sweep::run(options, out),
             Command::BreakingPoint(options) => answers::breaking_point::run(options, out),
             Command::SingleFaults(options) => answers::single_faults::run(options, out),
+            Command::Trace(options) => trace::run(options, out),
             Command::Draw(options) => draw::run(options, out),
             Command::Import(options) => import::run(options, out),
             Command::Check(options) => check::run(options, out),
@@ -163,6 +166,7 @@ impl Command {
         match self {
             Command::Site(_) => None,
             Command::Sweep(options) => options.plot.is_none().then_some(pipe::CUT_SHORT),
+            Command::Trace(options) => options.output.is_none().then_some(0),
             Command::Draw(options) => options.output.is_none().then_some(0),
             Command::List(_)
             | Command::Run(_)

@@ -18,6 +18,7 @@ pub(crate) mod lights;
 pub mod network;
 pub mod notices;
 mod point;
+pub(crate) mod request;
 pub mod scale;
 pub mod scene;
 pub mod sides;

@@ -29,6 +29,7 @@ pub(crate) mod csv;
 pub mod json_lines;
 pub mod mermaid;
 pub(crate) mod metrics;
+pub(crate) mod request;
 pub mod shiviz;
 
 /// The maximum size of a client history in the page, in bytes.

@@ -2,6 +2,7 @@
 
 use super::query::Query;
 use super::scene::Selection;
+use crate::sim::request::Pick;
 
 /// A tab beside the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -114,6 +115,8 @@ pub enum Dialog {
     BreakingPoint,
     /// The single faults that break a goal.
     SingleFaults,
+    /// The trace of a request.
+    Request(Pick),
 }
 
 /// A menu at a place of the stage.

@@ -45,7 +45,7 @@ mod engine;
 pub use engine::{cluster, recovery, untimed};
 
 mod analysis;
-pub use analysis::{explain, load_panels, navigate, tally};
+pub use analysis::{explain, load_panels, navigate, request, tally};
 
 mod timeline;
 pub use timeline::{memory, pair, run, tree};

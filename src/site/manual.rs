@@ -69,6 +69,7 @@ const INDEX: &[(&str, &[Part])] = &[
             "system-notes": "Details of some systems that their tables leave out.", "";
             "load": "Arrivals, queues, bandwidth, metrics and sweeps.", "";
             "design-answers": "The breaking point of a design, and the single faults that break it.", "capacity, bottleneck, SLO, single point of failure";
+            "request-traces": "Where one request of a design went, and what it waited for.", "";
             "command-line": "Installation, commands and exit codes.", "CLI, terminal";
             "client-histories": "Checking histories of Jepsen, Elle and Porcupine.", "";
             "traces": "Importing logs of other programs, and exporting runs.", "ShiViz, Mermaid";

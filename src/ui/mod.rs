@@ -37,6 +37,7 @@ pub mod load;
 pub mod progress;
 pub mod properties;
 pub mod regions;
+pub mod request;
 pub mod rules;
 pub mod script;
 pub mod share;

@@ -91,7 +91,7 @@ pub fn press(store: &Store, event: &Event) -> bool {
 
 /// Returns the width of an element, now and whenever it changes.
 #[hook]
-fn use_width(frame: &NodeRef) -> f64 {
+pub fn use_width(frame: &NodeRef) -> f64 {
     let width = use_state_eq(|| WIDTH);
     let (measured, found) = (frame.clone(), width.setter());
     use_effect_with((), move |()| {

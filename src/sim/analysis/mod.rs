@@ -3,4 +3,5 @@
 pub mod explain;
 pub mod load_panels;
 pub mod navigate;
+pub mod request;
 pub mod tally;

@@ -108,6 +108,12 @@ pub trait Session {
     /// Returns a copy that has the same past and a future of its own.
     fn fork(&self) -> Box<dyn Session>;
 
+    /// Returns a copy without a past, at a position before a request of the load arrives. It records what
+    /// the engine reports about that request, for a [`crate::sim::request::Follower`], and nothing else.
+    fn following(&self, _request: u64) -> Option<Box<dyn Session>> {
+        None
+    }
+
     /// Forgets most of what can be computed again.
     fn thin(&mut self);
 

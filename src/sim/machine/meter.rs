@@ -81,6 +81,7 @@ pub struct Meter {
     slices: VecDeque<(u64, Counts)>,
     /// A sample for the end of each slice before the last of `slices`.
     past: Chunks<Sample>,
+    last_failed: Option<u64>,
 }
 
 /// The second before a time. Counts are rates: in the first second of a run they are scaled up.
@@ -119,29 +120,40 @@ struct Counts {
     latencies: Histogram,
 }
 
-/// Groups of nearly equal latencies in rising order: the highest of each, and their number.
+/// Groups of nearly equal latencies, in rising order.
 #[derive(Clone, Debug, Default)]
-struct Histogram(Vec<(Time, u64)>);
+struct Histogram(Vec<Group>);
+
+#[derive(Clone, Copy, Debug)]
+struct Group {
+    /// The highest latency, and a request that had it.
+    most: Time,
+    request: u64,
+    count: u64,
+}
 
 impl Histogram {
     /// A group has latencies whose so many highest bits are equal.
     const BITS: u32 = 7;
 
-    fn add(&mut self, latency: Time, count: u64) {
-        let shift = (Time::BITS - latency.leading_zeros()).saturating_sub(Histogram::BITS);
-        let place = self.0.partition_point(|(most, _)| most >> shift < latency >> shift);
-        match self.0.get_mut(place).filter(|(most, _)| most >> shift == latency >> shift) {
-            Some((most, total)) => (*most, *total) = (latency.max(*most), *total + count),
-            None => self.0.insert(place, (latency, count)),
+    fn add(&mut self, new: Group) {
+        let shift = (Time::BITS - new.most.leading_zeros()).saturating_sub(Histogram::BITS);
+        let place = self.0.partition_point(|it| it.most >> shift < new.most >> shift);
+        match self.0.get_mut(place).filter(|it| it.most >> shift == new.most >> shift) {
+            Some(old) if old.most < new.most => {
+                *old = Group { count: old.count + new.count, ..new }
+            }
+            Some(old) => old.count += new.count,
+            None => self.0.insert(place, new),
         }
     }
 
-    /// The latency of that rank, counted from 1.
-    fn nth(&self, rank: u64) -> Option<Time> {
+    /// The group with the latency of that rank, counted from 1.
+    fn nth(&self, rank: u64) -> Option<&Group> {
         let mut seen = 0;
-        self.0.iter().find_map(|(latency, count)| {
-            seen += count;
-            (seen >= rank).then_some(*latency)
+        self.0.iter().find(|group| {
+            seen += group.count;
+            seen >= rank
         })
     }
 }
@@ -156,12 +168,16 @@ impl Counts {
         self.refused += other.refused;
         self.timed_out += other.timed_out;
         self.latency_sum += other.latency_sum;
-        for (latency, count) in other.latencies.0.iter().filter(|_| with_latencies) {
-            self.latencies.add(*latency, *count);
+        for group in other.latencies.0.iter().filter(|_| with_latencies) {
+            self.latencies.add(*group);
         }
     }
 
     fn percentile(&self, percent: u8) -> Option<Time> {
+        Some(self.group(percent)?.most)
+    }
+
+    fn group(&self, percent: u8) -> Option<&Group> {
         self.latencies.nth((self.answered * u64::from(percent)).div_ceil(100))
     }
 
@@ -212,8 +228,18 @@ impl Meter {
     /// The number of open requests that have waited for more than a second, and longer than any
     /// answered one.
     pub fn overdue(&self, now: Time) -> u64 {
-        let usual = self.total.latencies.0.last().map_or(0, |(longest, _)| *longest).max(SECOND);
+        let usual = self.total.latencies.0.last().map_or(0, |group| group.most).max(SECOND);
         self.open.values().filter(|arrived_at| **arrived_at + usual < now).count() as u64
+    }
+
+    /// The request whose latency is that percentile of the whole run.
+    pub(in crate::sim) fn example(&self, percent: u8) -> Option<u64> {
+        Some(self.total.group(percent)?.request)
+    }
+
+    /// The last request that was refused or timed out.
+    pub(in crate::sim) fn last_failed(&self) -> Option<u64> {
+        self.last_failed
     }
 
     /// Returns true if a request has arrived and not ended.
@@ -256,6 +282,7 @@ impl Meter {
             counts.arrived += 1;
             counts.refused += 1;
         });
+        self.last_failed = Some(self.total.arrived);
     }
 
     pub(in crate::sim) fn arrive(&mut self, request: u64, now: Time) {
@@ -274,13 +301,16 @@ impl Meter {
     /// Ends a request, unless it has ended before.
     pub(in crate::sim) fn end(&mut self, request: u64, fate: Fate, now: Time) {
         let Some(arrived_at) = self.open.remove(&request) else { return };
+        if fate != Fate::Answered {
+            self.last_failed = Some(request);
+        }
         self.count(now, &|counts| match fate {
             Fate::Refused => counts.refused += 1,
             Fate::TimedOut => counts.timed_out += 1,
             Fate::Answered => {
                 counts.answered += 1;
                 counts.latency_sum += now - arrived_at;
-                counts.latencies.add(now - arrived_at, 1);
+                counts.latencies.add(Group { most: now - arrived_at, request, count: 1 });
             }
         });
     }

@@ -5,6 +5,7 @@ pub(super) mod causality;
 pub(super) mod clock;
 pub mod core;
 pub(super) mod gauge;
+pub(super) mod journal;
 pub(super) mod keyed;
 pub(super) mod mailbox;
 pub mod meter;

@@ -2,6 +2,7 @@
 
 use super::core::Core;
 use super::gauge::{Gauge, Usage};
+use super::journal::Journal;
 use super::meter::{Meter, Metric, SLICE, Sample};
 use super::stream::Sampled;
 use super::world::{Traffic, World};
@@ -22,6 +23,14 @@ impl<'a> Truth<'a> {
 
     pub(in crate::sim) fn new(core: &'a Core, traffic: Option<&'a Traffic>) -> Truth<'a> {
         Truth { core, traffic }
+    }
+
+    pub(in crate::sim) fn core(self) -> &'a Core {
+        self.core
+    }
+
+    pub(in crate::sim) fn journal(self) -> Option<&'a Journal> {
+        self.traffic?.journal.as_deref()
     }
 
     /// The true time.

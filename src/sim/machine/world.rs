@@ -9,6 +9,7 @@ use super::arrivals::Arrivals;
 use super::causality::Causality;
 use super::core::{CLIENT_TIMERS, Core, NEVER, REPLY, REQUEST, SendResult, TimerTag};
 use super::gauge::Gauge;
+use super::journal::Journal;
 use super::meter::Meter;
 use super::repeats::Repeats;
 use super::trace::{EventKind, Note, Sent, Stamp};
@@ -79,6 +80,8 @@ pub(in crate::sim) struct Traffic {
     pub longest_patience: Time,
     /// The client and the serial number of each result that the current event has sent.
     pub results: Vec<(NodeId, u64)>,
+    /// The reports about the request that the run follows.
+    pub journal: Option<Box<Journal>>,
 }
 
 impl Traffic {
@@ -161,6 +164,7 @@ impl World {
             next_at: None,
             longest_patience: 0,
             results: Vec::new(),
+            journal: None,
         };
         self.traffic.get_or_insert_with(|| Box::new(idle()))
     }
@@ -175,6 +179,12 @@ impl World {
     pub(in crate::sim) fn end_requests(&mut self, request: Option<u64>, fate: Fate) {
         let Some(traffic) = &mut self.traffic else { return };
         let due_at = traffic.due_at();
+        if let Some(journal) = &mut traffic.journal
+            && request.is_none_or(|it| it == journal.request)
+            && traffic.meter.is_open(journal.request)
+        {
+            journal.end = Some((self.core.now, fate));
+        }
         match request {
             Some(request) => traffic.meter.end(request, fate, self.core.now),
             None => traffic.meter.end_all(fate, self.core.now),

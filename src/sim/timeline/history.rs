@@ -106,6 +106,11 @@ impl<C: Clone> History<C> {
         (*found.expect("the nearest is remembered").1).clone()
     }
 
+    /// The keyframes, from the start on.
+    pub fn keyframes(&self) -> impl Iterator<Item = &C> {
+        self.keyframes.iter().map(|(_, cluster)| &**cluster)
+    }
+
     /// Keeps a cluster at a position that will probably be sought again.
     pub fn visit(&mut self, step: u64, cluster: C) {
         if self.visited.len() == VISITED_KEPT {

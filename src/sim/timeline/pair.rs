@@ -248,6 +248,10 @@ impl Session for Pair {
         Box::new(Pair { runs, face: self.face })
     }
 
+    fn following(&self, request: u64) -> Option<Box<dyn Session>> {
+        self.here().following(request)
+    }
+
     fn thin(&mut self) {
         self.runs.iter_mut().for_each(|run| run.thin());
     }

@@ -38,7 +38,8 @@ use crate::sim::engine::recovery;
 pub use crate::sim::engine::shell::Kind;
 use crate::sim::engine::shell::Shell;
 use crate::sim::machine::core::{FlightCore, LostFlight, NEVER};
-use crate::sim::machine::meter::Meter;
+use crate::sim::machine::journal::Journal;
+use crate::sim::machine::meter::{Meter, Metric};
 use crate::sim::machine::repeats::Repeats;
 use crate::sim::machine::status::ClusterStatus;
 use crate::sim::machine::trace::{Event, EventKind};
@@ -507,6 +508,18 @@ impl Session for Run {
 
     fn fork(&self) -> Box<dyn Session> {
         Box::new(self.clone())
+    }
+
+    fn following(&self, request: u64) -> Option<Box<dyn Session>> {
+        let is_before = |it: &&Cluster| Truth::of(&it.world).total(Metric::Arrived) < request;
+        let starts = self.history.keyframes().chain([&self.live]).filter(is_before);
+        let mut live = starts.max_by_key(|it| it.world.core.steps)?.clone();
+        (live.world.watch, live.world.causality) = (Watch::RAW, None);
+        let journal = Journal { request, entries: Vec::new(), end: None };
+        live.world.traffic().journal = Some(Box::new(journal));
+        let (setup, history) = (self.setup.clone(), History::new(live.clone()));
+        let head = live.world.core.steps;
+        Some(Box::new(Run { setup, watch: Watch::RAW, live, head, history, ..*self }))
     }
 
     fn thin(&mut self) {

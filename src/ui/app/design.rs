@@ -13,6 +13,7 @@ use crate::ui::design::bar::Bar;
 use crate::ui::design::form::Form;
 use crate::ui::design::handles::Handles;
 use crate::ui::design::rate::set_rate;
+use crate::ui::request::TraceButton;
 use crate::ui::state::store::{Store, View};
 
 /// A place in the page.
@@ -77,7 +78,7 @@ fn render(place: Place, view: View, shell: &Shell) -> Html {
         }
         Place::Below => html! {
             <div class="design-below">
-                <div class="actions"><Questions /></div>
+                <div class="actions"><Questions /><TraceButton /></div>
                 if !Tab::Design.shown(&shell.query) {
                     <Form view={view.clone()} {selection} floats=true />
                 }

@@ -20,6 +20,7 @@ use crate::ui::lesson::summary::summary;
 use crate::ui::library::Library;
 use crate::ui::load::Load;
 use crate::ui::regions::Regions;
+use crate::ui::request::Request;
 use crate::ui::share::{Format, Share};
 use crate::ui::state::store::{View, use_store};
 use crate::ui::traces::import::Import;
@@ -89,6 +90,10 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             (title("The breaking point"), true, answer(Question::BreakingPoint))
         }
         Dialog::SingleFaults => (title("Single faults"), true, answer(Question::SingleFaults)),
+        Dialog::Request(pick) => {
+            let body = html! { <Request view={view.clone()} shell={shell.clone()} {pick} /> };
+            (title("Trace of a request"), true, body)
+        }
         Dialog::Import => (title("Open a log"), true, html! { <Import log={shell.log.clone()} /> }),
     };
     html! { <Modal {title} {wide}>{body}</Modal> }

@@ -6,10 +6,14 @@ use super::{Header, actions, fields, node_button, table};
 use crate::player::analysis::Request;
 use crate::player::choices::choices;
 use crate::player::describe;
+use crate::player::panes::Dialog;
 use crate::player::scene::Selection;
+use crate::sim::request::Pick;
 use crate::sim::session::Flight;
 use crate::types::MessageName;
+use crate::ui::components::button::SmallButton;
 use crate::ui::state::store::{Command, Store, View, use_store};
+use crate::view::{Field, Value};
 
 /// Properties of [`MessageDetails`].
 #[derive(Properties, PartialEq)]
@@ -64,12 +68,26 @@ pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
                 <p class="doc">{doc.doc}</p>
             }
             {actions(&store, choices(view, Selection::Message(*name)))}
+            {trace_button(&store, &content.fields)}
             <h3>{"Delivery"}</h3>
             {table(rows)}
             <h3>{"Content"}</h3>
             {fields(&content.fields, &[], None, view)}
         </article>
     }
+}
+
+/// The button that opens the trace of the request for which a design has sent a message.
+fn trace_button(store: &Store, fields: &[Field]) -> Option<Html> {
+    let Value::Int(number) = fields.iter().find(|field| field.name == "request")?.value else {
+        return None;
+    };
+    let open = Command::Dialog(Some(Dialog::Request(Pick::Number(number as u64))));
+    store.page().composed.then(|| html! {
+        <div class="actions">
+            <SmallButton onclick={store.on(open)}>{format!("Trace request {number}")}</SmallButton>
+        </div>
+    })
 }
 
 /// When a message was sent, with links to that event and to its causes.

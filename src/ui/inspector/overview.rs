@@ -8,6 +8,7 @@ use crate::player::form::{FormCommand, Subject};
 use crate::player::panes::Dialog;
 use crate::player::scene::{LinkPair, Scene, Selection};
 use crate::scenario::Document;
+use crate::sim::request::Pick;
 use crate::sim::session::NodeSnapshot;
 use crate::ui::components::button::SmallButton;
 use crate::ui::panel_view::PanelView;
@@ -64,7 +65,15 @@ pub fn Overview(props: &OverviewProps) -> Html {
                         <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::SingleFaults)))}>
                             {"Try each single fault…"}
                         </SmallButton>
+                        <SmallButton onclick={form(Subject::Load)}>{"Ramp or spike…"}</SmallButton>
                     }
+                </div>
+            }
+            if store.page().composed {
+                <div class="actions">
+                    <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Request(Pick::SLOWEST))))}>
+                        {"Trace the slowest request"}
+                    </SmallButton>
                 </div>
             }
             if !view.pictures.is_empty() {

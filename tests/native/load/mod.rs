@@ -4,6 +4,7 @@ mod formulas;
 mod limits;
 mod metrics;
 mod ramps;
+mod requests;
 mod services;
 mod sweeps;
 mod users;

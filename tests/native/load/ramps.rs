@@ -130,7 +130,7 @@ fn a_recovery_begins_when_the_load_has_ended() {
 
 #[test]
 fn a_warning_counts_the_highest_rate_that_is_reached() {
-    let warns = |load: &str| !read(&format!("work_queue\n{load}")).warnings().is_empty();
+    let warns = |load: &str| !read(&format!("work_queue work=1ms\n{load}")).warnings().is_empty();
     assert!(warns("at 0s load 1/s\nat 1s load 1000/s for=1s"));
     assert!(warns("at 0s load 1000/s over=1000s"));
     assert!(!warns("at 0s load 1000/s over=1000s\nat 1s load off"));

@@ -150,7 +150,8 @@ fn a_sweep_expects_the_integral_of_the_rate_and_scales_a_spike() {
     let refusal = String::from_utf8(sweep(lines, "--over rate=10000 --seeds 20").stderr).unwrap();
     assert!(refusal.contains("about 12000000 requests"), "{refusal}");
 
-    let lines = "overload\nat 0s load 1/s spacing=even\nat 2s load 5/s for=2s\nuntil 10s";
+    let lines =
+        "overload service=1ms\nat 0s load 1/s spacing=even\nat 2s load 5/s for=2s\nuntil 10s";
     let run = &runs(lines, "--over rate=10 --seeds 1")[0];
     let rate = run["answered_per_s"].as_f64().unwrap_or_else(|| panic!("{run}"));
     assert!((rate - 18.0).abs() < 0.3, "{run}");

@@ -13,9 +13,11 @@ use super::info::Note;
 use super::jobs::Jobs;
 use super::lru::Lru;
 use super::messages::{Ask, Failure, Msg, Outcome, Receipt, Timer};
+use super::trace;
 use crate::blueprint::{Access, CacheRules};
 use crate::sim::declare::Unhashed;
 use crate::sim::load::MAX_KEYS;
+use crate::sim::request::{Wait, Waypoint};
 use crate::types::{SECOND, Time};
 
 /// A node of a cache. A crash empties it.
@@ -135,6 +137,7 @@ impl Cache {
             self.hits += 1;
             self.oldest_hit = self.oldest_hit.max(now.saturating_sub(entry.stored_at));
             env.cx.report(Note::Hit, || [ask.key.into()]);
+            jobs.trace(id, env.cx, |visit| trace::hit(visit, &entry.value));
             jobs.answer(id, Ok(entry.value.to_vec()), env);
             if env.flaws.hit_renews_ttl {
                 self.entries.insert(key, Entry { renewed_at: now, ..entry });
@@ -143,10 +146,12 @@ impl Cache {
         }
 
         self.misses += 1;
+        jobs.trace(id, env.cx, |visit| trace::warning(visit, "miss"));
         self.entries.remove(key);
         if let Some(lease) = self.leases.get_mut(&key) {
             self.coalesced += 1;
             env.cx.report(Note::Coalesced, || [ask.key.into()]);
+            jobs.trace(id, env.cx, |visit| Waypoint::Waits(visit, Wait::Fetch));
             lease.waiting.push(id);
             return false;
         }

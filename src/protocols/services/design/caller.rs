@@ -9,7 +9,10 @@ use super::messages::{Ask, Failure, Msg, Outcome, Timer};
 use super::nodes::Nodes;
 use super::plan::Plan;
 use super::routes::Routes;
+use super::trace;
 use crate::blueprint::{Access, Call, Details, Guards, Kind, Part};
+use crate::sim::declare::Unhashed;
+use crate::sim::request::{Visit, Wait, Waypoint};
 use crate::types::{MILLISECOND, NodeId, SECOND, Time};
 use crate::view::Value;
 
@@ -55,6 +58,8 @@ pub struct Ended {
 #[derive(Clone, Debug, Hash)]
 struct Open {
     owner: Option<u64>,
+    /// The row of a trace that makes the call.
+    parent: Unhashed<Visit>,
     call: u8,
     ask: Ask,
     leg: Leg,
@@ -130,9 +135,9 @@ impl Caller {
     }
 
     /// Begins a call of the part for a request. It ends in [`Caller::next_ended`] if it has an owner.
-    pub fn start<P: Engine>(
+    pub(super) fn start<P: Engine>(
         &mut self,
-        owner: Option<u64>,
+        owner: (Option<u64>, Visit),
         call: usize,
         ask: Ask,
         env: &mut Env<'_, '_, P>,
@@ -153,7 +158,7 @@ impl Caller {
         to: NodeId,
         env: &mut Env<'_, '_, P>,
     ) {
-        self.call(Open::new(Some(message), call, ask, env.part), to, env);
+        self.call(Open::new((Some(message), Visit::Kept(message)), call, ask, env.part), to, env);
     }
 
     pub fn on_reply<P: Engine>(&mut self, id: u64, reply: Reply, env: &mut Env<'_, '_, P>) {
@@ -164,9 +169,12 @@ impl Caller {
     }
 
     pub fn on_timeout<P: Engine>(&mut self, id: u64, env: &mut Env<'_, '_, P>) {
-        let Some(Attempt { to, heard, .. }) = self.open.get(&id).and_then(|it| it.attempt) else {
+        let Some(&Open { ask, attempt: Some(Attempt { to, heard, .. }), .. }) = self.open.get(&id)
+        else {
             return;
         };
+        let visit = Visit::Call(env.cx.me(), id);
+        env.cx.trace(ask.number, || Waypoint::TimeOut(visit));
         env.cx.report(Note::TimedOut, || [to.into()]);
         self.routes.on_timeout(to, heard, env);
         self.settle(id, Reply::Ended(Err(Failure::Timeout)), env);
@@ -174,6 +182,8 @@ impl Caller {
 
     pub fn on_backoff<P: Engine>(&mut self, id: u64, env: &mut Env<'_, '_, P>) {
         if let Some(open) = self.open.remove(&id) {
+            let visit = Visit::Call(env.cx.me(), id);
+            env.cx.trace(open.ask.number, || Waypoint::Close(visit));
             self.attempt(open, env);
         }
     }
@@ -184,6 +194,7 @@ impl Caller {
         let call = &calls[usize::from(open.call)];
         let Some(cache) = call.cache.filter(|_| !matches!(open.leg, Leg::Callee(_))) else {
             let Some(to) = self.routes.pick(call, open.ask, open.last, env) else {
+                open.trace_skipped(call.callee, "no node is ready", env);
                 return self.leave_callee(open, Err(Failure::NoCallee), env);
             };
             if env.part.kind == Kind::Balancer {
@@ -201,7 +212,7 @@ impl Caller {
             // The caches of other regions are told as well, but nobody waits for them.
             for far in plan.by_region(cache).filter(|nodes| owner.is_none_or(|it| !nodes.has(it))) {
                 if let Some(to) = self.routes.owner(far, ask.key, env) {
-                    env.cx.send(to, Msg::Call { id: 0, ask });
+                    open.send((0, ask), to, env);
                 }
             }
         }
@@ -209,7 +220,10 @@ impl Caller {
         let timeout = if may_wait { call.guards.timeout } else { CACHE_TIMEOUT };
         match owner {
             Some(to) => self.send(open, ask, (to, 0), timeout, env),
-            None => self.after_cache(open, None, Reply::Ended(Err(Failure::NoCallee)), env),
+            None => {
+                open.trace_skipped(cache, "it seems to be down", env);
+                self.after_cache(open, None, Reply::Ended(Err(Failure::NoCallee)), env)
+            }
         }
     }
 
@@ -237,6 +251,7 @@ impl Caller {
             }
             Err(why) => {
                 self.refused += 1;
+                open.trace_skipped(call.callee, why.words(), env);
                 self.leave_callee(open, Err(why), env);
             }
         }
@@ -251,8 +266,8 @@ impl Caller {
         env: &mut Env<'_, '_, P>,
     ) {
         let attempt = Some(Attempt { to, epoch, heard: self.routes.open(to) });
+        open.send((self.last_id + 1, ask), to, env);
         let id = self.keep(Open { attempt, ..open });
-        env.cx.send(to, Msg::Call { id, ask });
         env.cx.set_timer_for(Timer::Timeout, id, timeout);
     }
 
@@ -321,6 +336,7 @@ impl Caller {
         }
         if guards.has_budget && !cures.budget.allows() {
             env.cx.report(Note::BudgetSpent, || []);
+            env.cx.trace(open.ask.number, || trace::bad(*open.parent, "the retry budget is spent"));
             return self.leave_callee(open, outcome, env);
         }
 
@@ -331,7 +347,17 @@ impl Caller {
         env.cx.report(Note::Retry, || [callee(), Value::Duration(wait.unwrap_or(0))]);
         match wait {
             Some(wait) => {
+                let (number, parent, is_awaited) =
+                    (open.ask.number, *open.parent, open.owner.is_some());
                 let id = self.keep(open);
+                let visit = Visit::Call(env.cx.me(), id);
+                env.cx.trace(number, || Waypoint::Open {
+                    visit,
+                    parent,
+                    is_awaited,
+                    wait: Wait::Backoff,
+                    purpose: "backoff".to_string(),
+                });
                 env.cx.set_timer_for(Timer::Backoff, id, wait);
             }
             None => self.attempt(open, env),
@@ -361,9 +387,29 @@ impl Caller {
 }
 
 impl Open {
-    fn new(owner: Option<u64>, call: usize, ask: Ask, part: &Part) -> Open {
+    fn new((owner, parent): (Option<u64>, Visit), call: usize, ask: Ask, part: &Part) -> Open {
         let ask = Ask { access: part.calls[call].access.unwrap_or(ask.access), ..ask };
         let (call, leg) = (call as u8, Leg::Callee(None));
-        Open { owner, call, ask, leg, retries: 0, last: Nodes::NONE, attempt: None }
+        let parent = Unhashed(parent);
+        Open { owner, parent, call, ask, leg, retries: 0, last: Nodes::NONE, attempt: None }
+    }
+
+    /// Sends an attempt. Nobody waits for one with the id 0.
+    fn send<P: Engine>(&self, (id, ask): (u64, Ask), to: NodeId, env: &mut Env<'_, '_, P>) {
+        env.cx.send(to, Msg::Call { id, ask });
+        let (visit, callee) =
+            (Visit::Call(env.cx.me(), id), env.part.calls[usize::from(self.call)].callee);
+        env.cx.trace(ask.number, || Waypoint::Call {
+            visit,
+            parent: *self.parent,
+            is_awaited: self.owner.is_some() && id > 0,
+            purpose: trace::purpose(ask, env.plan.part(callee).kind, self.retries),
+        });
+    }
+
+    /// Reports for a trace why no attempt goes to a part.
+    fn trace_skipped<P: Engine>(&self, part: usize, why: &str, env: &mut Env<'_, '_, P>) {
+        let text = || format!("does not call {}: {why}", env.plan.part(part).name);
+        env.cx.trace(self.ask.number, || trace::warning(*self.parent, text()));
     }
 }

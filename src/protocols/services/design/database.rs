@@ -13,8 +13,10 @@ use super::jobs::Jobs;
 use super::messages::{Ask, Failure, Msg, Receipt, Timer};
 use super::nodes::Nodes;
 use super::store::{Batch, Store};
+use super::trace;
 use crate::blueprint::{Access, DatabaseRules, Reads};
 use crate::sim::declare::Unhashed;
+use crate::sim::request::{Wait, Waypoint};
 use crate::types::{MILLISECOND, NodeId, Time};
 
 /// The time between two looks at the replicas' progress.
@@ -104,10 +106,16 @@ impl Database {
         if ask.access == Access::Read {
             let read =
                 Receipt::Read { part: env.index as u8, version: self.store.version(ask.key) };
+            jobs.trace(id, env.cx, |visit| {
+                let role = if self.is_primary { "primary" } else { "replica" };
+                let version = trace::version(self.store.version(ask.key));
+                trace::plain(visit, format!("the {role} has {version}"))
+            });
             return jobs.answer(id, Ok(vec![read]), env);
         }
 
         self.store.write(ask.key, ask.number);
+        jobs.trace(id, env.cx, |visit| Waypoint::Waits(visit, Wait::Replicas));
         self.unconfirmed.push_back((self.store.position, id));
         if !self.replicas.is_empty() {
             let lag = if self.rules.is_sync { 0 } else { self.rules.lag };

@@ -6,10 +6,12 @@ use super::caller::{Caller, Ended};
 use super::env::{Engine, Env};
 use super::info::Note;
 use super::messages::{Ask, Failure, Msg, Outcome, Receipt, Timer};
+use super::trace;
 use crate::blueprint::{Kind, Mode, Part, WHOLE, Work};
 use crate::protocols::blocks::station::{Size, Station};
 use crate::sim::action::Delay;
 use crate::sim::protocol::{Cx, Protocol};
+use crate::sim::request::{Visit, Wait, Waypoint};
 use crate::types::{NodeId, SECOND, Time};
 use crate::view::Value;
 
@@ -41,6 +43,13 @@ pub struct Job {
     receipts: Vec<Receipt>,
     /// The lease under which a cache fetches the key.
     pub lease: u64,
+}
+
+impl Job {
+    /// Its row in a trace.
+    fn visit(&self) -> Visit {
+        self.from.map_or(Visit::User, |(caller, attempt)| Visit::Call(caller, attempt))
+    }
 }
 
 /// Returns true with a probability in millionths.
@@ -78,6 +87,19 @@ impl Jobs {
         self.jobs.get_mut(&id)
     }
 
+    /// Reports a step of a job, if its request is the one that is followed.
+    #[inline]
+    pub(super) fn trace<P: Protocol>(
+        &self,
+        id: u64,
+        cx: &mut Cx<'_, P>,
+        step: impl FnOnce(Visit) -> Waypoint,
+    ) {
+        if let Some(job) = cx.followed().and_then(|_| self.jobs.get(&id)) {
+            cx.trace(job.ask.number, || step(job.visit()));
+        }
+    }
+
     /// Takes a request, and returns the id of its job.
     pub fn admit(&mut self, from: Option<(NodeId, u64)>, ask: Ask) -> u64 {
         self.last_id += 1;
@@ -91,8 +113,10 @@ impl Jobs {
     pub fn enqueue<P: Engine>(&mut self, id: u64, work: Work, env: &mut Env<'_, '_, P>) {
         if self.station.offer(id, draw(work, env.cx), env.cx).is_err() {
             env.cx.report(Note::Full, || []);
-            self.refuse(id, Failure::Full, env);
+            return self.refuse(id, Failure::Full, env);
         }
+        let wait = if self.station.waiting().len() == 0 { Wait::Work } else { Wait::Queue };
+        self.trace(id, env.cx, |visit| Waypoint::Waits(visit, wait));
     }
 
     /// Returns the job whose own work has ended. It may keep its worker until it ends.
@@ -102,11 +126,7 @@ impl Jobs {
         keeps: bool,
         env: &mut Env<'_, '_, P>,
     ) -> Option<(u64, Ask)> {
-        let id = if keeps {
-            *self.station.served(worker)?
-        } else {
-            self.station.finish(worker, env.cx)?
-        };
+        let id = if keeps { *self.station.served(worker)? } else { self.free(worker, env)? };
         let job = self.jobs.get_mut(&id)?;
         job.worker = keeps.then_some(worker);
         Some((id, job.ask))
@@ -132,7 +152,7 @@ impl Jobs {
             let owner = (call.mode != Mode::Async).then_some(id);
             for _ in 0..call.times {
                 job.open += u16::from(owner.is_some());
-                caller.start(owner, index, job.ask, env);
+                caller.start((owner, job.visit()), index, job.ask, env);
             }
             if env.part.kind == Kind::Balancer {
                 job.next = calls.len() as u8;
@@ -156,7 +176,10 @@ impl Jobs {
             Ok(receipts) => job.receipts.extend(receipts),
             Err(why) if !call.is_optional => return Some(Err(why)),
             Err(_) => {
-                env.cx.report(Note::Fallback, || [Value::text(&env.plan.part(call.callee).name)])
+                let callee = &env.plan.part(call.callee).name;
+                env.cx.report(Note::Fallback, || [Value::text(callee)]);
+                let remark = || trace::warning(job.visit(), format!("goes on without {callee}"));
+                env.cx.trace(job.ask.number, remark);
             }
         }
         if job.open == 0 { self.advance(ended.owner, caller, env) } else { None }
@@ -170,6 +193,9 @@ impl Jobs {
 
     /// Ends a job, and tells its caller the outcome.
     pub fn answer<P: Engine>(&mut self, id: u64, outcome: Outcome, env: &mut Env<'_, '_, P>) {
+        if let Err(why) = outcome {
+            self.trace(id, env.cx, |visit| trace::failure(visit, why, self.jobs[&id].next > 0));
+        }
         self.end(id, env, |id| match outcome {
             Ok(receipts) => Msg::Answer { id, receipts },
             Err(Failure::Timeout) => Msg::Error { id, why: Failure::Late },
@@ -187,9 +213,18 @@ impl Jobs {
         let Some(job) = self.jobs.remove(&id) else { return };
         if let Some((caller, attempt)) = job.from {
             env.cx.send(caller, reply(attempt));
+            env.cx.trace(job.ask.number, || Waypoint::Reply(job.visit()));
         }
         if let Some(worker) = job.worker {
-            self.station.finish(worker, env.cx);
+            self.free(worker, env);
         }
+    }
+
+    /// Gives a worker to the next job that waits, and returns the job that had it.
+    fn free<P: Engine>(&mut self, worker: u64, env: &mut Env<'_, '_, P>) -> Option<u64> {
+        if let Some(next) = self.station.waiting().next() {
+            self.trace(*next, env.cx, |visit| Waypoint::Waits(visit, Wait::Work));
+        }
+        self.station.finish(worker, env.cx)
     }
 }

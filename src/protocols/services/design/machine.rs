@@ -88,7 +88,8 @@ impl Machine {
             Own::Balancer(_) => self.caller.routes.check(env),
             Own::Service(replica) => replica.on_orders(env),
             Own::Database(database) => database.on_start(env),
-            Own::Users(_) | Own::Cache(_) | Own::Queue(_) => {}
+            Own::Queue(queue) => queue.on_start(env),
+            Own::Users(_) | Own::Cache(_) => {}
         }
         if env.plan.reporters.has(env.cx.me()) {
             env.cx.set_timer(Timer::Report, REPORT_PERIOD / 2, REPORT_PERIOD / 2);

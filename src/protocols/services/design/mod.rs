@@ -65,6 +65,7 @@ mod service;
 mod store;
 mod stories;
 mod table;
+mod trace;
 mod users;
 mod view;
 

@@ -7,8 +7,10 @@ use super::env::{Engine, Env};
 use super::info::Note;
 use super::jobs::Jobs;
 use super::messages::{Ask, Failure, Receipt};
+use super::trace;
 use crate::blueprint::QueueRules;
 use crate::sim::declare::Unhashed;
+use crate::sim::request::{Visit, Wait, Waypoint};
 use crate::types::Time;
 
 /// A node of a queue. All of it is on stable storage.
@@ -97,10 +99,18 @@ impl Queue {
             return jobs.refuse(id, Failure::Full, env);
         }
         let message = Message { ask, deliveries: 0, taken_at: Unhashed(env.cx.true_time()) };
-        for (_, backlog) in self.backlogs.iter_mut().enumerate().filter(|(place, _)| takes(*place))
+        for (place, backlog) in
+            self.backlogs.iter_mut().enumerate().filter(|(place, _)| takes(*place))
         {
             self.accepted += 1;
             backlog.waiting.insert(self.accepted, message);
+            jobs.trace(id, env.cx, |parent| {
+                let consumer = calls.get(place).map(|call| &env.plan.part(call.callee).name);
+                let purpose =
+                    consumer.map_or("message".to_string(), |it| format!("message for {it}"));
+                let visit = Visit::Kept(self.accepted);
+                Waypoint::Open { visit, parent, is_awaited: false, wait: Wait::Stored, purpose }
+            });
         }
         let parts = env.plan.surely_written(env.index, request, ask.access);
         jobs.answer(id, Ok(Vec::from_iter((parts != 0).then_some(Receipt::Queued { parts }))), env);
@@ -130,11 +140,13 @@ impl Queue {
     pub fn on_ended<P: Engine>(&mut self, ended: &Ended, env: &mut Env<'_, '_, P>) {
         let backlog = &mut self.backlogs[usize::from(ended.call)];
         let Some(message) = backlog.out.remove(&ended.owner) else { return };
+        let (number, visit) = (message.ask.number, Visit::Kept(ended.owner));
         if ended.outcome.is_ok() {
             self.handled += 1;
             env.cx.count_finished(*message.taken_at);
         } else if message.deliveries >= self.rules.deliveries {
             self.dead_letters += 1;
+            env.cx.trace(number, || trace::bad(visit, "dead letter"));
             env.cx.report(Note::DeadLetter, || {
                 [message.ask.number.into(), message.deliveries.into()]
             });
@@ -142,6 +154,15 @@ impl Queue {
             self.redelivered += 1;
             env.cx.report(Note::Redelivered, || [message.ask.number.into()]);
             backlog.waiting.insert(ended.owner, message);
+            return env.cx.trace(number, || Waypoint::Waits(visit, Wait::Stored));
+        }
+        env.cx.trace(number, || Waypoint::Close(visit));
+    }
+
+    /// Tells the trace of a request if a lost disk has taken its messages.
+    pub fn on_start<P: Engine>(&self, env: &mut Env<'_, '_, P>) {
+        if let Some(number) = env.cx.followed().filter(|_| self.held() == 0) {
+            env.cx.trace(number, || Waypoint::Forgotten);
         }
     }
 }

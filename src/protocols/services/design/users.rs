@@ -8,8 +8,10 @@ use super::messages::{Ask, Failure, Outcome, Receipt};
 use super::plan::Plan;
 use super::store::Store;
 use super::table::Table;
+use super::trace;
 use crate::blueprint::WHOLE;
 use crate::sim::load::{Arrival, Fate};
+use crate::sim::request::{Visit, Waypoint};
 use crate::sim::rng::mix;
 use crate::types::Time;
 
@@ -86,6 +88,7 @@ impl Users {
         let known = known.filter(|(_, version)| *version > 0).collect();
         self.open.insert(number, Waiting { since: env.cx.true_time(), known });
         env.cx.count_attempt();
+        env.cx.trace(number, || Waypoint::Begin(format!("{}, key {key}", requests[request].name)));
         Ask { number, key, request: request as u8, access: requests[request].access, beside: 0 }
     }
 
@@ -106,7 +109,7 @@ impl Users {
             match *receipt {
                 Receipt::Read { part, version } => {
                     let newer = waiting.known.iter().find(|it| it.0 == part && it.1 > version);
-                    stale = stale.or(newer);
+                    stale = stale.or(newer.map(|newer| (newer, version)));
                 }
                 Receipt::Wrote { shard, epoch, position } => {
                     self.remember(env.plan.shards[usize::from(shard)].part, ask);
@@ -122,7 +125,14 @@ impl Users {
                 }
             }
         }
-        if let Some(&(part, missed)) = stale {
+        if let Some((&(part, missed), read)) = stale {
+            env.cx.trace(ask.number, || {
+                let (read, part) = (trace::version(read), &env.plan.part(part.into()).name);
+                let text = format!(
+                    "stale read: {read} of {part}, after version {missed} was acknowledged"
+                );
+                trace::bad(Visit::User, text)
+            });
             self.stale_reads += 1;
             self.last_stale = Some(StaleRead { number: ask.number, key: ask.key, part, missed });
             env.cx.report(Note::StaleRead, || [ask.number.into(), ask.key.into(), missed.into()]);

@@ -9,6 +9,7 @@ use crate::sim::description::keys::Key;
 use crate::sim::description::load::{Fate, USUAL_SIZE, size_with};
 use crate::sim::machine::core::{REPLY, TimerTag};
 use crate::sim::machine::gauge::{Gauge, Jobs};
+use crate::sim::machine::journal::{Entry, Waypoint};
 use crate::sim::machine::keyed::Pace;
 use crate::sim::machine::meter::Meter;
 use crate::sim::machine::trace::{CUT, Stamp};
@@ -251,6 +252,25 @@ impl<'a, P: Protocol> Cx<'a, P> {
     /// Tells them that it has finished a job that arrived at some [`Cx::true_time`].
     pub fn count_finished(&mut self, arrived_at: Time) {
         self.gauge(&|gauge, now| gauge.count_job(arrived_at, now));
+    }
+
+    /// The request that the run follows for its trace. No state may depend on it.
+    #[inline]
+    pub(crate) fn followed(&self) -> Option<u64> {
+        let Destination::Cluster(sink) = &self.way else { return None };
+        Some(sink.world.traffic.as_ref()?.journal.as_ref()?.request)
+    }
+
+    /// Reports a step of a request for its trace. The closure runs only if the run follows that request.
+    #[inline]
+    pub(crate) fn trace(&mut self, request: u64, waypoint: impl FnOnce() -> Waypoint) {
+        if let Destination::Cluster(EffectSink { world, .. }) = &mut self.way
+            && let Some(journal) = world.traffic.as_mut().and_then(|it| it.journal.as_mut())
+            && journal.request == request
+        {
+            let (node, sent) = (self.me, world.core.nodes[self.me.index()].sent);
+            journal.entries.push(Entry { node, sent, waypoint: waypoint() });
+        }
     }
 
     /// The effects so far that the list of an adapter has no place for.

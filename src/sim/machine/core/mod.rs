@@ -473,6 +473,16 @@ impl Core {
             .map(|(k, f)| (k as u32, f))
     }
 
+    /// Returns true if a message that was put into a slot has neither arrived nor been lost.
+    pub(in crate::sim) fn is_in_flight(&self, slot: u32, name: MessageName) -> bool {
+        self.flight(slot).live && self.flight(slot).name == name
+    }
+
+    /// Returns true if the last event may have lost more messages than are remembered.
+    pub(in crate::sim) fn has_forgotten_losses(&self) -> bool {
+        self.losses.len() == LOSSES_KEPT && self.losses[0].lost_step == self.steps
+    }
+
     /// Removes a message that has arrived.
     #[inline(always)]
     pub fn remove_flight(&mut self, slot: u32) {
