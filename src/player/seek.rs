@@ -12,7 +12,7 @@ use crate::sim::session::Session;
 use crate::types::Time;
 
 /// How long a slice takes, in milliseconds. A frame has 16.
-const SLICE_MS: f64 = 8.0;
+pub const SLICE_MS: f64 = 8.0;
 /// A seek that takes longer than this shows its progress.
 const PROGRESS_DELAY_MS: f64 = 300.0;
 /// The number of events between two readings of the clock: the slowest events take some milliseconds.

@@ -5,7 +5,7 @@
 //   node tests/browser/bench.mjs FILE      the same without building; FILE is what
 //                                          `interleave bench --json` printed
 //   … --write                              rewrites docs/benchmarks.md
-//   … --only sizes,load,embeds,frames,gossip,diagram,idle,rates,seek,memory,search,hostile,stop,hours,thousand,grading
+//   … --only sizes,load,embeds,frames,gossip,diagram,idle,rates,seek,memory,search,hostile,stop,hours,thousand,designs,grading
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -745,6 +745,65 @@ async function thousand(browser, server) {
   await close();
 }
 
+// --- designs ------------------------------------------------------------------------------------
+
+const DESIGN_SECONDS = 30;
+const THIRTY_PARTS = readFileSync(join(project, 'benches/thirty-parts.scenario'), 'utf8');
+const thirtyParts = (rate) => THIRTY_PARTS.replace('10000/s', `${rate}/s`).replace(/^until .*/m, 'until 600s');
+
+/** Plays the design of 30 parts at a rate, and measures it after its first seconds. */
+async function played(browser, server, rate) {
+  const { page, cdp, close } = await visitor(browser);
+  await page.addInitScript(keepMemory);
+  await page.goto(`${server.root}?speed=1&autoplay=0${linkOf(thirtyParts(rate), 0)}`);
+  await page.waitForSelector('html[data-boot=ready]', { state: 'attached' });
+  await page.locator('#play').click();
+  await cdp.send('Performance.enable');
+  const position = () => page.evaluate(() => {
+    const { step, time } = document.getElementById('app').dataset;
+    return { step: Number(step), ms: Number(time) / 1_000, at: performance.now() };
+  });
+
+  await page.waitForTimeout(3_000);
+  const first = await position();
+  const frames = await watched(page, cdp, DESIGN_SECONDS * 1_000);
+  const last = await position();
+  const wasm = await page.evaluate(() => globalThis.wasmMemory.buffer.byteLength);
+  await close();
+  return { ...frames, wasm, events: last.step, speed: (last.ms - first.ms) / (last.at - first.at) };
+}
+
+/** The time that the page needs from being ready to showing that design at a virtual time. */
+async function reached(browser, server, rate, seconds) {
+  const { page, close } = await visitor(browser);
+  await page.addInitScript(keepMemory);
+  await page.goto(server.root + linkOf(thirtyParts(rate), seconds));
+  await page.waitForSelector('html[data-boot=ready]', { state: 'attached' });
+  const begin = performance.now();
+  await page.waitForSelector(`#app[data-time="${seconds * 1e6}"]:not([data-status=seeking])`, { timeout: 600_000 });
+  const time = performance.now() - begin;
+  const wasm = await page.evaluate(() => globalThis.wasmMemory.buffer.byteLength);
+  await close();
+  return { time, wasm };
+}
+
+async function designs(browser, server) {
+  const limit = await played(browser, server, 10_000);
+  const what = '30 parts at 10,000 requests/s';
+  row('Designs', `${what}: speed`, `${times(limit.speed)}, ${limit.events.toLocaleString('en')} events`, 'real time', limit.speed >= 0.99);
+  row('Designs', `${what}: frames a second`, limit.rate.toFixed(1));
+  row('Designs', `${what}: Wasm memory`, mb(limit.wasm), '≤ 200 MB', limit.wasm <= 200 * MB);
+
+  const usual = await played(browser, server, 1_000);
+  row('Designs', '30 parts at 1,000 requests/s: script a frame', ms(usual.script), '≤ 5 ms', usual.script <= 5);
+  row('Designs', '30 parts at 1,000 requests/s: frames a second', usual.rate.toFixed(1), '≥ 55', usual.rate >= 55);
+
+  const [short, long] = [await reached(browser, server, 1_000, 30), await reached(browser, server, 1_000, 300)];
+  const ratio = long.time / short.time;
+  row('Designs', 'the same for 300 s against 30 s: time', times(ratio), '≤ 15 ×', ratio <= 15);
+  row('Designs', 'the same for 300 s: Wasm memory', mb(long.wasm), '≤ 200 MB', long.wasm <= 200 * MB);
+}
+
 // --- grading ------------------------------------------------------------------------------------
 
 async function grading(browser, server) {
@@ -808,7 +867,7 @@ function page(version) {
     .replaceAll(/\{table: ([^}]+)\}/g, (_, group) => table(group));
 }
 
-const parts = { sizes, load, embeds, frames, gossip, diagram, idle, rates, seek, memory, search, hostile, stop, hours, thousand, grading };
+const parts = { sizes, load, embeds, frames, gossip, diagram, idle, rates, seek, memory, search, hostile, stop, hours, thousand, designs, grading };
 const chosen = options.only?.split(',') ?? Object.keys(parts);
 const browser = await launch(['--enable-precise-memory-info']);
 const server = await serve();

@@ -10,6 +10,9 @@ const ANNOUNCE_EVERY_MS: f64 = 2_000.0;
 /// The minimum time between two updates of the progress of a seek, in milliseconds.
 const PROGRESS_EVERY_MS: f64 = 100.0;
 
+/// The time between two scenes under a heavy load, in milliseconds. Its streams move in every frame.
+const HEAVY_SCENE_MS: f64 = 90.0;
+
 /// A frame with this many events is dense.
 const DENSE: u64 = 32;
 
@@ -47,6 +50,12 @@ impl Lab {
         }
 
         let playing = self.player.playing();
+        let is_dense = playing && !sought && self.player.event_count() >= events + DENSE;
+        let age = std::mem::take(&mut self.scene_age_ms);
+        advance.changed |= age > 0.0;
+        if is_dense && self.player.is_heavy() && age + dt_ms < HEAVY_SCENE_MS {
+            (self.scene_age_ms, advance.changed) = (age + dt_ms.max(1.0), false);
+        }
         if advance.changed {
             let was = self.scene.clone();
             self.refresh_scene();
@@ -68,13 +77,13 @@ impl Lab {
         let is_checking = self.analyzer.is_checking();
         Frame {
             moved: advance.changed,
-            is_dense: playing && !sought && self.player.event_count() >= events + DENSE,
+            is_dense,
             noted: is_checking && self.advance_check(),
             // With reduced motion, the stage shows one state after the other without movement.
             paints: advance.changed || !playing || !self.shell.reduced_motion,
             animated: advance.more && !self.player.holds(),
             // After a change, the page may need results that take some time.
-            more: advance.more || advance.changed || is_checking,
+            more: advance.more || advance.changed || is_checking || self.scene_age_ms > 0.0,
         }
     }
 

@@ -56,6 +56,8 @@ pub struct Lab {
     announced_at: f64,
     /// The time of the last update of the progress.
     progress_at: f64,
+    /// How long the scene has been out of date, in milliseconds.
+    scene_age_ms: f64,
 }
 
 impl Lab {
@@ -97,6 +99,7 @@ impl Lab {
             resume: false,
             announced_at: 0.0,
             progress_at: 0.0,
+            scene_age_ms: 0.0,
         }
     }
 

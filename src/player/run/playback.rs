@@ -2,7 +2,7 @@
 
 use super::{Player, SPEEDS};
 use crate::draw::scene::FLIGHTS_MAX;
-use crate::player::seek::{BATCH_SIZE, Slice, Stage, out_of_memory};
+use crate::player::seek::{BATCH_SIZE, SLICE_MS, Slice, Stage, out_of_memory};
 use crate::scenario::limits::MAX_TIME;
 use crate::sim::memory;
 use crate::sim::session::Flight;
@@ -12,6 +12,12 @@ use crate::types::Time;
 const TRANSITION_MS: f64 = 240.0;
 /// Steps over more events than this are not animated, because the eye could not follow.
 const MAX_ANIMATED_EVENTS: i64 = 20;
+
+/// From this load on, in requests a second, real time matters more than the number of frames.
+const HEAVY_RATE: u32 = 1_000;
+/// How long a frame may then compute events, in milliseconds, and how many between two readings of
+/// the clock.
+const HEAVY_SLICE: (f64, u64) = (60.0, 16);
 
 /// The animation of the picture from one position to the next.
 pub(super) struct Transition {
@@ -70,6 +76,11 @@ impl Player {
         Advance { changed: changed || recalled, more }
     }
 
+    /// Returns true under a load at which no single request can be followed.
+    pub fn is_heavy(&self) -> bool {
+        self.session().truth().is_some_and(|truth| truth.rate() >= HEAVY_RATE)
+    }
+
     /// Continues playback. Returns true if anything but the time has changed.
     fn play_at_speed(&mut self, dt_ms: f64, slice: &Slice) -> bool {
         let shown = self.captions_shown();
@@ -83,11 +94,12 @@ impl Player {
         if stop {
             until = end.max(self.session().now());
         }
-        let before = self.event_count();
+        let (before, is_heavy) = (self.event_count(), self.is_heavy() && self.speed <= 1.0);
+        let (slice_ms, batch) = if is_heavy { HEAVY_SLICE } else { (SLICE_MS, BATCH_SIZE) };
         let session = self.tree.session_mut();
         let mut there = false;
-        while !there && !slice.over() {
-            there = session.run_to(until, BATCH_SIZE) < BATCH_SIZE;
+        while !there && !slice.is_longer_than(slice_ms) {
+            there = session.run_to(until, batch) < batch;
             if !memory::has_room(session) {
                 self.failure = Some(out_of_memory(session.now()));
                 self.pause();

@@ -34,6 +34,8 @@ const KEYFRAME_BYTES: usize = 64 << 20;
 /// An event takes about as long as copying this many bytes, so large keyframes are spaced farther
 /// apart.
 const BYTES_PER_EVENT: usize = 4 << 10;
+/// The distance up to which keyframes move apart while memory is short.
+const CROWDED_STRIDE: u64 = 8_192;
 /// The maximum number of keyframes after thinning.
 const THINNED: usize = 8;
 /// How many clusters from recent seeks are kept.
@@ -283,6 +285,11 @@ impl<C: Clone> History<C> {
             let next = self.keyframes.get(at + 1).map_or(u64::MAX, |(step, _)| *step);
             next - self.keyframes[at - 1].0
         });
+        // States can be far larger than estimated. Copying them often, only to forget them, would
+        // take longer than the events do.
+        if closest.is_some() && self.stride < CROWDED_STRIDE {
+            self.stride *= 2;
+        }
         closest.map(|at| self.keyframes.remove(at)).is_some()
     }
 

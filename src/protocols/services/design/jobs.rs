@@ -65,7 +65,7 @@ fn draw<P: Protocol>(work: Work, cx: &mut Cx<'_, P>) -> Time {
         Work::LogNormal { median, p99 } => {
             // The transform of Box and Muller makes a normal variable of two uniform ones.
             let [u, v] = [(); 2].map(|()| f64::from(cx.choose(u32::MAX) + 1) / f64::from(u32::MAX));
-            let normal = libm::sqrt(-2.0 * libm::log(u)) * libm::cos(std::f64::consts::TAU * v);
+            let normal = (-2.0 * libm::log(u)).sqrt() * libm::cos(std::f64::consts::TAU * v);
             let time = median as f64 * libm::exp(Work::sigma(median, p99) * normal);
             WORK_MAX.min(libm::round(time) as Time)
         }
