@@ -120,15 +120,17 @@ impl Picture {
         space: &mut Space,
     ) -> Option<Element> {
         let (words, tone) = stacks::state(scene, nodes);
+        let width = text::width(&words, SMALLEST, true);
+        // On a card without an accent, the words are not bold.
+        let needed = head_width(name, "") + text::width(&words, SMALLEST, tone.is_some());
         let is_lost =
             tone.is_some() && nodes.iter().all(|it| scene.node(*it).is_none_or(|it| !it.up));
-        if is_lost || nodes.len() == 1 && tone.is_none() || head_width(name, &words) <= card.width {
+        if is_lost || nodes.len() == 1 && tone.is_none() || needed <= card.width {
             return None;
         }
         // It stands on the upper edge, where a card has no text.
         let at = Point::new(card.right() - 2.0, card.at.y + 2.0);
         let tag = Element::text(at, SMALLEST, &*words).end().bold().stroke(Colour::Paper, 4.0);
-        let width = text::width(&words, SMALLEST, true);
         let tag =
             (width <= card.width).then(|| tag.fill(tone.map_or(Colour::Ink2, |it| it.ink())))?;
         space.take_texts(&tag);
