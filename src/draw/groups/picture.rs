@@ -128,8 +128,7 @@ impl Picture {
         if is_lost || nodes.len() == 1 && tone.is_none() || needed <= card.width {
             return None;
         }
-        // It stands on the upper edge, where a card has no text.
-        let at = Point::new(card.right() - 2.0, card.at.y + 2.0);
+        let at = Point::new(card.right() - 2.0, card.at.y - 2.0);
         let tag = Element::text(at, SMALLEST, &*words).end().bold().stroke(Colour::Paper, 4.0);
         let tag =
             (width <= card.width).then(|| tag.fill(tone.map_or(Colour::Ink2, |it| it.ink())))?;

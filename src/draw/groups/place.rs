@@ -19,7 +19,7 @@ use crate::sim::region::{Region, place_of};
 use crate::types::{NodeId, NodeNames};
 
 /// The distance of cards and frames from the edge of the network.
-const MARGIN: f64 = 10.0;
+const MARGIN: f64 = 11.0;
 /// The width of a minor card.
 const MINOR: f64 = 90.0;
 /// The height of a picture below a composed system.

@@ -278,9 +278,10 @@ fn faults_of_regions_show_and_move_no_card() {
         // No frame shows this partition, so it has its crack.
         ("partition n1 n3 | n2 n4 n5", "2 of 5", 1),
     ];
-    let before = Parts::of(&drawn(RAFT, 0, WIDE)).cards;
     for (fault, words, cracks) in faults {
-        let stage = drawn(&format!("{RAFT}\nat 10ms {fault}"), 20, WIDE);
+        let [before, stage] =
+            [0, 20].map(|at| drawn(&format!("{RAFT}\nat 10ms {fault}"), at, WIDE));
+        let before = Parts::of(&before).cards;
         assert!(Parts::of(&stage).says(words), "{fault}");
         assert_eq!(all(&stage, "rift").len(), cracks, "{fault}");
         assert_eq!(Parts::of(&stage).cards, before, "{fault}");
