@@ -6,13 +6,12 @@ use super::graph::{Bond, Graph};
 use super::route::Route;
 use super::stacks;
 use crate::draw::faults::{self, Trouble};
-use crate::draw::network::card::{Condition, Face, head_width, role_in_full};
+use crate::draw::network::card::{Condition, Face, role_in_full};
 use crate::draw::network::layout::{Grouping, Places};
 use crate::draw::network::space::Space;
 use crate::draw::network::way::arrowhead;
-use crate::draw::scale::SMALLEST;
 use crate::draw::scene::{LinkPair, Scene};
-use crate::draw::{Area, Colour, Element, Point, client, sides, text};
+use crate::draw::{Colour, Element, Point, client, sides};
 use crate::sim::region::Region;
 use crate::types::NodeId;
 use crate::view::CardLine;
@@ -111,31 +110,6 @@ impl Picture {
         ]
     }
 
-    /// The number or the state of a stack's replicas above its card, if that has no room for them.
-    fn tag(
-        scene: &Scene,
-        card: Area,
-        name: &str,
-        nodes: &[NodeId],
-        space: &mut Space,
-    ) -> Option<Element> {
-        let (words, tone) = stacks::state(scene, nodes);
-        let width = text::width(&words, SMALLEST, true);
-        // On a card without an accent, the words are not bold.
-        let needed = head_width(name, "") + text::width(&words, SMALLEST, tone.is_some());
-        let is_lost =
-            tone.is_some() && nodes.iter().all(|it| scene.node(*it).is_none_or(|it| !it.up));
-        if is_lost || nodes.len() == 1 && tone.is_none() || needed <= card.width {
-            return None;
-        }
-        let at = Point::new(card.right() - 2.0, card.at.y - 2.0);
-        let tag = Element::text(at, SMALLEST, &*words).end().bold().stroke(Colour::Paper, 4.0);
-        let tag =
-            (width <= card.width).then(|| tag.fill(tone.map_or(Colour::Ink2, |it| it.ink())))?;
-        space.take_texts(&tag);
-        Some(tag.class("tag"))
-    }
-
     /// Whether each region is wholly on one side of a partition, and all but one side are regions that
     /// are cut off.
     fn explains_partition(&self, scene: &Scene) -> bool {
@@ -216,14 +190,14 @@ impl Grouping for Picture {
         if !self.graph.is_composed {
             return [under, over];
         }
-        let mut sheets = Vec::new();
+        let (mut sheets, mut tags) = (Vec::new(), Vec::new());
         for vertex in &self.graph.vertices {
             let card = places.rect(vertex.nodes[0]);
             sheets.extend(stacks::sheets(scene, card, &vertex.nodes));
-            if !places.brief || vertex.nodes.len() > 1 {
-                over.extend(Picture::tag(scene, card, &vertex.name, &vertex.nodes, space));
-            }
+            tags.extend(stacks::tag(scene, card, &vertex.nodes, places.brief));
         }
+        tags.iter().for_each(|tag| space.take_texts(tag));
+        over.extend(tags);
         under.extend(self.arrows(scene, space, &mut over));
         under.extend(sheets);
         [under, over]
@@ -234,7 +208,7 @@ impl Grouping for Picture {
     }
 
     #[cfg(target_arch = "wasm32")]
-    fn heads(&self, scene: &Scene) -> Vec<(Area, String)> {
+    fn heads(&self, scene: &Scene) -> Vec<(crate::draw::Area, String)> {
         let head = |frame: &Framed| {
             let trouble = frame.trouble(scene).map(|it| format!(", {it}")).unwrap_or_default();
             (frame.head, format!("Region {}{trouble}", frame.region.name))

@@ -1,8 +1,9 @@
 //! What the card of a stack says about its replicas, and the sheets behind it.
 
-use crate::draw::network::card::{CORNER, Condition, Face};
+use crate::draw::network::card::{CORNER, Condition, Face, head_width};
+use crate::draw::scale::SMALLEST;
 use crate::draw::scene::{Scene, SharedNode, slowed};
-use crate::draw::{Area, Colour, Element};
+use crate::draw::{Area, Colour, Element, Point, text};
 use crate::types::NodeId;
 use crate::view::{Stack, Tone};
 
@@ -45,7 +46,7 @@ fn is_cut_off(scene: &Scene, node: NodeId) -> bool {
 }
 
 /// The worst fault of some replicas in a few words, with its tone, or else their number.
-pub fn state(scene: &Scene, nodes: &[NodeId]) -> (String, Option<Tone>) {
+fn state(scene: &Scene, nodes: &[NodeId]) -> (String, Option<Tone>) {
     let all = nodes.len();
     let some =
         |word: &str, tone, is_so: &dyn Fn(&SharedNode) -> bool| match count(scene, nodes, is_so) {
@@ -62,6 +63,29 @@ pub fn state(scene: &Scene, nodes: &[NodeId]) -> (String, Option<Tone>) {
         .or_else(|| some("paused", Tone::Suspect, &|it| it.paused))
         .or_else(|| some("slow", Tone::Suspect, &|it| scene.slowdown(it.id).is_some()))
         .unwrap_or_else(|| (format!("× {all}"), None))
+}
+
+/// The state of some replicas above their card, or else the role of the only one, if the head of the
+/// card has no room for it. A `brief` card does without its role.
+pub fn tag(scene: &Scene, area: Area, nodes: &[NodeId], is_brief: bool) -> Option<Element> {
+    let stack = scene.board.stack_of(nodes[0]).filter(|_| count(scene, nodes, &|it| it.up) > 0)?;
+    let (name, card) = match scene.board.is_open(stack) {
+        true => (scene.cast.name(nodes[0]), &scene.board.cards[nodes[0].index()]),
+        false => (&*stack.name, &stack.card),
+    };
+    let (words, tone) = match state(scene, nodes) {
+        (_, None) if nodes.len() == 1 && is_brief => return None,
+        (_, None) if nodes.len() == 1 => (card.role.clone(), card.tone),
+        (words, tone) => (words, tone.unwrap_or(card.tone)),
+    };
+    let is_bold = !matches!(tone, Tone::Neutral | Tone::Following);
+    let width = text::width(&words, SMALLEST, is_bold);
+    if words.is_empty() || head_width(name, "") + width <= area.width || width > area.width {
+        return None;
+    }
+    let tag = Element::text(Point::new(area.right() - 2.0, area.at.y - 2.0), SMALLEST, words).end();
+    let tag = if is_bold { tag.bold().fill(tone.colour()) } else { tag.fill(Colour::Ink2) };
+    Some(tag.stroke(Colour::Paper, 3.0).class("tag"))
 }
 
 /// Turns the face of a node into that of a replica, which users know only by its name.

@@ -329,7 +329,7 @@ impl<'a> Sight<'a> {
 
         if nodes.is_empty() {
             news.into_iter().for_each(|(topic, line)| card.push(topic, line));
-            return card;
+            return card.on_request("busy", CardLine::Text("0 % busy".to_string(), Tone::Neutral));
         }
         let tone = if busy >= CROWDED { Tone::Trying } else { Tone::Neutral };
         card.push("busy", CardLine::Text(format!("{busy} % busy"), tone));
