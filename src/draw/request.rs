@@ -213,7 +213,7 @@ impl Sheet<'_> {
         words.extend(row.remarks.iter().map(|it| &*it.text));
         let words = words.join(" · ");
         let has = |tone: &Tone| row.remarks.iter().any(|it| it.tone == *tone);
-        let tone = [Tone::Violated, Tone::Trying, Tone::Settled].into_iter().find(has);
+        let tone = [Tone::Violated, Tone::Trying].into_iter().find(has);
         let ink = tone.map_or(Colour::Ink2, Tone::ink);
         let line = |at, words| Element::text(at, SIZE, words).fill(ink);
 

@@ -5,10 +5,6 @@ use crate::blueprint::{Access, Kind};
 use crate::sim::request::{Visit, Waypoint};
 use crate::view::Tone;
 
-pub fn good(visit: Visit, text: impl Into<String>) -> Waypoint {
-    Waypoint::Remark(visit, Tone::Settled, text.into())
-}
-
 pub fn plain(visit: Visit, text: impl Into<String>) -> Waypoint {
     Waypoint::Remark(visit, Tone::Neutral, text.into())
 }
@@ -44,7 +40,7 @@ pub fn hit(visit: Visit, value: &[Receipt]) -> Waypoint {
         Receipt::Read { version, .. } => Some(*version),
         _ => None,
     });
-    good(visit, versions.min().map_or("hit".to_string(), |it| format!("hit: {}", version(it))))
+    plain(visit, versions.min().map_or("hit".to_string(), |it| format!("hit: {}", version(it))))
 }
 
 /// Why a job fails. One that `has_called` passes on the failure of a call.
