@@ -8,6 +8,7 @@ use super::search::Search;
 use super::study::Study;
 use super::trial::{Progress, Trial};
 use super::words::show_rate;
+use crate::blueprint::Kind;
 use crate::scenario::limits::MAX_EVENTS;
 use crate::sim::load::MAX_RATE;
 use crate::sim::meter::Metric;
@@ -146,6 +147,7 @@ async fn search(
     let properties = trial.broken_properties().filter(|it| !it.is_empty());
     limit.cause = properties.is_none().then(|| Usage::of(&trial).cause());
     limit.breaks = Some(tried(&trial, rate));
+    let is_crowded = limit.cause.as_ref().is_some_and(|it| it.kind != "none");
     if properties.is_some() {
         limit.remarks.push(String::from(match limit.holds {
             Some(_) => {
@@ -153,14 +155,23 @@ async fn search(
             }
             None => "More capacity would not keep this goal.",
         }));
-    } else if trial.has_recovered() && limit.cause.as_ref().is_some_and(|it| it.kind != "none") {
-        limit.remarks.push("The last second of that run keeps the goals.".to_string());
+    } else if trial.has_recovered() && is_crowded && has_start_up(&trial) {
+        limit.remarks.push(String::from(
+            "The last second of that run keeps the goals. With `load.recent`, a goal leaves out the \
+             time in which caches fill or replicas start.",
+        ));
     }
     Ok((limit, properties))
 }
 
 fn tried(trial: &Trial, rate: u32) -> Tried {
     Tried { rate, text: trial.text.clone(), goals: trial.standings() }
+}
+
+/// Returns true if a design needs time to reach its capacity.
+fn has_start_up(trial: &Trial) -> bool {
+    let mut parts = trial.design.iter().flat_map(|design| &design.parts);
+    parts.any(|it| it.kind == Kind::Cache || it.scaling().is_some() && trial.steady_from.is_none())
 }
 
 /// The highest rate whose run stays within the limits, judged by the run at one rate.

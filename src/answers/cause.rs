@@ -138,13 +138,13 @@ impl<'a> Usage<'a> {
 
         let awaited = awaited(design, 0);
         let busiest = self.busiest_of(design, &awaited).or(backlog);
-        let path = busiest.map_or(Vec::new(), |part| self.follow(design, part));
-        let busy = path.last().map_or(0, |part| self.top(&design.parts[*part]).busy);
+        let last = busiest.map(|part| self.follow(design, part));
+        let busy = last.map_or(0, |part| self.top(&design.parts[part]).busy);
+        let is_refusing = last.is_some_and(|part| self.refused(&design.parts[part]) > 0);
         let guard = awaited.iter().find_map(|part| self.guard(design, &design.parts[*part]));
-        let is_refusing = path.last().is_some_and(|it| self.refused(&design.parts[*it]) > 0);
-        match guard {
-            Some(guard) if busy < SATURATED || guard.kind == "rate_limit" && !is_refusing => guard,
-            _ if busy >= CROWDED || is_refusing => self.saturated(design, &path),
+        match (guard, last) {
+            (Some(it), _) if busy < SATURATED || it.kind == "rate_limit" && !is_refusing => it,
+            (_, Some(part)) if busy >= CROWDED || is_refusing => self.saturated(design, part),
             _ => self.nothing(other_reasons(design, &awaited, &self.trial.scenario.setup)),
         }
     }
@@ -156,14 +156,13 @@ impl<'a> Usage<'a> {
             let words = format!("No consumer takes the messages of {}.", queue.name);
             return cause("consumers", Some(&queue.name), words);
         };
-        let inner = self.saturated(design, &self.follow(design, consumer));
+        let inner = self.saturated(design, self.follow(design, consumer));
         let words = format!("The consumers of {} fall behind. {}", queue.name, inner.words);
         cause("consumers", inner.part.as_deref(), words)
     }
 
-    /// The chain from a part to the callee that keeps it busy.
-    fn follow(&self, design: &Blueprint, first: usize) -> Vec<usize> {
-        let (mut path, mut index) = (vec![first], first);
+    /// Follows the calls of a part to the callee that keeps it busy, if one does.
+    fn follow(&self, design: &Blueprint, mut index: usize) -> usize {
         while let Details::Service(rules) = design.parts[index].details
             && rules.is_blocking
         {
@@ -180,19 +179,18 @@ impl<'a> Usage<'a> {
             });
             let Some(callee) = self.busiest_of(design, &callees) else { break };
             index = callee;
-            path.push(index);
         }
-        path
+        index
     }
 
-    /// Describes the last part of a chain.
-    fn saturated(&self, design: &Blueprint, path: &[usize]) -> Cause {
-        let part = &design.parts[path[path.len() - 1]];
+    /// Describes a part that no callee keeps busy.
+    fn saturated(&self, design: &Blueprint, index: usize) -> Cause {
+        let part = &design.parts[index];
         let (name, top) = (&part.name, self.top(part));
         let (state, busy) = (state(top.busy), show_busy(top.busy));
         let used: Vec<u32> = self.existing(part).map(|it| it.busy).collect();
-        let others =
-            (used.iter().sum::<u32>() - top.busy).checked_div(used.len().max(1) as u32 - 1);
+        let others = used.iter().sum::<u32>().saturating_sub(top.busy);
+        let others = others.checked_div(used.len().max(1) as u32 - 1);
 
         let (kind, mut words) = match others.filter(|others| others * 4 < top.busy * 3) {
             Some(others) => {
@@ -209,11 +207,15 @@ impl<'a> Usage<'a> {
                 ("workers", format!("{name} {state}: {what} {busy} busy."))
             }
         };
-        if let [caller, _, ..] = path {
-            let caller = &design.parts[*caller].name;
+        if self.mostly_waits(part) {
+            words += " Its workers mostly wait for calls, so more of them would help.";
+        }
+        let waiting = design.parts.iter().enumerate().find(|(other, caller)| {
+            let is_stuck = self.top(caller).busy >= CROWDED && self.mostly_waits(caller);
+            *other != index && is_stuck && self.follow(design, *other) == index
+        });
+        if let Some((_, Part { name: caller, .. })) = waiting {
             words += &format!(" {caller} is busy because its workers wait for {name}.");
-        } else if self.mostly_waits(part) {
-            words += " They mostly wait for calls, so more workers would help.";
         }
         cause(kind, Some(name), words)
     }

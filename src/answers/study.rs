@@ -219,7 +219,7 @@ fn expects_of(
     let violated = lane.expects.iter().filter(|it| matches!(it.what, Expectation::Violated(_)));
     let violated: Vec<String> = violated.map(|it| it.text.clone()).collect();
     if goals.len() + violated.len() < lane.expects.len() {
-        notes.push("The `expect` lines that are no goals are left out.".to_string());
+        notes.push("The `expect` lines that are not goals are left out.".to_string());
     }
 
     let has_latency = goals.iter().any(|goal| matches!(goal, Goal::Load(_)));

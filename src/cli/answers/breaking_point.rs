@@ -13,11 +13,11 @@ use crate::parallel;
 use crate::sim::load::MAX_RATE;
 
 const EXAMPLES: &str = "\
+Exit: 1 if the goals hold at no rate, or not at the required one; 3 if that rate is too high to try.
+
 Examples:
   interleave breaking-point raft-saturation
-  interleave breaking-point raft-saturation --require 150 --json
-
-Exit: 1 if the goals hold at no rate, or not at the required one; 3 if that rate is too high to try.";
+  interleave breaking-point raft-saturation --require 150 --json";
 
 /// Searches the highest rate at which a scenario keeps its goals, and names what saturates
 #[derive(Args)]

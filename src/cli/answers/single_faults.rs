@@ -14,11 +14,11 @@ use crate::scenario::diagnostic::{one_of, quote};
 use crate::sim::region::same_name;
 
 const EXAMPLES: &str = "\
+Exit: 1 if a goal breaks without a fault, or by one that is not allowed; 3 if a run is too large.
+
 Examples:
   interleave single-faults raft-saturation
-  interleave single-faults raft-saturation --allow n1 --csv
-
-Exit: 1 if a goal breaks without a fault, or by one that is not allowed; 3 if a run is too large.";
+  interleave single-faults raft-saturation --allow n1 --csv";
 
 /// Crashes each node, part and region of a scenario in turn, and lists the losses that break a goal
 #[derive(Args)]
