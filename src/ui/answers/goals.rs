@@ -6,9 +6,12 @@ use yew::prelude::*;
 
 use super::goal_form::GoalForm;
 use crate::answers::{Goal, Standing};
+use crate::player::panes::Dialog;
+use crate::scenario::expect::LoadFact;
 use crate::scenario::lex::lex;
 use crate::scenario::{Document, LANES, parse_full};
 use crate::sim::meter::Metric;
+use crate::sim::request::Pick;
 use crate::types::MILLISECOND;
 use crate::ui::components::button::{IconButton, SmallButton};
 use crate::ui::hooks::browser;
@@ -32,6 +35,7 @@ pub struct GoalsProps {
 struct Listed {
     goals: Vec<(u32, Goal)>,
     offers: Vec<(&'static str, Goal)>,
+    has_traces: bool,
 }
 
 /// The list of goals.
@@ -57,6 +61,7 @@ pub fn Goals(props: &GoalsProps) -> Html {
             return html! { <li key={line}><GoalForm fact={fact.clone()} {onclose} /></li> };
         }
         let standing = is_live.then(|| store.read(|run| goal.standing(run.session())));
+        let is_traced = listed.has_traces && standing.as_ref().is_some_and(Standing::is_broken);
         let edit = {
             let (editing, text) = (editing.clone(), text.clone());
             move |_: MouseEvent| editing.set(Some((text.clone(), line)))
@@ -73,6 +78,13 @@ pub fn Goals(props: &GoalsProps) -> Html {
                 <span class="words">
                     {for standing.iter().map(sign)}
                     {standing.as_ref().map_or(words.clone(), Standing::words)}
+                    if let Some(pick) = evidence(goal).filter(|_| is_traced) {
+                        {" "}
+                        <button type="button" class="link" aria-label={format!("Trace a request that breaks: {words}")}
+                            onclick={store.on(Command::Dialog(Some(Dialog::Request(pick))))}>
+                            {"Trace"}
+                        </button>
+                    }
                 </span>
                 if !view.locked {
                     if matches!(goal, Goal::Load(_)) {
@@ -140,7 +152,19 @@ fn list(text: &str, lane: usize) -> Listed {
         offers.extend(property.map(|it| (label, Goal::Property(it))));
     }
     offers.retain(|(_, offer)| !goals.iter().any(|(_, goal)| goal.has_subject_of(offer)));
-    Listed { goals, offers }
+    Listed { goals, offers, has_traces: scenario.entry.is_composed() }
+}
+
+/// The request that shows why a goal is broken.
+fn evidence(goal: &Goal) -> Option<Pick> {
+    match goal {
+        Goal::Load(LoadFact { metric: Metric::Percentile(percent), .. }) => {
+            Some(Pick::Percentile(*percent))
+        }
+        Goal::Load(LoadFact { metric: Metric::Mean, .. }) => Some(Pick::SLOWEST),
+        Goal::Load(_) => Some(Pick::Failed),
+        Goal::Property(property) => (property.id == Goal::OWN_WRITES).then_some(Pick::Stale),
+    }
 }
 
 /// Replaces or removes a line, or adds one for all runs.
