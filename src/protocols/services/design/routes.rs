@@ -6,7 +6,7 @@ use super::info::Note;
 use super::messages::{Ask, Msg, Timer};
 use super::nodes::Nodes;
 use super::plan::Plan;
-use crate::blueprint::{Access, Call, Details, Kind, Part, Reads};
+use crate::blueprint::{Access, Call, Details, Kind, Part, Reads, Workers};
 use crate::types::{NodeId, SECOND, Time};
 
 /// After so many health checks without an answer, a server is down.
@@ -110,7 +110,9 @@ impl Routes {
 
     /// The consumer that gets the next message, if one is healthy and has a free worker.
     pub fn consumer<P: Engine>(&mut self, call: &Call, env: &mut Env<'_, '_, P>) -> Option<NodeId> {
-        let workers = env.plan.part(call.callee).workers.map_or(1, |workers| workers.count);
+        // All brokers together must not overfill it, since a refusal counts as a failed delivery.
+        let share = |it: Workers| ((it.count + it.queue) / env.part.copies).clamp(1, it.count);
+        let workers = env.plan.part(call.callee).workers.map_or(1, share);
         let healthy = env.directory.ready(env.plan.nodes(call.callee)) - self.down;
         let free = healthy.filter(|node| self.backends[self.all.rank(node)].connections < workers);
         self.pick_among(free.preferring(env.plan.near(env.cx.me())), self.policy, 0, env)
