@@ -1,6 +1,7 @@
 //! The words that a scenario can use with a protocol, as tables. `interleave list` prints them, and
 //! the page of a system shows them.
 
+use crate::blueprint::{Kind, REQUEST_SETTINGS, SAMPLE, Setting};
 use crate::protocols::Entry;
 use crate::scenario::limits::MAX_NODES;
 use crate::scenario::parse;
@@ -40,6 +41,16 @@ pub struct Parameter {
     pub kind: ParamKind,
 }
 
+/// A kind of line of a design: a part, a kind of request or a call.
+pub struct DesignLine {
+    /// `Service`.
+    pub title: &'static str,
+    /// Its form.
+    pub usage: String,
+    /// The settings that it can have.
+    pub settings: Vec<&'static Setting>,
+}
+
 /// The values that a parameter can have.
 pub enum Allowed {
     /// Those from the first to the second; of a range, both ends.
@@ -56,7 +67,7 @@ pub struct FieldInfo {
     pub paper: &'static str,
     /// True if it survives a crash.
     pub durable: bool,
-    /// The servers that have it; empty if all have.
+    /// The servers that have it, or in a design their roles; empty if all have.
     pub nodes: Vec<String>,
     /// The settings with which it exists; empty if it exists by default.
     pub settings: Vec<String>,
@@ -96,7 +107,34 @@ pub fn tables(entry: &Entry) -> Vec<Table> {
         table("Properties", "expect always PROPERTY", &["property", "holds"], properties),
         table("Flaws", "flaw FLAW", &["flaw", "caught by"], flaws),
     ];
-    all.into_iter().filter(|table| !table.rows.is_empty()).collect()
+    let lines = design_lines(entry).into_iter().map(|DesignLine { title, usage, settings }| {
+        let rows = settings
+            .iter()
+            .map(|it| row([it.name, it.default, &it.expected().replace('`', "")], it.doc));
+        table(title, &usage, &["name", "default", "values"], rows)
+    });
+    lines.chain(all).filter(|table| !table.rows.is_empty()).collect()
+}
+
+/// Returns the kinds of line of a design; none for a protocol that is not composed of parts.
+pub fn design_lines(entry: &Entry) -> Vec<DesignLine> {
+    if !entry.is_composed() {
+        return Vec::new();
+    }
+    let line = |title, start: &str, settings| DesignLine {
+        title,
+        usage: format!("{start} SETTING=VALUE"),
+        settings,
+    };
+    let parts = Kind::ALL.map(|it| line(it.title(), &format!("{} NAME", it.word()), it.settings()));
+    let mut of_calls = Vec::new();
+    for setting in Kind::ALL.into_iter().flat_map(Kind::call_settings) {
+        if !of_calls.contains(&setting) {
+            of_calls.push(setting);
+        }
+    }
+    let request = line("Request", "request NAME", REQUEST_SETTINGS.to_vec());
+    parts.into_iter().chain([request, line("Call", "call CALLER > CALLEE", of_calls)]).collect()
 }
 
 fn table(
@@ -129,8 +167,11 @@ fn command_form(command: &CommandInfo) -> String {
     command.id.to_string() + &command.args.iter().map(shown).collect::<String>()
 }
 
-/// Returns the numbers of servers and clients, and the protocol's own parameters.
+/// Returns the numbers of servers and clients, and the protocol's own parameters. A design has none.
 pub fn parameters(entry: &Entry) -> Vec<Parameter> {
+    if entry.is_composed() {
+        return Vec::new();
+    }
     let info = entry.info;
     let count = |name, doc, Count { default, min, max }| {
         let kind = ParamKind::Count { default: default.into(), min: min.into(), max: max.into() };
@@ -212,7 +253,8 @@ fn switches(parameter: &Parameter) -> Vec<(String, String)> {
 
 /// Returns the fields with one setting; none if the other defaults do not allow it.
 fn fields_with(entry: &Entry, setting: &str) -> Vec<FieldInfo> {
-    let scenario = parse(&format!("interleave 1\n{} {setting}\n", entry.info.id)).scenario;
+    let parts = if entry.is_composed() { SAMPLE } else { "" };
+    let scenario = parse(&format!("interleave 1\n{} {setting}\n{parts}", entry.info.id)).scenario;
     let Some(session) = scenario.and_then(|scenario| scenario.start(Watch::RAW).ok()) else {
         return Vec::new();
     };
@@ -220,14 +262,18 @@ fn fields_with(entry: &Entry, setting: &str) -> Vec<FieldInfo> {
     let names = session.names();
     let mut all: Vec<FieldInfo> = Vec::new();
     for node in (0..names.servers).map(NodeId) {
-        for field in session.node(node).view.fields {
+        let view = session.node(node).view;
+        // The nodes of a design depend on its text, so their roles stand for them.
+        let place = if entry.is_composed() { view.role.to_string() } else { names.name(node) };
+        for field in view.fields {
             match all.iter_mut().find(|known| known.name == field.name) {
-                Some(known) => known.nodes.push(names.name(node)),
+                Some(known) if known.nodes.contains(&place) => {}
+                Some(known) => known.nodes.push(place.clone()),
                 None => all.push(FieldInfo {
                     name: field.name,
                     paper: field.paper,
                     durable: field.durable,
-                    nodes: vec![names.name(node)],
+                    nodes: vec![place.clone()],
                     settings: Vec::new(),
                 }),
             }

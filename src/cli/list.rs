@@ -141,6 +141,15 @@ fn to_json(entry: &Entry, scenarios: &[Listed]) -> Value {
         "revision": info.revision,
         "revision_under_load": info.revision + LOAD_REVISION,
         "parameters": each(&reference::parameters(entry), parameter_to_json),
+        "lines": each(&reference::design_lines(entry), |line| json!({
+            "usage": line.usage,
+            "settings": each(&line.settings, |it| json!({
+                "name": it.name,
+                "default": it.default,
+                "values": it.expected(),
+                "doc": it.doc,
+            })),
+        })),
         "commands": each(info.commands, command_to_json),
         "operations": each(entry.service.ops, |op| {
             json!({ "id": op.name, "arguments": op.args, "doc": op.doc })

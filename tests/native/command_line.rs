@@ -100,7 +100,7 @@ fn listed_defaults_and_bounds_are_those_of_the_parser() {
         let id = entry.info.id;
         let defaults = parsed(id.to_string()).expect("the defaults").setup.params;
         let parameters = all(&protocol["parameters"]);
-        assert!(parameters.len() > entry.info.params.len(), "{id}");
+        assert_eq!(parameters.len() > entry.info.params.len(), !entry.is_composed(), "{id}");
         for parameter in parameters {
             let name = word(&parameter["name"]);
             let with = |value: String| parsed(format!("{id} {name}={value}"));
