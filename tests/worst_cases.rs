@@ -57,6 +57,14 @@ const NETWORK: [&[&str]; 4] = [
 const FAULTS: &[&str] =
     &["", "duplicate n1 > n2", "hold n1 > n2", "pause n1 for 99ms", "network delay=1us"];
 
+/// Designs with the most nodes: the widest fan-out with the most retries, and the most replication.
+const DESIGNS: [&str; 2] = [
+    "service App replicas=31 workers=10000 retries=10 timeout=1ms\nservice Back replicas=32\n\
+     call Users > App times=10 retries=10\ncall App > Back times=99\nat 0s load 10000/s",
+    "database Data replicas=61 sync=on connections=10000 time=10us\n\
+     call Users > Data does=write times=100\nat 0s load 10000/s keys=10000",
+];
+
 /// The text of a case.
 fn text(entry: &Entry, case: &[u64]) -> String {
     let mut choices = case.iter().copied();
@@ -68,6 +76,9 @@ fn text(entry: &Entry, case: &[u64]) -> String {
     let network = NETWORK.map(|words| words[choose(words.len())]);
     let fault = FAULTS[choose(FAULTS.len())];
     let mut head = format!("interleave 1\n{} nodes={servers} clients={clients}", info.id);
+    if entry.is_composed() {
+        head = format!("interleave 1\n{}\n{}", info.id, DESIGNS[choose(DESIGNS.len())]);
+    }
     for param in info.params {
         let value = match param.kind {
             ParamKind::Count { min, max, default } => [max, min, default][choose(3)].to_string(),
@@ -190,7 +201,7 @@ fn look_back(run: &mut dyn Session, text: &str) {
 /// Returns the heaviest, and adds all of them to `cases`.
 fn climb(entry: &Entry, seed: u64, cases: &mut Vec<String>) -> (Weight, String) {
     let mut rng = Rng::new(seed);
-    let length = 7 + entry.info.params.len();
+    let length = 7 + entry.info.params.len() + usize::from(entry.is_composed());
     let anywhere = !seed.is_multiple_of(100);
     let mut best: Vec<u64> =
         (0..length).map(|_| if anywhere { rng.below(60) } else { 0 }).collect();

@@ -207,7 +207,7 @@ impl Counterexample {
             name: violation.kind.name(scenario.entry.info),
             at: violation.at,
             text: fuzz::as_counterexample(&small, &violation).to_text(),
-            because: violation.because,
+            because: with_names(&small, violation.because),
             warnings: small.warnings(),
         }
     }
@@ -222,9 +222,17 @@ impl Counterexample {
             name: stall.check.name().to_string(),
             at: stall.at,
             text: small.to_text(),
-            because: stall.because,
+            because: with_names(&small, stall.because),
             warnings: Vec::new(),
         }
+    }
+}
+
+/// Puts the names of a design's nodes into a sentence, since its text has no ids.
+fn with_names(scenario: &Scenario, sentence: String) -> String {
+    match scenario.start(Watch::RAW) {
+        Ok(session) if scenario.entry.is_composed() => session.cast().retell(&sentence),
+        _ => sentence,
     }
 }
 

@@ -147,7 +147,8 @@ pub fn long_scenario(entry: &'static Entry, seed: u64, flaw: Option<usize>) -> S
     let mut generator = Generator::new(entry, seed);
     let mut params = generator.lasting_params(flaw);
     if entry.is_composed() {
-        params = generator.random_design(params, Range::Usual);
+        let range = if seed.is_multiple_of(2) { Range::Calm } else { Range::Usual };
+        params = generator.random_design(params, range);
     }
     let network = generator.lasting_conditions();
     let clients = generator.lasting_client_rules();

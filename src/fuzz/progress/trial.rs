@@ -24,6 +24,8 @@ pub(super) const WINDOW: Time = 3 * SECOND;
 
 /// The lowest and the highest rate of requests, in a second.
 const RATES: (u64, u64) = (1, 100);
+/// A request to a design takes several times as many events, so its rates are lower by this factor.
+const DESIGN_COST: u64 = 3;
 /// No load at all.
 const IDLE: Load = Load {
     rate: 0,
@@ -212,6 +214,7 @@ impl Generator {
         let names = names(params);
         if self.entry.takes_load(names) && self.entry.has_open_load() {
             let rate = self.log_uniform(RATES.0, RATES.1).max(self.rng.between(RATES.0, RATES.1));
+            let rate = if self.entry.is_composed() { rate.div_ceil(DESIGN_COST) } else { rate };
             let even = Some(self.rng.chance(500_000));
             let keys = Some(self.log_uniform(KEYS.0, KEYS.1) as u32);
             self.push(start, Action::Load(Load { even, keys, ..Load::at(rate as u32) }));

@@ -59,3 +59,22 @@ fn nothing_is_found_where_no_rule_is_left_out() {
     let (found, tried) = look("raft nodes=3 clients=0", plan);
     assert!(found.is_none() && tried.exhausted && tried.runs == 20, "{tried:?}");
 }
+
+#[test]
+fn a_design_keeps_its_parts_its_network_and_its_goal() {
+    let parts = "service App replicas=2 workers=7\ndatabase Orders replicas=1 lag=500ms\n\
+        service Unused\ncall Users > App\ncall App > Orders does=write\n";
+    let text = |parts: &str| {
+        format!(
+            "design\nnetwork delay=1ms\n{parts}at 0s load 10/s\n\
+             expect always acknowledged_kept\nuntil 8s\n"
+        )
+    };
+    let plan = Plan { states: 0, bounds: Bounds::default(), servers: 3, runs: 200 };
+    let found = look(&text(parts), plan).0.expect("failover loses a write");
+    check(&found, "acknowledged_kept");
+    for kept in [parts, "network delay=1ms\n", "load 10/s\n"] {
+        assert!(found.text.contains(kept), "{}", found.text);
+    }
+    assert_eq!(look(&text(&parts.replace("lag=500ms", "sync=on")), plan).0, None);
+}

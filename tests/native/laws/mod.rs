@@ -5,6 +5,7 @@
 
 mod acting;
 mod checks_can_fail;
+mod designs;
 mod explaining;
 mod fuzzing;
 mod golden;

@@ -156,3 +156,24 @@ fn a_sweep_expects_the_integral_of_the_rate_and_scales_a_spike() {
     let rate = run["answered_per_s"].as_f64().unwrap_or_else(|| panic!("{run}"));
     assert!((rate - 18.0).abs() < 0.3, "{run}");
 }
+
+/// A replica with one worker and 10 ms of work answers 100 requests a second.
+#[test]
+fn a_design_is_swept_over_the_settings_of_its_parts() {
+    let lines = "design\nservice App replicas=2 workers=1 time=10ms queue=10\ncall Users > App\n\
+        at 0s load 600/s\nat 9s crash App-1\nuntil 9s";
+    let runs = runs(lines, "--over app.replicas=1,2,4 --over Users.patience=1s --seeds 1");
+    for (run, replicas) in runs.iter().zip([1.0_f64, 2.0, 4.0]) {
+        assert_eq!(run["settings"]["App.replicas"], replicas.to_string());
+        let answered = run["answered_per_s"].as_f64().unwrap_or_else(|| panic!("{run}"));
+        assert!((answered / (100.0 * replicas) - 1.0).abs() < 0.05, "{run}");
+    }
+    for (over, error) in [
+        ("nodes=3,5", "the nodes of a design follow from its parts"),
+        ("App.replica=3", "did you mean `App.replicas`?"),
+        ("App.replicas=0", "App cannot have `replicas=0`"),
+    ] {
+        let errors = sweep(lines, &format!("--over {over}")).stderr;
+        assert!(String::from_utf8_lossy(&errors).contains(error), "{over}");
+    }
+}
