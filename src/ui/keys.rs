@@ -174,12 +174,12 @@ pub const BINDINGS: &[Binding] = &[
     ),
     key(&["m", "M"], "M", "Select the next message", KeyAction::Send(|| Command::NextMessage)),
     key(&["l", "L"], "L", "Select the next link", KeyAction::Send(|| Command::NextLink)),
-    key(&["c", "C"], "C", "Node: crash, or restart", KeyAction::Choose),
+    key(&["c", "C"], "C", "Node or region: crash, or restart", KeyAction::Choose),
     key(&["z", "Z"], "Z", "Node: pause, or resume", KeyAction::Choose),
     shifted(&["i", "I"], "Shift I", "Choose the sides of a partition…", || {
         Command::Dialog(Some(Dialog::Partition))
     }),
-    key(&["i", "I"], "I", "Node: cut off, or reconnect", KeyAction::Choose),
+    key(&["i", "I"], "I", "Node or region: cut off, or reconnect", KeyAction::Choose),
     shifted(&["x", "X"], "Shift X", "Heal the network", || Command::Act(Action::Heal)),
     key(&["x", "X"], "X", "Link: cut, or restore", KeyAction::Choose),
     key(&["h", "H"], "H", "Link: hold, or release", KeyAction::Choose),

@@ -76,14 +76,23 @@ test('the keyboard cuts a region off, reconnects it, crashes it and restarts it'
   }
 });
 
+test('a stage without the graph has a button for each region', async ({ open, app, page }) => {
+  const diagram = 'interleave 1\nraft nodes=3\nstage spacetime\nregion West n1 n2\nregion East n3\n';
+  await open({ query: 'motion=reduce&autoplay=0', hash: `#/text/${encodeURIComponent(diagram)}&t=0.3s` });
+  await button(app, 'East: actions').click();
+  await item(app, 'Crash').click();
+  await says(page, /crash East$/m);
+});
+
 test('reconnecting one region leaves another one cut off', async ({ open, app, page }) => {
-  await open({ query: 'motion=reduce&autoplay=0', hash: '#/g/raft-three-regions&t=0.3s' });
+  const four = 'interleave 1\nraft nodes=4 clients=0\nregion A n1\nregion B n2\nregion C n3\nregion D n4\n';
+  await open({ query: 'motion=reduce&autoplay=0', hash: `#/text/${encodeURIComponent(four)}&t=0.3s` });
   for (const [place, label] of [[1, 'Cut off'], [2, 'Cut off'], [1, 'Reconnect']]) {
     await app().locator(`#region-${place}`).click();
     await item(app, label).click();
   }
-  await says(page, /release Ireland <> Frankfurt$/m);
-  assert.doesNotMatch(await text(page), /heal|release Ireland <> Virginia/);
+  await says(page, /release B <> A\n.* release B <> D$/m);
+  assert.doesNotMatch(await text(page), /heal|release B <> C/);
 });
 
 test('each change in the dialog is a line of the text and a step of undo', async ({ open, app, page }) => {

@@ -400,8 +400,8 @@ impl Gestures {
     /// The message under the pointer, or else the subject of the element there.
     fn what(&self, target: &Element, at: Point) -> Option<Selection> {
         let named = selected_by(&self.store, target);
-        let on_node = matches!(named, Some(Selection::Node(_)));
-        let message = self.painter.borrow().message_at(&self.store, at).filter(|_| !on_node);
+        let is_solid = matches!(named, Some(Selection::Node(_) | Selection::Region(_)));
+        let message = self.painter.borrow().message_at(&self.store, at).filter(|_| !is_solid);
         message.map(Selection::Message).or(named)
     }
 

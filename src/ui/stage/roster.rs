@@ -23,7 +23,7 @@ pub struct RosterProps {
     pub open: Option<Selection>,
 }
 
-/// A button for each node and, while the run is paused, for each message. It opens their actions.
+/// A button for each node, for each region and, while the run is paused, for each message. It opens their actions.
 #[component]
 pub fn Roster(props: &RosterProps) -> Html {
     let RosterProps { view, lane, active, open } = props;
@@ -49,6 +49,9 @@ pub fn Roster(props: &RosterProps) -> Html {
         let (id, name) = (format!("focus-{}", view.name(node)), cast.name(node).to_string());
         button(Selection::Node(node), id, class, name)
     });
+    let regions = view.regions.iter().enumerate().map(|(place, region)| {
+        button(Selection::Region(place), format!("region-{place}"), "", region.name.clone())
+    });
     let flights = view.flights.iter().take(if view.playing { 0 } else { MESSAGES_MAX });
     let messages = flights.map(|flight| {
         let (from, to) = (cast.name(flight.name.from), cast.name(flight.to));
@@ -57,7 +60,7 @@ pub fn Roster(props: &RosterProps) -> Html {
     });
     html! {
         <div class="roster" role="group" aria-label="Nodes and messages">
-            {for nodes.chain(messages)}
+            {for nodes.chain(regions).chain(messages)}
         </div>
     }
 }
