@@ -17,6 +17,7 @@ mod completion;
 mod coordinator_crash;
 mod course;
 mod design_engine;
+mod design_edits;
 mod diagram;
 mod evidence;
 mod expected;
