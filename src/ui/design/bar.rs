@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::comparison::COMPARISON;
-use super::editor::{Editor, HEADING, refusal, use_editor};
+use super::editor::{Editor, refusal, use_editor};
 use crate::blueprint::Kind;
 use crate::player::design::Edit;
 use crate::player::panes::{Dialog, Tab};
@@ -35,7 +35,7 @@ pub fn Bar(props: &BarProps) -> Html {
         <section class="design-bar" aria-label="Add to the design">
             <style>{include_str!("design.css")}</style>
             for (nth, kind) in KINDS.into_iter().enumerate().filter(|(_, kind)| may_add(*kind)) {
-                <button type="button" class="chip" id={format!("design-add-{nth}")}
+                <button type="button" class="chip"
                     aria-label={format!("Add {}", kind.title())} onclick={on(add, nth)}>
                     {label(kind.title())}
                 </button>
@@ -60,7 +60,6 @@ pub fn Bar(props: &BarProps) -> Html {
 fn add(editor: &Editor, nth: usize) -> Result<(), String> {
     editor.apply(&Edit::AddPart(KINDS[nth]))?;
     editor.store.send(Command::Tab(Tab::Design));
-    browser::later(0.0, || browser::focus_in_place(HEADING));
     Ok(())
 }
 

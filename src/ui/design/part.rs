@@ -39,10 +39,7 @@ pub fn PartForm(props: &PartFormProps) -> Html {
     let name = &part.item.name;
     let close = {
         let editor = editor.clone();
-        Callback::from(move |()| {
-            editor.select(None);
-            browser::focus_in_place("design-add-0");
-        })
+        Callback::from(move |()| editor.open(None))
     };
     let onkeydown = {
         let close = close.clone();
@@ -139,11 +136,15 @@ fn is_telling(kind: Kind, setting: &Setting) -> bool {
 
 /// Scrolls the stage into the part of the window that a sheet leaves free.
 fn keep_stage_in_view(form: &NodeRef) {
-    let (Some(window), Some(form)) = (browser::window(), form.cast()) else { return };
+    let (Some(window), Some(form)) = (browser::window(), form.cast::<web_sys::Element>()) else {
+        return;
+    };
     let style = window.get_computed_style(&form).ok().flatten();
     let is_sheet =
         style.is_some_and(|it| it.get_property_value("position").is_ok_and(|it| it == "fixed"));
-    if let Some(stage) = browser::element("stage").filter(|_| is_sheet) {
+    let Some(stage) = browser::element("stage").filter(|_| is_sheet) else { return };
+    let (sheet, picture) = (form.get_bounding_client_rect(), stage.get_bounding_client_rect());
+    if sheet.right() > picture.left() + 1.0 {
         stage.scroll_into_view();
     }
 }
