@@ -13,7 +13,7 @@ const LISTED_WITH_USERS: usize = 150;
 pub fn text(scenario: &Scenario) -> String {
     let mut runner = Runner::new(scenario, Watch::ALL).expect("it starts");
     let mut out = String::new();
-    let (mut listed, mut has_users) = (0, false);
+    let (mut listed, mut has_users) = (0, scenario.entry.is_composed());
     while runner.step() {
         let session = runner.session();
         let (names, info) = (session.names(), session.info());

@@ -131,7 +131,7 @@ fn check_shard(
     {
         verdicts.report(Property::AcknowledgedKept, &[node], || {
             let lost = counted(users.missing_from(&database.store, shard), "acknowledged write");
-            format!("{} has the data that count from now on, and lacks {lost}", names.name(node))
+            format!("{} goes on without {lost}", names.name(node))
         });
     }
 }
