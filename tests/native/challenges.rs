@@ -337,7 +337,7 @@ fn the_review_names_the_line_of_each_mistake() {
     assert_eq!(own::read_full(&example()).expect("a lesson").review(), []);
     for (old, new, problem) in [
         ("machines: 4", "machines: four", "needs a whole number"),
-        ("may change: App replicas", "may change: Ap replicas", "the design has no part `Ap`"),
+        ("may change: App replicas", "may change: Ap replicas", "the design has no part `ap`"),
         ("may change: App replicas", "may change: App replica", "unknown setting `replica`"),
         ("may change: App replicas", "may change: App", "expected a part or a call"),
         ("App > Orders timeout", "Users > Orders timeout", "has no `call Users > Orders`"),
