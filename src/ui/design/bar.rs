@@ -71,6 +71,16 @@ fn compare(editor: &Editor, _: usize) -> Result<(), String> {
     } else {
         editor.apply(&Edit::Compare(None))?;
         store.send(Command::Notify(COPIED.to_string(), false));
+        // On a phone the copy is below the original.
+        browser::later(0.0, || {
+            let heads = ["lane-first", "lane-second"].map(browser::element);
+            if let [Some(first), Some(second)] = heads
+                && second.get_bounding_client_rect().top()
+                    > first.get_bounding_client_rect().bottom()
+            {
+                second.scroll_into_view();
+            }
+        });
     }
     editor.select(None);
     store.send(Command::Tab(Tab::Design));

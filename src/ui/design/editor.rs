@@ -86,7 +86,8 @@ impl Design {
     fn reaches(&self, from: &PartLine, to: &PartLine) -> bool {
         let (mut found, mut next) = (vec![&from.item.name], 0);
         while let Some(part) = found.get(next).and_then(|name| self.outline.part(name)) {
-            for callee in part.calls.iter().filter_map(|call| self.outline.part(&call.name)) {
+            let names = part.calls.iter().flat_map(|call| [Some(&*call.name), call.get("cache")]);
+            for callee in names.flatten().filter_map(|name| self.outline.part(name)) {
                 if !found.contains(&&callee.item.name) {
                     found.push(&callee.item.name);
                 }
