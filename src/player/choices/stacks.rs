@@ -118,7 +118,8 @@ fn for_arrow(scene: &Scene, a: NodeId, b: NodeId, list: &mut Vec<Choice>) {
         Some(stack) if stack.room > 1 && !board.is_open(stack) => targets(scene, stack),
         _ => vec![Target::Node(node)],
     });
-    if ends == [a, b].map(|node| vec![Target::Node(node)]) {
+    // A link within a stack has no arrow.
+    if ends[0] == ends[1] || ends == [a, b].map(|node| vec![Target::Node(node)]) {
         return;
     }
     // The form for exact values is about a single link.

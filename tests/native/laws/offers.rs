@@ -103,7 +103,7 @@ fn take(lab: &mut Lab, command: Command) -> Result<(), String> {
             let action = pending.action(lab.scene().names);
             run(lab, &action)
         }
-        Command::Stage(StageCommand::StartMove(_)) => Ok(()),
+        Command::Stage(StageCommand::StartMove(_)) | Command::ToggleStack(_) => Ok(()),
         other => Err(format!("this law does not know {other:?}")),
     }
 }
@@ -164,6 +164,10 @@ fn crash_partition_request_and_drop_are_among_a_few_main_actions() {
             let is_request =
                 |it: &Choice| matches!(it.command, Command::Act(Action::Request { .. }));
             let complete = match what {
+                // The card of a closed stack leads to those of its replicas.
+                Selection::Node(_) if has("Crash all") || has("Restart all") => {
+                    has("Show replicas")
+                }
                 Selection::Node(node) => {
                     let node = &scene.nodes[node.index()];
                     let own = match node.client {
