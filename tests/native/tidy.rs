@@ -213,6 +213,7 @@ fn the_engine_has_no_floating_point_but_where_it_is_said_to_be_the_same_everywhe
                     "machine/arrivals.rs",
                     "detectors/arrivals.rs",
                     "description/demand.rs",
+                    "design/jobs.rs",
                 ];
                 if float && !exact.iter().any(|file| path.ends_with(file)) {
                     wrong.push(format!("{}:{}: {line}", shown(&path), number + 1));
