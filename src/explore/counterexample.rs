@@ -106,7 +106,7 @@ pub async fn find_with_gaps(
     let told = captions::with_captions(&as_counterexample(&scenario, &violation), &violation)?;
     Ok(Some(Counterexample {
         text: told.to_text(),
-        statement: captions::statement(&violation, scenario.entry.info),
+        statement: told.says.last().map(|say| say.text.clone()).unwrap_or_default(),
         actions: scenario.setup.script.len(),
         shortest: scenario.setup.manual && gaps.get().is_empty(),
     }))
