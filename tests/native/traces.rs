@@ -180,6 +180,7 @@ fn happened_to(run: &mut dyn Session, step: u64) -> Vec<NodeId> {
         Target::Role(word) => {
             let role = info.roles.iter().find(|role| role.plural == word || role.id == word);
             role.is_some_and(|role| role.id == before[node.index()].2)
+                || run.setup().groups().any(|member| member == (word.as_str(), *node))
         }
     };
     let touched = |node: &NodeId| {
