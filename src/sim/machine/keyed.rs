@@ -52,7 +52,7 @@ impl KeyedTimers {
 
     /// The timer that fires next.
     pub fn first(&self) -> Option<(Rank, KeyedTimer)> {
-        self.iter().next()
+        self.by_rank.first_key_value().map(|(rank, timer)| (*rank, *timer))
     }
 
     /// The timers in the order in which they fire.
