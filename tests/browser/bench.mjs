@@ -787,7 +787,25 @@ async function reached(browser, server, rate, seconds) {
   return { time, wasm };
 }
 
+/** The time from the press of the button to the breaking point of a design of the library. */
+async function broken(browser, server, id) {
+  const { page, close } = await visitor(browser);
+  await page.goto(`${server.root}?autoplay=0#/g/${id}`);
+  await page.getByRole('button', { name: 'Find the breaking point', exact: true }).click();
+  const begin = performance.now();
+  await page.locator('#answer-status').getByText('The answer is complete.').waitFor({ state: 'attached', timeout: 120_000 });
+  const time = performance.now() - begin;
+  await close();
+  return time;
+}
+
 async function designs(browser, server) {
+  const starts = readdirSync(join(project, 'src/scenario/library/services')).filter((name) => name.startsWith('design-start-'));
+  for (const id of starts.map((name) => name.replace('.scenario', ''))) {
+    const time = await broken(browser, server, id);
+    row('Designs', `the breaking point of \`${id}\``, `${(time / 1_000).toFixed(1)} s`, '≤ 10 s', time <= 10_000);
+  }
+
   const limit = await played(browser, server, 10_000);
   const what = '30 parts at 10,000 requests/s';
   row('Designs', `${what}: speed`, `${times(limit.speed)}, ${limit.events.toLocaleString('en')} events`, 'real time', limit.speed >= 0.99);
