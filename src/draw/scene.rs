@@ -315,7 +315,14 @@ impl Scene {
     /// Returns true if a region has links to other nodes, and all of them are cut.
     pub(crate) fn is_cut_off(&self, region: &Region) -> bool {
         let mut border = self.links.iter().filter(|link| link.leaves(region)).peekable();
-        border.peek().is_some() && border.all(|link| link.there.cut && link.back.cut)
+        // The links of a composed system may all lead to another region, which is the one cut off.
+        let side = |node: &NodeId| self.sides.get(node.index());
+        let is_joined = |other: NodeId| {
+            !region.nodes.contains(&other) && region.nodes.iter().any(|it| side(it) == side(&other))
+        };
+        border.peek().is_some()
+            && border.all(|link| link.there.cut && link.back.cut)
+            && !self.names.servers().any(is_joined)
     }
 
     /// The latest call of a client.

@@ -12,8 +12,8 @@ use crate::draw::{Area, between, text};
 use crate::order::SortShort;
 
 /// The widths of the cards of parts.
-const WIDTHS: [f64; 11] =
-    [220.0, 192.0, 168.0, 148.0, 132.0, 122.0, 112.0, 100.0, 90.0, 80.0, 68.0];
+const WIDTHS: [f64; 12] =
+    [220.0, 192.0, 168.0, 148.0, 132.0, 122.0, 112.0, 100.0, 90.0, 80.0, 68.0, 60.0];
 /// The width in which the values of a part read well.
 const READABLE: f64 = 148.0;
 /// The worth of a part's card by its number of lines.
@@ -22,6 +22,8 @@ const LINES_WORTH: [f64; 3] = [0.0, 150.0, 200.0];
 const WORTH: (f64, f64, f64, f64) = (130.0, 90.0, 14.0, 300.0);
 /// The magnifications of the smallest cards, if not even those fit.
 const SHRUNK: [f64; 5] = [0.85, 0.7, 0.55, 0.4, 0.25];
+/// Their width before that.
+const SHRUNK_WIDTH: f64 = 80.0;
 
 /// The most cards of a line that are tried, and the most lines of a strip.
 const LIMITS: [usize; 11] = [usize::MAX, 16, 12, 10, 8, 6, 5, 4, 3, 2, 1];
@@ -57,7 +59,7 @@ pub fn fit(cluster: &Cluster, graph: &Graph, area: Area, plan: Plan, between: [f
     let search = Search { graph, area, plan, between, shapes: shapes(cluster, graph) };
     let mut sizes = if graph.is_composed { part_sizes(cluster) } else { peer_sizes(cluster) };
     sizes.sort_short_by_key(|(worth, _)| -worth.round() as i64);
-    let tag = CardSize::new(WIDTHS[WIDTHS.len() - 1], 0);
+    let tag = CardSize::new(SHRUNK_WIDTH, 0);
     let shrunk = |by: &f64| search.best(&[(0.0, [tag.zoomed(*by); 2])], area);
     let found = search.best(&sizes, area).or_else(|| SHRUNK.iter().find_map(shrunk));
     // Eight frames do not fit into a tiny stage at any size of cards, and then reach beyond it.

@@ -253,6 +253,12 @@ fn a_part_has_a_stack_in_each_of_its_regions() {
 }
 
 #[test]
+fn a_region_is_not_cut_off_because_the_only_one_that_it_talks_to_is() {
+    let parts = Parts::of(&drawn(&format!("{SHOP}\nat 10ms isolate Frankfurt"), 20, WIDE));
+    assert!(parts.says("Frankfurt cut off") && !parts.says("Virginia cut off"));
+}
+
+#[test]
 fn servers_stand_in_the_frames_of_their_regions() {
     for pictures in ["graph", "rows"] {
         for size in [WIDE, EMBED, PHONE] {
