@@ -78,7 +78,10 @@ fn render(place: Place, view: View, shell: &Shell) -> Html {
         }
         Place::Below => html! {
             <div class="design-below">
-                <div class="actions"><Questions /><TraceButton /></div>
+                // A challenge has its own test, and its stage has no room for more.
+                if view.passage.is_none() {
+                    <div class="actions"><Questions /><TraceButton /></div>
+                }
                 if !Tab::Design.shown(&shell.query) {
                     <Form view={view.clone()} {selection} floats=true />
                 }
