@@ -19,13 +19,12 @@ use interleave::player::query::Query;
 use interleave::player::shell::Shell;
 use interleave::player::source::open_text;
 
-/// The example of the manual, as a lesson.
+/// The example of the manual.
 fn example() -> String {
     let manual = include_str!("../../docs/lessons.md");
     let section = manual.split_once("## Design challenges").expect("the section").1;
     let body = section.split("````").nth(1).and_then(|it| it.strip_prefix("markdown"));
-    let front = "---\ntitle: T\nquestion: Q?\ntopic: T\nabout: design\ndescription: D.\n---";
-    format!("{front}{}", body.expect("an example"))
+    body.expect("an example").trim_start().to_string()
 }
 
 fn example_with(old: &str, new: &str) -> FullLesson {
