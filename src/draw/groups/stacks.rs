@@ -83,7 +83,7 @@ pub fn tag(scene: &Scene, area: Area, nodes: &[NodeId], is_brief: bool) -> Optio
     if words.is_empty() || head_width(name, "") + width <= area.width || width > area.width {
         return None;
     }
-    let tag = Element::text(Point::new(area.right() - 2.0, area.at.y - 2.0), SMALLEST, words).end();
+    let tag = Element::text(Point::new(area.right() - 2.0, area.at.y - 2.5), SMALLEST, words).end();
     let tag = if is_bold { tag.bold().fill(tone.colour()) } else { tag.fill(Colour::Ink2) };
     Some(tag.stroke(Colour::Paper, 3.0).class("tag"))
 }
