@@ -183,7 +183,8 @@ fn the_search_finds_every_flaw_or_says_that_it_is_incomplete() {
                 "{name}: {end:?}, {gaps:?}, {} states, reachable: {is_reachable}",
                 search.distinct()
             );
-            flaws += 1;
+            // A design has no requests without a clock. Its search must only say so.
+            flaws += u32::from(!entry.is_composed());
             reachable += u32::from(is_reachable);
         }
     }
