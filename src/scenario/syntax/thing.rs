@@ -151,8 +151,11 @@ impl<'a> Things<'a> {
                 Err(_) => Ok(thing(None, Part::Whole)),
             };
         }
-        // A node may be called like a part, such as `Queue`. Then the spelling decides.
-        match (self.part(word), self.node(word)) {
+        // A node may be called like a part, such as `Queue`. Then the spelling decides, and a
+        // name that a design gives wins.
+        let Scenario { entry, setup, .. } = self.scenario;
+        let is_designed = entry.is_composed() && setup.groups().any(|(name, _)| name == word);
+        match (self.part(word).filter(|_| !is_designed), self.node(word)) {
             (Some(part), node) if node.is_none() || part.spelled() == word => {
                 return Ok(thing(None, part));
             }
