@@ -16,8 +16,8 @@ const EXAMPLES: &str = "\
 Exit: 1 if the goals hold at no rate, or not at the required one; 3 if that rate is too high to try.
 
 Examples:
-  interleave breaking-point raft-saturation
-  interleave breaking-point raft-saturation --require 150 --json";
+  interleave breaking-point design-start-web-app
+  interleave breaking-point design-start-shop --require 800 --json";
 
 /// Searches the highest rate at which a scenario keeps its goals, and names what saturates
 #[derive(Args)]

@@ -17,8 +17,7 @@ const EXAMPLES: &str = "\
 Exit: 1 if a goal breaks without a fault, or by one that is not allowed; 3 if a run is too large.
 
 Examples:
-  interleave single-faults raft-saturation
-  interleave single-faults raft-saturation --allow n1 --csv";
+  interleave single-faults design-start-two-regions --allow Balancer --allow App --allow Database --allow Virginia";
 
 /// Crashes each node, part and region of a scenario in turn, and lists the losses that break a goal
 #[derive(Args)]

@@ -100,7 +100,12 @@ impl<'a> Scene<'a> {
             return snapshot.clone();
         }
         self.looks.set(self.looks.get() + 1);
-        let snapshot = Rc::new(self.session.node(node));
+        let mut snapshot = self.session.node(node);
+        // The ids of a design's nodes are nowhere in its text.
+        if protocols::listing(self.session.info().id).is_some_and(|it| it.is_composed) {
+            snapshot.name = self.session.setup().name_of(node).unwrap_or(snapshot.name);
+        }
+        let snapshot = Rc::new(snapshot);
         *slot = Some(snapshot.clone());
         snapshot
     }

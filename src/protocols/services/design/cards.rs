@@ -335,8 +335,9 @@ impl<'a> Sight<'a> {
         card.push("busy", CardLine::Text(format!("{busy} % busy"), tone));
         news.into_iter().for_each(|(topic, line)| card.push(topic, line));
         let latency = usages.iter().filter_map(|usage| usage.latency).max();
+        let otherwise = if busy == 0 { "idle" } else { "no answers" };
         let latency =
-            latency.map_or("no answers".to_string(), |time| format!("takes {}", millis(time)));
+            latency.map_or(otherwise.to_string(), |time| format!("takes {}", millis(time)));
         card.about("latency").text(latency, Tone::Neutral)
     }
 }
