@@ -99,7 +99,7 @@ impl Picture {
             }
             if let Some((_, trouble)) = worst.filter(|_| troubled < all) {
                 let words = format!("{troubled} of {all} {}", trouble.words());
-                let label = space.label(&words, false, route.leg(false, 0.5).0[1], (24.0, 24.0));
+                let label = space.label(&words, false, route.leg(false, 0.5).0[1], (150.0, 50.0));
                 over.extend(label.map(|label| label.fill(Colour::Violated)));
             }
         }
