@@ -10,7 +10,7 @@ use crate::draw::request::figure;
 use crate::exchange;
 use crate::scenario::run::advance;
 use crate::scenario::units;
-use crate::sim::request::{Follower, Pick};
+use crate::sim::request::{Pick, Tracer};
 use crate::sim::session::Watch;
 use crate::types::Time;
 
@@ -100,7 +100,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let mut traces = Vec::new();
     for (run, title) in scenario.start_lanes(Watch::RAW)?.iter().zip(scenario.lane_titles()) {
         let title = if scenario.beside.is_some() { title } else { String::new() };
-        traces.push((title, Follower::new(&**run, number, at.max(scenario.until))?.finish()?));
+        traces.push((title, Tracer::new(&**run, number, at.max(scenario.until))?.finish()?));
     }
     drop(progress);
 

@@ -109,7 +109,7 @@ pub trait Session {
     fn fork(&self) -> Box<dyn Session>;
 
     /// Returns a copy without a past, at a position before a request of the load arrives. It records what
-    /// the engine reports about that request, for a [`crate::sim::request::Follower`], and nothing else.
+    /// the engine reports about that request, for a [`crate::sim::request::Tracer`], and nothing else.
     fn following(&self, _request: u64) -> Option<Box<dyn Session>> {
         None
     }

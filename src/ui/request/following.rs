@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::draw::stage::Lane;
 use crate::exchange::walk::lanes;
 use crate::player::seek::Slice;
-use crate::sim::request::{Follower, RequestTrace};
+use crate::sim::request::{RequestTrace, Tracer};
 use crate::sim::session::Session;
 use crate::types::Time;
 use crate::ui::hooks::browser;
@@ -50,16 +50,16 @@ pub fn use_following(number: Option<u64>, until: Time) -> UseStateHandle<Found> 
     use_effect_with(number, move |number| {
         let is_wanted = Rc::new(Cell::new(true));
         if let Some(number) = *number {
-            let followers = store.read(|player| {
+            let tracers = store.read(|player| {
                 let (runs, names) = (lanes(player.session()), &player.source().lanes);
-                let follower = |((_, run), lane): ((_, &dyn Session), &Lane)| {
+                let tracer = |((_, run), lane): ((_, &dyn Session), &Lane)| {
                     let name = if names.len() > 1 { lane.name.clone() } else { String::new() };
-                    Ok((name, Follower::new(run, number, until)?))
+                    Ok((name, Tracer::new(run, number, until)?))
                 };
-                runs.into_iter().zip(names).map(follower).collect()
+                runs.into_iter().zip(names).map(tracer).collect()
             });
-            match followers {
-                Ok(followers) => spawn_local(follow(number, followers, is_wanted.clone(), show)),
+            match tracers {
+                Ok(tracers) => spawn_local(follow(number, tracers, is_wanted.clone(), show)),
                 Err(why) => show.set(Found::new(number, Err(why), true)),
             }
         }
@@ -70,7 +70,7 @@ pub fn use_following(number: Option<u64>, until: Time) -> UseStateHandle<Found> 
 
 async fn follow(
     number: u64,
-    mut followers: Vec<(String, Follower)>,
+    mut tracers: Vec<(String, Tracer)>,
     is_wanted: Rc<Cell<bool>>,
     show: UseStateSetter<Found>,
 ) {
@@ -79,10 +79,10 @@ async fn follow(
         let (slice, mut is_final) = (Slice::begin(browser::now_ms), false);
         while !is_final && !slice.over() {
             is_final = true;
-            followers.iter_mut().for_each(|(_, it)| is_final &= it.advance(BATCH));
+            tracers.iter_mut().for_each(|(_, it)| is_final &= it.advance(BATCH));
         }
         if is_final || browser::now_ms() - shown_at >= SHOW_EVERY_MS {
-            let traces = followers.iter().map(|(name, it)| Ok((name.clone(), it.trace()?)));
+            let traces = tracers.iter().map(|(name, it)| Ok((name.clone(), it.trace()?)));
             show.set(Found::new(number, traces.collect(), is_final));
             shown_at = browser::now_ms();
         }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use interleave::sim::load::Fate;
 use interleave::sim::meter::Metric;
-use interleave::sim::request::{Follower, Pick, RequestTrace, Wait};
+use interleave::sim::request::{Pick, RequestTrace, Tracer, Wait};
 use interleave::sim::session::{Session, Watch};
 use interleave::types::{SECOND, Time};
 use serde_json::Value;
@@ -52,7 +52,7 @@ at 2.2s load off
 until 4s";
 
 fn follow(run: &dyn Session, number: u64) -> RequestTrace {
-    Follower::new(run, number, 10 * SECOND).and_then(Follower::finish).expect("it arrives")
+    Tracer::new(run, number, 10 * SECOND).and_then(Tracer::finish).expect("it arrives")
 }
 
 fn trace(lines: &str, number: u64) -> RequestTrace {

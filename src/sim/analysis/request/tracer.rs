@@ -15,7 +15,7 @@ const MOST_EVENTS: u64 = 5_000_000;
 const USERS: NodeId = NodeId(0);
 
 /// A copy of a run that follows one request. The run itself stays where it is.
-pub struct Follower {
+pub struct Tracer {
     run: Box<dyn Session>,
     number: u64,
     until: Time,
@@ -32,12 +32,12 @@ struct Followed {
     read: usize,
 }
 
-impl Follower {
+impl Tracer {
     /// Begins shortly before the arrival of a request, which must come by `until`. Of two runs side by
     /// side, it takes the selected one. Only engines that report their waypoints give more than one row.
-    pub fn new(run: &dyn Session, number: u64, until: Time) -> Result<Follower, String> {
+    pub fn new(run: &dyn Session, number: u64, until: Time) -> Result<Tracer, String> {
         let run = run.following(number).ok_or_else(|| format!("there is no request {number}"))?;
-        Ok(Follower { run, number, until, followed: None })
+        Ok(Tracer { run, number, until, followed: None })
     }
 
     /// Executes at most `limit` events. Returns true when the trace will not grow any more.
