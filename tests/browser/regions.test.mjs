@@ -77,8 +77,8 @@ test('the keyboard cuts a region off, reconnects it, crashes it and restarts it'
 });
 
 test('a stage without the graph has a button for each region', async ({ open, app, page }) => {
-  const diagram = 'interleave 1\nraft nodes=3\nstage spacetime\nregion West n1 n2\nregion East n3\n';
-  await open({ query: 'motion=reduce&autoplay=0', hash: `#/text/${encodeURIComponent(diagram)}&t=0.3s` });
+  const picture = 'interleave 1\nconsistent_hashing\nstage "copies of each key"\nregion West n1 n2\nregion East n3\n';
+  await open({ query: 'motion=reduce&autoplay=0', hash: `#/text/${encodeURIComponent(picture)}&t=0.3s` });
   await button(app, 'East: actions').click();
   await item(app, 'Crash').click();
   await says(page, /crash East$/m);
