@@ -131,7 +131,7 @@ pub fn Asking(props: &AskingProps) -> Html {
     };
     html! {
         <div class="answer">
-            <style>{include_str!("answer.css")}</style>
+            <style>{include_str!("goals.css")}{include_str!("answer.css")}</style>
             if !is_complete {
                 <div class="actions work">
                     <SmallButton id="answer-go" primary=true onclick={start_or_stop}>
@@ -149,7 +149,7 @@ pub fn Asking(props: &AskingProps) -> Html {
                     {results::lane(&store, place, lane, is_complete || place + 1 < answer.lanes.len())}
                 }
             </div>
-            <ul class="notes doc">
+            <ul class="answer-notes doc">
                 for note in &answer.notes {
                     <li>{with_code(note)}</li>
                 }

@@ -75,7 +75,7 @@ pub fn Goals(props: &GoalsProps) -> Html {
         };
         html! {
             <li key={line}>
-                <span class="words">
+                <span class="goal-words">
                     {for standing.iter().map(sign)}
                     {standing.as_ref().map_or(words.clone(), Standing::words)}
                     if let Some(pick) = evidence(goal).filter(|_| is_traced) {
