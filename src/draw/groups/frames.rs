@@ -8,7 +8,7 @@ use crate::draw::{Area, Colour, Element, Point, text};
 use crate::sim::region::Region;
 
 /// The margins inside a frame: left, top, right and bottom. The name is in the upper one.
-pub const PADDING: [f64; 4] = [11.0, 31.0, 11.0, 9.0];
+pub const PADDING: [f64; 4] = [11.0, 31.0, 11.0, 7.0];
 /// The font size of a name.
 const SIZE: f64 = 13.0;
 /// The height of the place of a name.
