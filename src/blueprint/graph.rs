@@ -55,26 +55,25 @@ impl Blueprint {
             Kind::Cache => calls().any(|call| call.callee == index),
             Kind::Service | Kind::Database => false,
         };
-        if !self.is_reached(index) {
+        let reached = self.reached_from(0);
+        let mut made = reached.iter().flat_map(|part| &self.parts[*part].calls);
+        if !reached.contains(&index) && made.all(|call| call.cache != Some(index)) {
             return Some(Gap::NotCalled);
         }
         (passes_on && part.calls.is_empty()).then_some(Gap::CallsNothing)
     }
 
-    fn is_reached(&self, index: usize) -> bool {
-        let mut reached = vec![0];
-        let mut next = 0;
+    /// A part, and all to which its calls lead.
+    pub(super) fn reached_from(&self, first: usize) -> Vec<usize> {
+        let (mut reached, mut next) = (vec![first], 0);
         while let Some(&part) = reached.get(next) {
             for call in &self.parts[part].calls {
-                if call.cache == Some(index) {
-                    return true;
-                }
                 if !reached.contains(&call.callee) {
                     reached.push(call.callee);
                 }
             }
             next += 1;
         }
-        reached.contains(&index)
+        reached
     }
 }

@@ -236,20 +236,26 @@ fn call(
     blueprint: &Blueprint,
     parts: &[Values<'_>],
 ) -> Result<(usize, Call), Problem> {
-    let of_kinds = |kinds: &'static [Kind]| {
-        blueprint.parts.iter().filter(|it| kinds.contains(&it.kind)).map(|it| &it.name)
+    let names = |fits: &dyn Fn(usize, &Part) -> bool| {
+        let fitting = blueprint.parts.iter().enumerate().filter(|(index, it)| fits(*index, it));
+        Vec::from_iter(fitting.map(|(_, part)| &part.name))
     };
-    let part_at = |place: usize, kinds: &'static [Kind]| {
-        let name = line.word(place, "a part").map_err(|it| it.offering(of_kinds(kinds)))?;
+    let can_call = |caller: usize, callee: usize| {
+        let [from, to] = [caller, callee].map(|part| blueprint.parts[part].kind);
+        from.callees().contains(&to) && !blueprint.reached_from(callee).contains(&caller)
+    };
+    let part_at = |place: usize, fits: &dyn Fn(usize, &Part) -> bool| {
+        let name = line.word(place, "a part").map_err(|it| it.offering(names(fits)))?;
         let unknown = || line.problem(place, format!("there is no part `{name}`"));
-        blueprint.find(name).ok_or_else(|| unknown().offering(of_kinds(kinds)))
+        blueprint.find(name).ok_or_else(|| unknown().offering(names(fits)))
     };
-    let caller = part_at(1, &Kind::ALL)?;
+    let all = 0..blueprint.parts.len();
+    let caller = part_at(1, &|caller, _| all.clone().any(|callee| can_call(caller, callee)))?;
     let from = &blueprint.parts[caller];
     if line.words.get(2).is_none_or(|arrow| arrow != ">") {
         return Err(line.problem(2, "an arrow is missing here").offering([">"]));
     }
-    let callee = part_at(3, from.kind.callees())?;
+    let callee = part_at(3, &|callee, _| can_call(caller, callee))?;
     let to = &blueprint.parts[callee];
     if !from.kind.callees().contains(&to.kind) {
         let why = match (from.kind, to.kind) {
@@ -267,7 +273,9 @@ fn call(
         let is_cache = |part: &usize| blueprint.parts[*part].kind == Kind::Cache && *part != callee;
         let wrong = || values.problem(CACHE, format!("{owner} cannot use `{name}` as its cache"));
         let cache = blueprint.find(&name).filter(is_cache);
-        cache.ok_or_else(|| wrong().expected(CACHE.expected()).offering(of_kinds(&[Kind::Cache])))
+        cache.ok_or_else(|| {
+            wrong().expected(CACHE.expected()).offering(names(&|part, _| is_cache(&part)))
+        })
     });
     let call = Call {
         line: line.number,

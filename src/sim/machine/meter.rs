@@ -393,13 +393,13 @@ mod tests {
         let mut rng = crate::sim::basics::rng::Rng::new(1);
         let mut latencies: Vec<Time> = (0..5_000).map(|_| rng.below(3_000).pow(2)).collect();
         let mut histogram = Histogram::default();
-        latencies.iter().for_each(|latency| histogram.add(*latency, 1));
+        latencies.iter().for_each(|&most| histogram.add(Group { most, request: 0, count: 1 }));
         latencies.sort_unstable();
         for (rank, exact) in (1..).zip(&latencies) {
-            let found = histogram.nth(rank).expect("a latency");
+            let found = histogram.nth(rank).expect("a latency").most;
             assert!((*exact..=exact + exact / 64).contains(&found), "{found} for {exact}");
         }
-        assert_eq!(histogram.nth(5_000), latencies.last().copied());
+        assert_eq!(histogram.nth(5_000).map(|group| group.most), latencies.last().copied());
     }
 
     #[test]
