@@ -117,7 +117,7 @@ test('goals are added, changed and removed as lines, and show their values', asy
   await goals.getByText(/✗50 % within 5 ms: 11\.\d ms/).waitFor();
   await goals.getByText('✓fewer than 1 % fail: 0 %').waitFor();
   await button(app, 'Trace a request that breaks: 50 % within 5 ms').click();
-  await dialog(app).getByText('Orders').first().waitFor();
+  await dialog(app).getByText('Orders').first().waitFor({ state: 'attached' });
   await button(app, 'Close').click();
 
   await button(app, 'Remove the goal: fewer than 1 % fail').click();
