@@ -3,7 +3,7 @@
 //! Cards keep their size while a run plays, so the size cannot follow what they show at one moment.
 //! [`Needs::survey`] plays the beginning of the run in advance and notes the largest contents.
 
-use std::rc::Rc;
+use std::sync::Arc;
 
 use super::card::{CardSize, Condition, Face, head_width, line_width, role_in_full};
 use super::lines::Fit;
@@ -65,7 +65,7 @@ pub struct Needs {
     /// The pictures that the author has named, each with its least height and the one it would like.
     pub(in crate::draw) pictures: Vec<(&'static str, (f64, f64))>,
     /// The regions, each of which needs a frame.
-    pub(in crate::draw) regions: Rc<[Region]>,
+    pub(in crate::draw) regions: Arc<[Region]>,
 }
 
 impl Needs {

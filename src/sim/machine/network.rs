@@ -1,6 +1,6 @@
 //! The links between nodes: connectivity, delay and loss.
 
-use std::rc::Rc;
+use std::sync::Arc;
 
 use crate::sim::basics::rng::{Rng, Stream, high_half, mix};
 use crate::sim::description::action::{Delay, LinkChange, RuleEffect};
@@ -14,7 +14,7 @@ pub struct Network {
     nodes: u32,
     links: Box<[Link]>,
     rules: Vec<ActiveRule>,
-    regions: Rc<[Region]>,
+    regions: Arc<[Region]>,
 }
 
 /// A directed link.
@@ -110,7 +110,7 @@ impl Network {
                 last_due: 0,
             })
             .collect();
-        Network { nodes, links, rules: Vec::new(), regions: Rc::default() }
+        Network { nodes, links, rules: Vec::new(), regions: Arc::default() }
     }
 
     /// Gives the links between regions their delays.

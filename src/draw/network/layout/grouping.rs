@@ -1,6 +1,7 @@
 //! What the stage asks of a layout whose nodes stand in stacks or regions.
 
 use std::fmt::Debug;
+use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use super::Places;
 use crate::draw::network::card::Face;
@@ -10,7 +11,9 @@ use crate::draw::{Element, Point};
 use crate::types::NodeId;
 
 /// The stacks, arrows and frames of a layout. The page loads their code only for a run that has any.
-pub(crate) trait Grouping: Debug {
+///
+/// The bounds are those that the released [`Places`] has.
+pub(crate) trait Grouping: Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
     /// Like [`Places::leg`], if a route joins the cards of two nodes.
     fn leg(&self, from: NodeId, to: NodeId, part: f64) -> Option<([Point; 3], f64)>;
 

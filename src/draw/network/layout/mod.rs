@@ -230,7 +230,7 @@ pub struct Places {
     /// The node that only manages the others, with the size of its card.
     pub(in crate::draw) minor: Option<(NodeId, CardSize)>,
     /// The stacks and regions.
-    pub(crate) grouping: Option<Rc<dyn Grouping>>,
+    pub(crate) grouping: Option<Box<dyn Grouping>>,
     /// The sizes of the cards of servers and of clients.
     cards: Option<[CardSize; 2]>,
     shape: view::Arrangement,
@@ -290,7 +290,7 @@ impl Places {
 
     /// Returns the layout of these places in their groups.
     pub(in crate::draw) fn grouped(self, grouping: impl Grouping + 'static) -> Layout {
-        Layout(Rc::new(Places { grouping: Some(Rc::new(grouping)), ..self }))
+        Layout(Rc::new(Places { grouping: Some(Box::new(grouping)), ..self }))
     }
 
     /// The node whose card stands for a node: itself, or the first of its closed stack.
