@@ -21,7 +21,14 @@ fn main() {
     write("glossary.rs", &glossary(&source.join("narration/glossary.txt"), &families));
 
     let scenario = |id: &str, text: &str| format!("LibraryEntry {{ id: {id:?}, text: {text} }}");
-    write("scenarios.rs", &texts(&files(&source.join("scenario/library"), "scenario"), scenario));
+    let scenarios = files(&source.join("scenario/library"), "scenario");
+    write("scenarios.rs", &texts(&scenarios, scenario));
+    let shelves = scenarios.chunk_by(|one, other| one.parent() == other.parent()).map(|files| {
+        let family = stem(files[0].parent().expect("a file has a folder"));
+        let entries = texts(files, scenario);
+        format!("({family:?}, {{ static PART: Shelf = part!(library_{family}, Entries, {entries}); &PART }})")
+    });
+    write("shelves.rs", &slice(shelves));
 
     let mut lessons = files(&source.join("lesson/lessons"), "md");
     let chapters = chapters(&source.join("lesson/course.txt"), &lessons);

@@ -2,8 +2,8 @@
 //!
 //! `build.rs` finds the files. An optional `order.txt` in a folder orders them.
 //!
-//! The page contains only the first one. It loads the others together, when a link names one of them
-//! or a person opens the library.
+//! The page contains only the first one. It loads those of a family when a link names one of them, and
+//! all when a person opens the library.
 
 use crate::scenario::syntax::lex::lex;
 use crate::scenario::syntax::parse::protocols_in;
@@ -74,38 +74,81 @@ pub fn all() -> &'static [LibraryEntry] {
 }
 
 #[cfg(target_arch = "wasm32")]
-pub use on_demand::{all, is_loaded, load};
-
+pub(crate) use shelves::load_for;
 #[cfg(target_arch = "wasm32")]
-mod on_demand {
+pub use shelves::{all, is_loaded, load};
+
+/// The scenarios of each family are a part of the page.
+#[cfg(target_arch = "wasm32")]
+mod shelves {
+    use std::sync::OnceLock;
+
     use super::{LIBRARY, LibraryEntry};
     use crate::on_demand::{Part, part};
+    use crate::protocols::LISTINGS;
 
-    static PART: Part<&[LibraryEntry]> = part!(library, &'static [LibraryEntry], LIBRARY);
+    type Entries = &'static [LibraryEntry];
+    type Shelf = Part<Entries>;
 
-    /// Every scenario of the library, in the order in which people should meet them; only the first
-    /// one while the others are not loaded.
-    pub fn all() -> &'static [LibraryEntry] {
-        // A copy, because a reference into the list would bring all of it into the first download.
-        const AT_FIRST: &[LibraryEntry] =
-            &[LibraryEntry { id: LIBRARY[0].id, text: LIBRARY[0].text }];
-        PART.get().unwrap_or(AT_FIRST)
+    /// The id of each family with its scenarios, in the order of the library.
+    static SHELVES: &[(&str, &Shelf)] = include!(concat!(env!("OUT_DIR"), "/shelves.rs"));
+
+    /// A copy, because a reference into the list would bring all of it into the first download.
+    const AT_FIRST: Entries = &[LibraryEntry { id: LIBRARY[0].id, text: LIBRARY[0].text }];
+
+    /// Every scenario of the library, in the order in which people should meet them; only the first one
+    /// while others are not loaded.
+    pub fn all() -> Entries {
+        static ALL: OnceLock<Vec<LibraryEntry>> = OnceLock::new();
+        if !is_loaded() {
+            return AT_FIRST;
+        }
+        let copy = |&LibraryEntry { id, text }| LibraryEntry { id, text };
+        ALL.get_or_init(|| loaded().skip(AT_FIRST.len()).map(copy).collect())
+    }
+
+    /// The first scenario, and those of the families that are loaded.
+    pub(super) fn loaded() -> impl Iterator<Item = &'static LibraryEntry> {
+        AT_FIRST.iter().chain(SHELVES.iter().filter_map(|(_, shelf)| shelf.get()).flatten())
     }
 
     /// Returns true if all scenarios are loaded.
     pub fn is_loaded() -> bool {
-        PART.get().is_some()
+        SHELVES.iter().all(|(_, shelf)| shelf.get().is_some())
     }
 
     /// Loads the scenarios. Returns false if that failed.
     pub async fn load() -> bool {
-        PART.load().await
+        SHELVES.iter().for_each(|(_, shelf)| shelf.prefetch());
+        for (_, shelf) in SHELVES {
+            if !shelf.load().await {
+                return false;
+            }
+        }
+        true
+    }
+
+    /// Loads the scenario with an id, which mostly begins with that of its protocol. If no scenario of
+    /// that family has the id, it loads all. Returns false if that failed.
+    pub(crate) async fn load_for(id: &str) -> bool {
+        let words = id.replace('-', "_");
+        let family = LISTINGS.iter().find(|it| words.starts_with(it.id)).map(|it| it.family.id());
+        if let Some((_, shelf)) = SHELVES.iter().find(|(it, _)| Some(*it) == family)
+            && !shelf.load().await
+        {
+            return false;
+        }
+        loaded().any(|entry| entry.id == id) || load().await
     }
 }
 
 /// Returns the scenario with the given id.
 pub fn find(id: &str) -> Option<&'static LibraryEntry> {
-    all().iter().find(|entry| entry.id == id)
+    #[cfg(target_arch = "wasm32")]
+    let mut known = shelves::loaded();
+    #[cfg(not(target_arch = "wasm32"))]
+    let mut known = all().iter();
+    known.find(|entry| entry.id == id)
 }
 
 #[cfg(test)]

@@ -96,13 +96,16 @@ pub async fn load_for_link(link: &str) -> bool {
         // The page of the lesson replaces this one, which need not start.
         return std::future::pending().await;
     }
-    let has_text = !is_in_unloaded_library(link::library_id(link)) || library::load().await;
+    let has_text = match link::library_id(link).filter(|id| is_in_unloaded_library(id)) {
+        Some(id) => library::load_for(&id).await,
+        None => true,
+    };
     has_text && load_for_text(&address::text_of(link).unwrap_or_default()).await
 }
 
 /// Returns true if only the library, which is not loaded, can know the scenario.
-fn is_in_unloaded_library(id: Option<String>) -> bool {
-    !library::is_loaded() && id.is_some_and(|id| library::find(&id).is_none())
+fn is_in_unloaded_library(id: &str) -> bool {
+    !library::is_loaded() && library::find(id).is_none()
 }
 
 /// Opens a link as a link and a scenario as a scenario, wherever it was pasted or dropped.
@@ -140,17 +143,18 @@ impl Store {
         if needs_forms && FORMS.get().is_none() {
             return self.send_after("the forms".to_string(), FORMS.load(), command);
         }
-        let needs_library = match &command {
-            Command::Dialog(Some(Dialog::Library | Dialog::New)) => !library::is_loaded(),
-            Command::OpenLibrary(id) => is_in_unloaded_library(Some(id.clone())),
-            Command::OpenFragment(link) => is_in_unloaded_library(link::library_id(link)),
-            _ => false,
-        };
-        if needs_library {
-            if !matches!(command, Command::Dialog(_)) {
-                self.next_load_id();
+        let id = match &command {
+            Command::Dialog(Some(Dialog::Library | Dialog::New)) if !library::is_loaded() => {
+                return self.send_after("the library".to_string(), library::load(), command);
             }
-            return self.send_after("the library".to_string(), library::load(), command);
+            Command::OpenLibrary(id) => Some(id.clone()),
+            Command::OpenFragment(link) => link::library_id(link),
+            _ => None,
+        };
+        if let Some(id) = id.filter(|id| is_in_unloaded_library(id)) {
+            self.next_load_id();
+            let loading = async move { library::load_for(&id).await };
+            return self.send_after("the library".to_string(), loading, command);
         }
         let Some(text) = self.text_to_run(&command) else { return self.execute(command) };
         self.next_load_id();
