@@ -6,6 +6,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { numberImports } from './imports.mjs';
 import { minified, packParts, UNPUBLISHED } from './parts.mjs';
 import { writeSearch } from './search.mjs';
 import { writeSite } from './site.mjs';
@@ -38,6 +39,7 @@ if (release) {
   run('node', 'xtask/optimize.mjs', folder);
   packParts(folder);
   edit(`${name}/interleave.js`, minified);
+  numberImports(join(folder, 'interleave_bg.wasm'), join(folder, 'interleave.js'));
   const withoutComments = (/** @type {string} */ script) => script.replaceAll(/^ *(\/\/.*|\/\*[^]*?\*\/)\n/gm, '');
   edit('index.html', (html) => html.replaceAll(/<script>[^]*?<\/script>/g, withoutComments));
 }
