@@ -508,6 +508,8 @@ fn every_flawed_scenario_runs_beside_itself_without_the_flaw() {
         let both = both.scenario.unwrap_or_else(|| panic!("{}: {:?}", entry.id, both.diagnostics));
         let mut flawless = alone.setup.clone();
         flawless.params.flaws.fill(false);
+        // The goals of a design are expectations, which stay with the first run.
+        flawless.given.retain(|(_, words)| words.first().is_none_or(|word| word != "promise"));
         assert_eq!(both.setup, alone.setup, "{}", entry.id);
         assert_eq!(both.beside.expect("a second run").setup, flawless, "{}", entry.id);
         compared += 1;

@@ -17,7 +17,7 @@ const EXAMPLES: &str = "\
 Exit: 1 if a goal breaks without a fault, or by one that is not allowed; 3 if a run is too large.
 
 Examples:
-  interleave single-faults design-start-two-regions --allow Balancer --allow App --allow Database --allow Virginia";
+  interleave single-faults design-start-web-app --csv | cut -d, -f2,5";
 
 /// Crashes each node, part and region of a scenario in turn, and lists the losses that break a goal
 #[derive(Args)]

@@ -363,7 +363,7 @@ fn a_value_beyond_its_limit_is_refused_at_its_column() {
         ("at 1s bandwidth 5Mbit/s", 17, "unit is unknown"),
         ("group leader n1", 7, "already has a meaning"),
         ("at 1s crash east", 13, "no node or role"),
-        ("expect at 1s load.recent.p98 < 1s", 26, "not known"),
+        ("expect at 1s load.recent.p0 < 1s", 26, "not known"),
     ] {
         let (found, message) = error(line);
         assert!(found == column && message.contains(cause), "{line}: {found}: {message}");

@@ -267,14 +267,14 @@ impl Reader {
         if lane != self.lane {
             return Ok(());
         }
-        let next = cursor.word(&one_of(OF_ONE))?;
-        if !OF_ONE.contains(&&*next.text) && !self.is_design_word(&next.text) {
-            let own = if self.is_composed { blueprint::KEYWORDS } else { &[] };
-            return Err(cursor.unknown(
-                next,
-                "cannot apply to only one run",
-                &[OF_ONE, own].concat(),
-            ));
+        let mut words = OF_ONE.to_vec();
+        if self.is_composed {
+            words.retain(|word| *word != "given");
+            words.extend(blueprint::KEYWORDS);
+        }
+        let next = cursor.word(&one_of(&words))?;
+        if !words.contains(&&*next.text) {
+            return Err(cursor.unknown(next, "cannot apply to only one run", &words));
         }
         if next.text == "title" {
             return self.name(cursor);
