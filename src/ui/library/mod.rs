@@ -204,10 +204,11 @@ fn Logs(props: &LogsProps) -> Html {
 
 /// Returns a scenario of the protocol with its defaults and a random seed.
 fn empty_text(listing: &Listing) -> String {
-    if listing.is_composed {
-        return EMPTY.to_string();
-    }
     let seed = getrandom::u32().unwrap_or(1) % 9_999 + 1;
+    if listing.is_composed {
+        let untitled = EMPTY.split_inclusive('\n').filter(|line| !line.starts_with("title"));
+        return format!("{}seed {seed}\n", String::from_iter(untitled));
+    }
     let clients = match listing.clients.max {
         0 => String::new(),
         _ => format!(" clients={}", listing.clients.default),
