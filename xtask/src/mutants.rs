@@ -39,6 +39,8 @@ md-5 = { version = "*", default-features = false }
 /// The layers up to the scenarios, and the checks of a mutant.
 const KERNEL_ROOT: &str = r#"
 extern crate self as interleave;
+#[path = "../../../src/blueprint/mod.rs"]
+pub mod blueprint;
 #[path = "../../../src/check/mod.rs"]
 pub mod check;
 #[path = "../../../src/checksum.rs"]
@@ -56,11 +58,9 @@ pub mod protocols;
 pub mod scenario;
 #[path = "../../../src/service/mod.rs"]
 pub mod service;
-#[path = "../../../src/sim/mod.rs"]
 pub mod sim;
 #[path = "../../../src/types.rs"]
 pub mod types;
-#[path = "../../../src/view/mod.rs"]
 pub mod view;
 #[path = "../../../xtask/mutants/checks.rs"]
 pub mod checks;
@@ -207,7 +207,9 @@ fn assemble(workspace: &Path, engines: &[Engine]) -> io::Result<()> {
     fs::copy(root.join("Cargo.lock"), workspace.join("Cargo.lock"))?;
     update(&workspace.join("kernel/Cargo.toml"), &format!("{KERNEL_MANIFEST}{dependencies}"))?;
     update(&workspace.join("kernel/lib.rs"), KERNEL_ROOT)?;
-    copy_opened(&root.join(PROTOCOLS), &workspace.join("kernel/protocols"))?;
+    for layer in ["view", "sim", "protocols"] {
+        copy_opened(&root.join("src").join(layer), &workspace.join("kernel").join(layer))?;
+    }
 
     for Engine { folder, id } in engines {
         let (source, copy) = (root.join(PROTOCOLS).join(folder).join(id), workspace.join(id));
@@ -230,7 +232,7 @@ fn assemble(workspace: &Path, engines: &[Engine]) -> io::Result<()> {
 }
 
 /// Copies source files, and makes public what they share only within the crate. An engine in a crate
-/// of its own still uses the blocks and the helpers of its family.
+/// of its own still uses the kernel's internals, the blocks and the helpers of its family.
 fn copy_opened(from: &Path, to: &Path) -> io::Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
@@ -249,7 +251,7 @@ fn opened(line: &str) -> String {
     match line {
         _ if line.starts_with("mod ") => format!("pub {line}\n"),
         // A macro cannot be re-exported from its crate.
-        _ if line.contains(") use ") => format!("{line}\n"),
+        "pub(super) use location;" => format!("{line}\n"),
         _ => line.replace("pub(crate) ", "pub ").replace("pub(super) ", "pub ") + "\n",
     }
 }
