@@ -1,5 +1,6 @@
 //! The types of a design. Parts and kinds of request refer to each other by their indices.
 
+use crate::sim::region::same_name;
 use crate::types::{NodeId, Time};
 
 /// The first words of the lines of a design.
@@ -289,16 +290,11 @@ impl Part {
 impl Blueprint {
     /// The index of the part with that name, whatever its capitals.
     pub fn find(&self, name: &str) -> Option<usize> {
-        self.parts.iter().position(|part| is_same_name(&part.name, name))
+        self.parts.iter().position(|part| same_name(&part.name, name))
     }
 
     /// The number of nodes of all parts but the users, with those that autoscaling may start.
     pub fn machines(&self) -> u32 {
         self.parts[1..].iter().map(|part| part.shards * part.copies).sum()
     }
-}
-
-/// Compares two names as the lexer does, which lowers only ASCII letters.
-pub fn is_same_name(one: &str, other: &str) -> bool {
-    one.eq_ignore_ascii_case(other)
 }

@@ -3,10 +3,11 @@
 //! Two runs side by side have the same nodes. So each name of a part gets room for the larger of its
 //! two forms, and a run leaves the nodes that it does not need unused.
 
-use super::model::{Blueprint, CONTROL, Part, is_same_name};
+use super::model::{Blueprint, CONTROL, Part};
 use super::problem::{Line, Problem};
 use super::read::read;
 use super::settings::{IN, NODES_MAX};
+use crate::sim::region::same_name;
 use crate::sim::session::Setup;
 use crate::types::NodeId;
 
@@ -79,7 +80,7 @@ pub fn compose(
         for (place, node) in room.nodes(shards, copies).enumerate() {
             give(node, Setup::GROUP, name);
             if let Some(wanted) = part.and_then(|part| part.region(place)) {
-                let region = regions.iter().find(|it| is_same_name(it, wanted));
+                let region = regions.iter().find(|it| same_name(it, wanted));
                 let region =
                     region.ok_or_else(|| vec![no_region(&runs[run], room, wanted, regions)]);
                 give(node, Setup::REGION, region?);
@@ -93,7 +94,7 @@ pub fn compose(
 
 fn no_region(lines: &[Line], room: &Room, wanted: &str, regions: &[String]) -> Problem {
     let is_part = |line: &&Line| {
-        !matches!(&*line.words[0], "call" | "request") && is_same_name(&line.words[1], &room.name)
+        !matches!(&*line.words[0], "call" | "request") && same_name(&line.words[1], &room.name)
     };
     let line = lines.iter().find(is_part);
     let is_setting = |word: &String| word.to_ascii_lowercase().starts_with("in=");
@@ -112,7 +113,7 @@ fn rooms(designs: &[Blueprint], regions: &[String]) -> Result<Vec<Room>, Problem
 
     let mut rooms: Vec<Room> = Vec::new();
     for (index, &Part { ref name, line, shards, copies, .. }) in parts() {
-        let known = rooms.iter().position(|room| is_same_name(&room.name, name));
+        let known = rooms.iter().position(|room| same_name(&room.name, name));
         if !rooms.is_empty() && (index == 0) != (known == Some(0)) {
             let problem = Problem::new(line, 1, "the users have different names in the two runs");
             return Err(problem.expected(format!("`users {}`", rooms[0].name)));
@@ -151,7 +152,7 @@ fn check_names(rooms: &[Room], regions: &[String]) -> Result<(), Problem> {
     let replicas =
         rooms.iter().flat_map(|it| it.nodes(it.shards, it.copies).map(|node| it.numbered(node)));
     let taken: Vec<String> = replicas.chain(regions.iter().cloned()).collect();
-    match rooms.iter().find(|room| taken.iter().any(|name| is_same_name(name, &room.name))) {
+    match rooms.iter().find(|room| taken.iter().any(|name| same_name(name, &room.name))) {
         Some(Room { name, line, .. }) => {
             let message = format!("{name} is already the name of a region or a replica");
             Err(Problem::new(*line, 1, message).expected("a name of its own"))
@@ -164,7 +165,7 @@ fn check_names(rooms: &[Room], regions: &[String]) -> Result<(), Problem> {
 pub fn place(blueprint: &mut Blueprint, setup: &Setup) -> Result<(), Problem> {
     let mut is_free = vec![true; setup.params.servers.min(NODES_MAX) as usize];
     let mut take = |name: &str, count: u32, line: u32| {
-        let members = setup.groups().filter(|(group, _)| is_same_name(group, name));
+        let members = setup.groups().filter(|(group, _)| same_name(group, name));
         let is_new = |node: &NodeId| is_free.get_mut(node.index()).is_some_and(std::mem::take);
         let nodes: Vec<NodeId> = members.map(|(_, node)| node).filter(is_new).collect();
         let wrong =

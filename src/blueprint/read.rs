@@ -5,6 +5,7 @@ use super::model::*;
 use super::problem::{Line, Problem};
 use super::settings::*;
 use super::values::{Value, Values};
+use crate::sim::region::same_name;
 
 /// How many lookups can wait at a cache.
 const CACHE_QUEUE: u32 = 1_000;
@@ -85,7 +86,7 @@ fn name(line: &Line) -> Result<&str, Problem> {
         "has a character that a name cannot have"
     } else if name.chars().count() > NAME_MAX {
         "is too long"
-    } else if RESERVED.iter().any(|word| is_same_name(word, name))
+    } else if RESERVED.iter().any(|word| same_name(word, name))
         || name.strip_prefix(['n', 'c', 'N', 'C']).is_some_and(is_id)
     {
         "already has a meaning"
@@ -199,7 +200,7 @@ fn requests<'a>(lines: impl Iterator<Item = &'a Line>) -> Result<Vec<Request>, P
             let message = format!("a design has at most {REQUESTS_MAX} kinds of request");
             return Err(line.problem(0, message));
         }
-        if requests.iter().any(|other| is_same_name(&other.name, name)) {
+        if requests.iter().any(|other| same_name(&other.name, name)) {
             return Err(line.problem(1, format!("there is already a kind of request {name}")));
         }
         let values = Values::read(line, 2, REQUEST_SETTINGS, name)?;
@@ -297,7 +298,7 @@ fn call(
 fn kinds(values: &Values<'_>, requests: &[Request]) -> Result<u32, Problem> {
     let mut kinds = if values.place(FOR).is_some() { 0 } else { u32::MAX };
     for name in values.names(FOR) {
-        let Some(kind) = requests.iter().position(|it| is_same_name(&it.name, &name)) else {
+        let Some(kind) = requests.iter().position(|it| same_name(&it.name, &name)) else {
             let problem = values.problem(FOR, format!("there is no kind of request `{name}`"));
             return Err(problem.offering(requests.iter().map(|it| &it.name)));
         };

@@ -172,7 +172,7 @@ settings! {
     FOR: "for" "Only for" = "" in Form::Requests;
     /// The share of requests that make the call.
     CHANCE: "chance" "Chance" = "100%" in Form::Share(1);
-    /// After the call before it, in parallel with that, or with nobody waiting for it.
+    /// After the call before it, in parallel with that, or without waiting for it.
     MODE: "mode" "Order" = "sequence" in Form::Words(&["sequence", "parallel", "async"]);
     /// How many such calls are made at once.
     TIMES: "times" "Times" = "1" in Form::Count(1, 100);

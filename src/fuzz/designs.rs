@@ -122,7 +122,7 @@ impl Generator {
             let kind = *self.pick(&KINDS);
             let can_call = |part: &usize| kinds[*part].callees().contains(&kind);
             let callers = Vec::from_iter((0..kinds.len()).filter(can_call));
-            // A cache that nobody calls can stand beside a callee.
+            // A cache that no part calls can stand beside a callee.
             let is_called = kind != Kind::Cache || self.rng.chance(400_000);
             if is_called {
                 let caller = *self.pick(&callers).max(self.pick(&callers));

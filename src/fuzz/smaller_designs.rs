@@ -3,9 +3,10 @@
 //! They are made from its text, in which actions name their nodes. So an action stays with its
 //! replica while the numbers of the nodes change, and goes if the replica does.
 
-use crate::blueprint::{KEYWORDS, is_same_name};
+use crate::blueprint::KEYWORDS;
 use crate::scenario::parse::last_time;
 use crate::scenario::{Scenario, parse_with};
+use crate::sim::region::same_name;
 use crate::sim::session::Setup;
 
 /// One way to make a design smaller. The numbers are those of lines and words of its text.
@@ -106,7 +107,7 @@ fn remove(lines: &mut Vec<Vec<String>>, place: usize) {
     if matches!(&*line[0], "call" | "between") {
         return;
     }
-    let is_it = |word: &str| is_same_name(word, &line[1]);
+    let is_it = |word: &str| same_name(word, &line[1]);
     lines.retain(|words| !is_of_design(words) || !words[1..].iter().any(|word| is_it(word)));
     for words in lines.iter_mut().filter(|words| is_of_design(words)) {
         words.retain(|word| word.split_once('=').is_none_or(|(_, it)| !it.split(',').any(is_it)));

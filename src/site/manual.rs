@@ -65,6 +65,7 @@ const INDEX: &[(&str, &[Part])] = &[
         "Reference",
         parts! {
             "designs": "Composing your own system on the stage.", "system design, architecture, editor";
+            "design-text": "Parts, calls and their settings.", "";
             "scenario-format": "The syntax of scenarios, and links.", "script";
             "system-notes": "Details of some systems that their tables leave out.", "";
             "load": "Arrivals, queues, bandwidth, metrics and sweeps.", "";

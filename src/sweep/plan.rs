@@ -2,13 +2,14 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::blueprint::{Blueprint, Kind, is_same_name};
+use crate::blueprint::{Blueprint, Kind};
 use crate::scenario::diagnostic::{nearest, one_of, quote};
 use crate::scenario::revise::HeadPlace;
 use crate::scenario::{Document, Scenario, parse};
 use crate::sim::Curve;
 use crate::sim::action::{Action, Moment, Scheduled};
 use crate::sim::load::{Load, MAX_RATE};
+use crate::sim::region::same_name;
 use crate::types::{NodeId, SECOND};
 
 /// The most runs of a sweep.
@@ -92,7 +93,7 @@ fn set_part(scenario: &mut Scenario, (part, setting): (&str, &str), value: &str)
         given.len() - 1
     });
     let words = &mut given[place].1;
-    words.retain(|word| word.split_once('=').is_none_or(|(it, _)| !is_same_name(it, setting)));
+    words.retain(|word| word.split_once('=').is_none_or(|(it, _)| !same_name(it, setting)));
     words.push(format!("{setting}={value}"));
 }
 
@@ -220,7 +221,7 @@ fn read_axis(word: &str, known: &[String]) -> Result<(String, Vec<String>), Stri
     })?;
     let setting = known
         .iter()
-        .find(|it| **it == name.trim() || it.contains('.') && is_same_name(it, name.trim()))
+        .find(|it| **it == name.trim() || it.contains('.') && same_name(it, name.trim()))
         .ok_or_else(|| {
             let hint = nearest(name, known).map(|near| format!("did you mean `{near}`?"));
             let hint = hint.unwrap_or_else(|| format!("expected {}", one_of(known)));

@@ -2,9 +2,10 @@
 
 use std::fmt;
 
-use crate::blueprint::{Kind, Setting, WEIGHT, is_same_name};
+use crate::blueprint::{Kind, Setting, WEIGHT};
 use crate::scenario::diagnostic::{one_of, quote};
 use crate::scenario::lex::as_written;
+use crate::sim::region::same_name;
 
 const CALL: &str = "call";
 const REMOVE: &str = "remove";
@@ -36,7 +37,7 @@ pub(super) struct Name(pub String);
 
 impl PartialEq for Name {
     fn eq(&self, other: &Name) -> bool {
-        is_same_name(&self.0, &other.0)
+        same_name(&self.0, &other.0)
     }
 }
 

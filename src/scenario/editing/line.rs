@@ -1,10 +1,10 @@
 //! A line of a text, whose words can be changed without touching its spaces and its comment.
 
-pub(super) use crate::blueprint::is_same_name as same;
 use crate::blueprint::{KEYWORDS, Kind};
 use crate::scenario::syntax::lex::{Token, as_written, lex};
 use crate::scenario::syntax::units::read_time;
 use crate::scenario::{Document, LANES};
+pub(super) use crate::sim::region::same_name as same;
 use crate::types::Time;
 
 /// A line with its words. They keep their capitals, and do not include `first` or `second`.

@@ -59,7 +59,8 @@ impl Region {
 
 /// Returns true if two names differ at most in their capitals.
 pub fn same_name(one: &str, other: &str) -> bool {
-    one == other || one.to_lowercase() == other.to_lowercase()
+    one.eq_ignore_ascii_case(other)
+        || !one.is_ascii() && !other.is_ascii() && one.to_lowercase() == other.to_lowercase()
 }
 
 /// Returns the index of the region with a name.

@@ -4,7 +4,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::editor::{Commit, refusal};
-use crate::blueprint::is_same_name;
+use crate::sim::region::same_name;
 use crate::ui::components::switch::Switch;
 use crate::ui::hooks::browser;
 
@@ -148,7 +148,7 @@ fn toggles(label: &'static str, words: &[String], list: &str, commit: &Callback<
     let chosen: Vec<&str> = list.split(',').filter(|word| !word.is_empty()).collect();
     let toggle = |word: &String| {
         let (mut others, place) =
-            (chosen.clone(), chosen.iter().position(|it| is_same_name(it, word)));
+            (chosen.clone(), chosen.iter().position(|it| same_name(it, word)));
         match place {
             Some(place) => _ = others.remove(place),
             None => others.push(word),

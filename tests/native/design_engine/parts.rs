@@ -214,6 +214,19 @@ fn synchronous_writes_wait_for_a_dead_replica_unless_failover_drops_it() {
 }
 
 #[test]
+fn a_replica_that_is_cut_only_from_its_primary_is_dropped_and_rejoins() {
+    for link in ["Store-1 > Store-2", "Store-2 > Store-1", "Store-1 <> Store-2"] {
+        let cut = format!(
+            "{HOT_KEYS}database Store replicas=1 sync=on failover=1s\ncall App > Store\n\
+             at 1s cut {link}\nexpect at 6s load.recent.errors = 0\n\
+             at 8s crash Store-1\nuntil 11s\nexpect always acknowledged_kept\n"
+        );
+        check(&format!("{cut}expect at end Store-2 role replica"));
+        check(&format!("{cut}at 6s heal\nexpect at end Store-2 role primary"));
+    }
+}
+
+#[test]
 fn a_synchronous_write_costs_the_round_trip_to_the_other_region() {
     for (sync, latency) in [("off", 14), ("on", 104)] {
         check(&format!(

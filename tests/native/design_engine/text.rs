@@ -83,6 +83,7 @@ fn an_error_names_its_part_and_points_at_its_word() {
         ("service A wrokers=2", "wrokers=2", "A has no setting `wrokers`"),
         ("service A queue=1 queue=2", "queue=2", "A has `queue` twice"),
         ("service A\ncache a", "a", "there is already a part a"),
+        ("service Ärger\ncache ärger", "ärger", "there is already a part ärger"),
         ("service A replicas=2\ncache A-2", "A-2", "the name of a region or a replica"),
         ("service A in=Mars", "Mars", "A cannot be in `Mars`"),
         ("service n2", "n2", "already has a meaning"),

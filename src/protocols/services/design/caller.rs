@@ -209,7 +209,7 @@ impl Caller {
         let ask = Ask { beside: plan.key_space(cache, call.callee), ..open.ask };
         let owner = self.routes.owner(plan.nodes(cache), ask.key, env);
         if ask.access == Access::Write {
-            // The caches of other regions are told as well, but nobody waits for them.
+            // The caches of other regions are told as well, but the write does not wait for them.
             for far in plan.by_region(cache).filter(|nodes| owner.is_none_or(|it| !nodes.has(it))) {
                 if let Some(to) = self.routes.owner(far, ask.key, env) {
                     open.send((0, ask), to, env);
@@ -394,7 +394,7 @@ impl Open {
         Open { owner, parent, call, ask, leg, retries: 0, last: Nodes::NONE, attempt: None }
     }
 
-    /// Sends an attempt. Nobody waits for one with the id 0.
+    /// Sends an attempt. One with the id 0 is not awaited.
     fn send<P: Engine>(&self, (id, ask): (u64, Ask), to: NodeId, env: &mut Env<'_, '_, P>) {
         env.cx.send(to, Msg::Call { id, ask });
         let (visit, callee) =

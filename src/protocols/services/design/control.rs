@@ -32,7 +32,7 @@ pub struct Control {
     reports: BTreeMap<NodeId, (Report, u64)>,
     /// By the index of the part.
     autoscalers: BTreeMap<u8, Autoscaler>,
-    /// Only periods with a report count, so that a control which is cut off blames nobody.
+    /// Only periods with a report count, so that a control which is cut off suspects no node.
     tick: u64,
     has_heard: bool,
     pub failovers: u64,
@@ -76,7 +76,7 @@ impl Control {
         }
     }
 
-    /// Decides on all parts, and tells everybody if anything has changed.
+    /// Decides on all parts, and tells all nodes if anything has changed.
     pub fn on_tick<P: Engine>(&mut self, plan: &Plan, flaws: Flaws, cx: &mut Cx<'_, P>) {
         cx.set_timer(Timer::Report, REPORT_PERIOD, REPORT_PERIOD);
         if !std::mem::take(&mut self.has_heard) {
@@ -129,7 +129,8 @@ impl Control {
 
         if present.has(old) && (has_data(old) || !is_informed) {
             if rules.is_sync && fresh.has(old) {
-                let awaited = (roles.awaited & present | replicas & fresh).filter(has_data);
+                let awaited = (roles.awaited & present | replicas & fresh).filter(has_data)
+                    - report.unreachable;
                 let joined =
                     if is_informed { report.caught_up & roles.awaited } else { Nodes::NONE };
                 for node in (roles.in_sync - awaited).iter() {
@@ -144,7 +145,7 @@ impl Control {
         let fit = (fresh & if is_strict { roles.in_sync } else { replicas }).filter(has_data);
         let best =
             fit.iter().max_by_key(|node| (self.report(*node).progress, std::cmp::Reverse(*node)));
-        // A primary that has lost its disk goes on without data if nobody can take over.
+        // A primary that has lost its disk goes on without data if no replica can take over.
         let Some(primary) = best.or(fresh.has(old).then_some(old)) else { return };
         let others = roles.in_sync - Nodes::one(primary);
         *roles = Roles { epoch: roles.epoch + 1, primary, awaited: others, in_sync: others };

@@ -50,6 +50,8 @@ struct Progress {
     position: Option<u64>,
     /// What had been sent to it at the last look.
     due: u64,
+    /// For how long it has lacked writes without an answer, in whole periods.
+    silence: Time,
 }
 
 impl Database {
@@ -190,6 +192,7 @@ impl Database {
         env: &mut Env<'_, '_, P>,
     ) {
         let Some(progress) = self.replicas.get_mut(&from) else { return };
+        progress.silence = 0;
         match epoch {
             0 => progress.position = None,
             _ if epoch == self.store.epoch => {
@@ -205,6 +208,7 @@ impl Database {
         let sent = self.sent();
         for (replica, progress) in &mut self.replicas {
             if progress.position < Some(std::mem::replace(&mut progress.due, sent)) {
+                progress.silence += REPAIR_PERIOD;
                 env.cx.send(*replica, Msg::Snapshot(Rc::new(self.store.clone())));
             }
         }
@@ -238,6 +242,9 @@ impl Database {
             self.unconfirmed.front().map_or(self.store.position, |(first, _)| first - 1);
         let caught_up = self.replicas.iter().filter(|(_, it)| it.position >= Some(confirmed));
         report.caught_up = caught_up.map(|(replica, _)| *replica).collect();
+        let patience = self.rules.failover.unwrap_or(Time::MAX);
+        let unreachable = self.replicas.iter().filter(|(_, it)| it.silence > patience);
+        report.unreachable = unreachable.map(|(replica, _)| *replica).collect();
         report.progress = (!self.is_blank).then_some((self.store.epoch, self.store.position));
     }
 
@@ -250,7 +257,10 @@ impl Database {
     fn meet_replicas<P: Engine>(&mut self, env: &Env<'_, '_, P>) {
         let others = env.plan.shards[usize::from(self.shard)].nodes - Nodes::one(env.cx.me());
         let position = ((self.store.epoch, self.store.position) == (1, 0)).then_some(0);
-        self.replicas = others.iter().map(|node| (node, Progress { position, due: 0 })).collect();
+        self.replicas = others
+            .iter()
+            .map(|node| (node, Progress { position, ..Progress::default() }))
+            .collect();
     }
 
     /// Answers the writes that all awaited replicas have.

@@ -43,6 +43,8 @@ pub struct Report {
     pub progress: Option<(u64, u64)>,
     /// Of a primary: the replicas that have all writes which it has acknowledged.
     pub caught_up: Nodes,
+    /// Of a primary: the replicas that have not answered it within the time for a failover.
+    pub unreachable: Nodes,
 }
 
 impl Directory {

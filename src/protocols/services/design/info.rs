@@ -287,7 +287,7 @@ crate::notes! {
         OutOfSync = "out_of_sync" {
             importance: Turn,
             text: "{0} is out of sync",
-            plain: "{0} is gone, so writes stop waiting for it, and it cannot become the primary.",
+            plain: "{0} does not answer, so writes stop waiting for it, and it cannot become the primary.",
         },
         /// A replica has taken all data from its primary.
         Restored = "restored" {

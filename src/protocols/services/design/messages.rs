@@ -115,7 +115,7 @@ impl Failure {
             Failure::Breaker => "breaker open",
             Failure::Bulkhead => "bulkhead full",
             Failure::WrongNode => "wrong node",
-            Failure::NoCallee => "nobody to call",
+            Failure::NoCallee => "no node to call",
             Failure::Fetch => "fetch failed",
         }
     }

@@ -33,8 +33,7 @@
 //! are no transactions, and one primary takes all writes of a shard. The replicas of a queue do not
 //! copy each other's messages. Balancers and queues need no time unless `serve` gives them some. The
 //! users and the control are single nodes outside of all regions. A replica that autoscaling has
-//! not started is a machine that runs and reports, but takes no requests. Only its reports keep a
-//! replica in sync, so one that reaches the control but not its primary holds up synchronous writes.
+//! not started is a machine that runs and reports, but takes no requests.
 //!
 //! ## Reference
 //! Beyer et al., "Site Reliability Engineering", chapters 20 to 22. Nygard, "Release It!", the

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::nodes::Nodes;
 use crate::blueprint::{Access, Blueprint, Call, Gap, Kind, Mode, Part, WHOLE};
 use crate::protocols::blocks::placement::hash;
+use crate::sim::region::same_name;
 use crate::types::NodeId;
 
 /// A design with the tables that handlers need.
@@ -46,7 +47,7 @@ impl Plan {
         };
         let mut places = vec![(None, Nodes::ALL); servers as usize];
         for (node, part, region) in located() {
-            let is_near = |other: &str| region.is_some_and(|it| it.eq_ignore_ascii_case(other));
+            let is_near = |other: &str| region.is_some_and(|it| same_name(it, other));
             let near = located().filter(|(.., it)| it.is_some_and(is_near)).map(|(it, ..)| it);
             places[node.index()] = (Some(part), region.map_or(Nodes::ALL, |_| near.collect()));
         }
