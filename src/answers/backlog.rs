@@ -1,13 +1,14 @@
 //! Finds a backlog that grows without bound. No user may notice it before the run ends, and yet the
 //! system cannot go on like this.
 
+use super::timing::BROKER_SLACK;
 use crate::blueprint::{Blueprint, Details};
 use crate::sim::meter::SLICE;
 use crate::sim::session::Session;
 use crate::types::{NodeId, Time};
 
 /// A shorter backlog can be chance: at a broker, and before the workers of any other node.
-const LEAST: (u64, u64) = (10, 100);
+const LEAST: (u64, u64) = (BROKER_SLACK as u64, 100);
 
 /// The node with the longest backlog that has grown since a time, and its length now.
 pub fn growing(

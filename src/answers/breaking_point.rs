@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::cause::{Cause, Usage};
 use super::goal::Standing;
+use super::hidden;
 use super::search::Search;
 use super::study::Study;
 use super::trial::{Progress, Trial};
@@ -130,6 +131,8 @@ async fn search(
         next = search.next(rate, has_held, estimate).filter(|_| !is_hopeless);
         if has_held {
             (busiest, limit.holds) = (usage.busiest(), Some(tried(&trial, rate)));
+            let failed = trial.failed_calls().into_iter();
+            limit.remarks = failed.map(|it| format!("At this rate, {it}.")).collect();
         } else {
             lowest = Some((trial, rate));
         }
@@ -155,6 +158,11 @@ async fn search(
             }
             None => "More capacity would not keep this goal.",
         }));
+    } else if let Some(cache) = limit.cause.as_ref().and_then(|it| cold_cache(&trial, it)) {
+        limit.remarks.push(format!(
+            "This is the limit after a cold start: most misses of {cache} were the first of their \
+             key. With a warm cache it is higher."
+        ));
     } else if trial.has_recovered() && is_crowded && has_start_up(&trial) {
         limit.remarks.push(String::from(
             "The last second of that run keeps the goals. With `load.recent`, a goal leaves out the \
@@ -166,6 +174,12 @@ async fn search(
 
 fn tried(trial: &Trial, rate: u32) -> Tried {
     Tried { rate, text: trial.text.clone(), goals: trial.standings() }
+}
+
+/// The name of a cache that has been filling before the part which limits a run.
+fn cold_cache<'a>(trial: &'a Trial, cause: &Cause) -> Option<&'a str> {
+    let design = trial.design.as_ref()?;
+    Some(&hidden::cold_cache(&*trial.run, design, design.find(cause.part.as_ref()?)?)?.name)
 }
 
 /// Returns true if a design needs time to reach its capacity.

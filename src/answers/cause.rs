@@ -5,13 +5,13 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::hidden;
 use super::trial::Trial;
 use super::words::{show_busy, show_rate, show_share, show_time};
-use crate::blueprint::{Blueprint, Details, Kind, Mode, Part};
+use crate::blueprint::{Blueprint, Details, Kind, Part};
 use crate::sim::meter::{Metric, SLICE};
 use crate::sim::session::Setup;
 use crate::types::{NodeId, SECOND, Time};
-use crate::view::Value;
 
 /// From this busy share on, a node is saturated, in tenths of a per cent.
 const SATURATED: u32 = 900;
@@ -71,10 +71,7 @@ impl<'a> Usage<'a> {
 
         let nodes = run.names().servers().map(|node| {
             let mean = |of| sum(node.index(), from, of) / length.max(1) as u32;
-            let refused = match run.node(node).view.field("refused").map(|it| &it.value) {
-                Some(Value::Int(count)) => *count as u64,
-                _ => 0,
-            };
+            let refused = hidden::count(run, node, "refused");
             let (busy, waiting) = (mean(|it| it.busy_permille), mean(|it| it.queue));
             NodeUsage { node, busy, waiting, refused }
         });
@@ -131,12 +128,12 @@ impl<'a> Usage<'a> {
     fn of_design(&self, design: &Blueprint) -> Cause {
         let part_of = |node| design.parts.iter().position(|part| part.nodes.contains(&node));
         let backlog = self.trial.backlog().and_then(|(node, _)| part_of(node));
-        if let Some(queue) = backlog.map(|it| &design.parts[it]).filter(|it| it.kind == Kind::Queue)
-        {
+        let backed_up = backlog.map(|it| &design.parts[it]).filter(|it| it.kind == Kind::Queue);
+        let giving_up = || Some(hidden::dead_letters(&*self.trial.run, design)?.0);
+        if let Some(queue) = backed_up.or_else(giving_up) {
             return self.behind(design, queue);
         }
-
-        let awaited = awaited(design, 0);
+        let awaited = design.awaited_by(0);
         let busiest = self.busiest_of(design, &awaited).or(backlog);
         let last = busiest.map(|part| self.follow(design, part));
         let busy = last.map_or(0, |part| self.top(&design.parts[part]).busy);
@@ -149,14 +146,23 @@ impl<'a> Usage<'a> {
         }
     }
 
-    /// The cause of a queue's backlog.
+    /// The cause of a queue's backlog, or of its dead letters.
     fn behind(&self, design: &Blueprint, queue: &Part) -> Cause {
         let consumers: Vec<usize> = queue.calls.iter().map(|call| call.callee).collect();
         let Some(consumer) = self.busiest_of(design, &consumers) else {
             let words = format!("No consumer takes the messages of {}.", queue.name);
             return cause("consumers", Some(&queue.name), words);
         };
-        let inner = self.saturated(design, self.follow(design, consumer));
+        let behind = Vec::from_iter(consumers.iter().flat_map(|it| design.awaited_by(*it)));
+        let last = self.follow(design, self.busiest_of(design, &behind).unwrap_or(consumer));
+        let (last_part, name) = (&design.parts[last], &design.parts[consumer].name);
+        let inner = if self.top(last_part).busy >= CROWDED || self.refused(last_part) > 0 {
+            self.saturated(design, last)
+        } else {
+            let why = format!("Each worker of {name} gets one message for each round trip to it.");
+            let words = [why].into_iter().chain(farthest(&self.trial.scenario.setup));
+            cause("none", Some(name), Vec::from_iter(words).join(" "))
+        };
         let words = format!("The consumers of {} fall behind. {}", queue.name, inner.words);
         cause("consumers", inner.part.as_deref(), words)
     }
@@ -169,7 +175,7 @@ impl<'a> Usage<'a> {
             let part = &design.parts[index];
             let workers = part.workers.map_or(0, |it| it.count);
             let running = self.of_part(part).map(|it| it.busy * workers).sum::<u32>() / 1_000;
-            let mut callees = awaited(design, index);
+            let mut callees = design.awaited_by(index);
             callees.retain(|callee| {
                 let (other, busy) = (&design.parts[*callee], self.top(&design.parts[*callee]).busy);
                 let waiting = self.of_part(other).map(|it| it.waiting).sum::<u32>();
@@ -307,25 +313,10 @@ fn state(busy: u32) -> &'static str {
     if busy >= SATURATED { "saturates" } else { "makes requests wait" }
 }
 
-/// A part, and all those for which its requests wait.
-fn awaited(design: &Blueprint, first: usize) -> Vec<usize> {
-    let (mut parts, mut next) = (vec![first], 0);
-    while let Some(part) = parts.get(next).map(|it| &design.parts[*it]) {
-        let calls =
-            part.calls.iter().filter(|it| it.mode != Mode::Async && part.kind != Kind::Queue);
-        for callee in calls.flat_map(|call| call.parts()) {
-            parts.extend((!parts.contains(&callee)).then_some(callee));
-        }
-        next += 1;
-    }
-    parts
-}
-
 /// What can break a goal of a design without any load.
 fn other_reasons(design: &Blueprint, awaited: &[usize], setup: &Setup) -> Vec<String> {
     let parts = || awaited.iter().map(|part| &design.parts[*part]);
-    let mut reasons: Vec<String> =
-        design.warnings().iter().map(|it| format!("Warning: {it}")).collect();
+    let mut reasons = Vec::new();
     for part in parts() {
         let name = &part.name;
         reasons.extend(match part.details {

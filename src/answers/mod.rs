@@ -8,9 +8,11 @@ mod backlog;
 mod breaking_point;
 mod cause;
 mod goal;
+mod hidden;
 mod search;
 mod single_faults;
 mod study;
+mod timing;
 mod trial;
 mod words;
 

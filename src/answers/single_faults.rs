@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::goal::Standing;
+use super::hidden;
 use super::study::Study;
 use super::trial::Trial;
 use super::words::show_time;
@@ -74,6 +75,8 @@ pub struct Outcome {
     pub goals: Vec<Standing>,
     /// True if it breaks a goal, but the last second keeps them all.
     pub has_recovered: bool,
+    /// The calls that fail without an error for the users, a clause for each caller.
+    pub remarks: Vec<String>,
     /// The scenario.
     pub text: String,
 }
@@ -81,7 +84,7 @@ pub struct Outcome {
 impl Baseline {
     /// Plays one run of a study, and reports the per cent that are done.
     pub async fn of(study: &Study, lane: usize, report: &dyn Fn(u32)) -> Result<Baseline, String> {
-        let mut trial = Trial::new((study.with_fault(lane, None)?, None), lane, &[])?;
+        let mut trial = Trial::new((study.with_fault(lane, None, 0)?, None), lane, &[])?;
         let at = study.fault_time()?;
         trial.run_to(at.saturating_sub(1), report).await;
         let mut faults = match trial.design {
@@ -107,9 +110,19 @@ impl Baseline {
         fault: &Fault,
         report: &dyn Fn(u32),
     ) -> Result<Outcome, String> {
-        let text = study.with_fault(self.lane, Some(&fault.action))?;
-        let mut trial = Trial::new((text, None), self.lane, &self.ignored)?;
+        let start = |wait| {
+            let text = study.with_fault(self.lane, Some(&fault.action), wait)?;
+            Trial::new((text, None), self.lane, &self.ignored)
+        };
+        let mut trial = start(0)?;
         trial.finish(report).await;
+        // A cache stands in for a lost part only until its values expire.
+        let ttl = trial.design.as_ref().and_then(|it| hidden::covering_ttl(&*trial.run, it));
+        if let Some(ttl) = ttl.filter(|_| !trial.standings().iter().any(Standing::is_broken)) {
+            trial = start(ttl)?;
+            trial.finish(report).await;
+        }
+        let remarks = trial.failed_calls();
         let goals = trial.standings();
         let verdict = match goals.iter().any(Standing::is_broken) {
             _ if trial.stopped.is_some() => Verdict::Undecided,
@@ -118,7 +131,17 @@ impl Baseline {
         };
         let (name, kind, words) = (fault.name.clone(), fault.kind.to_string(), fault.words.clone());
         let (part, has_recovered) = (fault.part.clone(), trial.has_recovered());
-        Ok(Outcome { name, part, kind, words, verdict, goals, has_recovered, text: trial.text })
+        Ok(Outcome {
+            name,
+            part,
+            kind,
+            words,
+            verdict,
+            goals,
+            has_recovered,
+            remarks,
+            text: trial.text,
+        })
     }
 
     /// Says when the faults happen, and what is broken without them.
@@ -169,6 +192,7 @@ impl Outcome {
             parts = vec!["the run is too large for the simulation".to_string()];
         }
         parts.extend(self.has_recovered.then(|| "recovers before the end".to_string()));
+        parts.extend(self.remarks.iter().filter(|_| self.verdict == Verdict::Survived).cloned());
         parts.join("; ")
     }
 }

@@ -3,26 +3,27 @@
 use serde::{Deserialize, Serialize};
 
 use super::goal::Goal;
+use super::timing::{self, AFTER_FAULT};
 use super::words::{show_rate, show_time};
-use crate::blueprint::{Blueprint, Kind};
+use crate::blueprint::Blueprint;
 use crate::scenario::design::{Edit, Subject};
 use crate::scenario::expect::Expectation;
 use crate::scenario::lex::lex;
+use crate::scenario::limits::MAX_TIME;
 use crate::scenario::revise::HeadPlace;
 use crate::scenario::{Document, FullScenario, LANES, Scenario, parse_full};
 use crate::sim::action::{Action, Moment, Scheduled};
-use crate::sim::load::{Load, MAX_RATE};
+use crate::sim::load::{Load, MAX_RATE, USUAL_KEYS};
 use crate::sim::meter::SLICE;
+use crate::sim::recovery::PROMPT;
 use crate::types::{SECOND, Span, Time};
 
 /// The load of a text that has none. It begins late enough for an election.
 const USUAL_LOAD: (Time, u32) = (SECOND, 20);
-/// The length of the ramp that fills caches before a steady load.
-const WARM_UP: Time = 3 * SECOND;
-/// A steady load lasts for about so many requests, but for at least and at most so many seconds.
-const STEADY: (u64, u64, u64) = (20_000, 3, 10);
-/// How long a run lasts at least after its fault: for a failover, a timeout and a last second.
-const AFTER_FAULT: Time = 5 * SECOND;
+/// Below this rate, random arrivals can leave the last second of a run without a request.
+const SPARSE: u32 = 10;
+/// The longest time after a fault that the delays between regions can ask for.
+const AFTER_FAULT_MAX: Time = 30 * SECOND;
 
 /// A question about a scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,6 +49,9 @@ pub struct Request {
 pub struct Study {
     /// How the runs differ from the user's text, one sentence each.
     pub notes: Vec<String>,
+    /// What is probably wrong with the text's settings, one sentence each.
+    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "the page has them already"))]
+    pub warnings: Vec<String>,
     /// The title of each run side by side, or a single empty one.
     pub titles: Vec<String>,
     /// True if [`Request::as_written`] makes a difference.
@@ -83,7 +87,16 @@ impl Study {
 
         let prepared = read(&document.to_string())?;
         let script = |lane| script_of(lane, *as_written, &mut notes);
-        let scripts: Vec<_> = prepared.lanes().map(script).collect();
+        let mut scripts: Vec<_> = prepared.lanes().map(script).collect();
+        if !is_search {
+            scripts.iter_mut().for_each(|script| even_out(script, &mut notes));
+            if scenario.lanes().any(|it| it.setup.params.clients > 0 && !it.setup.clients.retry) {
+                notes.push(String::from(
+                    "The clients do not retry, so a request to a crashed server fails. \
+                     `clients retry=on` changes that.",
+                ));
+            }
+        }
         let text = rewritten(&prepared, &scripts, prepared.until.max(USUAL_LOAD.0 + SECOND));
         if scenario.lanes().any(|lane| takes_load(lane) && first_load(lane).is_none()) && !is_search
         {
@@ -104,7 +117,14 @@ impl Study {
         }
         let titles =
             if scenario.beside.is_some() { scenario.lane_titles() } else { vec![String::new()] };
-        Ok(Study { notes: unique, titles, has_options, is_steady, text })
+        Ok(Study {
+            notes: unique,
+            warnings: scenario.setting_warnings(),
+            titles,
+            has_options,
+            is_steady,
+            text,
+        })
     }
 
     /// The highest rate that a run can be given.
@@ -124,13 +144,11 @@ impl Study {
             let scripts: Vec<_> = scenario.lanes().map(|lane| scaled(lane, rate)).collect();
             return Ok((rewritten(&scenario, &scripts, scenario.until), None));
         }
-        let has_cache = |lane| {
-            blueprint(lane).is_some_and(|it| it.parts.iter().any(|part| part.kind == Kind::Cache))
-        };
-        let ramp = scenario.lanes().any(has_cache).then_some(WARM_UP);
+        let designs = Vec::from_iter(scenario.lanes().filter_map(blueprint));
+        let keys = scenario.lanes().flat_map(loads).find_map(|(_, load)| load.keys);
+        let ramp = timing::warm_up(&designs, rate, keys.unwrap_or(USUAL_KEYS));
         let from = begin(&scenario) + ramp.unwrap_or(0);
-        let (requests, least, most) = STEADY;
-        let until = from + requests.div_ceil(rate.into()).clamp(least, most) * SECOND;
+        let until = MAX_TIME.min(from + timing::steady(&designs, rate));
         let steady = |lane: &Scenario| {
             let mut load = Load { rate, ramp, ..Load::default() };
             let begin = first_load(lane).map_or(0, |(at, _)| at);
@@ -155,7 +173,13 @@ impl Study {
     }
 
     /// The text of the run with a fault, or without one. Two designs side by side both get it.
-    pub(super) fn with_fault(&self, lane: usize, fault: Option<&Action>) -> Result<String, String> {
+    /// The run lasts until they have had time to react, after a further `wait`.
+    pub(super) fn with_fault(
+        &self,
+        lane: usize,
+        fault: Option<&Action>,
+        wait: Time,
+    ) -> Result<String, String> {
         let (scenario, at) = (read(&self.text)?, self.fault_time()?);
         let is_shared = scenario.lanes().all(|it| it.entry.is_composed());
         let scripts = scenario.lanes().enumerate().map(|(other, scenario)| {
@@ -165,7 +189,12 @@ impl Study {
             }
             script
         });
-        Ok(rewritten(&scenario, &Vec::from_iter(scripts), scenario.until.max(at + AFTER_FAULT)))
+        let after = match &Vec::from_iter(scenario.lanes().filter_map(blueprint))[..] {
+            [] => scenario.setup.stretched(AFTER_FAULT, PROMPT).min(AFTER_FAULT_MAX),
+            designs => timing::after_fault(designs).max(AFTER_FAULT),
+        };
+        let until = scenario.until.max(at + wait + after).min(MAX_TIME);
+        Ok(rewritten(&scenario, &Vec::from_iter(scripts), until))
     }
 }
 
@@ -274,6 +303,17 @@ fn script_of(lane: &Scenario, as_written: bool, notes: &mut Vec<String>) -> Vec<
         insert(&mut script, USUAL_LOAD.0, Action::Load(Load::at(USUAL_LOAD.1)));
     }
     script
+}
+
+/// Lets a sparse load at the end of a script arrive evenly, so that its last second can be judged.
+fn even_out(script: &mut [Scheduled], notes: &mut Vec<String>) {
+    let last = script.iter_mut().rfind(|it| matches!(it.action, Action::Load(_)));
+    if let Some(Scheduled { action: Action::Load(load), .. }) = last
+        && (1..SPARSE).contains(&load.rate)
+        && load.even.replace(true) != Some(true)
+    {
+        notes.push("The few requests arrive evenly, so that each second has one.".to_string());
+    }
 }
 
 /// Returns true for a fault or its repair. What happens at the very start describes the system.

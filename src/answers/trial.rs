@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::backlog;
 use super::goal::{Goal, Standing};
 use super::study::{blueprint, read};
+use super::{backlog, hidden};
 use crate::blueprint::Blueprint;
 use crate::check::turns::end_turn;
 use crate::scenario::Scenario;
@@ -104,7 +104,7 @@ impl Trial {
     }
 
     /// The goals of the text, and then those that need no line and that are broken: the promised
-    /// properties, and that no backlog grows.
+    /// properties, that no backlog grows, and that queues give up no messages.
     pub fn standings(&self) -> Vec<Standing> {
         let run = &*self.run;
         let judged = |goal: &Goal| match (goal, goal.standing(run)) {
@@ -127,6 +127,13 @@ impl Trial {
             holds: Some(false),
         }));
         standings
+            .extend(self.design.as_ref().and_then(|it| Some(hidden::dead_letters(run, it)?.1)));
+        standings
+    }
+
+    /// See [`hidden::failed_calls`].
+    pub fn failed_calls(&self) -> Vec<String> {
+        self.design.iter().flat_map(|design| hidden::failed_calls(&*self.run, design)).collect()
     }
 
     /// The node whose backlog grows without bound, and its length.

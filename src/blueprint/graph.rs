@@ -1,6 +1,6 @@
 //! The graph of calls: its cycles, its fan-out, and the parts that it does not connect.
 
-use super::model::{Blueprint, Gap, Kind};
+use super::model::{Blueprint, Call, Gap, Kind, Mode, Part};
 use super::problem::Problem;
 use super::settings::FAN_OUT_MAX;
 
@@ -63,16 +63,44 @@ impl Blueprint {
         (passes_on && part.calls.is_empty()).then_some(Gap::CallsNothing)
     }
 
+    /// A part, and all those for which its requests wait.
+    pub fn awaited_by(&self, first: usize) -> Vec<usize> {
+        self.walk(first, &|part, call| match call.mode == Mode::Async || part.kind == Kind::Queue {
+            true => [None, None],
+            false => [call.cache, Some(call.callee)],
+        })
+    }
+
+    /// The caches whose misses lead to a part.
+    pub fn caches_before(&self, index: usize) -> impl Iterator<Item = &Part> {
+        let calls = self.parts.iter().flat_map(|part| part.calls.iter().map(move |it| (part, it)));
+        calls.filter_map(move |(caller, call)| {
+            let cache = call.cache.map_or(caller, |cache| &self.parts[cache]);
+            let leads_there = || self.reached_from(call.callee).contains(&index);
+            (cache.kind == Kind::Cache && leads_there()).then_some(cache)
+        })
+    }
+
     /// A part, and all to which its calls lead.
     pub(super) fn reached_from(&self, first: usize) -> Vec<usize> {
-        let (mut reached, mut next) = (vec![first], 0);
-        while let Some(&part) = reached.get(next) {
-            for call in &self.parts[part].calls {
-                if !reached.contains(&call.callee) {
-                    reached.push(call.callee);
+        self.walk(first, &|_, call| [None, Some(call.callee)])
+    }
+
+    /// The parts that a kind of request can reach.
+    pub(super) fn reached_by(&self, request: usize) -> Vec<usize> {
+        self.walk(0, &|_, call| [None, call.is_for(request).then_some(call.callee)])
+    }
+
+    /// A part, and all that `next` leads to from the calls on the way.
+    fn walk(&self, first: usize, next: &dyn Fn(&Part, &Call) -> [Option<usize>; 2]) -> Vec<usize> {
+        let (mut reached, mut done) = (vec![first], 0);
+        while let Some(part) = reached.get(done).map(|it| &self.parts[*it]) {
+            for other in part.calls.iter().flat_map(|call| next(part, call)).flatten() {
+                if !reached.contains(&other) {
+                    reached.push(other);
                 }
             }
-            next += 1;
+            done += 1;
         }
         reached
     }

@@ -5,6 +5,7 @@
 //! entries of [`Setup::given`], and the engine and the page's forms get a [`Blueprint`] back from
 //! these entries. So a design is an ordinary setup, which can be swept, fuzzed and printed.
 
+mod advice;
 mod graph;
 mod model;
 mod nodes;
@@ -84,7 +85,7 @@ impl Blueprint {
                 Gap::CallsNothing => format!("{name} calls nothing; connect it to a part."),
             })
         };
-        (0..self.parts.len()).filter_map(sentence).collect()
+        (0..self.parts.len()).filter_map(sentence).chain(self.advice.clone()).collect()
     }
 }
 

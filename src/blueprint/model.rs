@@ -22,6 +22,8 @@ pub struct Blueprint {
     pub requests: Vec<Request>,
     /// The node [`CONTROL`], if a part needs it.
     pub control: Option<NodeId>,
+    /// Sentences about settings that are probably not meant.
+    pub(super) advice: Vec<String>,
 }
 
 /// A kind of request.
@@ -120,6 +122,14 @@ impl Work {
         /// The 99th percentile of the standard normal distribution.
         const Z_99: f64 = 2.326_347_874_040_841;
         libm::log(p99 as f64 / median as f64) / Z_99
+    }
+
+    /// The time that its line states.
+    pub fn typical(self) -> Time {
+        match self {
+            Work::Fixed(time) | Work::Exponential { mean: time } => time,
+            Work::LogNormal { median, .. } => median,
+        }
     }
 
     /// The mean time.
@@ -229,6 +239,11 @@ impl Call {
         self.requests & 1 << request != 0
     }
 
+    /// Returns true if its request fails when it does.
+    pub fn is_needed(&self) -> bool {
+        self.mode != Mode::Async && !self.is_optional
+    }
+
     /// The callee, and the cache if there is one.
     pub fn parts(&self) -> impl Iterator<Item = usize> + use<> {
         self.cache.into_iter().chain([self.callee])
@@ -280,10 +295,17 @@ impl Part {
             || self.scaling().is_some()
     }
 
-    /// The region of one of its [`Part::nodes`], by the place in that list.
+    /// The number of its nodes in all shards.
+    pub fn nodes_in_all(&self) -> u32 {
+        self.shards * self.copies
+    }
+
+    /// The region of one of its [`Part::nodes`], by the place in that list. Each shard begins with the
+    /// first region, unless that would leave one empty.
     pub fn region(&self, place: usize) -> Option<&str> {
-        let turn = (place % self.copies as usize).checked_rem(self.regions.len())?;
-        Some(&self.regions[turn])
+        let (copies, regions) = (self.copies as usize, self.regions.len());
+        let turn = if copies < regions { place } else { place % copies };
+        Some(&self.regions[turn.checked_rem(regions)?])
     }
 }
 
@@ -295,6 +317,6 @@ impl Blueprint {
 
     /// The number of nodes of all parts but the users, with those that autoscaling may start.
     pub fn machines(&self) -> u32 {
-        self.parts[1..].iter().map(|part| part.shards * part.copies).sum()
+        self.parts[1..].iter().map(Part::nodes_in_all).sum()
     }
 }

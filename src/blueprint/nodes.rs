@@ -173,7 +173,7 @@ pub fn place(blueprint: &mut Blueprint, setup: &Setup) -> Result<(), Problem> {
         (nodes.len() == count as usize).then_some(nodes).ok_or_else(wrong)
     };
     for part in &mut blueprint.parts[1..] {
-        part.nodes = take(&part.name, part.shards * part.copies, part.line)?;
+        part.nodes = take(&part.name, part.nodes_in_all(), part.line)?;
     }
     if let Some(part) = blueprint.parts.iter().find(|part| part.is_controlled()) {
         blueprint.control = take(CONTROL, 1, part.line)?.pop();

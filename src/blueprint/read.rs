@@ -1,10 +1,10 @@
 //! Reads the lines of one design: first its parts and kinds of request, then the calls between them.
 
-use super::graph;
 use super::model::*;
 use super::problem::{Line, Problem};
 use super::settings::*;
 use super::values::{Value, Values};
+use super::{advice, graph};
 use crate::sim::region::same_name;
 
 /// How many lookups can wait at a cache.
@@ -38,7 +38,8 @@ pub fn read(lines: &[Line]) -> Result<Blueprint, Vec<Problem>> {
     let others = lines.iter().filter(|line| !std::ptr::eq(*line, users));
 
     let (mut problems, mut values) = (Vec::new(), Vec::new());
-    let mut blueprint = Blueprint { parts: Vec::new(), requests: Vec::new(), control: None };
+    let mut blueprint =
+        Blueprint { parts: Vec::new(), requests: Vec::new(), control: None, advice: Vec::new() };
     for line in [users].into_iter().chain(others) {
         let Some(kind) = Kind::ALL.into_iter().find(|kind| kind.word() == line.words[0]) else {
             continue;
@@ -62,12 +63,20 @@ pub fn read(lines: &[Line]) -> Result<Blueprint, Vec<Problem>> {
 
     for line in with_word("call").take(CALLS_MAX) {
         match call(line, &blueprint, &values) {
-            Ok((caller, call)) => blueprint.parts[caller].calls.push(call),
+            Ok((caller, call, given)) => {
+                let [from, to] = [caller, call.callee].map(|part| &blueprint.parts[part]);
+                blueprint.advice.extend(advice::on_call(from, to, &call, &given));
+                blueprint.parts[caller].calls.push(call);
+            }
             Err(problem) => problems.push(problem),
         }
     }
     if let Some(line) = with_word("call").nth(CALLS_MAX) {
         problems.push(line.problem(0, format!("a design has at most {CALLS_MAX} calls")));
+    }
+    for (part, given) in blueprint.parts.iter().zip(&values) {
+        let advice = advice::on_part(&blueprint, part, given);
+        blueprint.advice.extend(advice);
     }
     problems.extend(graph::check(&blueprint).err());
     if problems.is_empty() { Ok(blueprint) } else { Err(problems) }
@@ -231,12 +240,12 @@ fn requests<'a>(lines: impl Iterator<Item = &'a Line>) -> Result<Vec<Request>, P
     Ok(requests)
 }
 
-/// Reads `call App > Orders …`, and returns the caller too.
-fn call(
-    line: &Line,
+/// Reads `call App > Orders …`, and returns the caller and the settings of the line too.
+fn call<'a>(
+    line: &'a Line,
     blueprint: &Blueprint,
     parts: &[Values<'_>],
-) -> Result<(usize, Call), Problem> {
+) -> Result<(usize, Call, Values<'a>), Problem> {
     let names = |fits: &dyn Fn(usize, &Part) -> bool| {
         let fitting = blueprint.parts.iter().enumerate().filter(|(index, it)| fits(*index, it));
         Vec::from_iter(fitting.map(|(_, part)| &part.name))
@@ -291,7 +300,7 @@ fn call(
         weight: values.count(WEIGHT),
         guards: guards(from.kind, &parts[caller], &values),
     };
-    Ok((caller, call))
+    Ok((caller, call, values))
 }
 
 /// The kinds of request that make a call, a bit for each.

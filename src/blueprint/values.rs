@@ -96,6 +96,11 @@ impl<'a> Values<'a> {
         self.time(setting) as u32
     }
 
+    /// Returns true if the line gives a setting another value than its default.
+    pub fn is_changed(&self, setting: &Setting) -> bool {
+        self.get(setting) != setting.read(setting.default).unwrap_or(Value::Off)
+    }
+
     pub fn is_on(&self, setting: &Setting) -> bool {
         self.optional(setting).is_some()
     }

@@ -16,6 +16,7 @@ use crate::sim::session::{Session, Watch};
 use crate::sim::tally::{ROWS, Tally};
 use crate::sim::verdict::Finding;
 use crate::types::{Span, Time};
+use crate::view;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -228,6 +229,23 @@ fn history_of_users(run: &dyn Session) -> Option<String> {
     is_judged.then(|| run.judge(run.promise(), &Limits::default()).title())
 }
 
+/// The nodes of a design with the counts that their usage does not show, unless those are 0.
+fn counts_of_parts(run: &dyn Session) -> Vec<(String, String)> {
+    const COUNTS: [&str; 5] = ["stale_reads", "hits", "misses", "dead_letters", "unnoticed"];
+    let nodes = run.board().stacks.into_iter().flat_map(|stack| stack.nodes);
+    let counted = nodes.filter_map(|node| {
+        let counts = run.node(node).view.fields.into_iter().filter_map(|it| match it.value {
+            view::Value::Int(count @ 1..) if COUNTS.contains(&it.name) => {
+                Some(format!("{} {count}", it.name))
+            }
+            _ => None,
+        });
+        let counts = Vec::from_iter(counts).join(", ");
+        (!counts.is_empty()).then(|| (run.cast().name(node).to_string(), counts))
+    });
+    counted.collect()
+}
+
 fn print_end(
     mut runs: Vec<Box<dyn Session>>,
     lanes: &[String],
@@ -238,11 +256,15 @@ fn print_end(
     for (run, lane) in runs.iter().zip(lanes) {
         let lane = if pair { format!("{lane}: ") } else { String::new() };
         for (id, finding) in broken(&**run) {
-            let (step, at, because) = (finding.step, Span(finding.at), finding.because);
+            let (step, at, because) =
+                (finding.step, Span(finding.at), trace::with_names(&**run, &finding.because));
             out.line(format!("{lane}violated: {id} at step {step}, {at}: {because}"));
         }
         for (subject, figures) in Measured::of(&**run).map(Measured::summary).unwrap_or_default() {
             out.line(format!("{lane}{subject:<9} {figures}"));
+        }
+        for (name, counts) in counts_of_parts(&**run) {
+            out.line(format!("{lane}{name:<9} {counts}"));
         }
         if let Some(verdict) = history_of_users(&**run) {
             out.line(format!("{lane}{:<9} {verdict}", "history"));
@@ -288,7 +310,7 @@ impl CaptionPrinter<'_> {
         let (names, info) = (session.names(), session.info());
         let Some(event) = session.event(session.step_count()) else { return };
         if !self.json {
-            let line = trace::line(&event, names, info);
+            let line = trace::with_names(session, &trace::line(&event, names, info));
             return match self.lanes.len() {
                 1 => out.line(line),
                 _ => out.line(format!("{:<14} {line}", self.lanes[lane])),

@@ -78,6 +78,12 @@ pub fn clip(text: &str, size: f64, bold: bool, room: f64) -> String {
     format!("{}…", kept.trim_end())
 }
 
+/// Like [`clip`], but keeps the last two letters, in which numbered names differ.
+pub(crate) fn clip_name(name: &str, size: f64, room: f64) -> String {
+    let (start, end) = name.split_at(name.char_indices().nth_back(1).map_or(0, |(at, _)| at));
+    clip(start, size, true, room - width(end, size, true)) + end
+}
+
 /// Breaks a text into lines that are at most `room` wide. A longer word has a line of its own.
 pub fn wrap(text: &str, size: f64, bold: bool, room: f64) -> Vec<String> {
     writing::wrap(text, |line| width(line, size, bold) <= room)

@@ -109,7 +109,8 @@ fn as_json(study: &Study, answers: &[BreakingPoint], require: Option<u32>) -> Va
         object["other_goals"] = json!(answer.others.as_ref().map(limit));
         object
     });
-    json!({ "notes": study.notes, "required": require, "lanes": Vec::from_iter(lanes) })
+    let (Study { notes, warnings, .. }, lanes) = (study, Vec::from_iter(lanes));
+    json!({ "notes": notes, "warnings": warnings, "required": require, "lanes": lanes })
 }
 
 fn as_csv(study: &Study, answers: &[BreakingPoint]) -> String {

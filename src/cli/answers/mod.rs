@@ -37,6 +37,7 @@ impl Common {
         input.warn();
         let text = input.scenario.document.to_string();
         let study = Study::new(&Request { text, question, as_written: self.as_written })?;
+        study.warnings.iter().for_each(|warning| remark(&format!("warning: {warning}")));
         study.notes.iter().for_each(|note| remark(&format!("note: {note}")));
         if study.has_options && !self.as_written {
             remark("note: `--as-written` keeps the script as it is.");

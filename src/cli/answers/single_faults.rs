@@ -136,6 +136,7 @@ fn as_json(study: &Study, answers: &[Answer], is_allowed: Allowed<'_>) -> Value 
             "verdict": it.verdict.word(),
             "allowed": is_allowed(it),
             "recovered": it.has_recovered,
+            "remarks": it.remarks,
             "goals": goals_as_json(&it.goals),
             "text": it.text,
             "link": link_of(&it.text),
@@ -149,7 +150,7 @@ fn as_json(study: &Study, answers: &[Answer], is_allowed: Allowed<'_>) -> Value 
             "faults": Vec::from_iter(outcomes.iter().map(fault)),
         })
     });
-    json!({ "notes": study.notes, "lanes": Vec::from_iter(lanes) })
+    json!({ "notes": study.notes, "warnings": study.warnings, "lanes": Vec::from_iter(lanes) })
 }
 
 fn as_csv(study: &Study, answers: &[Answer]) -> String {

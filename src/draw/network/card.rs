@@ -219,7 +219,7 @@ impl Face {
                 .into_iter()
                 .find(|(name, size, icon)| icon + text::width(name, *size, true) <= room)
         };
-        let clipped = text::clip(name, SMALLEST, true, room);
+        let clipped = text::clip_name(name, SMALLEST, room);
         let last = if id.is_empty() { (&*clipped, SMALLEST, 0.0) } else { (id, NAME_SIZE, ICON) };
         let (name, name_size, indent) = fitting(room - word).or(fitting(room)).unwrap_or(last);
         if indent > 0.0 {

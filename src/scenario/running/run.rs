@@ -3,6 +3,7 @@
 use std::ops::Deref;
 
 use super::fact::{Judged, Scene};
+use super::trace::with_names;
 use crate::check::{Judgement, Limits};
 use crate::scenario::limits::MAX_EVENTS;
 use crate::scenario::syntax::expect::{Expectation, Fact, HistoryFact, When};
@@ -316,7 +317,7 @@ impl Runner {
                 (State::Open(None), _) => (None, Some("the run did not get that far".to_string())),
             },
             Expectation::Holds(property) => {
-                (Some(found(*property)), violation(&verdicts[*property]))
+                (Some(found(*property)), violation(&verdicts[*property], &*self.session))
             }
             Expectation::Violated(property) => {
                 let missing = verdicts[*property].finding.is_none();
@@ -377,7 +378,7 @@ impl Runner {
         unexpected
             .filter(|(_, verdict)| verdict.breaks_promise())
             .filter_map(|(_, verdict)| {
-                let why = violation(verdict)?;
+                let why = violation(verdict, &*self.session)?;
                 Some(format!("{} is violated, which was not expected; {why}", verdict.property.id))
             })
             .collect()
@@ -426,10 +427,10 @@ impl State {
     }
 }
 
-fn violation(verdict: &Verdict) -> Option<String> {
+fn violation(verdict: &Verdict, run: &dyn Session) -> Option<String> {
     let finding = verdict.finding.as_ref()?;
     let (step, at) = (finding.step, Span(finding.at));
-    Some(format!("it broke at step {step}, {at}: {}", finding.because))
+    Some(format!("it broke at step {step}, {at}: {}", with_names(run, &finding.because)))
 }
 
 /// Returns an error that names the limit if a run has reached one.

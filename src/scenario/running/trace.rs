@@ -2,8 +2,10 @@
 
 use std::fmt::Write;
 
+use crate::protocols;
 use crate::scenario::syntax::action::print_action;
 use crate::sim::info::Info;
+use crate::sim::session::Session;
 use crate::sim::trace::{Event, EventKind, Sent};
 use crate::types::{NodeNames, SECOND};
 
@@ -15,6 +17,17 @@ pub fn line(event: &Event, names: NodeNames, info: &Info) -> String {
         event.step,
         describe_with_effects(event, names, info)
     )
+}
+
+/// Puts the names of a design's nodes into a sentence, because its text has no ids. The sentences of
+/// other runs stay as they are.
+pub(crate) fn with_names(run: &dyn Session, sentence: &str) -> String {
+    if !protocols::listing(run.info().id).is_some_and(|it| it.is_composed) {
+        return sentence.to_string();
+    }
+    // The name of a message begins with that of its sender.
+    let cast = run.cast();
+    Vec::from_iter(sentence.split('#').map(|piece| cast.retell(piece))).join("#")
 }
 
 /// Returns what happened, and what the event sent and reported.

@@ -11,6 +11,7 @@ use super::task::Update;
 use crate::answers::{Progress, Question, Request};
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::code::with_code;
+use crate::ui::components::warnings::warnings;
 use crate::ui::hooks::worker::{self, Running};
 use crate::ui::state::store::{View, use_store};
 
@@ -125,6 +126,7 @@ pub fn Asking(props: &AskingProps) -> Html {
         Some(Err(why)) => with_code(&format!("No answer: {why}.")),
         None => html! { {format!("Stopped. {known}")} },
     };
+    let cautions = store.read(|run| run.source().warnings.clone());
     let option = match question {
         Question::BreakingPoint => "Keep the script's faults, changes of the load, and autoscaling",
         Question::SingleFaults => "Keep the script's faults",
@@ -144,6 +146,7 @@ pub fn Asking(props: &AskingProps) -> Html {
                 </div>
             }
             <p role="status" id="answer-status">{status}</p>
+            {warnings("", "Warnings about the settings", &cautions)}
             <div class="lanes">
                 for (place, lane) in answer.lanes.iter().enumerate() {
                     {results::lane(&store, place, lane, is_complete || place + 1 < answer.lanes.len())}

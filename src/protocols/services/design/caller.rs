@@ -36,6 +36,8 @@ pub struct Caller {
     pub retries: u64,
     /// The attempts that a breaker or a bulkhead has refused.
     pub refused: u64,
+    /// The calls that have failed without failing their requests.
+    pub unnoticed: u64,
 }
 
 #[derive(Clone, Debug, Default, Hash)]
@@ -117,7 +119,7 @@ impl Caller {
     pub fn new(plan: &Plan, part: &Part) -> Caller {
         let (routes, cures) = (Routes::new(plan, part), vec![Cures::default(); part.calls.len()]);
         let (open, ended) = Default::default();
-        Caller { routes, cures, open, last_id: 0, ended, retries: 0, refused: 0 }
+        Caller { routes, cures, open, last_id: 0, ended, retries: 0, refused: 0, unnoticed: 0 }
     }
 
     /// What a crash leaves.
@@ -300,7 +302,7 @@ impl Caller {
         match (std::mem::replace(&mut open.leg, Leg::Callee(None)), reply) {
             (Leg::Forget(outcome), _)
             | (_, Reply::Ended(outcome @ (Ok(_) | Err(Failure::Fetch)))) => {
-                self.end(&open, outcome)
+                self.end(&open, outcome, env.part)
             }
             (_, Reply::Miss(lease)) => {
                 self.attempt(Open { leg: Leg::Callee(node.map(|it| (it, lease))), ..open }, env)
@@ -378,10 +380,12 @@ impl Caller {
             }
             _ => {}
         }
-        self.end(&open, outcome);
+        self.end(&open, outcome, env.part);
     }
 
-    fn end(&mut self, open: &Open, outcome: Outcome) {
+    fn end(&mut self, open: &Open, outcome: Outcome, part: &Part) {
+        self.unnoticed +=
+            u64::from(outcome.is_err() && !part.calls[usize::from(open.call)].is_needed());
         self.ended.extend(open.owner.map(|owner| Ended { owner, call: open.call, outcome }));
     }
 }

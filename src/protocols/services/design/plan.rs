@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::nodes::Nodes;
-use crate::blueprint::{Access, Blueprint, Call, Gap, Kind, Mode, Part, WHOLE};
+use crate::blueprint::{Access, Blueprint, Call, Gap, Kind, Part, WHOLE};
 use crate::protocols::blocks::placement::hash;
 use crate::sim::region::same_name;
 use crate::types::NodeId;
@@ -141,9 +141,8 @@ fn find_written(parts: &[Part], key: (usize, usize, Access), known: &mut Written
     }
     let (index, request, access) = key;
     let is_sure = |call: &&Call| {
-        let is_awaited = call.mode != Mode::Async && !call.is_optional;
         let may_be_cached = call.cache.is_some() && call.access.unwrap_or(access) == Access::Read;
-        call.is_for(request) && call.chance == WHOLE && is_awaited && !may_be_cached
+        call.is_for(request) && call.chance == WHOLE && call.is_needed() && !may_be_cached
     };
     let behind = parts[index].calls.iter().filter(is_sure);
     let behind = behind

@@ -24,6 +24,8 @@ pub struct Queue {
     pub handled: u64,
     pub redelivered: u64,
     pub dead_letters: u64,
+    /// Those of them whose last delivery has failed by the error rate of a service.
+    pub dead_by_chance: u64,
     /// The messages that went with its disk.
     pub lost: u64,
 }
@@ -52,7 +54,16 @@ impl Backlog {
 impl Queue {
     pub fn new(rules: QueueRules, calls: usize) -> Queue {
         let (rules, backlogs) = (Unhashed(rules), vec![Backlog::default(); calls.max(1)]);
-        Queue { rules, backlogs, accepted: 0, handled: 0, redelivered: 0, dead_letters: 0, lost: 0 }
+        Queue {
+            rules,
+            backlogs,
+            accepted: 0,
+            handled: 0,
+            redelivered: 0,
+            dead_letters: 0,
+            dead_by_chance: 0,
+            lost: 0,
+        }
     }
 
     /// After a crash, the messages that consumers had are delivered again.
@@ -146,6 +157,7 @@ impl Queue {
             env.cx.count_finished(*message.taken_at);
         } else if message.deliveries >= self.rules.deliveries {
             self.dead_letters += 1;
+            self.dead_by_chance += u64::from(ended.outcome == Err(Failure::Bug));
             env.cx.trace(number, || trace::bad(visit, "dead letter"));
             env.cx.report(Note::DeadLetter, || {
                 [message.ask.number.into(), message.deliveries.into()]

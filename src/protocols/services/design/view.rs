@@ -82,6 +82,7 @@ fn fields(machine: &Machine, plan: &Plan) -> Vec<Field> {
             durable("handled", queue.handled),
             durable("redelivered", queue.redelivered),
             durable("dead_letters", queue.dead_letters),
+            durable("dead_by_chance", queue.dead_by_chance),
         ],
     };
     if part.workers.is_some() {
@@ -97,6 +98,7 @@ fn fields(machine: &Machine, plan: &Plan) -> Vec<Field> {
         let open = backends.map(|it| (it.node, it.connections.into())).collect();
         fields.extend([
             field("retries", caller.retries),
+            field("unnoticed", caller.unnoticed),
             field("open_calls", Value::PerNode(open)),
             field("avoided", Value::Nodes(caller.routes.down.iter().collect())),
         ]);

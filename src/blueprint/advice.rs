@@ -1,0 +1,68 @@
+//! Finds what a valid design probably does not mean: settings without an effect, and requests that
+//! must fail.
+
+use super::model::{Blueprint, Call, Details, Kind, Part};
+use super::settings::*;
+use super::values::Values;
+use crate::types::Span;
+
+/// The settings of retries.
+const OF_RETRIES: &[&Setting] = &[BACKOFF, JITTER, BUDGET];
+
+/// The sentences about a part that has its calls.
+pub fn on_part(design: &Blueprint, part: &Part, values: &Values<'_>) -> Vec<String> {
+    let (name, mut advice) = (&part.name, Vec::new());
+    let mut needs = |settings: &[&Setting], what| advice.extend(idle(values, settings, name, what));
+    match part.details {
+        Details::Service(_) if part.scaling().is_none() => {
+            needs(&[TARGET, EVERY, STARTUP, COOLDOWN], "autoscaling (`max`)")
+        }
+        Details::Database(_) if part.copies == 1 => {
+            needs(&[READS, LAG, SYNC, FAILOVER], "replicas")
+        }
+        Details::Database(rules) if rules.is_sync => needs(&[LAG], "`sync=off`"),
+        _ => {}
+    }
+    if !values.is_changed(RETRIES) && part.calls.iter().all(|call| call.guards.retries == 0) {
+        needs(OF_RETRIES, "retries");
+    }
+    if let Some(region) = part.regions.get(part.nodes_in_all() as usize) {
+        advice.push(format!("{name} has no node in {region}; give it more replicas."));
+    }
+    if matches!(part.kind, Kind::Users | Kind::Balancer | Kind::Queue) && !part.calls.is_empty() {
+        let fate = if part.kind == Kind::Queue { "are dropped" } else { "fail" };
+        for (kind, request) in design.requests.iter().enumerate() {
+            let arrives =
+                || design.reached_by(kind).iter().any(|it| design.parts[*it].name == *name);
+            if !part.calls.iter().any(|call| call.is_for(kind)) && arrives() {
+                let kind = &request.name;
+                advice.push(format!("{name} has no call for `{kind}`, so those requests {fate}."));
+            }
+        }
+    }
+    advice
+}
+
+/// The sentences about a call.
+pub fn on_call(caller: &Part, callee: &Part, call: &Call, values: &Values<'_>) -> Vec<String> {
+    let (from, to, mut advice) = (&caller.name, &callee.name, Vec::new());
+    let owner = format!("the call from {from} to {to}");
+    if matches!(caller.details, Details::Balancer(rules) if rules.policy != "weighted") {
+        advice.extend(idle(values, &[WEIGHT], &owner, "`policy=weighted`"));
+    }
+    if call.guards.retries == 0 {
+        advice.extend(idle(values, OF_RETRIES, &owner, "retries"));
+    }
+    let work = callee.workers.map_or(0, |it| it.time.typical());
+    if work >= call.guards.timeout {
+        let (timeout, work) = (Span(call.guards.timeout), Span(work));
+        advice.push(format!("{owner} times out after {timeout}, but its work takes {work}."));
+    }
+    advice
+}
+
+/// A sentence for each of some settings that a line changes, although it lacks what they need.
+fn idle(values: &Values<'_>, settings: &[&Setting], owner: &str, need: &str) -> Vec<String> {
+    let changed = settings.iter().filter(|it| values.is_changed(it) && values.is_on(it));
+    changed.map(|it| format!("`{}` of {owner} has no effect without {need}.", it.name)).collect()
+}
