@@ -157,7 +157,7 @@ impl Pace {
         let ends = travels.iter().flat_map(|travel| [travel.sent, travel.due]);
         let mut times: Vec<Time> = ends.filter(|at| from < *at && *at < to).collect();
         times.extend([from, to]);
-        times.sort_unstable();
+        times.sort_short_by_key(|time| *time);
         times.dedup();
         let mut stretches = stretches(&times, travels);
         let sum = |new: bool| {

@@ -12,6 +12,8 @@ use crate::diagram::run::Recorded;
 use crate::diagram::trace::{Log, Trace};
 use crate::draw::spacetime;
 use crate::exchange::expression::Expression;
+#[cfg(target_arch = "wasm32")]
+use crate::on_demand::{Part, part};
 use crate::sim::info::Info;
 use crate::sim::trace::{Event, EventKind};
 use crate::types::NodeNames;
@@ -106,10 +108,13 @@ impl DiagramState {
                 if one == other {
                     return Some(format!("Now select the event to compare event {one} with."));
                 }
-                return Some(self.read(player, |trace| compared(trace, one, other)));
+                #[cfg(target_arch = "wasm32")]
+                let relation = RELATION.get()?;
+                return Some(relation(self, player, one, other));
             }
             Command::Fold(lane) => {
-                let lanes = self.read(player, |trace| trace.hosts().len());
+                let lanes =
+                    self.log.as_ref().map_or(self.lanes as usize, |log| log.borrow().hosts().len());
                 if !self.folded.contains(&lane) && self.folded.len() + 1 < lanes {
                     self.folded.push(lane);
                 }
@@ -135,6 +140,17 @@ impl DiagramState {
             None => read(&mut Recorded { run: player.session_mut(), describe: details }),
         }
     }
+}
+
+/// Only the diagram reads a run as a trace, so this is in its file and is loaded with it.
+#[cfg(target_arch = "wasm32")]
+pub static RELATION: Part<Relation> = part!(diagram as load_relation, Relation, relation);
+
+#[cfg(target_arch = "wasm32")]
+type Relation = fn(&DiagramState, &mut Player, u64, u64) -> String;
+
+fn relation(state: &DiagramState, player: &mut Player, one: u64, other: u64) -> String {
+    state.read(player, |trace| compared(trace, one, other))
 }
 
 /// Describes an event in a line, with its details.

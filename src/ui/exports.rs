@@ -7,6 +7,7 @@ use wasm_bindgen_futures::future_to_promise;
 use super::hooks::browser;
 use super::state::store::{Command, Store, loading};
 use crate::fuzz::bench::{Workload, bare_loop};
+use crate::on_demand::{Part, part};
 use crate::player::source;
 
 /// The number of events in a benchmark between two readings of the clock.
@@ -42,7 +43,16 @@ fn answer(store: &Store, name: &str, given: [JsValue; 3]) -> JsValue {
             })
             .into();
         }
-        "bench" => return bench(&word(0), &word(1), number(2)).into(),
+        "bench" => {
+            type Bench = fn(&str, &str, f64) -> String;
+            static BENCH: Part<Bench> = part!(sweep as load_bench, Bench, bench);
+            let (load, mode, ms) = (word(0), word(1), number(2));
+            return future_to_promise(async move {
+                BENCH.load().await;
+                Ok(BENCH.get().map(|bench| bench(&load, &mode, ms)).into())
+            })
+            .into();
+        }
         "frames" => return store.frame_count().into(),
         "text" => return store.read(|player| player.text()).into(),
         "flights" => {

@@ -8,6 +8,7 @@ use super::layout::{Layout, Rows, Side};
 use crate::draw::scale::SMALLEST;
 use crate::draw::scene::{Scene, SharedNode};
 use crate::draw::{Anchor, Colour, Element, Point, between, text};
+use crate::order::SortShort;
 use crate::view::{Cell, Tone, show_generation};
 
 /// What the logs of all rows have in common.
@@ -86,7 +87,7 @@ impl Logs {
             .filter(|cell| cell.tone == Tone::Settled)
             .map(|cell| (cell.index, cell.generation))
             .collect();
-        settled.sort_unstable();
+        settled.sort_short_by_key(|cell| *cell);
         settled.dedup();
         Some(Logs { first, last, starts, settled })
     }

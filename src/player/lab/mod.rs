@@ -11,7 +11,7 @@ mod script;
 mod stage;
 #[cfg(test)]
 mod testing;
-mod tune;
+pub(crate) mod tune;
 mod turns;
 mod undo;
 

@@ -1,6 +1,8 @@
 //! Runs the scenario again with another parameter or flaw, up to the present moment.
 
 use super::Lab;
+#[cfg(target_arch = "wasm32")]
+use crate::on_demand::{Part, part};
 use crate::player::describe;
 use crate::player::effect::Effect;
 use crate::player::passage::{Passage, Sequel};
@@ -23,9 +25,23 @@ pub(super) struct Untuned {
 /// The parameters and flaws of each run, in their order.
 type Settings = Vec<(Vec<ParamValue>, Vec<bool>)>;
 
+/// This is in the file of the controls that change a setting, and is loaded with them.
+#[cfg(target_arch = "wasm32")]
+pub static TUNE: Part<Tune> = part!(controls as tune, Tune, Lab::run_tuned);
+
+#[cfg(target_arch = "wasm32")]
+type Tune = fn(&mut Lab, &Setting) -> Option<String>;
+
 impl Lab {
     /// Changes a setting. A run that plays goes on playing.
     pub(super) fn tune(&mut self, setting: &Setting) -> Option<String> {
+        #[cfg(target_arch = "wasm32")]
+        return TUNE.get()?(self, setting);
+        #[cfg(not(target_arch = "wasm32"))]
+        self.run_tuned(setting)
+    }
+
+    fn run_tuned(&mut self, setting: &Setting) -> Option<String> {
         self.effects.push(Effect::ClaimAddress);
         self.run_draft();
         let opened = match self.open_tuned(setting) {

@@ -51,7 +51,7 @@ pub struct Spread {
 impl Spread {
     /// Summarizes numbers; `None` if there are none.
     fn of(mut numbers: Vec<u64>) -> Option<Spread> {
-        numbers.sort_unstable();
+        numbers.sort_short_by_key(|number| *number);
         let most = *numbers.last()?;
         Some(Spread { median: numbers[(numbers.len() - 1) / 2], most })
     }

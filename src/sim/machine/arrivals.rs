@@ -116,7 +116,7 @@ fn integrate(curve: &Curve, mut start: u64, mut amount: f64) -> Option<u64> {
         let area = (rate + last) / 2.0 * (to - start) as f64;
         if amount < area {
             // This solves `rate × gap + slope × gap² / 2 = amount`, also for the slope 0.
-            let final_rate = libm::sqrt((rate * rate + 2.0 * slope * amount).max(0.0));
+            let final_rate = (rate * rate + 2.0 * slope * amount).max(0.0).sqrt();
             return Some(to.min(start + (2.0 * amount / (rate + final_rate)).ceil() as u64));
         }
         (start, amount) = (to, amount - area);

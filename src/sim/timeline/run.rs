@@ -15,6 +15,7 @@ use super::history::{History, SEGMENT};
 use super::memory;
 use crate::check::turns::Work;
 use crate::check::{Judgement, Limits};
+use crate::order::SortShort;
 use crate::service::{Consistency, Shortcut};
 use crate::sim::analysis::{load_panels, navigate};
 use crate::sim::basics::digest::Digest;
@@ -92,7 +93,7 @@ impl Run {
 
     /// The same for a protocol without its type.
     pub fn of(kind: Kind, mut setup: Setup, watch: Watch) -> Result<Run, (usize, String)> {
-        setup.script.sort_by_key(|scheduled| scheduled.moment);
+        setup.script.sort_short_by_key(|scheduled| scheduled.moment);
         let live = Cluster::new(kind, &setup, watch)?;
         let history = History::new(live.clone());
         let (head, notes_reached, idled, missing) = (0, 0, false, None);
@@ -593,7 +594,7 @@ impl Session for Run {
             all.select_nth_unstable(most);
             all.truncate(most);
         }
-        all.sort_by_key(|(age, _)| *age);
+        all.sort_short_by_key(|(age, _)| *age);
         let flight = |&(_, slot): &(_, u32)| self.flight(slot, self.live.world.core.flight(slot));
         all.iter().map(flight).collect()
     }
@@ -692,7 +693,7 @@ impl Session for Run {
 
     fn calls(&self) -> Vec<Call> {
         let mut calls = self.live.engine.callers().calls();
-        calls.sort_by_key(|call| (call.called_step, call.client.0));
+        calls.sort_short_by_key(|call| (call.called_step, call.client.0));
         calls
     }
 

@@ -14,6 +14,7 @@ use crate::player::lab::forms::FORMS;
 use crate::player::panes::Tab;
 use crate::player::query::Controls;
 use crate::player::shell::Shell;
+use crate::player::spacetime::RELATION;
 use crate::ui::components::files::open_file;
 use crate::ui::components::loading::{FAILED, Need, use_part};
 use crate::ui::spacetime::SpaceTime;
@@ -106,5 +107,7 @@ pub fn use_diagram(store: &Store, shell: &Shell) -> bool {
         (false, Controls::Full) => Need::Later,
         (false, _) => Need::None,
     };
-    use_part(store, shell, &DIAGRAM, need)
+    let is_loading = use_part(store, shell, &DIAGRAM, need);
+    let need = if diagram().is_some() { Need::Later } else { Need::None };
+    is_loading | use_part(store, shell, &RELATION, need)
 }

@@ -5,6 +5,7 @@
 //! it is sent, and one that is lost by chance still takes its time.
 
 use super::{Core, FlightCore};
+use crate::order::SortShort;
 use crate::sim::machine::network::{Delivery, LossReason};
 use crate::sim::machine::wire::Wire;
 use crate::types::{NodeId, Time};
@@ -93,7 +94,7 @@ impl Core {
         let affected = self.flights().filter(|(_, it)| changed[place(it)]);
         let mut affected: Vec<_> =
             affected.map(|(slot, it)| (it.leaves_at, it.order, slot)).collect();
-        affected.sort_unstable();
+        affected.sort_short_by_key(|flight| *flight);
         for (.., slot) in affected {
             let FlightCore { name, to, leaves_at, due_at, .. } = *self.flight(slot);
             let (old, wire) = (before[place(self.flight(slot))], self.wire(name.from, to));
