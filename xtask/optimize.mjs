@@ -11,6 +11,8 @@ binaryen.setOptimizeLevel(2);
 binaryen.setShrinkLevel(2);
 // Inlining large functions saves bytes, but the result compresses worse.
 binaryen.setOneCallerInlineMaxSize(20);
+// So does code that keeps a repeated expression in a variable.
+binaryen.addPassToSkip('local-cse');
 
 for (const file of readdirSync(folder).filter((name) => name.endsWith('.wasm'))) {
   const module = binaryen.readBinary(readFileSync(join(folder, file)));
