@@ -4,6 +4,7 @@ use interleave::scenario::{parse, parse_full};
 use interleave::sim::session::Watch;
 
 use super::{HEAD, check, read};
+use crate::scenario_cli::{interleave_with, out};
 
 const SHOP: &str = "region East\nregion West\nbalancer Front\nservice App replicas=2 in=East,West\n\
                     database Orders shards=2 replicas=1 in=east\ncache Cache\ncall Users > Front\n\
@@ -133,4 +134,48 @@ fn a_missing_connection_is_a_warning_and_the_design_runs() {
         "{lines}at 0s load 10/s\nexpect at end load.answered = 0\nexpect at end load.refused > 0"
     ));
     assert_eq!(read(SHOP).warnings(), [""; 0]);
+}
+
+#[test]
+fn a_setting_without_an_effect_is_a_warning() {
+    for (lines, warning) in [
+        ("service A startup=1s", "`startup` of A has no effect without autoscaling (`max`)."),
+        ("database A sync=on", "`sync` of A has no effect without replicas."),
+        ("database A replicas=1 sync=on lag=1s", "`lag` of A has no effect without `sync=off`."),
+        ("service A backoff=1s", "`backoff` of A has no effect without retries."),
+        ("region X\nregion Y\nservice A in=X,Y", "A has no node in Y; give it more replicas."),
+        (
+            "service A time=3s",
+            "the call from Users to A times out after 2s, but its work takes 3s.",
+        ),
+        (
+            "balancer A\nservice B\ncall A > B weight=9",
+            "`weight` of the call from A to B has no effect without `policy=weighted`.",
+        ),
+        (
+            "balancer A\nservice B\ncall A > B for=read",
+            "A has no call for `write`, so those requests fail.",
+        ),
+    ] {
+        assert_eq!(read(&format!("{lines}\ncall Users > A")).warnings(), [warning]);
+    }
+}
+
+#[test]
+fn shards_without_replicas_take_the_regions_in_turn() {
+    check(
+        "region East\nregion West\ndatabase Orders shards=2 in=East,West\nat 1s crash West\n\
+         expect at 1s Orders-A1 up\nexpect at 1s Orders-B1 down",
+    );
+}
+
+#[test]
+fn the_command_line_names_nodes_as_the_text_does() {
+    let text = format!("{HEAD}{SHOP}at 1s wipe Orders\nexpect always acknowledged_kept\nuntil 5s");
+    for command in [&["run", "-", "--trace"][..], &["check", "-"]] {
+        let printed = out(&interleave_with(command, text.as_bytes()));
+        let mut words = printed.split(|it: char| !it.is_alphanumeric());
+        let id = words.find(|it| it.strip_prefix('n').is_some_and(|it| it.parse::<u8>().is_ok()));
+        assert!(id.is_none() && printed.contains("goes on without"), "{id:?}: {printed}");
+    }
 }
