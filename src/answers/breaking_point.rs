@@ -148,8 +148,13 @@ async fn search(
         |percent| Progress { doing: doing.clone(), known: limit.headline("The goals"), percent };
     trial.finish(&|percent| report(progress(percent))).await;
     let properties = trial.broken_properties().filter(|it| !it.is_empty());
-    limit.cause = properties.is_none().then(|| Usage::of(&trial).cause());
+    limit.cause = properties.is_none().then(|| cause_of(&trial));
     limit.breaks = Some(tried(&trial, rate));
+    if trial.standings().iter().any(|it| it.expect.is_none()) {
+        let remark =
+            "Work that piles up or is given up always counts, even if users do not notice it.";
+        limit.remarks.push(remark.to_string());
+    }
     let is_crowded = limit.cause.as_ref().is_some_and(|it| it.kind != "none");
     if properties.is_some() {
         limit.remarks.push(String::from(match limit.holds {
@@ -174,6 +179,13 @@ async fn search(
 
 fn tried(trial: &Trial, rate: u32) -> Tried {
     Tried { rate, text: trial.text.clone(), goals: trial.standings() }
+}
+
+/// What limits a run. A cold cache can break a goal before the load is steady.
+fn cause_of(trial: &Trial) -> Cause {
+    let steady = Usage::of(trial).cause();
+    let early = (steady.kind == "none").then(|| Usage::at_worst(trial).cause());
+    early.filter(|it| cold_cache(trial, it).is_some()).unwrap_or(steady)
 }
 
 /// The name of a cache that has been filling before the part which limits a run.

@@ -51,14 +51,23 @@ struct NodeUsage {
 impl<'a> Usage<'a> {
     /// The usage under a steady load, or else in the second with the longest queues.
     pub fn of(trial: &'a Trial) -> Usage<'a> {
+        Usage::since(trial, trial.steady_from)
+    }
+
+    /// The usage in the second with the longest queues, which may be one of the warm-up.
+    pub fn at_worst(trial: &'a Trial) -> Usage<'a> {
+        Usage::since(trial, None)
+    }
+
+    fn since(trial: &'a Trial, steady_from: Option<Time>) -> Usage<'a> {
         let (run, end) = (&*trial.run, trial.run.now() / SLICE);
-        let first = trial.steady_from.map_or(0, |from| from.div_ceil(SLICE));
+        let first = steady_from.map_or(0, |from| from.div_ceil(SLICE));
         let periods: Vec<_> = (first..end).map(|nth| (nth * SLICE, (nth + 1) * SLICE)).collect();
         let usages =
             |node| run.truth().and_then(|it| it.usages(node, &periods)).unwrap_or_default();
         let all: Vec<_> = run.names().servers().map(usages).collect();
 
-        let length = match trial.steady_from {
+        let length = match steady_from {
             Some(_) => periods.len(),
             None => periods.len().min((SECOND / SLICE) as usize),
         };

@@ -90,12 +90,7 @@ impl Study {
         let mut scripts: Vec<_> = prepared.lanes().map(script).collect();
         if !is_search {
             scripts.iter_mut().for_each(|script| even_out(script, &mut notes));
-            if scenario.lanes().any(|it| it.setup.params.clients > 0 && !it.setup.clients.retry) {
-                notes.push(String::from(
-                    "The clients do not retry, so a request to a crashed server fails. \
-                     `clients retry=on` changes that.",
-                ));
-            }
+            notes.extend(scenario.lanes().filter_map(without_retries));
         }
         let text = rewritten(&prepared, &scripts, prepared.until.max(USUAL_LOAD.0 + SECOND));
         if scenario.lanes().any(|lane| takes_load(lane) && first_load(lane).is_none()) && !is_search
@@ -248,7 +243,7 @@ fn expects_of(
     let violated = lane.expects.iter().filter(|it| matches!(it.what, Expectation::Violated(_)));
     let violated: Vec<String> = violated.map(|it| it.text.clone()).collect();
     if goals.len() + violated.len() < lane.expects.len() {
-        notes.push("The `expect` lines that are not goals are left out.".to_string());
+        notes.push("Only the goals count, and the script's other checks are left out.".to_string());
     }
 
     let has_latency = goals.iter().any(|goal| matches!(goal, Goal::Load(_)));
@@ -276,6 +271,18 @@ fn without_load(lane: &Scenario, question: Question) -> String {
         Question::SingleFaults => {
             "this run takes no load and has no goal; name a property with `expect always`"
         }
+    })
+}
+
+/// Explains why every crash causes errors, if the clients of a run ask only once.
+fn without_retries(lane: &Scenario) -> Option<String> {
+    let why = match (lane.entry.allows_retries, lane.setup.clients.retry) {
+        (true, true) => return None,
+        (true, false) => "`clients retry=on` changes that",
+        (false, _) => "No server of this system could recognize a repeated request",
+    };
+    (lane.setup.params.clients > 0).then(|| {
+        format!("The clients do not retry, so a request to a crashed server fails. {why}.")
     })
 }
 

@@ -175,6 +175,8 @@ pub struct Entry {
     bottleneck: fn(&Params, Demand) -> Option<String>,
     /// True if it has an entrance that gives up requests by itself.
     pub(crate) has_timeouts: bool,
+    /// See [`Protocol::RETRIES`].
+    pub(crate) allows_retries: bool,
     pub(crate) prepares_for_load: fn(&Params) -> bool,
     takes_users: bool,
     recovery_time: fn(&Params) -> Time,
@@ -253,6 +255,7 @@ impl Entry {
             warnings: P::warnings,
             bottleneck: P::bottleneck,
             has_timeouts: P::ENTRANCE.is_some() && P::HAS_TIMEOUTS,
+            allows_retries: P::RETRIES,
             prepares_for_load: P::prepares_for_load,
             takes_users: P::TAKES_USERS,
             recovery_time: P::recovery_time,

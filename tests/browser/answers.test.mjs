@@ -41,7 +41,7 @@ for (const hasWorkers of [true, false]) {
 
     const headline = await dialog(app).locator('.headline').innerText();
     const rate = Number(/^The goals hold up to (\d+) requests a second\.$/.exec(headline)[1]);
-    // The queues take another 13 requests a second for the 10 s of a run.
+    // The queues take a few more requests than the database serves.
     assert.ok(rate >= 190 && rate <= 225, headline);
     assert.match(await dialog(app).locator('.cause').innerText(), /^Orders saturates/);
     assert.deepEqual(await axe(), []);

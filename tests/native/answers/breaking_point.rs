@@ -1,6 +1,6 @@
 //! `interleave breaking-point`.
 //!
-//! By the bottleneck law of Denning and Buzen, throughput is limited to 1 / the largest demand per server.
+//! By the bottleneck law, throughput is limited to 1 / the largest demand per server.
 //! A demand is the number of visits of a request times the time of a visit. The tests compute each limit
 //! from the settings of their design.
 
@@ -230,4 +230,65 @@ fn a_run_without_load_or_clock_is_refused() {
         assert!(String::from_utf8_lossy(&output.stderr).contains(why), "{output:?}");
         assert_eq!(output.status.code(), Some(2));
     }
+}
+
+#[test]
+fn dead_letters_are_no_throughput() {
+    let lines = "queue Jobs\nservice Worker workers=100 time=1ms\ncall Users > Jobs
+database Orders connections=1 time=10ms queue=30\ncall Jobs > Worker\ncall Worker > Orders";
+    assert_limit(lines, 1.0 / 0.010, "consumers", "Orders");
+}
+
+/// A message takes 1 + 0.5 deliveries, and a quarter of them end as dead letters at any rate.
+#[test]
+fn dead_letters_by_an_error_rate_do_not_hide_the_limit() {
+    let lines = "queue Jobs deliveries=2\nservice Worker workers=9 time=10ms errors=50%
+call Users > Jobs\ncall Jobs > Worker";
+    assert_limit(lines, 9.0 / (1.5 * 0.010), "consumers", "Worker");
+}
+
+#[test]
+fn slow_parts_and_long_queues_get_longer_runs() {
+    for (lines, law) in [
+        ("service App workers=80 time=8s", 10.0),
+        ("service App workers=120 time=12s", 10.0),
+        ("service App replicas=10 workers=1 time=100ms queue=10000", 100.0),
+        ("queue App\nservice Worker workers=10 time=3s\ncall App > Worker", 3.0),
+    ] {
+        let text = format!("{DESIGN} patience=60s\n{lines}\ncall Users > App\n{ERRORS}");
+        let holds = rate(&found(&text, &[])["holds"]);
+        assert!((0.9..=1.05).contains(&(holds / law)), "{holds} for {lines}");
+    }
+}
+
+#[test]
+fn a_distant_consumer_is_limited_by_the_round_trip() {
+    let lines = "region East\nregion West\nqueue Jobs in=East\nservice Worker in=West
+call Users > Jobs\ncall Jobs > Worker";
+    let words = assert_limit(lines, 16.0 / (0.080 + 0.005), "consumers", "Worker");
+    assert!(words.contains("between East and West takes up to 80 ms"), "{words}");
+}
+
+#[test]
+fn a_cold_cache_and_failed_asynchronous_calls_are_named() {
+    for (lines, remark) in [
+        ("cache Cache capacity=10000\ncall App > Orders cache=Cache", "after a cold start"),
+        ("call App > Orders mode=async", "App goes on without Orders"),
+    ] {
+        let text = format!(
+            "{DESIGN}\nrequest read\nservice App time=20ms\ndatabase Orders connections=1
+call Users > App\n{lines}\nat 0s load 1/s keys=10000\n{ERRORS}"
+        );
+        let remarks = found(&text, &[])["remarks"].to_string();
+        assert!(remarks.contains(remark), "{remarks}");
+    }
+}
+
+#[test]
+fn a_database_that_is_full_only_during_the_warm_up_is_the_cause() {
+    let lines = "request read\nservice App workers=500 time=1ms\ncache Cache capacity=10000 ttl=off
+database Orders connections=5 time=10ms\ncall Users > App\ncall App > Orders cache=Cache";
+    let found = found(&format!("{DESIGN}\n{lines}\nat 0s load 1/s keys=10000\n{ERRORS}"), &[]);
+    assert_eq!(text(&found["cause"]["part"]), "Orders", "{}", found["cause"]);
+    assert!(found["remarks"].to_string().contains("after a cold start"), "{}", found["remarks"]);
 }

@@ -146,3 +146,56 @@ fn a_run_without_load_is_judged_by_its_properties() {
     let (json, code) = answer("single-faults", lines, &[]);
     assert_eq!((with_verdict(&json, "survived").len(), code), (3, 0));
 }
+
+#[test]
+fn a_run_lasts_until_its_fault_has_had_its_effect() {
+    for (lines, name, verdict) in [
+        ("cache Cache\ndatabase Orders\ncall App > Orders cache=Cache", "Orders", "breaks"),
+        (
+            "cache Cache ttl=off\ndatabase Orders\ncall App > Orders cache=Cache",
+            "Orders",
+            "survived",
+        ),
+        (
+            "database Orders replicas=1 reads=primary failover=10s\ncall App > Orders timeout=100ms",
+            "Orders-1",
+            "survived",
+        ),
+    ] {
+        let text = format!(
+            "{DESIGN}\nrequest read\nservice App\ncall Users > App\n{lines}
+at 0s load 50/s keys=5\nuntil 4s"
+        );
+        let (json, _) = answer("single-faults", &text, &[]);
+        assert_eq!(about(&json, name)["verdict"], verdict, "{lines}");
+    }
+}
+
+#[test]
+fn a_breaker_that_turns_a_backlog_into_dead_letters_is_no_cure() {
+    let lines = "queue Jobs\nservice Worker\ndatabase Orders\ncall Users > Jobs\ncall Jobs > Worker
+call Worker > Orders breaker=5s\nat 0s load 100/s\nuntil 20s";
+    let (json, _) = answer("single-faults", &format!("{DESIGN}\n{lines}"), &[]);
+    let goal = "fewer than 1 % of the messages become dead letters";
+    assert_eq!(broken(&about(&json, "Orders")["goals"]), [goal]);
+}
+
+#[test]
+fn a_sparse_load_is_judged_and_warnings_are_repeated() {
+    for seed in 1..6 {
+        let lines = "service App\nservice Spare\ncall Users > App\nat 0s load 1/s\nuntil 20s";
+        let (json, _) = answer("single-faults", &format!("{DESIGN}\nseed {seed}\n{lines}"), &[]);
+        assert_eq!(with_verdict(&json, "breaks"), ["node App"]);
+        assert!(text(&json["warnings"][0]).starts_with("no request reaches Spare"), "{json}");
+    }
+}
+
+#[test]
+fn a_note_says_why_clients_do_not_retry() {
+    for (head, why) in
+        [("quorum_store", "a repeated request"), ("raft nodes=3\nclients retry=off", "retry=on")]
+    {
+        let (json, _) = answer("single-faults", head, &[]);
+        assert!(json["notes"].to_string().contains(why), "{}", json["notes"]);
+    }
+}
