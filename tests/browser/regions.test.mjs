@@ -130,3 +130,14 @@ test('for a design the dialog has only names and delays', async ({ open, app, pa
   assert.equal(await app().getByRole('dialog').getByRole('combobox').count(), 0);
   assert.equal(await field(app, 'Servers').count(), 0);
 });
+
+for (const [width, height] of [[1366, 768], [390, 760]]) {
+  test(`one tap cuts a region off or crashes it, at ${width} px`, { viewport: { width, height }, hasTouch: true }, async ({ open, app, page }) => {
+    await open({ query: 'motion=reduce&autoplay=0', hash: '#/g/raft-three-regions&t=0.3s' });
+    for (const [label, line] of [['Cut off Ireland', 'isolate Ireland'], ['Reconnect Ireland', 'heal'], ['Crash Virginia', 'crash Virginia']]) {
+      await button(app, label).tap();
+      await says(page, new RegExp(`^at (300ms|0\\.3s)\\S* ${line}$`, 'm'));
+    }
+    await button(app, 'Restart Virginia').waitFor();
+  });
+}

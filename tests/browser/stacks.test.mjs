@@ -40,7 +40,7 @@ test('the keys act on a whole stack, and open it', async ({ open, page, axe }) =
   assert.match(await page.evaluate(() => document.activeElement.ariaLabel), /^App-1, crashed/);
   await page.keyboard.press('o');
   await card(page, 'App-3').waitFor({ state: 'detached' });
-  await axe();
+  assert.deepEqual(await axe(), []);
 });
 
 test('an arrow stands for all links between two parts', async ({ open, page }) => {
@@ -61,5 +61,5 @@ test('the name of a region opens its menu, by touch and by keyboard', PHONE, asy
   await region('Ireland').press('Enter');
   await item(page, 'Crash').press('Enter');
   await region('Ireland, down').waitFor();
-  await axe();
+  assert.deepEqual(await axe(), []);
 });

@@ -13,6 +13,8 @@ pub const PADDING: [f64; 4] = [11.0, 31.0, 11.0, 7.0];
 const SIZE: f64 = 13.0;
 /// The height of the place of a name.
 const HEAD: f64 = 24.0;
+/// The width of two switches.
+const SWITCHES: f64 = 2.0 * HEAD;
 
 /// The width of a frame that holds only its name.
 pub fn least_width(region: &Region) -> f64 {
@@ -50,6 +52,16 @@ impl Framed {
         self
     }
 
+    /// The place at which the page puts two square switches, if the name leaves one.
+    pub fn switches(&self) -> Option<Area> {
+        let at =
+            |x| Area { at: Point::new(x, self.head.at.y + 1.0), width: SWITCHES, height: HEAD };
+        let fits_right = self.head.width - PADDING[0] + SWITCHES + 2.0 <= self.room;
+        let fits_left = self.area.at.x + SWITCHES <= self.head.at.x;
+        let right = fits_right.then(|| at(self.head.at.x + self.room - SWITCHES - 2.0));
+        right.or(fits_left.then(|| at(self.area.at.x + 2.0)))
+    }
+
     /// What is wrong with the whole region, if anything is.
     pub fn trouble(&self, scene: &Scene) -> Option<&'static str> {
         let is_drawn = |node| scene.board.stacks.is_empty() || scene.board.stack_of(node).is_some();
@@ -81,7 +93,8 @@ impl Framed {
         words.push(Element::text(at, SIZE, name).bold().fill(ink));
         if let Some(trouble) = trouble {
             // It stands beside the name, or else on the lower edge.
-            let at = match head.width + text::width(trouble, SMALLEST, true) + 3.0 <= *room {
+            let room = room - self.switches().map_or(0.0, |it| it.width);
+            let at = match head.width + text::width(trouble, SMALLEST, true) + 3.0 <= room {
                 true => Point::new(head.right() - 3.0, at.y),
                 false => Point::new(area.at.x + PADDING[0], area.bottom() + 3.0),
             };

@@ -7,6 +7,8 @@ use super::route::Route;
 use super::stacks;
 use crate::draw::faults::{self, Trouble};
 use crate::draw::network::card::{Condition, Face, role_in_full};
+#[cfg(target_arch = "wasm32")]
+use crate::draw::network::layout::Head;
 use crate::draw::network::layout::{Grouping, Places};
 use crate::draw::network::space::Space;
 use crate::draw::network::way::arrowhead;
@@ -208,10 +210,11 @@ impl Grouping for Picture {
     }
 
     #[cfg(target_arch = "wasm32")]
-    fn heads(&self, scene: &Scene) -> Vec<(crate::draw::Area, String)> {
+    fn heads(&self, scene: &Scene) -> Vec<Head> {
         let head = |frame: &Framed| {
             let trouble = frame.trouble(scene).map(|it| format!(", {it}")).unwrap_or_default();
-            (frame.head, format!("Region {}{trouble}", frame.region.name))
+            let label = format!("Region {}{trouble}", frame.region.name);
+            Head { area: frame.head, label, switches: frame.switches() }
         };
         self.frames.iter().map(head).collect()
     }

@@ -1,6 +1,7 @@
 //! The actions on a node, a link, a message or a region. The inspector's buttons, the menu on the stage and
 //! the keys all use this list, so that they offer the same actions.
 
+mod regions;
 mod stacks;
 
 use super::command::Command;
@@ -12,7 +13,7 @@ use crate::on_demand::{Part, part};
 use crate::service::{ServiceInfo, Shortcut, title};
 use crate::sim::action::{Action, Delay, Direction, LinkChange, MessageRef, Target};
 use crate::sim::load::Slowdown;
-use crate::sim::region::{Region, delay_between, place_of};
+use crate::sim::region::delay_between;
 use crate::sim::session::{Flight, LinkSnapshot, Session};
 use crate::types::{NodeId, Time};
 
@@ -66,7 +67,7 @@ impl List {
     }
 }
 
-/// The actions on stacks are in the file that draws them.
+/// The actions on stacks and regions are in the file that draws them.
 #[cfg(target_arch = "wasm32")]
 pub static STACKS: Part<Adapt> = part!(groups as stacks, Adapt, stacks::adapt);
 
@@ -116,11 +117,7 @@ fn unstacked(scene: &Scene, what: Selection) -> Vec<Choice> {
                 for_link(&mut list, scene, link);
             }
         }
-        Selection::Region(place) => {
-            if let Some(region) = scene.regions.get(place) {
-                for_region(&mut list, scene, region);
-            }
-        }
+        Selection::Region(_) => {}
         Selection::Message(name) => {
             if let Some(flight) = scene.flights.iter().find(|flight| flight.name == name) {
                 for_message(&mut list, flight, scene.now);
@@ -301,51 +298,6 @@ fn reconnect(scene: &Scene, node: NodeId) -> Vec<Action> {
         Action::Release(a, b, Direction::BothWays)
     })
     .collect()
-}
-
-/// Adds the actions that apply to a region now.
-#[inline(never)]
-fn for_region(list: &mut List, scene: &Scene, region: &Region) {
-    if scene.is_cut_off(region) {
-        let command = Command::ActAll(reconnect_region(scene, region));
-        list.add("Reconnect", "The links out of the region work again.", "I", command);
-    } else if scene.links.iter().any(|link| link.leaves(region)) {
-        let doc = "All links out of the region are cut. Those inside it still work.";
-        list.act("Cut off", doc, "I", Action::Isolate(region.target()));
-    }
-
-    let nodes = region.nodes.iter().filter_map(|node| scene.node(*node));
-    let servers = nodes.filter(|node| !node.client && !node.is_absent());
-    let runs = servers.clone().any(|server| server.up);
-    if runs {
-        list.act("Crash", "All servers of the region crash.", "C", Action::Crash(region.target()));
-    }
-    if servers.clone().any(|server| !server.up) {
-        let doc = "The crashed servers of the region start again from stable storage.";
-        list.act("Restart", doc, if runs { "" } else { "C" }, Action::Restart(region.target()));
-    }
-}
-
-/// The fewest actions that restore the links out of a region, and leave all other faults alone.
-fn reconnect_region(scene: &Scene, region: &Region) -> Vec<Action> {
-    let is_closed = |link: &&LinkPair| [link.there, link.back].iter().any(|it| it.cut || it.held);
-    if scene.links.iter().filter(is_closed).all(|link| link.leaves(region)) {
-        return vec![Action::Heal];
-    }
-
-    // Another region that is cut off stays so, unless there is no third party.
-    let mut all = Vec::new();
-    let mut connected = Vec::new();
-    for node in scene.names.all().filter(|node| !region.nodes.contains(node)) {
-        let other = place_of(&scene.regions, node).map(|place| &scene.regions[place]);
-        let target = other.map_or(Target::Node(node), Region::target);
-        let action = Action::Release(region.target(), target, Direction::BothWays);
-        if !all.contains(&action) {
-            connected.extend(other.is_none_or(|it| !scene.is_cut_off(it)).then(|| action.clone()));
-            all.push(action);
-        }
-    }
-    if connected.is_empty() { all } else { connected }
 }
 
 #[inline(never)]

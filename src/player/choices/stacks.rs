@@ -1,6 +1,7 @@
 //! The actions on the stacks of a composed system, and on the arrows between them.
 
-use super::{Choice, KEPT, LOST, SLOW, isolated};
+use super::regions::for_region;
+use super::{Choice, KEPT, LOST, List, SLOW, isolated};
 use crate::player::command::Command;
 use crate::player::scene::{Scene, Selection, SharedNode};
 use crate::sim::action::{Action, Direction, Target};
@@ -9,12 +10,19 @@ use crate::types::NodeId;
 use crate::view::Stack;
 
 /// Changes the usual actions on a node or a link into those on what its card or arrow stands for.
-/// With `is_main`, they are the few that a tap shows.
+/// With `is_main`, they are the few that a tap shows. A region gets all of its actions here.
 pub(super) fn adapt(scene: &Scene, what: Selection, list: &mut Vec<Choice>, is_main: bool) {
     match what {
         Selection::Node(node) => for_card(scene, node, list, is_main),
         Selection::Link(a, b) => for_arrow(scene, a, b, list),
-        Selection::Message(_) | Selection::Region(_) => {}
+        Selection::Region(place) => {
+            if let Some(region) = scene.regions.get(place).filter(|_| !scene.locked) {
+                let mut own = List::default();
+                for_region(&mut own, scene, region);
+                list.extend(own.0);
+            }
+        }
+        Selection::Message(_) => {}
     }
 }
 

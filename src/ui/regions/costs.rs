@@ -74,7 +74,7 @@ fn row(Row { region, leads, from, without }: &Row) -> Html {
             </th>
             {cell(*from, "")}
             if let Some(write) = without {
-                {cell(*write, "✓ writes go on after ")}
+                {cell(*write, "✓ writes go on; the first takes ")}
             } else {
                 <td>{"it has no servers"}</td>
             }

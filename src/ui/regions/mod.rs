@@ -42,7 +42,7 @@ pub fn Regions(props: &RegionsProps) -> Html {
             <style>{STYLE}</style>
             <p class="doc">
                 {"A region is a place with some of the nodes. Messages between regions take longer. \
-                  Tap a region's name on the stage to cut it off or to crash it."}
+                  The buttons on its frame cut it off or crash it, and so does its name."}
                 if is_composed {
                     {" Each part chooses its regions in its own form."}
                 }

@@ -7,6 +7,7 @@
 mod overlay;
 mod painter;
 pub mod pointer;
+mod regions;
 mod roster;
 pub mod tools;
 mod typing;
@@ -140,7 +141,7 @@ pub fn Stage(props: &StageProps) -> Html {
                             incidents={view.incidents.clone()} staging={view.staging.clone()} />
                     }
                     if layout.names.servers > 0 {
-                        {network(props, tool, active)}
+                        {network(&store, props, tool, active)}
                     }
                     <Foot elements={foot} names={view.names} />
                     if active && layout.names.servers > 0 {
@@ -176,6 +177,7 @@ fn use_groups(store: &Store, view: &View, shell: &Shell) -> bool {
     let need = if is_needed { Need::Now } else { Need::None };
     let lacks_layouts = use_part(store, shell, &groups::PART, need);
     let lacks_choices = use_part(store, shell, &STACKS, need);
+    let lacks_heads = use_part(store, shell, &regions::PART, need);
     let (store, was_loading) = (store.clone(), use_mut_ref(|| false));
     use_effect_with(is_needed && groups::PART.get().is_none(), move |is_missing| {
         if was_loading.replace(*is_missing) && !is_missing {
@@ -183,11 +185,11 @@ fn use_groups(store: &Store, view: &View, shell: &Shell) -> bool {
             store.send(Command::Resize(width, height));
         }
     });
-    lacks_layouts || lacks_choices
+    lacks_layouts || lacks_choices || lacks_heads
 }
 
 /// The cluster, from back to front.
-fn network(props: &StageProps, tool: &Tool, active: bool) -> Html {
+fn network(store: &Store, props: &StageProps, tool: &Tool, active: bool) -> Html {
     let StageProps { view, shell, layout, stage, .. } = props;
     let scene = &view.staged;
     let selection = shell.selection.filter(|_| active);
@@ -227,8 +229,8 @@ fn network(props: &StageProps, tool: &Tool, active: bool) -> Html {
                 }
             </g>
             <Layer elements={over} />
-            if let Some(grouping) = &layout.grouping {
-                {regions(grouping.heads(scene), selection, active)}
+            if let Some((grouping, regions)) = layout.grouping.as_ref().zip(regions::PART.get()) {
+                {regions(store, view, grouping.heads(scene), selection, active)}
             }
             if active {
                 <Layer elements={highlights(layout, &shell.highlights)} />
@@ -238,21 +240,6 @@ fn network(props: &StageProps, tool: &Tool, active: bool) -> Html {
             }
         </>
     }
-}
-
-/// The names of regions, which can be focused and pressed.
-fn regions(heads: Vec<(Area, String)>, selection: Option<Selection>, active: bool) -> Html {
-    let target = |(place, (area, label)): (usize, (Area, String))| {
-        let [x, y, width, height] =
-            [area.at.x, area.at.y, area.width, area.height].map(|length| fixed(length).to_string());
-        html! {
-            <rect class="target" role="button" tabindex={active.then_some("0")} {x} {y} {width} {height}
-                rx="12" id={active.then(|| format!("region-{place}"))}
-                data-select={format!("region:{place}")} aria-label={label}
-                aria-pressed={(selection == Some(Selection::Region(place))).to_string()} />
-        }
-    };
-    html! { <g>{ for heads.into_iter().enumerate().map(target) }</g> }
 }
 
 /// Properties of [`Layer`].

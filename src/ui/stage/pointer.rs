@@ -46,7 +46,7 @@ const SLOP: (f64, f64) = (4.0, 9.0);
 /// After this many milliseconds without movement, a finger opens the menu and can then drag.
 const LONG_PRESS_MS: f64 = 500.0;
 /// Elements on the stage that handle their own clicks.
-const OWN: &str = ".context, .pills, .roster, .typing, .try, .stage-tools, .in-hand, .design-layer";
+const OWN: &str = ".context, .pills, .roster, .typing, .try, .stage-tools, .in-hand, .design-layer, .region-switch";
 
 /// The target of a drag.
 #[derive(Clone, Copy, PartialEq)]

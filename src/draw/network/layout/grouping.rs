@@ -38,7 +38,18 @@ pub(crate) trait Grouping: Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
     /// Returns true if frames and arrows show the partition, so that its sides need no tint.
     fn shows_partition(&self, scene: &Scene) -> bool;
 
-    /// The place of each region's name, and the region in words.
+    /// The head of each region.
     #[cfg(target_arch = "wasm32")]
-    fn heads(&self, scene: &Scene) -> Vec<(crate::draw::Area, String)>;
+    fn heads(&self, scene: &Scene) -> Vec<Head>;
+}
+
+/// The upper edge of the frame of a region.
+#[cfg(target_arch = "wasm32")]
+pub(crate) struct Head {
+    /// The place of its name.
+    pub area: crate::draw::Area,
+    /// The region in words.
+    pub label: String,
+    /// The place for the switches of its faults, if there is one.
+    pub switches: Option<crate::draw::Area>,
 }

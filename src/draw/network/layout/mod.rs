@@ -9,6 +9,8 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 pub(crate) use self::grouping::Grouping;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use self::grouping::Head;
 use super::card::CardSize;
 use super::cluster::Cluster;
 use super::space::Space;
