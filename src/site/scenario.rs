@@ -47,7 +47,7 @@ pub fn page(entry: &'static LibraryEntry) -> Result<Page, String> {
                 @if let Some(drawing) = poster(entry, 960.0, 540.0) { (picture(&drawing)) }
             }
             p { a.start href=(run) { "Run it" } }
-            ol { @for say in says() { li { (explained(say, scenario.entry.family)) } } }
+            ol.captions { @for say in says() { li { (explained(say, scenario.entry.family)) } } }
             h2 { (info.title) }
             p { (info.summary) " " cite { (info.reference) } }
         }
