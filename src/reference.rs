@@ -1,7 +1,7 @@
 //! The words that a scenario can use with a protocol, as tables. `interleave list` prints them, and
 //! the page of a system shows them.
 
-use crate::blueprint::{Kind, REQUEST_SETTINGS, SAMPLE, Setting};
+use crate::blueprint::{Kind, REQUEST_SETTINGS, SAMPLE, Setting, call_settings};
 use crate::protocols::Entry;
 use crate::scenario::limits::MAX_NODES;
 use crate::scenario::parse;
@@ -127,14 +127,11 @@ pub fn design_lines(entry: &Entry) -> Vec<DesignLine> {
         settings,
     };
     let parts = Kind::ALL.map(|it| line(it.title(), &format!("{} NAME", it.word()), it.settings()));
-    let mut of_calls = Vec::new();
-    for setting in Kind::ALL.into_iter().flat_map(Kind::call_settings) {
-        if !of_calls.contains(&setting) {
-            of_calls.push(setting);
-        }
-    }
     let request = line("Request", "request NAME", REQUEST_SETTINGS.to_vec());
-    parts.into_iter().chain([request, line("Call", "call CALLER > CALLEE", of_calls)]).collect()
+    parts
+        .into_iter()
+        .chain([request, line("Call", "call CALLER > CALLEE", call_settings())])
+        .collect()
 }
 
 fn table(

@@ -12,14 +12,16 @@ mod nodes;
 mod problem;
 mod read;
 mod settings;
+mod summary;
 mod values;
 
 pub use model::*;
 pub use problem::{Line, Problem};
 pub use settings::*;
+pub use summary::Figures;
 
 use self::nodes::Composition;
-use crate::sim::session::Setup;
+use crate::sim::session::{Session, Setup};
 use crate::types::NodeId;
 
 /// The first word of an entry of [`Setup::given`] that makes a property a goal of the design.
@@ -40,13 +42,17 @@ call App > Queue for=write
 call Queue > Worker
 ";
 
-/// What the parser needs of this layer. The page gets these functions only with the engine.
+/// What the parser and the stage need of this layer. The page gets these functions only with the engine.
 #[derive(Clone, Copy)]
 pub struct Composer {
     /// Takes the lines of each run, the index of one run, and the names of the regions.
     pub compose: fn(&[Vec<Line>], usize, &[String]) -> Composed,
     /// See [`Blueprint::warnings`].
     pub warnings: fn(&Setup) -> Vec<String>,
+    /// The figures by which runs of designs are compared.
+    pub figures: fn(&dyn Session) -> Figures,
+    /// How a run is doing, in a few sentences.
+    pub status: fn(&dyn Session) -> String,
 }
 
 type Composed = Result<Composition, Vec<Problem>>;
@@ -54,6 +60,8 @@ type Composed = Result<Composition, Vec<Problem>>;
 impl Composer {
     pub const NEW: Composer = Composer {
         compose: nodes::compose,
+        figures: summary::figures,
+        status: summary::status,
         warnings: |setup| Blueprint::of(setup).map(|it| it.warnings()).unwrap_or_default(),
     };
 }
@@ -82,6 +90,9 @@ impl Blueprint {
             let name = &self.parts[part].name;
             Some(match self.gap(part)? {
                 Gap::NotCalled => format!("no request reaches {name}; connect a part to it."),
+                Gap::CallsNothing if self.parts[part].kind == Kind::Cache => {
+                    format!("{name} has nothing to cache; connect it or its caller to a database.")
+                }
                 Gap::CallsNothing => format!("{name} calls nothing; connect it to a part."),
             })
         };

@@ -126,7 +126,7 @@ settings! {
     LOOKUP_TIME: "time" "Lookup time" = "50us" in Form::Work(10, MINUTE);
 
     /// How many copies there are besides the primary.
-    FOLLOWERS: "replicas" "Replicas" = "0" in Form::Count(0, NODES_MAX - 2);
+    FOLLOWERS: "replicas" "Replicas besides the primary" = "0" in Form::Count(0, NODES_MAX - 2);
     /// How many primaries, each with its replicas, divide the keys.
     SHARDS: "shards" "Shards" = "1" in Form::Count(1, 26);
     /// How many queries a node runs at once.
@@ -194,6 +194,11 @@ pub const REQUEST_SETTINGS: &[&Setting] = &[SHARE, REQUEST_DOES];
 
 /// The settings of a call that the line of its caller can give for all its calls.
 pub const GUARDS: &[&Setting] = &[TIMEOUT, RETRIES, BACKOFF, JITTER, BUDGET, BREAKER, BULKHEAD];
+
+/// The settings that the call of any kind of part can have.
+pub fn call_settings() -> Vec<&'static Setting> {
+    [Kind::Service.call_settings(), vec![WEIGHT]].concat()
+}
 
 impl Kind {
     /// The settings of a part, the most telling first.

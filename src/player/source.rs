@@ -155,7 +155,7 @@ pub(super) fn acted(session: &dyn Session) -> bool {
 }
 
 /// Moves the end of a scenario after the current time.
-fn lengthen(text: &str, at: Time) -> String {
+pub(super) fn lengthen(text: &str, at: Time) -> String {
     let Ok(scenario) = parse_full(text) else { return text.to_string() };
     if scenario.until >= at {
         return text.to_string();

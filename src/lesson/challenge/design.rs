@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::blueprint::{Kind, Setting, WEIGHT};
+use crate::blueprint::{Kind, Setting, call_settings};
 use crate::scenario::diagnostic::{one_of, quote};
 use crate::scenario::lex::as_written;
 use crate::sim::region::same_name;
@@ -222,7 +222,7 @@ impl Head {
     pub fn settings(&self) -> impl Iterator<Item = &'static Setting> + use<> {
         match self {
             Head::Part(kind, _) => kind.settings(),
-            Head::Call(..) => [Kind::Service.call_settings(), vec![WEIGHT]].concat(),
+            Head::Call(..) => call_settings(),
         }
         .into_iter()
     }

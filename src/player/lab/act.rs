@@ -41,6 +41,7 @@ impl Lab {
             self.update_undo_labels();
             self.show_written(&was, &written);
             self.effects.extend([Effect::TextChanged, Effect::SaveAction]);
+            self.play_aftermath();
         }
         if let Some(text) = failed {
             return self.notify(Notice::new(text, true));

@@ -4,6 +4,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use super::Lab;
+use crate::blueprint::Figures;
 use crate::diagram::trace::Trace;
 use crate::draw::Drawing;
 use crate::draw::spacetime::Staged;
@@ -60,6 +61,26 @@ impl Reader<'_> {
     /// The text that the editor shows: the user's draft, or else the text that runs.
     pub fn edited_script(&mut self) -> Rc<ParsedScript> {
         self.0.edited_script()
+    }
+
+    /// The figures of two designs side by side, in their order.
+    pub fn figures(&self) -> Option<[Figures; 2]> {
+        let (run, composer) = (self.session(), self.source().scenario.entry.composer?);
+        let mut figures = [run, run.beside()?].map(composer.figures);
+        figures.swap(0, run.lane());
+        Some(figures)
+    }
+
+    /// How a design is doing, for a moment that has no caption. A lesson has its own text.
+    pub fn status(&self) -> Option<String> {
+        let composer =
+            self.source().scenario.entry.composer.filter(|_| self.passage().is_none())?;
+        Some((composer.status)(self.session())).filter(|text| !text.is_empty())
+    }
+
+    /// Returns true if the user has changed the scenario since opening it.
+    pub fn is_changed(&self) -> bool {
+        self.0.undo.has_change()
     }
 
     /// Each change since the design was opened, with the text before it; the latest first.

@@ -1,4 +1,5 @@
-//! Runs a changed text in place of the present one, as an edit of a design does.
+//! Runs a changed text in place of the present one, as an edit of a design does, and takes a design
+//! beyond its end.
 
 use super::Lab;
 use crate::player::effect::Effect;
@@ -6,8 +7,38 @@ use crate::player::passage::{Passage, Sequel};
 use crate::player::shell::Notice;
 use crate::player::source;
 use crate::scenario::limits::MAX_TIME;
+use crate::scenario::parse_full;
+use crate::types::{SECOND, Time};
+
+/// How long a design plays on after an action at its end.
+const AFTERMATH: Time = 5 * SECOND;
 
 impl Lab {
+    /// Shows what follows from an action on a design that rests at its end. Its goals would otherwise
+    /// seem to have survived it.
+    pub(super) fn play_aftermath(&mut self) {
+        let (now, scenario) = (self.player.session().now(), &self.player.source().scenario);
+        let rests = now >= scenario.until && !self.player.playing() && !self.player.is_guided();
+        if scenario.entry.is_composed() && rests {
+            let end = MAX_TIME.min(now + AFTERMATH);
+            match self.shell.reduced_motion {
+                true => self.player.seek_time(end),
+                false => self.player.play_to(end),
+            }
+        }
+    }
+
+    /// Lets a text last as long as the user has played its run, unless the edit has set its length.
+    fn as_far_as_played(&self, text: &str) -> String {
+        let until = |text: &str| parse_full(text).ok().map(|scenario| scenario.until);
+        let ((now, plays), end) = (self.player.heading(), self.player.source().scenario.until);
+        if now < end || self.player.is_guided() || until(text) != until(&self.player.text()) {
+            return text.to_string();
+        }
+        let ahead = plays.then(|| self.player.stop_at.unwrap_or(now + AFTERMATH));
+        source::lengthen(text, ahead.unwrap_or(now).min(MAX_TIME))
+    }
+
     /// Replaces the text as one step of undo, and shows the effect: the new run goes to the present
     /// moment and plays if the old one did. A run that has not begun starts.
     pub(super) fn revise(&mut self, text: &str, what: &str) -> Option<String> {
@@ -16,7 +47,7 @@ impl Lab {
             return self.notify(Notice::new(why, true));
         }
         self.effects.push(Effect::ClaimAddress);
-        let opened = match source::open_text(text) {
+        let opened = match source::open_text(&self.as_far_as_played(text)) {
             Ok(opened) => opened,
             Err(broken) => return self.notify(Notice::new(broken.problems.join("\n"), true)),
         };
@@ -44,5 +75,44 @@ impl Lab {
         self.update_undo_labels();
         self.effects.push(Effect::SaveAction);
         Some(format!("{what}."))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::player::command::Command;
+
+    const DESIGN: &str = "interleave 1\ndesign\nnetwork delay=1ms\nservice App\ncall Users > App\n\
+                          at 0s load 10/s spacing=even\nuntil 3s\n";
+
+    fn edit(lab: &mut Lab, old: &str, new: &str) {
+        let text = lab.player.text().replace(old, new);
+        lab.send(Command::Revise { text, what: String::new() });
+        lab.settle();
+    }
+
+    #[test]
+    fn a_fault_at_the_end_shows_its_effect_also_after_an_edit() {
+        let mut lab = Lab::of(DESIGN, "autoplay=0");
+        lab.seek_ms(3_000);
+        lab.take("crash App");
+        assert!(lab.caption().starts_with("App crashes"), "{}", lab.caption());
+        lab.settle();
+        assert_eq!((lab.ms(), lab.caption()), (8_000, ""));
+
+        edit(&mut lab, "service App", "service App workers=8");
+        assert_eq!(lab.ms(), 8_000);
+        assert_eq!(lab.read().status().as_deref(), Some("All requests fail."));
+        edit(&mut lab, "until 8s", "until 4s");
+        assert_eq!(lab.ms(), 4_000);
+    }
+
+    #[test]
+    fn a_comparison_names_the_change_and_its_effect() {
+        let mut lab = Lab::of(DESIGN, "autoplay=0");
+        let pair = "beside design\nfirst service App\nsecond service App time=20ms";
+        edit(&mut lab, "service App", pair);
+        assert_eq!(lab.read().status().as_deref(), Some("App time 5ms → 20ms: p99 7 ms → 22 ms."));
     }
 }

@@ -79,6 +79,11 @@ impl Undo {
         some
     }
 
+    /// Returns true if the last step was any other than opening a scenario.
+    pub(super) fn has_change(&self) -> bool {
+        self.done.iter().next_back().is_some_and(|entry| !entry.what.starts_with(OPEN))
+    }
+
     /// Each change since the design was opened, with the text before it; the latest first.
     pub(super) fn earlier_designs(&self) -> Vec<(Rc<str>, String)> {
         let own = self.done.iter().rev().take_while(|entry| !entry.what.starts_with(OPEN));

@@ -47,7 +47,7 @@ impl Player {
             false => self.teller().sentence(&event),
         };
         let (run, slice) = (self.session(), Slice::begin(self.clock));
-        if run.setup().manual {
+        if run.setup().manual || self.source().scenario.entry.is_composed() && !self.is_guided() {
             return;
         }
         let commentary = Commentary::new(run, &action, &|| slice.is_longer_than(LOOK_AHEAD_MS));

@@ -13,6 +13,9 @@ const TRANSITION_MS: f64 = 240.0;
 /// Steps over more events than this are not animated, because the eye could not follow.
 const MAX_ANIMATED_EVENTS: i64 = 20;
 
+/// The slices of a seek in a design that one frame computes.
+const DESIGN_SLICES: u32 = 5;
+
 /// From this load on, in requests a second, real time matters more than the number of frames.
 const HEAVY_RATE: u32 = 1_000;
 /// How long a frame may then compute events, in milliseconds, and how many between two readings of
@@ -56,7 +59,10 @@ impl Player {
     pub fn advance(&mut self, dt_ms: f64) -> Advance {
         let slice = Slice::begin(self.clock);
         if self.seeking() {
-            let changed = self.advance_seek(&slice);
+            // Each edit of a design computes its run again, and nothing moves meanwhile.
+            let slices = if self.source.scenario.entry.is_composed() { DESIGN_SLICES } else { 1 };
+            let changed = self.advance_seek(&slice)
+                || (1..slices).any(|_| self.advance_seek(&Slice::begin(self.clock)));
             return Advance { changed, more: !changed || self.playing };
         }
         if let Some(transition) = &mut self.transition {

@@ -13,12 +13,13 @@ use crate::player::teller::Teller;
 use crate::scenario::staging::Staging;
 use crate::service::ServiceInfo;
 use crate::sim::action::Action;
+use crate::sim::info::Importance;
 use crate::sim::session::{Mark, NodeSnapshot, Session};
 use crate::sim::tally::Tally;
 use crate::sim::trace::{Event, EventKind};
 use crate::sim::tree::BranchId;
 use crate::sim::{explain, memory};
-use crate::types::Time;
+use crate::types::{SECOND, Time};
 use crate::view::Panel;
 
 /// The digest covers the whole state. For a longer run it would take longer than a frame.
@@ -36,6 +37,9 @@ pub(super) struct Pictures {
     /// The earliest time of the next update during playback.
     until: f64,
 }
+
+/// How long an event of a design keeps its caption.
+const NEWS: Time = 2 * SECOND;
 
 impl Player {
     /// The state that the page shows.
@@ -226,6 +230,17 @@ impl Player {
             return None;
         }
         let event = explain::latest(self.tree.session_mut());
+        if self.source.scenario.entry.is_composed() && !is_guided {
+            // A design tells of a fault or a decision for a while, and otherwise gives its status.
+            let is_news = |event: &Rc<Event>| {
+                let step = explain::step(event, self.session().info(), self.session().names());
+                let is_turn = matches!(event.kind, EventKind::Action { .. })
+                    || step.is_some_and(|(importance, _)| importance == Importance::Turn);
+                is_turn && event.at > 0 && now < event.at + NEWS
+            };
+            let text = teller.sentence(&*event.filter(is_news)?).into();
+            return Some(Caption { text, written: false });
+        }
         let covers = |span: &&Commentary| event.as_ref().is_none_or(|event| event.at <= span.until);
         let comments = self.commentary().filter(covers).map_or(&[][..], |span| &span.captions);
         let comment = comments.iter().rfind(|(at, _)| *at <= now);

@@ -189,7 +189,7 @@ fn design_setting(word: &str, head: &str) -> Option<&'static Setting> {
     let mut kinds = blueprint::Kind::ALL.into_iter();
     let settings = match first {
         "request" => blueprint::REQUEST_SETTINGS.to_vec(),
-        "call" => kinds.flat_map(blueprint::Kind::call_settings).collect(),
+        "call" => blueprint::call_settings(),
         _ => kinds.find(|kind| kind.word() == first)?.settings(),
     };
     settings.into_iter().find(|setting| word.strip_suffix('=') == Some(setting.name))

@@ -7,11 +7,12 @@ use yew::prelude::*;
 use crate::player::describe;
 use crate::player::passage::{Passage, Sequel};
 use crate::player::query::Controls;
+use crate::player::scene;
 use crate::player::shell::Shell;
 use crate::protocols::{self, Family};
 use crate::ui::actions::suggestions::Suggestions;
 use crate::ui::caption::Caption;
-use crate::ui::state::store::View;
+use crate::ui::state::store::{View, use_store};
 use crate::ui::transport::Transport;
 use crate::ui::transport::playback::Playback;
 use crate::ui::transport::scrubber::Scrubber;
@@ -31,7 +32,7 @@ pub struct ControlBarProps {
 #[component]
 pub fn ControlBar(props: &ControlBarProps) -> Html {
     let ControlBarProps { view, shell, guided } = props;
-    let query = &shell.query;
+    let (store, query) = (use_store(), &shell.query);
     let open = use_state(|| false);
     let toggle = {
         let open = open.clone();
@@ -51,6 +52,9 @@ pub fn ControlBar(props: &ControlBarProps) -> Html {
         false => (Html::default(), suggestions),
     };
 
+    let status =
+        || Some(scene::Caption { text: store.read(|run| run.status())?.into(), written: false });
+    let caption = view.caption.clone().or_else(status);
     let family = protocols::find(view.info.id).map_or(Family::Consensus, |entry| entry.family);
     let (has_caption, has_controls) =
         view.passage.as_ref().map_or((true, true), |it| rows(it, view));
@@ -67,7 +71,7 @@ pub fn ControlBar(props: &ControlBarProps) -> Html {
     html! {
         <section class="control-bar" aria-label="Story and time">
             if query.shows("narration", true) && has_caption {
-                <Caption caption={view.caption.clone()} playing={view.playing}
+                <Caption {caption} playing={view.playing}
                     begun={view.step > 0 || *guided} {all} {marked} {family} />
             }
             if query.controls != Controls::None && has_controls {

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::blueprint::Figures;
 use crate::player::describe;
 use crate::scenario::Document;
 use crate::sim::session::Session;
@@ -33,14 +34,16 @@ pub fn Compare(props: &CompareProps) -> Html {
     }
     let titles = titles(&store);
     let tallies = store.read(|player| player.tallies());
+    let figures = store.read(|player| player.figures());
+    let shared = if figures.is_some() { "load" } else { "nodes, clients" };
     html! {
             <>
                 <h2>{"Comparison"}</h2>
                 <p class="quiet">
-                    {"Both runs have the same clock, nodes, clients and faults. The other panels show \
-                      the run that you clicked last."}
+                    {format!("Both runs have the same clock, {shared} and faults. The other panels show \
+                      the run that you clicked last.")}
                 </p>
-                {costs(&titles, &tallies)}
+                {costs(&titles, &tallies, figures)}
                 <h2 class="minor">{"Unavailability"}</h2>
                 for (title, tally) in titles.iter().zip(&tallies) {
                     {outages(title, &tally.outages, view.now)}
@@ -73,9 +76,10 @@ pub fn Compare(props: &CompareProps) -> Html {
         }
 }
 
-/// A table with a column for each run.
-fn costs(titles: &[String; 2], tallies: &[Tally; 2]) -> Html {
+/// A table with a column for each run. The figures of designs come first.
+fn costs(titles: &[String; 2], tallies: &[Tally; 2], figures: Option<[Figures; 2]>) -> Html {
     let shown = tallies.each_ref().map(Tally::shown);
+    let figures = figures.into_iter().flat_map(|[first, second]| first.into_iter().zip(second));
     html! {
         <table class="compare">
             <thead>
@@ -87,6 +91,9 @@ fn costs(titles: &[String; 2], tallies: &[Tally; 2]) -> Html {
                 </tr>
             </thead>
             <tbody>
+                for ((name, first), (_, second)) in figures {
+                    <tr><th scope="row">{name}</th>{cost(name, &first)}{cost(name, &second)}</tr>
+                }
                 for (row, (name, doc)) in ROWS.into_iter().enumerate() {
                     <tr title={doc}>
                         <th scope="row">{name}</th>

@@ -31,7 +31,13 @@ pub fn LaneHead(props: &LaneHeadProps) -> Html {
     let LaneHeadProps { view, lane } = props;
     let (store, lane) = (use_store(), *lane);
     let Some(lanes) = view.0.pair() else { return Html::default() };
-    let costs = store.read(|player| player.tallies())[lane].shown();
+    let costs = store.read(|player| match player.figures() {
+        Some(figures) => figures[lane].clone().map(|(name, value)| (name, None, value)),
+        None => {
+            let costs = player.tallies()[lane].shown();
+            BRIEF.map(|row| (ROWS[row].0, Some(ROWS[row].1), costs[row].clone()))
+        }
+    });
     let scene = &lanes[lane];
     let broken = scene.verdicts.iter().filter(|verdict| verdict.broken()).count();
     html! {
@@ -45,7 +51,7 @@ pub fn LaneHead(props: &LaneHeadProps) -> Html {
                 <span class="count bad">{broken}<span class="sr">{" violated"}</span></span>
             }
             <dl class="figures">
-                for (name, doc, cost) in BRIEF.map(|row| (ROWS[row].0, ROWS[row].1, &costs[row])) {
+                for (name, doc, cost) in costs {
                     <div title={doc}>
                         <dt>{name}</dt>
                         <dd data-figure={name}>{cost.split(',').next().unwrap_or_default()}</dd>

@@ -1,0 +1,126 @@
+//! A running design in a few figures and sentences. Under load, no single event says how it is doing.
+
+use super::is_line;
+use super::model::Kind;
+use super::settings::{REQUEST_SETTINGS, call_settings};
+use crate::sim::meter::Metric;
+use crate::sim::quantity::show_share;
+use crate::sim::request::duration;
+use crate::sim::session::{Session, Setup};
+use crate::types::NodeId;
+use crate::view::{Tone, Value};
+
+/// The most names or changes that a sentence lists.
+const LISTED: usize = 3;
+
+/// The name and the value of each figure by which designs are compared.
+pub type Figures = [(&'static str, String); 4];
+
+/// The figures of the run so far.
+pub fn figures(run: &dyn Session) -> Figures {
+    let meter = run.truth().and_then(|truth| truth.meter());
+    // In tenths of a per cent, so that only no failure at all reads as 0.
+    let failed = meter.map(|it| it.share(Metric::Errors, false, run.now()).next_multiple_of(1_000));
+    let failed = failed.map(|ppm| show_share(ppm as u32).replace('%', " %"));
+    let p99 = meter.and_then(|it| it.total(Metric::Percentile(99))).map(duration);
+    let [stale, machines] =
+        ["stale_reads", "machines"].map(|it| Some(of_users(run, it).to_string()));
+    [("failed", failed), ("p99", p99), ("stale reads", stale), ("machines", machines)]
+        .map(|(name, value)| (name, value.unwrap_or_else(|| "–".to_string())))
+}
+
+/// Says how a design is doing now or, of two side by side, how they differ.
+pub fn status(run: &dyn Session) -> String {
+    match run.beside() {
+        Some(other) if run.lane() == 0 => comparison(run, other),
+        Some(other) => comparison(other, run),
+        None => health(run),
+    }
+}
+
+fn health(run: &dyn Session) -> String {
+    let (stacks, mut sentences) = (run.board().stacks, Vec::new());
+    // The first stack is that of the users.
+    let crowded = stacks.into_iter().skip(1).filter(|stack| stack.card.tone == Tone::Violated);
+    let mut crowded = Vec::from_iter(crowded.map(|stack| stack.name));
+    crowded.dedup();
+    if !crowded.is_empty() {
+        sentences.push(format!("Requests pile up at {}.", list(crowded)));
+    }
+    let recent = run.truth().map(|truth| truth.recent());
+    sentences.extend(recent.and_then(|recent| match (recent.answered, recent.errors) {
+        (0, 0) => None,
+        (_, 0) => Some("No request has failed in the last second.".to_string()),
+        (0, _) => Some("All requests fail.".to_string()),
+        _ => Some("Some requests fail.".to_string()),
+    }));
+    if of_users(run, "stale_reads") > 0 {
+        sentences.push("Some reads were stale: they missed their user's own write.".to_string());
+    }
+    sentences.join(" ")
+}
+
+fn comparison(first: &dyn Session, second: &dyn Session) -> String {
+    let changes = changes(first.setup(), second.setup());
+    let pairs = figures(first).into_iter().zip(figures(second)).filter(|(old, new)| old != new);
+    let effects =
+        Vec::from_iter(pairs.map(|((name, old), (_, new))| format!("{name} {old} → {new}")));
+    match (changes.is_empty(), effects.is_empty()) {
+        (true, true) => {
+            "Both designs are the same so far. An edit changes only the selected one.".into()
+        }
+        (true, false) => format!("The same parts: {}.", effects.join(", ")),
+        (false, true) => format!("{}: no effect so far.", list(changes)),
+        (false, false) => format!("{}: {}.", list(changes), effects.join(", ")),
+    }
+}
+
+/// What the second design has instead of the first: `App replicas 3 → 4`, `Cache added`.
+fn changes(first: &Setup, second: &Setup) -> Vec<String> {
+    let [mut old, new] = [first, second].map(|setup| {
+        Vec::from_iter(setup.given.iter().map(|(_, words)| &words[..]).filter(|it| is_line(it)))
+    });
+    let subject = |line: &[String]| match line {
+        [first, caller, _, callee, ..] if first == "call" => format!("{caller}'s call to {callee}"),
+        _ => line[1].clone(),
+    };
+    let mut changes = Vec::new();
+    for line in new {
+        let name = subject(line);
+        let Some(place) = old.iter().position(|it| it[0] == line[0] && subject(it) == name) else {
+            changes.push(format!("{name} added"));
+            continue;
+        };
+        let before = old.remove(place);
+        let settings = match Kind::ALL.into_iter().find(|kind| kind.word() == line[0]) {
+            Some(kind) => kind.settings(),
+            None if line[0] == "request" => REQUEST_SETTINGS.to_vec(),
+            None => call_settings(),
+        };
+        for setting in settings {
+            let [was, is] = [before, line].map(|words| {
+                let mut given = words.iter().filter_map(|word| word.split_once('='));
+                let own = given.find(|(name, _)| name.eq_ignore_ascii_case(setting.name));
+                Some(own.map_or(setting.default, |it| it.1))
+                    .filter(|it| !it.is_empty())
+                    .unwrap_or("–")
+            });
+            changes.extend((was != is).then(|| format!("{name} {} {was} → {is}", setting.name)));
+        }
+    }
+    changes.extend(old.into_iter().map(|line| format!("{} removed", subject(line))));
+    changes
+}
+
+fn list(mut items: Vec<String>) -> String {
+    let more = items.split_off(items.len().min(LISTED)).len();
+    items.extend((more > 0).then(|| format!("and {more} more")));
+    items.join(", ")
+}
+
+fn of_users(run: &dyn Session, field: &str) -> i64 {
+    match run.node(NodeId(0)).view.field(field).map(|it| &it.value) {
+        Some(Value::Int(count)) => *count,
+        _ => 0,
+    }
+}
