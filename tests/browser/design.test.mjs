@@ -102,7 +102,7 @@ async function build({ open, page }, hands) {
     await hands.connect(...call.split(' '));
     await done(page, call.replace(' ', ' calls '));
   }
-  for (const [part, label, value] of [['Service', 'Replicas', '3'], ['Database', 'Replicas', '1'], ['Service', 'Own work', '100 ms']]) {
+  for (const [part, label, value] of [['Service', 'Replicas', '3'], ['Database', 'Replicas besides the primary', '1'], ['Service', 'Own work', '100 ms']]) {
     await set(page, hands, part, label, value);
     await done(page, `${part}: `);
   }
@@ -134,7 +134,6 @@ for (const [name, options] of [['mouse', WIDE], ['touch', PHONE], ['keyboard', W
 
     await hands.press(button(page, 'Compare'));
     await page.locator('#lane-second[aria-pressed=true]').waitFor();
-    await hands.press(button(page, 'Dismiss'));
     await set(page, hands, 'Service', 'Replicas', '6');
     await done(page, 'Service: replicas set to 6');
 
@@ -143,6 +142,7 @@ for (const [name, options] of [['mouse', WIDE], ['touch', PHONE], ['keyboard', W
     await friend.page.goto(await page.locator('#share-link').inputValue());
     await ready(friend.page);
     assert.deepEqual(await friend.page.locator('.lane-name').allInnerTexts(), ['Before', 'After']);
+    assert.match(await friend.page.locator('#narration').innerText(), /^Service replicas 3 → 6: .*machines 7 → 10/);
     const design = (await script(friend.page)).split('\n\n').slice(1, 3).join('\n');
     assert.equal(design, `users Users
 balancer Balancer
@@ -186,6 +186,7 @@ test('a refused edit says why at its place, and keeps the design and what was ty
 
   await hands.connect('App', 'Balancer');
   assert.match(await page.locator('#stage [role=alert]').innerText(), /cycle/);
+  assert.ok((await button(page, 'Dismiss').locator('svg').boundingBox()).width < 30);
   await button(page, 'Dismiss').click();
 
   await set(page, hands, 'App', 'Replicas', '63');
@@ -215,7 +216,6 @@ test('a design is compared with an earlier version, and one of them is kept', WI
   await openShop(fixture);
   await set(page, HANDS.mouse(page), 'App', 'Workers', '2');
   await button(page, 'Compare').click();
-  await page.getByText('Compare with an earlier version').click();
   await page.getByRole('button', { name: /App: workers set to 2/ }).click();
   assert.match(await script(page), /^first service App replicas=3\nsecond service App replicas=3 workers=2$/m);
   await button(page, 'Keep only “Before”').click();
@@ -241,4 +241,21 @@ test('the home page leads to an empty design', WIDE, async ({ open, page }) => {
   await page.getByRole('link', { name: 'Design your own system' }).click();
   await button(page, 'Add Service').waitFor();
   assert.doesNotMatch(await script(page), /nodes=/);
+});
+
+test('typing replaces a name, and the design is offered again on the next visit', WIDE, async (fixture) => {
+  const { page, server } = fixture;
+  await openShop(fixture);
+  await card(page, 'App').click();
+  await button(page, 'Rename').click();
+  await page.locator('#design-name:focus').waitFor();
+  await page.keyboard.type('Shop\n');
+  await form(page, 'Shop');
+  await page.waitForFunction(() => /Shop/.test(localStorage.getItem('interleave-design')));
+
+  await page.goto(server.root);
+  await page.getByRole('link', { name: 'Design your own system' }).click();
+  await button(page, 'Go on with your last design').click();
+  await card(page, 'Shop').waitFor();
+  assert.equal(await script(page), SHOP.replaceAll('App', 'Shop'));
 });

@@ -7,6 +7,7 @@ use crate::answers::{BreakingPoint, Limit, Outcome, Tried, Verdict, show_rate};
 use crate::types::Time;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::code::with_code;
+use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store};
 
 /// What is known about one of the runs side by side.
@@ -117,6 +118,10 @@ fn open(store: &Store, text: &str, lane: usize, at: Option<Time>) -> Callback<Mo
         if lane != store.lane() {
             store.send(Command::SelectLane(lane));
         }
+        // On a phone, the buttons of the questions are far below the stage.
+        browser::later(0.0, || {
+            browser::window().iter().for_each(|it| it.scroll_to_with_x_and_y(0.0, 0.0))
+        });
         match at {
             Some(at) => store.send(Command::SeekTime(at)),
             None if store.page().reduced_motion => {}

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::comparison::COMPARISON;
 use super::editor::{Editor, refusal, use_editor};
+use super::last;
 use crate::blueprint::Kind;
 use crate::player::design::Edit;
 use crate::player::panes::{Dialog, Tab};
@@ -11,8 +12,6 @@ use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, View};
 
 const KINDS: [Kind; 5] = [Kind::Service, Kind::Balancer, Kind::Cache, Kind::Database, Kind::Queue];
-const COPIED: &str = "“After” is a copy of your design. Edits now change it, and “Before” stays.";
-
 /// Properties of [`Bar`].
 #[derive(Properties, PartialEq)]
 pub struct BarProps {
@@ -20,10 +19,17 @@ pub struct BarProps {
     pub view: View,
 }
 
-/// The bar. It brings the style sheet of the whole editor.
+/// The bar. It brings the style sheet of the whole editor, and keeps each changed design.
 #[component]
 pub fn Bar(props: &BarProps) -> Html {
     let editor = use_editor();
+    use_effect_with(editor.clone(), |editor| {
+        editor.store.read(|run| {
+            if run.is_changed() && run.passage().is_none() {
+                last::keep(&run.text());
+            }
+        })
+    });
     let refused = use_state(|| None::<(Editor, String)>);
     let on = |press: fn(&Editor, usize) -> Result<(), String>, nth: usize| {
         let (editor, refused) = (editor.clone(), refused.setter());
@@ -70,7 +76,6 @@ fn compare(editor: &Editor, _: usize) -> Result<(), String> {
         browser::later(0.0, || browser::focus(COMPARISON));
     } else {
         editor.apply(&Edit::Compare(None))?;
-        store.send(Command::Notify(COPIED.to_string(), false));
         // On a phone the copy is below the original.
         browser::later(0.0, || {
             let heads = ["lane-first", "lane-second"].map(browser::element);

@@ -13,7 +13,7 @@ use crate::ui::state::store::Command;
 /// The id of its heading.
 pub const COMPARISON: &str = "design-comparison";
 /// The most earlier versions that are offered.
-const VERSIONS: usize = 12;
+const VERSIONS: usize = 8;
 
 /// The section.
 pub fn comparison(editor: &Editor) -> Html {
@@ -41,7 +41,7 @@ pub fn comparison(editor: &Editor) -> Html {
             </div>
             <Buttons editor={editor.clone()} lead="Keep only" edits={vec![keep(0), keep(1)]} />
             if !versions.is_empty() {
-                <details class="design-versions">
+                <details class="design-versions" open={!editor.outline.differs}>
                     <summary>{"Compare with an earlier version"}</summary>
                     <Buttons editor={editor.clone()} edits={versions} />
                 </details>

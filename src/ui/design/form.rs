@@ -30,7 +30,10 @@ pub fn Form(props: &FormProps) -> Html {
             html! { <PartForm {key} editor={editor.clone()} part={part.clone()} {call} /> }
         }
         None if props.floats => Html::default(),
-        None => html! { <Overview editor={editor.clone()} /> },
+        None => {
+            let is_at_control = matches!(props.selection, Some(Selection::Node(_)));
+            html! { <Overview editor={editor.clone()} {is_at_control} /> }
+        }
     };
     html! { <div class={classes!("design", props.floats.then_some("floats"))}>{form}</div> }
 }

@@ -113,7 +113,7 @@ impl LayerProps {
 #[component]
 fn Layer(props: &LayerProps) -> Html {
     let gesture = use_state_eq(Gesture::default);
-    use_effect_with(props.editor.clone(), {
+    use_effect_with((props.editor.clone(), props.selection), {
         let gesture = gesture.setter();
         move |_| gesture.set(Gesture::None)
     });

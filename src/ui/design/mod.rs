@@ -7,6 +7,7 @@
 //! [`Edit`]: crate::player::design::Edit
 
 mod editor;
+mod last;
 
 mod button;
 mod field;

@@ -1,5 +1,7 @@
 //! The form of a part.
 
+use wasm_bindgen::JsCast;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::calls::{Calls, connect_from};
@@ -54,7 +56,11 @@ pub fn PartForm(props: &PartFormProps) -> Html {
         let renames = renames.clone();
         move |_| {
             renames.set(!*renames);
-            browser::later(0.0, || browser::focus(NAME));
+            browser::later(0.0, || {
+                browser::focus(NAME);
+                let field = browser::element(NAME).map(JsCast::unchecked_into);
+                field.iter().for_each(HtmlInputElement::select);
+            });
         }
     };
     let remove = {

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::last;
 use crate::player::design::EMPTY;
 use crate::scenario::library;
 use crate::ui::state::store::{Command, use_store};
@@ -32,6 +33,10 @@ pub fn Start() -> Html {
             <style>{include_str!("start.css")}</style>
             <ul class="design-starts">
                 {choice("Empty design".into(), about.into(), Command::OpenText(EMPTY.into()))}
+                if let Some(text) = last::text() {
+                    {choice("Your last design".into(), "As you left it in this browser.".into(),
+                        Command::OpenText(text))}
+                }
                 for it in starters {
                     {choice(it.title, it.about, Command::OpenLibrary(it.id.into()))}
                 }

@@ -65,6 +65,9 @@ pub fn Share(props: &ShareProps) -> Html {
                 {choice("from the start".to_string(), true)}
             </fieldset>
             {match shared {
+                Ok(_) if store.page().composed && store.page().progress.is_some() => html! {
+                    <p class="doc" role="status">{"The link appears when the run has reached your moment."}</p>
+                },
                 Ok(shared) => html! {
                     <>
                         <Copy link={format!("{}{release}{}", browser::base(), shared.fragment)}
