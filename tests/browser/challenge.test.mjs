@@ -67,3 +67,12 @@ test('a failed test shows the crash, and a solution that is shown does not count
   await says(page, '#lesson-result strong', /does not count as solved/);
   await says(page, '#lesson-machines', /4 of/);
 });
+
+test('the test of a challenge is in view, although its options fill the column', WIDE, async (fixture) => {
+  const { page } = fixture;
+  await visit(fixture, 'challenge-design/');
+  await eventually(async () => {
+    const { x, y } = await page.locator('#lesson-test').boundingBox();
+    assert.equal(await page.evaluate((at) => document.elementFromPoint(...at)?.id, [x + 15, y + 15]), 'lesson-test');
+  });
+});
