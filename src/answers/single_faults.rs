@@ -4,9 +4,10 @@ use serde::{Deserialize, Serialize};
 
 use super::goal::Standing;
 use super::hidden;
-use super::study::Study;
+use super::study::{Study, ending_at};
 use super::trial::Trial;
 use super::words::show_time;
+use crate::scenario::Document;
 use crate::sim::action::{Action, Target};
 use crate::sim::region::{self, Region};
 use crate::sim::session::Session;
@@ -122,26 +123,16 @@ impl Baseline {
             trial = start(ttl)?;
             trial.finish(report).await;
         }
-        let remarks = trial.failed_calls();
-        let goals = trial.standings();
-        let verdict = match goals.iter().any(Standing::is_broken) {
-            _ if trial.stopped.is_some() => Verdict::Undecided,
-            true => Verdict::Breaks,
-            false => Verdict::Survived,
-        };
-        let (name, kind, words) = (fault.name.clone(), fault.kind.to_string(), fault.words.clone());
-        let (part, has_recovered) = (fault.part.clone(), trial.has_recovered());
-        Ok(Outcome {
-            name,
-            part,
-            kind,
-            words,
-            verdict,
-            goals,
-            has_recovered,
-            remarks,
-            text: trial.text,
-        })
+        let outcome = Outcome::of(fault, &trial);
+        if outcome.verdict == Verdict::Survived
+            && let Some(until) = trial.relapse().await
+        {
+            let text = ending_at(&Document::parse(&outcome.text), until);
+            let mut longer = Trial::new((text, None), self.lane, &self.ignored)?;
+            longer.finish(report).await;
+            return Ok(Outcome::of(fault, &longer));
+        }
+        Ok(outcome)
     }
 
     /// Says when the faults happen, and what is broken without them.
@@ -167,6 +158,26 @@ impl Fault {
 }
 
 impl Outcome {
+    fn of(fault: &Fault, trial: &Trial) -> Outcome {
+        let goals = trial.standings();
+        let verdict = match goals.iter().any(Standing::is_broken) {
+            _ if trial.stopped.is_some() => Verdict::Undecided,
+            true => Verdict::Breaks,
+            false => Verdict::Survived,
+        };
+        Outcome {
+            name: fault.name.clone(),
+            part: fault.part.clone(),
+            kind: fault.kind.to_string(),
+            words: fault.words.clone(),
+            verdict,
+            goals,
+            has_recovered: trial.has_recovered(),
+            remarks: trial.failed_calls(),
+            text: trial.text.clone(),
+        }
+    }
+
     /// The result of all faults in a sentence.
     pub fn headline(all: &[Outcome]) -> String {
         let count = |verdict| all.iter().filter(|it| it.verdict == verdict).count();

@@ -361,8 +361,13 @@ fn scaled(lane: &Scenario, rate: u32) -> Vec<Scheduled> {
 
 fn rewritten(scenario: &FullScenario, scripts: &[Vec<Scheduled>], until: Time) -> String {
     let scripts: Vec<&[Scheduled]> = scripts.iter().map(Vec::as_slice).collect();
-    let (place, until) = (HeadPlace { line: "until", name: "" }, Span(until).to_string());
-    scenario.document.with_scripts(scenario, &scripts).with_head(place, Some(&until)).to_string()
+    ending_at(&scenario.document.with_scripts(scenario, &scripts), until)
+}
+
+/// Returns a text with another `until`.
+pub(super) fn ending_at(document: &Document, until: Time) -> String {
+    let place = HeadPlace { line: "until", name: "" };
+    document.with_head(place, Some(&Span(until).to_string())).to_string()
 }
 
 fn insert(script: &mut Vec<Scheduled>, at: Time, action: Action) {

@@ -8,7 +8,8 @@ use super::{backlog, hidden};
 use crate::blueprint::Blueprint;
 use crate::check::turns::end_turn;
 use crate::scenario::Scenario;
-use crate::scenario::expect::Expectation;
+use crate::scenario::expect::{Expectation, LoadFact};
+use crate::scenario::limits::MAX_TIME;
 use crate::scenario::run::check_limits;
 use crate::sim::Curve;
 use crate::sim::meter::{Metric, SLICE};
@@ -17,6 +18,10 @@ use crate::types::{NodeId, SECOND, Time};
 
 /// The number of events in a turn.
 const TURN: u64 = 256;
+/// If 1 % of the requests fail, one of so many does with a probability of 95 %.
+const SAMPLE: u64 = 300;
+/// The longest time for which a run goes on to collect them.
+const SAMPLING_MAX: Time = 60 * SECOND;
 
 /// What a question is doing.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -90,6 +95,35 @@ impl Trial {
             self.run_to((self.run.now() / SLICE + 1) * SLICE, report).await;
         }
         self.stopped.is_none() && !self.standings().iter().any(Standing::is_broken)
+    }
+
+    /// A last second with few requests can keep a bound on their share by luck. This plays further
+    /// seconds, and if their mean breaks the bound, returns the end of the first that does.
+    pub async fn relapse(mut self) -> Option<Time> {
+        let (end, script) = (self.scenario.until, &self.scenario.setup.script);
+        let sent = |time| Curve::expected_requests(script, time);
+        let rate = sent(end) - sent(end.saturating_sub(SECOND));
+        let more = SAMPLING_MAX.min(SAMPLE.checked_div(rate)? * SECOND);
+        self.scenario.until = MAX_TIME.min(end + more);
+
+        let bounds = self.goals.iter().filter_map(|goal| match goal {
+            Goal::Load(fact) if fact.recent && fact.is_share => Some((fact.clone(), Vec::new())),
+            _ => None,
+        });
+        let mut bounds: Vec<(LoadFact, Vec<(Time, u64)>)> = bounds.collect();
+        while !bounds.is_empty() && self.stopped.is_none() && self.run.now() < self.scenario.until {
+            self.run_to(self.run.now() + SECOND, &|_| ()).await;
+            for (fact, shares) in &mut bounds {
+                let share = Goal::Load(fact.clone()).standing(&*self.run).number;
+                shares.extend(share.map(|share| (self.run.now(), share)));
+            }
+        }
+        bounds.iter().find_map(|(fact, shares)| {
+            let breaks = |share| !fact.op.compare(share, fact.value);
+            let (first, _) = shares.iter().find(|(_, share)| breaks(*share))?;
+            let sum: u64 = shares.iter().map(|(_, share)| share).sum();
+            breaks(sum / shares.len() as u64).then_some(*first)
+        })
     }
 
     /// Runs up to a time, and reports the per cent of the whole run that are done.

@@ -199,3 +199,16 @@ fn a_note_says_why_clients_do_not_retry() {
         assert!(json["notes"].to_string().contains(why), "{}", json["notes"]);
     }
 }
+
+#[test]
+fn a_lucky_last_second_is_no_survival() {
+    // Without health checks a tenth of the requests go to the lost server. All five requests of a
+    // second miss it with a probability of 0.9⁵ = 59 %.
+    let lines = "balancer Gate policy=random check=off\nservice App replicas=10
+call Users > Gate\ncall Gate > App\nat 0s load 5/s\nuntil 10s";
+    for seed in 1..7 {
+        let (json, _) = answer("single-faults", &format!("{DESIGN}\nseed {seed}\n{lines}"), &[]);
+        assert_eq!(with_verdict(&json, "breaks").len(), 3, "seed {seed}");
+        assert!(faults(&json).iter().all(|fault| checked(fault) == Some(1)), "seed {seed}");
+    }
+}
