@@ -109,7 +109,7 @@ test('each change in the dialog is a line of the text and a step of undo', async
   await says(page, /^between Frankfurt Dublin one_way=20ms$/m);
 
   await field(app, 'n3').selectOption('Frankfurt');
-  await eventually(async () => assert.match((await costs(app))[0][2], /no write/));
+  await eventually(async () => assert.match((await costs(app))[0][2], /no answer within 10 s/));
   await button(app, 'Remove Dublin').click();
   await eventually(async () => assert.doesNotMatch(await text(page), /^[^#]*Dublin$/m));
   assert.equal(await field(app, 'n4').inputValue(), '');
@@ -128,7 +128,7 @@ test('for a design the dialog has only names and delays', async ({ open, app, pa
   await enter(app, 'Region 1', 'Oregon');
   await says(page, /^service App in=Oregon$/m);
   assert.equal(await app().getByRole('dialog').getByRole('combobox').count(), 0);
-  assert.equal(await field(app, 'Servers').count(), 0);
+  assert.equal(await app().locator('.regions .counts').count(), 0);
 });
 
 for (const [width, height] of [[1366, 768], [390, 760]]) {

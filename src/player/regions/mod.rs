@@ -123,11 +123,19 @@ fn three(mut document: Document, scenario: &Scenario) -> Document {
         return document;
     }
 
-    // Neighbours by number stay together: 2, 2 and 1 of five servers.
     let names = scenario.names();
+    let is_peer = |node: &NodeId| scenario.entry.node_name(&scenario.setup.params, *node).is_none();
+    let peers = Vec::from_iter(names.servers().filter(is_peer));
     for node in names.all() {
-        let home = if names.is_client(node) { 0 } else { node.0 * 3 / names.servers };
-        document = place(&document, scenario, node, Some(NAMES[home as usize]));
+        let home = match peers.iter().position(|peer| *peer == node) {
+            // Nodes with jobs take the regions in turn, which spreads those of each job.
+            _ if peers.len() < 3 && !names.is_client(node) => node.index() % 3,
+            // Neighbours by number stay together: 2, 2 and 1 of five servers.
+            Some(rank) => rank * 3 / peers.len(),
+            // A proxy or a router stays with the clients.
+            None => 0,
+        };
+        document = place(&document, scenario, node, Some(NAMES[home]));
     }
     with_nearby(&document, NEARBY)
 }

@@ -1,7 +1,8 @@
 //! What a write costs in each region, and whether writes go on without it.
 //!
 //! Each figure comes from a run of its own, with the scenario's settings and seed but without its
-//! actions. A first write finds the server that answers, and the second one is measured.
+//! actions. A first write finds the server that answers, and the following ones are measured. They have
+//! different keys, because some systems keep each key on other servers.
 
 use crate::protocols::Entry;
 use crate::sim::action::{Action, Moment, Scheduled};
@@ -12,20 +13,22 @@ use crate::view::Tone;
 
 /// The time of the first write.
 const WARM_UP_AT: Time = SECOND;
-/// The time of the second write, and of the crash before it.
+/// The time of the measured writes, and of the crash before them.
 const WRITE_AT: Time = 4 * SECOND;
+/// Their keys.
+pub const KEYS: [&str; 12] = ["x", "a", "c", "e", "g", "i", "k", "m", "o", "q", "s", "u"];
 /// How long a write may take.
 pub const PATIENCE: Time = 10 * SECOND;
 /// The most events of all runs together. The page waits for them.
 const EVENTS: u64 = 200_000;
 
-/// What has become of a write.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Write {
-    /// It was answered after this time.
-    Took(Time),
-    /// It was refused, or had no answer within [`PATIENCE`].
-    Failed,
+/// What has become of the writes of a run, each of which is sent when the one before has ended.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Writes {
+    /// The time of each answer. The other writes have failed.
+    Took(Vec<Time>),
+    /// One has not ended within [`PATIENCE`], and holds up the rest.
+    Stuck,
     /// The run had too many events.
     Undecided,
 }
@@ -37,11 +40,11 @@ pub struct Row {
     pub region: String,
     /// The role of a server in it that leads the others.
     pub leads: Option<&'static str>,
-    /// A write of a client in the region.
-    pub from: Write,
-    /// A write from the first other region, sent as the servers of this one crash. `None` if it has
+    /// The writes of a client in the region.
+    pub from: Writes,
+    /// Those from the first other region, sent as the servers of this one crash. `None` if it has
     /// no servers.
-    pub without: Option<Write>,
+    pub without: Option<Writes>,
 }
 
 /// Measures each region. There are no rows without two regions, a clock and a client that can `put`.
@@ -82,30 +85,38 @@ fn start(
     setup.given.retain(|(node, words)| *node != client || !is_member(words));
     setup.given.push((client, vec![Setup::REGION.to_string(), home.name.clone()]));
 
-    let put = |value: &str| Action::Request {
+    let put = |key: &str, value: &str| Action::Request {
         client,
-        op: ["put", "x", value].map(str::to_string).to_vec(),
+        op: ["put", key, value].map(str::to_string).to_vec(),
     };
     let crash = crashes.map(|region| (WRITE_AT, Action::Crash(region.target())));
-    let script = [Some((WARM_UP_AT, put("1"))), crash, Some((WRITE_AT, put("2")))];
+    let script = [(WARM_UP_AT, put(KEYS[0], "1"))].into_iter().chain(crash);
+    let script = script.chain(KEYS.map(|key| (WRITE_AT, put(key, "2"))));
     let schedule =
         |(at, action)| Scheduled { moment: Moment { at, slot: 0 }, action, recorded: false };
-    setup.script = script.into_iter().flatten().map(schedule).collect();
+    setup.script = script.map(schedule).collect();
     entry.start(setup, Watch::RAW).ok()
 }
 
-fn measure(run: &mut dyn Session, events: u64) -> Write {
+fn measure(run: &mut dyn Session, events: u64) -> Writes {
     const STEP: Time = 100 * MILLISECOND;
-    for until in (WRITE_AT..=WRITE_AT + PATIENCE).step_by(STEP as usize) {
+    let (mut times, mut ended, mut sent) = (Vec::new(), 0, WRITE_AT);
+    while ended < KEYS.len() && run.now() < sent + PATIENCE {
         let left = events.saturating_sub(run.step_count());
-        if run.run_to(until, left) >= left {
-            return Write::Undecided;
+        if run.run_to(WRITE_AT.max(run.now()) + STEP, left) >= left {
+            return Writes::Undecided;
         }
-        match run.calls().get(1).map(|call| &call.outcome) {
-            Some(Outcome::Done { at, .. }) => return Write::Took(at - WRITE_AT),
-            Some(Outcome::Refused { .. } | Outcome::Unknown { .. }) => break,
-            Some(Outcome::Open) | None => {}
+        for call in run.calls().iter().skip(1 + ended) {
+            sent = match call.outcome {
+                Outcome::Done { at, .. } => {
+                    times.push(at - sent);
+                    at
+                }
+                Outcome::Refused { at, .. } | Outcome::Unknown { at } => at,
+                Outcome::Open => break,
+            };
+            ended += 1;
         }
     }
-    Write::Failed
+    if ended < KEYS.len() { Writes::Stuck } else { Writes::Took(times) }
 }

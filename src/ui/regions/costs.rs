@@ -5,10 +5,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::player::describe;
-use crate::player::regions::survey::{PATIENCE, Row, Write, survey};
+use crate::player::regions::survey::{KEYS, PATIENCE, Row, Writes, survey};
 use crate::player::script::ParsedScript;
 use crate::protocols;
-use crate::types::{MILLISECOND, SECOND, Span};
+use crate::types::{MILLISECOND, SECOND, Span, Time};
 use crate::ui::state::store::use_store;
 
 /// Properties of [`Costs`].
@@ -45,8 +45,8 @@ pub fn Costs(props: &CostsProps) -> Html {
                     <tbody>{for rows.iter().map(row)}</tbody>
                 </table>
                 <p class="doc">
-                    {"Measured in runs with these settings and this seed, but without your actions. \
-                      The write after a crash comes from another region, at that moment."}
+                    {format!("Measured with {} keys, these settings and this seed, but without your actions. \
+                      The writes after a crash come from another region, from that moment on.", KEYS.len())}
                 </p>
             </section>
         }
@@ -54,16 +54,6 @@ pub fn Costs(props: &CostsProps) -> Html {
 }
 
 fn row(Row { region, leads, from, without }: &Row) -> Html {
-    let cell = |write: Write, before: &str| match write {
-        Write::Took(time @ MILLISECOND..) => {
-            html! { <td>{format!("{before}{} ms", (time + MILLISECOND / 2) / MILLISECOND)}</td> }
-        }
-        Write::Took(time) => html! { <td>{format!("{before}{}", Span(time))}</td> },
-        Write::Failed => {
-            html! { <td class="fails">{format!("✗ no write within {} s", PATIENCE / SECOND)}</td> }
-        }
-        Write::Undecided => html! { <td>{"too many events to measure"}</td> },
-    };
     html! {
         <tr>
             <th scope="row">
@@ -72,12 +62,38 @@ fn row(Row { region, leads, from, without }: &Row) -> Html {
                     <span class="doc">{format!(" ({})", describe::words(role))}</span>
                 }
             </th>
-            {cell(*from, "")}
-            if let Some(write) = without {
-                {cell(*write, "✓ writes go on; the first takes ")}
+            {cell(from, range)}
+            if let Some(writes) = without {
+                {cell(writes, |times| format!("✓ writes go on; the first takes {}", show(times[0])))}
             } else {
                 <td>{"it has no servers"}</td>
             }
         </tr>
+    }
+}
+
+/// Says how many writes fail, or else tells their times.
+fn cell(writes: &Writes, tell: fn(&[Time]) -> String) -> Html {
+    let fails = |words: String| html! { <td class="fails">{words}</td> };
+    let all = KEYS.len();
+    match writes {
+        Writes::Took(times) if times.len() == all => html! { <td>{tell(times)}</td> },
+        Writes::Took(times) => fails(format!("✗ {} of {all} writes failed", all - times.len())),
+        Writes::Stuck => fails(format!("✗ a write has no answer within {} s", PATIENCE / SECOND)),
+        Writes::Undecided => html! { <td>{"too many events to measure"}</td> },
+    }
+}
+
+fn range(times: &[Time]) -> String {
+    let mut ends =
+        Vec::from_iter(times.iter().min().into_iter().chain(times.iter().max()).copied().map(show));
+    ends.dedup();
+    ends.join(" to ")
+}
+
+fn show(time: Time) -> String {
+    match time {
+        MILLISECOND.. => format!("{} ms", (time + MILLISECOND / 2) / MILLISECOND),
+        _ => Span(time).to_string(),
     }
 }

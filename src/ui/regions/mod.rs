@@ -88,8 +88,10 @@ pub fn Regions(props: &RegionsProps) -> Html {
 }
 
 fn counts(form: &Form, view: &View) -> Html {
+    // Without clients, the count includes the nodes that play the users.
+    let servers = if view.info.clients.max > 0 { "Servers" } else { "Nodes in all" };
     let counts = [
-        ("Servers", "nodes", view.info.servers, view.names.servers),
+        (servers, "nodes", view.info.servers, view.names.servers),
         ("Clients", "clients", view.info.clients, view.names.clients),
     ];
     let field = |(label, name, _, count): (&str, &'static str, _, u32)| {

@@ -129,3 +129,17 @@ fn a_story_becomes_comments_and_goals_stay() {
     assert!(edited(&story, closer()).ends_with(&format!("# say 0s \"Hello.\"\n# {goal}")));
     assert_eq!(read(&edited(&story, Edit::Add)).says.len(), 1);
 }
+
+#[test]
+fn three_brokers_get_a_region_each() {
+    let text = edited("interleave 1\nin_sync_replicas nodes=6\n", Edit::Three);
+    let lines = "region Frankfurt n1 n4\nregion Ireland n2 n5\nregion Virginia n3 n6\n";
+    assert!(text.contains(lines), "{text}");
+}
+
+#[test]
+fn a_proxy_stays_with_its_clients() {
+    let text = edited("interleave 1\npbft nodes=5 clients=1\n", Edit::Three);
+    let lines = "region Frankfurt n1 n2 n5 c1\nregion Ireland n3\nregion Virginia n4\n";
+    assert!(text.contains(lines), "{text}");
+}

@@ -2,7 +2,7 @@
 
 use interleave::fuzz::judge;
 use interleave::fuzz::shrink::shrink;
-use interleave::player::regions::survey::{Write, survey};
+use interleave::player::regions::survey::{KEYS, Row, Writes, survey};
 use interleave::scenario::run::run;
 use interleave::sim::action::Delay;
 use interleave::sim::explain;
@@ -65,15 +65,34 @@ fn the_survey_has_the_same_costs_and_finds_the_region_with_a_majority() {
         let leading = rows.iter().position(|row| row.leads == Some("leader")).expect("a leader");
         let leader = HOMES.iter().position(|home| *home == leading).expect("a server");
         for (client, row) in rows.iter().enumerate() {
-            assert_eq!(row.from, Write::Took(cost(client, leader, None)), "seed {seed}: {row:?}");
-            assert!(matches!(row.without, Some(Write::Took(_))), "seed {seed}: {row:?}");
+            let times = vec![cost(client, leader, None); KEYS.len()];
+            assert_eq!(row.from, Writes::Took(times), "seed {seed}: {row:?}");
+            assert_eq!(answered_without(row), KEYS.len(), "seed {seed}: {row:?}");
         }
     }
 
     let lopsided = read(&THREE.replace("n2 c1", "n2 n3 c1").replace("Ireland n3", "Ireland"));
     let rows = survey(lopsided.entry, &lopsided.setup);
-    let fails: Vec<bool> = rows.iter().map(|row| row.without == Some(Write::Failed)).collect();
+    let fails: Vec<bool> = rows.iter().map(|row| row.without == Some(Writes::Stuck)).collect();
     assert_eq!(fails, [true, false, false]);
+}
+
+fn answered_without(row: &Row) -> usize {
+    let Some(Writes::Took(times)) = &row.without else { panic!("{row:?}") };
+    times.len()
+}
+
+/// Each key is on three neighbours of five, so a region with two servers has the quorum of some keys.
+#[test]
+fn the_survey_shows_that_keys_differ() {
+    let scenario = read(&THREE.replace("raft", "quorum_store"));
+    let rows = survey(scenario.entry, &scenario.setup);
+    let Writes::Took(times) = &rows[0].from else { panic!("{rows:?}") };
+    assert!(times.contains(&(4 * MILLISECOND)) && times.contains(&(26 * MILLISECOND)), "{rows:?}");
+    assert!(
+        rows[..2].iter().all(|row| (1..KEYS.len()).contains(&answered_without(row))),
+        "{rows:?}"
+    );
 }
 
 #[test]
