@@ -19,6 +19,8 @@ pub fn growing(
     let slices = since.div_ceil(SLICE)..run.now() / SLICE;
     let periods: Vec<_> = slices.map(|nth| (nth * SLICE, (nth + 1) * SLICE)).collect();
     let growing = run.names().servers().filter_map(|node| {
+        // Most nodes have no backlog, and need no look at their past.
+        run.truth()?.usages(node, &[*periods.last()?])?.pop().filter(|now| now.queue > 0)?;
         let usages = run.truth()?.usages(node, &periods)?;
         let lengths: Vec<u64> = usages.iter().map(|usage| usage.queue.into()).collect();
         let part = design.and_then(|it| it.parts.iter().find(|part| part.nodes.contains(&node)));

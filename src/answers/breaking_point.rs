@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::cause::{Cause, Usage};
+use super::cause::{AUTOSCALING, Cause, Usage};
 use super::goal::Standing;
 use super::hidden;
 use super::search::Search;
@@ -24,6 +24,8 @@ pub struct BreakingPoint {
     pub limit: Limit,
     /// If that limit breaks only properties, which more machines would not cure: the limit without them.
     pub others: Option<Limit>,
+    /// True if the runs begin with all replicas that autoscaling can start.
+    pub is_scaled_up: bool,
 }
 
 /// Two rates between which the goals break.
@@ -62,12 +64,36 @@ impl BreakingPoint {
         report: &dyn Fn(Progress),
     ) -> Result<BreakingPoint, String> {
         let first = first.unwrap_or(FIRST_RATE);
+        let found = BreakingPoint::of(study, lane, first, report).await?;
+        // Further replicas count only if autoscaling starts them before a goal breaks.
+        let may_grow = found.capacity().cause.as_ref().is_some_and(|it| it.kind != AUTOSCALING);
+        let Some((study, sentence)) = study.scaled_up(lane)?.filter(|_| may_grow) else {
+            return Ok(found);
+        };
+        let mut larger = BreakingPoint::of(&study, lane, first, report).await?;
+        larger.limit.remarks.insert(0, sentence);
+        let rate = |run: &Option<Tried>| run.as_ref().map(|it| it.rate);
+        let has_helped = rate(&larger.capacity().holds) >= rate(&found.capacity().breaks);
+        Ok(if has_helped { BreakingPoint { is_scaled_up: true, ..larger } } else { found })
+    }
+
+    /// The limit that more machines can raise.
+    fn capacity(&self) -> &Limit {
+        self.others.as_ref().unwrap_or(&self.limit)
+    }
+
+    async fn of(
+        study: &Study,
+        lane: usize,
+        first: u32,
+        report: &dyn Fn(Progress),
+    ) -> Result<BreakingPoint, String> {
         let (limit, properties) = search(study, lane, first, &[], report).await?;
         let others = match properties {
             Some(ignored) => Some(search(study, lane, FIRST_RATE, &ignored, report).await?.0),
             None => None,
         };
-        Ok(BreakingPoint { limit, others })
+        Ok(BreakingPoint { limit, others, is_scaled_up: false })
     }
 }
 

@@ -19,11 +19,14 @@ const SATURATED: u32 = 900;
 const CROWDED: u32 = 500;
 /// Below this one, its load explains nothing.
 const IDLE: u32 = 100;
+/// The kind of a cause that more replicas would cure, if autoscaling started them.
+pub const AUTOSCALING: &str = "autoscaling";
 
 /// What limits a run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Cause {
-    /// `workers`, `hot_node`, `consumers`, `rate_limit`, `bulkhead`, `link`, or `none` if nothing is full.
+    /// `workers`, `hot_node`, `autoscaling`, `consumers`, `rate_limit`, `bulkhead`, `link`, or `none` if
+    /// nothing is full.
     pub kind: String,
     /// The name of the part, or outside of a design that of the node.
     pub part: Option<String>,
@@ -173,7 +176,8 @@ impl<'a> Usage<'a> {
             cause("none", Some(name), Vec::from_iter(words).join(" "))
         };
         let words = format!("The consumers of {} fall behind. {}", queue.name, inner.words);
-        cause("consumers", inner.part.as_deref(), words)
+        let kind = if inner.kind == AUTOSCALING { AUTOSCALING } else { "consumers" };
+        cause(kind, inner.part.as_deref(), words)
     }
 
     /// Follows the calls of a part to the callee that keeps it busy, if one does.
@@ -203,17 +207,16 @@ impl<'a> Usage<'a> {
         let part = &design.parts[index];
         let (name, top) = (&part.name, self.top(part));
         let (state, busy) = (state(top.busy), show_busy(top.busy));
-        let used: Vec<u32> = self.existing(part).map(|it| it.busy).collect();
-        let others = used.iter().sum::<u32>().saturating_sub(top.busy);
-        let others = others.checked_div(used.len().max(1) as u32 - 1);
+        let others = self.mean(part, |node| node != top.node).filter(|it| has_room(*it, top.busy));
 
-        let (kind, mut words) = match others.filter(|others| others * 4 < top.busy * 3) {
-            Some(others) => {
+        let (kind, mut words) = match (self.hot_region(part), others) {
+            (Some(place), _) => ("hot_node", format!("{name} {state} {place}.")),
+            (None, Some(others)) => {
                 let (node, others) = (self.name(top.node), show_busy(others));
                 let rest = format!("and its other nodes are {others} busy on average");
                 ("hot_node", format!("{name} {state} at one node: {node} is {busy} busy, {rest}."))
             }
-            None => {
+            (None, None) => {
                 let what = match part.kind {
                     Kind::Database => "its connections are",
                     Kind::Service => "its workers are",
@@ -232,7 +235,42 @@ impl<'a> Usage<'a> {
         if let Some((_, Part { name: caller, .. })) = waiting {
             words += &format!(" {caller} is busy because its workers wait for {name}.");
         }
-        cause(kind, Some(name), words)
+        match self.idle_autoscaler(part) {
+            Some(why) => cause(AUTOSCALING, Some(name), format!("{words} {why}")),
+            None => cause(kind, Some(name), words),
+        }
+    }
+
+    /// Says where a service is busy, if all its nodes of one region are and the others have room.
+    fn hot_region(&self, part: &Part) -> Option<String> {
+        let (regions, top) = (self.trial.scenario.setup.regions(), self.top(part));
+        let home = regions.iter().find(|it| it.nodes.contains(&top.node))?;
+        let here = self.mean(part, |node| home.nodes.contains(&node))?;
+        let away = self.mean(part, |node| !home.nodes.contains(&node))?;
+        let is_hot =
+            part.kind == Kind::Service && !has_room(here, top.busy) && has_room(away, here);
+        let [here, away] = [here, away].map(show_busy);
+        is_hot.then(|| format!("in {}: it is {here} busy there, and {away} elsewhere", home.name))
+    }
+
+    /// Says why autoscaling has started no replica of a part, if more time would not change that.
+    fn idle_autoscaler(&self, part: &Part) -> Option<String> {
+        let size = self.existing(part).count() as u32;
+        let rules = part.scaling().filter(|it| it.least == size && size < part.copies)?;
+        let busy = self.mean(part, |_| true)?;
+        (rules.need(size, u64::from(busy) * 1_000) <= size).then(|| {
+            let (busy, target) = (show_busy(busy), show_share(rules.target.into()));
+            format!(
+                "Autoscaling starts no replica, because the mean of {busy} is not well above its \
+                 target of {target}."
+            )
+        })
+    }
+
+    /// The mean busy share of some existing nodes of a part.
+    fn mean(&self, part: &Part, is_chosen: impl Fn(NodeId) -> bool) -> Option<u32> {
+        let chosen = Vec::from_iter(self.existing(part).filter(|it| is_chosen(it.node)));
+        chosen.iter().map(|it| it.busy).sum::<u32>().checked_div(chosen.len() as u32)
     }
 
     /// Returns true if the workers of a service hold a request for much longer than its own work.
@@ -316,6 +354,11 @@ impl<'a> Usage<'a> {
 
 fn cause(kind: &str, part: Option<&str>, words: String) -> Cause {
     Cause { kind: kind.to_string(), part: part.map(str::to_string), words }
+}
+
+/// Returns true if a busy share is well below another.
+fn has_room(busy: u32, beside: u32) -> bool {
+    busy * 4 < beside * 3
 }
 
 fn state(busy: u32) -> &'static str {

@@ -1,12 +1,40 @@
-//! What the users' figures of a design do not show: work that is given up behind their backs, and the
-//! state of its caches.
+//! What the users' figures do not show: work that piles up or is given up behind their backs, lost
+//! data, and the state of caches.
 
-use super::goal::Standing;
+use super::backlog;
+use super::goal::{Goal, Standing};
 use super::words::show_share;
 use crate::blueprint::{Blueprint, Details, Part};
 use crate::sim::session::Session;
 use crate::types::{NodeId, Time};
-use crate::view::Value;
+use crate::view::{Tone, Value};
+
+/// The broken goals that have no `expect` line: that no backlog grows, from the time at which the
+/// load is steady, and that queues give up no messages.
+pub fn unwritten_goals(
+    run: &dyn Session,
+    design: Option<&Blueprint>,
+    steady_from: Option<Time>,
+) -> Vec<Standing> {
+    let backlog = backlog::growing(run, design, steady_from.unwrap_or(0));
+    let backlog = backlog.map(|(node, length)| Standing {
+        goal: "no backlog keeps growing".to_string(),
+        expect: None,
+        value: format!("{length} wait at {}", run.cast().name(node)),
+        number: None,
+        holds: Some(false),
+    });
+    backlog.into_iter().chain(design.and_then(|it| Some(dead_letters(run, it)?.1))).collect()
+}
+
+/// A clause for each property that has failed without being promised, and for a warning on the stage.
+pub fn breaches(run: &dyn Session) -> Vec<String> {
+    let breached = run.full_verdicts().into_iter().filter(|it| it.has_used_waiver);
+    let words = breached.map(|it| Goal::Property(it.property).words());
+    let clauses = words.map(|words| format!("breaks “{words}”, which is not promised"));
+    let warning = run.board().remark.filter(|it| matches!(it.tone, Tone::Trying | Tone::Violated));
+    clauses.chain(warning.map(|it| format!("ends with “{}”", it.text))).collect()
+}
 
 /// The first queue that has given up 1 % of its messages, with the goal that this breaks. Failures by
 /// an error rate happen at any load, and do not count.

@@ -22,4 +22,4 @@ pub use single_faults::{Baseline, Outcome, Verdict};
 pub use study::{Question, Request, Study};
 pub use words::show_rate;
 #[cfg(target_arch = "wasm32")]
-pub use {goal::Goal, trial::Progress, words::spaced};
+pub use {goal::Goal, hidden::unwritten_goals, study::blueprint, trial::Progress, words::spaced};

@@ -27,6 +27,9 @@ pub struct Baseline {
     lane: usize,
     /// The properties that break without a fault, which say nothing about one.
     ignored: Vec<String>,
+    /// The same for those that are not promised.
+    breaches: Vec<String>,
+    until: Time,
 }
 
 /// The loss of something.
@@ -76,7 +79,7 @@ pub struct Outcome {
     pub goals: Vec<Standing>,
     /// True if it breaks a goal, but the last second keeps them all.
     pub has_recovered: bool,
-    /// The calls that fail without an error for the users, a clause for each caller.
+    /// The harm that no goal is about, a clause each: lost data, and calls that fail unnoticed.
     pub remarks: Vec<String>,
     /// The scenario.
     pub text: String,
@@ -101,7 +104,8 @@ impl Baseline {
         let ignored = trial.broken_properties();
         faults.retain(|_| ignored.is_some());
         let ignored = ignored.unwrap_or_default();
-        Ok(Baseline { goals: trial.standings(), at, faults, lane, ignored })
+        let (breaches, until) = (hidden::breaches(&*trial.run), trial.scenario.until);
+        Ok(Baseline { goals: trial.standings(), at, faults, lane, ignored, breaches, until })
     }
 
     /// Plays the run with one of the faults.
@@ -123,14 +127,14 @@ impl Baseline {
             trial = start(ttl)?;
             trial.finish(report).await;
         }
-        let outcome = Outcome::of(fault, &trial);
+        let outcome = Outcome::of(fault, &trial, self);
         if outcome.verdict == Verdict::Survived
             && let Some(until) = trial.relapse().await
         {
             let text = ending_at(&Document::parse(&outcome.text), until);
             let mut longer = Trial::new((text, None), self.lane, &self.ignored)?;
             longer.finish(report).await;
-            return Ok(Outcome::of(fault, &longer));
+            return Ok(Outcome::of(fault, &longer, self));
         }
         Ok(outcome)
     }
@@ -144,6 +148,8 @@ impl Baseline {
             .collect();
         if !self.faults.is_empty() {
             remarks.push(format!("Each fault happens at {} and lasts.", show_time(self.at)));
+        } else {
+            remarks.push(format!("That run lasts for {}.", show_time(self.until)));
         }
         remarks
     }
@@ -158,7 +164,10 @@ impl Fault {
 }
 
 impl Outcome {
-    fn of(fault: &Fault, trial: &Trial) -> Outcome {
+    fn of(fault: &Fault, trial: &Trial, baseline: &Baseline) -> Outcome {
+        let mut remarks = hidden::breaches(&*trial.run);
+        remarks.retain(|it| !baseline.breaches.contains(it));
+        remarks.extend(trial.failed_calls());
         let goals = trial.standings();
         let verdict = match goals.iter().any(Standing::is_broken) {
             _ if trial.stopped.is_some() => Verdict::Undecided,
@@ -173,7 +182,7 @@ impl Outcome {
             verdict,
             goals,
             has_recovered: trial.has_recovered(),
-            remarks: trial.failed_calls(),
+            remarks,
             text: trial.text.clone(),
         }
     }

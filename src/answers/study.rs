@@ -46,6 +46,7 @@ pub struct Request {
 }
 
 /// A scenario, prepared for a question. Threads can share it.
+#[derive(Clone)]
 pub struct Study {
     /// How the runs differ from the user's text, one sentence each.
     pub notes: Vec<String>,
@@ -71,19 +72,13 @@ impl Study {
             return Err("goals need a clock; remove the line `clock off`".to_string());
         }
         let mut notes = Vec::new();
-        let mut document = with_only_goals(&scenario, *question, &mut notes)?;
+        let document = with_only_goals(&scenario, *question, &mut notes)?;
 
         let is_search = *question == Question::BreakingPoint;
         let is_steady = is_search && !as_written;
-        let scaling = autoscaling(&scenario);
         let has_options = scenario.lanes().any(|lane| {
             lane.setup.script.iter().any(is_fault) || is_search && loads(lane).count() > 1
-        }) || is_search && !scaling.is_empty();
-        for (lane, name, most) in scaling.into_iter().filter(|_| is_steady) {
-            notes.push(format!("Autoscaling has already started all {most} replicas of {name}."));
-            let edit = Edit::Set(Subject::Part(name), "replicas", most.to_string());
-            document = document.with_edit(lane, &edit)?.document;
-        }
+        }) || is_search && !autoscaling(&scenario).is_empty();
 
         let prepared = read(&document.to_string())?;
         let script = |lane| script_of(lane, *as_written, &mut notes);
@@ -120,6 +115,22 @@ impl Study {
             is_steady,
             text,
         })
+    }
+
+    /// The same with all replicas that autoscaling can start, and a sentence that says so. There is
+    /// none if that changes nothing in a run, or if the text stays as it is written.
+    pub(super) fn scaled_up(&self, lane: usize) -> Result<Option<(Study, String)>, String> {
+        let scenario = read(&self.text)?;
+        let (mut document, mut started) = (scenario.document.clone(), Vec::new());
+        for (other, name, most) in autoscaling(&scenario) {
+            started.extend((other == lane).then(|| format!("all {most} replicas of {name}")));
+            let edit = Edit::Set(Subject::Part(name), "replicas", most.to_string());
+            document = document.with_edit(other, &edit)?.document;
+        }
+        Ok((self.is_steady && !started.is_empty()).then(|| {
+            let sentence = format!("Autoscaling has already started {}.", started.join(" and "));
+            (Study { text: document.to_string(), ..self.clone() }, sentence)
+        }))
     }
 
     /// The highest rate that a run can be given.
@@ -199,7 +210,7 @@ pub(super) fn read(text: &str) -> Result<FullScenario, String> {
 }
 
 /// The design of a run, if it is one.
-pub(super) fn blueprint(lane: &Scenario) -> Option<Blueprint> {
+pub fn blueprint(lane: &Scenario) -> Option<Blueprint> {
     lane.entry.is_composed().then(|| Blueprint::of(&lane.setup).ok())?
 }
 

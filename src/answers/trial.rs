@@ -153,15 +153,7 @@ impl Trial {
                 standings.push(goal.standing(run));
             }
         }
-        standings.extend(self.backlog().map(|(node, length)| Standing {
-            goal: "no backlog keeps growing".to_string(),
-            expect: None,
-            value: format!("{length} wait at {}", run.cast().name(node)),
-            number: None,
-            holds: Some(false),
-        }));
-        standings
-            .extend(self.design.as_ref().and_then(|it| Some(hidden::dead_letters(run, it)?.1)));
+        standings.extend(hidden::unwritten_goals(run, self.design.as_ref(), self.steady_from));
         standings
     }
 

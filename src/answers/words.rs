@@ -1,7 +1,7 @@
 //! Numbers as sentences have them.
 
+pub use crate::blueprint::show_share;
 use crate::exchange::metrics;
-use crate::scenario::units;
 use crate::types::Time;
 
 /// Writes `2,400 requests a second`.
@@ -16,13 +16,6 @@ pub fn show_rate(rate: u32) -> String {
 /// Writes `840 ms`, with three significant digits.
 pub fn show_time(time: Time) -> String {
     spaced(&metrics::show_time(time))
-}
-
-/// Writes parts per million as `0.41 %`. It cuts off after three digits, so a share below a goal's bound
-/// does not read as that bound.
-pub fn show_share(ppm: u64) -> String {
-    let unit = 10u64.pow(ppm.checked_ilog10().unwrap_or(0).saturating_sub(2));
-    spaced(&units::show_share((ppm / unit * unit) as u32))
 }
 
 /// Writes tenths of a per cent as `97 %`.

@@ -18,7 +18,7 @@ mod values;
 pub use model::*;
 pub use problem::{Line, Problem};
 pub use settings::*;
-pub use summary::Figures;
+pub use summary::{Figures, show_share};
 
 use self::nodes::Composition;
 use crate::sim::session::{Session, Setup};

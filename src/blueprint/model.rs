@@ -182,6 +182,17 @@ pub struct Scaling {
     pub cooldown: Time,
 }
 
+impl Scaling {
+    /// `ceil(replicas × busy / target)`, unless that ratio is within a tenth of 1.
+    pub fn need(self, replicas: u32, busy: u64) -> u32 {
+        let target = u64::from(self.target);
+        if 10 * busy.abs_diff(target) <= target {
+            return replicas;
+        }
+        (u64::from(replicas) * busy).div_ceil(target) as u32
+    }
+}
+
 #[derive(Clone, Copy, Debug)]
 pub struct CacheRules {
     pub capacity: u32,

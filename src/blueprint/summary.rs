@@ -4,11 +4,11 @@ use super::is_line;
 use super::model::Kind;
 use super::settings::{REQUEST_SETTINGS, call_settings};
 use crate::sim::meter::Metric;
-use crate::sim::quantity::show_share;
+use crate::sim::quantity;
 use crate::sim::request::duration;
 use crate::sim::session::{Session, Setup};
 use crate::types::NodeId;
-use crate::view::{Tone, Value};
+use crate::view::{Icon, Stack, Tone, Value};
 
 /// The most names or changes that a sentence lists.
 const LISTED: usize = 3;
@@ -19,14 +19,19 @@ pub type Figures = [(&'static str, String); 4];
 /// The figures of the run so far.
 pub fn figures(run: &dyn Session) -> Figures {
     let meter = run.truth().and_then(|truth| truth.meter());
-    // In tenths of a per cent, so that only no failure at all reads as 0.
-    let failed = meter.map(|it| it.share(Metric::Errors, false, run.now()).next_multiple_of(1_000));
-    let failed = failed.map(|ppm| show_share(ppm as u32).replace('%', " %"));
+    let failed = meter.map(|it| show_share(it.share(Metric::Errors, false, run.now())));
     let p99 = meter.and_then(|it| it.total(Metric::Percentile(99))).map(duration);
     let [stale, machines] =
         ["stale_reads", "machines"].map(|it| Some(of_users(run, it).to_string()));
     [("failed", failed), ("p99", p99), ("stale reads", stale), ("machines", machines)]
         .map(|(name, value)| (name, value.unwrap_or_else(|| "–".to_string())))
+}
+
+/// Writes parts per million as `0.41 %`. It cuts off after three digits, so a share below a goal's bound
+/// does not read as that bound.
+pub fn show_share(ppm: u64) -> String {
+    let unit = 10u64.pow(ppm.checked_ilog10().unwrap_or(0).saturating_sub(2));
+    quantity::show_share((ppm / unit * unit) as u32).replace('%', " %")
 }
 
 /// Says how a design is doing now or, of two side by side, how they differ.
@@ -40,13 +45,20 @@ pub fn status(run: &dyn Session) -> String {
 
 fn health(run: &dyn Session) -> String {
     let (stacks, mut sentences) = (run.board().stacks, Vec::new());
-    // The first stack is that of the users.
-    let crowded = stacks.into_iter().skip(1).filter(|stack| stack.card.tone == Tone::Violated);
-    let mut crowded = Vec::from_iter(crowded.map(|stack| stack.name));
-    crowded.dedup();
-    if !crowded.is_empty() {
-        sentences.push(format!("Requests pile up at {}.", list(crowded)));
-    }
+    let mut tell = |words: &str, applies: &dyn Fn(&Stack) -> bool| {
+        // The first stack is that of the users.
+        let parts = stacks.iter().skip(1).filter(|stack| applies(stack));
+        let mut names = Vec::from_iter(parts.map(|stack| stack.name.clone()));
+        names.dedup();
+        sentences.extend((!names.is_empty()).then(|| format!("{words} {}.", list(names))));
+    };
+    let has_queue =
+        |node: &NodeId| run.truth().and_then(|it| it.usage(*node)).is_some_and(|it| it.queue > 0);
+    tell("Requests pile up at", &|it| it.card.tone == Tone::Violated);
+    tell("Messages pile up at", &|it| {
+        (it.card.icon, it.card.tone) == (Icon::Queue, Tone::Trying)
+            && it.nodes.iter().any(has_queue)
+    });
     let recent = run.truth().map(|truth| truth.recent());
     sentences.extend(recent.and_then(|recent| match (recent.answered, recent.errors) {
         (0, 0) => None,

@@ -124,3 +124,24 @@ test('goals are added, changed and removed as lines, and show their values', asy
   await eventually(async () => assert.doesNotMatch(await textOf(page), /load\.errors/));
   await button(app, 'Add a goal: Errors').waitFor();
 });
+
+test('a backlog that no user notices is among the goals and in the caption', async (fixture) => {
+  const { app } = fixture;
+  await show(fixture, SHOP.replace('call Users > App', 'queue Jobs\ncall Users > Jobs\ncall Jobs > App').replace('50/s', '300/s'));
+  const backlog = app().locator('#goals').getByText(/no backlog keeps growing: \d+ wait at Jobs/);
+  await app().locator('#goals').waitFor();
+  assert.equal(await backlog.count(), 0);
+  await app().locator('#scrubber').fill('10000000');
+  await backlog.waitFor();
+  await app().getByText(/Messages pile up at Jobs/).first().waitFor();
+});
+
+test('a run with all replicas of autoscaling says that it is a copy', SLICES, async (fixture) => {
+  const { app } = fixture;
+  await show(fixture, SHOP.replace('replicas=2 time=1ms', 'max=3 workers=1 time=20ms'));
+  await button(app, 'Find the breaking point').click();
+  await complete(app);
+  await dialog(app).getByText('Autoscaling has already started all 3 replicas of App.').waitFor();
+  await button(app, /^Open the run at/).first().click();
+  await app().getByText(/This copy has all replicas/).first().waitFor();
+});

@@ -20,12 +20,14 @@ pub struct FullVerdict {
     pub is_promised: bool,
     /// Why it is not promised, in words that follow "because".
     pub waiver: Option<&'static str>,
+    /// True if it has failed while it was not promised, which leaves no finding.
+    pub(crate) has_used_waiver: bool,
 }
 
 impl FullVerdict {
     /// The verdict on a property that is promised.
     pub fn new(verdict: Verdict) -> FullVerdict {
-        FullVerdict { verdict, is_promised: true, waiver: None }
+        FullVerdict { verdict, is_promised: true, waiver: None, has_used_waiver: false }
     }
 
     /// Returns its state: `holds`, `violated` or `not promised`; for a `sometimes` property,
@@ -52,7 +54,7 @@ impl FullVerdict {
 
     /// Returns the part that a [`Verdict`] holds.
     pub fn into_released(self) -> Verdict {
-        let FullVerdict { verdict, is_promised: _, waiver: _ } = self;
+        let FullVerdict { verdict, is_promised: _, waiver: _, has_used_waiver: _ } = self;
         verdict
     }
 }

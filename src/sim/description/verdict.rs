@@ -90,6 +90,11 @@ impl Verdicts {
         used.or(now).filter(|_| self.found[slot].is_none())
     }
 
+    /// Returns true if the property of that index has failed while it was not promised.
+    pub(in crate::sim) fn has_used_waiver(&self, slot: usize) -> bool {
+        self.waivers[slot].used.is_some()
+    }
+
     /// Records that a property of [`properties!`](crate::properties) is violated (or reached, if it
     /// is a `sometimes`). Only the first finding counts, and `because` runs only for that one.
     pub fn report(

@@ -686,7 +686,8 @@ impl Session for Run {
         let full = |(place, verdict): (usize, Verdict)| {
             let has_keys = is_promised(verdict.property, self.needs_keys, self.setup.clients);
             let waiver = if has_keys { verdicts.waiver(place) } else { Some(WITHOUT_KEYS) };
-            FullVerdict { verdict, is_promised: waiver.is_none(), waiver }
+            let has_used_waiver = verdicts.has_used_waiver(place);
+            FullVerdict { verdict, is_promised: waiver.is_none(), waiver, has_used_waiver }
         };
         verdicts.all().into_iter().enumerate().map(full).collect()
     }

@@ -5,15 +5,17 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::goal_form::GoalForm;
-use crate::answers::{Goal, Standing};
+use crate::answers::{Goal, Standing, blueprint, unwritten_goals};
+use crate::blueprint::Blueprint;
 use crate::player::panes::Dialog;
 use crate::scenario::expect::LoadFact;
 use crate::scenario::lex::lex;
 use crate::scenario::{Document, LANES, parse_full};
 use crate::sim::meter::Metric;
 use crate::sim::request::Pick;
-use crate::types::MILLISECOND;
+use crate::types::{MILLISECOND, SECOND};
 use crate::ui::components::button::{IconButton, SmallButton};
+use crate::ui::components::lanes::titles;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
@@ -35,7 +37,7 @@ pub struct GoalsProps {
 struct Listed {
     goals: Vec<(u32, Goal)>,
     offers: Vec<(&'static str, Goal)>,
-    has_traces: bool,
+    design: Option<Blueprint>,
 }
 
 /// The list of goals.
@@ -47,6 +49,11 @@ pub fn Goals(props: &GoalsProps) -> Html {
     // A form belongs to a line of one text.
     let editing = use_state(|| None::<(Rc<str>, u32)>);
     let id = if *is_live { "goals" } else { "goals-asked" };
+    // A backlog is judged by its whole past, so this is done once for each second of the run.
+    let unwritten = use_memo((text.clone(), view.lane, view.now / SECOND), |_| {
+        store.read(|run| unwritten_goals(run.session(), listed.design.as_ref(), None))
+    });
+    let side = view.0.pair().map(|_| format!(" of “{}”", titles(&store)[view.lane]));
 
     let row = |(line, goal): &(u32, Goal)| {
         let (line, words, button) = (*line, goal.words(), format!("{id}-{line}"));
@@ -61,7 +68,8 @@ pub fn Goals(props: &GoalsProps) -> Html {
             return html! { <li key={line}><GoalForm fact={fact.clone()} {onclose} /></li> };
         }
         let standing = is_live.then(|| store.read(|run| goal.standing(run.session())));
-        let is_traced = listed.has_traces && standing.as_ref().is_some_and(Standing::is_broken);
+        let is_traced =
+            listed.design.is_some() && standing.as_ref().is_some_and(Standing::is_broken);
         let edit = {
             let (editing, text) = (editing.clone(), text.clone());
             move |_: MouseEvent| editing.set(Some((text.clone(), line)))
@@ -112,12 +120,17 @@ pub fn Goals(props: &GoalsProps) -> Html {
         <div class="goals" {id} role="group" aria-label="Goals" tabindex="-1">
             <style>{include_str!("goals.css")}</style>
             if *is_live {
-                <h3>{"Goals"}</h3>
+                <h3>{"Goals"}{side}</h3>
             }
             if listed.goals.is_empty() {
                 <p class="doc">{"The text has no goal yet."}</p>
             }
-            <ul>{for listed.goals.iter().map(row)}</ul>
+            <ul>
+                {for listed.goals.iter().map(row)}
+                for standing in unwritten.iter().filter(|_| *is_live && !listed.goals.is_empty()) {
+                    <li><span class="goal-words">{sign(standing)}{standing.words()}</span></li>
+                }
+            </ul>
             if !view.locked {
                 <div class="actions">{for listed.offers.iter().map(offer)}</div>
             }
@@ -152,7 +165,7 @@ fn list(text: &str, lane: usize) -> Listed {
         offers.extend(property.map(|it| (label, Goal::Property(it))));
     }
     offers.retain(|(_, offer)| !goals.iter().any(|(_, goal)| goal.has_subject_of(offer)));
-    Listed { goals, offers, has_traces: scenario.entry.is_composed() }
+    Listed { goals, offers, design: blueprint(scenario) }
 }
 
 /// The request that shows why a goal is broken.

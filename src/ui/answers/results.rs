@@ -10,6 +10,8 @@ use crate::ui::components::code::with_code;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store};
 
+const SCALED_UP: &str = "This copy has all replicas that autoscaling can start. The browser's Back returns to your design.";
+
 /// What is known about one of the runs side by side.
 #[derive(Clone, Default)]
 pub struct Lane {
@@ -37,8 +39,8 @@ pub fn lane(store: &Store, place: usize, lane: &Lane, is_complete: bool) -> Html
                 <h3>{&lane.title}</h3>
             }
             if let Some(found) = &lane.found {
-                {limit(store, place, &found.limit, "The goals")}
-                {for found.others.iter().map(|it| limit(store, place, it, "The other goals"))}
+                {limit(store, place, found, &found.limit, "The goals")}
+                {for found.others.iter().map(|it| limit(store, place, found, it, "The other goals"))}
             }
             if let Some((remarks, at)) = &lane.baseline {
                 if is_complete {
@@ -55,9 +57,15 @@ pub fn lane(store: &Store, place: usize, lane: &Lane, is_complete: bool) -> Html
     }
 }
 
-fn limit(store: &Store, lane: usize, limit: &Limit, goals: &str) -> Html {
+fn limit(store: &Store, lane: usize, found: &BreakingPoint, limit: &Limit, goals: &str) -> Html {
     let run = |Tried { rate, text, goals }: &Tried| {
         let label = format!("Open the run at {}", show_rate(*rate));
+        let (open, store) = (open(store, text, lane, None), store.clone());
+        let notice = found.is_scaled_up.then_some(SCALED_UP);
+        let onclick = move |event| {
+            open.emit(event);
+            notice.iter().for_each(|it| store.send(Command::Notify(it.to_string(), false)));
+        };
         html! {
             <li>
                 <div>
@@ -66,7 +74,7 @@ fn limit(store: &Store, lane: usize, limit: &Limit, goals: &str) -> Html {
                         <p>{sign(standing)}{standing.words()}</p>
                     }
                 </div>
-                <SmallButton {label} onclick={open(store, text, lane, None)}>{"Open"}</SmallButton>
+                <SmallButton {label} {onclick}>{"Open"}</SmallButton>
             </li>
         }
     };

@@ -292,3 +292,15 @@ database Orders connections=5 time=10ms\ncall Users > App\ncall App > Orders cac
     assert_eq!(text(&found["cause"]["part"]), "Orders", "{}", found["cause"]);
     assert!(found["remarks"].to_string().contains("after a cold start"), "{}", found["remarks"]);
 }
+
+/// Half of the requests hold one of 8 workers in the West for 2 + 2 × 18 + 2 ms.
+#[test]
+fn replicas_that_autoscaling_never_starts_do_not_count() {
+    let lines = "region East\nregion West\nbetween East West one_way=18ms\nbalancer Gate
+service App replicas=2 max=6 workers=8 queue=20 time=2ms in=East,West\ndatabase Orders time=2ms in=East
+call Users > Gate\ncall Gate > App\ncall App > Orders";
+    let words = assert_limit(lines, 2.0 * 8.0 / 0.040, "autoscaling", "App");
+    assert!(words.starts_with("App saturates in West"), "{words}");
+    let eager = lines.replace("max=6", "max=6 target=40%");
+    assert_limit(&eager, 3.0 * 2.0 * 8.0 / 0.040, "hot_node", "App");
+}

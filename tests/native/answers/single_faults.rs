@@ -115,7 +115,7 @@ fn no_fault_is_tried_if_the_load_alone_breaks_a_goal() {
         out(&output).contains("This goal breaks without a fault: 99 % within 1 ms"),
         "{output:?}"
     );
-    assert_eq!((out(&output).lines().count(), output.status.code()), (2, Some(1)));
+    assert_eq!((out(&output).lines().count(), output.status.code()), (3, Some(1)));
 }
 
 #[test]
@@ -206,9 +206,29 @@ fn a_lucky_last_second_is_no_survival() {
     // second miss it with a probability of 0.9⁵ = 59 %.
     let lines = "balancer Gate policy=random check=off\nservice App replicas=10
 call Users > Gate\ncall Gate > App\nat 0s load 5/s\nuntil 10s";
-    for seed in 1..7 {
+    for seed in 1..13 {
         let (json, _) = answer("single-faults", &format!("{DESIGN}\nseed {seed}\n{lines}"), &[]);
         assert_eq!(with_verdict(&json, "breaks").len(), 3, "seed {seed}");
         assert!(faults(&json).iter().all(|fault| checked(fault) == Some(1)), "seed {seed}");
     }
+}
+
+#[test]
+fn lost_writes_are_told_even_if_no_goal_is_about_them() {
+    let lost = "breaks “no acknowledged write is lost”, which is not promised";
+    let lines = SHOP.replace("failover=1s", "failover=1s lag=1s");
+    let (json, _) = answer("single-faults", &format!("{DESIGN}\n{lines}\n{RECOVERY}"), &[]);
+    for (name, loses) in [("Orders-1", true), ("Orders-2", false)] {
+        let fault = about(&json, name);
+        assert_eq!(fault["verdict"], "survived");
+        assert_eq!(fault["remarks"].to_string().contains(lost), loses, "{fault}");
+    }
+}
+
+#[test]
+fn a_split_brain_is_told_although_its_clients_get_answers() {
+    let lines = "primary_replica nodes=3 clients=1\nregion Home n1 c1\nregion Away n2 n3";
+    let (json, _) = answer("single-faults", lines, &[]);
+    let split = faults(&json).iter().filter(|it| it["remarks"].to_string().contains("2 primaries"));
+    assert_eq!(Vec::from_iter(split.map(|it| text(&it["kind"]))), ["region_cut_off"; 2]);
 }

@@ -17,14 +17,6 @@ pub struct Autoscaler {
     needs: VecDeque<(u64, u32)>,
 }
 
-/// `ceil(replicas × busy / target)`, unless that ratio is within a tenth of 1.
-fn need(replicas: u32, busy: u64, target: u64) -> u32 {
-    if 10 * busy.abs_diff(target) <= target {
-        return replicas;
-    }
-    (u64::from(replicas) * busy).div_ceil(target) as u32
-}
-
 /// The number of the control's ticks in a time.
 pub fn ticks(time: Time) -> u64 {
     time.div_ceil(REPORT_PERIOD)
@@ -46,7 +38,7 @@ impl Autoscaler {
         }
         let (sum, count) = std::mem::take(&mut self.reported);
         let busy = sum.checked_div(count)?;
-        let need = need(ready, busy, rules.target.into()).clamp(rules.least, most);
+        let need = rules.need(ready, busy).clamp(rules.least, most);
         self.needs.retain(|(at, old)| *old > need && tick - at < ticks(rules.cooldown));
         self.needs.push_back((tick, need));
 
