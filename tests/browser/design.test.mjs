@@ -259,3 +259,15 @@ test('typing replaces a name, and the design is offered again on the next visit'
   await card(page, 'Shop').waitFor();
   assert.equal(await script(page), SHOP.replaceAll('App', 'Shop'));
 });
+
+test('an outage links to its source, and its goals name their side', async ({ open, page }) => {
+  await open({ hash: '#/g/design-outage-github-2018' });
+  assert.equal(await page.locator('.design-about a').getAttribute('href'), 'https://github.blog/2018-10-30-oct21-post-incident-analysis');
+  await page.getByRole('heading', { name: 'Goals of “As it happened”' }).waitFor();
+});
+
+test('a part that a key adds gets the focus in its form', async ({ open, page }) => {
+  await open({ hash: '#/g/design-start-web-app' });
+  await button(page, 'Add Queue').press('Enter');
+  await page.locator('#design-heading:focus', { hasText: 'Queue' }).waitFor();
+});

@@ -83,7 +83,7 @@ pub fn ControlBar(props: &ControlBarProps) -> Html {
                     <p class="clock" aria-hidden="true">
                         <span id="clock">{describe::clock(view.now)}</span>
                         if view.end > 0 {
-                            <span class="total">{format!(" of {}", describe::seconds(view.end))}</span>
+                            <span class="total">{format!(" of {}", describe::seconds(view.end.max(view.now)))}</span>
                         }
                     </p>
                     {invitation}

@@ -48,7 +48,9 @@ pub fn LaneHead(props: &LaneHeadProps) -> Html {
                 {&titles(&store)[lane]}
             </button>
             if broken > 0 {
-                <span class="count bad">{broken}<span class="sr">{" violated"}</span></span>
+                <span class="count bad" title="Violated properties">
+                    {broken}<span class="sr">{" violated"}</span>
+                </span>
             }
             <dl class="figures">
                 for (name, doc, cost) in costs {

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::comparison::COMPARISON;
-use super::editor::{Editor, refusal, use_editor};
+use super::editor::{Editor, HEADING, refusal, use_editor};
 use super::last;
 use crate::blueprint::Kind;
 use crate::player::design::Edit;
@@ -31,9 +31,9 @@ pub fn Bar(props: &BarProps) -> Html {
         })
     });
     let refused = use_state(|| None::<(Editor, String)>);
-    let on = |press: fn(&Editor, usize) -> Result<(), String>, nth: usize| {
+    let on = |press: fn(&Editor, usize, &MouseEvent) -> Result<(), String>, nth: usize| {
         let (editor, refused) = (editor.clone(), refused.setter());
-        move |_| refused.set(press(&editor, nth).err().map(|why| (editor.clone(), why)))
+        move |event| refused.set(press(&editor, nth, &event).err().map(|why| (editor.clone(), why)))
     };
     let label = |title: &'static str| html! { <><span aria-hidden="true">{"+"}</span>{title}</> };
     let may_add = |kind: Kind| editor.challenge.as_ref().is_none_or(|it| it.may_add(kind));
@@ -63,14 +63,18 @@ pub fn Bar(props: &BarProps) -> Html {
     }
 }
 
-fn add(editor: &Editor, nth: usize) -> Result<(), String> {
+fn add(editor: &Editor, nth: usize, event: &MouseEvent) -> Result<(), String> {
     editor.apply(&Edit::AddPart(KINDS[nth]))?;
+    // A key counts as no click. For the Tab key, the whole stage lies between here and the form.
+    if event.detail() == 0 {
+        browser::later(0.0, || browser::focus_in_place(HEADING));
+    }
     editor.store.send(Command::Tab(Tab::Design));
     Ok(())
 }
 
 /// Starts a comparison, or shows the controls of the present one.
-fn compare(editor: &Editor, _: usize) -> Result<(), String> {
+fn compare(editor: &Editor, _: usize, _: &MouseEvent) -> Result<(), String> {
     let store = &editor.store;
     if editor.outline.is_paired {
         browser::later(0.0, || browser::focus(COMPARISON));

@@ -59,6 +59,42 @@ pub fn Overview(props: &OverviewProps) -> Html {
             if editor.outline.is_paired {
                 {comparison(editor)}
             }
+            {about(&editor.store.read(|run| run.text()))}
         </section>
+    }
+}
+
+/// The comment at the top of a text, which has the sources of an outage. Its first paragraph is open.
+fn about(text: &str) -> Html {
+    let lines = text.lines().skip(1).map_while(|line| line.strip_prefix('#')).map(str::trim);
+    let lines = Vec::from_iter(lines);
+    let paragraphs = lines.split(|line| line.is_empty()).filter(|lines| !lines.is_empty());
+    let paragraph = |lines: &[&str]| {
+        html! { <p class="doc">{for lines.iter().flat_map(|line| line.split(' ')).map(word)}</p> }
+    };
+    let mut paragraphs = paragraphs.map(paragraph);
+    let Some(first) = paragraphs.next() else { return Html::default() };
+    let rest = Vec::from_iter(paragraphs);
+    html! {
+        <div class="design-about">
+            <h3>{"About"}</h3>
+            {first}
+            if !rest.is_empty() {
+                <details><summary>{"More about it"}</summary>{for rest}</details>
+            }
+        </div>
+    }
+}
+
+/// A word and a space. A web address is a link.
+fn word(word: &str) -> Html {
+    let address = word.trim_end_matches(['.', ',']);
+    html! {
+        if address.starts_with("https://") {
+            <a href={address.to_string()} target="_blank" rel="noopener noreferrer">{address}</a>
+            {format!("{} ", &word[address.len()..])}
+        } else {
+            {format!("{word} ")}
+        }
     }
 }

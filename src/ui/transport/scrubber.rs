@@ -38,7 +38,7 @@ pub fn Scrubber(props: &ScrubberProps) -> Html {
         store.send(Command::Step(count));
     };
 
-    let (now, end) = (describe::clock(view.now), describe::seconds(view.end));
+    let (now, end) = (describe::clock(view.now), describe::seconds(view.end.max(view.now)));
     let mut text = format!("{now} of {end}, event {}", view.step);
     if view.captions.count > 0 {
         text += &format!(", caption {} of {}", view.captions.shown, view.captions.count);
