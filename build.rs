@@ -1,5 +1,6 @@
 //! Writes the lists that the source tree implies, so that no second list has to follow it: the
-//! catalog of protocols, the scenarios, the lessons, the course and the glossary.
+//! catalog of protocols, the scenarios, the lessons, the course and the glossary. It embeds the
+//! interpreter of JavaScript.
 //!
 //! It also prepares a release build of the page for `wasm-split-cli`, which moves engines into
 //! files of their own. A development build stays one file, which saves time after every change.
@@ -12,6 +13,7 @@ const ORDER: &str = "order.txt";
 
 fn main() {
     prepare_split();
+    write("interpreter.rs", &interpreter());
 
     // Mutation testing builds the source from another folder.
     println!("cargo::rerun-if-env-changed=INTERLEAVE_SOURCE");
@@ -47,6 +49,20 @@ fn prepare_split() {
         println!("cargo::rustc-cfg=split");
         println!("cargo::rustc-link-arg-bins=--emit-relocs");
     }
+}
+
+/// Returns an expression for the interpreter of JavaScript, if npm has installed it.
+fn interpreter() -> String {
+    const FILE: &str = "node_modules/quickjs-wasi/quickjs.wasm";
+    // To watch a missing file would rerun this script in every build. So `cargo xtask` touches the
+    // lock file when it has installed the packages.
+    for file in [FILE, "package-lock.json"].into_iter().filter(|file| Path::new(file).exists()) {
+        println!("cargo::rerun-if-changed={file}");
+    }
+    if !Path::new(FILE).exists() {
+        return "None".into();
+    }
+    format!(r#"Some(include_bytes!(concat!(env!("CARGO_MANIFEST_DIR"), "/{FILE}")))"#)
 }
 
 /// Returns the folders of the families, in the order of their `pub mod` lines.

@@ -12,6 +12,8 @@ pub mod types;
 #[cfg(target_arch = "wasm32")]
 pub mod on_demand;
 
+mod guest;
+
 pub mod view;
 
 pub mod service;

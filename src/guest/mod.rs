@@ -1,0 +1,38 @@
+//! Runs a stranger's JavaScript as a node: confined, limited, and the same on every machine.
+//!
+//! A [`Process`] takes an [`Input`] and returns a [`Turn`] of effects. It is a value that holds only
+//! its inputs so far. Any copy can be continued, because the same inputs rebuild the same heap,
+//! with its variables and pending `await`s. From the bottom up:
+//!
+//! | part | job |
+//! |---|---|
+//! | `wasm` | makes any WebAssembly module count its own work, and runs it |
+//! | `quickjs` | the interpreter, which is such a module |
+//! | `prelude` | the JavaScript that gives the code `node`, timers and `console` |
+//! | `wire` | the texts that go to the prelude, and the checks of those that come back |
+//! | `host`, `machine` | one interpreter with the prelude, which handles one event at a time |
+//! | `history`, `snapshots`, `pool` | bring a machine into the state after any list of inputs |
+//!
+//! *Invariant:* effects, fuel and faults depend only on the code and its inputs: not on the
+//! runtime, on what was cached, or on who has looked at the node.
+//!
+//! `docs/node-interface.md` describes what the code sees.
+
+mod turn;
+mod limits;
+mod wasm;
+mod quickjs;
+mod wire;
+mod host;
+mod machine;
+mod history;
+mod snapshots;
+mod pool;
+mod process;
+#[cfg(test)]
+mod tests;
+
+pub use limits::FUEL_PER_EVENT;
+pub use process::{Process, Program};
+pub use quickjs::availability;
+pub use turn::{Boot, Clocks, Effect, Fault, Input, Shown, Turn};

@@ -1,0 +1,50 @@
+// Errors with one of Maelstrom's codes belong to a protocol. All others are mistakes in the code.
+
+import { emit } from './host.js';
+import { inspect, log } from './inspect.js';
+
+/** The innermost line and column of the code in a stack trace. */
+const PLACE = /\bcode\.js:(\d+:\d+)/;
+
+export class RpcError extends Error {
+  name = 'RpcError';
+  /** With this, the error can be passed on as the body of a reply. */
+  type = 'error';
+
+  /**
+   * @param {number} code
+   * @param {string} text
+   */
+  constructor(code, text) {
+    super(text);
+    this.code = code;
+    this.text = text;
+  }
+}
+
+/**
+ * Stops the node for good. No `catch` sees this.
+ * @param {string} message
+ * @param {string} place Without one, the host takes the line that is running.
+ */
+export function stop(message, place = '') {
+  emit('fault', place, message);
+}
+
+/**
+ * Logs an error that has a code, and stops the node at any other.
+ * @param {any} error
+ */
+export function uncaught(error) {
+  if (typeof error?.code === 'number') log(`uncaught error ${error.code}: ${textOf(error)}`);
+  else if (error instanceof Error) stop(`${error.name}: ${error.message}`, PLACE.exec(`${error.stack}`)?.[1]);
+  else stop(`it threw ${inspect(error)}`);
+}
+
+/** @param {{text?: unknown, message?: unknown}} error */
+export function textOf(error) {
+  return String(error.text ?? error.message ?? 'no reason given');
+}
+
+/** @type {(expectation: string, value: unknown) => TypeError} */
+export const misuse = (expectation, value) => new TypeError(`${expectation}, but got ${inspect(value, 80, 1)}`);

@@ -1,0 +1,20 @@
+// The only way out of the interpreter. `wire.rs` reads the records.
+
+/** @type {(record: string) => void} */
+let host;
+
+/** @param {typeof host} receiver */
+export function setHost(receiver) {
+  host = receiver;
+}
+
+/**
+ * Hands a record to the host. If it is a fault or exceeds a limit, this does not return.
+ * @param {'send' | 'set' | 'clear' | 'store' | 'log' | 'show' | 'fault'} kind
+ * @param {string | number} first Has no line break.
+ * @param {string | number} second
+ */
+export function emit(kind, first, second) {
+  // A template would call `String.prototype.concat`, which the code can replace.
+  host(kind + '\n' + first + '\n' + second);
+}

@@ -1,0 +1,97 @@
+// Defines the globals that the code sees, and the functions that `machine.rs` calls.
+
+import { disk, mount } from './disk.js';
+import { uncaught } from './errors.js';
+import { setHost } from './host.js';
+import { log } from './inspect.js';
+import { on, open, receive, reply, rpc, self, send } from './messages.js';
+import { random, seedRandom } from './random.js';
+import { look, show } from './show.js';
+import { clearTimer, clocks, fire, NodeDate, performance, setInterval, setTimeout, sleep } from './time.js';
+import { parse, structuredClone } from './values.js';
+
+/** @type {typeof rpc} */
+const retryRPC = (dest, body) => rpc(dest, body).catch(() => retryRPC(dest, body));
+
+const node = Object.freeze({
+  nodeId: () => self.id,
+  nodeIds: () => self.ids.slice(),
+  peers: () => self.peers.slice(),
+  on,
+  send,
+  reply,
+  rpc,
+  sleep,
+  show,
+  disk,
+  // These three and `require` are for programs that use the library of Maelstrom's demos.
+  retryRPC,
+  newMsgId: () => self.nextMsgId++,
+  main() {},
+});
+
+/** @param {string} name */
+function require(name) {
+  if (name === './node' || name === './node.js') return node;
+  throw new Error(`there is no module '${name}'`);
+}
+
+/** @type {() => Promise<void>} The top level of the code. */
+let main;
+
+/** @type {(identity: [string, string[], number, [number, number]], stored: [string, string][]) => void} */
+function boot([id, ids, nextMsgId, seed], stored) {
+  Object.assign(self, { id, ids, peers: ids.filter((other) => other !== id), nextMsgId });
+  seedRandom(seed);
+  mount(stored);
+  main().then(open, (error) => {
+    uncaught(error);
+    open();
+  });
+}
+
+/** @type {Record<string, Function>} */
+const EVENTS = { boot, message: receive, timer: fire, look };
+
+const prelude = {
+  /** @type {typeof setHost} */
+  connect(host) {
+    setHost(host);
+    Reflect.deleteProperty(globalThis, 'prelude');
+  },
+
+  /** @param {typeof main} code */
+  load(code) {
+    main = code;
+  },
+
+  /** @param {string} json */
+  handle(json) {
+    // A pattern in brackets would use an iterator, which is slow.
+    const { 0: kind, 1: wall, 2: monotonic, 3: first, 4: second } = parse(json);
+    clocks.wall = wall ?? clocks.wall;
+    clocks.monotonic = monotonic ?? clocks.monotonic;
+    EVENTS[kind](first, second);
+  },
+
+  uncaught,
+};
+
+Object.defineProperty(globalThis, 'node', { value: node });
+Object.assign(globalThis, {
+  prelude,
+  require,
+  console: { log, info: log, debug: log, warn: log, error: log },
+  setTimeout,
+  setInterval,
+  clearTimeout: clearTimer,
+  clearInterval: clearTimer,
+  Date: NodeDate,
+  performance,
+  structuredClone,
+});
+Math.random = random;
+
+// The limit on timers relies on a Map. The hook would hand out the functions of the prelude's frames.
+Object.freeze(Map.prototype);
+Object.defineProperty(Error, 'prepareStackTrace', { value: undefined, writable: false, configurable: false });

@@ -1,0 +1,101 @@
+//! Finds the line that is running by reading the interpreter's frames, as a debugger would.
+//!
+//! Unlike `new Error().stack`, this works after a trap, costs no fuel, and cannot be redefined by the
+//! code. The interpreter notes its position only at calls and at operations that may throw. So a
+//! loop without either has the line of the last one before it.
+
+use wasmparser::BinaryReader;
+
+use super::api::QuickJs;
+use crate::guest::wasm::Trap;
+
+// The offsets of fields in the structures of `quickjs.c`.
+const RUNTIME_CURRENT_FRAME: u32 = 660;
+const FRAME_PREVIOUS: usize = 0;
+const FRAME_FUNCTION: usize = 8;
+const FRAME_PC: usize = 28;
+const OBJECT_CLASS: usize = 10;
+const OBJECT_BYTECODE: usize = 24;
+const BYTECODE_START: usize = 12;
+const BYTECODE_FILE: usize = 56;
+const BYTECODE_LINE: usize = 60;
+const BYTECODE_TABLE_LENGTH: usize = 72;
+const BYTECODE_TABLE: usize = 76;
+
+/// The classes of functions that have bytecode: plain, generator, async, and async generator.
+const BYTECODE_CLASSES: [u16; 4] = [13, 17, 55, 59];
+
+// The memory is untrusted, so the work is bounded.
+const FRAMES_MAX: usize = 1_000;
+const TABLE_BYTES_MAX: u32 = 1 << 14;
+
+/// Where to look for the frames of one file.
+#[derive(Clone, Copy, Default)]
+pub struct Frames {
+    runtime: u32,
+    file: u32,
+}
+
+impl Frames {
+    pub fn of_file(js: &mut QuickJs, name: &str) -> Result<Frames, Trap> {
+        Ok(Frames { runtime: js.0.call("qjs_get_runtime_ptr", &[])?, file: js.atom(name)? })
+    }
+
+    /// Returns the line of the innermost call in the file.
+    pub fn line(self, js: &mut QuickJs) -> Option<u32> {
+        let mut next = js.word(self.runtime + RUNTIME_CURRENT_FRAME).ok()?;
+        for _ in 0..FRAMES_MAX {
+            let frame = Structure::read(js, next, FRAME_PC)?;
+            next = frame.field(FRAME_PREVIOUS);
+            let function = Structure::read(js, frame.field(FRAME_FUNCTION), OBJECT_BYTECODE)?;
+            if !BYTECODE_CLASSES.contains(&(function.field(OBJECT_CLASS) as u16)) {
+                continue;
+            }
+            let bytecode = Structure::read(js, function.field(OBJECT_BYTECODE), BYTECODE_TABLE)?;
+            if bytecode.field(BYTECODE_FILE) == self.file {
+                let length = bytecode.field(BYTECODE_TABLE_LENGTH).min(TABLE_BYTES_MAX);
+                let mut table = vec![0; length as usize];
+                js.0.read(bytecode.field(BYTECODE_TABLE), &mut table).ok()?;
+                let pc = frame.field(FRAME_PC).saturating_sub(bytecode.field(BYTECODE_START));
+                return line_before(pc, bytecode.field(BYTECODE_LINE), &table);
+            }
+        }
+        None
+    }
+}
+
+/// A structure up to some field. It is read at once, because each read is slow in a browser.
+struct Structure([u8; BYTECODE_TABLE + 4]);
+
+impl Structure {
+    fn read(js: &mut QuickJs, address: u32, last_field: usize) -> Option<Structure> {
+        let mut bytes = [0; _];
+        js.0.read(address, &mut bytes[..last_field + 4]).ok()?;
+        (address != 0).then_some(Structure(bytes))
+    }
+
+    fn field(&self, offset: usize) -> u32 {
+        u32::from_le_bytes(*self.0[offset..].first_chunk().expect("the field was read"))
+    }
+}
+
+/// Returns the line of the instruction that ends at `pc`. Each entry of the table advances the
+/// position, the line and the column. Small steps of the first two share a byte.
+fn line_before(pc: u32, first_line: u32, table: &[u8]) -> Option<u32> {
+    let zigzag = |number: u32| (number >> 1) as i32 ^ -((number & 1) as i32);
+    let mut table = BinaryReader::new(table, 0);
+    let (mut position, mut line) = (0u32, first_line);
+    while !table.eof() {
+        let (bytes, lines) = match table.read_u8().ok()?.checked_sub(1) {
+            Some(both) => (u32::from(both / 5), i32::from(both % 5) - 1),
+            None => (table.read_var_u32().ok()?, zigzag(table.read_var_u32().ok()?)),
+        };
+        let _columns = table.read_var_u32().ok()?;
+        position = position.checked_add(bytes)?;
+        if position >= pc {
+            break;
+        }
+        line = line.checked_add_signed(lines)?;
+    }
+    Some(line)
+}

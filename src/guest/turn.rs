@@ -1,0 +1,91 @@
+//! What goes into a process, and what comes out.
+
+use std::rc::Rc;
+
+/// The readings of a node's clocks, in microseconds.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Clocks {
+    pub wall: i64,
+    pub monotonic: u64,
+}
+
+/// What a node knows when a life begins.
+pub struct Boot<'a> {
+    pub id: &'a str,
+    pub ids: &'a [String],
+    /// Keys and values, both as JSON.
+    pub disk: &'a mut dyn Iterator<Item = (&'a str, &'a str)>,
+    pub seed: u64,
+    /// Above the ids of earlier lives, so that their answers match nothing, and well below 2⁵³.
+    pub first_msg_id: u64,
+    pub clocks: Clocks,
+}
+
+/// An event at a node. A body is JSON.
+#[derive(Clone, Copy, Debug)]
+pub enum Input<'a> {
+    Message { src: &'a str, body: &'a str },
+    Timer(u64),
+}
+
+/// All that a node did in one event. With a fault, only its logs remain of the effects.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Turn {
+    pub effects: Vec<Effect>,
+    pub fuel: u64,
+    pub fault: Option<Fault>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Effect {
+    /// The body is a JSON object with a string `type`.
+    Send {
+        dest: Rc<str>,
+        body: Rc<str>,
+        line: Option<u32>,
+    },
+    /// Fires once, `after` microseconds. An interval sets the same id again when it has fired.
+    SetTimer {
+        id: u64,
+        after: u64,
+    },
+    ClearTimer(u64),
+    /// Both are JSON. Without a value, the key is deleted.
+    Store {
+        key: Rc<str>,
+        value: Option<Rc<str>>,
+    },
+    Log {
+        text: Rc<str>,
+        line: Option<u32>,
+    },
+}
+
+/// Why a process has stopped for good. Lines and columns count from 1.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Fault {
+    /// Completes "n1 stopped at line 4: ", without a full stop.
+    pub message: String,
+    pub line: Option<u32>,
+    pub column: Option<u32>,
+}
+
+/// A value of `node.show`. `len` counts all items, of which only some are given.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Shown {
+    Text(String),
+    List { last: Vec<String>, len: u64 },
+    Map { first: Vec<(String, String)>, len: u64 },
+}
+
+impl From<String> for Fault {
+    fn from(message: String) -> Fault {
+        Fault { message, line: None, column: None }
+    }
+}
+
+impl From<Fault> for Turn {
+    fn from(fault: Fault) -> Turn {
+        Turn { effects: Vec::new(), fuel: 0, fault: Some(fault) }
+    }
+}

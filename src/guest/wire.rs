@@ -1,0 +1,138 @@
+//! The texts between the host and the prelude.
+//!
+//! An *event* goes in as a JSON array: its kind, the two clocks, and its arguments. *Records* come
+//! out one by one, each as three lines: its kind and two fields. The code can tamper with what the
+//! prelude uses, so a record is checked like any input from outside.
+
+use serde_json::Value;
+
+use super::limits::{
+    EFFECTS_PER_EVENT, JSON_BYTES, KIB, LABEL_CHARS, LOGS_PER_EVENT, MIB, OUTPUT_BYTES_PER_EVENT,
+    SHOWN_ITEMS, TEXT_CHARS,
+};
+use super::turn::{Boot, Clocks, Effect, Fault, Input, Shown};
+
+/// Of a longer record, this much shows that one of its fields is too long.
+pub const RECORD_BYTES: usize = 2 * JSON_BYTES + KIB;
+
+/// The event that asks for the values of `node.show`.
+pub fn look() -> String {
+    format!("[\"look\",null,null,{SHOWN_ITEMS}]")
+}
+
+pub fn boot(Boot { id, ids, disk, seed, first_msg_id, clocks }: Boot) -> String {
+    let Clocks { wall, monotonic } = clocks;
+    let (id, ids) = (Value::from(id), Value::from(ids));
+    let disk: Value = disk.map(|(key, value)| Value::from([key, value])).collect();
+    let seed = Value::from([(seed >> 32) as u32, seed as u32]);
+    format!("[\"boot\",{wall},{monotonic},[{id},{ids},{first_msg_id},{seed}],{disk}]")
+}
+
+pub fn event(input: Input, Clocks { wall, monotonic }: Clocks) -> String {
+    match input {
+        Input::Message { src, body } => {
+            format!("[\"message\",{wall},{monotonic},{},{body}]", Value::from(src))
+        }
+        Input::Timer(id) => format!("[\"timer\",{wall},{monotonic},{id}]"),
+    }
+}
+
+/// The records of one event.
+#[derive(Default)]
+pub struct Output {
+    pub effects: Vec<Effect>,
+    pub shown: Vec<(String, Shown)>,
+    bytes: usize,
+    logs: usize,
+}
+
+impl Output {
+    /// Adds a record, unless it reports a fault or is one. `line` finds the line that is running.
+    pub fn add(&mut self, record: &str, line: impl FnOnce() -> Option<u32>) -> Result<(), Fault> {
+        let (kind, fields) = record.split_once('\n').ok_or_else(tampered)?;
+        let (first, second) = fields.split_once('\n').unwrap_or((fields, ""));
+        let number = |field: &str| field.parse::<u64>().map_err(|_| tampered());
+        let effect = match kind {
+            "send" => {
+                if !json("a message", first)?["type"].is_string() {
+                    return Err(Fault::from("it sent a message without a `type`".to_string()));
+                }
+                let dest = cut(second, LABEL_CHARS).into();
+                Effect::Send { dest, body: first.into(), line: line() }
+            }
+            "set" => Effect::SetTimer { id: number(first)?, after: number(second)? },
+            "clear" => Effect::ClearTimer(number(first)?),
+            "store" => {
+                let checked = |what, text: &str| json(what, text).map(|_| text.into());
+                let key = checked("a key on the disk", first)?;
+                let value = (!second.is_empty()).then(|| checked("a value on the disk", second));
+                Effect::Store { key, value: value.transpose()? }
+            }
+            "log" => {
+                self.logs += 1;
+                Effect::Log { text: cut(second, TEXT_CHARS).into(), line: line() }
+            }
+            "show" if self.shown.len() < SHOWN_ITEMS => {
+                let value = shown(&json("a shown value", first)?).ok_or_else(tampered)?;
+                self.shown.push((cut(second, LABEL_CHARS), value));
+                return Ok(());
+            }
+            "fault" => return Err(fault(first, second)),
+            _ => return Err(tampered()),
+        };
+        self.bytes += fields.len();
+        self.check_room()?;
+        self.effects.push(effect);
+        Ok(())
+    }
+
+    fn check_room(&self) -> Result<(), String> {
+        let excess = if self.logs > LOGS_PER_EVENT {
+            format!("logged more than {LOGS_PER_EVENT} lines")
+        } else if self.effects.len() == EFFECTS_PER_EVENT {
+            format!("had more than {EFFECTS_PER_EVENT} messages, timers and writes")
+        } else if self.bytes > OUTPUT_BYTES_PER_EVENT {
+            format!("sent, stored and logged more than {} MiB", OUTPUT_BYTES_PER_EVENT / MIB)
+        } else {
+            return Ok(());
+        };
+        Err(format!("it {excess} in one event"))
+    }
+}
+
+fn tampered() -> Fault {
+    Fault::from("it changed a built-in that the node's interface needs".to_string())
+}
+
+fn json(what: &str, text: &str) -> Result<Value, String> {
+    if text.len() > JSON_BYTES {
+        return Err(format!("{what} is larger than {} KiB", JSON_BYTES / KIB));
+    }
+    serde_json::from_str(text)
+        .map_err(|_| format!("{what} is nested too deeply, or has half of a Unicode character"))
+}
+
+fn fault(place: &str, message: &str) -> Fault {
+    let (line, column) = place.split_once(':').unwrap_or_default();
+    let message = cut(message.trim_end_matches('.'), TEXT_CHARS);
+    Fault { message, line: line.parse().ok(), column: column.parse().ok() }
+}
+
+fn shown(value: &Value) -> Option<Shown> {
+    let text = |value: &Value| value.as_str().map(|text| cut(text, LABEL_CHARS));
+    let items = |key| value[key].as_array().map(|items| items.iter().take(SHOWN_ITEMS));
+    let Some(len) = value["len"].as_u64() else { return text(value).map(Shown::Text) };
+    if let Some(last) = items("last") {
+        return Some(Shown::List { last: last.map(text).collect::<Option<_>>()?, len });
+    }
+    let first = items("first")?.map(|pair| text(&pair[0]).zip(text(&pair[1])));
+    Some(Shown::Map { first: first.collect::<Option<_>>()?, len })
+}
+
+/// Returns a text as one short line, without the characters that would control a terminal.
+fn cut(text: &str, chars_max: usize) -> String {
+    let mut chars = text.chars().map(|char| if char.is_control() { ' ' } else { char });
+    let mut line: String = chars.by_ref().take(chars_max).collect();
+    line.extend(chars.next().map(|_| '…'));
+    line
+}

@@ -1,0 +1,8 @@
+// stops: within its fuel
+for (;;) {
+  try {
+    for (;;) Math.random();
+  } catch {
+    console.log('survived');
+  }
+}

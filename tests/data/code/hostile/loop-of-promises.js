@@ -1,0 +1,2 @@
+// stops: within its fuel
+for (;;) await null;

@@ -1,0 +1,4 @@
+// stops: within its fuel
+node.on('echo', () => {
+  for (;;);
+});

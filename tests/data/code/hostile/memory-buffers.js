@@ -1,0 +1,3 @@
+// stops: MiB of memory
+const kept = [];
+for (;;) kept.push(new ArrayBuffer(100_000));

@@ -1,0 +1,4 @@
+// stops: nested too deeply
+const ring = [];
+ring.push(ring);
+ring.flat(Infinity);

@@ -1,0 +1,2 @@
+// stops: nested too deeply
+new RegExp('(?:'.repeat(20_000));

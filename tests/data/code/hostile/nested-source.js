@@ -1,0 +1,2 @@
+// stops: nested too deeply
+eval('{'.repeat(20_000));

@@ -1,0 +1,2 @@
+// stops: is not defined
+Function('return fetch')();

@@ -1,0 +1,3 @@
+// stops: nested too deeply
+const down = async () => await down();
+down();

@@ -1,0 +1,3 @@
+// stops: nested too deeply
+const down = () => [1, 2].sort(down);
+down();

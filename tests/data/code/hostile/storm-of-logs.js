@@ -1,0 +1,2 @@
+// stops: logged more than 200 lines
+for (;;) console.log('again');

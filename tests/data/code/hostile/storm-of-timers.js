@@ -1,0 +1,2 @@
+// stops: messages, timers and writes in one event
+for (;;) setTimeout(() => {}, 1);

@@ -1,0 +1,2 @@
+// stops: there are no modules
+await import('./host.js');

@@ -1,0 +1,2 @@
+// stops: TypeError
+Object.defineProperty(Map.prototype, 'size', { value: 0 });

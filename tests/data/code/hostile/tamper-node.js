@@ -1,0 +1,2 @@
+// stops: read-only
+node.send = () => {};

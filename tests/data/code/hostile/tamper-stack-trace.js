@@ -1,0 +1,2 @@
+// stops: read-only
+Error.prepareStackTrace = (_, frames) => frames;
