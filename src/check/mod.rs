@@ -25,6 +25,7 @@ pub mod registers;
 mod rng;
 mod search;
 pub mod turns;
+pub(crate) mod workloads;
 
 pub use explain::explain;
 pub(crate) use explain::{headline, listed};

@@ -13,6 +13,7 @@ mod nothing;
 mod records;
 mod statement;
 mod transactions;
+pub(crate) mod workloads;
 
 use std::fmt::Debug;
 use std::hash::Hash;

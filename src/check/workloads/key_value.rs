@@ -1,0 +1,96 @@
+//! Linearizable key-value store: after each answer that tells a value, the calls on its key have an order.
+
+use std::collections::BTreeMap;
+
+use super::{Anomaly, Call, Checker};
+use crate::check::history::{History, Outcome};
+use crate::check::linearizability::{Limits, Verdict, linearizability};
+use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
+
+/// Each answer starts a new search, so both the history of a key and the search must be short.
+const CALLS_MAX: usize = 400;
+const LIMITS: Limits = Limits { states: 20_000 };
+
+#[derive(Clone, Default)]
+pub struct KeyValueChecker {
+    /// `None` for a key that is no longer judged.
+    keys: BTreeMap<String, Option<History<KeyValue>>>,
+    /// The index of each client's last call in the history of its key.
+    last: BTreeMap<String, usize>,
+    /// Orders beginnings and answers, of which several may share a microsecond.
+    position: u64,
+}
+
+impl Checker<KeyValue> for KeyValueChecker {
+    fn begin(&mut self, call: &Call<'_, KeyValue>) {
+        self.position += 1;
+        let history = self.keys.entry(key(call).into()).or_insert_with(|| Some(History::new()));
+        history.take_if(|history| history.calls().len() == CALLS_MAX);
+        if let Some(history) = history {
+            let place = history.call(call.client, call.op.clone(), self.position);
+            self.last.insert(call.client.to_string(), place);
+        }
+    }
+
+    fn refuse(&mut self, call: &Call<'_, KeyValue>) {
+        if let Some(Some(history)) = self.keys.get_mut(key(call)) {
+            history.close(self.last[call.client], Outcome::Refused);
+        }
+    }
+
+    fn answer(&mut self, call: &Call<'_, KeyValue>, out: &KeyValueOut) -> Result<(), Anomaly> {
+        self.position += 1;
+        let Some(Some(history)) = self.keys.get_mut(key(call)) else {
+            return Err(Anomaly::Undecided);
+        };
+        let place = self.last[call.client];
+        history.close(place, Outcome::Done { out: out.clone(), at: self.position });
+
+        let Call { client, server, op, .. } = *call;
+        let what = match (op, out) {
+            (KeyValueOp::Put(..), KeyValueOut::Ok) => return Ok(()),
+            (KeyValueOp::Get(key), KeyValueOut::Value(Some(it))) => format!("reads {key} = {it}"),
+            (KeyValueOp::Get(key), KeyValueOut::Value(None)) => format!("finds no {key}"),
+            (KeyValueOp::Cas(key, old, _), KeyValueOut::Ok) => format!("replaces {key} = {old}"),
+            (KeyValueOp::Cas(key, old, _), KeyValueOut::Mismatch) => {
+                format!("hears that {key} is not {old}")
+            }
+            _ => return Err(call.misfit()),
+        };
+        let anomaly = match linearizability(history, &LIMITS) {
+            Verdict::Linearizable(_) => return Ok(()),
+            Verdict::Undecided(_) => Anomaly::Undecided,
+            Verdict::NotLinearizable(conflict) => {
+                let why = contradiction(history, &conflict.answers, place);
+                Anomaly::Wrong(format!("{client} {what} at {server}, {why}"))
+            }
+        };
+        self.keys.insert(key(call).into(), None);
+        Err(anomaly)
+    }
+}
+
+fn key<'a>(call: &Call<'a, KeyValue>) -> &'a str {
+    KeyValue::part(call.op).unwrap_or_default()
+}
+
+/// Names the latest answer of a conflict that the answer to the call `own` contradicts.
+fn contradiction(history: &History<KeyValue>, conflict: &[usize], own: usize) -> String {
+    let others = conflict.iter().filter(|place| **place != own).map(|it| &history.calls()[*it]);
+    let answers = others.filter_map(|call| match &call.outcome {
+        Outcome::Done { out, at } => Some((*at, call, out)),
+        _ => None,
+    });
+    let latest = answers.max_by_key(|(at, ..)| *at);
+    match latest.map(|(_, call, out)| (&call.client, &call.op, out)) {
+        Some((client, KeyValueOp::Get(key), KeyValueOut::Value(Some(value)))) => {
+            format!("although {client} has already read {key} = {value}")
+        }
+        Some((
+            client,
+            KeyValueOp::Put(key, value) | KeyValueOp::Cas(key, _, value),
+            KeyValueOut::Ok,
+        )) => format!("although {client}'s {key} = {value} was already acknowledged"),
+        _ => "which no order of the calls explains".to_string(),
+    }
+}

@@ -1,0 +1,116 @@
+//! Histories that can be checked by hand.
+
+use std::rc::Rc;
+
+use super::*;
+use crate::service::KeyValueOut;
+
+/// Judges steps that `;` separates: `c1 add 2 -> ok` is a whole call, `c1 add 2` its beginning, and
+/// `c1 -> ok` or `c1 -> refused` its end. At `settle`, all that was acknowledged has settled.
+fn judge<S: Service>(mut checker: impl Checker<S>, out: fn(&str) -> S::Out, steps: &str) -> String {
+    let (mut open, mut settled) = (std::collections::BTreeMap::new(), None);
+    for (now, step) in (1..).zip(steps.split("; ")) {
+        if step == "settle" {
+            settled = Some(now);
+            continue;
+        }
+        let (request, answer) = step.split_once(" -> ").unwrap_or((step, ""));
+        let words = Vec::from_iter(request.split(' '));
+        let (client, begins) = (words[0], words.len() > 1);
+        if begins {
+            open.insert(client, (S::parse(&words[1..]).unwrap(), now, settled));
+        }
+        let (server, &(ref op, called_at, settled)) = (&client.replace('c', "n"), &open[client]);
+        let call = Call { client, server, op, called_at, now, settled };
+        if begins {
+            checker.begin(&call);
+        }
+        match answer {
+            "" => {}
+            "refused" => checker.refuse(&call),
+            _ => match checker.answer(&call, &out(answer)) {
+                Ok(()) => {}
+                Err(Anomaly::Wrong(why)) => return why,
+                Err(Anomaly::Lost(why)) => return format!("lost: {why}"),
+                Err(Anomaly::Undecided) => return "undecided".to_string(),
+            },
+        }
+    }
+    "right".to_string()
+}
+
+/// Checks lines of the form `steps => verdict`.
+fn check<S: Service>(checker: impl Checker<S>, out: fn(&str) -> S::Out, table: &str) {
+    for line in table.trim().lines() {
+        let (steps, verdict) = line.trim().split_once(" => ").unwrap();
+        assert_eq!(judge(checker.clone(), out, steps), verdict, "{steps}");
+    }
+}
+
+#[test]
+fn echo() {
+    let table = "
+        c1 echo a -> a; c1 echo b -> b => right
+        c1 echo a -> a; c1 echo b -> a => c1 sent “b”, but n1 answers “a”";
+    check(EchoChecker, |text| Rc::from(text), table);
+}
+
+#[test]
+fn unique_ids() {
+    let table = r#"
+        c1 generate -> 1; c2 generate -> "1"; c1 generate -> [1] => right
+        c1 generate -> 1; c2 generate -> 1 => n2 gives c2 the id 1, which c1 already has
+        c1 generate -> 1; c1 generate -> 2; c1 generate -> 1 => n1 gives c1 the id 1 a second time"#;
+    check(UniqueIdsChecker::default(), |id| Rc::from(id), table);
+}
+
+#[test]
+fn broadcast() {
+    let out = |it: &str| (it != "ok").then(|| it.split(' ').flat_map(str::parse).collect());
+    let table = "
+        c1 broadcast 7 -> ok; c2 read -> none; settle; c2 read -> 7 => right
+        c1 broadcast 7; settle; c2 read -> none; c2 read -> 7 => right
+        c1 broadcast 7 -> ok; c2 read; settle; c2 -> none => right
+        c1 broadcast 7 -> ok; c2 broadcast 7 -> refused; c2 read -> 7 => right
+        c1 broadcast 7 -> ok; settle; c3 read -> none => lost: c1's 7 was acknowledged, but n3 still does not have it
+        c1 broadcast 7; c2 read -> 7; settle; c3 read -> none => lost: c2 has read 7, but n3 still does not have it
+        c1 read -> 7; c1 broadcast 7 -> ok => n1 lists 7, which nobody has broadcast
+        c1 broadcast 7 -> refused; c2 read -> 7 => n2 lists 7, whose broadcast was refused
+        c1 broadcast 7 -> ok; c2 read -> 7 7 => n2 lists 7 twice
+        c1 read -> ok => n1 answers c1's read as if it were another request";
+    check(BroadcastChecker::default(), out, table);
+}
+
+#[test]
+fn counter() {
+    let table = "
+        c1 add 2 -> ok; c2 add 3 -> ok; c3 read -> 0; c3 read -> 3; settle; c3 read -> 5 => right
+        c1 add 2 -> ok; c2 add 3; settle; c3 read -> 2; c3 read -> 5 => right
+        c1 add 2 -> ok; c2 add 3; settle; c3 read -> 3 => c3 reads 3 at n3, which the additions cannot add up to
+        c1 add 2 -> ok; c2 read -> 4 => c2 reads 4 at n2, but clients have added only 2
+        c1 add 2 -> refused; c2 read -> 2 => c2 reads 2 at n2, but clients have added only 0
+        c1 add 2 -> ok; c2 add 3 -> ok; settle; c2 read -> 3 => lost: c2 reads 3 at n2, long after a total of 5 was acknowledged
+        c1 read -> -1 => c1 reads -1 at n1, which the additions cannot add up to
+        c1 add 2 -> 2 => n1 answers c1's add 2 as if it were another request";
+    check(CounterChecker::default(), |it| it.parse().ok(), table);
+}
+
+#[test]
+fn key_value() {
+    let out = |it: &str| match it {
+        "ok" => KeyValueOut::Ok,
+        "mismatch" => KeyValueOut::Mismatch,
+        value => KeyValueOut::Value((value != "absent").then(|| value.into())),
+    };
+    let table = "
+        c1 put x 1; c2 get x -> absent; c2 get x -> 1; c2 get y -> absent => right
+        c1 put x 1 -> ok; c2 get x; c1 put x 2 -> ok; c2 -> 1 => right
+        c1 put x 1 -> ok; c2 get x -> absent => c2 finds no x at n2, although c1's x = 1 was already acknowledged
+        c1 put x 1 -> ok; c1 put x 2; c2 get x -> 2; c3 get x -> 1 => c3 reads x = 1 at n3, although c2 has already read x = 2
+        c1 put x 1 -> ok; c1 cas x 1 2; c2 cas x 1 3 -> ok; c1 -> ok => c1 replaces x = 1 at n1, although c2's x = 3 was already acknowledged
+        c1 put x 1 -> ok; c2 cas x 1 2 -> mismatch => c2 hears that x is not 1 at n2, although c1's x = 1 was already acknowledged
+        c1 put x 1 -> refused; c2 get x -> 1 => c2 reads x = 1 at n2, which no order of the calls explains";
+    check(KeyValueChecker::default(), out, table);
+    let long = ["c1 put x 1 -> ok"; 401].join("; ");
+    assert_eq!(judge(KeyValueChecker::default(), out, &long), "undecided");
+}
