@@ -32,6 +32,8 @@ pub mod scenario;
 
 pub mod fuzz;
 
+pub mod gauntlet;
+
 pub mod narration;
 
 pub mod explore;

@@ -1,6 +1,7 @@
 //! `interleave fuzz`: runs scenarios with random faults and reports violations.
 
 use std::cell::Cell;
+use std::path::Path;
 use std::sync::Mutex;
 use std::{panic, process};
 
@@ -9,13 +10,14 @@ use serde_json::{Value, json};
 
 use super::progress::Progress;
 use super::values::{self, with_nearest};
-use super::{Out, Verdict, remark};
+use super::{Out, Verdict, fuzz_code, remark};
 use crate::fuzz;
 use crate::fuzz::progress::{Stall, Trial};
 use crate::fuzz::shrink;
 use crate::fuzz::{Examination, Violation};
+use crate::gauntlet::{self, Plan};
 use crate::parallel;
-use crate::protocols::{CATALOG, Entry};
+use crate::protocols::{self, CATALOG, Entry};
 use crate::scenario::diagnostic::{one_of, quote, words_of};
 use crate::scenario::{Scenario, run};
 use crate::sim::info::{Info, PropertyKind};
@@ -37,19 +39,22 @@ pub const ALL: &str = "all";
 const EXAMPLES: &str = "\
 Examples:
   interleave fuzz all --seeds 10
-  interleave fuzz ping --flaw answer_unasked > found.scenario";
+  interleave fuzz ping --flaw answer_unasked > found.scenario
+  interleave fuzz own_broadcast --faults partitions";
 
 /// Injects random faults, and prints a violation as a minimal scenario
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
-    /// A protocol or `all`
+    /// A protocol, `all`, or a scenario with your own code
     #[arg(value_name = "PROTOCOL|all")]
     protocol: String,
     #[arg(long, value_name = "N", value_parser = values::positive, help = format!(
-        "The number of runs of each protocol [default: {}; with --long or --progress, {}]",
+        "The number of runs of each protocol [default: {}; with --long or --progress, {}; \
+         of your own code, {} for each kind of fault]",
         fuzz::SEEDS,
         fuzz::LONG_SEEDS,
+        gauntlet::RUNS,
     ))]
     seeds: Option<u64>,
     /// The first seed
@@ -67,10 +72,25 @@ pub struct Options {
     /// Print JSON
     #[arg(long)]
     json: bool,
+    #[command(flatten)]
+    own: fuzz_code::Options,
 }
 
 /// Fuzzes one protocol or all.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
+    if names_code(&options.protocol) {
+        if options.long || options.progress || options.flaw.is_some() {
+            return Err("your own code takes none of `--long`, `--progress` and `--flaw`".into());
+        }
+        let runs = options.seeds.map_or(Ok(gauntlet::RUNS), u32::try_from);
+        let runs = runs.map_err(|_| format!("`--seeds` is at most {}", u32::MAX))?;
+        let plan = Plan { runs, first_seed: options.first, ..Plan::default() };
+        return fuzz_code::run(&options.protocol, options.own, plan, options.json, out);
+    }
+    if options.own.is_used() {
+        let workloads = one_of(&words_of(protocols::own::LISTINGS, |listing| listing.id));
+        return Err(format!("`--code` and `--faults` need a scenario with code, or {workloads}"));
+    }
     let entries = match options.protocol.as_str() {
         ALL => CATALOG,
         word => std::slice::from_ref(values::protocol(word, &[ALL])?),
@@ -102,6 +122,16 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         out.json(&Value::Array(reports));
     }
     Ok(if bad { Verdict::Bad } else { Verdict::Good })
+}
+
+/// Returns true for a workload, and for a word that can only be a file or a link.
+fn names_code(word: &str) -> bool {
+    match protocols::find(word) {
+        Some(entry) => entry.runs_code(),
+        None => {
+            word == "-" || word.contains(['.', '/']) || word != ALL && Path::new(word).is_file()
+        }
+    }
 }
 
 fn find_flaw(info: &Info, word: &str) -> Result<usize, String> {

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use unicode_width::UnicodeWidthStr;
 
 use super::{Out, Verdict, values};
-use crate::protocols::{CATALOG, Entry};
+use crate::protocols::{CATALOG, Entry, Listing, own};
 use crate::reference::{self, Allowed, FieldInfo, Parameter, Table};
 use crate::scenario::library;
 use crate::sim::info::{ArgInfo, ArgKind, CommandInfo, ParamKind, ParamValue};
@@ -40,12 +40,17 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
             let library = scenarios.iter().map(|it| json!({ "id": it.id, "title": it.title }));
             out.json(&json!({
                 "protocols": each(CATALOG, |entry| to_json(entry, &scenarios)),
+                "workloads": Value::from_iter(workloads().map(|entry| to_json(entry, &[]))),
                 "library": library.collect::<Value>(),
             }));
         }
         (Some(entry), true) => out.json(&to_json(entry, &scenarios)),
     }
     Ok(Verdict::Good)
+}
+
+fn workloads() -> impl Iterator<Item = &'static Entry> {
+    own::LISTINGS.iter().filter_map(Listing::entry)
 }
 
 /// A scenario of the library.
@@ -67,13 +72,17 @@ fn scenarios() -> Vec<Listed> {
     listed.collect()
 }
 
+fn family(entry: &Entry) -> &'static str {
+    if entry.runs_code() { "Your own code" } else { entry.family.title() }
+}
+
 fn print_head(entry: &Entry, out: &mut Out) {
-    out.line(format!("{}  {} ({})", entry.info.id, entry.info.title, entry.family.title()));
+    out.line(format!("{}  {} ({})", entry.info.id, entry.info.title, family(entry)));
     out.line(format!("  {}", entry.info.summary));
 }
 
 fn print_all(scenarios: &[Listed], out: &mut Out) {
-    for entry in CATALOG {
+    for entry in CATALOG.iter().chain(workloads()) {
         print_head(entry, out);
         for property in entry.info.properties {
             let kind = reference::holds(property.kind);
@@ -94,6 +103,14 @@ fn print_one(entry: &Entry, scenarios: &[Listed], out: &mut Out) {
     out.line(format!("  {}", entry.info.reference));
     for table in reference::tables(entry) {
         print_table(&table, out);
+    }
+    if let Some(workload) = entry.workload {
+        out.line("\nRequests to the code, and their answers");
+        workload
+            .bodies
+            .iter()
+            .for_each(|[request, answer]| out.line(format!("  {request} → {answer}")));
+        return out.text(&format!("\nExample\n{}", workload.example));
     }
     out.line("\nScenarios");
     for Listed { id, title, .. } in scenarios.iter().filter(|it| it.protocol == entry.info.id) {
@@ -135,7 +152,7 @@ fn to_json(entry: &Entry, scenarios: &[Listed]) -> Value {
     json!({
         "id": info.id,
         "title": info.title,
-        "family": entry.family.title(),
+        "family": family(entry),
         "summary": info.summary,
         "reference": info.reference,
         "revision": info.revision,

@@ -13,6 +13,7 @@ mod draw;
 mod explore;
 mod export;
 mod fuzz;
+mod fuzz_code;
 mod grade;
 mod history;
 mod import;

@@ -1,7 +1,7 @@
 //! Parsers for the values that several commands take.
 
-use crate::protocols::{self, CATALOG, Entry};
-use crate::scenario::diagnostic::{nearest, one_of, quote, words_of};
+use crate::protocols::{self, Entry};
+use crate::scenario::diagnostic::{nearest, one_of, quote};
 
 /// The help for an argument that names a scenario.
 pub const SCENARIO: &str = "A scenario: a file, `-` for standard input, a name from `list`, a \
@@ -23,7 +23,7 @@ pub fn positive(word: &str) -> Result<u64, &'static str> {
 
 /// The ids of all protocols.
 pub fn protocol_ids() -> Vec<&'static str> {
-    words_of(CATALOG, |entry| entry.info.id)
+    protocols::listings().map(|listing| listing.id).collect()
 }
 
 /// Finds a protocol. `others` are further words that the command accepts in its place.

@@ -3,11 +3,11 @@
 use super::trace::{Delivery, Entry, Host, InFlight, Kind, Message, Reading, Trace};
 use crate::sim::action::Action;
 use crate::sim::info::{ClockForm, Importance, Info, MarkKind};
-use crate::sim::navigate;
 use crate::sim::session::{Flight, Session};
 use crate::sim::status::Condition;
 use crate::sim::trace::{CUT, Event, EventKind, Note};
 use crate::sim::verdict::Finding;
+use crate::sim::{kinds, navigate};
 use crate::types::{NodeId, NodeNames};
 use crate::view::Tone;
 
@@ -240,9 +240,11 @@ impl Trace for Recorded<'_> {
             return String::new();
         }
         let Some(event) = self.run.event(number) else { return String::new() };
-        let EventKind::Receive { summary, .. } = &event.kind else { return String::new() };
-        let first = summary.split(", ").next().unwrap_or_default();
-        if first.chars().count() > SAID { String::new() } else { first.to_string() }
+        let EventKind::Receive { kind, summary, .. } = &event.kind else { return String::new() };
+        let (name, contents) = kinds::named(kind, summary);
+        let first =
+            contents.split(", ").next().filter(|it| (1..=SAID).contains(&it.chars().count()));
+        Vec::from_iter((name != *kind).then_some(name).into_iter().chain(first)).join(", ")
     }
 
     fn stamps(&mut self, number: u64) -> Vec<Reading> {

@@ -9,6 +9,7 @@ use super::walk::{Step, Walk, Window};
 use crate::narration::pacing::Caption;
 use crate::scenario::action::print_action;
 use crate::sim::info::Info;
+use crate::sim::kinds;
 use crate::sim::session::{Flight, Session};
 use crate::sim::trace::{Event, EventKind};
 use crate::types::{MessageName, NodeId, NodeNames, Span, Time};
@@ -154,7 +155,8 @@ impl Lane {
         let mut text = String::new();
         match (&event.kind, event.node) {
             (EventKind::Receive { message, kind, summary }, Some(to)) => {
-                let mut words = kind.to_string();
+                let (name, summary) = kinds::named(kind, summary);
+                let mut words = name.to_string();
                 if !summary.is_empty() {
                     words.push_str(&format!(" ({summary})"));
                 }

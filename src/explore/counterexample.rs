@@ -73,9 +73,10 @@ pub struct Counterexample {
 
 /// Returns true if the search respects the protocol's assumptions. A protocol that takes a timeout
 /// as proof of a crash fails in runs that its authors exclude. A design has no requests but those
-/// of its load, which needs a clock.
+/// of its load, which needs a clock. The states of the user's code cannot be compared.
 pub fn can_search(scenario: &Scenario) -> bool {
-    !scenario.entry.is_composed() && scenario.entry.tolerates(&scenario.setup.params) == Faults::Any
+    let Scenario { entry, setup, .. } = scenario;
+    !entry.is_composed() && !entry.runs_code() && entry.tolerates(&setup.params) == Faults::Any
 }
 
 /// Looks for a counterexample. Returns `None` if there is none within the plan. The error says why the

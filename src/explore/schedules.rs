@@ -98,6 +98,10 @@ impl Schedules {
         if scenario.beside.is_some() {
             return Err("two runs side by side cannot be searched".to_string());
         }
+        if scenario.entry.runs_code() {
+            let why = "a search cannot tell which states of JavaScript code are equal";
+            return Err(format!("{why}; `fuzz` tries random faults on it"));
+        }
         let kind = scenario.entry.kind;
         let mut setup = scenario.setup.clone();
         let script = Script::of(&setup);

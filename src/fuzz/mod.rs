@@ -11,6 +11,7 @@
 
 pub mod anomalies;
 pub mod bench;
+mod code;
 mod designs;
 mod ending;
 mod faults;
@@ -26,6 +27,7 @@ pub mod shrink;
 mod smaller_designs;
 mod targets;
 
+pub(crate) use code::play_code;
 pub use judge::{Examination, Found, Violation, ViolationKind, as_counterexample, examine, judge};
 pub use requests::operation;
 

@@ -3,7 +3,7 @@
 
 use super::smaller_designs::Smaller;
 use super::targets::for_each_target;
-use super::{Violation, ViolationKind, judge};
+use super::{Violation, ViolationKind, judge, play_code};
 use crate::check::turns::{end_turn, finish};
 use crate::order::SortShort;
 use crate::scenario::Scenario;
@@ -100,10 +100,14 @@ impl Shrinker {
             return false;
         }
         self.runs += 1;
-        let Ok(found) = judge(&candidate) else { return false };
-        self.events += found.steps;
+        let found = match candidate.entry.runs_code() {
+            true => play_code(&candidate).await.map(|played| (played.effort(), played.violation)),
+            false => judge(&candidate).map(|found| (found.steps, found.violation)),
+        };
+        let Ok((events, violation)) = found else { return false };
+        self.events += events;
         end_turn().await;
-        match found.violation {
+        match violation {
             Some(violation) if violation.kind == self.violation.kind => {
                 candidate.until = candidate.until.min(violation.at);
                 candidate.setup.script.retain(|line| line.moment.at <= candidate.until);
@@ -224,6 +228,14 @@ impl Shrinker {
         if self.best.entry.is_composed() {
             return self.smaller_design().await;
         }
+        if self.best.entry.runs_code() {
+            // A load would queue at fewer clients, and its cost would be another.
+            if self.best.setup.has_load() {
+                return;
+            }
+            self.earlier_clients().await;
+            return self.fewer_clients().await;
+        }
         let least = self.best.entry.info.servers.min;
         while self.best.setup.params.servers > least {
             let last = NodeId(self.best.setup.params.servers - 1);
@@ -232,6 +244,24 @@ impl Shrinker {
                 break;
             }
         }
+        self.fewer_clients().await;
+    }
+
+    /// Gives each request to the first client with which the run still fails.
+    async fn earlier_clients(&mut self) {
+        for place in 0..self.best.setup.script.len().min(MAX_PAIRED) {
+            let action = self.best.setup.script.get(place).map(|line| line.action.clone());
+            let Some(Action::Request { client: own, op }) = action else { continue };
+            for client in self.best.names().clients().take_while(|client| *client < own) {
+                let action = Action::Request { client, op: op.clone() };
+                if self.attempt_with(|it| it.setup.script[place].action = action).await {
+                    break;
+                }
+            }
+        }
+    }
+
+    async fn fewer_clients(&mut self) {
         let least = self.best.entry.info.clients.min;
         while self.best.setup.params.clients > least {
             let last = NodeId(self.best.setup.params.servers + self.best.setup.params.clients - 1);
@@ -263,7 +293,8 @@ impl Shrinker {
     }
 
     async fn simpler_setup(&mut self) {
-        if self.keeps_setup {
+        // The settings of the user's code say what it promises.
+        if self.keeps_setup || self.best.entry.runs_code() {
             return;
         }
         if !self.best.entry.is_composed() {

@@ -3,6 +3,7 @@
 
 use crate::sim::explain;
 use crate::sim::info::Info;
+use crate::sim::kinds;
 use crate::sim::navigate::Kind;
 use crate::sim::session::LossReason;
 use crate::sim::trace::{Event, EventKind};
@@ -45,7 +46,8 @@ pub fn gathered(quorum: &Quorum, names: NodeNames) -> String {
 pub fn short(event: &Event, names: NodeNames) -> String {
     let node = event.node.map(|node| names.name(node)).unwrap_or_default();
     match &event.kind {
-        EventKind::Receive { message, kind, .. } => {
+        EventKind::Receive { message, kind, summary } => {
+            let (kind, _) = kinds::named(kind, summary);
             format!("{node} receives {kind} from {}", names.name(message.from))
         }
         EventKind::Missed { message, kind } => {
@@ -78,7 +80,9 @@ pub fn event(event: &Event, names: NodeNames) -> String {
 /// Returns the content of the message that an event received, if it has any.
 pub fn summary(event: &Event) -> Option<&str> {
     match &event.kind {
-        EventKind::Receive { summary, .. } => Some(&**summary).filter(|text| !text.is_empty()),
+        EventKind::Receive { kind, summary, .. } => {
+            Some(kinds::named(kind, summary).1).filter(|text| !text.is_empty())
+        }
         _ => None,
     }
 }

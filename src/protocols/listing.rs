@@ -35,6 +35,8 @@ pub struct Listing {
     pub(crate) revision: u32,
     /// See [`Protocol::IS_COMPOSED`].
     pub(crate) is_composed: bool,
+    /// See [`Entry::runs_code`].
+    pub(crate) runs_code: bool,
     location: Location,
 }
 
@@ -64,6 +66,7 @@ impl Listing {
             first_rate,
             revision,
             is_composed: P::IS_COMPOSED,
+            runs_code: P::HOSTING.is_some(),
             location,
         }
     }
@@ -87,10 +90,11 @@ impl Listing {
     }
 }
 
-/// Returns the [`Location`] of a protocol, given its module and its [`Entry`].
+/// Returns the [`Location`] of a protocol, given its module and its [`Entry`]. Protocols that share a
+/// module each add a name: `own as echo`.
 #[cfg(not(target_arch = "wasm32"))]
 macro_rules! location {
-    ($module:ident, $entry:expr) => {
+    ($module:ident $(as $name:ident)?, $entry:expr) => {
         Location::Included(&const { $entry })
     };
 }
@@ -101,9 +105,9 @@ macro_rules! location {
     (raft, $entry:expr) => {
         Location::Included(&const { $entry })
     };
-    ($module:ident, $entry:expr) => {{
+    ($module:ident $(as $name:ident)?, $entry:expr) => {{
         use crate::on_demand::{Part, part};
-        static PART: Part<&Entry> = part!($module, &'static Entry, &const { $entry });
+        static PART: Part<&Entry> = part!($module $(as $name)?, &'static Entry, &const { $entry });
         Location::Separate(&PART)
     }};
 }

@@ -27,6 +27,7 @@ use listing::{Location, location};
 mod aliases;
 pub mod blocks;
 mod listing;
+pub(crate) mod own;
 
 pub mod consensus;
 pub mod time;
@@ -124,7 +125,12 @@ include!(concat!(env!("OUT_DIR"), "/catalog.rs"));
 
 /// Returns the listing of the protocol with the given id.
 pub fn listing(id: &str) -> Option<&'static Listing> {
-    LISTINGS.iter().find(|listing| listing.id == id)
+    listings().find(|listing| listing.id == id)
+}
+
+/// Returns the listings of the catalog, and then those of the workloads for the user's own code.
+pub fn listings() -> impl Iterator<Item = &'static Listing> {
+    LISTINGS.iter().chain(own::LISTINGS)
 }
 
 /// Returns the protocol with the given id. In the page, it must be loaded first.
@@ -167,6 +173,8 @@ pub struct Entry {
     pub(crate) fuzzing: Fuzzing,
     /// What reads its parts, if it is composed of parts.
     pub(crate) composer: Option<Composer>,
+    /// What clients ask of the nodes, if these run the user's code.
+    pub(crate) workload: Option<&'static own::WorkloadInfo>,
     node_name: fn(&Params, NodeId) -> Option<String>,
     parse_op: fn(&[&str]) -> Result<String, OpError>,
     generate_op: fn(&mut dyn FnMut(u32) -> u32) -> String,
@@ -248,6 +256,7 @@ impl Entry {
                 own_recovery_time: if P::IS_COMPOSED { Some(own_recovery_time::<P>) } else { None },
             },
             composer: if P::IS_COMPOSED { Some(Composer::NEW) } else { None },
+            workload: None,
             node_name: node_name::<P>,
             parse_op: parse_op::<P::Service>,
             generate_op: generate_op::<P::Service>,
@@ -280,9 +289,15 @@ impl Entry {
         self.composer.is_some()
     }
 
+    /// Returns true if its nodes run the code in the scenario's text.
+    pub fn runs_code(&self) -> bool {
+        self.workload.is_some()
+    }
+
     /// Returns the default behaviour of its clients.
     pub fn client_rules(&self) -> ClientRules {
-        ClientRules::of(self.service.promise)
+        let rules = ClientRules::of(self.service.promise);
+        if self.runs_code() { ClientRules { timeout: own::CLIENT_TIMEOUT, ..rules } } else { rules }
     }
 
     /// The protocol's name for a node, if it has one: `Coordinator`.

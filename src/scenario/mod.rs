@@ -188,6 +188,7 @@ impl Scenario {
             let mut warnings = lane.warnings_on(lane.setup.network);
             let (entry, params) = (lane.entry, &lane.setup.params);
             warnings.extend(entry.composer.into_iter().flat_map(|it| (it.warnings)(&lane.setup)));
+            warnings.extend(parse::unknown_types(&lane.setup));
             for (flaw, _) in entry.info.flaws.iter().zip(&params.flaws).filter(|(_, on)| **on) {
                 let (id, need) = (flaw.id, entry.unmet_need(flaw.id, &lane.setup));
                 warnings

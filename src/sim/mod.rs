@@ -32,8 +32,8 @@ pub use description::demand::Demand;
 pub use description::need::Need;
 pub use machine::gauge::Jobs;
 pub use machine::gauge::Usage;
-pub(crate) use machine::stream;
 pub use machine::{core, meter, status, trace, truth};
+pub(crate) use machine::{kinds, stream};
 
 mod contract;
 pub use contract::{declare, protocol, rules, session, testing};

@@ -173,6 +173,7 @@ impl Card {
                 CardLine::Value(Chip { text, .. }) | CardLine::Text(text, _) => retell(text),
                 CardLine::Sequence(chips)
                 | CardLine::Set(chips)
+                | CardLine::Named(_, chips)
                 | CardLine::Marked { chips, .. } => {
                     chips.iter_mut().for_each(|chip| retell(&mut chip.text));
                 }
@@ -212,6 +213,8 @@ pub enum CardLine {
         /// What the bar means, in a word or two: `offset saved`.
         mark: String,
     },
+    /// A sequence after its name.
+    Named(String, Vec<Chip>),
 }
 
 impl CardLine {
@@ -225,6 +228,9 @@ impl CardLine {
             CardLine::Value(value) => chip(value),
             CardLine::Sequence(chips) | CardLine::Set(chips) => {
                 chips.iter().map(chip).collect::<Vec<_>>().join(" ")
+            }
+            CardLine::Named(name, chips) => {
+                chips.iter().fold(name.clone(), |words, it| format!("{words} {}", chip(it)))
             }
             CardLine::Text(text, _) => text.clone(),
             CardLine::Queue { waiting, late: 0 } => format!("{waiting} waiting"),

@@ -19,6 +19,14 @@ pub fn is_wide(letter: char) -> bool {
     letter.width() == Some(2)
 }
 
+/// Returns true for characters that a page or a terminal interprets instead of showing: control
+/// characters, and those that change the direction of the text around them.
+pub fn is_hidden(letter: char) -> bool {
+    let turns = matches!(letter, '\u{61c}' | '\u{200e}'..='\u{200f}' | '\u{202a}'..='\u{202e}')
+        || matches!(letter, '\u{2066}'..='\u{2069}');
+    letter.is_control() || turns
+}
+
 /// Returns true for a character that takes no room of its own, such as a combining accent.
 pub fn is_zero_width(letter: char) -> bool {
     letter.width() == Some(0)

@@ -52,6 +52,11 @@ pub struct Options {
 /// Times steady workloads in each mode, then memory and time travel.
 pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let named = options.protocol.as_ref().map(|word| values::protocol(word, &[])).transpose()?;
+    if named.is_some_and(Entry::runs_code) {
+        return Err(
+            "`bench` measures built-in protocols; `fuzz` reports the cost of your code".into()
+        );
+    }
     if options.growth {
         return growth::run(named.map_or(CATALOG, std::slice::from_ref), &options, out);
     }

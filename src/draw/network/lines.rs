@@ -19,6 +19,8 @@ const CHIP: f64 = 10.0;
 const GAP: f64 = 3.0;
 /// The width of the bar between chips, with the gap after it.
 const BAR: f64 = 6.0;
+/// Stands for a row without chips.
+const EMPTY: &str = "empty";
 
 /// How much of something is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -51,7 +53,15 @@ pub fn width(line: &CardLine, most: usize) -> f64 {
         CardLine::Sequence(chips) | CardLine::Set(chips) => chips.iter().take(most).map(chip).sum(),
         CardLine::Marked { chips, .. } => chips.iter().take(most.saturating_mul(2)).map(chip).sum(),
         CardLine::Queue { .. } => queue::WIDTH,
+        CardLine::Named(name, chips) => {
+            let values: f64 = chips.iter().take(most).map(chip).sum();
+            name_width(name) + values.max(name_width(EMPTY))
+        }
     }
+}
+
+fn name_width(name: &str) -> f64 {
+    text::width(name, SMALLEST, false) + 2.0 * GAP
 }
 
 /// Draws the lines of one card.
@@ -83,6 +93,7 @@ impl Pen {
             CardLine::Sequence(chips) => self.wrapped(chips, true, room),
             CardLine::Set(chips) => self.wrapped(chips, false, room),
             CardLine::Marked { chips, after, mark } => self.marked(chips, *after, mark, room),
+            CardLine::Named(name, chips) => self.named(name, chips, room),
             CardLine::Queue { waiting, late } => Drawn::new(
                 queue::elements(*waiting, *late, Area::new(self.width, LINE)),
                 LINE,
@@ -134,7 +145,7 @@ impl Pen {
         let mut all = Drawn::new(Vec::new(), 0.0, true)?;
         for (start, end) in starts.iter().zip(ends) {
             let mut row = self.chips(&chips[*start..end], keep_last, room - all.height)?;
-            row.elements.iter_mut().for_each(|element| lower(element, all.height));
+            row.elements.iter_mut().for_each(|element| shift(element, 0.0, all.height));
             all.elements.append(&mut row.elements);
             (all.height, all.fit) = (all.height + row.height, all.fit.min(row.fit));
         }
@@ -145,7 +156,7 @@ impl Pen {
     fn chips(&self, chips: &[Chip], keep_last: bool, room: f64) -> Option<Drawn> {
         if chips.is_empty() {
             let area = Area::new(self.width, LINE);
-            let empty = self.rows(vec!["empty".into()], (SMALLEST, false), Tone::Down, area);
+            let empty = self.rows(vec![EMPTY.into()], (SMALLEST, false), Tone::Down, area);
             return Drawn::new(empty, LINE, true);
         }
         let width = |chip: &Chip, size: f64| text::width(&chip.text, size, true) + CHIP + GAP;
@@ -186,6 +197,20 @@ impl Pen {
             out.push(Element::text(at, SMALLEST, more(count)).fill(Colour::Ink3));
         }
         Drawn::new(out, LINE, count == chips.len())
+    }
+
+    /// A row of chips after its name. The name gives way if no chip fits beside it.
+    fn named(&self, name: &str, chips: &[Chip], room: f64) -> Option<Drawn> {
+        let (indent, last) = (name_width(name), chips.last().map_or(EMPTY, |chip| &chip.text));
+        let pen = Pen { width: self.width - indent, roomy: false, ..*self };
+        if name_width(last) > pen.width {
+            return self.chips(chips, true, room).map(|row| Drawn { fit: Fit::Cut, ..row });
+        }
+        let mut row = pen.chips(chips, true, room)?;
+        row.elements.iter_mut().for_each(|element| shift(element, indent, 0.0));
+        let at = Point::new(0.0, LINE / 2.0 + SMALLEST * 0.36);
+        row.elements.insert(0, Element::text(at, SMALLEST, name).fill(Colour::Ink2));
+        Some(row)
     }
 
     /// The chips around a bar, and below them its meaning if there is room.
@@ -248,8 +273,8 @@ impl Pen {
     }
 }
 
-fn lower(element: &mut Element, by: f64) {
+fn shift(element: &mut Element, right: f64, down: f64) {
     if let Shape::Rect { at, .. } | Shape::Text { at, .. } = &mut element.shape {
-        at.y += by;
+        *at = Point::new(at.x + right, at.y + down);
     }
 }

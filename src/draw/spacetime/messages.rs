@@ -10,6 +10,7 @@ use crate::diagram::picture::Arrow;
 use crate::diagram::trace::{Delivery, InFlight, Trace};
 use crate::draw::{Colour, Element, Point, between};
 use crate::order::SortShort;
+use crate::sim::kinds;
 use crate::types::Time;
 
 /// With more messages in view their kinds are not written.
@@ -117,7 +118,9 @@ impl Frame<'_> {
     pub fn kinds(&mut self, trace: &mut dyn Trace) {
         let named = |arrow: &&Arrow| !arrow.kind.is_empty() && !arrow.minor;
         let mut arrows: Vec<&Arrow> = self.picture.arrows.iter().filter(named).collect();
-        if arrows.len() > MAX_KINDS || arrows.windows(2).all(|pair| pair[0].kind == pair[1].kind) {
+        let is_uniform =
+            arrows.iter().all(|it| it.kind == arrows[0].kind && it.kind != kinds::NAMED);
+        if arrows.len() > MAX_KINDS || is_uniform {
             return;
         }
         let mut sent: Vec<(&str, u64)> = arrows.iter().map(|it| (it.kind, it.sent)).collect();
@@ -134,9 +137,10 @@ impl Frame<'_> {
                 continue;
             }
             let says = trace.says(arrow.end);
-            let full =
-                if says.is_empty() { String::new() } else { format!("{}, {says}", arrow.kind) };
-            for text in [full.as_str(), arrow.kind].into_iter().filter(|text| !text.is_empty()) {
+            let (kind, says) = kinds::named(arrow.kind, &says);
+            let full = if says.is_empty() { String::new() } else { format!("{kind}, {says}") };
+            for text in [&full, kind].into_iter().filter(|text| !["", kinds::NAMED].contains(text))
+            {
                 if let Some(label) = self.labels.on(from, to, &Line::quiet(text)) {
                     self.out.extend(label);
                     done.push((arrow.sent, arrow.kind));

@@ -1,5 +1,6 @@
 //! Changes to a text that keep its comments and layout, and completion.
 
+mod code;
 pub mod complete;
 pub mod design;
 pub(super) mod edit;

@@ -5,6 +5,7 @@ use std::fmt::Write;
 use crate::protocols;
 use crate::scenario::syntax::action::print_action;
 use crate::sim::info::Info;
+use crate::sim::kinds;
 use crate::sim::session::Session;
 use crate::sim::trace::{Event, EventKind, Sent};
 use crate::types::{NodeNames, SECOND};
@@ -61,6 +62,7 @@ pub fn what(event: &Event, names: NodeNames) -> String {
     let node = event.node.map(|node| names.name(node)).unwrap_or_default();
     match &event.kind {
         EventKind::Receive { message, kind, summary } => {
+            let (kind, summary) = kinds::named(kind, summary);
             let mut out = format!("{node} gets {} {kind}", message.text(names));
             if !summary.is_empty() {
                 let _ = write!(out, " ({summary})");

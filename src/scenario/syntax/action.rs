@@ -427,6 +427,9 @@ fn read_kind(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<Option<Strin
         return Ok(None);
     }
     cursor.take();
+    if known.entry.runs_code() && !token.quoted {
+        return Ok(Some(token.text.to_string()));
+    }
     let kinds = known.kinds();
     if let Some(kind) = spelled(&token.text, &kinds).filter(|_| !token.quoted) {
         return Ok(Some(kind.to_string()));

@@ -1,7 +1,8 @@
 //! The lexer: splits a line into words.
 //!
 //! Spaces of any kind separate words. A `#` at the start of a word begins a comment; in `n1#17` it
-//! does not. A text in quotes is one word, in which `\"` and `\\` are escapes.
+//! does not. A text in quotes is one word, in which `\"` and `\\` are escapes. A `|` at the start
+//! of a line, or after `first` or `second`, makes the rest of the line one word: a line of code.
 //!
 //! Texts arrive through chats, mail and word processors. So typographic quotes are quotes,
 //! characters without width are skipped outside of quotes, the `>` of a quoted mail is indentation,
@@ -11,7 +12,9 @@ use std::borrow::Cow;
 
 use super::spelling::{respell, respell_design};
 pub use super::token::Token;
+use crate::scenario::LANES;
 use crate::scenario::limits::MAX_STRING;
+pub use crate::view::writing::is_hidden;
 
 /// A line split into words and a comment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,6 +27,29 @@ pub struct Lexed<'a> {
     pub end: u32,
     /// The first lexical error of the line.
     pub fault: Option<LexFault>,
+}
+
+impl Lexed<'_> {
+    /// The code, if this is a line of code: what follows the `|` and one space.
+    pub fn code(&self) -> Option<&str> {
+        let (last, before) = self.tokens.split_last()?;
+        let code =
+            last.text.strip_prefix('|').filter(|_| !last.quoted && may_precede_code(before))?;
+        Some(code.strip_prefix(is_space).unwrap_or(code))
+    }
+}
+
+/// Writes a line of code as the lexer reads it.
+pub(crate) fn code_line(code: &str) -> String {
+    if code.is_empty() { "|".to_string() } else { format!("| {code}") }
+}
+
+fn may_precede_code(words: &[Token<'_>]) -> bool {
+    match words {
+        [] => true,
+        [word] => !word.quoted && LANES.iter().any(|lane| word.text.eq_ignore_ascii_case(lane)),
+        _ => false,
+    }
 }
 
 /// A lexical error.
@@ -54,26 +80,22 @@ fn split<'a>(line: &'a str, respell: fn(Vec<Token<'a>>) -> Vec<Token<'a>>) -> Le
     let is_fence = ["```", "~~~"].iter().any(|fence| line[lexer.offset()..].starts_with(fence));
 
     let mut tokens: Vec<Token<'_>> = Vec::new();
-    let mut comment = None;
+    let (mut comment, mut code) = (None, None);
     while let Some(first) = lexer.peek() {
         if first == '#' || is_fence {
             comment = Some(line[lexer.offset()..].trim_end());
             lexer.skip(|_| true);
+        } else if first == '|' && may_precede_code(&tokens) {
+            code = Some(lexer.rest_of_line());
         } else {
             tokens.push(if is_quote(first) { lexer.text(first) } else { lexer.word() });
             lexer.skip(is_gap);
         }
     }
-    let end = tokens.last().map_or(1, |token| token.column + token.length);
-    Lexed { tokens: respell(tokens), comment, end, fault: lexer.fault }
-}
-
-/// Returns true for characters that a page or a terminal interprets instead of showing: control
-/// characters, and those that change the direction of the text around them.
-pub fn is_hidden(letter: char) -> bool {
-    let turns = matches!(letter, '\u{61c}' | '\u{200e}'..='\u{200f}' | '\u{202a}'..='\u{202e}')
-        || matches!(letter, '\u{2066}'..='\u{2069}');
-    letter.is_control() || turns
+    let end = code.as_ref().or(tokens.last()).map_or(1, |token| token.column + token.length);
+    let mut tokens = respell(tokens);
+    tokens.extend(code);
+    Lexed { tokens, comment, end, fault: lexer.fault }
 }
 
 /// Returns a text with its hidden characters escaped as in JSON. Line breaks and tabs stay.
@@ -185,6 +207,12 @@ impl<'a> Lexer<'a> {
         while self.peek().is_some_and(skips) {
             self.take();
         }
+    }
+
+    fn rest_of_line(&mut self) -> Token<'a> {
+        let (text, column) = (Cow::Borrowed(&self.line[self.offset()..]), self.column);
+        self.skip(|_| true);
+        Token { text, quoted: false, column, length: self.column - column }
     }
 
     fn word(&mut self) -> Token<'a> {

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use super::action::{print_scheduled, print_untimed};
-use super::lex::{bare_or_quoted, quoted};
+use super::lex::{bare_or_quoted, code_line, quoted};
 use super::units::{show_change, show_delay};
 use crate::blueprint;
 use crate::scenario::{LANES, Scenario, VERSION};
@@ -67,7 +67,20 @@ impl Scenario {
             let _ = writeln!(out, "say {} {}", Span(say.at), quoted(&say.text));
         }
         let _ = writeln!(out, "until {}", Span(self.until));
+        self.print_code(&mut out);
         out
+    }
+
+    fn print_code(&self, out: &mut String) {
+        let mut codes = Vec::from_iter(self.lanes().filter_map(|lane| lane.setup.code()));
+        codes.dedup();
+        for (code, lane) in codes.iter().zip(LANES) {
+            out.push('\n');
+            for line in code.lines().map(code_line) {
+                let prefix = if codes.len() > 1 { [lane, " "] } else { ["", ""] };
+                out.extend(prefix.into_iter().chain([&*line, "\n"]));
+            }
+        }
     }
 
     /// The lines that can apply to only one of two runs.
@@ -79,7 +92,7 @@ impl Scenario {
         // The names, groups and goals of a design follow from its lines.
         let given = setup.given.iter().filter(|(_, words)| match is_composed {
             true => blueprint::is_line(words),
-            false => !region::is_entry(words),
+            false => !region::is_entry(words) && words.first().is_none_or(|it| it != Setup::CODE),
         });
         let given = given.map(|(node, words)| {
             let words: Vec<_> = words.iter().map(|word| bare_or_quoted(word)).collect();

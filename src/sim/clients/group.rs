@@ -12,7 +12,7 @@ use crate::check::{Judgement, Limits};
 use crate::service::{Consistency, Service, workload};
 use crate::sim::basics::chunks::Chunks;
 use crate::sim::basics::digest::Digest;
-use crate::sim::contract::protocol::{Answer, Request, TimerTag, Token};
+use crate::sim::contract::protocol::{Answer, Phase, Request, TimerTag, Token};
 use crate::sim::contract::session::{Call, ClientRules};
 use crate::types::{NodeId, NodeNames, Time};
 use crate::view::{Field, MessageView, NodeView, Value};
@@ -53,6 +53,8 @@ pub trait AnyClients {
     ) -> Work<Judgement>;
 }
 
+type SentCall<'a, S> = (&'a <S as Service>::Op, Time, Phase<&'a <S as Service>::Out>);
+
 /// The clients of some service, and after them the sessions of its users.
 #[derive(Clone)]
 pub struct Clients<S: Service> {
@@ -90,6 +92,19 @@ impl<S: Service> Clients<S> {
     /// The call that a client waits for.
     pub fn pending_call(&self, place: usize) -> Option<u64> {
         self.callers.get(place)?.client.pending_call()
+    }
+
+    /// The operation of a call that was sent, when it was sent, and what has become of it.
+    pub(in crate::sim) fn phase(&self, place: usize, call: u64) -> Option<SentCall<'_, S>> {
+        let caller = &self.callers[place];
+        let record = caller.client.calls().get(call)?;
+        let phase = match record.ending {
+            Ending::Open => Phase::Sent,
+            Ending::Done(..) => Phase::Answered(caller.outs.get(call)?.as_ref()?),
+            Ending::Refused(why, _) => Phase::Refused(why),
+            Ending::Unknown(_) => Phase::TimedOut,
+        };
+        Some((caller.ops.get(call)?, record.called_at, phase))
     }
 
     /// A client, mutable.

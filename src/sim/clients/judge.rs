@@ -55,9 +55,17 @@ pub fn checker<S: Service>() -> Checker<S> {
     if const { cfg!(split) && matches!(S::INFO.id.as_bytes(), b"key_value") } {
         let linked = KEY_VALUE_CHECKER.get().and_then(|it| (it as &dyn Any).downcast_ref());
         *linked.expect("`link_checker` was called")
+    } else if const { !S::UNJUDGED.is_empty() && S::UNJUDGED.len() == S::INFO.ops.len() } {
+        |_, promise, _, _, _| Box::pin(async move { left_to_properties(promise) })
     } else {
         check::<S>
     }
+}
+
+fn left_to_properties(promise: Consistency) -> Judgement {
+    let why = "These calls need no common order. The properties judge their answers.";
+    let explanation = vec![why.to_string()];
+    Judgement { kept: None, needs_calls: true, explanation, ..Judgement::of_nothing(promise) }
 }
 
 fn check<S: Service>(

@@ -147,6 +147,11 @@ pub trait Session {
         Some(self.message(name)?.kind.to_string())
     }
 
+    /// The line of the user's code, from 1, that has sent a message by the current position.
+    fn source_line(&self, _name: MessageName) -> Option<u32> {
+        None
+    }
+
     /// Returns true for a message in flight that the protocol calls background, such as a heartbeat.
     fn is_background(&self, _name: MessageName) -> bool {
         false

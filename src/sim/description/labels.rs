@@ -9,9 +9,9 @@ impl Setup {
         self.given.iter().any(|(_, words)| !Setup::is_label(words) && words[..] != [Setup::ABSENT])
     }
 
-    /// Returns true for the words of a `given` entry about a name, a group or a region.
+    /// Returns true for the words of a `given` entry about a name, a group, a region or code.
     pub(crate) fn is_label(words: &[String]) -> bool {
-        words.first().is_some_and(|it| it == Setup::NAME || it == Setup::GROUP)
+        words.first().is_some_and(|it| [Setup::NAME, Setup::GROUP, Setup::CODE].contains(&&**it))
             || region::is_entry(words)
     }
 }

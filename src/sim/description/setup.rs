@@ -133,6 +133,17 @@ impl Setup {
     /// The only word of a `given` line whose server does not start with the others.
     pub const ABSENT: &str = "absent";
 
+    /// The first word of the entry whose second word is the user's code. No `given` line can spell it.
+    pub(crate) const CODE: &str = "code\n";
+
+    /// The code of the nodes, if they run the user's code. Each line ends with `\n`.
+    pub fn code(&self) -> Option<&str> {
+        self.given.iter().find_map(|(_, words)| match &words[..] {
+            [first, code] if first == Setup::CODE => Some(code.as_str()),
+            _ => None,
+        })
+    }
+
     /// Returns true if an action sets a load or one of its limits.
     pub(crate) fn has_load(&self) -> bool {
         self.script.iter().any(|scheduled| {

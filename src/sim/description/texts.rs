@@ -9,7 +9,7 @@ use crate::view::Cast;
 pub(crate) fn keep_in(cast: &mut Cast, setup: &Setup, info: &Info, node_lists: &[&str]) {
     let is_text = |word: &&String| !node_lists.contains(&word.as_str());
     for (_, words) in &setup.given {
-        if words.first().is_some_and(|first| first != Setup::NAME) {
+        if words.first().is_some_and(|first| first != Setup::NAME && first != Setup::CODE) {
             words.iter().take_while(is_text).for_each(|word| cast.keep(word));
         }
     }

@@ -15,6 +15,7 @@ use crate::sim::description::load::{
 };
 use crate::sim::description::region::{self, Region, same_name};
 use crate::sim::description::roles::Role;
+use crate::sim::machine::kinds;
 use crate::sim::machine::network::ActiveRule;
 use crate::sim::machine::stream::Flow;
 use crate::sim::machine::truth::Truth;
@@ -150,7 +151,7 @@ fn known_target(cluster: &Cluster, target: &Target) -> ActionResult {
 
 fn known_kind(cluster: &Cluster, kind: Option<&str>) -> ActionResult {
     match kind {
-        Some(kind) if cluster.world.kind_of(kind).is_none() => {
+        Some(kind) if cluster.world.kind_of(kind).is_none() && !cluster.engine.runs_code() => {
             Err(format!("there is no message `{kind}`"))
         }
         _ => Ok(()),
@@ -325,7 +326,7 @@ pub fn find_message(cluster: &Cluster, message: &MessageRef) -> Option<u32> {
             };
             let fits = core.flights().filter(|(_, flight)| {
                 (flight.name.from, flight.to) == (*from, *to)
-                    && kind.is_none_or(|only| only == flight.kind)
+                    && kind.is_none_or(|only| kinds::selects(only, flight.kind))
             });
             fits.min_by_key(|(_, flight)| flight.name).map(|(slot, _)| slot)
         }
@@ -660,7 +661,10 @@ fn add_rule(cluster: &mut Cluster, rule: &Rule) -> ActionResult {
     let mask = |nodes: Vec<NodeId>| nodes.iter().fold(0u64, |mask, node| mask | bit(*node));
     let from = mask(resolve(cluster, &rule.from)?);
     let to = mask(resolve(cluster, &rule.to)?);
-    let kind = rule.kind.as_deref().and_then(|kind| cluster.world.kind_of(kind));
+    let world = &mut cluster.world;
+    let number = |name| world.kind_of(name).or_else(|| world.named_kinds.add(name));
+    let kind = rule.kind.as_deref().map(number);
+    let kind = kind.map(|it| it.ok_or("the run has too many types of message")).transpose()?;
     let rule = ActiveRule { until: rule.until, effect: rule.effect, from, to, kind };
     cluster.world.core.network.add_rule(rule);
     Ok(())

@@ -16,7 +16,8 @@ use crate::sim::basics::digest::Digest;
 use crate::sim::basics::rng::Rng;
 use crate::sim::clients::group::{AnyClients, of_user, reply_view, request_view};
 use crate::sim::contract::protocol::{
-    Cx, EffectSink, Op, Packet, Protocol, Request, Servers, Token, keep,
+    Answer, Cx, EffectSink, Hosting, ObservedCall, Op, Packet, Protocol, Request, Servers, Token,
+    keep,
 };
 use crate::sim::contract::rules::RuleGroup;
 use crate::sim::description::command::{Command, FreshCommand, TextField};
@@ -30,7 +31,7 @@ use crate::sim::machine::core::TimerTag;
 use crate::sim::machine::truth::Truth;
 use crate::sim::machine::users;
 use crate::sim::machine::world::{Record, World};
-use crate::types::{NodeId, NodeNames, Time};
+use crate::types::{MessageName, NodeId, NodeNames, Time};
 use crate::view::{Board, Field, MessageView, NodeView, Panel};
 
 /// Nodes, clients and message contents of a protocol.
@@ -199,6 +200,16 @@ pub trait Engine: Any {
         None
     }
 
+    /// Returns true if its nodes run the user's code.
+    fn runs_code(&self) -> bool {
+        false
+    }
+
+    /// The line of that code that has sent a message.
+    fn source_line(&self, _message: MessageName) -> Option<u32> {
+        None
+    }
+
     /// See [`Protocol::position`].
     fn position(&self, _up: &[bool], _names: NodeNames, _server: NodeId) -> Option<u64> {
         None
@@ -314,9 +325,59 @@ impl<P: Protocol> Shell<P> {
         self.protocol.observe_truth(&mut self.monitor, (&servers, truth), node, verdicts);
     }
 
+    /// Handles an event at a client.
+    fn client(
+        &mut self,
+        world: &mut World,
+        node: NodeId,
+        record: &mut Record,
+        input: Input<P::Service>,
+    ) {
+        // A constant condition keeps the compiler from building both branches.
+        if const { P::HOSTING.is_some() }
+            && let Some(hosting) = &P::HOSTING
+        {
+            self.watched_client(hosting, world, node, record, input);
+        } else {
+            self.run_client(world, node, record, input);
+        }
+    }
+
+    /// Also shows the protocol the call that ends with the event, and the one that begins.
+    fn watched_client(
+        &mut self,
+        hosting: &Hosting<P>,
+        world: &mut World,
+        client: NodeId,
+        record: &mut Record,
+        mut input: Input<P::Service>,
+    ) {
+        let place = callers::place(world, client);
+        let before = self.callers.clients.pending_call(place);
+        if let Input::Reply(_, _, Answer::Done(out), _) = &mut input
+            && let Some((op, ..)) = before.and_then(|it| self.callers.clients.phase(place, it))
+        {
+            *out = (hosting.understand)(op, out.clone());
+        }
+        self.run_client(world, client, record, input);
+
+        let after = self.callers.clients.pending_call(place);
+        if before == after || !world.watch.properties {
+            return;
+        }
+        let World { core, traffic, verdicts, .. } = world;
+        verdicts.begin(core.steps, core.now);
+        let truth = Truth::new(core, traffic.as_deref());
+        let calls = before.into_iter().chain(after);
+        for (op, called_at, phase) in calls.filter_map(|it| self.callers.clients.phase(place, it)) {
+            let call = ObservedCall { client, op, called_at, phase };
+            (hosting.observe_call)(&self.protocol, &mut self.monitor, call, truth, verdicts);
+        }
+    }
+
     /// Runs a client's handler and applies its effects.
     #[inline(never)]
-    fn client(
+    fn run_client(
         &mut self,
         world: &mut World,
         node: NodeId,
@@ -520,7 +581,11 @@ impl<P: Protocol> Engine for Shell<P> {
     }
 
     fn true_picture(&self, world: &World) -> Vec<Panel> {
-        self.protocol.true_picture(&self.servers(&world.core.up, world.names()), Truth::of(world))
+        let (servers, truth) = (self.servers(&world.core.up, world.names()), Truth::of(world));
+        match P::HOSTING {
+            Some(hosting) => vec![(hosting.cost)(&self.monitor)],
+            None => self.protocol.true_picture(&servers, truth),
+        }
     }
 
     fn true_fields(&self, world: &World, node: NodeId) -> Vec<Field> {
@@ -630,6 +695,14 @@ impl<P: Protocol> Engine for Shell<P> {
 
     fn fresh_command(&self) -> Option<FreshCommand> {
         P::FRESH_COMMAND
+    }
+
+    fn runs_code(&self) -> bool {
+        P::HOSTING.is_some()
+    }
+
+    fn source_line(&self, message: MessageName) -> Option<u32> {
+        (P::HOSTING?.source_line)(self.states.get(message.from.index())?, message.number)
     }
 
     fn position(&self, up: &[bool], names: NodeNames, server: NodeId) -> Option<u64> {

@@ -222,7 +222,7 @@ impl Network {
         for rule in &self.rules {
             let fits = rule.from >> from.0 & 1 == 1
                 && rule.to >> to.0 & 1 == 1
-                && rule.kind.is_none_or(|only| only == kind);
+                && rule.kind.is_none_or(|only| super::kinds::selects(only, kind));
             match rule.effect {
                 _ if !fits => {}
                 RuleEffect::Drop => dropped = true,

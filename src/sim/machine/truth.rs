@@ -7,7 +7,7 @@ use super::meter::{Meter, Metric, SLICE, Sample};
 use super::stream::Sampled;
 use super::world::{Traffic, World};
 use crate::sim::description::load::Slowdown;
-use crate::types::{NodeId, SECOND, Time};
+use crate::types::{NodeId, NodeNames, SECOND, Time};
 
 /// The kernel's knowledge at one moment. Pictures and properties may read it, and handlers may not.
 #[derive(Clone, Copy)]
@@ -31,6 +31,10 @@ impl<'a> Truth<'a> {
 
     pub(in crate::sim) fn journal(self) -> Option<&'a Journal> {
         self.traffic?.journal.as_deref()
+    }
+
+    pub(crate) fn names(self) -> NodeNames {
+        self.core.names
     }
 
     /// The true time.
@@ -61,6 +65,19 @@ impl<'a> Truth<'a> {
     /// Returns true for a server that has never started.
     pub fn is_absent(self, node: NodeId) -> bool {
         !self.core.up[node.index()] && self.core.nodes[node.index()].crashes == 0
+    }
+
+    /// The work of computing the run so far. An ordinary event counts 1, and one in the user's code up to
+    /// thousands.
+    pub(crate) fn effort(self) -> u64 {
+        self.core.steps + self.core.effort
+    }
+
+    /// The number of messages that servers have sent to servers.
+    pub(crate) fn server_messages(self) -> u64 {
+        let names = self.core.names;
+        let from = |from| names.servers().map(move |to| self.core.network.link(from, to).sent);
+        names.servers().flat_map(from).sum()
     }
 
     /// The number of messages on a directed link.

@@ -10,6 +10,7 @@ use super::causality::Causality;
 use super::core::{CLIENT_TIMERS, Core, NEVER, REPLY, REQUEST, SendResult, TimerTag};
 use super::gauge::Gauge;
 use super::journal::Journal;
+use super::kinds::{self, NamedKinds};
 use super::meter::Meter;
 use super::repeats::Repeats;
 use super::trace::{EventKind, Note, Sent, Stamp};
@@ -58,6 +59,8 @@ pub struct World {
     pub(in crate::sim) seed: u64,
     /// The members of the scenario's groups, each with the name of its group.
     pub(in crate::sim) groups: Rc<[(String, NodeId)]>,
+    /// The types of messages in the user's code.
+    pub(in crate::sim) named_kinds: NamedKinds,
 }
 
 /// The arrivals of a run, and what becomes of them.
@@ -148,6 +151,7 @@ impl World {
             expects_load: false,
             seed: 0,
             groups: Rc::default(),
+            named_kinds: NamedKinds::default(),
         }
     }
 
@@ -325,7 +329,7 @@ impl World {
         match kind {
             REQUEST => "Request",
             REPLY => "Reply",
-            kind => self.info.messages[usize::from(kind)].id,
+            kind => self.info.messages.get(usize::from(kind)).map_or(kinds::NAMED, |it| it.id),
         }
     }
 
@@ -336,7 +340,7 @@ impl World {
             "Reply" => Some(REPLY),
             name => {
                 let place = self.info.messages.iter().position(|kind| kind.id == name);
-                place.map(|place| place as u8)
+                place.map(|place| place as u8).or_else(|| self.named_kinds.find(name))
             }
         }
     }

@@ -289,6 +289,10 @@ impl Session for Pair {
         self.here().message_words(name)
     }
 
+    fn source_line(&self, name: MessageName) -> Option<u32> {
+        self.here().source_line(name)
+    }
+
     fn is_background(&self, name: MessageName) -> bool {
         self.here().is_background(name)
     }

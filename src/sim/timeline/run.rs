@@ -41,6 +41,7 @@ use crate::sim::engine::shell::Shell;
 use crate::sim::machine::core::{FlightCore, LostFlight, NEVER};
 use crate::sim::machine::journal::Journal;
 use crate::sim::machine::meter::{Meter, Metric};
+use crate::sim::machine::quiet;
 use crate::sim::machine::repeats::Repeats;
 use crate::sim::machine::status::ClusterStatus;
 use crate::sim::machine::trace::{Event, EventKind};
@@ -123,6 +124,9 @@ impl Run {
 
     /// Returns the next action of the script or event of the core, with its time.
     fn next(&mut self) -> Option<(Time, Next)> {
+        if self.live.world.core.is_halted {
+            return None;
+        }
         let event = self.live.world.core.next_at();
         let Some(scheduled) = self.setup.script.get(self.live.world.script_done) else {
             return event.map(|at| (at, Next::Event));
@@ -235,6 +239,8 @@ impl Run {
         live.world.script_done += 1;
         let no_effect = intervene::perform(live, action, record).err();
         live.world.digest.word(u64::from(no_effect.is_some()));
+        let core = &mut live.world.core;
+        core.disturbed_until = core.disturbed_until.max(quiet::disturbs_until(action, at));
         if record.on {
             record.kind = Some(EventKind::Action { action: action.clone(), no_effect });
         }
@@ -504,6 +510,9 @@ impl Session for Run {
     }
 
     fn check_action(&self, action: &Action) -> Result<(), String> {
+        if self.live.world.core.is_halted {
+            return Err("the code has stopped, and the run with it".to_string());
+        }
         intervene::check(&self.live, action)
     }
 
@@ -619,6 +628,10 @@ impl Session for Run {
 
     fn message_words(&self, name: MessageName) -> Option<String> {
         self.live.engine.packet_words(self.slot_of(name)?, self.names())
+    }
+
+    fn source_line(&self, name: MessageName) -> Option<u32> {
+        self.live.engine.source_line(name)
     }
 
     fn is_background(&self, name: MessageName) -> bool {

@@ -1,11 +1,11 @@
 //! The words that begin a line, and what they make of it.
 
 use crate::blueprint;
-use crate::protocols::LISTINGS;
+use crate::protocols::{self, Listing};
 use crate::scenario::LANES;
 use crate::scenario::syntax::action::{ActionContext, VERBS};
 use crate::scenario::syntax::cursor::{Cursor, find_role};
-use crate::scenario::syntax::diagnostic::{Fault, one_of, quote, words_of};
+use crate::scenario::syntax::diagnostic::{Fault, one_of, quote};
 use crate::scenario::syntax::lex::Lexed;
 
 /// The first words of lines, apart from protocols and actions.
@@ -40,6 +40,11 @@ pub(super) fn is_beside(lexed: &Lexed<'_>) -> bool {
     lexed.tokens.first().is_some_and(|token| !token.quoted && token.text == "beside")
 }
 
+/// Returns the protocol that a line names.
+pub(super) fn protocol_of(lexed: &Lexed<'_>) -> Option<&'static Listing> {
+    protocols::listing(&lexed.tokens.get(usize::from(is_beside(lexed)))?.text)
+}
+
 /// Returns the run that a line is about, if it begins with `first` or `second`.
 pub(super) fn lane_of(lexed: &Lexed<'_>) -> Option<usize> {
     let first = lexed.tokens.first().filter(|token| !token.quoted)?;
@@ -72,7 +77,9 @@ pub(super) fn is_action(word: &str, known: ActionContext) -> bool {
 }
 
 pub(super) fn is_known_start(word: &str) -> bool {
-    [KEYWORDS, &LANES, VERBS].iter().any(|words| words.contains(&word)) || is_client_name(word)
+    [KEYWORDS, &LANES, VERBS].iter().any(|words| words.contains(&word))
+        || word.starts_with('|')
+        || is_client_name(word)
 }
 
 /// Returns true for `c1`, `c2` and so on, even if the run has no such client.
@@ -82,7 +89,7 @@ pub(super) fn is_client_name(word: &str) -> bool {
 
 pub(super) fn unknown_start(cursor: &Cursor<'_>) -> Fault {
     let Some(token) = cursor.peek() else { return cursor.missing("a line of a scenario") };
-    let protocols = words_of(LISTINGS, |listing| listing.id);
+    let protocols = Vec::from_iter(protocols::listings().map(|listing| listing.id));
     let known = [KEYWORDS, &protocols, VERBS, &LANES].concat();
     let message = format_args!("a line of a scenario cannot begin with {}", quote(&token.text));
     cursor.at(token, message).expected(one_of(KEYWORDS)).nearest(&token.text, &known)

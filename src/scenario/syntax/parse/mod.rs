@@ -7,15 +7,15 @@ mod keywords;
 mod reader;
 
 pub use self::keywords::{KEYWORDS, OF_ONE};
-use self::keywords::{is_beside, is_of_design};
-pub(crate) use self::reader::last_time;
+use self::keywords::{is_of_design, protocol_of};
+pub(crate) use self::reader::{last_time, unknown_types};
 use super::diagnostic::Diagnostic;
 use super::document::Document;
 use super::encoding;
 use super::full::FullScenario;
 use super::lex::{Lexed, as_written, lex};
 use super::unsupported::Unsupported;
-use crate::protocols::{self, Entry, Listing};
+use crate::protocols::{Entry, Listing};
 use crate::scenario::Scenario;
 use crate::scenario::limits::MAX_TEXT;
 
@@ -102,11 +102,6 @@ pub fn protocols_in(text: &str) -> Vec<&'static Listing> {
         return Vec::new();
     }
     Document::parse(text).lines().iter().filter_map(|line| protocol_of(&lex(line))).collect()
-}
-
-/// Returns the protocol that a line names.
-fn protocol_of(lexed: &Lexed<'_>) -> Option<&'static Listing> {
-    protocols::listing(&lexed.tokens.get(usize::from(is_beside(lexed)))?.text)
 }
 
 #[cfg(test)]

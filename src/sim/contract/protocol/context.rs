@@ -179,6 +179,33 @@ impl<'a, P: Protocol> Cx<'a, P> {
         }
     }
 
+    /// Sends a message whose kind has that [name](crate::sim::kinds). Returns false if the run has too
+    /// many names.
+    pub(crate) fn send_named(&mut self, to: NodeId, name: &str, msg: P::Msg) -> bool {
+        match &mut self.way {
+            Destination::Cluster(sink) => {
+                let Some(kind) = sink.world.named_kinds.add(name) else { return false };
+                sink.send((self.me, to), kind, Packet::Message(msg));
+            }
+            Destination::List { effects, .. } => effects.push(Effect::Send(to, msg)),
+        }
+        true
+    }
+
+    /// Adds to the [`Truth::effort`] of the run.
+    pub(crate) fn spend(&mut self, effort: u64) {
+        if let Destination::Cluster(sink) = &mut self.way {
+            sink.world.core.effort += effort;
+        }
+    }
+
+    /// Makes this event the last one of the run.
+    pub(crate) fn halt(&mut self) {
+        if let Destination::Cluster(sink) = &mut self.way {
+            sink.world.core.is_halted = true;
+        }
+    }
+
     /// Sends a message to every other server.
     pub fn broadcast(&mut self, msg: &P::Msg) {
         for to in self.others() {

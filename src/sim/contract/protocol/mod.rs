@@ -19,6 +19,7 @@
 //!   defaults, and static data can be looped over.
 
 mod context;
+mod hosting;
 
 use std::hash::Hash;
 use std::rc::Rc;
@@ -41,6 +42,7 @@ use crate::sim::machine::truth::Truth;
 use crate::types::{NodeId, NodeNames, SECOND, Time};
 use crate::view::{Arrangement, Board, Card, Field, MessageView, NodeView, Panel, Remark};
 pub use context::*;
+pub(crate) use hosting::{Hosting, ObservedCall, Phase};
 
 /// A protocol.
 pub trait Protocol: Clone + 'static {
@@ -78,6 +80,9 @@ pub trait Protocol: Clone + 'static {
     const HAS_SERVICE_TIME: bool = false;
     /// True if its text has the parts and calls of a design, from which the nodes follow.
     const IS_COMPOSED: bool = false;
+    /// The further methods of a protocol whose nodes run the user's code.
+    #[doc(hidden)]
+    const HOSTING: Option<Hosting<Self>> = None;
 
     /// Creates the protocol. The parameters are complete and within their bounds.
     fn new(params: &Params) -> Self;

@@ -76,6 +76,12 @@ pub struct Core {
     pub(in crate::sim) own_work: u64,
     /// What pictures show of the messages under load.
     pub(in crate::sim) stream: Option<Box<Flow>>,
+    /// The time until which the actions so far disturb the cluster.
+    pub(in crate::sim) disturbed_until: Option<Time>,
+    /// What handlers have reported of their work, in ordinary events.
+    pub(in crate::sim) effort: u64,
+    /// True once a handler has ended the run.
+    pub(in crate::sim) is_halted: bool,
     limits: Option<Box<Limits>>,
     /// The order of the queue's entry for the next arrival.
     arrival: Option<u64>,
@@ -236,6 +242,9 @@ impl Core {
             by_hand: Vec::new(),
             own_work: 0,
             stream: None,
+            disturbed_until: None,
+            effort: 0,
+            is_halted: false,
             limits: None,
             arrival: None,
             manual,

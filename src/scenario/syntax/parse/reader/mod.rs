@@ -1,5 +1,6 @@
 //! Reads the lines of a text once for each of its runs, and passes each line to its parser.
 
+mod code;
 mod design;
 mod finish;
 mod protocol;
@@ -11,6 +12,7 @@ mod staging;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+pub(crate) use self::code::unknown_types;
 pub(crate) use self::finish::last_time;
 use super::keywords::{
     KEYWORDS, OF_ONE, clock_off, is_action, is_beside, is_client_name, is_clock_off,
@@ -18,7 +20,7 @@ use super::keywords::{
 };
 use crate::blueprint;
 use crate::order::SortShort;
-use crate::protocols::{Entry, LISTINGS};
+use crate::protocols::{self, Entry};
 use crate::scenario::limits::MAX_DIAGNOSTICS;
 use crate::scenario::syntax::action::{ActionContext, action_words};
 use crate::scenario::syntax::cursor::{Cursor, Read, looks_like_node};
@@ -147,6 +149,7 @@ impl Reader {
             self.flaws = vec![false; entry.info.flaws.len()];
             self.clients = entry.client_rules();
             self.declare_regions(lines, entry.info);
+            self.code(entry, lines);
             if let Some(composer) = entry.composer {
                 self.is_composed = true;
                 params = params.and_then(|params| self.compose(composer, lines, params));
@@ -161,6 +164,7 @@ impl Reader {
                 let fault = Diagnostic::new(line, fault.column, fault.length, fault.message);
                 self.faults.push(*fault);
             } else if !lexed.tokens.is_empty()
+                && (lexed.code().is_none() || lexed.tokens.len() > 1 && !self.paired)
                 && let Err(fault) = self.line_with_names(line, lexed, entry, params.as_ref())
             {
                 self.faults.push(*fault);
@@ -328,7 +332,7 @@ impl Reader {
             }
             Some(_) => {}
             None => words
-                .splice(..0, LISTINGS.iter().map(|listing| listing.id.to_string()))
+                .splice(..0, protocols::listings().map(|listing| listing.id.to_string()))
                 .for_each(drop),
         }
         words

@@ -145,8 +145,7 @@ fn read_beside_line(
     let within = |count: u32, bounds: Count| (bounds.min..=bounds.max).contains(&count);
     let fits = |servers, clients| within(names.servers, servers) && within(names.clients, clients);
     let service = first.service.id;
-    let fitting: Vec<_> = LISTINGS
-        .iter()
+    let fitting: Vec<_> = protocols::listings()
         .filter(|other| other.service == service && other.is_composed == first.is_composed())
         .filter(|other| fits(other.servers, other.clients))
         .map(|other| other.id)

@@ -1,0 +1,139 @@
+//! `interleave fuzz` for the user's own code.
+
+use std::cell::Cell;
+use std::pin::pin;
+use std::task::Poll;
+
+use clap::Args;
+use serde_json::{Value, json};
+
+use super::progress::Progress;
+use super::values::with_nearest;
+use super::{Out, Verdict, input, remark};
+use crate::check::turns::turn;
+use crate::fuzz::as_counterexample;
+use crate::gauntlet::{self, Outcome, Plan, Stage};
+use crate::protocols;
+use crate::protocols::blocks::phrases::counted;
+use crate::scenario::diagnostic::{one_of, words_of};
+use crate::scenario::limits::MAX_TEXT;
+use crate::scenario::{Document, FullScenario, encoding, parse_full};
+
+#[derive(Args)]
+#[command(next_help_heading = "Your own code")]
+#[group(id = "own_code")]
+pub struct Options {
+    /// A JavaScript file, in place of the code of the scenario or of the workload's example
+    #[arg(long, value_name = "FILE")]
+    code: Option<String>,
+    /// The kinds of fault in their order: none, messages, partitions, crashes, clocks, disks
+    /// [default: all but disks]
+    #[arg(long, value_name = "KINDS", value_delimiter = ',', value_parser = stage)]
+    faults: Vec<Stage>,
+}
+
+impl Options {
+    pub fn is_used(&self) -> bool {
+        self.code.is_some() || !self.faults.is_empty()
+    }
+}
+
+fn stage(word: &str) -> Result<Stage, String> {
+    let ids = words_of(Stage::ALL, |stage| stage.id());
+    let found = Stage::ALL.iter().copied().find(|stage| stage.id() == word);
+    found.ok_or_else(|| with_nearest("this is no kind of fault".into(), word, &ids, &one_of(&ids)))
+}
+
+/// Tries to break the code of a scenario or a workload.
+pub fn run(
+    word: &str,
+    options: Options,
+    mut plan: Plan,
+    json: bool,
+    out: &mut Out,
+) -> Result<Verdict, String> {
+    let scenario = load(word, options.code.as_deref())?;
+    scenario.setting_warnings().iter().for_each(|warning| remark(&format!("warning: {warning}")));
+    if !options.faults.is_empty() {
+        plan.stages = options.faults;
+    }
+
+    let (progress, runs) = (Cell::default(), u64::from(plan.runs));
+    let done = |it: gauntlet::Progress| it.survived as u64 * runs + u64::from(it.runs);
+    let bar = Progress::bar("Fuzzing", plan.stages.len() as u64 * runs, "runs");
+    let mut work = pin!(gauntlet::run(&scenario, &plan, &progress));
+    let outcome = loop {
+        match turn(work.as_mut()) {
+            Poll::Ready(outcome) => break outcome?,
+            Poll::Pending => bar.reach(done(progress.get())),
+        }
+    };
+
+    let progress = progress.get();
+    if json {
+        let survived = words_of(&plan.stages[..progress.survived], |stage| stage.id());
+        let found = outcome.failure.as_ref().map(|failure| {
+            json!({
+                "seed": failure.scenario.setup.seed,
+                "faults": plan.stages[progress.survived].id(),
+                "broken": failure.violation.kind.name(failure.scenario.entry.info),
+                "at_us": failure.violation.at,
+                "because": failure.sentence,
+                "actions": failure.scenario.setup.script.len(),
+                "scenario": as_counterexample(&failure.scenario, &failure.violation).to_text(),
+            })
+        });
+        out.json(&json!([{
+            "protocol": scenario.lanes().find(|it| it.entry.runs_code()).map(|it| it.entry.info.id),
+            "seeds": done(progress),
+            "undecided": progress.undecided,
+            "events": progress.events,
+            "survived": survived,
+            "cost": Value::from_iter(outcome.cost.clone()),
+            "counterexample": found,
+        }]));
+    } else {
+        print(&outcome, &plan, progress, out);
+    }
+    Ok(if outcome.failure.is_some() { Verdict::Bad } else { Verdict::Good })
+}
+
+/// Loads a scenario or the example of a workload, with the code of a file.
+fn load(word: &str, file: Option<&str>) -> Result<FullScenario, String> {
+    let mut document = match protocols::find(word).and_then(|entry| entry.workload) {
+        Some(workload) => Document::parse(workload.example),
+        None => input::load(word)?.scenario.document,
+    };
+    if let Some(file) = file {
+        let bytes = input::read(file, MAX_TEXT, "a scenario with its code")?;
+        let code = encoding::decode(&bytes).map_err(|error| format!("{file}: {error}"))?;
+        document = document.with_code(&code, None);
+    }
+    parse_full(&document.to_string()).map_err(|errors| {
+        let told = errors.iter().map(|error| match file.zip(document.line_of_code(error.line)) {
+            Some((file, line)) => format!("{file}: line {line}: {}", error.message),
+            None => error.message.clone(),
+        });
+        input::last_of(told.collect())
+    })
+}
+
+/// With a failure, the whole output is a scenario.
+fn print(outcome: &Outcome, plan: &Plan, progress: gauntlet::Progress, out: &mut Out) {
+    let mut lines = Vec::new();
+    for stage in &plan.stages[..progress.survived] {
+        lines.push(format!("{}: survives {}", stage.title(), counted(plan.runs.into(), "run")));
+        let cost = outcome.cost.iter().filter(|_| *stage == Stage::Calm);
+        lines.extend(cost.map(|(name, value)| format!("  {name}: {value}")));
+    }
+    if progress.undecided > 0 {
+        lines.push(format!("{} client histories were too complex to check", progress.undecided));
+    }
+    let Some(failure) = &outcome.failure else {
+        return lines.into_iter().for_each(|line| out.line(line));
+    };
+    lines.push(format!("{}: run {} fails", plan.stages[progress.survived].title(), progress.runs));
+    lines.extend([failure.sentence.clone(), failure.shrunk.clone()]);
+    lines.iter().for_each(|line| out.line(format!("# {line}")));
+    out.text(&as_counterexample(&failure.scenario, &failure.violation).to_text());
+}

@@ -1,0 +1,201 @@
+//! Tries to break the user's code: random runs with one kind of fault after another.
+//!
+//! The first failure is shrunk to a few actions. The same plan gives the same result on every machine,
+//! so a plan can define a task.
+
+mod runs;
+mod stage;
+
+use std::cell::Cell;
+
+use serde::{Deserialize, Serialize};
+
+use crate::fuzz::shrink::shrink_in_turns;
+use crate::fuzz::{Violation, play_code};
+use crate::protocols::blocks::phrases::counted;
+use crate::protocols::own::COST;
+use crate::scenario::Scenario;
+use crate::sim::action::Action;
+use crate::sim::session::{Session, Watch};
+use crate::view::Panel;
+use runs::Runs;
+pub use stage::Stage;
+
+/// The usual number of runs of each stage.
+pub const RUNS: u32 = 50;
+/// A counterexample with more actions is kept only if further runs give no shorter one.
+const SHORT: usize = 10;
+/// The most failures that are shrunk for that.
+const SHRUNK_MAX: u32 = 5;
+/// A counterexample keeps this many nodes with code, so that it still has a majority and a minority.
+const FEWEST_PEERS: u32 = 3;
+/// The mean effort of a run at which the gauntlet gives up: about a second.
+const EFFORT_PER_RUN: u64 = 1_000_000;
+/// The first runs may use the effort of this many more.
+const ADVANCE: u64 = 20;
+
+/// What to try.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Plan {
+    /// The kinds of fault in their order. Each stage also has some faults of those before it.
+    pub stages: Vec<Stage>,
+    /// The number of runs of each stage.
+    pub runs: u32,
+    /// The seed of each stage's first run. The others count on from it.
+    pub first_seed: u64,
+}
+
+impl Default for Plan {
+    fn default() -> Plan {
+        Plan { stages: Stage::USUAL.to_vec(), runs: RUNS, first_seed: 0 }
+    }
+}
+
+/// How far a plan has come.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Progress {
+    /// The number of stages that the code has survived.
+    pub survived: usize,
+    /// The number of runs so far in the next stage. After a failure, the last of them has failed.
+    pub runs: u32,
+    /// True from a failure on.
+    pub has_failed: bool,
+    /// The number of events in all runs, without those of shrinking.
+    pub events: u64,
+    /// The number of runs with a history that was too large to judge.
+    pub undecided: u32,
+}
+
+/// The result of a plan.
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct Outcome {
+    /// The names and values of what the code needs under a steady load without faults: messages for each
+    /// operation, and latencies. Empty if it has not come that far.
+    pub cost: Vec<(String, String)>,
+    /// `None` if the code has survived.
+    pub failure: Option<Failure>,
+}
+
+/// A small run that breaks the code.
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct Failure {
+    /// The run. It has neither captions nor expectations, so it stays true when the code changes.
+    pub scenario: Scenario,
+    /// What it violates.
+    pub violation: Violation,
+    /// The violation in a sentence with the clients' names.
+    pub sentence: String,
+    /// A sentence that compares its size with that of the run that failed first.
+    pub shrunk: String,
+}
+
+/// Tries a plan on the code, the settings and the network of a scenario, whose actions it ignores. It
+/// yields often. The error says why the scenario cannot be tried.
+pub async fn run(
+    scenario: &Scenario,
+    plan: &Plan,
+    progress: &Cell<Progress>,
+) -> Result<Outcome, String> {
+    let runs = Runs::new(scenario, plan)?;
+    let (mut cost, mut so_far) = (Vec::new(), Progress::default());
+    let mut allowance = ADVANCE * EFFORT_PER_RUN;
+    for stage in &plan.stages {
+        for number in 0..plan.runs {
+            let scenario = runs.get(*stage, number);
+            let played = play_code(&scenario).await?;
+            so_far.runs += 1;
+            so_far.has_failed = played.violation.is_some();
+            so_far.events += played.session.step_count();
+            so_far.undecided += u32::from(played.is_undecided());
+            progress.set(so_far);
+            if scenario.setup.has_load() {
+                cost = cost_of(&*played.session);
+            }
+            if let Some(violation) = &played.violation {
+                let small = smallest(&runs, (*stage, number), violation).await?;
+                return Ok(Outcome { cost, failure: Some(Failure::new(&scenario, small)?) });
+            }
+            let left = (allowance + EFFORT_PER_RUN).checked_sub(played.effort());
+            allowance = left.ok_or(TOO_SLOW)?;
+        }
+        so_far = Progress { survived: so_far.survived + 1, runs: 0, ..so_far };
+        progress.set(so_far);
+    }
+    Ok(Outcome { cost, failure: None })
+}
+
+const TOO_SLOW: &str = "the code computes too much to be tried in many runs; \
+    use fewer nodes, slower timers or smaller messages";
+
+/// Returns a short counterexample to the property that a run has violated.
+///
+/// Without one of its nodes a run is another run, so a smaller cluster gets a search of its own.
+async fn smallest(
+    runs: &Runs<'_>,
+    (stage, failed): (Stage, u32),
+    violation: &Violation,
+) -> Result<(Scenario, Violation), String> {
+    let few = runs.with_at_most(FEWEST_PEERS);
+    let count = runs.plan.runs;
+    let of_few = few.iter().flat_map(|few| (0..count).map(move |number| few.get(stage, number)));
+    let mut best = (runs.get(stage, failed), violation.clone());
+    let mut shrunk = 0;
+    for scenario in of_few.chain((failed..count).map(|number| runs.get(stage, number))) {
+        let found = play_code(&scenario).await?.violation;
+        let Some(found) = found.filter(|found| found.kind == violation.kind) else { continue };
+        let small = shrink_in_turns(&scenario, &found).await;
+        if small.0.setup.script.len() <= best.0.setup.script.len() {
+            best = small;
+        }
+        shrunk += 1;
+        if best.0.setup.script.len() <= SHORT || shrunk == SHRUNK_MAX {
+            break;
+        }
+    }
+    Ok(best)
+}
+
+impl Failure {
+    fn new(
+        first: &Scenario,
+        (scenario, violation): (Scenario, Violation),
+    ) -> Result<Failure, String> {
+        let sentence = scenario.start(Watch::RAW)?.cast().sentence(&violation.because) + ".";
+        let shrunk = match [first, &scenario].map(size) {
+            [before, after] if before == after => format!("The run has {after}."),
+            [before, after] => format!("Shrunk from {before} to {after}."),
+        };
+        Ok(Failure { scenario, violation, sentence, shrunk })
+    }
+}
+
+/// `3 nodes, 2 requests and 1 fault`.
+fn size(scenario: &Scenario) -> String {
+    let (mut requests, mut faults) = (0, 0);
+    for scheduled in &scenario.setup.script {
+        match scheduled.action {
+            Action::Request { .. } => requests += 1,
+            Action::Load(_) | Action::Heal | Action::Restart(_) => {}
+            _ => faults += 1,
+        }
+    }
+    let nodes = counted(scenario.setup.params.servers.into(), "node");
+    match scenario.setup.has_load() {
+        true => format!("{nodes} under a steady load"),
+        false => {
+            format!("{nodes}, {} and {}", counted(requests, "request"), counted(faults, "fault"))
+        }
+    }
+}
+
+fn cost_of(session: &dyn Session) -> Vec<(String, String)> {
+    let rows = session.picture().into_iter().find_map(|panel| match panel {
+        Panel::Table { title: COST, rows, .. } => Some(rows),
+        _ => None,
+    });
+    rows.unwrap_or_default()
+}

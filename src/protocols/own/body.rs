@@ -1,0 +1,119 @@
+//! The body of a message, and Maelstrom's error codes.
+
+use std::fmt;
+
+use serde::de::{Deserializer, MapAccess, Visitor};
+use serde_json::Value as Json;
+
+use crate::view::writing::is_hidden;
+
+pub const NOT_SUPPORTED: i64 = 10;
+pub const MALFORMED: i64 = 12;
+pub const MISSING_KEY: i64 = 20;
+pub const FAILED_PRECONDITION: i64 = 22;
+
+/// The fields that say what a body is, and not what it carries.
+const HEAD: [&str; 3] = ["type", "msg_id", "in_reply_to"];
+/// The most characters of a message on the stage, and of a value in an error.
+const WORDS_MAX: usize = 26;
+
+/// The fields of a JSON object, in the order in which the code wrote them.
+pub struct Body(Vec<(String, Json)>);
+
+impl Body {
+    /// Anything but an object has no fields.
+    pub fn parse(json: &str) -> Body {
+        Body(serde_json::Deserializer::from_str(json).deserialize_map(Fields).unwrap_or_default())
+    }
+
+    pub fn get(&self, name: &str) -> Option<&Json> {
+        self.0.iter().find(|(known, _)| known == name).map(|(_, value)| value)
+    }
+
+    pub fn kind(&self) -> &str {
+        self.get("type").and_then(Json::as_str).unwrap_or_default()
+    }
+
+    /// Reads a field. The error says that it should be `wanted`.
+    pub fn read<'a, T>(
+        &'a self,
+        name: &str,
+        wanted: &str,
+        read: impl Fn(&'a Json) -> Option<T>,
+    ) -> Result<T, String> {
+        let kind = shortened(self.kind(), WORDS_MAX);
+        let value = self.get(name).ok_or_else(|| format!("`{kind}` needs `{name}`: {wanted}"))?;
+        read(value).ok_or_else(|| {
+            let value = shortened(&value.to_string(), WORDS_MAX);
+            format!("`{name}` in `{kind}` must be {wanted}, not {value}")
+        })
+    }
+
+    /// The error for an answer whose type is none of `wanted`.
+    pub fn unexpected(&self, wanted: &str) -> String {
+        format!("a client expects {wanted}, not `{}`", shortened(self.kind(), WORDS_MAX))
+    }
+
+    /// The type, and as many of the first fields as fit on the stage: `gossip 7`, `vote term 2`.
+    pub fn words(&self) -> String {
+        let mut words = self.kind().to_string();
+        for (place, part) in self.contents().iter().enumerate() {
+            let longer = format!("{words}{}{part}", if place == 0 { " " } else { ", " });
+            if place > 0 && longer.chars().count() > WORDS_MAX {
+                break;
+            }
+            words = longer;
+        }
+        shortened(&words, WORDS_MAX)
+    }
+
+    /// Each field that it carries, in words. A single value needs no name, unless it is a flag.
+    pub fn contents(&self) -> Vec<String> {
+        match Vec::from_iter(self.0.iter().filter(|(name, _)| !HEAD.contains(&name.as_str())))[..] {
+            [(_, value)] if !value.is_boolean() => vec![plain(value)],
+            ref all => all.iter().map(|(name, value)| format!("{name} {}", plain(value))).collect(),
+        }
+    }
+}
+
+struct Fields;
+
+impl<'de> Visitor<'de> for Fields {
+    type Value = Vec<(String, Json)>;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("an object")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Self::Value, A::Error> {
+        std::iter::from_fn(|| map.next_entry().transpose()).collect()
+    }
+}
+
+/// The meaning of an error code that promises that the request has no effect.
+pub fn definite(code: i64) -> Option<&'static str> {
+    Some(match code {
+        1 => "no such node",
+        NOT_SUPPORTED => "not supported",
+        11 => "unavailable for now",
+        MALFORMED => "malformed request",
+        14 => "aborted",
+        MISSING_KEY => "no such key",
+        21 => "the key exists",
+        FAILED_PRECONDITION => "precondition failed",
+        30 => "conflict",
+        _ => return None,
+    })
+}
+
+/// A value as JSON, but a string without its quotes.
+pub fn plain(value: &Json) -> String {
+    value.as_str().map_or_else(|| value.to_string(), str::to_string)
+}
+
+/// Makes a text of the code fit to be shown: one line of at most that many characters.
+pub fn shortened(text: &str, most: usize) -> String {
+    let is_long = text.chars().nth(most).is_some();
+    let shown = text.chars().take(most - usize::from(is_long));
+    shown.map(|it| if is_hidden(it) { ' ' } else { it }).chain(is_long.then_some('…')).collect()
+}

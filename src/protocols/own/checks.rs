@@ -1,0 +1,195 @@
+//! The properties. They read the clients' calls, the faults and the number of messages, and never what
+//! the code says about itself.
+
+use super::body::shortened;
+use super::tables::{Available, Property, Terms};
+use super::workloads::Workload;
+use crate::check::workloads::{Anomaly, Call, Checker};
+use crate::guest::Fault;
+use crate::sim::chunks::Chunks;
+use crate::sim::protocol::{ObservedCall, Phase, Protocol};
+use crate::sim::truth::Truth;
+use crate::sim::verdict::Verdicts;
+use crate::types::{MILLISECOND, NodeId, NodeNames, Time};
+use crate::view::Panel;
+
+/// The title of the picture with messages and latencies.
+pub const COST: &str = "cost";
+/// The messages are counted after every so many answers. With fewer, timers would decide the count.
+pub const COUNTED_CALLS: u64 = 100;
+/// The most characters of a finding.
+const SENTENCE_MAX: usize = 300;
+
+/// What the clients have seen.
+#[derive(Clone, Default)]
+pub struct Monitor<W: Workload> {
+    checker: W::Checker,
+    /// One for each answer.
+    latencies: Chunks<Time>,
+    /// The number of messages between nodes at the first request, and at the latest answer.
+    messages: Option<[u64; 2]>,
+}
+
+impl<W: Workload> Monitor<W> {
+    pub fn observe<P: Protocol<Service = W>>(
+        &mut self,
+        terms: Terms,
+        ObservedCall { client, op, called_at, phase }: ObservedCall<'_, P>,
+        truth: Truth<'_>,
+        verdicts: &mut Verdicts,
+    ) {
+        let (names, now) = (truth.names(), truth.now());
+        let server = terms.server_of(client, names);
+        let situation = Situation { terms, truth, client, server, called_at };
+        let (who, whom) = (&names.name(client), &names.name(server));
+        let settled = situation.settled();
+        let call = Call { client: who, server: whom, op, called_at, now, settled };
+        let request = || format!("{who}'s {}", W::print_op(op));
+        // The code never sees an operation that the workload lacks.
+        let unanswered = |what: String| {
+            let duty = W::request(op).and(situation.duty())?;
+            Some((Property::Available, format!("{whom} {what}, {duty}")))
+        };
+
+        let violation = match phase {
+            Phase::Sent => {
+                self.messages.get_or_insert_with(|| [truth.server_messages(); 2]);
+                return self.checker.begin(&call);
+            }
+            Phase::TimedOut => unanswered(format!("does not answer {} in time", request())),
+            Phase::Refused(why) => {
+                self.checker.refuse(&call);
+                unanswered(format!("refuses {} ({why})", request()))
+            }
+            Phase::Answered(out) => {
+                self.count(situation, verdicts);
+                match self.checker.answer(&call, out) {
+                    Ok(()) => None,
+                    Err(Anomaly::Wrong(why)) => Some((Property::RightAnswers, why)),
+                    Err(Anomaly::Lost(why)) => Some((Property::NothingLost, why)),
+                    Err(Anomaly::Undecided) => {
+                        let why = "a key has too many calls to judge while the run goes on";
+                        return verdicts.allow_breach(Property::RightAnswers, why);
+                    }
+                }
+            }
+        };
+        if let Some((property, why)) = violation {
+            verdicts.report(property, &[server], || shortened(&why, SENTENCE_MAX));
+        }
+    }
+
+    /// Counts an answer, and the messages so far.
+    fn count(&mut self, situation: Situation<'_>, verdicts: &mut Verdicts) {
+        let Situation { terms, truth, called_at, .. } = situation;
+        self.latencies.push(truth.now() - called_at);
+        self.messages = self.messages.map(|[first, _]| [first, truth.server_messages()]);
+        let (calls, most) = (self.latencies.len(), terms.messages);
+        let is_due = calls.is_multiple_of(COUNTED_CALLS) && truth.quiet_since().is_none();
+        if is_due && self.sent() > most * calls && situation.is_whole() {
+            verdicts.report(Property::FewMessages, &[], || {
+                let each = tenths(self.sent(), calls);
+                format!("the nodes send {each} messages for each operation, and {most} are allowed")
+            });
+        }
+    }
+
+    fn sent(&self) -> u64 {
+        self.messages.map_or(0, |[first, last]| last - first)
+    }
+
+    pub fn cost(&self) -> Panel {
+        let calls = self.latencies.len();
+        let rows = [
+            ("operations", Some(calls.to_string())),
+            ("messages for each", (calls > 0).then(|| tenths(self.sent(), calls))),
+            ("latency", spread(self.latencies.iter().copied().collect())),
+            ("seen everywhere after", spread(self.checker.lags())),
+        ];
+        let rows = rows.into_iter().filter_map(|(name, value)| Some((name.to_string(), value?)));
+        Panel::Table { title: COST, rows: rows.collect(), durable: true }
+    }
+}
+
+/// The faults around a call.
+#[derive(Clone, Copy)]
+struct Situation<'a> {
+    terms: Terms,
+    truth: Truth<'a>,
+    client: NodeId,
+    server: NodeId,
+    called_at: Time,
+}
+
+impl Situation<'_> {
+    /// See [`Call::settled`].
+    fn settled(self) -> Option<Time> {
+        let settled = self.called_at.checked_sub(self.terms.settle);
+        settled.filter(|_| self.was_quiet_for(self.terms.settle) && self.is_whole())
+    }
+
+    /// Says why the server has to answer, if it has.
+    fn duty(self) -> Option<&'static str> {
+        let Terms { available, settle, ready_at, .. } = self.terms;
+        let has_settled = self.was_quiet_for(settle) && self.called_at >= ready_at;
+        match available {
+            _ if !self.was_quiet_for(0) || !self.can_talk(self.client, self.server) => None,
+            _ if has_settled && self.is_whole() => Some(match self.truth.quiet_since() {
+                Some(_) => "long after the last fault",
+                None => "although nothing has failed",
+            }),
+            Available::Total => Some("although every running node has to answer"),
+            Available::Majority if has_settled && self.has_majority() => {
+                Some("although it reaches a majority")
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns true if no action has changed the cluster since that long before the call.
+    fn was_quiet_for(self, length: Time) -> bool {
+        self.truth.quiet_since().is_none_or(|since| since.saturating_add(length) <= self.called_at)
+    }
+
+    fn can_talk(self, one: NodeId, other: NodeId) -> bool {
+        self.truth.can_talk(one, other, self.terms.settle / 2)
+    }
+
+    fn is_whole(self) -> bool {
+        let servers = || self.truth.names().servers();
+        servers().all(|one| servers().all(|other| one >= other || self.can_talk(one, other)))
+    }
+
+    /// Returns true if the server is in a majority without faults, which no other node disturbs.
+    fn has_majority(self) -> bool {
+        let (inside, outside): (Vec<NodeId>, Vec<NodeId>) =
+            self.truth.names().servers().partition(|it| self.can_talk(self.server, *it));
+        let is_sound = |one: &NodeId| {
+            inside.iter().all(|other| self.can_talk(*one, *other))
+                && outside
+                    .iter()
+                    .all(|it| it.0 < self.terms.peers && !self.truth.is_open(*it, *one))
+        };
+        2 * outside.len() < self.terms.peers as usize && inside.iter().all(is_sound)
+    }
+}
+
+pub fn report_fault(fault: &Fault, node: NodeId, names: NodeNames, verdicts: &mut Verdicts) {
+    verdicts.report(Property::CodeRuns, &[node], || {
+        let place = fault.line.map_or(String::new(), |line| format!(" at line {line} of the code"));
+        shortened(&format!("{} stopped{place}: {}", names.name(node), fault.message), SENTENCE_MAX)
+    });
+}
+
+/// A quotient with one decimal, rounded up so that an excess shows.
+fn tenths(sum: u64, count: u64) -> String {
+    let tenths = (10 * sum).div_ceil(count);
+    format!("{}.{}", tenths / 10, tenths % 10)
+}
+
+/// The median and the maximum of some times.
+fn spread(mut times: Vec<Time>) -> Option<String> {
+    times.sort_unstable();
+    let [median, most] = [times.get(times.len() / 2)?, times.last()?].map(|it| it / MILLISECOND);
+    Some(format!("median {median} ms, at most {most} ms"))
+}

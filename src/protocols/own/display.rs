@@ -1,0 +1,143 @@
+//! Cards and views of nodes and messages, from what the code shows and sends.
+
+use std::rc::Rc;
+
+use serde_json::Value as Json;
+
+use super::body::{Body, plain, shortened};
+use super::node::{Msg, State};
+use super::tables::INFO;
+use crate::guest::Shown;
+use crate::sim::info::RoleInfo;
+use crate::sim::kinds::NAMED;
+use crate::view::{Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Panel, Tone, Value};
+
+/// The topic of all lines of a card.
+pub const VALUES: &str = "values";
+/// The shown value that is the role on the card.
+const ROLE: &str = "role";
+
+/// The most characters of a name or a chip, of a line, and of a body in the inspector.
+const CHIP_MAX: usize = 14;
+const LINE_MAX: usize = 160;
+const BODY_MAX: usize = 2_000;
+/// The most keys of a disk or of the services that are listed.
+const KEYS_MAX: usize = 50;
+
+type Values = Rc<[(String, Shown)]>;
+
+pub fn card(state: &State) -> Card {
+    let values = values(state);
+    let (word, tone) = match &*state.fault {
+        Some(_) => ("stopped", Tone::Violated),
+        None => (shown_role(&values).unwrap_or_default(), role(state, &values).tone),
+    };
+    let icon = if state.stores.is_some() { Icon::Store } else { Icon::Server };
+    let mut card = Card::new(icon, shortened(word, CHIP_MAX), tone);
+    for (name, value) in values.iter().filter(|(name, _)| name != ROLE).take(Card::LINES_MAX) {
+        let chips =
+            items(value).into_iter().map(|it| Chip::new(shortened(&it, CHIP_MAX), Tone::Neutral));
+        card.push(VALUES, CardLine::Named(shortened(name, CHIP_MAX), chips.collect()));
+    }
+    card
+}
+
+pub fn view(state: &State) -> NodeView {
+    let values = values(state);
+    let role = role(state, &values);
+    let row = |key: &str, value: &str| (shortened(key, LINE_MAX), shortened(value, LINE_MAX));
+    let rows = values.iter().map(|(name, value)| row(name, &items(value).join(" "))).collect();
+    let mut panels = vec![Panel::Table { title: VALUES, rows, durable: state.stores.is_some() }];
+    if state.stores.is_none() {
+        let rows = state.disk.entries().take(KEYS_MAX).map(|(key, it)| row(unquoted(key), it));
+        panels.push(Panel::Table { title: "disk", rows: rows.collect(), durable: true });
+    }
+
+    let fault = state.fault.as_ref();
+    let error = fault.map_or(Value::None, |it| shortened(&it.message, BODY_MAX).into());
+    let line = fault.and_then(|it| it.line).map_or(Value::None, Value::from);
+    NodeView {
+        role: role.id,
+        letter: char::from(role.id.as_bytes()[0].to_ascii_uppercase()),
+        tone: role.tone,
+        generation: None,
+        headline: String::new(),
+        fields: vec![
+            field("error", "why the code has stopped", error),
+            field("error_line", "the line of that error", line),
+        ],
+        panels,
+        quorums: Vec::new(),
+    }
+}
+
+pub fn message(msg: &Msg) -> MessageView {
+    let body = Body::parse(&msg.body);
+    let summary = [vec![body.kind().to_string()], body.contents()].concat().join(", ");
+    let mut fields = vec![field("body", "JSON", shortened(&msg.body, BODY_MAX).into())];
+    fields.extend(msg.store.map(|store| field("service", "src or dest", store.name().into())));
+    MessageView {
+        kind: NAMED,
+        reply: body.get("in_reply_to").is_some_and(Json::is_number),
+        refusal: body.kind() == "error",
+        generation: None,
+        summary: shortened(&summary, LINE_MAX),
+        fields,
+    }
+}
+
+/// What the code shows. A node without running code shows what it has stored.
+fn values(state: &State) -> Values {
+    let entry = |key: &str, value: String| (unquoted(key).to_string(), value);
+    if let Some(process) = &state.process {
+        process.shown()
+    } else if let Some(stores) = &*state.stores {
+        let entries = stores.entries().take(KEYS_MAX).map(|(key, value)| entry(key, plain(value)));
+        entries.map(|(key, value)| (key, Shown::Text(value))).collect()
+    } else if state.lives > 0 {
+        let entries = state.disk.entries().take(KEYS_MAX);
+        let first = entries.map(|(key, value)| entry(key, shortened(value, LINE_MAX))).collect();
+        let len = state.disk.entries().len() as u64;
+        Rc::new([("disk".to_string(), Shown::Map { first, len })])
+    } else {
+        Rc::new([])
+    }
+}
+
+/// The parts of a value, with the number of those that are left out.
+fn items(value: &Shown) -> Vec<String> {
+    let more = |len: u64, listed: usize| {
+        let more = len.saturating_sub(listed as u64);
+        (more > 0).then(|| format!("+{more}"))
+    };
+    match value {
+        Shown::Text(text) => vec![text.clone()],
+        Shown::List { last, len } => {
+            more(*len, last.len()).into_iter().chain(last.clone()).collect()
+        }
+        Shown::Map { first, len } => {
+            let pairs = first.iter().map(|(key, value)| format!("{key}={value}"));
+            pairs.chain(more(*len, first.len())).collect()
+        }
+    }
+}
+
+fn shown_role(values: &Values) -> Option<&str> {
+    values.iter().find_map(|(name, value)| match value {
+        Shown::Text(word) if name == ROLE => Some(word.as_str()),
+        _ => None,
+    })
+}
+
+fn role(state: &State, values: &Values) -> &'static RoleInfo {
+    let word = if state.stores.is_some() { Some("store") } else { shown_role(values) };
+    INFO.roles.iter().find(|role| Some(role.id) == word).unwrap_or(&INFO.roles[0])
+}
+
+fn unquoted(json: &str) -> &str {
+    json.trim_matches('"')
+}
+
+fn field(name: &'static str, paper: &'static str, value: Value) -> Field {
+    Field { name, paper, value, durable: false }
+}

@@ -1,0 +1,199 @@
+//! Runs the code for one event, checks its effects, and passes them to the kernel.
+
+use std::rc::Rc;
+
+use serde_json::Value as Json;
+
+use super::Own;
+use crate::guest::{Boot, Clocks, Effect, Fault, Input, Process, Turn};
+use crate::protocols::own::body::{Body, definite, shortened};
+use crate::protocols::own::budget::Expense;
+use crate::protocols::own::node::{Msg, State};
+use crate::protocols::own::stores::Store;
+use crate::protocols::own::tables::{Note, Timer};
+use crate::protocols::own::workloads::Workload;
+use crate::sim::kinds;
+use crate::sim::protocol::{Answer, Cx};
+use crate::types::NodeId;
+
+/// The sender of `init` and `topology`. It is no node, and wants no answer.
+const SETUP: &str = "c0";
+/// Each life of a node numbers its requests from a multiple of this, so that no answer to an earlier
+/// life fits. The budget of a run ends before the numbers do.
+const IDS_PER_LIFE: u64 = 1_000_000;
+/// This much fuel takes about as long as an ordinary event of the kernel.
+const FUEL_PER_EFFORT: u64 = 200;
+/// The most characters of a line of the log, and of a wrong destination.
+const LOG_MAX: usize = 1_000;
+const NAME_MAX: usize = 30;
+
+/// A node during an event.
+pub struct Host<'a, 'cx, W: Workload> {
+    own: &'a Own<W>,
+    state: &'a mut State,
+    cx: &'a mut Cx<'cx, Own<W>>,
+    /// The line of the code whose effect is being applied.
+    line: Option<u32>,
+}
+
+impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
+    /// Handles an event. An error ends the run.
+    pub fn run(
+        own: &'a Own<W>,
+        state: &'a mut State,
+        cx: &'a mut Cx<'cx, Own<W>>,
+        event: impl FnOnce(&mut Self) -> Result<(), String>,
+    ) {
+        let mut host = Host { own, state, cx, line: None };
+        if let Err(message) = event(&mut host) {
+            host.state.fault.get_or_insert(Fault { message, line: host.line, column: None });
+            host.cx.halt();
+        }
+    }
+
+    /// Runs the top level of the code, and introduces the other nodes.
+    pub fn start(&mut self) -> Result<(), String> {
+        self.cx.cancel_timer(Timer::Start);
+        let ids =
+            Vec::from_iter((0..self.own.terms.peers).map(|it| self.cx.names().name(NodeId(it))));
+        let [high, low] = [(); 2].map(|()| u64::from(self.cx.choose(u32::MAX)));
+        let mut disk = self.state.disk.entries().map(|(key, value)| (&**key, &**value));
+        let boot = Boot {
+            id: &ids[self.cx.me().index()],
+            ids: &ids,
+            disk: &mut disk,
+            seed: high << 32 | low,
+            first_msg_id: self.state.lives * IDS_PER_LIFE + 1,
+            clocks: self.clocks(),
+        };
+        let (process, turn) = Process::start(&self.own.program, boot);
+        self.state.process = Some(process);
+        self.state.lives += 1;
+        self.apply(&turn)?;
+        match W::introduction(&self.own.params, &ids) {
+            Some(body) => self.handle(Input::Message { src: SETUP, body: &body.to_string() }),
+            None => Ok(()),
+        }
+    }
+
+    /// Passes a message or a timer to the code.
+    pub fn handle(&mut self, input: Input<'_>) -> Result<(), String> {
+        if self.state.process.is_none() {
+            self.start()?;
+        }
+        let clocks = self.clocks();
+        let turn = self.state.process.as_mut().map(|process| process.handle(input, clocks));
+        turn.map_or(Ok(()), |turn| self.apply(&turn))
+    }
+
+    /// Answers a request to one of the services.
+    pub fn serve(&mut self, store: Store, from: NodeId, request: &Body) -> Result<(), String> {
+        let Some(stores) = &mut *self.state.stores else { return Ok(()) };
+        let answer = stores.handle(store, from, request, &mut |bound| self.cx.choose(bound));
+        let body: Rc<str> = answer.to_string().into();
+        self.charge(Expense::Stored(body.len()))?;
+        self.send_to_server(from, Msg { body, store: Some(store) })
+    }
+
+    pub fn charge(&mut self, expense: Expense) -> Result<(), String> {
+        self.state.budget.charge(expense, self.cx.true_time(), self.cx.servers())
+    }
+
+    fn clocks(&self) -> Clocks {
+        Clocks { wall: self.cx.signed_clock(), monotonic: self.cx.monotonic() }
+    }
+
+    fn apply(&mut self, turn: &Turn) -> Result<(), String> {
+        self.cx.spend(turn.fuel / FUEL_PER_EFFORT);
+        // The messages of an event that fails would never arrive, but its log may tell why.
+        let counts =
+            |effect: &&Effect| turn.fault.is_none() || matches!(effect, Effect::Log { .. });
+        for effect in turn.effects.iter().filter(counts) {
+            self.perform(effect)?;
+            self.line = None;
+        }
+        if let Some(fault) = &turn.fault {
+            self.line = fault.line;
+            return Err(fault.message.clone());
+        }
+        self.charge(Expense::Fuel(turn.fuel))
+    }
+
+    fn perform(&mut self, effect: &Effect) -> Result<(), String> {
+        match effect {
+            Effect::Send { dest, body, line } => {
+                self.line = *line;
+                self.charge(Expense::Message(body.len()))?;
+                self.send(dest, body)?;
+            }
+            Effect::SetTimer { id, after } => {
+                self.charge(Expense::Stored(0))?;
+                self.cx.set_timer_for(Timer::Code, *id, *after);
+            }
+            Effect::ClearTimer(id) => self.cx.cancel_timer_for(Timer::Code, *id),
+            Effect::Store { key, value } => {
+                self.charge(Expense::Stored(key.len() + value.as_deref().map_or(0, str::len)))?;
+                self.state.disk.store(key, value.as_ref())?;
+            }
+            Effect::Log { text, line } => {
+                self.line = *line;
+                self.charge(Expense::Log(text.len()))?;
+                self.cx.report(Note::Log, || [shortened(text, LOG_MAX).into()]);
+            }
+        }
+        Ok(())
+    }
+
+    fn send(&mut self, dest: &str, body: &Rc<str>) -> Result<(), String> {
+        let (names, peers, store) = (self.cx.names(), self.own.terms.peers, Store::find(dest));
+        let to = match names.find(dest) {
+            Some(client) if names.is_client(client) => {
+                return self.answer(client, &Body::parse(body));
+            }
+            Some(peer) if peer.0 < peers => peer,
+            _ if dest == SETUP => return Ok(()),
+            _ if store.is_some() && peers < names.servers => NodeId(peers),
+            _ if store.is_some() => {
+                return Err(format!("`{dest}` needs the setting `services=on`"));
+            }
+            _ => {
+                let dest = shortened(dest, NAME_MAX);
+                return Err(format!("it sent to `{dest}`, which is not among `node.nodeIds()`"));
+            }
+        };
+        self.send_to_server(to, Msg { body: body.clone(), store })
+    }
+
+    fn send_to_server(&mut self, to: NodeId, msg: Msg) -> Result<(), String> {
+        let body = Body::parse(&msg.body);
+        if !self.cx.send_named(to, body.kind(), msg) {
+            return Err(format!("a run has at most {} types of message", kinds::NUMBERS.len()));
+        }
+        self.record(to, &body);
+        Ok(())
+    }
+
+    fn answer(&mut self, client: NodeId, body: &Body) -> Result<(), String> {
+        let wanted = "the number that `node.reply` takes from the request";
+        let number: u32 = body.read("in_reply_to", wanted, |it| it.as_u64()?.try_into().ok())?;
+        let answer = if body.kind() == "error" {
+            let code = body.read("code", "a whole number", Json::as_i64)?;
+            let known = W::answer_in_error(code).map(Answer::Done);
+            let Some(answer) = known.or(definite(code).map(Answer::Refused)) else {
+                self.cx.report(Note::Indefinite, || [code.to_string().into(), client.into()]);
+                return Ok(());
+            };
+            answer
+        } else {
+            Answer::Done(W::answer(body)?)
+        };
+        self.cx.reply(client, number.into(), answer);
+        self.record(client, body);
+        Ok(())
+    }
+
+    fn record(&mut self, to: NodeId, body: &Body) {
+        self.state.lines.push(self.line);
+        self.cx.report(Note::Sent, || [body.words().into(), to.into()]);
+    }
+}

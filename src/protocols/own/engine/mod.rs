@@ -1,0 +1,194 @@
+//! The protocol of a workload: it passes the kernel's events to the code.
+
+mod effects;
+
+use std::marker::PhantomData;
+use std::rc::Rc;
+
+use super::body::Body;
+use super::budget::Expense;
+use super::checks::{self, Monitor};
+use super::display;
+use super::node::{Disk, Msg, State};
+use super::stores::Stores;
+use super::tables::{Param, Terms, Timer};
+use super::workloads::Workload;
+use crate::guest::{Input, Program};
+use crate::service::Consistency;
+use crate::sim::declare::Unhashed;
+use crate::sim::info::{Info, Params, StagePart};
+use crate::sim::load::Arrival;
+use crate::sim::protocol::{Answer, Cx, Hosting, Protocol, Request, Servers, TimerTag};
+use crate::sim::rng::Rng;
+use crate::sim::session::Setup;
+use crate::sim::verdict::Verdicts;
+use crate::types::{NodeId, NodeNames, Time};
+use crate::view::{Card, MessageView, NodeView};
+use effects::Host;
+
+/// The code and the settings.
+#[derive(Clone)]
+pub struct Own<W> {
+    program: Program,
+    params: Rc<Params>,
+    terms: Terms,
+    workload: PhantomData<W>,
+}
+
+impl<W: Workload> Own<W> {
+    fn with_code(params: &Params, code: &str) -> Own<W> {
+        let (program, terms) = (Program::new(code), W::terms(params));
+        Own { program, params: Rc::new(params.clone()), terms, workload: PhantomData }
+    }
+
+    fn is_store(&self, node: NodeId) -> bool {
+        (self.terms.peers..self.params.servers).contains(&node.0)
+    }
+}
+
+impl<W: Workload> Protocol for Own<W> {
+    const INFO: &'static Info = W::PROTOCOL;
+    const RETRIES: bool = false;
+    const COUNTS_LOST_DISKS: bool = true;
+    const TOPICS: &'static [&'static str] = &[display::VALUES];
+    const PICTURES: &'static [StagePart] = &[StagePart::Picture(checks::COST)];
+    const HOSTING: Option<Hosting<Self>> = Some(Hosting {
+        observe_call: |own, monitor, call, truth, verdicts| {
+            monitor.observe(own.terms, call, truth, verdicts);
+        },
+        understand: W::understand,
+        cost: |monitor| monitor.cost(),
+        source_line: |state, number| *state.lines.get(u64::from(number).checked_sub(1)?)?,
+    });
+    type State = State;
+    type Msg = Msg;
+    type Service = W;
+    type Monitor = Unhashed<Monitor<W>>;
+
+    fn new(params: &Params) -> Own<W> {
+        Own::with_code(params, "")
+    }
+
+    fn of_setup(setup: &Setup) -> Own<W> {
+        Own::with_code(&setup.params, setup.code().unwrap_or_default())
+    }
+
+    fn init(&self, me: NodeId) -> State {
+        State { stores: Unhashed(self.is_store(me).then(Stores::default)), ..State::default() }
+    }
+
+    /// The code starts in an event of its own, so that the trace has its output, and so that reading a
+    /// scenario runs none of it.
+    fn on_start(&self, state: &mut State, cx: &mut Cx<'_, Self>) {
+        if state.stores.is_none() {
+            cx.set_timer(Timer::Start, 0, 0);
+        }
+    }
+
+    fn on_crash(&self, old: &State, _: NodeId) -> State {
+        State { process: None, ..old.clone() }
+    }
+
+    fn on_wipe(&self, old: &State, me: NodeId) -> State {
+        State { process: None, disk: Disk::default(), stores: self.init(me).stores, ..old.clone() }
+    }
+
+    fn on_timer(&self, state: &mut State, _: TimerTag, cx: &mut Cx<'_, Self>) {
+        Host::run(self, state, cx, Host::start);
+    }
+
+    fn on_timer_for(&self, state: &mut State, _: TimerTag, id: u64, cx: &mut Cx<'_, Self>) {
+        Host::run(self, state, cx, |host| {
+            host.charge(Expense::Timer)?;
+            host.handle(Input::Timer(id))
+        });
+    }
+
+    fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
+        let src = &msg.store.map_or_else(|| cx.names().name(from), |store| store.name().into());
+        let store = msg.store.filter(|_| state.stores.is_some());
+        Host::run(self, state, cx, |host| match store {
+            Some(store) => host.serve(store, from, &Body::parse(&msg.body)),
+            None => host.handle(Input::Message { src, body: &msg.body }),
+        });
+    }
+
+    fn on_request(&self, state: &mut State, request: Request<W::Op>, cx: &mut Cx<'_, Self>) {
+        let Request { client, number, op } = request;
+        let Some(mut body) = W::request(&op) else {
+            state.lines.push(None);
+            return cx.reply(client, number, Answer::Refused("not part of this workload"));
+        };
+        body["msg_id"] = number.into();
+        let (src, body) = (&cx.names().name(client), &body.to_string());
+        Host::run(self, state, cx, |host| host.handle(Input::Message { src, body }));
+    }
+
+    fn first_server(&self, _: &W::Op, client: NodeId, _: u64) -> Option<NodeId> {
+        let Params { servers, clients, .. } = *self.params;
+        Some(self.terms.server_of(client, NodeNames { servers, clients }))
+    }
+
+    fn operation(&self, arrival: Arrival, rng: &mut Rng) -> Option<W::Op> {
+        Some(W::operation(&self.params, arrival.number, rng))
+    }
+
+    fn kind(_: &Msg) -> usize {
+        0
+    }
+
+    fn size(msg: &Msg) -> u64 {
+        msg.body.len() as u64
+    }
+
+    fn view(&self, state: &State, _: NodeNames) -> NodeView {
+        display::view(state)
+    }
+
+    fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
+        display::card(&servers.states[node.index()])
+    }
+
+    fn message_view(&self, msg: &Msg, _: NodeNames) -> MessageView {
+        display::message(msg)
+    }
+
+    fn message_words(&self, msg: &Msg, _: NodeNames) -> String {
+        Body::parse(&msg.body).words()
+    }
+
+    fn node_name(&self, node: NodeId, _: NodeNames) -> Option<String> {
+        self.is_store(node).then(|| "Services".to_string())
+    }
+
+    fn observe(
+        &self,
+        _: &mut Self::Monitor,
+        servers: &Servers<'_, Self>,
+        node: NodeId,
+        verdicts: &mut Verdicts,
+    ) {
+        if let Some(fault) = &*servers.states[node.index()].fault {
+            checks::report_fault(fault, node, servers.names, verdicts);
+        }
+    }
+
+    fn promise(&self) -> Consistency {
+        if W::UNJUDGED.is_empty() { Consistency::Linearizable } else { Consistency::Eventual }
+    }
+
+    fn warnings(params: &Params, round_trip: Time) -> Vec<String> {
+        let lacks_node = Param::SERVICES.get(params) && params.servers == 1;
+        let is_hasty = Param::SETTLE.get(params) < round_trip;
+        let warnings = [
+            lacks_node.then_some("`services` has no effect without a second node."),
+            is_hasty
+                .then_some("`settle` is shorter than a round trip, so nothing counts as settled."),
+        ];
+        warnings.into_iter().flatten().map(String::from).collect()
+    }
+
+    fn recovery_time(params: &Params) -> Time {
+        Param::SETTLE.get(params)
+    }
+}

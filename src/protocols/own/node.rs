@@ -1,0 +1,67 @@
+//! The state of a node, and the messages between nodes.
+
+use std::collections::{BTreeMap, btree_map};
+use std::rc::Rc;
+
+use super::budget::Budget;
+use super::stores::{Store, Stores};
+use crate::guest::{Fault, Process};
+use crate::sim::chunks::Chunks;
+use crate::sim::declare::Unhashed;
+
+/// The size of a disk, in bytes of JSON.
+const DISK_BYTES: u64 = 256 << 10;
+
+/// One node. What is not hashed follows from the messages, which the processes hash.
+#[derive(Clone, Default, Hash)]
+pub struct State {
+    /// `None` until the code has started.
+    pub process: Option<Process>,
+    pub disk: Disk,
+    /// How often the code has started.
+    pub lives: u64,
+    /// The services, if the node runs them in place of the code.
+    pub stores: Unhashed<Option<Stores>>,
+    /// Why the node has ended the run.
+    pub fault: Unhashed<Option<Fault>>,
+    pub budget: Unhashed<Budget>,
+    /// The line of the code for each message that the node has sent, in their order.
+    pub lines: Unhashed<Chunks<Option<u32>>>,
+}
+
+#[derive(Clone, Hash)]
+pub struct Msg {
+    /// A JSON object.
+    pub body: Rc<str>,
+    /// The service that it goes to or comes from.
+    pub store: Option<Store>,
+}
+
+/// Keys and values as JSON.
+#[derive(Clone, Default, Hash)]
+pub struct Disk {
+    entries: Rc<BTreeMap<Rc<str>, Rc<str>>>,
+    bytes: u64,
+}
+
+impl Disk {
+    pub fn entries(&self) -> btree_map::Iter<'_, Rc<str>, Rc<str>> {
+        self.entries.iter()
+    }
+
+    /// Sets or deletes a key.
+    pub fn store(&mut self, key: &Rc<str>, value: Option<&Rc<str>>) -> Result<(), String> {
+        let size = |value: Option<&Rc<str>>| value.map_or(0, |it| (key.len() + it.len()) as u64);
+        let bytes = self.bytes + size(value) - size(self.entries.get(key));
+        if bytes > DISK_BYTES {
+            return Err(format!("its disk is full at {} KiB", DISK_BYTES >> 10));
+        }
+        self.bytes = bytes;
+        let entries = Rc::make_mut(&mut self.entries);
+        match value {
+            Some(value) => entries.insert(key.clone(), value.clone()),
+            None => entries.remove(key),
+        };
+        Ok(())
+    }
+}

@@ -1,0 +1,179 @@
+//! The settings, properties and notes that all workloads share.
+
+use crate::sim::info::*;
+use crate::sim::kinds::NAMED;
+use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use crate::view::Tone;
+
+crate::params! {
+    pub struct Param {
+        /// How long a change may take to reach every node, and the nodes to get over a fault.
+        SETTLE: Duration = "settle" { default: 2 * SECOND, bounds: 100 * MILLISECOND..=60 * SECOND },
+        /// Which nodes must answer: those of a cluster without faults, those that reach a majority, or
+        /// every running one.
+        AVAILABLE: Choice<Available> = "available" {
+            "calm" => Available::Calm,
+            "majority" => Available::Majority,
+            "total" => Available::Total,
+        },
+        /// The most messages between nodes for each operation, in a run without faults.
+        MESSAGES: Count = "messages" { default: 1_000, bounds: 0..=100_000 },
+        /// Whether the last node runs no code, and is `lin-kv`, `seq-kv` and `lww-kv` instead.
+        SERVICES: Flag = "services" { default: false },
+    }
+}
+
+/// Which nodes must answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Available {
+    Calm,
+    Majority,
+    Total,
+}
+
+/// What the settings demand of the code.
+#[derive(Clone, Copy)]
+pub struct Terms {
+    /// The number of nodes that run it. They come first.
+    pub peers: u32,
+    pub settle: Time,
+    /// The time from which on a new cluster must answer.
+    pub ready_at: Time,
+    pub available: Available,
+    pub messages: u64,
+}
+
+impl Terms {
+    pub(super) fn new(params: &Params) -> Terms {
+        Terms {
+            peers: (params.servers - u32::from(Param::SERVICES.get(params))).max(1),
+            settle: Param::SETTLE.get(params),
+            ready_at: 0,
+            available: Param::AVAILABLE.get(params),
+            messages: Param::MESSAGES.get(params),
+        }
+    }
+
+    /// The node that a client asks.
+    pub fn server_of(self, client: NodeId, names: NodeNames) -> NodeId {
+        NodeId((client.0 - names.servers) % self.peers)
+    }
+}
+
+crate::properties! {
+    pub enum Property {
+        /// The code throws no error, sends only well-formed messages, and stays within its limits.
+        CodeRuns = "code_runs" {
+            kind: Always,
+            title: "The code runs",
+            source: "Maelstrom, doc/protocol.md",
+        },
+        /// A request gets its answer, unless faults excuse the node.
+        Available = "available" {
+            kind: Always,
+            title: "Available",
+            source: "The setting `available`",
+        },
+        /// Without faults, 100 operations or more need no more messages each than the settings allow.
+        FewMessages = "few_messages" {
+            kind: Always,
+            title: "Few messages",
+            source: "The setting `messages`",
+        },
+        /// Each workload says what a right answer is.
+        RightAnswers = "right_answers" {
+            kind: Always,
+            title: "Right answers",
+            source: "Maelstrom, doc/workloads.md",
+        },
+        /// What was acknowledged is in every read, once it has had time to spread without faults.
+        NothingLost = "nothing_lost" {
+            kind: Always,
+            title: "Nothing lost",
+            source: "Maelstrom, doc/workloads.md",
+        },
+    }
+}
+
+crate::notes! {
+    pub enum Note {
+        /// The code has sent a message.
+        Sent = "sent" {
+            importance: Detail,
+            text: "sends {0} to {1}",
+            plain: "{node} sends {0} to {1}.",
+        },
+        /// The code has called `console.log`.
+        Log = "log" {
+            importance: Step,
+            text: "log: {0}",
+            plain: "{node} logs: {0}",
+        },
+        /// The code has answered a client with an error that leaves open what has happened.
+        Indefinite = "indefinite" {
+            importance: Step,
+            text: "error {0} for {1}, which counts as no answer",
+            plain: "{node} has only error {0} for {1}, so the request may or may not take effect.",
+        },
+    }
+}
+
+crate::timers! {
+    pub enum Timer {
+        /// The code starts.
+        Start = "start",
+        /// A timer of the code, or the timeout of an `rpc`.
+        Code = "code",
+    }
+}
+
+/// The description of a workload, apart from its names and properties.
+pub const INFO: Info = Info {
+    id: "",
+    title: "",
+    summary: "",
+    reference: "Maelstrom, doc/workloads.md",
+    revision: 1,
+    servers: Count { default: 3, min: 1, max: 32 },
+    clients: Count { default: 3, min: 0, max: 32 },
+    params: Param::INFOS,
+    flaws: &[],
+    roles: &[
+        RoleInfo::new("peer", "peers", Tone::Neutral, "Runs the code, and shows no role below."),
+        RoleInfo::new("leader", "leaders", Tone::Leading, "Shows the `role` 'leader'."),
+        RoleInfo::new("candidate", "candidates", Tone::Trying, "Shows the `role` 'candidate'."),
+        RoleInfo::new("follower", "followers", Tone::Following, "Shows the `role` 'follower'."),
+        RoleInfo::new("store", "stores", Tone::Neutral, "Is `lin-kv`, `seq-kv` and `lww-kv`."),
+    ],
+    messages: &[MessageInfo { id: NAMED, reply: false, doc: "A JSON body with a `type`." }],
+    timers: Timer::INFOS,
+    commands: &[],
+    stage: &[StagePart::Graph],
+    clocks: &[],
+    properties: &[],
+    authority: None,
+    notes: Note::INFOS,
+};
+
+/// The shared settings, and one more.
+pub const fn params_with(own: ParamInfo) -> [ParamInfo; 5] {
+    const fn shared(place: usize) -> ParamInfo {
+        ParamInfo { ..Param::INFOS[place] }
+    }
+    [shared(0), shared(1), shared(2), shared(3), own]
+}
+
+/// The first `N` properties, with a workload's own words for its right answers.
+pub const fn properties<const N: usize>(
+    title: &'static str,
+    statement: &'static str,
+) -> [PropertyInfo; N] {
+    let (mut all, mut place) = ([const { PropertyInfo { ..Property::INFOS[0] } }; N], 0);
+    while place < N {
+        all[place] = PropertyInfo { ..Property::INFOS[place] };
+        place += 1;
+    }
+    let own = &mut all[Property::RightAnswers as usize];
+    (own.title, own.statement) = (title, statement);
+    all
+}

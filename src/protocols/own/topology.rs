@@ -1,0 +1,48 @@
+//! The neighbours that the broadcast workload suggests to each node.
+
+/// The shape of the suggested links.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Topology {
+    /// Rows of the smallest square that holds all nodes.
+    Grid,
+    Line,
+    /// A binary tree, level by level.
+    Tree,
+    Total,
+}
+
+impl Topology {
+    pub const WORDS: &[&str] = &["grid", "line", "tree", "total"];
+    pub const ALL: [Topology; 4] =
+        [Topology::Grid, Topology::Line, Topology::Tree, Topology::Total];
+
+    /// The neighbours of one of `count` nodes, by their indices.
+    pub fn neighbours(self, node: usize, count: usize) -> impl Iterator<Item = usize> {
+        let side = (count - 1).isqrt() + 1;
+        (0..count).filter(move |&other| {
+            let (low, high) = (node.min(other), node.max(other));
+            match self {
+                _ if low == high => false,
+                Topology::Grid => high == low + side || high == low + 1 && high % side != 0,
+                Topology::Line => high == low + 1,
+                Topology::Tree => low == (high - 1) / 2,
+                Topology::Total => true,
+            }
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn five_nodes_have_these_neighbours() {
+        let all = Topology::ALL.map(|shape| {
+            let of = |node| String::from_iter(shape.neighbours(node, 5).map(|it| it.to_string()));
+            [0, 1, 2, 3, 4].map(of).join(" ")
+        });
+        let total = "1234 0234 0134 0124 0123";
+        assert_eq!(all, ["13 024 1 04 13", "1 02 13 24 3", "12 034 0 1 1", total]);
+    }
+}
