@@ -8,6 +8,8 @@ use super::wire::{self, Output};
 
 /// WASI's error for a function that is not supported.
 const ENOSYS: u32 = 52;
+/// A record passes a function of the prelude, its `emit`, and the host's function.
+const EMITTING_FRAMES: usize = 3;
 
 /// What the host collects during one event.
 #[derive(Default)]
@@ -48,7 +50,7 @@ impl Host {
             ("host_call", [_name, _name_length, _this, 1, values]) => {
                 let record = Value(js.word(values)?);
                 let record = js.text(record, wire::RECORD_BYTES)?;
-                let added = self.output.add(&record, || self.frames.line(js));
+                let added = self.output.add(&record, || self.frames.line(js, EMITTING_FRAMES));
                 added.map_err(|fault| self.stop(js, fault))?;
                 Ok(js.undefined()?.0)
             }
@@ -76,7 +78,7 @@ impl Host {
     /// Records a fault, at the line that is running unless it has one.
     pub fn stop(&mut self, js: &mut QuickJs, fault: Fault) -> Trap {
         if self.fault.is_none() {
-            let line = fault.line.or_else(|| self.frames.line(js));
+            let line = fault.line.or_else(|| self.frames.line(js, 0));
             self.fault = Some(Fault { line, ..fault });
         }
         Trap
@@ -88,7 +90,7 @@ impl Host {
             "it did not finish one event within its fuel, as in an endless loop".into()
         } else if js.0.global(SPARE_PAGES) < 0 {
             format!("it needed more than {} MiB of memory", self.memory_bytes / MIB)
-        } else if js.0.global(STACK) < 0 || js.is_stack_full() {
+        } else if js.0.global(STACK) < 0 {
             "its calls or data are nested too deeply, as in an endless recursion".into()
         } else {
             "it crashed the JavaScript interpreter".into()

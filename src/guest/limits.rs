@@ -16,8 +16,8 @@ pub const STACK_SLOTS: i32 = 24_000;
 
 /// The JSON of a message's body, or of a key or a value on the disk.
 pub const JSON_BYTES: usize = 64 * KIB;
+/// Their total size needs no limit of its own, because each byte costs fuel.
 pub const EFFECTS_PER_EVENT: usize = 2_000;
-pub const OUTPUT_BYTES_PER_EVENT: usize = MIB;
 pub const LOGS_PER_EVENT: usize = 200;
 
 /// Longer logs and messages of faults are cut.

@@ -7,8 +7,7 @@
 use serde_json::Value;
 
 use super::limits::{
-    EFFECTS_PER_EVENT, JSON_BYTES, KIB, LABEL_CHARS, LOGS_PER_EVENT, MIB, OUTPUT_BYTES_PER_EVENT,
-    SHOWN_ITEMS, TEXT_CHARS,
+    EFFECTS_PER_EVENT, JSON_BYTES, KIB, LABEL_CHARS, LOGS_PER_EVENT, SHOWN_ITEMS, TEXT_CHARS,
 };
 use super::turn::{Boot, Clocks, Effect, Fault, Input, Shown};
 
@@ -42,7 +41,6 @@ pub fn event(input: Input, Clocks { wall, monotonic }: Clocks) -> String {
 pub struct Output {
     pub effects: Vec<Effect>,
     pub shown: Vec<(String, Shown)>,
-    bytes: usize,
     logs: usize,
 }
 
@@ -80,7 +78,6 @@ impl Output {
             "fault" => return Err(fault(first, second)),
             _ => return Err(tampered()),
         };
-        self.bytes += fields.len();
         self.check_room()?;
         self.effects.push(effect);
         Ok(())
@@ -91,8 +88,6 @@ impl Output {
             format!("logged more than {LOGS_PER_EVENT} lines")
         } else if self.effects.len() == EFFECTS_PER_EVENT {
             format!("had more than {EFFECTS_PER_EVENT} messages, timers and writes")
-        } else if self.bytes > OUTPUT_BYTES_PER_EVENT {
-            format!("sent, stored and logged more than {} MiB", OUTPUT_BYTES_PER_EVENT / MIB)
         } else {
             return Ok(());
         };

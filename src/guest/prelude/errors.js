@@ -41,7 +41,7 @@ export function uncaught(error) {
   else stop(`it threw ${inspect(error)}`);
 }
 
-/** @param {{text?: unknown, message?: unknown}} error */
+/** @param {Record<string, unknown>} error */
 export function textOf(error) {
   return String(error.text ?? error.message ?? 'no reason given');
 }

@@ -84,7 +84,7 @@ export function receive(src, body) {
     calls.delete(id);
     clearTimer(call.timer);
     if (body.type !== 'error') call.resolve(body);
-    else call.reject(new RpcError(typeof body.code === 'number' ? body.code : CRASH, textOf({ text: body.text })));
+    else call.reject(new RpcError(typeof body.code === 'number' ? body.code : CRASH, textOf(body)));
   } else if (id === undefined || isAnswer(body.type)) {
     // Code that numbers its messages by itself has handlers for their answers.
     dispatch({ src, dest: self.id, body });

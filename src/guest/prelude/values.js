@@ -3,6 +3,10 @@
 import { inspect } from './inspect.js';
 
 export const { parse, stringify } = JSON;
+const { isFinite } = Number;
+
+/** What is being encoded, or nothing while the code calls `JSON.stringify` itself. */
+let subject = '';
 
 /**
  * Returns a value as JSON, or throws if JSON would silently lose its content.
@@ -10,29 +14,37 @@ export const { parse, stringify } = JSON;
  * @param {string} what Names the value in an error.
  */
 export function encode(value, what) {
-  const json = stringify(value);
-  if (json === undefined) throw new TypeError(`${what} cannot be ${inspect(value)}`);
-  // Looking at every part is slow, and each of these slips leaves an empty object.
-  if (json.includes('{}')) refuseSlips(value, what);
-  return json;
+  // These are frequent on the disk, and `stringify` takes long to set itself up.
+  if (typeof value === 'boolean' || isFinite(value)) return '' + value;
+  subject = what;
+  try {
+    const json = stringify(value);
+    if (json === undefined) throw new TypeError(`${what} cannot be ${inspect(value)}`);
+    return json;
+  } finally {
+    subject = '';
+  }
 }
 
-/** @type {(value: unknown, what: string) => void} */
-function refuseSlips(value, what) {
-  stringify(value, (_, part) => {
-    const slip = typeof part === 'object' && slipOf(part);
-    if (slip) throw new TypeError(`${what} is JSON and cannot hold ${slip}`);
-    return part;
-  });
+/**
+ * Makes `encode` refuse a kind of object. Unlike a replacer, this costs other values nothing.
+ * @param {object} prototype
+ * @param {string} advice
+ */
+function refuse(prototype, advice) {
+  /** @this {object} */
+  function toJSON() {
+    if (subject) throw new TypeError(`${subject} is JSON and cannot hold ${advice}`);
+    return this;
+  }
+  Object.defineProperty(prototype, 'toJSON', { value: toJSON, writable: true, configurable: true });
 }
 
-/** @param {any} part */
-function slipOf(part) {
-  if (part instanceof Set) return 'a Set; write [...set]';
-  if (part instanceof Map) return 'a Map; write [...map] or Object.fromEntries(map)';
-  if (part instanceof Promise) return 'a Promise; put `await` before it';
-  if (typeof part?.next === 'function') return 'an iterator; write [...iterator]';
-}
+refuse(Set.prototype, 'a Set; write [...set]');
+refuse(Map.prototype, 'a Map; write [...map] or Object.fromEntries(map)');
+refuse(Promise.prototype, 'a Promise; put `await` before it');
+refuse(Function.prototype, 'a function; call it with ()');
+refuse(Reflect.get(globalThis, 'Iterator').prototype, 'an iterator; write [...iterator]');
 
 /** @param {unknown} value */
 export function structuredClone(value) {
@@ -46,6 +58,7 @@ function clone(value, copies) {
   if (copies.has(value)) return copies.get(value);
   if (value instanceof Date) return new Date(value);
 
+  /** @type {any} */
   const copy = Reflect.construct([Array, Set, Map].find((kind) => value instanceof kind) ?? Object, []);
   copies.set(value, copy);
   if (value instanceof Set) for (const item of value) copy.add(clone(item, copies));

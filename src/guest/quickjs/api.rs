@@ -1,10 +1,9 @@
 //! The functions of the interpreter that the host calls, and copies of its state.
 
-use crate::guest::wasm::{PAGE_BYTES, PAGES, Sandbox, Trap};
+use crate::guest::wasm::{PAGE_BYTES, PAGES, STACK_POINTER, Sandbox, Trap};
 
 /// The memory begins with the stack of the C code, which grows down from here. Data and heap follow.
 const STACK_TOP: u32 = 1 << 20;
-const STACK_POINTER: &str = "__stack_pointer";
 /// The far end of the stack serves to pass one word to a function, or back.
 const WORD: u32 = 16;
 
@@ -68,11 +67,6 @@ impl QuickJs<'_> {
     /// Returns the size of data and heap.
     pub fn memory_bytes(&mut self) -> usize {
         (self.0.global(PAGES) as u32 * PAGE_BYTES - STACK_TOP) as usize
-    }
-
-    /// Large frames can fill the stack in memory before the meter's budget is used up.
-    pub fn is_stack_full(&mut self) -> bool {
-        self.0.global(STACK_POINTER) < PAGE_BYTES as i32
     }
 
     /// Returns the value of the source, or `None` if it has thrown.

@@ -1,13 +1,13 @@
 //! Finds the line that is running by reading the interpreter's frames, as a debugger would.
 //!
-//! Unlike `new Error().stack`, this works after a trap, costs no fuel, and cannot be redefined by the
+//! Unlike `new Error().stack`, this works after a trap, is quick, and cannot be redefined by the
 //! code. The interpreter notes its position only at calls and at operations that may throw. So a
 //! loop without either has the line of the last one before it.
 
 use wasmparser::BinaryReader;
 
 use super::api::QuickJs;
-use crate::guest::wasm::Trap;
+use crate::guest::wasm::{FUEL, Trap};
 
 // The offsets of fields in the structures of `quickjs.c`.
 const RUNTIME_CURRENT_FRAME: u32 = 660;
@@ -25,9 +25,10 @@ const BYTECODE_TABLE: usize = 76;
 /// The classes of functions that have bytecode: plain, generator, async, and async generator.
 const BYTECODE_CLASSES: [u16; 4] = [13, 17, 55, 59];
 
-// The memory is untrusted, so the work is bounded.
-const FRAMES_MAX: usize = 1_000;
-const TABLE_BYTES_MAX: u32 = 1 << 14;
+// The code decides how long the search takes, so it is bounded, and pays for a long table.
+const FRAMES_MAX: usize = 32;
+const TABLE_BYTES_MAX: u32 = 1 << 18;
+const FREE_TABLE_BYTES: u32 = 1 << 10;
 
 /// Where to look for the frames of one file.
 #[derive(Clone, Copy, Default)]
@@ -41,21 +42,23 @@ impl Frames {
         Ok(Frames { runtime: js.0.call("qjs_get_runtime_ptr", &[])?, file: js.atom(name)? })
     }
 
-    /// Returns the line of the innermost call in the file.
-    pub fn line(self, js: &mut QuickJs) -> Option<u32> {
+    /// Returns the line of the innermost call in the file. It saves time to name a number of
+    /// innermost calls that are known to be `elsewhere`.
+    pub fn line(self, js: &mut QuickJs, elsewhere: usize) -> Option<u32> {
         let mut next = js.word(self.runtime + RUNTIME_CURRENT_FRAME).ok()?;
-        for _ in 0..FRAMES_MAX {
+        for depth in 0..FRAMES_MAX {
             let frame = Structure::read(js, next, FRAME_PC)?;
             next = frame.field(FRAME_PREVIOUS);
+            if depth < elsewhere {
+                continue;
+            }
             let function = Structure::read(js, frame.field(FRAME_FUNCTION), OBJECT_BYTECODE)?;
             if !BYTECODE_CLASSES.contains(&(function.field(OBJECT_CLASS) as u16)) {
                 continue;
             }
             let bytecode = Structure::read(js, function.field(OBJECT_BYTECODE), BYTECODE_TABLE)?;
             if bytecode.field(BYTECODE_FILE) == self.file {
-                let length = bytecode.field(BYTECODE_TABLE_LENGTH).min(TABLE_BYTES_MAX);
-                let mut table = vec![0; length as usize];
-                js.0.read(bytecode.field(BYTECODE_TABLE), &mut table).ok()?;
+                let table = line_table(js, &bytecode)?;
                 let pc = frame.field(FRAME_PC).saturating_sub(bytecode.field(BYTECODE_START));
                 return line_before(pc, bytecode.field(BYTECODE_LINE), &table);
             }
@@ -77,6 +80,16 @@ impl Structure {
     fn field(&self, offset: usize) -> u32 {
         u32::from_le_bytes(*self.0[offset..].first_chunk().expect("the field was read"))
     }
+}
+
+fn line_table(js: &mut QuickJs, bytecode: &Structure) -> Option<Vec<u8>> {
+    let length = bytecode.field(BYTECODE_TABLE_LENGTH).min(TABLE_BYTES_MAX);
+    if length > FREE_TABLE_BYTES {
+        let fuel = js.0.global(FUEL);
+        js.0.set_global(FUEL, fuel - length as i32);
+    }
+    let mut table = vec![0; length as usize];
+    js.0.read(bytecode.field(BYTECODE_TABLE), &mut table).ok().map(|()| table)
 }
 
 /// Returns the line of the instruction that ends at `pc`. Each entry of the table advances the

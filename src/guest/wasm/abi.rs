@@ -15,6 +15,8 @@ pub const SPARE_PAGES: &str = "meter.spare_pages";
 /// The size of the memory as the module sees it. The real memory cannot shrink, so it may be
 /// larger after an earlier state was restored.
 pub const PAGES: &str = "meter.pages";
+/// The name that LLVM gives to the pointer into the stack in memory.
+pub const STACK_POINTER: &str = "__stack_pointer";
 
 pub const PAGE_BYTES: u32 = 1 << 16;
 

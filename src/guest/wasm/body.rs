@@ -7,6 +7,8 @@ use super::abi::PAGE_BYTES;
 
 /// What a frame takes beside its locals: the return address, saved registers and temporaries.
 const FRAME_SLOTS: u32 = 12;
+/// A function without calls may use memory below the stack pointer without moving it.
+const STACK_MARGIN_BYTES: i32 = 1 << 12;
 /// Browsers refuse a function with more.
 const LOCALS_MAX: u32 = 50_000;
 /// A bulk copy or fill of this size takes about as long as a call.
@@ -36,12 +38,14 @@ pub struct Globals {
     pub stack: u32,
     pub spare_pages: u32,
     pub pages: u32,
+    /// The module's own pointer into the stack that C and Rust keep in memory, if it exports one.
+    pub stack_pointer: Option<u32>,
 }
 
 impl Globals {
     pub fn after(count: u32) -> Globals {
         let [fuel, stack, spare_pages, pages] = [0, 1, 2, 3].map(|n| count.saturating_add(n));
-        Globals { fuel, stack, spare_pages, pages }
+        Globals { fuel, stack, spare_pages, pages, stack_pointer: None }
     }
 }
 
@@ -175,6 +179,9 @@ impl Code {
             | F32Trunc | F32Nearest | F32DemoteF64 => Edit::Append(Code::canonical_f32),
             F64Add | F64Sub | F64Mul | F64Div | F64Sqrt | F64Min | F64Max | F64Ceil | F64Floor
             | F64Trunc | F64Nearest | F64PromoteF32 => Edit::Append(Code::canonical_f64),
+            GlobalSet { global_index } if Some(*global_index) == self.globals.stack_pointer => {
+                Edit::Prepend(Code::check_stack_pointer)
+            }
             GlobalSet { global_index } if *global_index >= self.globals.fuel => {
                 return Err("it sets a global that it does not have".into());
             }
@@ -221,6 +228,15 @@ impl Code {
         self.trap_if_negative();
     }
 
+    /// Large frames can fill the stack in memory, which grows towards address 0, before the budget
+    /// for frames is used up. That is reported in the same way.
+    fn check_stack_pointer(&mut self) {
+        let (stack, pointer) = (self.globals.stack, self.scratch);
+        let mut code = self.sink();
+        code.local_tee(pointer).local_get(pointer).i32_const(STACK_MARGIN_BYTES).i32_lt_s();
+        code.if_(BlockType::Empty).i32_const(-1).global_set(stack).unreachable().end();
+    }
+
     fn memory_size(&mut self) {
         let pages = self.globals.pages;
         self.sink().global_get(pages);
@@ -236,8 +252,11 @@ impl Code {
         // The old size stays on the stack twice: as the result, and as the start of the new pages.
         code.global_get(pages).global_get(pages);
         code.global_get(pages).local_get(more).i32_add().global_set(pages);
+
+        // The real memory gets a quarter more, because each growth is slow in WebKit.
         code.global_get(pages).memory_size(0).i32_gt_u().if_(BlockType::Empty);
-        code.global_get(pages).memory_size(0).i32_sub().memory_grow(0).drop().end();
+        code.global_get(pages).i32_const(5).i32_mul().i32_const(4).i32_div_u();
+        code.memory_size(0).i32_sub().memory_grow(0).drop().end();
 
         // Another state may have used these pages. If the real memory could not grow, this traps.
         code.i32_const(PAGE_BYTES as i32).i32_mul().i32_const(0);

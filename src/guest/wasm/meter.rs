@@ -6,7 +6,7 @@
 use wasm_encoder::{CodeSection, ConstExpr, Encode, ExportKind, GlobalType, RawSection, ValType};
 use wasmparser::{FuncType, Parser, Payload, SectionLimited, TypeRef};
 
-use super::abi::{FUEL, PAGES, SPARE_PAGES, STACK};
+use super::abi::{FUEL, PAGES, SPARE_PAGES, STACK, STACK_POINTER};
 use super::body::{self, Globals, Refusal};
 
 /// A module that keeps to its budgets. The runtimes take no other.
@@ -67,7 +67,9 @@ impl Rewriter {
                 changed = Some(append(module, &globals, [0, 0, 0, self.initial_pages].map(global)));
             }
             Payload::ExportSection(exports) => {
-                let Globals { fuel, stack, spare_pages, pages } = self.globals()?;
+                let own = exports.clone().into_iter().flatten().find(|it| it.name == STACK_POINTER);
+                let globals = Globals { stack_pointer: own.map(|it| it.index), ..self.globals()? };
+                let Globals { fuel, stack, spare_pages, pages, .. } = *self.globals.insert(globals);
                 let new =
                     [(FUEL, fuel), (STACK, stack), (SPARE_PAGES, spare_pages), (PAGES, pages)];
                 changed = Some(append(module, &exports, new.map(export)));

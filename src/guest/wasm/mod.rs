@@ -12,7 +12,7 @@ mod browser;
 #[cfg(not(target_arch = "wasm32"))]
 mod native;
 
-pub use abi::{FUEL, PAGE_BYTES, PAGES, SPARE_PAGES, STACK, Sandbox, Trap};
+pub use abi::{FUEL, PAGE_BYTES, PAGES, SPARE_PAGES, STACK, STACK_POINTER, Sandbox, Trap};
 #[cfg(target_arch = "wasm32")]
 pub use browser::{Instance, Module};
 pub use meter::meter;

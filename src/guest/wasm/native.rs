@@ -41,7 +41,10 @@ fn engine() -> Result<Engine, runtime::Error> {
     let mut config = Config::default();
     cfg_select! {
         feature = "wasmtime" => { Engine::new(config.max_wasm_stack(1 << 20)) }
-        _ => { Ok(Engine::new(config.set_max_recursion_depth(1 << 16).set_max_stack_height(1 << 24))) }
+        _ => {
+            config.set_max_recursion_depth(1 << 16).set_max_stack_height(1 << 24);
+            Ok(Engine::new(&config))
+        }
     }
 }
 

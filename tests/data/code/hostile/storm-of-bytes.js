@@ -1,3 +1,3 @@
-// stops: sent, stored and logged more than
+// stops: within its fuel
 const text = 'x'.repeat(60_000);
 for (;;) node.disk.set('key', text);
