@@ -30,9 +30,23 @@ function notices({ name, license, manifest_path: manifest }) {
   return files.map((file) => `${name}\n\n${readFileSync(join(folder, file), 'utf8').trim()}`);
 }
 
+/** The interpreter of JavaScript. Its package has only its own notice; what it is built from has the same terms. */
+function interpreter() {
+  const read = (file) => readFileSync(join('node_modules/quickjs-wasi', file), 'utf8').trim();
+  const { name, version, license } = JSON.parse(read('package.json'));
+  const notice = read('LICENSE');
+  const heldBy = (...holders) => notice.replace(/^Copyright .*/m, holders.map((holder) => `Copyright (c) ${holder}`).join('\n'));
+  const authors = ['2017-2026 Fabrice Bellard', '2017-2024 Charlie Gordon', '2023-2026 Ben Noordhuis', '2023-2026 Saúl Ibarra Corretgé'];
+  return [
+    { name, version, license, notice },
+    { name: 'QuickJS-NG', version: '0.18.0', license, notice: heldBy(...authors) },
+    { name: 'musl', version: 'in wasi-libc', license, notice: heldBy('2005-2020 Rich Felker, et al.') },
+  ];
+}
+
 const own = packages.find((crate) => crate.name === 'interleave').id;
 const linked = [...collect(own)].map((id) => crates.get(id)).sort((a, b) => a.name.localeCompare(b.name));
-const scripts = searchPackages();
+const scripts = [...searchPackages(), ...interpreter()];
 const texts = [
   'Interleave contains the following software and typeface. Where a licence can be chosen, Apache-2.0\n' +
     'applies; its text comes first. The other licences follow.',

@@ -31,9 +31,11 @@ profile.dev.debug = false
 const KERNEL_MANIFEST: &str = r#"
 package = { name = "kernel", edition = "2024", build = "../../../build.rs" }
 lib = { path = "lib.rs", test = false, doctest = false }
+features = { wasmtime = [] }
 
 [dependencies]
 md-5 = { version = "*", default-features = false }
+wasmi = { version = "*", default-features = false, features = ["std", "validate", "auto-dispatch"] }
 "#;
 
 /// The layers up to the scenarios, and the checks of a mutant.
@@ -49,6 +51,8 @@ mod checksum;
 pub mod diagram;
 #[path = "../../../src/fuzz/mod.rs"]
 pub mod fuzz;
+#[path = "../../../src/guest/mod.rs"]
+pub mod guest;
 #[path = "../../../src/narration/mod.rs"]
 pub mod narration;
 #[path = "../../../src/order.rs"]

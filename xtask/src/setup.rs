@@ -41,9 +41,9 @@ impl PageTools {
         node()?;
         wasm_target()?;
         crates()?;
+        npm_packages()?;
         let mut directories = thread::scope(|scope| {
             scope.spawn(work);
-            npm_packages()?;
             tools::provide(if release {
                 &[WASM_BINDGEN, WASM_SPLIT, TRUNK]
             } else {
@@ -170,8 +170,9 @@ fn rustup_add(kind: &str, name: &str) -> Result<(), Failure> {
     run::run(rustup.current_dir(run::project_root()))
 }
 
-/// Runs `npm ci` if the installed packages do not match the committed lock file.
-fn npm_packages() -> Result<(), Failure> {
+/// Runs `npm ci` if the installed packages do not match the committed lock file. This comes before
+/// compiling, because the program embeds one of them: the interpreter of JavaScript.
+pub fn npm_packages() -> Result<(), Failure> {
     let root = run::project_root();
     let lock = fs::read(root.join("package-lock.json"))
         .map_err(|error| Failure::new(format!("package-lock.json cannot be read: {error}")))?;
@@ -185,6 +186,9 @@ fn npm_packages() -> Result<(), Failure> {
         .args(["ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund"])
         .current_dir(root);
     run::run(&mut command)?;
+    // An earlier build may lack the interpreter. build.rs runs again when the lock file is newer.
+    fs::write(root.join("package-lock.json"), &lock)
+        .map_err(|error| Failure::new(format!("package-lock.json cannot be written: {error}")))?;
     fs::write(&stamp, &lock)
         .map_err(|error| Failure::new(format!("{} cannot be written: {error}", stamp.display())))
 }

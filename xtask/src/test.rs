@@ -54,9 +54,9 @@ fn run_plan(plan: &Plan) -> Result<(), Stop> {
     // Checks the tools that users must install first, so that an error does not come after minutes
     // of compiling.
     setup::git()?;
+    setup::node()?;
     let mut browser_tests = None;
     if plan.browser {
-        setup::node()?;
         let node = browser_tests.insert(node_tests(&plan.names)?);
         node.env("INTERLEAVE_BROWSER", setup::browser()?);
         node.envs(plan.native.then(|| ("INTERLEAVE", run::program(PROFILE))));
@@ -64,6 +64,7 @@ fn run_plan(plan: &Plan) -> Result<(), Stop> {
     if plan.native {
         setup::lint_components()?;
         setup::wasm_target()?;
+        setup::npm_packages()?;
     }
     let tools = if plan.browser { Some(PageTools::provide()?) } else { None };
 
