@@ -66,6 +66,9 @@ const INDEX: &[(&str, &[Part])] = &[
         parts! {
             "designs": "Composing your own system on the stage.", "system design, architecture, editor";
             "design-text": "Parts, calls and their settings.", "";
+            "own-code": "Your own JavaScript on the nodes: workloads, checks and fuzzing.",
+                "code, programming, Maelstrom, Gossip Glomers";
+            "node-interface": "The functions that your code can call, and its limits.", "API, JavaScript";
             "scenario-format": "The syntax of scenarios, and links.", "script";
             "system-notes": "Details of some systems that their tables leave out.", "";
             "load": "Arrivals, queues, bandwidth, metrics and sweeps.", "";

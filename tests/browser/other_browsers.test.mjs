@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { BROWSERS } from './drivers.mjs';
-import { FRAME_PATH, library } from './site.mjs';
+import { FRAME_PATH, library, runsWithCode } from './site.mjs';
 import { assert, dist, eventually, more, test } from './support.mjs';
 
 const LESSONS = readdirSync(join(dist, 'lessons')).sort();
@@ -129,7 +129,7 @@ const CHECKS = {
     await openInChromium({ query: 'autoplay=0' });
     await open(browser, `${server.root}?autoplay=0#/`);
     // One call for each scenario, because the drivers limit the time of a call.
-    for (const [id, text] of library()) {
+    for (const [id, text] of [...library(), ...runsWithCode()]) {
       const [expected, found] = await Promise.all([page.evaluate(digest, text), browser.run(digest, text)]);
       assert.match(expected, /^\d+ \d+ [0-9a-f]{16}/);
       assert.equal(found, expected, id);

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { assert, dist, project, test } from './support.mjs';
-import { library } from './site.mjs';
+import { library, runsWithCode } from './site.mjs';
 
 /** Runs a program without blocking the other tests, and returns its output. */
 async function output(file, args, input) {
@@ -80,7 +80,7 @@ function randomScenario(number) {
 
 test('the page and the command line agree on every run', { timeout: 600_000 }, async ({ open, page }) => {
   const interleave = await program();
-  const texts = library();
+  const texts = [...library(), ...runsWithCode()];
   assert.ok(texts.length >= 12, `${texts.length} scenarios in the library`);
   for (let number = 0; number < 50; number += 1) {
     texts.push([`made up ${number}`, randomScenario(number)]);

@@ -23,6 +23,16 @@ export function library() {
   return files.map((name) => [basename(name, '.scenario'), readFileSync(join(folder, name), 'utf8')]);
 }
 
+/** Scenarios with code, each with a name: the sample runs, and one for each hostile program. */
+export function runsWithCode() {
+  const files = (kind) => {
+    const folder = join(project, 'tests/data/code', kind);
+    return readdirSync(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')]);
+  };
+  const around = (code) => `interleave 1\nown_echo\nat 0.1s c1 echo a\n${code.replaceAll(/^/gm, '| ')}`;
+  return [...files('runs'), ...files('hostile').map(([name, code]) => [name, around(code)])];
+}
+
 /**
  * Returns a folder with another project's files, as tests/data/README.md describes them, or `undefined` if
  * the test is to be skipped.

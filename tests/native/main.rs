@@ -46,6 +46,7 @@ mod membership;
 mod membership_cards;
 mod messages;
 mod other_tools;
+mod own_code;
 mod own_courses;
 mod own_lessons;
 mod translations;

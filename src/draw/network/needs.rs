@@ -31,6 +31,8 @@ const STRIDE: u32 = 6;
 const SURVEYED: u32 = 720;
 /// or when this many messages are in flight, so that a busy run opens at once.
 const BUSY: usize = 200;
+/// A survey ends when the user's code has taken this much effort, about 30 ms.
+const CODE_EFFORT: u64 = 30_000;
 /// The survey of a span of time looks at this many moments,
 const MOMENTS: u64 = 24;
 /// and plays at most this many events from one to the next.
@@ -68,6 +70,15 @@ pub struct Needs {
     pub(in crate::draw) regions: Arc<[Region]>,
 }
 
+/// Runs to the next moment of a survey, unless the user's code reaches that effort before.
+fn advance(run: &mut dyn Session, time: Time, effort: u64) {
+    for _ in 0..MOMENT_EVENTS {
+        if run.effort_of_code() > effort || run.run_to(time, 1) == 0 {
+            break;
+        }
+    }
+}
+
 impl Needs {
     /// Finds the needs of a run. The result does not depend on the run's position.
     pub fn survey(session: &dyn Session) -> Needs {
@@ -93,11 +104,12 @@ impl Needs {
         match until {
             Some(until) => {
                 let (from, length) = (run.now(), until.saturating_sub(run.now()));
+                let effort = run.effort_of_code() + CODE_EFFORT;
                 for nth in 0..=MOMENTS.min(length) {
-                    run.run_to(from + length / MOMENTS * nth, MOMENT_EVENTS);
+                    advance(&mut *run, from + length / MOMENTS * nth, effort);
                     needs.note(&*run, &cast, staging);
                 }
-                run.run_to(until, MOMENT_EVENTS);
+                advance(&mut *run, until, effort);
             }
             None => {
                 run.seek(0);
@@ -105,7 +117,7 @@ impl Needs {
                     if step < CLOSELY || step % STRIDE == 0 {
                         needs.note(&*run, &cast, staging);
                     }
-                    if run.in_flight() > BUSY || !run.step() {
+                    if run.in_flight() > BUSY || run.effort_of_code() > CODE_EFFORT || !run.step() {
                         break;
                     }
                 }

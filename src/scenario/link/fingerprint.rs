@@ -25,7 +25,7 @@ const DIGITS: usize = 12;
 const EVENTS_MAX: u32 = 4_000;
 
 /// The work after which a fingerprint ends, because the page takes one after each action. An event
-/// and each of its messages count once for each node.
+/// and each of its messages count once for each node, and the user's code adds its effort.
 const WORK_MAX: usize = 50_000;
 
 /// The work that a comparison may take. A changed run may need more for as many events.
@@ -130,7 +130,9 @@ fn play(scenario: &FullScenario, events_max: u32, work_max: usize) -> Option<Pla
             break Some(at);
         }
         let run = &mut *runs[lane];
+        let effort = run.effort_of_code();
         run.step();
+        work += (run.effort_of_code() - effort) as usize;
         let event = run.event(run.step_count())?;
         seen.number(lane as u64);
         seen.event(&event, run);

@@ -301,6 +301,14 @@ pub trait Session {
     }
 }
 
+impl dyn Session + '_ {
+    /// The part of the [`Truth::effort`] that the user's code has taken, in both runs if there are two.
+    pub(crate) fn effort_of_code(&self) -> u64 {
+        let truths = [self.truth(), self.beside().and_then(|beside| beside.truth())];
+        truths.into_iter().flatten().map(|truth| truth.core().effort).sum()
+    }
+}
+
 /// The state of a node at the current position.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeSnapshot {

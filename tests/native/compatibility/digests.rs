@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use interleave::fuzz;
 use interleave::protocols::{CATALOG, Entry};
-use interleave::scenario::link;
+use interleave::scenario::{link, parse_full};
 use interleave::sim::load::LOAD_REVISION;
 
 use super::runs::{self, Lane};
@@ -112,14 +112,20 @@ fn faulty_links(entry: &'static Entry) -> impl Iterator<Item = String> {
     })
 }
 
-/// Expects links of every protocol in `faults.txt`. An update only adds lines.
+/// Expects links of every protocol and of the sample runs with code in `faults.txt`. An update only adds lines.
 fn expect_faulty_links() {
     let frozen = links("faults");
     let is_new = |entry: &&Entry| {
         let first = format!("{}-1", entry.info.id);
         frozen.iter().all(|(name, _)| *name != first)
     };
-    let added: String = CATALOG.iter().filter(is_new).flat_map(faulty_links).collect();
+    let mut added: String = CATALOG.iter().filter(is_new).flat_map(faulty_links).collect();
+    for (name, text) in crate::own_code::files("runs") {
+        if frozen.iter().all(|(known, _)| *known != name) {
+            let link = link::encode(&parse_full(&text).expect("it is valid"), &text, None);
+            added += &format!("{name} {}\n", link.expect("it fits"));
+        }
+    }
     let file = expected::file("links/faults.txt");
     file.assert_eq(&(file.data() + &added));
 }

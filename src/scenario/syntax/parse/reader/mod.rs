@@ -304,7 +304,13 @@ impl Reader {
             "from" => self.rule(cursor, known),
             "expect" => self.expect(cursor, known),
             _ if is_action(word, known) || is_client_name(word) => self.bare_action(cursor, known),
-            _ => Err(unknown_start(cursor).offering(self.starts(Some(known)))),
+            _ => {
+                let mut fault = unknown_start(cursor).offering(self.starts(Some(known)));
+                if known.entry.runs_code() {
+                    fault.message.push_str("; a line of code begins with `|`");
+                }
+                Err(fault)
+            }
         }
     }
 
