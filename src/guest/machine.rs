@@ -28,7 +28,7 @@ const PRELUDE: [(&str, &str); 10] = [
 
 /// The name of the code in stack traces, where `prelude/errors.js` looks for it.
 const FILE: &str = "code.js";
-/// The code becomes a function, so that it is compiled once for all nodes. This shares its first line.
+/// The code becomes a function, so that it is compiled once for all nodes. No line is added.
 const OPENING: &str = "(async function () {";
 
 pub struct Machine {

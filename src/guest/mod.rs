@@ -1,7 +1,7 @@
 //! Runs a stranger's JavaScript as a node: confined, limited, and the same on every machine.
 //!
-//! A [`Process`] takes an [`Input`] and returns a [`Turn`] of effects. It is a value that holds only
-//! its inputs so far. Any copy can be continued, because the same inputs rebuild the same heap,
+//! A [`Process`] takes an [`Input`] and returns a [`Turn`] of effects. It is a value that holds
+//! only its past. Any copy can be continued, because the same inputs rebuild the same heap,
 //! with its variables and pending `await`s. From the bottom up:
 //!
 //! | part | job |

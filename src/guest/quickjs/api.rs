@@ -2,7 +2,7 @@
 
 use crate::guest::wasm::{PAGE_BYTES, PAGES, STACK_POINTER, Sandbox, Trap};
 
-/// The memory begins with the stack of the C code, which grows down from here. Data and heap follow.
+/// The memory begins with the C code's stack, which grows down from here. Data and heap follow.
 const STACK_TOP: u32 = 1 << 20;
 /// The far end of the stack serves to pass one word to a function, or back.
 const WORD: u32 = 16;

@@ -1,5 +1,5 @@
-//! Runs a metered module with Wasmi, an interpreter, or with Wasmtime, a compiler, if the feature of
-//! that name is on. The two crates have nearly the same interface.
+//! Runs a metered module with Wasmi, an interpreter, or with Wasmtime, a compiler, if the feature
+//! of that name is on. The two crates have nearly the same interface.
 
 use std::array;
 use std::rc::Rc;
