@@ -184,7 +184,7 @@ pub fn npm_packages() -> Result<(), Failure> {
     let mut command = Command::new(npm());
     command
         .args(["ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund"])
-        .current_dir(root);
+        .current_dir(&root);
     run::run(&mut command)?;
     // An earlier build may lack the interpreter. build.rs runs again when the lock file is newer.
     fs::write(root.join("package-lock.json"), &lock)
