@@ -9,13 +9,14 @@ use clap::Args;
 use super::progress::Progress;
 use super::{Out, Verdict, course, input, lesson, remark};
 use crate::lesson::gradebook::Gradebook;
-use crate::lesson::hand_in;
 use crate::lesson::inbox::{self, Delivery, FILE_MAX};
+use crate::lesson::{Step, hand_in};
 
 const EXAMPLES: &str = "\
 Examples:
   interleave grade who-is-in-charge homework/ > grades.csv
-  interleave grade my-course.md submissions.zip > grades.csv";
+  interleave grade my-course.md submissions.zip > grades.csv
+  interleave grade build-a-broadcast homework/ --first 7000 > grades.csv";
 
 /// Replays the result links of students against a lesson or a course, and prints their scores as CSV
 #[derive(Args)]
@@ -27,6 +28,9 @@ pub struct Options {
     /// `-` for standard input
     #[arg(value_name = "FILE|DIR", required = true)]
     files: Vec<String>,
+    /// Tests code with the seeds from this one on, in place of those of each task
+    #[arg(long, value_name = "SEED")]
+    first: Option<u64>,
 }
 
 /// Prints a row for each hand-in. One that cannot be graded gets a row that says why.
@@ -35,11 +39,18 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         Some(course) => course?.lessons,
         None => vec![Rc::new(lesson::load(&options.lesson)?)],
     };
-    let mut book = Gradebook::new(&lessons)?;
+    let mut book = Gradebook::with_first_seed(&lessons, options.first)?;
+    if options.first.is_some() && !lessons.iter().flat_map(|it| &it.steps).any(Step::has_code_task)
+    {
+        remark("warning: `--first` has no effect without a code task");
+    }
     for lesson in &lessons {
         let name =
             if lessons.len() > 1 { &format!("“{}”", lesson.title) } else { "the lesson" };
-        for problem in lesson.review().iter().filter(|problem| problem.is_error) {
+        // Testing the lecturer's own code would take as long as two more hand-ins.
+        let steps = (0..lesson.steps.len()).flat_map(|step| lesson.review_step(step));
+        for problem in lesson.with_advice(steps.collect()).iter().filter(|problem| problem.is_error)
+        {
             remark(&format!("warning: {name} has an error in {problem}"));
         }
     }

@@ -2,18 +2,20 @@
 //!
 //! An attempt is judged by a replay of the lesson's own scenario with the reader's actions. So the
 //! page, the tests and the grading of homework agree, and nothing but actions can solve an exercise.
-//! An attempt at a [`Challenge`] is a design instead.
+//! An attempt at a [`Challenge`] is a design instead, and one at a [`CodeTask`] is code.
 
 use std::ops::ControlFlow;
 
 use serde::{Deserialize, Serialize};
 
 use super::challenge::{Challenge, Design, Trial};
+use super::code::CodeTask;
 use super::judge::{Condition, after};
 use super::language::{Language, words};
 pub use super::runs::EVENTS_MAX;
 use super::runs::{advance, read_scenario, scenario_of};
 use super::{Answers, Exercise, Prediction, Step, Suggestion};
+use crate::check::turns::finish;
 use crate::order::SortShort;
 use crate::scenario::FullScenario;
 use crate::scenario::action::{
@@ -31,7 +33,7 @@ const ACTIONS_MAX: usize = 200;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Attempt {
     /// The actions, as lines of a scenario: `at 0.15s cut n1 > n2`. In a challenge, the parts and
-    /// the calls of the design.
+    /// the calls of the design. In a code task, the code.
     pub actions: Vec<String>,
     /// The time that the run has reached.
     pub until: Time,
@@ -53,6 +55,11 @@ impl Verdict {
     /// The verdict on a design.
     pub(super) fn of(trial: &Trial) -> Verdict {
         trial.failure.clone().map_or(Verdict::Solved(trial.run.now()), Verdict::Failed)
+    }
+
+    /// The verdict on code, which belongs to no time of the step's run.
+    pub(super) fn of_code(failure: Option<String>) -> Verdict {
+        failure.map_or(Verdict::Solved(0), Verdict::Failed)
     }
 }
 
@@ -110,6 +117,16 @@ impl Attempt {
         Attempt { actions: design.lines(), until: step.rests_at() }
     }
 
+    /// The attempt of a reader who hands in code.
+    pub fn with_code(code: &str) -> Attempt {
+        Attempt { actions: vec![code.to_string()], until: 0 }
+    }
+
+    /// The code of an attempt at a code task, exactly as the reader has written it.
+    pub fn code(&self) -> Option<&str> {
+        self.actions.first().map(String::as_str)
+    }
+
     /// The attempt of a reader who presses the buttons with these labels.
     pub fn by_buttons(
         step: &Step,
@@ -147,6 +164,11 @@ impl Attempt {
     pub fn solution(step: &Step, exercise: &Exercise) -> Result<Attempt, String> {
         if exercise.is_challenge() {
             return Ok(Attempt::with_design(step, &exercise.solving_design(step)?));
+        }
+        if exercise.is_code_task() {
+            return Ok(Attempt::with_code(
+                exercise.solution.first().ok_or("the task has no solution")?,
+            ));
         }
         if !exercise.moves.is_empty() {
             return Attempt::by_buttons(step, exercise, &exercise.moves);
@@ -227,7 +249,13 @@ impl Exercise {
     }
 
     /// Judges an attempt at this exercise of `step`. The error says what cannot be read.
+    ///
+    /// Code takes seconds to judge. [`CodeTask::refute`] does that in turns.
     pub fn judge(&self, step: &Step, attempt: &Attempt) -> Result<Verdict, String> {
+        if let Some(task) = CodeTask::of(step) {
+            let refutation = finish(task.refute(attempt.code().unwrap_or_default()))?;
+            return Ok(Verdict::of_code(refutation.map(|it| it.why)));
+        }
         self.replay(step, attempt).map(|(verdict, _)| verdict)
     }
 
@@ -247,6 +275,9 @@ impl Exercise {
         step: &Step,
         attempt: &Attempt,
     ) -> Result<(Verdict, Box<dyn Session>), String> {
+        if self.is_code_task() {
+            return Err("no single run decides a code task; call `judge`".to_string());
+        }
         if self.is_challenge() {
             let trial = Challenge::new(step, self, language)?.test_lines(&attempt.actions)?;
             return Ok((Verdict::of(&trial), trial.run));

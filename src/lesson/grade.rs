@@ -1,10 +1,13 @@
 //! Grades a student's results against the lecturer's copy of the lesson.
 //!
-//! Only the answers and the actions are taken from the results. The runs decide what is right.
+//! Only the answers, the actions and the code are taken from the results. The runs decide what is
+//! right.
 
 use std::collections::BTreeMap;
 
 use super::attempt::Verdict;
+use super::code::CodeTask;
+use super::code::trials::{Trial, Trials};
 use super::results::{Record, Results};
 use super::{Lesson, Step, Task};
 use crate::types::Time;
@@ -25,7 +28,8 @@ impl Grade {
     }
 }
 
-/// Replays results. The error says why they do not belong to this lesson.
+/// Replays results. The error says why they do not belong to this lesson, or that the
+/// interpreter for its code is missing.
 pub fn grade(lesson: &Lesson, results: &Results) -> Result<Grade, String> {
     if results.fingerprint != lesson.fingerprint() {
         return Err(match results.title == lesson.title {
@@ -33,7 +37,10 @@ pub fn grade(lesson: &Lesson, results: &Results) -> Result<Grade, String> {
             false => format!("the link is from another lesson, “{}”", results.title),
         });
     }
-    Ok(Replays::default().grade(lesson, results))
+    lesson.check_interpreter()?;
+    let mut replays = Replays::new(lesson, None);
+    while replays.test_code(results) {}
+    Ok(replays.grade(lesson, results))
 }
 
 /// Why results with the title of a lesson and another fingerprint are not graded.
@@ -43,16 +50,37 @@ pub(super) const OTHER_VERSION: &str = "the link is from another version of this
 pub(super) type Options = Result<Vec<(String, bool)>, String>;
 
 /// The replays of one lesson. Most students give the same few answers, and each is played once.
-#[derive(Default)]
 pub(super) struct Replays {
     /// By step.
     options: BTreeMap<usize, Options>,
     /// By step, actions and end.
     attempts: BTreeMap<(usize, Vec<String>, Time), Result<bool, String>>,
+    /// By step.
+    code: BTreeMap<usize, Trials>,
 }
 
 impl Replays {
-    /// Grades results that have the fingerprint of the lesson.
+    /// A `first_seed` takes the place of that of each code task.
+    pub fn new(lesson: &Lesson, first_seed: Option<u64>) -> Replays {
+        let trials = |(place, step)| Some((place, Trials::new(CodeTask::of(step)?, first_seed)));
+        let code = lesson.steps.iter().enumerate().filter_map(trials).collect();
+        Replays { options: BTreeMap::new(), attempts: BTreeMap::new(), code }
+    }
+
+    /// Does a turn of testing the code in some results. Returns false once all of it is tested.
+    pub fn test_code(&mut self, results: &Results) -> bool {
+        self.code.iter_mut().any(|(step, trials)| {
+            let code = results.answer_in(*step).and_then(|it| it.solution.as_ref()?.code());
+            code.is_some_and(|code| trials.advance(code).is_none())
+        })
+    }
+
+    /// The result of that test for one record.
+    pub fn trial(&self, record: &Record) -> Option<&Trial> {
+        self.code.get(&record.step)?.get(record.solution.as_ref()?.code()?)
+    }
+
+    /// Grades results that have the fingerprint of the lesson, and whose code is tested.
     pub fn grade(&mut self, lesson: &Lesson, results: &Results) -> Grade {
         let mut grade = Grade::default();
         for place in lesson.tasks() {
@@ -89,6 +117,14 @@ impl Replays {
                 let options = options.as_ref().map_err(String::clone)?;
                 Ok(options.get(answer).ok_or("the answer is none of the choices")?.1)
             }
+            (Task::Exercise(it), _, Some(_)) if it.is_code_task() => match self.trial(record) {
+                Some(Ok(None)) => Ok(true),
+                Some(Ok(Some(it))) => {
+                    Err(format!("the code fails: {}", it.why.trim_end_matches('.')))
+                }
+                Some(Err(why)) => Err(format!("the task cannot be tested: {why}")),
+                None => Err("the learning platform had no room for the code".to_string()),
+            },
             (Task::Exercise(_), ..) if record.lacks_moves() => {
                 Err("the learning platform had no room for the moves".to_string())
             }

@@ -21,6 +21,8 @@ pub(super) enum Part {
     Block,
     /// A line of that block, by its key.
     Task(&'static str),
+    /// The fence of the block whose code the scenario has got.
+    Code,
     /// An entry of the list with this name in the step's [`Direction`](super::direction::Direction).
     Order,
     Withheld,

@@ -7,6 +7,7 @@
 
 pub mod attempt;
 pub mod challenge;
+pub mod code;
 pub mod course;
 pub mod definitions;
 pub mod direction;
@@ -178,7 +179,7 @@ pub struct Choice {
 pub struct Exercise {
     /// The text, as HTML.
     pub goal: String,
-    /// It is done when this condition holds.
+    /// It is done when this condition holds. That of a [`code`] task is its plan.
     pub done_when: String,
     /// The explanation of the result, as HTML.
     pub why: String,
@@ -186,7 +187,8 @@ pub struct Exercise {
     pub hints: Vec<String>,
     /// Actions offered as buttons, so that the reader need not find them on the stage.
     pub actions: Vec<Suggestion>,
-    /// A solution, as action lines of a scenario. Tests run it, and readers can view it.
+    /// A solution, as action lines of a scenario. Tests run it, and readers can view it. In a
+    /// [`code`] task, its only element is the code.
     pub solution: Vec<String>,
     /// Further conditions that must hold together with `done_when`. Those of a
     /// [`challenge`] end with its rules, as the file has them: `machines: 6`.

@@ -2,8 +2,9 @@
 
 use super::attempt::Attempt;
 use super::challenge::Challenge;
-use super::runs::{advance, read_scenario, scenario_of};
-use super::{FullLesson, Task};
+use super::code::CodeTask;
+use super::runs::{advance, read_scenario};
+use super::{FullLesson, Step, Task};
 use crate::draw::Drawing;
 use crate::draw::stage::{self, Lane, still::Still};
 use crate::scenario::FullScenario;
@@ -30,20 +31,15 @@ impl Moment {
     pub fn of(lesson: &FullLesson, place: usize, is_answered: bool) -> Result<Moment, String> {
         let count = lesson.steps.len();
         let step = lesson.steps.get(place).ok_or(format!("the lesson has {count} steps"))?;
-        let challenge = Challenge::of(step, &lesson.language).filter(|_| is_answered);
-        let scenario = match (&step.task, challenge.transpose()?) {
-            (Task::Exercise(exercise), Some(challenge)) => {
-                read_scenario(&challenge.test(&exercise.solving_design(step)?)?.text)?
-            }
-            _ => scenario_of(step)?,
-        };
+        let solved = if is_answered { solved_scenario(lesson, step)? } else { None };
+        let scenario = read_scenario(solved.as_ref().unwrap_or(&step.scenario))?;
         let own = lesson.direction(place).staging(&Things::of(&scenario), is_answered)?;
         let mut run = scenario.start(Watch::ALL)?;
         let lanes = stage::lanes(&scenario, &*run);
         advance(&mut *run, step.at)?;
         let span = (run.fork(), step.ends_at());
         match &step.task {
-            Task::Exercise(exercise) if is_answered && !exercise.is_challenge() => {
+            Task::Exercise(exercise) if is_answered && solved.is_none() => {
                 let attempt = Attempt::solution(step, exercise)?;
                 let (_, solved) = exercise.replay(step, &attempt)?;
                 let mut with_moves = scenario.clone();
@@ -75,6 +71,19 @@ impl Moment {
     pub fn thumbnail(&mut self, size: (f64, f64)) -> Drawing {
         let still = still(&self.scenario, &self.span, &self.lanes, &self.staging);
         still.thumbnail(&mut *self.run, size)
+    }
+}
+
+/// Returns the scenario with the solution of a step, if that is a design or code and not moves.
+fn solved_scenario(lesson: &FullLesson, step: &Step) -> Result<Option<String>, String> {
+    if let Some(task) = CodeTask::of(step) {
+        return Ok(Some(task.scenario(task.solution.as_ref().unwrap_or(&task.start))));
+    }
+    match (&step.task, Challenge::of(step, &lesson.language)) {
+        (Task::Exercise(exercise), Some(challenge)) => {
+            Ok(Some(challenge?.test(&exercise.solving_design(step)?)?.text))
+        }
+        _ => Ok(None),
     }
 }
 

@@ -7,6 +7,7 @@ use super::challenge::{Challenge, Design};
 use super::direction::Direction;
 use super::results::{Record, Results};
 use super::{Answers, Exercise, FullLesson, Lesson, Step, Task, WrongAttempt};
+use crate::protocols::blocks::phrases::counted;
 use crate::sim::rng::Rng;
 use crate::sim::session::Session;
 
@@ -40,7 +41,7 @@ pub struct TaskState {
     options: Vec<(String, bool)>,
     /// True once the present attempt is counted.
     is_counted: bool,
-    /// The changes of the design that the verdict is about.
+    /// The changes of the design, or the code, that the verdict is about.
     tested: Option<Vec<String>>,
 }
 
@@ -230,7 +231,7 @@ impl Progress {
                 self.task.right = Some((0..options.len()).filter(|it| options[*it].1).collect());
                 None
             }
-            Task::Exercise(exercise) if exercise.is_challenge() => None,
+            Task::Exercise(exercise) if exercise.is_challenge() || exercise.is_code_task() => None,
             Task::Exercise(exercise) if self.task.verdict == Verdict::Open => {
                 self.judge(step, exercise, run, moves)
             }
@@ -276,6 +277,34 @@ impl Progress {
             let changes = design.map(|design| design.changes(&start)).unwrap_or_default();
             changes.len() == tested.len() && changes.iter().all(|it| tested.contains(it))
         })
+    }
+
+    /// Takes the result of a test of the present code task: why the code fails, or `None` if it has
+    /// survived the plan. The caller runs that test, because it takes seconds.
+    ///
+    /// A later solution replaces an earlier one, which may fail with the seeds of the grading.
+    pub fn conclude_code(&mut self, code: &str, failure: Option<String>) {
+        let attempt = Attempt::with_code(code);
+        let words = vec![counted(code.lines().count() as u64, "line") + " of code"];
+        let counts = failure.is_none() && !self.is_shown();
+        self.task.is_counted &= self.task.tested.as_ref() == Some(&attempt.actions);
+        self.task.tested = Some(attempt.actions.clone());
+        self.conclude(Verdict::of_code(failure), attempt.clone(), &words);
+
+        let record = self.results.records.iter_mut().find(|record| record.step == self.step);
+        if let Some(record) = record.filter(|_| counts) {
+            (record.solution, record.words) = (Some(attempt), words);
+        }
+    }
+
+    /// Withdraws the verdict on code, unless it is about exactly this code.
+    pub fn revise_code(&mut self, code: &str) {
+        self.revise(&[code.to_string()]);
+    }
+
+    /// The code that has solved the present code task, in this visit or an earlier one.
+    pub fn solved_code(&self) -> Option<&str> {
+        self.record()?.solution.as_ref()?.code().filter(|_| self.step().has_code_task())
     }
 
     /// The outcome of the present task, if it is decided.

@@ -5,6 +5,7 @@
 
 use super::attempt::{Attempt, Move, Verdict, read_action};
 use super::challenge::{Challenge, Design, RULE_KEYS, Rules};
+use super::code::{CodeTask, Refutation};
 use super::direction::Direction;
 use super::evidence;
 use super::judge::{Condition, about};
@@ -14,8 +15,10 @@ pub use super::problem::Problem;
 use super::problem::by_line;
 use super::runs::advance;
 use super::{Answers, Exercise, FullLesson, Lesson, Prediction, Step, Suggestion, Task};
+use crate::check::turns::finish;
+use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::thing::Things;
-use crate::scenario::{FullScenario, parse_full};
+use crate::scenario::{Document, FullScenario, parse_full};
 use crate::sim::session::{Session, Watch};
 use crate::types::{SECOND, Span, Time};
 
@@ -25,10 +28,20 @@ const PATIENCE: Time = 10 * SECOND;
 impl FullLesson {
     /// Returns the problems of its file and of its steps, by line.
     pub fn review(&self) -> Vec<Problem> {
-        self.with_advice((0..self.steps.len()).flat_map(|step| self.review_step(step)).collect())
+        let steps = (0..self.steps.len()).flat_map(|step| finish(self.review_in_turns(step)));
+        self.with_advice(steps.collect())
+    }
+
+    /// Like [`FullLesson::review_step`], and tests the code of a code task, which takes seconds.
+    pub async fn review_in_turns(&self, place: usize) -> Vec<Problem> {
+        let (problems, unknown) = (self.review_step(place), Lines::default());
+        let Some(step) = self.steps.get(place) else { return problems };
+        let lines = self.source.0.get(place).unwrap_or(&unknown);
+        Review { step, lines, problems }.with_code_tested().await
     }
 
     /// Returns the problems of one step: those of its run or, if it has no error, of its picture too.
+    /// It leaves out the random runs of a code task.
     pub fn review_step(&self, place: usize) -> Vec<Problem> {
         let Some(step) = self.steps.get(place) else { return Vec::new() };
         let unknown = Lines::default();
@@ -57,7 +70,9 @@ pub fn review(lesson: &Lesson) -> Vec<Problem> {
 
 /// Returns the problems of one step.
 pub fn review_step(step: &Step) -> Vec<Problem> {
-    Review::of(step, &Lines::default(), &Direction::default())
+    let lines = &Lines::default();
+    let problems = Review::of(step, lines, &Direction::default());
+    finish(Review { step, lines, problems }.with_code_tested())
 }
 
 struct Review<'a> {
@@ -72,10 +87,7 @@ impl Review<'_> {
         match parse_full(&step.scenario) {
             _ if step.scenario.is_empty() && lines.intact == Intact::Nothing => {}
             Err(faults) => {
-                for fault in faults {
-                    let line = (step.scenario_line + fault.line as usize).saturating_sub(1);
-                    review.error(line, format!("column {}: {}", fault.column, fault.text()));
-                }
+                faults.iter().for_each(|fault| review.scenario_error(fault));
             }
             Ok(_) if lines.intact == Intact::Nothing => {}
             Ok(scenario) => {
@@ -85,6 +97,33 @@ impl Review<'_> {
             }
         }
         by_line(review.problems)
+    }
+
+    /// Reports an error of the scenario, whose code may come from a block of its own.
+    fn scenario_error(&mut self, fault: &Diagnostic) {
+        let in_code = Document::parse(&self.step.scenario).line_of_code(fault.line);
+        if let Some((fence, line)) = self.lines.of(Part::Code).first().zip(in_code) {
+            return self.error(fence + line as usize, fault.text());
+        }
+        let line = (self.step.scenario_line + fault.line as usize).saturating_sub(1);
+        self.error(line, format!("column {}: {}", fault.column, fault.text()));
+    }
+
+    /// Returns the problems so far. Without an error among them, it also checks that the starting code
+    /// of a code task fails, and that its solution does not.
+    async fn with_code_tested(mut self) -> Vec<Problem> {
+        let is_sound =
+            self.lines.intact == Intact::All && !self.problems.iter().any(|it| it.is_error);
+        let Some(task) = CodeTask::of(self.step).filter(|_| is_sound) else { return self.problems };
+        if task.refute(&task.start).await == Ok(None) {
+            self.error(self.block(), "the code survives before the reader changes anything");
+        }
+        if let Some(solution) = &task.solution
+            && let Ok(Some(Refutation { why, .. })) | Err(why) = task.refute(solution).await
+        {
+            self.error(self.line("solution", 0), format!("the solution fails: {why}"));
+        }
+        by_line(self.problems)
     }
 
     /// Checks that each direction names a thing.
@@ -118,6 +157,10 @@ impl Review<'_> {
 
         match &step.task {
             Task::Predict(it) if is_playable => self.prediction(it, &mut *session),
+            Task::Exercise(it) if is_playable && it.is_code_task() => {
+                self.help(it);
+                Ok(())
+            }
             Task::Exercise(it) if is_playable && it.is_challenge() => self.challenge(it),
             Task::Exercise(it) if is_playable => self.exercise(it, scenario, &*session),
             _ => Ok(()),
@@ -142,6 +185,13 @@ impl Review<'_> {
                 let first = names.servers().next().map(|it| about(condition, &names.name(it)));
                 self.conditions(Part::Task("server"), &first);
                 facts
+            }
+            Task::Exercise(exercise) if exercise.is_code_task() => {
+                if !scenario.entry.runs_code() || scenario.beside.is_some() {
+                    let why = "a code task needs a scenario with one workload, such as `own_echo`";
+                    self.error(self.block(), why);
+                }
+                &[]
             }
             Task::Exercise(exercise) => {
                 self.read_exercise(exercise, scenario);
@@ -316,10 +366,11 @@ impl Review<'_> {
 
     /// Advises on what an exercise lacks for its readers.
     fn help(&mut self, exercise: &Exercise) {
+        let has_buttons = !exercise.is_code_task();
         for (is_missing, what) in [
             (exercise.goal.is_empty(), "a `goal`"),
-            (exercise.moves.is_empty(), "`moves`, so that its buttons solve it"),
-            (exercise.wrong.is_empty(), "a `wrong` attempt"),
+            (has_buttons && exercise.moves.is_empty(), "`moves`, so that its buttons solve it"),
+            (has_buttons && exercise.wrong.is_empty(), "a `wrong` attempt"),
             (exercise.hints.is_empty(), "a `hint`"),
             (exercise.why.is_empty(), "a `why`"),
         ] {

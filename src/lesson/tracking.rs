@@ -48,7 +48,7 @@ impl State {
     }
 
     /// Takes new results in the lesson at a place, and returns the tasks that have got a result.
-    /// The first result of a task stays, whatever comes later.
+    /// The first result of a task stays, whatever comes later. Only its code may be improved.
     pub fn update(&mut self, place: usize, results: &Results) -> Vec<Interaction> {
         let state = &mut self.lessons[place];
         state.results.finished |= results.finished;
@@ -56,6 +56,9 @@ impl State {
         for (kept, new) in state.results.records.iter_mut().zip(&results.records) {
             if kept.is_answered() {
                 kept.attempts = kept.attempts.max(new.attempts);
+                if kept.right && new.right && state.lesson.steps[kept.step].has_code_task() {
+                    (kept.solution, kept.words) = (new.solution.clone(), new.words.clone());
+                }
                 continue;
             }
             kept.clone_from(new);

@@ -16,6 +16,7 @@ use super::language::{ENGLISH, Language};
 use super::problem::{Problem, by_line};
 use super::read::{self, BYTES_MAX, normalized};
 use super::{FullLesson, own};
+use crate::check::turns::finish;
 use crate::scenario::diagnostic::{nearest, quote, words_of};
 use crate::scenario::link::lesson_id;
 
@@ -187,6 +188,12 @@ impl Course {
         problems.map(|problem| self.locate(lesson, problem)).collect()
     }
 
+    /// The same with the tests of a code task: see [`FullLesson::review_in_turns`].
+    pub async fn review_in_turns(&self, (lesson, step): (usize, usize)) -> Vec<Problem> {
+        let problems = self.lessons[lesson].review_in_turns(step).await.into_iter();
+        problems.map(|problem| self.locate(lesson, problem)).collect()
+    }
+
     /// Returns the problems of its steps together with its advice, by line.
     pub fn with_advice(&self, problems: Vec<Problem>) -> Vec<Problem> {
         by_line([self.advice.clone(), problems].concat())
@@ -194,7 +201,8 @@ impl Course {
 
     /// Plays its own lessons, and returns all errors and advice.
     pub fn review(&self) -> Vec<Problem> {
-        self.with_advice(self.own_steps().flat_map(|step| self.review_step(step)).collect())
+        let steps = self.own_steps().flat_map(|step| finish(self.review_in_turns(step)));
+        self.with_advice(steps.collect())
     }
 
     /// Reads the front matter, and the words, which hold for every lesson wherever they stand.

@@ -31,7 +31,11 @@ impl Gradebook {
             "Solved",
             "Solved after seeing the solution",
             "Saw the solution, and did not solve it",
-            if is_exercise { "The moves fail" } else { "None of the choices" },
+            match is_exercise {
+                true if self.task(column).has_code_task() => "The code fails",
+                true => "The moves fail",
+                false => "None of the choices",
+            },
             if is_exercise { "Not solved" } else { "No answer" },
             "Not graded: another version of the lesson",
         ];

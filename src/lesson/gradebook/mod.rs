@@ -119,11 +119,20 @@ impl Row {
 impl Gradebook {
     /// An empty table for a lesson, or for the lessons of a course. Their engines must be loaded.
     pub fn new(lessons: &[Rc<FullLesson>]) -> Result<Gradebook, String> {
+        Gradebook::with_first_seed(lessons, None)
+    }
+
+    /// The same with another first seed for every code task, and so with runs that no student has seen.
+    pub fn with_first_seed(
+        lessons: &[Rc<FullLesson>],
+        first_seed: Option<u64>,
+    ) -> Result<Gradebook, String> {
         let (mut parts, mut columns) = (Vec::new(), Vec::new());
         for lesson in lessons.iter().filter(|lesson| lesson.tasks().next().is_some()) {
+            lesson.check_interpreter()?;
             let (fingerprint, first) = (lesson.fingerprint(), columns.len());
             columns.extend(lesson.tasks().map(|step| Column { lesson: parts.len(), step }));
-            let (lesson, replays) = (lesson.clone(), Replays::default());
+            let (lesson, replays) = (lesson.clone(), Replays::new(lesson, first_seed));
             parts.push(Part { lesson, fingerprint, first, engines: None, replays });
         }
         if parts.is_empty() {
@@ -185,14 +194,18 @@ impl Gradebook {
         }
     }
 
-    /// Reads one link, or grades one lesson of it. Returns false if nothing was left to do.
+    /// Reads one link, tests its code for a turn, or grades one lesson of it. Returns false if nothing
+    /// was left to do.
     pub fn step(&mut self) -> bool {
         match self.current.take() {
             Some((row, hand_in, next)) if next == self.parts.len() => self.finish(row, &hand_in),
             Some((mut row, hand_in, next)) => {
                 let is_course = self.parts.len() > 1;
-                self.parts[next].grade(&mut row, &hand_in, is_course);
-                self.current = Some((row, hand_in, next + 1));
+                let is_tested = !self.parts[next].test_code(&hand_in);
+                if is_tested {
+                    self.parts[next].grade(&mut row, &hand_in, is_course);
+                }
+                self.current = Some((row, hand_in, next + usize::from(is_tested)));
             }
             None => match self.waiting.pop_front() {
                 Some((row, link)) => self.begin(row, link),
@@ -283,6 +296,18 @@ impl Part {
         results.fingerprint == self.fingerprint || results.title == self.lesson.title
     }
 
+    /// Returns the results of a link that fit this lesson best.
+    fn results_in<'a>(&self, hand_in: &'a HandIn) -> Option<&'a Results> {
+        let known = hand_in.lessons.iter().filter(|results| self.knows(results));
+        known.min_by_key(|it| (it.fingerprint != self.fingerprint, it.title != self.lesson.title))
+    }
+
+    /// See [`Replays::test_code`].
+    fn test_code(&mut self, hand_in: &HandIn) -> bool {
+        let results = self.results_in(hand_in).filter(|it| it.fingerprint == self.fingerprint);
+        results.is_some_and(|results| self.replays.test_code(results))
+    }
+
     /// Enters the marks and remarks of this lesson into a row.
     fn grade(&mut self, row: &mut Row, hand_in: &HandIn, is_course: bool) {
         let lesson = self.lesson.clone();
@@ -290,9 +315,7 @@ impl Part {
             true => format!("in “{}”, {text}", lesson.title),
             false => text.to_string(),
         };
-        let known = hand_in.lessons.iter().filter(|results| self.knows(results));
-        let misfit = |it: &&Results| (it.fingerprint != self.fingerprint, it.title != lesson.title);
-        let Some(results) = known.min_by_key(misfit) else { return };
+        let Some(results) = self.results_in(hand_in) else { return };
         if results.fingerprint != self.fingerprint {
             row.outdated.push(self.first..self.first + lesson.tasks().count());
             return row.remark(about(OTHER_VERSION));

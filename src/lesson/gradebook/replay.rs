@@ -1,8 +1,11 @@
-//! A student's moves as a scenario that the laboratory plays.
+//! A student's moves or code as a scenario that the laboratory plays.
 
+use super::Gradebook;
 use crate::lesson::attempt::{Attempt, Verdict};
 use crate::lesson::challenge::Challenge;
+use crate::lesson::code::CodeTask;
 use crate::lesson::language::Language;
+use crate::lesson::runs::read_scenario;
 use crate::lesson::{Step, Task};
 use crate::scenario::lex::lex;
 use crate::scenario::link::{self, Position};
@@ -21,6 +24,26 @@ pub struct Replay {
     pub fragment: String,
     /// The verdict.
     pub verdict: Verdict,
+}
+
+impl Gradebook {
+    /// Returns the run for a cell of the table. Code is not tested again: it gets the run that has
+    /// broken it, or else the scenario of its task.
+    pub fn replay(&self, row: usize, column: usize) -> Result<Replay, String> {
+        let record = self.rows[row].marks[column].as_ref().map(|mark| &mark.record);
+        let found = record.and_then(|record| Some((record, record.solution.as_ref()?)));
+        let (record, attempt) = found.ok_or("the link has no solution")?;
+        let Some(task) = CodeTask::of(self.task(column)) else {
+            return Replay::of(self.task(column), attempt);
+        };
+
+        let trial = self.parts[self.columns[column].lesson].replays.trial(record);
+        let (trial, code) = trial.zip(attempt.code()).ok_or("the link has no code")?;
+        let (failure, text) = trial.clone()?.map(|it| (it.why, it.counterexample)).unzip();
+        let scenario = read_scenario(&text.flatten().unwrap_or_else(|| task.scenario(code)))?;
+        let fragment = link::encode_full(&scenario, None).map_err(|it| it.to_string())?;
+        Ok(Replay { fragment, verdict: Verdict::of_code(failure) })
+    }
 }
 
 impl Replay {

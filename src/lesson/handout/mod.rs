@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
 use super::challenge::Challenge;
+use super::code::CodeTask;
 use super::course::{Course, Section};
 use super::language::words::{self, Word};
 use super::language::{Language, direction};
@@ -180,7 +181,11 @@ impl Sheet<'_> {
                     }
                 }
                 (buttons(language, &exercise.actions))
-                @if self.edition == Edition::Tasks {
+                @if let Some(task) = CodeTask::of(&self.lesson.steps[place]) {
+                    p { (fill(language, words::SURVIVE, &[&task.plan.runs.to_string()])) }
+                    ul lang="en" { @for stage in &task.plan.stages { li { (stage.title()) } } }
+                    pre { (task.start) }
+                } @else if self.edition == Edition::Tasks {
                     p.blank { (say(language, words::YOUR_MOVES)) }
                 }
             }

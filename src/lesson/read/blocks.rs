@@ -1,10 +1,13 @@
 //! The fenced blocks of a step: `stage`, `predict`, `exercise` and `explore`.
 
+use super::code::{self, PLAN_KEYS};
 use super::entries::{Entries, Entry, entries, hint, is_gap, replaced, unknown};
 use super::fence::Kind;
 use super::markup::inline;
 use super::text::{self, COMMENT};
+use crate::gauntlet::Plan;
 use crate::lesson::challenge::RULE_KEYS;
+use crate::lesson::code::plan;
 use crate::lesson::direction::{Direction, Order};
 use crate::lesson::lines::{Intact, Lines, Part};
 use crate::lesson::problem::Problem;
@@ -82,6 +85,9 @@ impl Draft {
                     let missing = missing_in_prediction(&all).filter(|_| are_complete);
                     problems.extend(missing.map(|what| Problem::error(fence, what)));
                     Task::Predict(self.prediction(&all, &mut problems))
+                }
+                Kind::Exercise if all.iter().any(|entry| PLAN_KEYS.contains(&entry.key)) => {
+                    Task::Exercise(self.code_task(&all, &mut problems))
                 }
                 Kind::Exercise => {
                     // The buttons come first, because other lines name them.
@@ -215,6 +221,20 @@ impl Draft {
             problems.push(Problem::advice(*line, "this line is not used: `moves` is the solution"));
         }
         exercise
+    }
+
+    fn code_task(&mut self, entries: &[Entry], problems: &mut Vec<Problem>) -> Exercise {
+        let (mut exercise, mut plan) = (Exercise::default(), Plan::default());
+        self.each(entries, Part::Task, problems, |draft, entry| {
+            match entry.key {
+                "goal" => exercise.goal = draft.marked(entry, Part::Mark),
+                "hint" => exercise.hints.push(inline(&entry.value, draft.family, None)),
+                "why" => exercise.why = draft.marked(entry, Part::Proof),
+                _ => code::set(&mut plan, entry)?,
+            }
+            Ok(())
+        });
+        Exercise { done_when: plan::write(&plan), ..exercise }
     }
 
     fn buttons(&mut self, entries: &[Entry], problems: &mut Vec<Problem>) -> Vec<Suggestion> {

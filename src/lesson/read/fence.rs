@@ -56,6 +56,9 @@ impl Kind {
                 "may change",
                 "may add",
                 "survive",
+                "fault kinds",
+                "runs",
+                "first seed",
                 "try",
                 "moves",
                 "wrong",
@@ -95,7 +98,7 @@ impl Kind {
         let is_telling = |(key, value): (String, &str)| match &*key {
             "choice" | "try" => value.contains('|'),
             "run to" | "play to" => read_time(value).is_ok(),
-            "done when" => true,
+            "done when" | "fault kinds" => true,
             _ => false,
         };
         if !text.lines().filter_map(split_key).any(is_telling) {

@@ -2,7 +2,8 @@
 //!
 //! Front matter between lines of `---` has `key: value` lines. Every heading of the second level
 //! begins a step. Fenced blocks say what the stage does and what the reader is asked: `scenario`,
-//! `stage`, `predict`, `exercise`, `explore`; `words` translates the frame. Everything else is text.
+//! `stage`, `predict`, `exercise`, `explore`; `words` translates the frame. `js start` and
+//! `js solution` hold code for the nodes. Everything else is text.
 //!
 //! Nothing is left out silently, and reading goes on after an error, so that the author gets all of
 //! them at once.
@@ -12,6 +13,7 @@
 //! keeps the lesson from being shared.
 
 mod blocks;
+mod code;
 mod entries;
 mod fence;
 mod front;
@@ -33,8 +35,8 @@ use self::tidy::tidy;
 use super::language::Language;
 use super::problem::{Problem, by_line, refusal};
 use super::{FullLesson, Lesson, Next};
-use crate::protocols::{self, Family, LISTINGS};
-use crate::scenario::diagnostic::{nearest, words_of};
+use crate::protocols::{self, Family};
+use crate::scenario::diagnostic::nearest;
 
 /// The maximum size of a lesson's file, in bytes. A link holds less.
 pub const BYTES_MAX: usize = 1 << 20;
@@ -196,7 +198,8 @@ fn set(full: &mut FullLesson, entry: &Entry) -> Result<(), String> {
         _ => {
             lesson.about = entry.words().to_ascii_lowercase();
             if !value.is_empty() && protocols::listing(&lesson.about).is_none() {
-                let hint = hint(nearest(&lesson.about, &words_of(LISTINGS, |it| it.id)));
+                let known = Vec::from_iter(protocols::listings().map(|it| it.id));
+                let hint = hint(nearest(&lesson.about, &known));
                 return Err(format!("`about` needs the id of a protocol{hint}"));
             }
         }

@@ -6,6 +6,7 @@ use std::ops::Range;
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag, TagEnd};
 
 use super::blocks::Draft;
+use super::code::{self, CodeBlocks};
 use super::entries::hint;
 use super::fence::{Fence, Kind, is_language, split_info};
 use super::front::Front;
@@ -24,6 +25,8 @@ use crate::types::Time;
 
 /// The maximum number of things of its picture that a step names.
 const THINGS_MAX: usize = 60;
+
+const NO_STEP: &str = "expected a step heading first: `## …`";
 
 /// What a body has given.
 #[derive(Default)]
@@ -56,6 +59,7 @@ struct Reader<'a> {
     family: Family,
     language: &'a mut Language,
     scenario: Scenario,
+    code: CodeBlocks,
     step: Option<Draft>,
     /// The text of that step. The first one also gets the text before its heading.
     text: Vec<Piece<'a>>,
@@ -75,6 +79,7 @@ pub fn read(front: &Front<'_>, title: &str, family: Family, language: &mut Langu
         family,
         language,
         scenario: Scenario::default(),
+        code: CodeBlocks::default(),
         step: None,
         text: Vec::new(),
         has_time: true,
@@ -172,6 +177,9 @@ impl<'a> Reader<'a> {
             return;
         }
 
+        if code::is_for_nodes(name, more, &self.scenario.text) {
+            return self.code_block(more, content, line);
+        }
         let Some(kind) = kind else { return self.other_block(name, content, range) };
         let is_named = kind == Kind::Scenario && content.trim().is_empty();
         if !more.is_empty() && !is_named {
@@ -208,6 +216,16 @@ impl<'a> Reader<'a> {
         // In a scenario or in code that ends with the file, it may be a comment.
         let is_heading = |line: &str| line.starts_with("## ") && (is_closed || has_keys);
         Some(1 + content.lines().position(|line| begins_block(line) || is_heading(line))?)
+    }
+
+    fn code_block(&mut self, role: &str, code: String, line: usize) {
+        let added = match self.scenario.is_new {
+            true => Err(NO_STEP.to_string()),
+            false => self.code.add(role, code, line),
+        };
+        if let Err(message) = added {
+            self.leave_out(Some(Kind::Stage), Problem::error(line, message), true);
+        }
     }
 
     /// Shows a block as code, unless it was meant as a block of the lesson.
@@ -268,7 +286,7 @@ impl<'a> Reader<'a> {
     ) -> Vec<Problem> {
         let Some(draft) = &mut self.step else {
             self.has_time = false;
-            return vec![Problem::error(line, "expected a step heading first: `## …`")];
+            return vec![Problem::error(line, NO_STEP)];
         };
         let mut problems = draft.read(kind, content, line);
         if self.scenario.is_new {
@@ -327,6 +345,7 @@ impl<'a> Reader<'a> {
 
     fn finish_step(&mut self) {
         let Some(mut draft) = self.step.take() else { return };
+        self.body.refusals.extend(self.code.finish(&mut draft.step, &mut draft.lines).err());
         let text = take(&mut self.text);
         for (event, range) in &text {
             if matches!(event, Event::Start(Tag::Link { dest_url, .. }) if dest_url.starts_with(SEE))

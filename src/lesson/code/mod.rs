@@ -1,0 +1,111 @@
+//! Code tasks: exercises in which the reader writes the code of the nodes.
+//!
+//! An attempt is the code alone. A test puts it into the step's own scenario, so no attempt can change
+//! the workload, its settings or the network. It is a solution if it survives the task's [`Plan`].
+
+pub(super) mod plan;
+pub(super) mod trials;
+
+use std::cell::Cell;
+
+use super::runs::read_scenario;
+use super::{Exercise, Lesson, Step, Task};
+use crate::gauntlet::{self, Plan};
+use crate::scenario::lex::lex;
+use crate::scenario::parse::protocols_in;
+use crate::scenario::{Document, parse_full};
+
+/// What a code task gives and demands. Making one runs no code.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CodeTask {
+    /// The runs that the code must survive.
+    pub plan: Plan,
+    /// The code with which the reader starts.
+    pub start: String,
+    /// The author's solution.
+    pub solution: Option<String>,
+    scenario: String,
+}
+
+/// Why some code is no solution.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Refutation {
+    /// The reason, as a sentence.
+    pub why: String,
+    /// The scenario of a short run that fails. `None` if the code is too slow, or fits no scenario.
+    pub counterexample: Option<String>,
+}
+
+impl Exercise {
+    /// Returns true if the reader solves it by writing code.
+    pub fn is_code_task(&self) -> bool {
+        plan::read(&self.done_when).is_some()
+    }
+}
+
+impl Step {
+    /// Returns true if its exercise is a code task.
+    pub fn has_code_task(&self) -> bool {
+        matches!(&self.task, Task::Exercise(exercise) if exercise.is_code_task())
+    }
+}
+
+impl Lesson {
+    /// Says how to get the interpreter, if a task needs it and the program lacks it.
+    pub(super) fn check_interpreter(&self) -> Result<(), String> {
+        let protocols = self.tasks().flat_map(|place| protocols_in(&self.steps[place].scenario));
+        protocols.filter_map(|it| it.entry()?.workload).try_for_each(|it| (it.availability)())
+    }
+}
+
+impl CodeTask {
+    /// Returns the code task of a step, if it has one.
+    pub fn of(step: &Step) -> Option<CodeTask> {
+        let Task::Exercise(exercise) = &step.task else { return None };
+        Some(CodeTask {
+            plan: plan::read(&exercise.done_when)?,
+            start: code_in(&step.scenario),
+            solution: exercise.solution.first().cloned(),
+            scenario: step.scenario.clone(),
+        })
+    }
+
+    /// The scenario of the task with other code.
+    pub fn scenario(&self, code: &str) -> String {
+        with_code(&self.scenario, code)
+    }
+
+    /// Tries to break some code, in short turns. Returns `None` for a solution.
+    ///
+    /// An error is never the code's fault: the task's scenario is wrong, or the interpreter is missing.
+    pub async fn refute(&self, code: &str) -> Result<Option<Refutation>, String> {
+        if !read_scenario(&self.scenario)?.entry.runs_code() {
+            return Err("the scenario of the task runs no code".to_string());
+        }
+        let outcome = match parse_full(&self.scenario(code)) {
+            Ok(scenario) => gauntlet::run(&scenario, &self.plan, &Cell::default()).await,
+            Err(faults) => Err(faults.first().map(|it| it.message.clone()).unwrap_or_default()),
+        };
+        Ok(match outcome {
+            Ok(outcome) => outcome.failure.map(|failure| Refutation {
+                why: failure.sentence,
+                counterexample: Some(failure.scenario.to_text()),
+            }),
+            Err(why) => Some(Refutation {
+                why: format!("The test has stopped: {why}."),
+                counterexample: None,
+            }),
+        })
+    }
+}
+
+/// Returns the code of a scenario with a single run. Its engine need not be loaded.
+pub(super) fn code_in(scenario: &str) -> String {
+    scenario.lines().filter_map(|line| Some(format!("{}\n", lex(line).code()?))).collect()
+}
+
+pub(super) fn with_code(scenario: &str, code: &str) -> String {
+    Document::parse(scenario).with_code(code, None).to_string()
+}
