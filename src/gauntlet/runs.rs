@@ -19,6 +19,8 @@ const RATE_PER_PEER: u32 = 10;
 const RATE_MAX: u32 = 100;
 /// The time before the first request, and the margin after something has settled.
 const MARGIN: Time = 100 * MILLISECOND;
+/// The most nodes that are asked one after another.
+const TOUR_MAX: usize = 3;
 
 /// The runs of a plan for one cluster.
 pub struct Runs<'a> {
@@ -103,7 +105,7 @@ impl Script<'_> {
         );
     }
 
-    /// A few episodes, each with requests before, during and after a fault.
+    /// A few episodes, each around one fault.
     fn story(&mut self, stage: Stage) {
         let earlier = self.runs.plan.stages.iter().take_while(|it| **it != stage);
         let mut kinds = Vec::from_iter(earlier.copied().chain([stage; 3]));
@@ -116,13 +118,10 @@ impl Script<'_> {
         let own = self.rng.below(episodes);
         for episode in 0..episodes {
             let kind = if episode == own { stage } else { self.pick(&kinds) };
-            at = self.burst(at) + self.time(0, 60);
-            let longest = self.pick(&[100, 400, 1_200]);
-            let end = at + self.time(longest / 4, longest);
-            self.fault(kind, at, end);
-            self.burst(at + MILLISECOND);
-            self.burst(at + (end - at) * 3 / 4 / MILLISECOND * MILLISECOND);
-            at = end + self.time(1, longest / 2);
+            at = match (kind, self.rng.below(3)) {
+                (Stage::Partitions, 0) => self.interruption(at),
+                _ => self.episode(kind, at),
+            };
         }
         self.burst(at);
         if self.terms.available != Available::Calm && self.rng.below(3) == 0 {
@@ -130,13 +129,56 @@ impl Script<'_> {
         }
     }
 
+    /// Adds requests before and during a fault. Returns a time soon after it.
+    fn episode(&mut self, kind: Stage, at: Time) -> Time {
+        let at = self.burst(at) + self.time(0, 60);
+        let longest = self.pick(&[100, 400, 1_200]);
+        let end = at + self.time(longest / 4, longest);
+        self.fault(kind, at, end);
+        self.burst(at + MILLISECOND);
+        self.burst(at + (end - at) * 3 / 4 / MILLISECOND * MILLISECOND);
+        let after = end + self.time(1, longest / 2);
+        if self.rng.below(2) == 0 { self.tour(after) } else { after }
+    }
+
+    /// Silences a node in the middle of an update, and then only reads. In other episodes, the next
+    /// update soon covers one that was left half done. Returns the time of its end.
+    fn interruption(&mut self, at: Time) -> Time {
+        let (node, setup) = (self.shuffled()[0], &self.runs.base.setup);
+        let probe = self.runs.workload.probe;
+        // Some workloads have no other operation than their probe.
+        let update = (0..4).map(|_| self.operation()).find(|op| op != probe);
+        self.request(at, node.0, update.as_deref().unwrap_or(probe));
+
+        let round_trip_ms = setup.network.round_trip() / MILLISECOND;
+        let from = at + self.time(round_trip_ms / 4, round_trip_ms);
+        let end = from + setup.clients.timeout;
+        self.silence(node, from, end);
+        let end = self.tour(end);
+        self.tour(end)
+    }
+
+    /// Asks one node after another, so that a step back between two answers shows. Returns the time of
+    /// its end.
+    fn tour(&mut self, mut at: Time) -> Time {
+        for node in self.shuffled().into_iter().take(TOUR_MAX) {
+            self.request(at, node.0, self.runs.workload.probe);
+            at += MARGIN;
+        }
+        at
+    }
+
+    fn operation(&mut self) -> String {
+        self.calls += 1;
+        (self.runs.workload.operation)(&self.runs.params, self.calls, &mut self.rng)
+    }
+
     /// Adds a few requests that overlap or follow each other closely. Returns the time of the last.
     fn burst(&mut self, mut at: Time) -> Time {
         let gap = self.pick(&[0, 30, 120]);
         for _ in 0..self.rng.between(1, 4) {
             at += self.time(0, gap);
-            self.calls += 1;
-            let op = (self.runs.workload.operation)(&self.runs.params, self.calls, &mut self.rng);
+            let op = self.operation();
             let client = self.rng.below(self.clients.into()) as u32;
             self.request(at, client, &op);
         }
@@ -144,10 +186,15 @@ impl Script<'_> {
     }
 
     fn fault(&mut self, kind: Stage, at: Time, end: Time) {
-        let node = Target::Node(self.shuffled()[0]);
+        let victim = self.shuffled()[0];
+        let node = Target::Node(victim);
         match (kind, self.rng.below(4)) {
             (Stage::Calm, _) => {}
-            (Stage::Messages, 0) => self.rule(RuleEffect::Duplicate, at, end),
+            (Stage::Messages, 0) => {
+                let (from, to) = (self.all_or(node), self.others(victim));
+                let effect = RuleEffect::Duplicate;
+                self.push(at, Action::Rule(Rule { until: end, effect, from, to, kind: None }));
+            }
             (Stage::Messages, choice) => {
                 for _ in 0..choice {
                     let by = self.time(5, 50) * 10;
@@ -164,6 +211,11 @@ impl Script<'_> {
             (Stage::Clocks, _) => {
                 let offset_us = Some(self.pick(&[-1, 1]) * self.time(1, 20) as i64 * 100);
                 self.push(at, Action::Clock { target: node, offset_us, drift_ppm: None });
+            }
+            // Otherwise its last messages would always outlive it.
+            (Stage::Disks, 0 | 1) if self.runs.plan.stages.contains(&Stage::Partitions) => {
+                self.silence(victim, at, end);
+                self.push(end, Action::Wipe(node));
             }
             (Stage::Disks, _) => self.push(at, Action::Wipe(node)),
         }
@@ -189,6 +241,12 @@ impl Script<'_> {
         let [from, to, ..] = self.shuffled()[..] else { return };
         let (from, to) = (Target::Node(from), Target::Node(to));
         let to = if self.rng.below(2) == 0 { to } else { self.all_or(to) };
+        self.push(at, Action::Rule(Rule { until, effect, from, to, kind: None }));
+    }
+
+    /// Drops what a node sends to the others.
+    fn silence(&mut self, node: NodeId, at: Time, until: Time) {
+        let (from, to, effect) = (Target::Node(node), self.others(node), RuleEffect::Drop);
         self.push(at, Action::Rule(Rule { until, effect, from, to, kind: None }));
     }
 
@@ -229,6 +287,11 @@ impl Script<'_> {
     /// All nodes, unless that would include the services.
     fn all_or(&self, one: Target) -> Target {
         if self.terms.peers == self.runs.params.servers { Target::All } else { one }
+    }
+
+    /// The receivers of a node's messages: all nodes, or beside the services only the next one.
+    fn others(&self, node: NodeId) -> Target {
+        self.all_or(Target::Node(NodeId((node.0 + 1) % self.terms.peers)))
     }
 
     fn request(&mut self, at: Time, client: u32, op: &str) {
