@@ -13,7 +13,7 @@ use super::code::CodeTask;
 use super::judge::{Condition, after};
 use super::language::{Language, words};
 pub use super::runs::EVENTS_MAX;
-use super::runs::{advance, read_scenario, scenario_of};
+use super::runs::{advance, is_spent, read_scenario, scenario_of};
 use super::{Answers, Exercise, Prediction, Step, Suggestion};
 use crate::check::turns::finish;
 use crate::order::SortShort;
@@ -386,7 +386,7 @@ impl Exercise {
             if session.next_at().is_none_or(|at| at > until) {
                 return Ok(Verdict::Open);
             }
-            if session.step_count() >= EVENTS_MAX {
+            if is_spent(session) {
                 return Ok(Verdict::Failed(language.say(words::TOO_LONG).to_string()));
             }
             session.step();

@@ -297,11 +297,6 @@ impl Progress {
         }
     }
 
-    /// Withdraws the verdict on code, unless it is about exactly this code.
-    pub fn revise_code(&mut self, code: &str) {
-        self.revise(&[code.to_string()]);
-    }
-
     /// The code that has solved the present code task, in this visit or an earlier one.
     pub fn solved_code(&self) -> Option<&str> {
         self.record()?.solution.as_ref()?.code().filter(|_| self.step().has_code_task())

@@ -1,4 +1,4 @@
-//! Reads and plays the scenario of a step, within the limit on events.
+//! Reads and plays the scenario of a step, within the limits on events and effort.
 
 use super::Step;
 use crate::scenario::limits::MAX_TIME;
@@ -9,11 +9,23 @@ use crate::types::Time;
 /// A replay ends after this many events, so that no lesson and no attempt keeps a reader waiting.
 pub const EVENTS_MAX: u64 = 50_000;
 
+/// One event of a node's code can cost as much as thousands of others. This is about a second.
+const EFFORT_MAX: u64 = 1_000_000;
+
+/// Returns true if a run has used up its events or its effort.
+pub(super) fn is_spent(session: &dyn Session) -> bool {
+    session.step_count() >= EVENTS_MAX
+        || session.truth().is_some_and(|it| it.effort() >= EFFORT_MAX)
+}
+
 /// Runs to a time, as the page does.
 pub(super) fn advance(session: &mut dyn Session, time: Time) -> Result<(), String> {
     let time = time.min(MAX_TIME);
-    session.run_to(time, EVENTS_MAX.saturating_sub(session.step_count()));
+    while !is_spent(session) && session.run_to(time, 1) > 0 {}
     match session.next_at() {
+        Some(at) if at <= time && session.step_count() < EVENTS_MAX => {
+            Err("the code computes too much for a step of a lesson".to_string())
+        }
         Some(at) if at <= time => Err(format!("the run has more than {EVENTS_MAX} events")),
         _ => Ok(()),
     }

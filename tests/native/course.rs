@@ -32,7 +32,7 @@ fn every_chapter_ends_with_a_challenge_of_several_moves() {
         let is_last = number == chapter.lessons.len();
         assert_eq!(lesson.topic == "Challenge", is_last, "{}", lesson.id);
 
-        let is_long = |task: &Task| matches!(task, Task::Exercise(it) if it.moves.len() >= 3);
+        let is_long = |task: &Task| matches!(task, Task::Exercise(it) if it.moves.len() >= 3 || it.is_code_task());
         assert!(!is_last || lesson.steps.iter().any(|step| is_long(&step.task)), "{}", lesson.id);
     }
 }

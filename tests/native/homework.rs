@@ -49,6 +49,12 @@ moves: Cut off
 
 const HEADER: &str = r#""file","name","Count (step 1)","Split (step 2)","score","tasks","remark""#;
 
+/// `code_tasks` covers the others, which take seconds to grade.
+fn lessons_without_code() -> impl Iterator<Item = Lesson> {
+    let lessons = library::all().expect("lessons").into_iter();
+    lessons.filter(|lesson| !lesson.steps.iter().any(|step| step.has_code_task()))
+}
+
 /// The results of a student who has done everything right.
 fn perfect(lesson: &Lesson, name: &str) -> Results {
     let mut results = Results { name: name.to_string(), finished: true, ..Results::new(lesson) };
@@ -211,7 +217,7 @@ fn every_file_of_a_folder_gets_a_row() {
 
 #[test]
 fn every_lesson_of_the_course_can_be_handed_in_with_a_full_score() {
-    for lesson in library::all().expect("lessons") {
+    for lesson in lessons_without_code() {
         let link = hand_in::encode(&perfect(&lesson, "Alice")).expect("a link");
         let tasks = lesson.tasks().count();
         let row = format!("\"\",\"Alice\",{}{tasks},{tasks},\"\"", "1,".repeat(tasks));
@@ -339,7 +345,7 @@ fn the_class_is_divided_by_its_answers() {
 
 #[test]
 fn the_replay_of_every_solution_reaches_its_goal_in_the_laboratory() {
-    for lesson in library::all().expect("lessons") {
+    for lesson in lessons_without_code() {
         for step in &lesson.steps {
             let Task::Exercise(exercise) = &step.task else { continue };
             let name = format!("{}: {}", lesson.id, step.title);
@@ -431,8 +437,8 @@ fn one_link_covers_a_course() {
 }
 
 #[test]
-fn all_our_lessons_fit_one_result_link() {
-    let lines = library::TEXTS.iter().map(|(id, _)| format!("lesson: {id}\n"));
+fn all_our_lessons_without_code_fit_one_result_link() {
+    let lines = lessons_without_code().map(|lesson| format!("lesson: {}\n", lesson.id));
     let text = format!("---\ncourse: All\n---\n## All\n{}", String::from_iter(lines));
     let link = course_link(&text, "Alice", |_| ());
     println!("the link has {} characters", link.len());

@@ -52,7 +52,13 @@ fn lessons_are_complete() {
     for lesson in &lessons {
         let known = interleave::protocols::find(&lesson.about).is_some();
         assert!(known, "{}: `{}` is not a protocol", lesson.id, lesson.about);
-        assert!((3..=15).contains(&lesson.minutes), "{}: {} minutes", lesson.id, lesson.minutes);
+        let longest = if lesson.steps.iter().any(Step::has_code_task) { 90 } else { 15 };
+        assert!(
+            (3..=longest).contains(&lesson.minutes),
+            "{}: {} minutes",
+            lesson.id,
+            lesson.minutes
+        );
         assert!(lesson.question.ends_with('?') && lesson.search.len() >= 3, "{}", lesson.id);
         assert!((40..=160).contains(&lesson.description.len()), "{}: description", lesson.id);
         let asks = |step: &&Step| matches!(step.task, Task::Predict(_) | Task::Exercise(_));
@@ -61,10 +67,14 @@ fn lessons_are_complete() {
 }
 
 /// Facts hold, one answer fits and each other has its explanation. In every exercise doing nothing
-/// fails, the listed wrong attempts fail, and the buttons of the last hint succeed.
+/// fails, the listed wrong attempts fail, and the buttons of the last hint succeed. `code_tasks`
+/// reviews the steps with code.
 #[test]
 fn no_lesson_gets_an_error_or_advice_from_its_review() {
     each_step(|step| {
+        if step.has_code_task() {
+            return Ok(());
+        }
         let problems: Vec<String> = review_step(step).iter().map(Problem::to_string).collect();
         if problems.is_empty() { Ok(()) } else { Err(problems.join("; ")) }
     });
@@ -128,7 +138,7 @@ fn steps_state_their_claims_as_facts() {
 #[test]
 fn at_least_half_of_the_exercises_need_two_different_actions() {
     let (mut all, mut several) = (0, 0);
-    for step in lessons().iter().flat_map(|lesson| &lesson.steps) {
+    for step in lessons().iter().flat_map(|lesson| &lesson.steps).filter(|it| !it.has_code_task()) {
         let Task::Exercise(exercise) = &step.task else { continue };
         let solution = Attempt::solution(step, exercise).expect("a solution");
         let action = |line: &str| line.splitn(3, ' ').last().map(str::to_string);

@@ -10,6 +10,7 @@ mod captions;
 mod challenges;
 mod chord;
 mod client_histories;
+mod code_tasks;
 mod command_line;
 mod companions;
 mod compatibility;

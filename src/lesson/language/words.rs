@@ -90,7 +90,6 @@ words! {
     GOAL_MISSED = "The goal “{goal}” is missed: {why}.",
     FAILS_WITHOUT = "The design fails when {part} crashes.",
 
-    TEST_CODE = "Test the code",
     SURVIVE = "The code must survive {runs} random runs of each kind:",
 
     HAND_IN = "Your result: {score} of {tasks}. Hand it in",
