@@ -19,8 +19,8 @@ const RATE_PER_PEER: u32 = 10;
 const RATE_MAX: u32 = 100;
 /// The time before the first request, and the margin after something has settled.
 const MARGIN: Time = 100 * MILLISECOND;
-/// The most nodes that are asked one after another.
-const TOUR_MAX: usize = 3;
+/// The most nodes that are asked one after another, or whose messages are repeated at once.
+const FEW_NODES: usize = 3;
 
 /// The runs of a plan for one cluster.
 pub struct Runs<'a> {
@@ -153,7 +153,7 @@ impl Script<'_> {
         let round_trip_ms = setup.network.round_trip() / MILLISECOND;
         let from = at + self.time(round_trip_ms / 4, round_trip_ms);
         let end = from + setup.clients.timeout;
-        self.silence(node, from, end);
+        self.rule_from(node, RuleEffect::Drop, from, end);
         let end = self.tour(end);
         self.tour(end)
     }
@@ -161,7 +161,7 @@ impl Script<'_> {
     /// Asks one node after another, so that a step back between two answers shows. Returns the time of
     /// its end.
     fn tour(&mut self, mut at: Time) -> Time {
-        for node in self.shuffled().into_iter().take(TOUR_MAX) {
+        for node in self.shuffled().into_iter().take(FEW_NODES) {
             self.request(at, node.0, self.runs.workload.probe);
             at += MARGIN;
         }
@@ -191,9 +191,9 @@ impl Script<'_> {
         match (kind, self.rng.below(4)) {
             (Stage::Calm, _) => {}
             (Stage::Messages, 0) => {
-                let (from, to) = (self.all_or(node), self.others(victim));
-                let effect = RuleEffect::Duplicate;
-                self.push(at, Action::Rule(Rule { until: end, effect, from, to, kind: None }));
+                for sender in self.shuffled().into_iter().take(FEW_NODES) {
+                    self.rule_from(sender, RuleEffect::Duplicate, at, end);
+                }
             }
             (Stage::Messages, choice) => {
                 for _ in 0..choice {
@@ -214,7 +214,7 @@ impl Script<'_> {
             }
             // Otherwise its last messages would always outlive it.
             (Stage::Disks, 0 | 1) if self.runs.plan.stages.contains(&Stage::Partitions) => {
-                self.silence(victim, at, end);
+                self.rule_from(victim, RuleEffect::Drop, at, end);
                 self.push(end, Action::Wipe(node));
             }
             (Stage::Disks, _) => self.push(at, Action::Wipe(node)),
@@ -244,10 +244,13 @@ impl Script<'_> {
         self.push(at, Action::Rule(Rule { until, effect, from, to, kind: None }));
     }
 
-    /// Drops what a node sends to the others.
-    fn silence(&mut self, node: NodeId, at: Time, until: Time) {
-        let (from, to, effect) = (Target::Node(node), self.others(node), RuleEffect::Drop);
-        self.push(at, Action::Rule(Rule { until, effect, from, to, kind: None }));
+    /// Adds a rule for the messages of this node: to all, or beside the services only to the next node.
+    fn rule_from(&mut self, node: NodeId, effect: RuleEffect, at: Time, until: Time) {
+        let next = NodeId((node.0 + 1) % self.terms.peers);
+        if next != node {
+            let (from, to) = (Target::Node(node), self.all_or(Target::Node(next)));
+            self.push(at, Action::Rule(Rule { until, effect, from, to, kind: None }));
+        }
     }
 
     fn partition(&mut self, at: Time, end: Time) {
@@ -287,11 +290,6 @@ impl Script<'_> {
     /// All nodes, unless that would include the services.
     fn all_or(&self, one: Target) -> Target {
         if self.terms.peers == self.runs.params.servers { Target::All } else { one }
-    }
-
-    /// The receivers of a node's messages: all nodes, or beside the services only the next one.
-    fn others(&self, node: NodeId) -> Target {
-        self.all_or(Target::Node(NodeId((node.0 + 1) % self.terms.peers)))
     }
 
     fn request(&mut self, at: Time, client: u32, op: &str) {
