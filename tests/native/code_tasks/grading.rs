@@ -126,7 +126,7 @@ fn other_seeds_catch_code_that_was_lucky() {
 
 #[test]
 fn hostile_code_fails_with_its_cause_and_the_next_student_is_graded() {
-    let busy = solution() + "setInterval(() => { for (let i = 0; i < 200000; i++); }, 60);";
+    let busy = solution() + "setInterval(() => { for (let i = 0; i < 200000; i++); }, 1);";
     let cases = [
         ("for (;;);", "n1 stopped"),
         ("const all = []; for (;;) all.push(new ArrayBuffer(1e6));", "memory"),
@@ -134,7 +134,7 @@ fn hostile_code_fails_with_its_cause_and_the_next_student_is_graded() {
         ("require('fs');", "there is no module"),
         ("//\runtil 0s\nown_echo nodes=1", "SyntaxError"),
         (&";\n".repeat(20_000), "The test has stopped"),
-        (&busy, "computes too much"),
+        (&busy, "the fuel of one second"),
         ("", "has no node.on"),
     ];
     let rows = rows(example(), &[&cases.map(|(code, _)| code)[..], &[&solution()]].concat(), &[]);
