@@ -13,6 +13,8 @@ const directory = process.argv[2] ?? 'dist';
 const read = (name) => readFileSync(join(directory, name), 'utf8');
 const folder = readdirSync(directory).find((name) => name.startsWith('interleave-'));
 
+const dataUrl = (script) => `data:text/javascript;base64,${Buffer.from(script).toString('base64')}`;
+
 const MODULES = { './interleave.js': 'interleave', './__wasm_split.js': 'interleave/parts' };
 const imports = {};
 for (const [file, name] of Object.entries(MODULES)) {
@@ -24,7 +26,7 @@ for (const [file, name] of Object.entries(MODULES)) {
     script = script.replaceAll(new RegExp(`from ?"${path}"`, 'g'), `from "${other}"`);
   }
   script = script.replaceAll(/new URL\(([^,()]+), ?import\.meta\.url\)/g, '($1)');
-  imports[name] = `data:text/javascript;base64,${Buffer.from(script).toString('base64')}`;
+  imports[name] = dataUrl(script);
 }
 
 const files = {};
@@ -71,6 +73,7 @@ const html = read('index.html')
   .replaceAll(/<link rel="(?:modulepreload|preload)"[^>]*>/g, '')
   .replace(/import\(new URL\('[^']+interleave\.js', document\.baseURI\)\.href\)/, "import('interleave')")
   .replace(/'[^']+interleave_bg\.wasm'/, "'interleave_bg.wasm'")
+  .replace(/\.\/editor-\w+\.js/, (name) => dataUrl(read(name)))
   // A function, because `$&` in the scripts would have a meaning otherwise.
   // Browsers look for the encoding only at the beginning of a document.
   .replace(/<meta charset[^>]*>/, (charset) => `${charset}\n${before}`);

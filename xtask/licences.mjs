@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { searchPackages } from './search.mjs';
+import { bundledPackages } from './bundles.mjs';
 
 const METADATA = ['metadata', '--locked', '--format-version=1', '--filter-platform=wasm32-unknown-unknown'];
 
@@ -32,7 +32,7 @@ function notices({ name, license, manifest_path: manifest }) {
 
 const own = packages.find((crate) => crate.name === 'interleave').id;
 const linked = [...collect(own)].map((id) => crates.get(id)).sort((a, b) => a.name.localeCompare(b.name));
-const scripts = searchPackages();
+const scripts = bundledPackages();
 const texts = [
   'Interleave contains the following software and typeface. Where a licence can be chosen, Apache-2.0\n' +
     'applies; its text comes first. The other licences follow.',

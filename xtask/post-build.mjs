@@ -6,9 +6,9 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeEditor, writeSearch } from './bundles.mjs';
 import { numberImports } from './imports.mjs';
 import { minified, packParts, UNPUBLISHED } from './parts.mjs';
-import { writeSearch } from './search.mjs';
 import { writeSite } from './site.mjs';
 import { writeStyles } from './styles.mjs';
 
@@ -30,6 +30,7 @@ for (const end of ['.js', '_bg.wasm']) renameSync(folder + end, join(folder, `in
 edit('index.html', (html) => html.replaceAll(name, `${name}/interleave`));
 
 edit('index.html', (html) => html.replace('./style.css', `./${writeStyles(page)}`));
+edit('index.html', (html) => html.replace('./editor.js', `./${writeEditor(page)}`));
 
 if (release) {
   const main = join(folder, 'interleave.wasm');
