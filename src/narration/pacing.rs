@@ -43,8 +43,6 @@ const HORIZON: Time = 1_000_000;
 const LAST: Time = 5_000_000;
 /// At most this many events are looked at to choose a pace.
 const MAX_AHEAD: u64 = 5_000;
-/// The number of events between two calls of `enough`.
-const AHEAD_AT_ONCE: u64 = 10;
 /// At most this many messages on their way are looked at.
 const MAX_FLIGHTS: usize = 1_000;
 
@@ -102,8 +100,8 @@ fn travels(run: &dyn Session, until: Time, enough: &dyn Fn() -> bool) -> Vec<Tra
     let mut ahead = run.fork();
     let first = ahead.step_count() + 1;
     let mut left = MAX_AHEAD;
-    while left > 0 && !enough() && ahead.run_to(until, AHEAD_AT_ONCE) >= AHEAD_AT_ONCE {
-        left -= AHEAD_AT_ONCE;
+    while left > 0 && !enough() && ahead.run_to(until, 1) >= 1 {
+        left -= 1;
     }
     sent(&mut *ahead, first, &mut list);
     if let (Some(beside), Some(now)) = (ahead.beside_mut(), run.beside()) {

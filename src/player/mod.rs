@@ -29,6 +29,7 @@ pub mod analysis;
 pub mod spacetime;
 pub mod tuning;
 pub mod design;
+pub mod code;
 
 pub mod regions;
 

@@ -9,6 +9,8 @@ use crate::sim::request::Pick;
 pub enum Tab {
     /// The forms and the goals of a design.
     Design,
+    /// The editor of the user's code.
+    Code,
     /// The inspector of the selection, or an overview.
     Inspect,
     /// The list of events.
@@ -29,8 +31,9 @@ pub enum Tab {
 
 impl Tab {
     /// Every panel, in the order of the tabs.
-    pub const ALL: [Tab; 9] = [
+    pub const ALL: [Tab; 10] = [
         Tab::Design,
+        Tab::Code,
         Tab::Rules,
         Tab::Compare,
         Tab::Inspect,
@@ -57,6 +60,7 @@ impl Tab {
     pub fn title(self) -> &'static str {
         match self {
             Tab::Design => "Design",
+            Tab::Code => "Code",
             Tab::Rules => "Rules",
             Tab::Compare => "Compare",
             Tab::Inspect => "Inspect",
@@ -72,6 +76,7 @@ impl Tab {
     pub fn word(self) -> &'static str {
         match self {
             Tab::Design => "design",
+            Tab::Code => "code",
             Tab::Rules => "rules",
             Tab::Compare => "compare",
             Tab::Inspect => "inspect",

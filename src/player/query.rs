@@ -62,7 +62,7 @@ pub const PARAMS: &[Param] = &[
     param(
         "panels",
         "a list of rules, knobs, state, log, timeline, narration, diagram, properties, clients, \
-         compare, branches, script, design",
+         compare, branches, script, design, code",
         "all; timeline,narration with embed",
         Kind::Free,
     ),

@@ -90,6 +90,8 @@ pub struct Shell {
     pub pair: bool,
     /// True if the run is a design of parts.
     pub composed: bool,
+    /// The number of runs that execute the user's code.
+    pub coded: usize,
     /// True while the page shows only stage and caption, in large type.
     pub presenting: bool,
     /// The open dialog.
@@ -161,6 +163,8 @@ impl Shell {
     pub fn tabs(&self) -> Vec<Tab> {
         let there = |tab: &Tab| match tab {
             Tab::Design => self.composed,
+            Tab::Code => self.coded > 0,
+            Tab::Rules => self.coded <= usize::from(self.pair),
             Tab::Compare => self.pair,
             Tab::Clients => !self.composed,
             _ => true,
@@ -174,15 +178,17 @@ impl Shell {
     pub(super) fn welcome(&mut self, player: &mut Player) {
         let scenario = &player.source().scenario;
         let (pair, composed) = (scenario.beside.is_some(), scenario.entry.is_composed());
-        if (pair, composed) == (self.pair, self.composed) {
+        let coded = scenario.lanes().filter(|lane| lane.entry.runs_code()).count();
+        if (pair, composed, coded) == (self.pair, self.composed, self.coded) {
             return;
         }
         if composed != self.composed && self.query.speed.is_none() {
             player.speed = if composed { 1.0 } else { DEFAULT_SPEED };
         }
-        (self.pair, self.composed) = (pair, composed);
+        (self.pair, self.composed, self.coded) = (pair, composed, coded);
         self.tab = match () {
             () if composed && Tab::Design.shown(&self.query) => Tab::Design,
+            () if coded > 0 && Tab::Code.shown(&self.query) => Tab::Code,
             () if pair => Tab::Compare,
             () => Tab::Rules,
         };
@@ -213,6 +219,7 @@ impl Shell {
             presenting,
             pair: false,
             composed: false,
+            coded: 0,
             dialog: None,
             context: None,
             menu: MenuStyle::LIST,

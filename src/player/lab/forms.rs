@@ -434,7 +434,10 @@ fn head(fields: &mut FormFields, lanes: &[(&'static Entry, Setup)]) {
     }
     settings(fields, entry, setup);
     fields.group("Cluster", info.id);
-    let others = protocols::LISTINGS.iter().filter(|other| other.service == entry.service.id);
+    // A workload needs code, which this form cannot add.
+    let has_code = entry.runs_code() || beside.iter().any(|(other, _)| other.runs_code());
+    let others = protocols::listings()
+        .filter(|other| other.service == entry.service.id && (has_code || !other.runs_code));
     let mut others: Vec<&str> = others.map(|other| other.id).collect();
     others.insert(0, "");
     let now = beside.first().map_or("", |(entry, _)| entry.info.id).to_string();

@@ -220,13 +220,23 @@ impl Lab {
         if what.is_some() {
             self.inspect();
         } else if std::mem::take(&mut self.left_rules) {
-            self.shell.tab = if self.shell.composed { Tab::Design } else { Tab::Rules };
+            self.shell.tab = match () {
+                () if self.shell.composed => Tab::Design,
+                () if self.shell.coded > 0 => Tab::Code,
+                () => Tab::Rules,
+            };
         }
     }
 
     /// Opens the inspector. The rules return when the selection is cleared. A part of a design opens
-    /// its form instead, unless the user has chosen the inspector.
+    /// its form instead, unless the user has chosen the inspector. The code stays open for a message,
+    /// and shows the line that has sent it.
     fn inspect(&mut self) {
+        if let (Tab::Code, Some(Selection::Message(name))) = (self.shell.tab, self.shell.selection)
+            && self.player.session().source_line(name).is_some()
+        {
+            return;
+        }
         let is_part =
             matches!(self.shell.selection, Some(Selection::Node(_) | Selection::Link(..)));
         let has_form = is_part && self.shell.tabs().contains(&Tab::Design);
@@ -234,7 +244,7 @@ impl Lab {
             self.shell.tab = Tab::Design;
             return;
         }
-        self.left_rules |= matches!(self.shell.tab, Tab::Rules | Tab::Design);
+        self.left_rules |= matches!(self.shell.tab, Tab::Rules | Tab::Design | Tab::Code);
         self.shell.tab = Tab::Inspect;
     }
 

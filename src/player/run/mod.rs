@@ -377,6 +377,11 @@ impl Player {
         &self.source
     }
 
+    /// Returns true if any of its runs executes the user's code.
+    fn runs_code(&self) -> bool {
+        self.source.scenario.lanes().any(|lane| lane.entry.runs_code())
+    }
+
     /// The current run.
     pub fn session(&self) -> &dyn Session {
         self.tree.session()

@@ -89,9 +89,11 @@ impl Player {
         self.says().partition_point(|(at, _)| *at <= now)
     }
 
-    /// Returns whether playback follows the reader, and not a fixed speed.
+    /// Returns whether playback follows the reader, and not a fixed speed. Runs of the user's code do
+    /// even without captions, because they have seconds of silence.
     pub fn narrated(&self) -> bool {
-        !self.narration.fixed && (self.is_guided() || !self.source().says.is_empty())
+        !self.narration.fixed
+            && (self.is_guided() || self.runs_code() || !self.source().says.is_empty())
     }
 
     /// Returns true while a caption is being read.

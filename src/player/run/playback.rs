@@ -100,7 +100,9 @@ impl Player {
         if stop {
             until = end.max(self.session().now());
         }
-        let (before, is_heavy) = (self.event_count(), self.is_heavy() && self.speed <= 1.0);
+        let before = self.event_count();
+        // One event of the user's code can take longer than a slice.
+        let is_heavy = self.is_heavy() && self.speed <= 1.0 && !self.runs_code();
         let (slice_ms, batch) = if is_heavy { HEAVY_SLICE } else { (SLICE_MS, BATCH_SIZE) };
         let session = self.tree.session_mut();
         let mut there = false;

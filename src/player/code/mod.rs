@@ -1,0 +1,90 @@
+//! What the editor of the user's code needs to know about a run, and the texts that it puts on the
+//! stage.
+
+pub mod drafts;
+pub mod origin;
+pub mod transcript;
+
+use std::rc::Rc;
+
+use super::run::Player;
+use crate::protocols::{self, Entry};
+use crate::scenario::lex::lex;
+use crate::scenario::{Document, LANES};
+use crate::sim::trace::{Event, EventKind};
+use crate::types::MessageName;
+
+/// The code that a run executes.
+#[derive(Clone)]
+pub struct StagedCode {
+    /// Its workload.
+    pub entry: &'static Entry,
+    /// The index of its run.
+    pub lane: usize,
+    /// The code, without white space at its end.
+    pub code: Rc<str>,
+    /// The same of the run beside it, if that has code too.
+    pub other: Option<Rc<str>>,
+}
+
+impl StagedCode {
+    /// Returns the code of the selected run, or else that of the run beside it.
+    pub fn of(player: &Player) -> Option<StagedCode> {
+        let of_lane = |lane: usize| {
+            let scenario = player.source().scenario.lanes().nth(lane)?;
+            Some((lane, scenario.entry, Rc::from(scenario.setup.code()?.trim_end())))
+        };
+        let mut found = [player.lane(), 1 - player.lane()].into_iter().filter_map(of_lane);
+        let (lane, entry, code) = found.next()?;
+        Some(StagedCode { entry, lane, code, other: found.next().map(|(.., code)| code) })
+    }
+
+    /// Returns true if a text of the editor is this code.
+    pub fn is(&self, code: &str) -> bool {
+        *self.code == *code.trim_end()
+    }
+
+    /// Returns the text of the scenario with other code in place of this.
+    pub fn replaced(&self, text: &str, code: &str) -> String {
+        let lane = self.other.as_ref().map(|_| self.lane);
+        Document::parse(text).with_code(code.trim_end(), lane).to_string()
+    }
+
+    /// Returns the text of a single run with this code, and with the other version beside it.
+    pub fn moved_to(&self, text: &str) -> String {
+        let Some(other) = &self.other else { return self.replaced(text, &self.code) };
+        let mut versions = [&*self.code, other];
+        versions.swap(0, self.lane);
+        side_by_side(text, versions)
+    }
+}
+
+/// Returns the text of a single run as two runs, each with its version of the code.
+pub fn side_by_side(text: &str, versions: [&str; 2]) -> String {
+    let mut lines = Vec::new();
+    for line in text.lines() {
+        lines.push(line.to_string());
+        let tokens = lex(line).tokens;
+        if tokens.first().is_some_and(|first| protocols::listing(&first.text).is_some()) {
+            let is_own = |word: &&str| !word.starts_with("nodes=") && !word.starts_with("clients=");
+            let words = Vec::from_iter(tokens.iter().map(|token| &*token.text).filter(is_own));
+            lines.push(format!("beside {}", words.join(" ")));
+            lines.extend((1..).zip(LANES).map(|(n, lane)| format!("{lane} title \"Version {n}\"")));
+        }
+    }
+    let [first, second] = versions.map(str::trim_end);
+    Document::parse(&lines.join("\n")).with_code(first, None).with_code(second, Some(1)).to_string()
+}
+
+/// Returns the code in the text of a single run.
+pub fn code_in(text: &str) -> String {
+    Vec::from_iter(text.lines().filter_map(|line| lex(line).code().map(String::from))).join("\n")
+}
+
+/// Returns the message that has arrived in an event.
+pub fn arrival(event: &Event) -> Option<MessageName> {
+    match event.kind {
+        EventKind::Receive { message, .. } | EventKind::Missed { message, .. } => Some(message),
+        _ => None,
+    }
+}
