@@ -43,6 +43,7 @@ fn before(lessons: &[FullLesson]) -> Markup {
                     @if let Some(address) = new_design() {
                         " · " a.begin href=(address) { "Design your own system" }
                     }
+                    " · " a.begin href={ (systems::PATH) "#" (systems::OWN_CODE) } { "Write your own protocol" }
                 }
             }
         }

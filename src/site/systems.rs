@@ -7,10 +7,13 @@ use maud::{Markup, html};
 use super::pages::{Page, footer, header, image, system_address};
 use super::{catalog, system};
 use crate::draw::Drawing;
-use crate::protocols::{Entry, Family};
+use crate::protocols::{Entry, Family, Listing, own};
+use crate::scenario::{link, parse_full};
 
 /// The address of the page, from the root of the site.
 pub const PATH: &str = "systems/";
+/// The id of the section about the user's own code.
+pub const OWN_CODE: &str = "own-code";
 const ROOT: &str = "../";
 const ABOUT: &str = "Each has its rules, scenarios to run, and flaws that you can switch on.";
 
@@ -23,7 +26,7 @@ pub fn page() -> Page {
         title: "All systems · Interleave".to_string(),
         description: format!("Distributed systems that run in your browser. {ABOUT}"),
         live: false,
-        before: html! { (header(ROOT, html! {})) main.site-more { (grid(&thumbnails)) } (footer(ROOT)) },
+        before: html! { (header(ROOT, html! {})) main.site-more { (grid(&thumbnails)) (own_code()) } (footer(ROOT)) },
         after: html! {},
         picture: None,
         thumbnails,
@@ -49,6 +52,7 @@ fn grid(thumbnails: &BTreeMap<String, Drawing>) -> Markup {
                     @for family in families().map(|entries| entries[0].family) {
                         a href={ "#" (anchor(family)) } { (family.title()) }
                     }
+                    a href={ "#" (OWN_CODE) } { "Your own code" }
                 }
             }
             ul.systems {
@@ -59,6 +63,39 @@ fn grid(thumbnails: &BTreeMap<String, Drawing>) -> Markup {
                             p.overline { (entry.family.title()) }
                             h2 { (entry.info.title) }
                             p { (entry.info.summary) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// The workloads, each with a link to its example in the laboratory.
+fn own_code() -> Markup {
+    let example = |listing: &Listing| {
+        link::encode_full(&parse_full(listing.entry()?.workload?.example).ok()?, None).ok()
+    };
+    html! {
+        section #(OWN_CODE) aria-label="Your own code" {
+            header.section-head {
+                div {
+                    h2 { "Your own code" }
+                    p {
+                        "Write a protocol in JavaScript, and let the simulator try to break it. Start from an example, or read "
+                        a href={ (ROOT) "docs/own-code/" } { "how it works" } "."
+                    }
+                }
+            }
+            ul.systems {
+                @for listing in own::LISTINGS {
+                    @if let Some(fragment) = example(listing) {
+                        li {
+                            a href={ (ROOT) (fragment) } {
+                                p.overline { "JavaScript" }
+                                h2 { (listing.title) }
+                                p { (listing.summary) }
+                            }
                         }
                     }
                 }

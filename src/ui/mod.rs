@@ -12,6 +12,7 @@ mod crash_screen;
 pub mod state;
 
 pub mod components;
+mod code;
 pub mod expectations;
 pub mod figure;
 pub mod keys;
@@ -90,6 +91,7 @@ pub fn main() {
             match load::is_sweep(&worker) {
                 true => load::serve(worker).await,
                 false if answers::is_question(&worker) => answers::serve(worker).await,
+                false if code::is_trial(&worker) => code::serve(worker).await,
                 false => find::serve(worker).await,
             }
         });

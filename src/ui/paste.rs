@@ -32,6 +32,10 @@ fn check(event: &Event, store: Option<&Store>) {
     let Some(field) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
         return;
     };
+    // The editor of code has its own limit, and takes any text as code.
+    if matches!(field.closest(".code-editor"), Ok(Some(_))) {
+        return;
+    }
     let data = ["clipboardData", "dataTransfer"]
         .into_iter()
         .find_map(|name| Reflect::get(event, &name.into()).ok()?.dyn_into::<DataTransfer>().ok());

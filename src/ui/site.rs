@@ -7,7 +7,7 @@ use js_sys::{Array, Function, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 
 use crate::on_demand::{Part, part};
-use crate::protocols::LISTINGS;
+use crate::protocols;
 use crate::scenario::library;
 use crate::site::{self, Folder};
 use crate::ui::state::store::loading::load_groups;
@@ -29,7 +29,7 @@ impl Build {
     /// Loads all engines and scenarios, writes the pages, and reports their number.
     pub async fn write_pages(self) {
         let mut is_loaded = library::load().await && PART.load().await && load_groups().await;
-        for listing in LISTINGS {
+        for listing in protocols::listings() {
             is_loaded &= listing.load().await;
         }
         let generate = PART.get().filter(|_| is_loaded).ok_or("a part did not load".to_string());

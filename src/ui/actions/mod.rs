@@ -7,6 +7,7 @@ pub mod suggestions;
 use yew::prelude::*;
 
 use super::components::button::SmallButton;
+use super::components::find_button::find_button;
 use super::state::store::{Command, Store, View, use_store};
 use crate::player::choices::Choice;
 use crate::player::form::{FormCommand, Subject};
@@ -75,9 +76,7 @@ pub fn Actions(props: &ActionsProps) -> Html {
                 <h3>{"The run"}</h3>
                 <div class="actions">
                     <SmallButton onclick={form(Subject::Run)}>{"Change the run…"}</SmallButton>
-                    <SmallButton onclick={dialog(Dialog::Find)}>
-                        {"Find a counterexample…"}
-                    </SmallButton>
+                    {find_button(&store)}
                     if store.read(|player| player.takes_load()) {
                         <SmallButton onclick={dialog(Dialog::Load)}>{"Measure the load…"}</SmallButton>
                         <SmallButton onclick={dialog(Dialog::BreakingPoint)}>

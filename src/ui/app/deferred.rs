@@ -60,7 +60,7 @@ pub fn open_dropped(store: &Store, file: Option<File>) {
 /// picture, so that no click has to wait. Returns true while they are on their way.
 #[hook]
 pub fn use_loading(store: &Store, shell: &Shell) -> bool {
-    let tab = shell.open_tab().filter(|tab| !matches!(tab, Tab::Design | Tab::Rules));
+    let tab = shell.open_tab().filter(|tab| !matches!(tab, Tab::Design | Tab::Code | Tab::Rules));
     let need = (shell.dialog, tab, shell.query.controls == Controls::Full);
     let is_needed = need != (None, None, false) && get().is_none();
     let has_failed = use_state(|| false);

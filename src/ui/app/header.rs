@@ -214,8 +214,5 @@ fn address(store: &Store) -> String {
 /// The address of the whole page. A run that is locked stays locked.
 fn page(store: &Store) -> String {
     let lock = if store.query().edit { "" } else { "?edit=0" };
-    // The page of a lesson has the laboratory as its `<base>`.
-    let base = browser::document().and_then(|document| document.base_uri().ok()?);
-    let base = base.unwrap_or_default();
-    format!("{}{lock}", base.split(['?', '#']).next().unwrap_or_default())
+    format!("{}{lock}", browser::laboratory())
 }

@@ -19,7 +19,7 @@ use crate::ui::state::store::{Store, View};
 pub fn panel(store: &Store, tab: Tab, view: &View, shell: &Rc<Shell>) -> Html {
     let analysis = &shell.analysis;
     match tab {
-        Tab::Design | Tab::Rules => Html::default(),
+        Tab::Design | Tab::Code | Tab::Rules => Html::default(),
         Tab::Compare => html! { <Compare view={view.clone()} /> },
         Tab::Inspect => html! {
             <Inspector view={view.clone()} selection={shell.selection} why={analysis.why.clone()} />

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::{deferred, design};
 use crate::player::panes::Tab;
 use crate::player::shell::Shell;
+use crate::ui::code::{Code, Mode};
 use crate::ui::components::warnings::warnings;
 use crate::ui::hooks::browser;
 use crate::ui::rules::Rules;
@@ -48,6 +49,12 @@ pub fn Side(props: &SideProps) -> Html {
             </div>
             <div class="panel" role="tabpanel" id="panel" tabindex="0"
                 aria-labelledby={id(current)}>
+                // Behind another tab, the editor keeps its history, and its trial goes on.
+                if tabs.contains(&Tab::Code) {
+                    <div class="code-tab" hidden={current != Tab::Code}>
+                        <Code view={view.clone()} shell={shell.clone()} mode={Mode::Free} />
+                    </div>
+                }
                 if current == Tab::Rules {
                     <Rules view={view.clone()} selection={shell.selection} />
                 } else if current == Tab::Design {

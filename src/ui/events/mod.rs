@@ -12,6 +12,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::player::analysis::{Filter, Request};
+use crate::player::code::arrival;
 use crate::player::describe;
 use crate::player::scene::Scene;
 use crate::player::teller::Teller;
@@ -19,6 +20,7 @@ use crate::sim::navigate::Kind;
 use crate::sim::trace::{self, EventKind};
 use crate::types::NodeNames;
 use crate::ui::components::button::SmallButton;
+use crate::ui::components::source_line::source_line;
 use crate::ui::state::store::{Command, Store, View, use_store};
 use filter::FilterBar;
 
@@ -232,6 +234,7 @@ fn Row(props: &RowProps) -> Html {
                 <span class="notes">{teller.details(event)}</span>
             </button>
             if present {
+                {arrival(event).and_then(|message| source_line(&store, message, "small why"))}
                 <button type="button" class="small why" aria-keyshortcuts="Q"
                     aria-label={format!("Why did event {step} happen?")}
                     onclick={store.on(Command::Analysis(Request::Why(Some(step))))}>

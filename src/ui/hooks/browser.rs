@@ -104,6 +104,12 @@ pub fn base() -> String {
     href[..end].to_string()
 }
 
+/// The address of the laboratory, which the page of a lesson has as its `<base>`.
+pub fn laboratory() -> String {
+    let base = document().and_then(|document| document.base_uri().ok()?).unwrap_or_default();
+    base.split(['?', '#']).next().unwrap_or_default().to_string()
+}
+
 /// Sets the fragment, which begins with its hash mark, and the state of the current history entry,
 /// without a `hashchange` event. Frames without an address of their own refuse this; then both stay
 /// as they are.

@@ -6,4 +6,5 @@ pub mod number;
 pub mod presentation;
 pub mod sandbox;
 pub mod scroll;
+pub mod storage;
 pub mod worker;

@@ -114,7 +114,7 @@ fn start_worker<T: Task>(
 ) -> Option<Worker> {
     // The laboratory as a single file has no such link, and its program has no address.
     let program = browser::first("link[rel=modulepreload]")?.get_attribute("href")?;
-    let program = Url::new_with_base(&program, &browser::address()).ok()?.href();
+    let program = Url::new_with_base(&program, &browser::laboratory()).ok()?.href();
     let script = format!(
         "import({program:?}).then((program) => program.default()).catch(() => postMessage(''))"
     );

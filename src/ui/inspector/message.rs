@@ -8,10 +8,12 @@ use crate::player::choices::choices;
 use crate::player::describe;
 use crate::player::panes::Dialog;
 use crate::player::scene::Selection;
+use crate::sim::kinds;
 use crate::sim::request::Pick;
 use crate::sim::session::Flight;
 use crate::types::MessageName;
 use crate::ui::components::button::SmallButton;
+use crate::ui::components::source_line::source_line;
 use crate::ui::state::store::{Command, Store, View, use_store};
 use crate::view::{Field, Value};
 
@@ -43,6 +45,7 @@ pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
             </article>
         };
     };
+    let (kind, summary) = kinds::named(content.kind, &content.summary);
     let doc = view.info.messages.iter().find(|message| message.id == content.kind);
     let state = match (loss, flight.due_at) {
         (Some(loss), _) => format!("{} at {}", loss.why.text(), describe::clock(loss.lost_at)),
@@ -54,15 +57,16 @@ pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
         _ => "waits for manual delivery".to_string(),
     };
     let mut rows = vec![("sent", sent(&store, flight)), ("state", html! { state })];
+    rows.extend(source_line(&store, *name, "link").map(|button| ("code", button)));
     if name.copy > 1 {
         rows.push(("copy", html! { format!("number {}", name.copy) }));
     }
     html! {
         <article class="inspect" data-inspect={text.clone()}>
-            <Header kind={text}>{content.kind}</Header>
+            <Header kind={text}>{kind}</Header>
             <p class="state">
                 {node_button(&store, view, name.from)}{" → "}
-                {node_button(&store, view, flight.to)}{format!(" · {}", view.teller.retell(&content.summary))}
+                {node_button(&store, view, flight.to)}{format!(" · {}", view.teller.retell(summary))}
             </p>
             if let Some(doc) = doc {
                 <p class="doc">{doc.doc}</p>

@@ -8,9 +8,11 @@ use crate::player::form::{FormCommand, Subject};
 use crate::player::panes::Dialog;
 use crate::player::scene::{LinkPair, Scene, Selection};
 use crate::scenario::Document;
+use crate::sim::kinds;
 use crate::sim::request::Pick;
-use crate::sim::session::NodeSnapshot;
+use crate::sim::session::{Flight, NodeSnapshot};
 use crate::ui::components::button::SmallButton;
+use crate::ui::components::find_button::find_button;
 use crate::ui::panel_view::PanelView;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
@@ -52,9 +54,7 @@ pub fn Overview(props: &OverviewProps) -> Html {
                     }
                     <SmallButton onclick={form(Subject::Run)}>{"Change the run…"}</SmallButton>
                     <SmallButton onclick={form(Subject::Network)}>{"Network conditions…"}</SmallButton>
-                    <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Find)))}>
-                        {"Find a counterexample…"}
-                    </SmallButton>
+                    {find_button(&store)}
                     if store.read(|player| player.takes_load()) {
                         <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Load)))}>
                             {"Measure the load…"}
@@ -181,6 +181,12 @@ fn broken_link(view: &Scene, link: &LinkPair) -> Option<String> {
 }
 
 fn messages(store: &Store, view: &Scene) -> Html {
+    let kind = |flight: &Flight| {
+        let is_named = flight.kind == kinds::NAMED;
+        let content =
+            is_named.then(|| store.read(|run| run.session().message(flight.name))).flatten();
+        content.as_ref().map_or(flight.kind, |it| kinds::named(it.kind, &it.summary).0).to_string()
+    };
     let count = match view.in_flight {
         0 => "No messages in flight".to_string(),
         1 => "1 message in flight".to_string(),
@@ -194,7 +200,7 @@ fn messages(store: &Store, view: &Scene) -> Html {
                     <li key={flight.name.text(view.names)}>
                         <button type="button" class="link" onclick={store.on(
                             Command::Select(Some(Selection::Message(flight.name))))}>
-                            {format!("{} {} → {}", flight.kind, view.teller.name(flight.name.from),
+                            {format!("{} {} → {}", kind(flight), view.teller.name(flight.name.from),
                                 view.teller.name(flight.to))}
                         </button>
                         <span class="num">

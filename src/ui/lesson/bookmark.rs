@@ -6,13 +6,11 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use web_sys::Storage;
-
 use super::platform::Platform;
 use crate::lesson::FullLesson;
 use crate::lesson::progress::Progress;
 use crate::lesson::results::Results;
-use crate::ui::hooks::browser;
+use crate::ui::hooks::{browser, storage};
 
 /// The kind of entry that holds the step, or [`DONE`].
 const STEP: &str = "lesson";
@@ -26,9 +24,6 @@ pub const PARAMETER: &str = "step=";
 
 thread_local! {
     static PLATFORM: RefCell<Option<Platform>> = RefCell::default();
-    /// The entries that the browser has refused to store, by their keys. They last as long as the page,
-    /// and so from one lesson of a course to the next.
-    static UNSTORED: RefCell<Vec<(String, String)>> = RefCell::default();
 }
 
 /// Makes these lessons one attempt with one score, if the document is in a SCORM package. The page
@@ -147,31 +142,21 @@ fn stored_results(owner: &str, lesson: &FullLesson) -> Option<Results> {
 
 fn remove(owner: &str) {
     for key in [STEP, RESULTS].into_iter().filter_map(|kind| key(kind, owner)) {
-        UNSTORED.with_borrow_mut(|entries| entries.retain(|(known, _)| *known != key));
-        let _ = storage().map(|storage| storage.remove_item(&key));
+        storage::remove(&key);
     }
 }
 
 fn read(kind: &str, owner: &str) -> Option<String> {
-    let key = key(kind, owner)?;
-    let unstored = UNSTORED.with_borrow(|it| it.iter().find(|(known, _)| *known == key).cloned());
-    unstored.map(|(_, value)| value).or_else(|| storage()?.get_item(&key).ok()?)
+    storage::read(&key(kind, owner)?)
 }
 
 fn write(kind: &str, owner: &str, value: &str) {
-    let Some(key) = key(kind, owner) else { return };
-    let is_stored = storage().is_some_and(|storage| storage.set_item(&key, value).is_ok());
-    UNSTORED.with_borrow_mut(|entries| {
-        entries.retain(|(known, _)| *known != key);
-        entries.extend((!is_stored).then(|| (key, value.to_string())));
-    });
+    if let Some(key) = key(kind, owner) {
+        storage::write(&key, value);
+    }
 }
 
 /// The owner of an entry is usually the id of a lesson. A draft has no id and no entries.
 fn key(kind: &str, owner: &str) -> Option<String> {
     (!owner.is_empty()).then(|| format!("interleave.{kind}.{owner}"))
-}
-
-fn storage() -> Option<Storage> {
-    browser::window()?.local_storage().ok()?
 }

@@ -106,7 +106,5 @@ fn link(props: &HandInProps, note: UseStateSetter<Option<Word>>) -> Html {
 
 /// The address of the site. That of a local file is private, and of no use to a lecturer.
 fn site() -> String {
-    let base = browser::document().and_then(|document| document.base_uri().ok()?);
-    let base = base.filter(|base| base.starts_with("http")).unwrap_or_default();
-    base.split(['?', '#']).next().unwrap_or_default().to_string()
+    Some(browser::laboratory()).filter(|it| it.starts_with("http")).unwrap_or_default()
 }

@@ -1,5 +1,7 @@
 //! The library: the scenarios that come with the page, grouped by protocol, and recorded logs.
 
+mod workloads;
+
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
@@ -47,7 +49,9 @@ pub fn Library(props: &LibraryProps) -> Html {
     let groups: Vec<(&Listing, Vec<Rc<Summary>>)> = listed
         .filter_map(|(_, listing)| Some((listing, fitting(&rows, &search, listing)?)))
         .collect();
+    let workloads = workloads::section(&use_store(), |text| only.is_none() && fits(&search, text));
     let count = match groups.iter().map(|(_, rows)| rows.len()).sum() {
+        0 if workloads.is_some() => "Only your own code matches.".to_string(),
         0 => "No scenario matches.".to_string(),
         1 => "One scenario.".to_string(),
         more => format!("{more} scenarios."),
@@ -89,6 +93,7 @@ pub fn Library(props: &LibraryProps) -> Html {
                 for (listing, rows) in groups {
                     <Group key={listing.id} id={listing.id} {rows} />
                 }
+                {workloads}
                 if only.is_none() && props.edit {
                     <Logs key="logs" search={(*search).clone()} on_log={props.on_log.clone()} />
                 }

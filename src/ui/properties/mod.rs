@@ -4,12 +4,12 @@
 use yew::prelude::*;
 
 use crate::player::analysis::{Jump, Request};
-use crate::player::panes::Dialog;
 use crate::player::scene::{Scene, Selection};
 use crate::sim::full_verdict::FullVerdict;
 use crate::sim::info::PropertyKind;
 use crate::sim::verdict::Finding;
 use crate::ui::components::button::SmallButton;
+use crate::ui::components::find_button::find_button;
 use crate::ui::expectations::{Expectation, Status, use_expectations};
 use crate::ui::state::store::{Command, Store, View, use_store};
 use crate::ui::state::{describe, script};
@@ -39,9 +39,7 @@ pub fn PropertyList(props: &PropertyListProps) -> Html {
             {first_violation(&store, view)}
             if !view.locked {
                 <p class="row">
-                    <SmallButton onclick={store.on(Command::Dialog(Some(Dialog::Find)))}>
-                        {"Find a counterexample…"}
-                    </SmallButton>
+                    {find_button(&store)}
                 </p>
             }
             {group(&store, view, PropertyKind::Always)}

@@ -81,6 +81,10 @@ fn colour(text: &str, styles: &mut [Style]) {
     };
     let start = usize::from(lexed.tokens.first().is_some_and(|it| LANES.contains(&&*it.text)));
     let keyword = lexed.tokens.get(start).map_or("", |token| &token.text);
+    if let Some(code) = lexed.code().and(lexed.tokens.last()) {
+        mark(1, code.column, "tk-keyword");
+        return mark(code.column, code.column + 1, "tk-comment");
+    }
     for (nth, token) in lexed.tokens.iter().enumerate() {
         // A line of a design has its keyword and then names.
         let of_design = match nth.checked_sub(start).filter(|_| KEYWORDS.contains(&keyword)) {

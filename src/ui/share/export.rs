@@ -66,7 +66,7 @@ pub fn save_png(store: &Store) {
 /// The stage with title, time and caption, and the link to this moment.
 fn figure(store: &Store) -> (Drawing, String) {
     store.read(|run| {
-        let link = run.share(true).map(|shared| browser::base() + &shared.fragment);
+        let link = run.share(true).map(|shared| browser::laboratory() + &shared.fragment);
         (run.figure(PICTURE), link.unwrap_or_default())
     })
 }

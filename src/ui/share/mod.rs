@@ -34,6 +34,14 @@ pub struct ShareProps {
 pub fn Share(props: &ShareProps) -> Html {
     let ShareProps { view, edit, format } = props;
     let store = use_store();
+    // The frame of a run with code shows that code, unless the user chooses otherwise.
+    let preset = format.clone();
+    use_effect_with(store.page().coded > 0, move |&has_code| {
+        let code = PANELS.iter().position(|(_, name)| *name == "code");
+        if let Some(panels) = code.filter(|_| has_code && preset.panels == 0) {
+            preset.set(Format { panels, ..*preset });
+        }
+    });
     // By default, a link leads to the current moment and a frame starts at the beginning.
     let chosen = use_state(|| None::<bool>);
     let from_start = chosen.unwrap_or(format.kind.is_framed());
@@ -70,7 +78,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 },
                 Ok(shared) => html! {
                     <>
-                        <Copy link={format!("{}{release}{}", browser::base(), shared.fragment)}
+                        <Copy link={format!("{}{release}{}", browser::laboratory(), shared.fragment)}
                             text={shared.text.clone()}
                             view={view.clone()} format={format.clone()} />
                         if let Some(id) = link::library_id(&shared.fragment) {

@@ -58,6 +58,7 @@ pub const PANELS: &[(&str, &str)] = &[
     ("properties", "properties"),
     ("clients", "clients"),
     ("script", "script"),
+    ("code", "code"),
     ("all", "rules,knobs,state,log,properties,clients,compare,branches,script"),
 ];
 /// The spans of a sequence diagram, each of which ends at the present moment.

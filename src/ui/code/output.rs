@@ -1,0 +1,96 @@
+//! What the code does in the run on the stage: its verdict, and its console.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo_timers::callback::Timeout;
+use yew::prelude::*;
+
+use super::workbench::Workbench;
+use crate::player::code::transcript::Transcript;
+use crate::player::describe;
+use crate::player::seek::Slice;
+use crate::ui::components::code::with_code;
+use crate::ui::hooks::{browser, scroll};
+use crate::ui::state::store::{Command, View, use_store};
+
+/// The pause between two slices of a transcript, in milliseconds. It leaves most time to the stage.
+const PAUSE_MS: u32 = 16;
+
+/// Returns the transcript of a run, and computes it in the background.
+#[hook]
+pub fn use_transcript(view: &View, lane: Option<usize>) -> Rc<Option<RefCell<Transcript>>> {
+    let store = use_store();
+    let version = store.read(|run| (run.run(), run.session().setup().script.len(), lane));
+    let transcript = use_memo(version, |_| {
+        Transcript::new(&store.read(|run| run.text()), lane?).map(RefCell::new)
+    });
+
+    // Each slice renders the component. One that leaves work also counts, which starts the next.
+    let (slices, shared) = (use_state(|| 0_u32), transcript.clone());
+    use_effect_with((version, view.now, *slices), move |&(_, now, count)| {
+        let timeout = Timeout::new(PAUSE_MS, move || {
+            if let Some(transcript) = &*shared {
+                let has_more = transcript.borrow_mut().advance(now, &Slice::begin(browser::now_ms));
+                slices.set(count + u32::from(has_more));
+            }
+        });
+        move || drop(timeout)
+    });
+    transcript
+}
+
+/// Says how the run on the stage ends.
+pub fn verdict(bench: &Rc<Workbench>, transcript: &Transcript) -> Html {
+    match &transcript.violation {
+        Some(violation) => html! {
+            <div class="code-card failed">
+                <strong>{with_code(&violation.sentence)}</strong>
+                <button type="button" class="link" onclick={go_to(bench, violation.step)}>
+                    {"Go to that moment"}
+                </button>
+            </div>
+        },
+        None if transcript.is_complete && bench.is_used() => html! {
+            <p class="code-note">{"Nothing goes wrong in the run on the stage. Other runs may differ."}</p>
+        },
+        None => Html::default(),
+    }
+}
+
+/// The output of `console.log`. A line leads to its event.
+pub fn console(bench: &Rc<Workbench>, view: &View, transcript: &Transcript) -> Html {
+    let title = match (transcript.lines.len(), transcript.line_count) {
+        (0, _) => return Html::default(),
+        (kept, all) if kept < all => format!("Console: the last {kept} of {all} lines"),
+        _ => "Console".to_string(),
+    };
+    html! {
+        <details class="code-console" open=true>
+            <summary>{title}</summary>
+            <ol>
+                for line in &transcript.lines {
+                    <li class={classes!((line.at > view.now).then_some("future"))}>
+                        <button type="button" class="link" onclick={go_to(bench, line.step)}>
+                            {format!("{} {}", describe::clock(line.at), line.node)}
+                        </button>
+                        <samp>{&line.text}</samp>
+                    </li>
+                }
+            </ol>
+        </details>
+    }
+}
+
+/// On a narrow screen, scrolls up to the stage.
+pub fn show_stage() {
+    browser::first(".scene").iter().for_each(scroll::back_to);
+}
+
+fn go_to(bench: &Rc<Workbench>, step: u64) -> Callback<MouseEvent> {
+    bench.on(move |bench| {
+        bench.store.send(Command::SelectLane(bench.staged().lane));
+        bench.store.send(Command::Seek(step));
+        show_stage();
+    })
+}

@@ -1,0 +1,215 @@
+//! The editor with its buttons, and the results below them.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::assignment::Mode;
+use super::editor::Editor;
+use super::output::{self, use_transcript};
+use super::trial::Trial;
+use super::workbench::Workbench;
+use super::{report, versions};
+use crate::player::code::transcript::Transcript;
+use crate::player::code::{StagedCode, arrival};
+use crate::player::scene::Selection;
+use crate::ui::components::code::with_code;
+use crate::ui::components::lanes::titles;
+use crate::ui::hooks::browser;
+use crate::ui::state::store::{Command, View, use_store};
+
+/// Properties of [`Panel`].
+#[derive(Properties, PartialEq)]
+pub struct PanelProps {
+    pub view: View,
+    pub selection: Option<Selection>,
+    pub mode: Mode,
+}
+
+/// The panel. Empty while the run has no code.
+#[component]
+pub fn Panel(props: &PanelProps) -> Html {
+    let PanelProps { view, selection, mode } = props;
+    let (bench, is_editable) = (use_workbench(mode), *mode != Mode::Read);
+    let editable = bench.clone().filter(|_| is_editable);
+    let transcript = use_transcript(view, editable.as_ref().map(|bench| bench.staged().lane));
+    // These two read the storage, which is too slow for every scene.
+    let run = use_store().read(|run| run.run());
+    let shows_failure = use_memo((editable.clone(), run), |(bench, _)| {
+        bench.as_ref().is_some_and(|bench| bench.origin().is_some())
+    });
+    let others = use_memo((editable, bench.as_ref().map(|it| it.code()), run), |(bench, ..)| {
+        bench.as_deref().map(versions::others).unwrap_or_default()
+    });
+    let Some(bench) = bench else { return Html::default() };
+
+    // The run's numbers of lines do not fit an edited text.
+    let is_staged = bench.is_staged();
+    let transcript = (*transcript).as_ref().map(|it| it.borrow());
+    let stop = transcript.as_ref().and_then(|it| it.error.clone()).filter(|_| is_staged);
+    let sender = sender(&bench, view, *selection).filter(|_| is_staged);
+    let status = match (bench.syntax_error(), sender) {
+        (Some((line, why)), _) => html! {
+            <span class="wrong">{format!("syntax error in line {line}")}<span class="sr">{": "}{why}</span></span>
+        },
+        (None, Some(line)) => {
+            html! { <span class="sender">{format!("line {line} sent this message")}</span> }
+        }
+        (None, None) => html! { if !is_staged { {"edited since the last run"} } },
+    };
+    html! {
+        <div class="code-panel" lang="en" dir="ltr">
+            {lanes(&bench)}
+            <Editor bench={bench.clone()} code={bench.code()} {sender} error={bench.syntax_error().or(stop)} />
+            <div class="code-buttons">
+                if is_editable {
+                    {buttons(&bench)}
+                }
+                <span id="code-status" role="status">{status}</span>
+            </div>
+            if is_editable {
+                <div class="code-results">
+                    {versions::notice(&bench, &others).unwrap_or_default()}
+                    {results(&bench, view, transcript.as_deref(), *shows_failure)}
+                    <div class="code-more">
+                        {versions::menu(&bench, &others)}
+                        {scenario_buttons(&bench, view, *shows_failure)}
+                    </div>
+                    {help(&bench)}
+                </div>
+            }
+        </div>
+    }
+}
+
+/// Returns the workbench for the code on the stage.
+#[hook]
+fn use_workbench(mode: &Mode) -> Option<Rc<Workbench>> {
+    let (store, redraw) = (use_store(), use_force_update());
+    let last = use_mut_ref(|| None::<Rc<Workbench>>);
+    let bench = store.read(|run| StagedCode::of(run)).map(|staged| {
+        let kept = last.borrow().clone().filter(|bench| bench.is_for(mode, &staged));
+        kept.unwrap_or_else(|| Rc::new(Workbench::new(store, mode.clone(), staged, redraw)))
+    });
+    last.replace(bench.clone());
+    // Its trial must not put a failure on the stage of other code.
+    use_effect_with(bench.clone(), |bench| {
+        let bench = bench.clone();
+        move || bench.iter().for_each(|bench| bench.stop_trial())
+    });
+    bench
+}
+
+/// The line that has sent the selected message, or else the one at whose arrival the run rests.
+fn sender(bench: &Workbench, view: &View, selection: Option<Selection>) -> Option<u32> {
+    let message = match selection {
+        Some(Selection::Message(name)) => name,
+        _ => arrival(view.event.as_deref().filter(|it| it.at == view.now && !view.playing)?)?,
+    };
+    bench.store.read(|run| run.session().source_line(message))
+}
+
+/// Chooses between two versions side by side.
+fn lanes(bench: &Workbench) -> Html {
+    let staged = bench.staged();
+    html! {
+        if staged.other.is_some() {
+            <div class="code-lanes" role="group" aria-label="The version in the editor">
+                for (lane, title) in titles(&bench.store).into_iter().enumerate() {
+                    <button type="button" class="small" aria-pressed={(lane == staged.lane).to_string()}
+                        onclick={bench.store.on(Command::SelectLane(lane))}>{title}</button>
+                }
+            </div>
+        }
+    }
+}
+
+fn buttons(bench: &Rc<Workbench>) -> Html {
+    let run = bench.on(|bench| {
+        if bench.run() {
+            output::show_stage();
+        }
+    });
+    let (label, onclick) = match bench.trial().as_ref().is_some_and(Trial::is_running) {
+        true => ("Stop", bench.on(|bench| bench.stop_trial())),
+        false => ("Try to break it", bench.on(Workbench::start_trial)),
+    };
+    html! {
+        <>
+            <button type="button" id="code-run" class="small" onclick={run}
+                title="Play the actions on the stage with this code (Ctrl+Enter)">{"Run"}</button>
+            <button type="button" id="code-break" class="small primary" {onclick}>{label}</button>
+        </>
+    }
+}
+
+fn results(
+    bench: &Rc<Workbench>,
+    view: &View,
+    transcript: Option<&Transcript>,
+    shows_failure: bool,
+) -> Html {
+    let trial = bench.trial();
+    // Below a restored draft, the results of other code would mislead.
+    let transcript = transcript.filter(|_| bench.is_used() || bench.is_staged());
+    let verdict = match &*trial {
+        Some(trial) if trial.is_running() => None,
+        Some(trial) if let Some(result) = report::result(bench, trial, shows_failure) => {
+            Some(result)
+        }
+        _ => transcript.map(|it| output::verdict(bench, it)),
+    };
+    html! {
+        <>
+            {trial.as_ref().map(report::stages).unwrap_or_default()}
+            <div id="code-verdict" role="status">{verdict}</div>
+            {transcript.map(|it| output::console(bench, view, it)).unwrap_or_default()}
+            {trial.as_ref().map(report::cost).unwrap_or_default()}
+        </>
+    }
+}
+
+/// The buttons that change the scenario around the code. Each is gone once it is pressed.
+fn scenario_buttons(bench: &Rc<Workbench>, view: &View, shows_failure: bool) -> Html {
+    let button = |label: &'static str, act: fn(&Workbench)| {
+        let onclick = bench.on(move |bench| {
+            act(bench);
+            browser::focus_in_place("code-run");
+        });
+        html! { <button type="button" class="link" {onclick}>{label}</button> }
+    };
+    html! {
+        <>
+            if !bench.is_staged() && view.beside.is_none() && view.passage.is_none() && !view.manual {
+                {button("Run beside the old code", Workbench::compare)}
+            }
+            if shows_failure {
+                {button("Back to the first scenario", Workbench::return_to_origin)}
+            }
+        </>
+    }
+}
+
+/// The messages of the workload, the keys, and the way to the manual.
+fn help(bench: &Workbench) -> Html {
+    let bodies = bench.opened.entry.workload.map_or(&[][..], |workload| workload.bodies);
+    html! {
+        <>
+            <details class="code-help">
+                <summary>{"Requests, answers and help"}</summary>
+                for [request, answer] in bodies {
+                    <p><code>{*request}{" → "}{with_code(answer)}</code></p>
+                }
+                <p>{with_code("Every node runs this code. Type `node.` to see what it can do. \
+                               `console.log` prints below the editor.")}</p>
+                if bench.store.page().query.links {
+                    <p class="needs-site">
+                        <a class="link" href="docs/own-code/" target="_blank">{"Your own code"}</a>{" · "}
+                        <a class="link" href="docs/node-interface/" target="_blank">{"The node’s interface"}</a>
+                    </p>
+                }
+            </details>
+            <p id="code-keys">{"Ctrl+Enter runs the code. Escape and then Tab leaves the editor."}</p>
+        </>
+    }
+}

@@ -1,0 +1,98 @@
+//! The progress of *Try to break it*, stage by stage, and its result.
+
+use std::cmp::Ordering;
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::output::show_stage;
+use super::trial::{Failure, Outcome, Status, Trial};
+use super::workbench::Workbench;
+use crate::player::panes::Dialog;
+use crate::protocols::blocks::phrases::counted;
+use crate::sim::explain::as_sentence;
+use crate::ui::components::code::with_code;
+use crate::ui::state::store::Command;
+
+/// The list of stages.
+pub fn stages(trial: &Trial) -> Html {
+    let rows = trial.job.plan.stages.iter().enumerate().map(|(place, stage)| {
+        let (class, state) = state(trial, place);
+        html! { <li {class}>{stage.title()}{state}</li> }
+    });
+    html! { <ol class="code-stages" aria-label="Kinds of fault">{for rows}</ol> }
+}
+
+/// Returns the class of a stage, and the words after its title.
+fn state(trial: &Trial, place: usize) -> (&'static str, String) {
+    let (runs, all) = (trial.progress.runs, trial.job.plan.runs);
+    match place.cmp(&trial.progress.survived) {
+        Ordering::Less => ("survived", format!(": {}", counted(all.into(), "run"))),
+        Ordering::Equal => match (trial.progress.has_failed, trial.is_running()) {
+            (true, true) => ("failed", format!(": run {runs} fails. Shrinking it…")),
+            (true, false) => ("failed", format!(": run {runs} fails")),
+            (false, true) => ("running", format!(": {runs} of {all} runs")),
+            (false, false) => ("open", format!(": stopped after {runs} of {all} runs")),
+        },
+        Ordering::Greater => ("open", String::new()),
+    }
+}
+
+/// The result, once there is one. A failure counts only while it is on the stage.
+pub fn result(bench: &Rc<Workbench>, trial: &Trial, shows_failure: bool) -> Option<Html> {
+    let Status::Ended(end) = &trial.status else { return None };
+    match end {
+        Ok(Outcome { failure: Some(it), .. }) => shows_failure.then(|| failure(bench, it)),
+        Ok(Outcome { nodes, .. }) => Some(survival(trial, *nodes)),
+        Err(why) => Some(html! {
+            <div class="code-card failed"><strong>{with_code(&as_sentence(why))}</strong></div>
+        }),
+    }
+}
+
+/// What the code needs under a steady load without faults.
+pub fn cost(trial: &Trial) -> Html {
+    let Status::Ended(Ok(outcome)) = &trial.status else { return Html::default() };
+    html! {
+        <dl class="code-cost" title="Under a steady load without faults">
+            for (name, value) in &outcome.cost {
+                <div><dt>{name}</dt><dd>{value}</dd></div>
+            }
+        </dl>
+    }
+}
+
+fn failure(bench: &Rc<Workbench>, failure: &Failure) -> Html {
+    let watch = bench.on(|bench| {
+        bench.store.send(Command::Seek(0));
+        bench.store.send(Command::Watch);
+        show_stage();
+    });
+    html! {
+        <div class="code-card failed">
+            <strong>{with_code(&failure.sentence)}</strong>
+            <p>{&failure.shrunk}{" It is on the stage."}</p>
+            <button type="button" class="link" onclick={watch}>{"Watch it from the start"}</button>
+            <button type="button" class="link" aria-haspopup="dialog"
+                onclick={bench.store.on(Command::Dialog(Some(Dialog::Share)))}>
+                {"Share this failure"}
+            </button>
+        </div>
+    }
+}
+
+fn survival(trial: &Trial, nodes: u32) -> Html {
+    let runs = counted(u64::from(trial.job.plan.runs) * trial.progress.survived as u64, "run");
+    let undecided = u64::from(trial.progress.undecided);
+    html! {
+        <div class="code-card survived">
+            <strong>{format!("The code survives {runs} on {}.", counted(nodes.into(), "node"))}</strong>
+            <p>
+                {"Random runs can miss a rare bug."}
+                if undecided > 0 {
+                    {format!(" The answers of {} were too complex to check.", counted(undecided, "run"))}
+                }
+            </p>
+        </div>
+    }
+}

@@ -1,0 +1,106 @@
+//! The other versions of the code: that on the stage, the starting code, and earlier drafts.
+
+use std::rc::Rc;
+
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use super::storage::minute;
+use super::workbench::Workbench;
+use crate::player::code::code_in;
+use crate::player::code::drafts::Draft;
+use crate::protocols::blocks::phrases::counted;
+use crate::ui::hooks::{browser, storage};
+
+/// A version that the editor does not show.
+pub struct Version {
+    label: String,
+    code: String,
+    is_draft: bool,
+}
+
+/// Returns each other version once.
+pub fn others(bench: &Workbench) -> Vec<Version> {
+    let given = |label: &str, code: &str| Version {
+        label: label.into(),
+        code: code.into(),
+        is_draft: false,
+    };
+    let example = bench.opened.entry.workload.map_or("", |workload| workload.example);
+    let start = code_in(bench.task().map_or(example, |task| &task.scenario));
+    let mut all = vec![
+        given("The starting code", &start),
+        given("The code on the stage", &bench.staged().code),
+    ];
+    all.extend(
+        bench.task().is_none().then(|| given("The code as it was opened", &bench.opened.code)),
+    );
+    for draft in bench.drafts().all() {
+        all.push(Version { label: label(draft), code: draft.code.clone(), is_draft: true });
+    }
+
+    let (shown, mut others) = (bench.code(), Vec::<Version>::new());
+    for version in all {
+        let is_same = |code: &str| code.trim_end() == version.code.trim_end();
+        if !is_same(&shown) && !others.iter().any(|other| is_same(&other.code)) {
+            others.push(version);
+        }
+    }
+    others
+}
+
+/// A list that puts a version into the editor.
+pub fn menu(bench: &Rc<Workbench>, versions: &Rc<Vec<Version>>) -> Html {
+    let onchange = {
+        let (bench, versions) = (bench.clone(), versions.clone());
+        move |event: Event| {
+            let list: HtmlSelectElement = event.target_unchecked_into();
+            if let Some(version) = list.value().parse().ok().and_then(|it: usize| versions.get(it))
+            {
+                bench.switch_to(&version.code);
+            }
+            list.set_value("");
+        }
+    };
+    html! {
+        if !versions.is_empty() {
+            <select aria-label="Other versions of the code" {onchange}>
+                <option value="" selected=true>{"Other versions"}</option>
+                for (place, version) in versions.iter().enumerate() {
+                    <option value={place.to_string()}>{&version.label}</option>
+                }
+            </select>
+        }
+    }
+}
+
+/// Tells a reader who has just arrived that the editor shows a draft, or that there is one.
+pub fn notice(bench: &Rc<Workbench>, versions: &[Version]) -> Option<Html> {
+    let (text, button, code) = if bench.is_used() {
+        let text = "This page cannot store your draft. Copy it before you leave.";
+        return storage::has_refused().then(|| html! { <p class="code-note">{text}</p> });
+    } else if bench.is_staged() {
+        let latest = versions.iter().find(|version| version.is_draft)?;
+        (format!("You have a draft: {}.", latest.label), "Open it", latest.code.as_str().into())
+    } else {
+        let text = "This is your draft. Until you run it, the stage has other code.";
+        (text.to_string(), "Show that code", bench.staged().code)
+    };
+    let onclick = bench.on(move |bench| {
+        bench.switch_to(&code);
+        browser::focus_in_place("code-run");
+    });
+    Some(html! {
+        <p class="code-note">{text}{" "}<button type="button" class="link" {onclick}>{button}</button></p>
+    })
+}
+
+/// `Your own echo, 3 lines, 5 minutes ago`
+fn label(draft: &Draft) -> String {
+    let age = match u64::from(minute().saturating_sub(draft.minute)) {
+        minutes @ ..120 => counted(minutes.max(1), "minute"),
+        minutes @ ..2_880 => counted(minutes / 60, "hour"),
+        minutes => counted(minutes / 1_440, "day"),
+    };
+    format!("{}, {}, {age} ago", draft.title, counted(draft.code.lines().count() as u64, "line"))
+}

@@ -1,0 +1,256 @@
+//! Connects the text in the editor to the run, to its drafts and to its trial.
+
+use std::cell::{Cell, Ref, RefCell};
+use std::rc::Rc;
+
+use yew::Callback;
+use yew::functional::UseForceUpdateHandle;
+
+use super::assignment::{Assignment, Mode};
+use super::storage::{Stored, minute};
+use super::trial::{Failure, Job, Outcome, Status, Trial, Update};
+use crate::guest::Program;
+use crate::player::code::drafts::{Draft, Drafts, Place};
+use crate::player::code::origin::Origin;
+use crate::player::code::{StagedCode, code_in, side_by_side};
+use crate::scenario::Document;
+use crate::ui::hooks::worker;
+use crate::ui::state::store::{Command, Store};
+
+/// The work on one piece of code. It ends when something else puts other code on the stage.
+pub struct Workbench {
+    pub store: Store,
+    pub mode: Mode,
+    /// The code that was on the stage at first.
+    pub opened: StagedCode,
+    redraw: UseForceUpdateHandle,
+    code: RefCell<Rc<str>>,
+    place: RefCell<Place>,
+    /// True once the reader has edited or run the code.
+    is_used: Cell<bool>,
+    syntax_error: RefCell<Option<(u32, String)>>,
+    trial: RefCell<Option<Trial>>,
+}
+
+impl PartialEq for Workbench {
+    fn eq(&self, other: &Workbench) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl Workbench {
+    /// Begins with the draft of this task or run, if there is one.
+    pub fn new(store: Store, mode: Mode, opened: StagedCode, redraw: UseForceUpdateHandle) -> Self {
+        let (place, drafts) =
+            (place(&mode, &opened), Drafts::load(opened.entry).unwrap_or_default());
+        let code = match (&mode, drafts.at(&place)) {
+            (Mode::Read, _) | (Mode::Free, None) => opened.code.clone(),
+            (_, Some(draft)) => draft.code.as_str().into(),
+            (Mode::Task(task), None) => code_in(&task.scenario).into(),
+        };
+        let (code, place) = (RefCell::new(code), RefCell::new(place));
+        let (is_used, syntax_error, trial) = Default::default();
+        Workbench { store, mode, opened, redraw, code, place, is_used, syntax_error, trial }
+    }
+
+    /// Returns false if the page has gone on to other code.
+    pub fn is_for(&self, mode: &Mode, staged: &StagedCode) -> bool {
+        self.mode == *mode
+            && self.opened.entry.info.id == staged.entry.info.id
+            && *self.place.borrow() == place(mode, staged)
+    }
+
+    /// Returns an event handler.
+    pub fn on<E>(self: &Rc<Self>, act: impl Fn(&Rc<Workbench>) + 'static) -> Callback<E> {
+        let bench = self.clone();
+        Callback::from(move |_| act(&bench))
+    }
+
+    /// The text in the editor.
+    pub fn code(&self) -> Rc<str> {
+        self.code.borrow().clone()
+    }
+
+    pub fn staged(&self) -> StagedCode {
+        self.store.read(|run| StagedCode::of(run)).unwrap_or_else(|| self.opened.clone())
+    }
+
+    /// Returns true if the stage runs the text in the editor.
+    pub fn is_staged(&self) -> bool {
+        self.staged().is(&self.code())
+    }
+
+    pub fn is_used(&self) -> bool {
+        self.is_used.get()
+    }
+
+    pub fn task(&self) -> Option<&Assignment> {
+        if let Mode::Task(task) = &self.mode { Some(task) } else { None }
+    }
+
+    pub fn drafts(&self) -> Drafts {
+        Drafts::load(self.opened.entry).unwrap_or_default()
+    }
+
+    pub fn trial(&self) -> Ref<'_, Option<Trial>> {
+        self.trial.borrow()
+    }
+
+    /// The line and the message of the error that the last check has found.
+    pub fn syntax_error(&self) -> Option<(u32, String)> {
+        self.syntax_error.borrow().clone()
+    }
+
+    /// Returns true if the code compiles.
+    pub fn check_syntax(&self) -> bool {
+        let error = Program::new(&self.code()).syntax_error();
+        self.syntax_error.replace(error.map(|fault| (fault.line.unwrap_or(1), fault.message)));
+        self.redraw.force_update();
+        self.syntax_error.borrow().is_none()
+    }
+
+    /// Takes the next version of the same draft.
+    pub fn edit(&self, code: &str) {
+        let mut drafts = self.drafts();
+        drafts.remove(&self.place.borrow(), &self.code());
+        self.keep(drafts, code);
+    }
+
+    /// Takes other code. The present draft stays among the earlier ones.
+    pub fn switch_to(&self, code: &str) {
+        self.keep(self.drafts(), code);
+    }
+
+    /// Plays the actions on the stage from their start, with the text in the editor. Returns false if
+    /// that text cannot run.
+    pub fn run(&self) -> bool {
+        if !self.check_syntax() {
+            return false;
+        }
+        self.put_on_stage(self.staged().replaced(&self.text(), &self.code()), "Run the code");
+        self.is_staged()
+    }
+
+    /// Plays the text in the editor beside the code on the stage.
+    pub fn compare(&self) {
+        if self.check_syntax() {
+            let text = side_by_side(&self.text(), [&self.staged().code, &self.code()]);
+            self.put_on_stage(text, "Compare two versions");
+        }
+    }
+
+    /// The text of the scenario that was tried, while its failure is on the stage.
+    pub fn origin(&self) -> Option<String> {
+        let (origin, lane) = (Origin::load(self.opened.entry)?, self.staged().lane);
+        self.store.read(|run| {
+            let setup = &run.source().scenario.lanes().nth(lane)?.setup;
+            origin.has_led_to(setup).then_some(origin.tried)
+        })
+    }
+
+    pub fn return_to_origin(&self) {
+        if let Some(text) = self.origin() {
+            self.put_on_stage(self.staged().moved_to(&text), "Leave the failure");
+        }
+    }
+
+    pub fn start_trial(self: &Rc<Self>) {
+        // A link must have the code that the result is about.
+        if !(self.is_staged() && self.check_syntax() || self.run()) {
+            return;
+        }
+        self.store.send(Command::Pause);
+        let (code, task) = (self.code(), self.task());
+        let cluster = match task.map(|task| task.scenario.clone()).or_else(|| self.origin()) {
+            Some(text) => Document::parse(&text),
+            None => Document::parse(&self.text()).alone(self.staged().lane),
+        };
+        let job = Job {
+            text: cluster.with_code(code.trim_end(), None).to_string(),
+            plan: task.map(|task| task.plan.clone()).unwrap_or_default(),
+        };
+
+        let bench = Rc::downgrade(self);
+        let report = move |update| bench.upgrade().map_or((), |bench| bench.on_update(update));
+        let status = Status::Running { _work: worker::start(job.clone(), report.into()) };
+        self.trial.replace(Some(Trial { code, job, progress: Default::default(), status }));
+        self.redraw.force_update();
+    }
+
+    pub fn stop_trial(&self) {
+        if let Some(trial) = self.trial.borrow_mut().as_mut().filter(|trial| trial.is_running()) {
+            trial.status = Status::Stopped;
+        }
+        self.redraw.force_update();
+    }
+
+    fn on_update(&self, Update { progress, end }: Update) {
+        let Some(mut trial) = self.trial.borrow_mut().take_if(|it| it.is_running()) else { return };
+        trial.progress = progress;
+        if let Some(end) = end {
+            let result = match &end {
+                Ok(Outcome { failure: None, .. }) => Ok(()),
+                Ok(Outcome { failure: Some(failure), .. }) => {
+                    self.show_failure(&trial.job, failure);
+                    Err(failure.sentence.clone())
+                }
+                Err(why) => Err(self.store.scene().teller.reason(why)),
+            };
+            if let Some(task) = self.task() {
+                task.onresult.emit((trial.code.clone(), result));
+            }
+            trial.status = Status::Ended(end);
+        }
+        self.trial.replace(Some(trial));
+        self.redraw.force_update();
+    }
+
+    fn show_failure(&self, job: &Job, failure: &Failure) {
+        Origin { tried: job.text.clone(), failure: failure.text.clone() }.save(self.opened.entry);
+        self.put_on_stage(self.staged().moved_to(&failure.text), "Show the failure");
+        self.store.send(Command::SeekTime(failure.at));
+    }
+
+    /// Plays a scenario from its start, as one step of undo.
+    fn put_on_stage(&self, text: String, what: &str) {
+        self.store.send(Command::Select(None));
+        self.store.send(Command::Seek(0));
+        self.store.send(Command::Revise { text, what: what.to_string() });
+        self.is_used.set(true);
+
+        // A trial is about the code on the stage, and a draft follows that code.
+        let staged = self.staged();
+        self.trial.borrow_mut().take_if(|trial| !staged.is(&trial.code));
+        if !self.is_for(&self.mode, &staged) {
+            self.edit(&self.code());
+        }
+    }
+
+    fn keep(&self, mut drafts: Drafts, code: &str) {
+        let place = place(&self.mode, &self.staged());
+        let title = self.task().map_or(self.store.scene().title.to_string(), |it| it.title.clone());
+        drafts.add(Draft {
+            place: Some(place.clone()),
+            title,
+            minute: minute(),
+            code: code.into(),
+        });
+        drafts.save(self.opened.entry);
+        self.place.replace(place);
+        self.code.replace(code.into());
+        self.is_used.set(true);
+        self.redraw.force_update();
+    }
+
+    /// The text of the scenario on the stage.
+    fn text(&self) -> String {
+        self.store.read(|run| run.text())
+    }
+}
+
+fn place(mode: &Mode, staged: &StagedCode) -> Place {
+    match mode {
+        Mode::Task(task) => Place::Task(task.key.clone()),
+        Mode::Read | Mode::Free => Place::beside(staged),
+    }
+}
