@@ -41,7 +41,10 @@ impl Fitting {
     /// Finds the room that the cards of a run need: in the step of a lesson that directs its picture,
     /// or else in all of it.
     pub fn survey(&mut self, session: &dyn Session, scene: &Scene) {
-        let passage = scene.passage.as_ref().filter(|passage| !passage.direction.is_empty());
+        let passage = scene
+            .passage
+            .as_ref()
+            .filter(|passage| !passage.direction.is_empty() && !passage.is_open_to_code(session));
         let start = passage.filter(|passage| passage.from < scene.now).map(|passage| {
             let mut start = session.fork();
             start.seek(start.step_before(passage.from));

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use crate::lesson::challenge::Challenge;
 use crate::lesson::direction::Direction;
 use crate::lesson::{Step, Task};
+use crate::sim::session::Session;
 use crate::types::Time;
 
 /// A step's span of time, and what it says about its picture.
@@ -83,6 +84,12 @@ impl Passage {
     pub fn guarded(self, challenge: Rc<Challenge>) -> Passage {
         let guard = Some(Guard { challenge, check: Challenge::check_edit });
         Passage { from: 0, sequel: Sequel::Turns, guard, ..self }
+    }
+
+    /// Returns true if the reader may put other code into its run. The step's text knows nothing of what
+    /// happens then.
+    pub fn is_open_to_code(&self, run: &dyn Session) -> bool {
+        self.sequel == Sequel::Free && run.setup().code().is_some()
     }
 
     /// The time up to which the reader may watch.

@@ -10,7 +10,8 @@ use std::path::Path;
 
 /// What several features of the page share. Everything else in `src/ui` is a feature, and `app`
 /// composes them.
-const SHARED: [&str; 11] = [
+const SHARED: [&str; 12] = [
+    "code",
     "components",
     "crash_screen",
     "expectations",

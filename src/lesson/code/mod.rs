@@ -102,7 +102,7 @@ impl CodeTask {
 }
 
 /// Returns the code of a scenario with a single run. Its engine need not be loaded.
-pub(super) fn code_in(scenario: &str) -> String {
+pub(crate) fn code_in(scenario: &str) -> String {
     scenario.lines().filter_map(|line| Some(format!("{}\n", lex(line).code()?))).collect()
 }
 

@@ -76,11 +76,6 @@ pub fn side_by_side(text: &str, versions: [&str; 2]) -> String {
     Document::parse(&lines.join("\n")).with_code(first, None).with_code(second, Some(1)).to_string()
 }
 
-/// Returns the code in the text of a single run.
-pub fn code_in(text: &str) -> String {
-    Vec::from_iter(text.lines().filter_map(|line| lex(line).code().map(String::from))).join("\n")
-}
-
 /// Returns the message that has arrived in an event.
 pub fn arrival(event: &Event) -> Option<MessageName> {
     match event.kind {

@@ -224,9 +224,8 @@ impl Player {
         }
 
         // A lesson has its own text, so only what the reader does is commented on, until the
-        // explanation of the task takes over. No text knows what the reader's code does.
-        let is_guided =
-            self.passage().is_some_and(|it| it.sequel != Sequel::Free || !self.runs_code());
+        // explanation of the task takes over.
+        let is_guided = self.passage().is_some_and(|it| !it.is_open_to_code(self.session()));
         if is_guided && (!own || self.passage().is_some_and(|passage| passage.is_answered)) {
             return None;
         }

@@ -9,7 +9,7 @@ use super::{Show, ShowCourse, mount, set_title, site_lessons};
 use crate::lesson::course::{self, Course, is_course};
 use crate::lesson::export::{SOURCE_ID, Source};
 use crate::lesson::read::{Reading, needs_library};
-use crate::lesson::review::{Problem, review_step};
+use crate::lesson::review::Problem;
 use crate::lesson::{FullLesson, own};
 use crate::scenario::{library, parse_full};
 use crate::ui::hooks::browser;
@@ -98,14 +98,15 @@ pub async fn read(markdown: &str) -> Reading {
     let mut loaded = load_library_for(markdown).await;
     let mut reading = own::reading(markdown);
     let Reading { lesson, refusal } = &mut reading;
-    for steps in lesson.steps.chunk_by(|one, next| one.scenario_line == next.scenario_line) {
-        let step = &steps[0];
+    let mut scenarios = Vec::from_iter(lesson.steps.iter().enumerate());
+    scenarios.dedup_by_key(|(_, step)| step.scenario_line);
+    for (place, step) in scenarios {
         if !loading::load_for_text(&step.scenario).await {
             loaded = Err(not_loaded(step.scenario_line, "the engine of this scenario"));
             break;
         }
         if refusal.is_none() && parse_full(&step.scenario).is_err() {
-            *refusal = review_step(step).into_iter().next();
+            *refusal = lesson.review_step(place).into_iter().next();
         }
     }
     // The other errors may follow from this one.

@@ -1,17 +1,21 @@
 //! Reviews the author's text while it is typed.
 
 use std::cell::Cell;
+use std::pin::pin;
 use std::rc::Rc;
+use std::task::Poll;
 
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::reader::{read, read_course};
+use crate::check::turns::turn;
 use crate::lesson::FullLesson;
 use crate::lesson::course::{self, Course};
 use crate::lesson::read::Reading;
 use crate::lesson::review::Problem;
+use crate::player::seek::Slice;
 use crate::ui::hooks::browser;
 
 /// A review begins when typing has paused for this many milliseconds.
@@ -95,11 +99,7 @@ async fn review(
 
     let mut problems = Vec::new();
     for step in 0..lesson.steps.len() {
-        browser::pause().await;
-        if is_outdated.get() {
-            return None;
-        }
-        problems.extend(lesson.review_step(step));
+        problems.extend(in_turns(lesson.review_in_turns(step), is_outdated).await?);
     }
     let problems = lesson.with_advice(problems);
     let lesson = refusal.is_none().then(|| Rc::new(lesson));
@@ -122,12 +122,25 @@ async fn review_course(
 
     let mut problems = Vec::new();
     for step in course.own_steps() {
+        problems.extend(in_turns(course.review_in_turns(step), is_outdated).await?);
+    }
+    let problems = course.with_advice(problems);
+    Some(Review { text, lesson: None, course: (!is_refused).then(|| Rc::new(course)), problems })
+}
+
+/// Lets the page react before each slice of some work. `None` once the text is outdated.
+async fn in_turns<T>(work: impl Future<Output = T>, is_outdated: &Cell<bool>) -> Option<T> {
+    let mut work = pin!(work);
+    loop {
         browser::pause().await;
         if is_outdated.get() {
             return None;
         }
-        problems.extend(course.review_step(step));
+        let slice = Slice::begin(browser::now_ms);
+        while !slice.over() {
+            if let Poll::Ready(result) = turn(work.as_mut()) {
+                return Some(result);
+            }
+        }
     }
-    let problems = course.with_advice(problems);
-    Some(Review { text, lesson: None, course: (!is_refused).then(|| Rc::new(course)), problems })
 }

@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use yew::Callback;
 
-use crate::gauntlet::Plan;
+use crate::lesson::code::CodeTask;
 
 /// What the reader may do with the code.
 #[derive(Clone, PartialEq)]
 pub enum Mode {
-    /// Only read it. Nothing gives away how the run ends.
+    /// Only read it.
     Read,
     /// Edit the code of whichever run is on the stage.
     Free,
@@ -24,10 +24,10 @@ pub struct Assignment {
     pub key: String,
     /// Its title.
     pub title: String,
-    /// The text of its scenario, with the starting code.
-    pub scenario: String,
-    /// What the code must survive.
-    pub plan: Plan,
+    /// The starting code, the cluster, and what the code must survive.
+    pub task: CodeTask,
+    /// The reader's solution of an earlier visit. A learning platform brings it to any browser.
+    pub solved: Option<String>,
     /// Called with the code that was tried, and with the reason if it has not survived.
-    pub onresult: Callback<(Rc<str>, Result<(), String>)>,
+    pub onresult: Callback<(Rc<str>, Option<String>)>,
 }

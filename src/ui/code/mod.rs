@@ -54,7 +54,8 @@ pub struct CodeProps {
 /// The editor and its results, once they are loaded.
 #[component]
 pub fn Code(props: &CodeProps) -> Html {
-    let is_loading = use_part(&use_store(), &props.shell, &PART, Need::Now);
+    let store = use_store();
+    let is_loading = use_part(&store, &props.shell, &PART, Need::Now);
     match PART.get() {
         Some(functions) => (functions.render)(props),
         None if is_loading => html! { <p class="doc" data-loading="">{"Loading the editor…"}</p> },

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use super::storage::minute;
 use super::workbench::Workbench;
-use crate::player::code::code_in;
+use crate::lesson::code::code_in;
 use crate::player::code::drafts::Draft;
 use crate::protocols::blocks::phrases::counted;
 use crate::ui::hooks::{browser, storage};
@@ -27,14 +27,15 @@ pub fn others(bench: &Workbench) -> Vec<Version> {
         is_draft: false,
     };
     let example = bench.opened.entry.workload.map_or("", |workload| workload.example);
-    let start = code_in(bench.task().map_or(example, |task| &task.scenario));
+    let start = bench.assignment().map_or_else(|| code_in(example), |it| it.task.start.clone());
     let mut all = vec![
         given("The starting code", &start),
         given("The code on the stage", &bench.staged().code),
     ];
-    all.extend(
-        bench.task().is_none().then(|| given("The code as it was opened", &bench.opened.code)),
-    );
+    all.extend(match bench.assignment() {
+        Some(assignment) => assignment.solved.as_ref().map(|code| given("Your solution", code)),
+        None => Some(given("The code as it was opened", &bench.opened.code)),
+    });
     for draft in bench.drafts().all() {
         all.push(Version { label: label(draft), code: draft.code.clone(), is_draft: true });
     }

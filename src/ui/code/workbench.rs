@@ -8,11 +8,11 @@ use yew::functional::UseForceUpdateHandle;
 
 use super::assignment::{Assignment, Mode};
 use super::storage::{Stored, minute};
-use super::trial::{Failure, Job, Outcome, Status, Trial, Update};
+use super::trial::{Failure, Job, Status, Trial, Update};
 use crate::guest::Program;
 use crate::player::code::drafts::{Draft, Drafts, Place};
 use crate::player::code::origin::Origin;
-use crate::player::code::{StagedCode, code_in, side_by_side};
+use crate::player::code::{StagedCode, side_by_side};
 use crate::scenario::Document;
 use crate::ui::hooks::worker;
 use crate::ui::state::store::{Command, Store};
@@ -46,7 +46,7 @@ impl Workbench {
         let code = match (&mode, drafts.at(&place)) {
             (Mode::Read, _) | (Mode::Free, None) => opened.code.clone(),
             (_, Some(draft)) => draft.code.as_str().into(),
-            (Mode::Task(task), None) => code_in(&task.scenario).into(),
+            (Mode::Task(it), None) => it.solved.as_deref().unwrap_or(&it.task.start).into(),
         };
         let (code, place) = (RefCell::new(code), RefCell::new(place));
         let (is_used, syntax_error, trial) = Default::default();
@@ -84,7 +84,7 @@ impl Workbench {
         self.is_used.get()
     }
 
-    pub fn task(&self) -> Option<&Assignment> {
+    pub fn assignment(&self) -> Option<&Assignment> {
         if let Mode::Task(task) = &self.mode { Some(task) } else { None }
     }
 
@@ -160,8 +160,8 @@ impl Workbench {
             return;
         }
         self.store.send(Command::Pause);
-        let (code, task) = (self.code(), self.task());
-        let cluster = match task.map(|task| task.scenario.clone()).or_else(|| self.origin()) {
+        let (code, task) = (self.code(), self.assignment().map(|it| &it.task));
+        let cluster = match task.map(|task| task.scenario(&code)).or_else(|| self.origin()) {
             Some(text) => Document::parse(&text),
             None => Document::parse(&self.text()).alone(self.staged().lane),
         };
@@ -188,16 +188,12 @@ impl Workbench {
         let Some(mut trial) = self.trial.borrow_mut().take_if(|it| it.is_running()) else { return };
         trial.progress = progress;
         if let Some(end) = end {
-            let result = match &end {
-                Ok(Outcome { failure: None, .. }) => Ok(()),
-                Ok(Outcome { failure: Some(failure), .. }) => {
-                    self.show_failure(&trial.job, failure);
-                    Err(failure.sentence.clone())
+            if let Ok(outcome) = &end {
+                outcome.failure.iter().for_each(|failure| self.show_failure(&trial.job, failure));
+                if let Some(assignment) = self.assignment() {
+                    let why = outcome.failure.as_ref().map(|failure| failure.sentence.clone());
+                    assignment.onresult.emit((trial.code.clone(), why));
                 }
-                Err(why) => Err(self.store.scene().teller.reason(why)),
-            };
-            if let Some(task) = self.task() {
-                task.onresult.emit((trial.code.clone(), result));
             }
             trial.status = Status::Ended(end);
         }
@@ -228,7 +224,8 @@ impl Workbench {
 
     fn keep(&self, mut drafts: Drafts, code: &str) {
         let place = place(&self.mode, &self.staged());
-        let title = self.task().map_or(self.store.scene().title.to_string(), |it| it.title.clone());
+        let title =
+            self.assignment().map_or(self.store.scene().title.to_string(), |it| it.title.clone());
         drafts.add(Draft {
             place: Some(place.clone()),
             title,

@@ -234,7 +234,7 @@ fn Row(props: &RowProps) -> Html {
                 <span class="notes">{teller.details(event)}</span>
             </button>
             if present {
-                {arrival(event).and_then(|message| source_line(&store, message, "small why"))}
+                {arrival(event).and_then(|message| source_line(&store, message, "small why code-line"))}
                 <button type="button" class="small why" aria-keyshortcuts="Q"
                     aria-label={format!("Why did event {step} happen?")}
                     onclick={store.on(Command::Analysis(Request::Why(Some(step))))}>

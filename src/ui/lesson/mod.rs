@@ -1,6 +1,7 @@
 //! A lesson next to the stage, one step at a time. The engine checks predictions and exercises.
 
 mod bookmark;
+mod code;
 pub mod course;
 mod hand_in;
 pub mod summary;
@@ -55,6 +56,7 @@ pub struct LessonPaneProps {
 pub fn LessonPane(props: &LessonPaneProps) -> Html {
     let visit = use_visit(props);
     use_attention(&visit);
+    let editor = code::use_editor(&visit);
 
     let progress = visit.progress();
     let (lesson, step, place) = (progress.full_lesson(), progress.step(), progress.place());
@@ -65,7 +67,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
     let (awaits_play, state) = (visit.awaits_play(), progress.task());
     let is_answered = state.answer.is_some() || matches!(state.verdict, Verdict::Solved(_));
     let may_go_on = progress.is_complete() && !awaits_play;
-    html! {
+    let pane = html! {
         <section class={classes!("lesson", is_answered.then_some("answered"))}
             aria-label={label(language, words::LESSON)} data-engines={visit.has_engines().then_some("")}
             lang={language.tag().to_string()} dir={language.direction()}>
@@ -127,7 +129,8 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
                 }
             </nav>
         </section>
-    }
+    };
+    html! { <>{pane}{editor}</> }
 }
 
 /// The way on from the last step.
@@ -225,8 +228,12 @@ fn use_attention(visit: &Visit) {
         }
     });
     let state = progress.task();
-    let has_result =
-        state.right.is_some() || state.verdict != Verdict::Open || task::mistake(visit).is_some();
+    // The editor itself says why some code has failed.
+    let has_result = if progress.step().has_code_task() {
+        matches!(state.verdict, Verdict::Solved(_))
+    } else {
+        state.right.is_some() || state.verdict != Verdict::Open || task::mistake(visit).is_some()
+    };
     use_effect_with((has_result, state.hints), |&(has_result, hints)| {
         let Some(result) = browser::element(task::RESULT).filter(|_| has_result || hints > 0)
         else {

@@ -9,6 +9,7 @@ use super::speech::{fill, label, say};
 use super::visit::Visit;
 use crate::lesson::attempt::Verdict;
 use crate::lesson::challenge::Challenge;
+use crate::lesson::code::CodeTask;
 use crate::lesson::language::{Language, words};
 use crate::lesson::progress::Progress;
 use crate::lesson::{Answers, Exercise, Prediction, Suggestion, Task};
@@ -26,6 +27,9 @@ pub fn view(visit: &Rc<Visit>) -> Html {
             <p class="task later">{say(language, words::PLAY_FIRST)}</p>
         },
         Task::Predict(prediction) => predict(visit, prediction),
+        Task::Exercise(it) if let Some(task) = CodeTask::of(progress.step()) => {
+            code_task(visit, it, &task)
+        }
         Task::Exercise(it) => exercise(visit, it),
         Task::Explore(suggestions) => html! {
             <div class="task" role="group" aria-label={label(language, words::TRY_IT)}>
@@ -192,6 +196,41 @@ fn exercise(visit: &Rc<Visit>, exercise: &Exercise) -> Html {
             <p class="more">
                 {restart(visit, has_failed && challenge.is_none())}
                 if !is_solved && !task.is_demonstration {
+                    {help(visit, exercise)}
+                }
+            </p>
+        </div>
+    }
+}
+
+/// A goal for the code, the faults that it must survive, and help on request.
+fn code_task(visit: &Rc<Visit>, exercise: &Exercise, task: &CodeTask) -> Html {
+    let progress = visit.progress();
+    let (state, language) = (progress.task(), &progress.full_lesson().language);
+    let is_solved = matches!(state.verdict, Verdict::Solved(_));
+    let (class, word) =
+        if progress.is_shown() { ("shown", words::SHOWN) } else { ("right", words::DONE) };
+    let kinds = Vec::from_iter(task.plan.stages.iter().map(|stage| stage.title()));
+    html! {
+        <div class="task exercise" role="group" aria-label={label(language, words::EXERCISE)}>
+            <p class="kind">{say(language, words::TRY_IT)}</p>
+            <p class="question">{raw(&exercise.goal)}</p>
+            <p class="aside">
+                {fill(language, words::SURVIVE, &[&task.plan.runs.to_string()])}{" "}
+                <bdi lang="en">{kinds.join(" · ")}</bdi>
+            </p>
+            <div id={RESULT} role="status" tabindex="-1">
+                if is_solved {
+                    {verdict(class, say(language, word))}
+                    {paragraph("why", &exercise.why)}
+                } else {
+                    {hints(language, exercise, state.hints)}
+                }
+            </div>
+            <p class="more">
+                if state.is_demonstration {
+                    {restart(visit, false)}
+                } else if !is_solved {
                     {help(visit, exercise)}
                 }
             </p>

@@ -11,6 +11,7 @@ use yew::functional::UseForceUpdateHandle;
 use super::bookmark;
 use crate::lesson::attempt::{Attempt, Verdict};
 use crate::lesson::challenge::{self, Challenge, Design};
+use crate::lesson::code::CodeTask;
 use crate::lesson::progress::Progress;
 use crate::lesson::{Answers, Exercise, FullLesson, Suggestion, Task};
 use crate::player::command::{Presentation, Pressing};
@@ -129,7 +130,8 @@ impl Visit {
     /// Returns true until the reader has watched what the step plays.
     pub fn awaits_play(&self) -> bool {
         let progress = self.progress();
-        progress.step().at < progress.step().rests_at() && !self.is_played.get()
+        let step = progress.step();
+        step.at < step.rests_at() && !step.has_code_task() && !self.is_played.get()
     }
 
     /// Plays the step. If it is playing, it arrives at once.
@@ -198,6 +200,14 @@ impl Visit {
         self.store.send(Command::Present(shown));
     }
 
+    /// Takes the result of a code task: why the code fails, or `None` if it has survived.
+    pub fn conclude_code(&self, code: &str, failure: Option<String>) {
+        if failure.is_none() {
+            self.store.send(Command::Reveal);
+        }
+        self.change(|progress| progress.conclude_code(code, failure));
+    }
+
     pub fn press(&self, button: &Suggestion) {
         if let Some((challenge, draft)) = self.challenge().zip(self.draft()) {
             let what = button.text.clone();
@@ -229,6 +239,13 @@ impl Visit {
             };
         }
         let start = self.start();
+        if let Some(task) = CodeTask::of(&step)
+            && let Some(code) = &task.solution
+        {
+            let scenario = task.scenario(code).into();
+            self.store.send(Command::Present(Presentation { scenario, ..start }));
+            return self.conclude_code(code, None);
+        }
         if step.goes_by_turns() {
             self.store.send(Command::Present(Presentation { at: step.rests_at(), ..start }));
             return self.store.send(Command::Press(exercise.solving_buttons(), Pressing::Solution));
@@ -308,6 +325,10 @@ impl Visit {
         let mut start = Presentation::of(self.progress().step(), self.progress().direction());
         if let Some(challenge) = self.challenge() {
             start.passage = start.passage.guarded(challenge);
+        } else if self.progress().step().has_code_task() {
+            // Other code changes the whole run, so no part of it belongs to the step.
+            start.at = start.passage.rests_at;
+            start.passage = Passage { direction: start.passage.direction, ..Passage::default() };
         }
         start
     }
@@ -317,6 +338,10 @@ impl Visit {
         let start = self.start();
         let play_to = (self.store.query().autoplay == Some(true)).then_some(start.passage.rests_at);
         self.store.send(Command::Present(Presentation { play_to, ..start }));
+        let solved = self.progress().solved_code().map(String::from);
+        if let Some(code) = solved {
+            self.conclude_code(&code, None);
+        }
     }
 
     /// The server that is selected on the stage, while a prediction asks for one.

@@ -39,7 +39,7 @@ pub fn Share(props: &ShareProps) -> Html {
     use_effect_with(store.page().coded > 0, move |&has_code| {
         let code = PANELS.iter().position(|(_, name)| *name == "code");
         if let Some(panels) = code.filter(|_| has_code && preset.panels == 0) {
-            preset.set(Format { panels, ..*preset });
+            preset.set(Format { panels, ..(*preset).clone() });
         }
     });
     // By default, a link leads to the current moment and a frame starts at the beginning.

@@ -54,6 +54,11 @@ impl Assignment {
         Ok(Assignment { text, title, lessons })
     }
 
+    /// Returns true if students write code in it.
+    pub fn has_code_task(&self) -> bool {
+        self.lessons.iter().flat_map(|lesson| &lesson.steps).any(|step| step.has_code_task())
+    }
+
     /// Opens the assignment that a source holds or links to. Returns `None` for a source that may be
     /// a hand-in: one with a result link or, unless an assignment `is_expected`, with anything else.
     pub async fn find(source: &Source, is_expected: bool) -> Option<Result<Assignment, String>> {

@@ -4,6 +4,7 @@ mod assignment;
 mod class;
 mod replay;
 mod results;
+mod seed;
 mod sources;
 mod table;
 mod work;
@@ -16,6 +17,7 @@ use yew::prelude::*;
 
 use self::assignment::{Assignment, Chooser};
 use self::results::Results;
+use self::seed::SeedField;
 use self::sources::{Inlet, Source, count, watch};
 use self::work::{Work, use_work};
 use super::{mount, set_title};
@@ -113,7 +115,8 @@ struct GradingProps {
 #[component]
 fn Grading(props: &GradingProps) -> Html {
     let state = use_reducer(|| props.state.clone());
-    let work = use_work(state.assignment.clone(), state.sources.clone());
+    let seed = use_state_eq(|| None);
+    let work = use_work(state.assignment.clone(), state.sources.clone(), *seed);
     let ontake = use_callback((state.clone(),), |(sources, is_aimed), (state,)| {
         spawn_local(take(state.clone(), sources, is_aimed));
     });
@@ -162,6 +165,9 @@ fn Grading(props: &GradingProps) -> Html {
                                 </SmallButton>
                                 <span class="doc">{assignment.size()}</span>
                             </div>
+                            if assignment.has_code_task() {
+                                <SeedField {seed} />
+                            }
                         } else {
                             <p class="doc">
                                 {"Drop the one that you have set: its text, its link or its HTML file."}

@@ -37,15 +37,19 @@ pub fn ReplayDialog(props: &ReplayDialogProps) -> Html {
         move |_| dialog.cast::<HtmlDialogElement>().into_iter().for_each(|dialog| dialog.close())
     };
 
+    let replay = book.replay(*row, *column);
     let (row, step) = (&book.rows()[*row], book.task(*column));
     let Some(record) = row.marks[*column].as_ref().map(|mark| &mark.record) else { return html!() };
     let Some(attempt) = &record.solution else { return html!() };
-    let run = match Replay::of(step, attempt) {
+    let is_code = step.has_code_task();
+    let run = match replay {
         Ok(Replay { fragment, verdict, .. }) => {
             let theme = Some(browser::root_attribute("data-theme")).filter(|it| !it.is_empty());
             let theme = theme.as_deref().unwrap_or("auto");
             let src = format!("{}?embed=1&autoplay=1&theme={theme}{fragment}", browser::base());
             let verdict = match verdict {
+                Verdict::Solved(_) if is_code => "The code survives.".to_string(),
+                Verdict::Failed(why) if is_code => format!("The code fails: {why}"),
                 Verdict::Solved(_) => "The moves reach the goal.".to_string(),
                 Verdict::Open => "The moves do not reach the goal.".to_string(),
                 Verdict::Failed(why) => format!("The moves fail: {why}"),
@@ -53,7 +57,7 @@ pub fn ReplayDialog(props: &ReplayDialogProps) -> Html {
             html! { <><p>{verdict}</p><iframe title="The student’s run" {src} /></> }
         }
         Err(why) => {
-            html! { <p class="faults">{format!("The moves cannot be replayed: {why}.")}</p> }
+            html! { <p class="faults">{format!("The attempt cannot be replayed: {why}.")}</p> }
         }
     };
     html! {
@@ -68,7 +72,9 @@ pub fn ReplayDialog(props: &ReplayDialogProps) -> Html {
                     {format!("The link counts {} and {}.", count(record.attempts, "attempt"), count(record.hints, "hint"))}
                 </p>
                 if !attempt.actions.is_empty() {
-                    <pre role="group" tabindex="0" aria-label="The moves">{attempt.actions.join("\n")}</pre>
+                    <pre role="group" tabindex="0" aria-label={if is_code { "The code" } else { "The moves" }}>
+                        {attempt.actions.join("\n")}
+                    </pre>
                 }
             </div>
         </dialog>

@@ -47,14 +47,19 @@ impl Deref for Book {
     }
 }
 
-/// Grades the sources, and begins anew when they or the assignment change.
+/// Grades the sources, and begins anew when they, the assignment or the first seed change.
 #[hook]
-pub fn use_work(assignment: Option<Rc<Assignment>>, sources: Rc<Vec<Source>>) -> Work {
+pub fn use_work(
+    assignment: Option<Rc<Assignment>>,
+    sources: Rc<Vec<Source>>,
+    seed: Option<u64>,
+) -> Work {
     let work = use_state_eq(|| Work::None);
     let report = work.setter();
-    use_effect_with((assignment, sources), move |(assignment, sources)| {
+    use_effect_with((assignment, sources, seed), move |(assignment, sources, seed)| {
         let is_outdated = Rc::new(Cell::new(false));
-        let book = assignment.as_ref().and_then(|it| Gradebook::new(&it.lessons).ok());
+        let book =
+            assignment.as_ref().and_then(|it| Gradebook::with_first_seed(&it.lessons, *seed).ok());
         match book.filter(|_| !sources.is_empty()) {
             Some(book) => {
                 report.set(Work::Reading { found: 0 });

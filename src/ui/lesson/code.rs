@@ -1,0 +1,44 @@
+//! The editor beside a step in which the reader writes code.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::visit::Visit;
+use crate::lesson::Task;
+use crate::lesson::code::CodeTask;
+use crate::ui::code::{Assignment, Code, Mode};
+use crate::ui::state::store::Model;
+
+/// Returns the editor, if the present step has one.
+#[hook]
+pub fn use_editor(visit: &Rc<Visit>) -> Option<Html> {
+    let progress = visit.progress();
+    let task = use_memo((Rc::as_ptr(visit), progress.place()), |_| assignment(visit).map(Rc::new));
+    let Model { throttled: view, shell, .. } = visit.store.model();
+    let mode = match (&*task, &progress.step().task) {
+        (Some(task), _) if !progress.task().is_demonstration => Mode::Task(task.clone()),
+        // The author's solution is only the code on the stage, so the reader's draft stays with the task.
+        (Some(_), _) | (None, Task::Explore(_)) => Mode::Free,
+        (None, _) => return None,
+    };
+    (shell.coded > 0).then(|| {
+        html! {
+            <aside class="code-side" aria-label="Code"><Code {view} {shell} {mode} /></aside>
+        }
+    })
+}
+
+fn assignment(visit: &Rc<Visit>) -> Option<Assignment> {
+    let (progress, judged) = (visit.progress(), visit.clone());
+    let step = progress.step();
+    Some(Assignment {
+        task: CodeTask::of(step)?,
+        key: format!("{} {}", progress.lesson().id, step.title),
+        title: step.title.clone(),
+        solved: progress.solved_code().map(String::from),
+        onresult: Callback::from(move |(code, failure): (Rc<str>, _)| {
+            judged.conclude_code(&code, failure);
+        }),
+    })
+}
