@@ -43,7 +43,7 @@ fn before(lessons: &[FullLesson]) -> Markup {
                     @if let Some(address) = new_design() {
                         " · " a.begin href=(address) { "Design your own system" }
                     }
-                    " · " a.begin href={ (systems::PATH) "#" (systems::OWN_CODE) } { "Write your own protocol" }
+                    a.begin.optional href={ (systems::PATH) "#" (systems::OWN_CODE) } { "Write your own protocol" }
                 }
             }
         }
@@ -91,6 +91,7 @@ fn after(lessons: &[FullLesson]) -> Markup {
                         @for family in Family::ALL {
                             li { a href={ (systems::PATH) "#" (systems::anchor(family)) } { (family.title()) } }
                         }
+                        li { a href={ (systems::PATH) "#" (systems::OWN_CODE) } { "Your own code" } }
                     }
                     a.onward href=(systems::PATH) { "All " (catalog().len()) " systems" }
                 }

@@ -14,7 +14,7 @@ use crate::player::code::drafts::{Draft, Drafts, Place};
 use crate::player::code::origin::Origin;
 use crate::player::code::{StagedCode, side_by_side};
 use crate::scenario::Document;
-use crate::ui::hooks::worker;
+use crate::ui::hooks::{browser, worker};
 use crate::ui::state::store::{Command, Store};
 
 /// The work on one piece of code. It ends when something else puts other code on the stage.
@@ -219,6 +219,9 @@ impl Workbench {
         self.trial.borrow_mut().take_if(|trial| !staged.is(&trial.code));
         if !self.is_for(&self.mode, &staged) {
             self.edit(&self.code());
+            // After a reload, the code in the address leads to the draft.
+            let store = self.store.clone();
+            browser::later(0.0, move || store.save_at_once());
         }
     }
 

@@ -353,12 +353,12 @@ impl Store {
 
     /// Saves the run and reloads the page.
     pub fn reload(&self) {
-        self.save_before_leaving();
+        self.save_at_once();
         browser::reload();
     }
 
     /// Saves the run at once, unless the address names something else.
-    pub(super) fn save_before_leaving(&self) {
+    pub fn save_at_once(&self) {
         if is_lab() && !self.is_navigating() {
             self.write_address();
         }

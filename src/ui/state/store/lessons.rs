@@ -29,7 +29,7 @@ impl Store {
             return true;
         }
 
-        self.save_before_leaving();
+        self.save_at_once();
         if let Some(history) = browser::window().and_then(|window| window.history().ok()) {
             // If the address holds a mangled link, Back must not lead there again.
             let _ = match text == browser::fragment() {
