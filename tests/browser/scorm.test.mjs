@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
+import { codeOf, example, holds, write } from './code.mjs';
 import { assert, eventually, project, test } from './support.mjs';
 
 const read = (path) => readFileSync(join(project, path), 'utf8');
@@ -291,4 +292,21 @@ test('stored attempts are resumed, and the student is told if one lacks moves', 
     await visit.reports('completed', '100');
     assert.match(await visit.notice.textContent(), notice);
   }
+});
+
+test('code that solves a task of a course is scored, and returns in another browser', async (fixture) => {
+  const files = await packageOf(fixture, '---\ncourse: Code\n---\n\n## Servers\n\nlesson: build-a-server\n', '#/course');
+  const solution = codeOf(example('echo'));
+  const { frame, leave } = await launch(fixture, files);
+  await button(frame, 'Begin').click();
+  await button(frame, 'Skip').click();
+  await write(() => frame, solution);
+  await button(frame, 'Try to break it').click();
+  await frame.getByText('Done.').waitFor();
+  const kept = await leave();
+  assert.equal(kept.core.score.raw, '50');
+
+  const later = await launch(await fixture.fresh(), files, { kept });
+  await button(later.frame, 'Continue').click();
+  await holds(() => later.frame, solution);
 });

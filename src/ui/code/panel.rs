@@ -100,11 +100,17 @@ fn use_workbench(mode: &Mode) -> Option<Rc<Workbench>> {
     bench
 }
 
-/// The line that has sent the selected message, or else the one at whose arrival the run rests.
+/// The line that has sent the selected message. Once that has left the stage, the message at whose
+/// arrival the run rests comes first.
 fn sender(bench: &Workbench, view: &View, selection: Option<Selection>) -> Option<u32> {
+    let arrived = view.event.as_deref().filter(|it| it.at == view.now && !view.playing);
+    let arrived = arrived.and_then(arrival);
+    let flying = view.flights.iter();
+    let mut visible = flying.chain(view.losses.iter().map(|loss| &loss.flight));
     let message = match selection {
-        Some(Selection::Message(name)) => name,
-        _ => arrival(view.event.as_deref().filter(|it| it.at == view.now && !view.playing)?)?,
+        Some(Selection::Message(name)) if visible.any(|flight| flight.name == name) => name,
+        Some(Selection::Message(name)) => arrived.unwrap_or(name),
+        _ => arrived?,
     };
     bench.store.read(|run| run.session().source_line(message))
 }
