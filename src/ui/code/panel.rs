@@ -103,10 +103,9 @@ fn use_workbench(mode: &Mode) -> Option<Rc<Workbench>> {
 /// The line that has sent the selected message. Once that has left the stage, the message at whose
 /// arrival the run rests comes first.
 fn sender(bench: &Workbench, view: &View, selection: Option<Selection>) -> Option<u32> {
-    let arrived = view.event.as_deref().filter(|it| it.at == view.now && !view.playing);
-    let arrived = arrived.and_then(arrival);
-    let flying = view.flights.iter();
-    let mut visible = flying.chain(view.losses.iter().map(|loss| &loss.flight));
+    let rests = !view.playing && !view.seeking;
+    let arrived = view.event.as_deref().filter(|it| rests && it.at == view.now).and_then(arrival);
+    let mut visible = view.flights.iter().chain(view.losses.iter().map(|loss| &loss.flight));
     let message = match selection {
         Some(Selection::Message(name)) if visible.any(|flight| flight.name == name) => name,
         Some(Selection::Message(name)) => arrived.unwrap_or(name),
