@@ -3,12 +3,15 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setFrameMs, waitForFrames } from './clock.mjs';
+import { write } from './code.mjs';
 import { assert, dist, eventually, ready, test } from './support.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const FROZEN = { clock: { frameMs: 0 } };
 const LESSONS = readdirSync(join(dist, 'lessons'), { withFileTypes: true })
   .filter((entry) => entry.isDirectory()).map((entry) => entry.name).sort();
+/** Their code tasks are solved here. The others take long, and native tests try their solutions. */
+const CODED = ['build-a-server', 'build-a-broadcast'];
 
 /** Ways to press a button. */
 const MOUSE = (button) => button.click();
@@ -75,6 +78,13 @@ async function solve(page, press, { moves, goal, also }) {
   await setFrameMs(page, 0);
 }
 
+/** Writes the solution of a code task, and has it tried. */
+async function solveWithCode(page, press, { solution: [code] }) {
+  await write(() => page, code);
+  await press(page.getByRole('button', { name: 'Try to break it' }));
+  await page.locator('#lesson-result').getByText('Done.').waitFor({ timeout: 240_000 });
+}
+
 async function play(fixture, id, press) {
   const { page } = fixture;
   const steps = await visit(fixture, id);
@@ -83,6 +93,15 @@ async function play(fixture, id, press) {
   for (const [place, step] of steps.entries()) {
     await heading(page, step).waitFor();
     const { Predict: prediction, Exercise: exercise } = step.task;
+    if (exercise?.done_when.startsWith('code ')) {
+      await page.locator('#code-text').waitFor();
+      await areLit(page, directions[place].marks);
+      if (CODED.includes(id)) await solveWithCode(page, press, exercise);
+      score += Number(CODED.includes(id));
+      tasks += 1;
+      await press(page.locator('#lesson-next'));
+      continue;
+    }
     if (step.play_to > step.at) await watch(page, press);
     await areLit(page, directions[place].marks);
     if (exercise) await solve(page, press, exercise);
