@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { searchPackages } from './search.mjs';
+import { bundledPackages } from './bundles.mjs';
 
 const METADATA = ['metadata', '--locked', '--format-version=1', '--filter-platform=wasm32-unknown-unknown'];
 
@@ -46,7 +46,7 @@ function interpreter() {
 
 const own = packages.find((crate) => crate.name === 'interleave').id;
 const linked = [...collect(own)].map((id) => crates.get(id)).sort((a, b) => a.name.localeCompare(b.name));
-const scripts = [...searchPackages(), ...interpreter()];
+const scripts = [...bundledPackages(), ...interpreter()];
 const texts = [
   'Interleave contains the following software and typeface. Where a licence can be chosen, Apache-2.0\n' +
     'applies; its text comes first. The other licences follow.',
