@@ -24,6 +24,8 @@ const MAX_SLIDING: usize = 100;
 const SHORT_RUN: usize = 6;
 /// With more lines than this, there are too many pairs to try.
 const MAX_PAIRED: usize = 20;
+/// How long a run of the user's code goes on after the time of its last known violation.
+const ANSWER_SLACK: Time = 200 * MILLISECOND;
 
 /// Shrinks a scenario that violates a property. The result violates the same one.
 pub fn shrink(scenario: &Scenario, violation: &Violation) -> (Scenario, Violation) {
@@ -109,8 +111,10 @@ impl Shrinker {
         end_turn().await;
         match violation {
             Some(violation) if violation.kind == self.violation.kind => {
-                candidate.until = candidate.until.min(violation.at);
-                candidate.setup.script.retain(|line| line.moment.at <= candidate.until);
+                let end = candidate.until.min(violation.at);
+                candidate.setup.script.retain(|line| line.moment.at <= end);
+                // Code fails at an answer, which may come a little later when a line is gone.
+                candidate.until = end + if candidate.entry.runs_code() { ANSWER_SLACK } else { 0 };
                 self.violation = violation;
                 self.best = candidate;
                 true

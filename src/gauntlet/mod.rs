@@ -139,10 +139,11 @@ async fn smallest(
     (stage, failed): (Stage, u32),
     violation: &Violation,
 ) -> Result<(Scenario, Violation), String> {
-    let few = runs.with_at_most(FEWEST_PEERS);
+    let mut best = (runs.get(stage, failed), violation.clone());
+    // What a load costs depends on the number of nodes.
+    let few = runs.with_at_most(FEWEST_PEERS).filter(|_| !best.0.setup.has_load());
     let count = runs.plan.runs;
     let of_few = few.iter().flat_map(|few| (0..count).map(move |number| few.get(stage, number)));
-    let mut best = (runs.get(stage, failed), violation.clone());
     let mut shrunk = 0;
     for scenario in of_few.chain((failed..count).map(|number| runs.get(stage, number))) {
         let found = play_code(&scenario).await?.violation;

@@ -7,7 +7,6 @@ pub const MIB: usize = 1 << 20;
 
 /// A unit of fuel is a call or a turn of a loop inside the interpreter.
 pub const FUEL_PER_EVENT: u64 = 5_000_000;
-pub const FUEL_PER_LOOK: u64 = FUEL_PER_EVENT / 5;
 pub const FUEL_TO_COMPILE: u64 = FUEL_PER_EVENT * 2;
 
 /// The depth of calls, in the meter's slots. It must run out before the real stack does, which is
@@ -26,6 +25,11 @@ pub const TEXT_CHARS: usize = 500;
 pub const LABEL_CHARS: usize = 80;
 /// The values of `node.show`, and the items of each.
 pub const SHOWN_ITEMS: usize = 32;
+
+/// Returns the fuel for the values of `node.show`. A picture looks at all nodes at once.
+pub fn fuel_per_look(nodes: usize) -> u64 {
+    FUEL_PER_EVENT / nodes.max(10) as u64
+}
 
 /// Returns the memory of each node in a cluster. All its heaps must fit into the pool together, or
 /// every event would have to rebuild one.

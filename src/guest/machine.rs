@@ -6,7 +6,7 @@ use std::mem;
 use std::rc::Rc;
 
 use super::host::{Host, Rejection};
-use super::limits::{self, FUEL_PER_EVENT, FUEL_PER_LOOK, FUEL_TO_COMPILE, STACK_SLOTS};
+use super::limits::{self, FUEL_PER_EVENT, FUEL_TO_COMPILE, STACK_SLOTS};
 use super::quickjs::{self, Eval, Frames, Image, QuickJs, Value};
 use super::turn::{Effect, Fault, Shown, Turn};
 use super::wasm::{FUEL, Instance, PAGE_BYTES, SPARE_PAGES, STACK, Sandbox, Trap};
@@ -130,10 +130,10 @@ impl Machine {
     }
 
     /// Returns the values of `node.show`. Getters can do anything, so the state is put back.
-    pub fn look(&mut self, memory_bytes: usize) -> Result<Vec<(String, Shown)>, Fault> {
+    pub fn look(&mut self, fuel: u64, memory_bytes: usize) -> Result<Vec<(String, Shown)>, Fault> {
         let before = self.save();
         let (Output { mut shown, .. }, fault) =
-            self.limited(FUEL_PER_LOOK, memory_bytes, |machine| machine.deliver(&wire::look()));
+            self.limited(fuel, memory_bytes, |machine| machine.deliver(&wire::look()));
         shown.extend(fault.map(|fault| ("show".into(), Shown::Text(fault.message))));
         self.restore(&before).map(|()| shown)
     }

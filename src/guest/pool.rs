@@ -56,7 +56,8 @@ impl Pool {
     /// Returns the values of `node.show` after a step without a fault.
     pub fn look(&mut self, life: &Life, step: &Rc<Step>) -> Result<Vec<(String, Shown)>, Fault> {
         let mut machine = self.machine_after(life, Some(step))?;
-        let shown = machine.look(limits::memory_bytes(life.nodes))?;
+        let shown =
+            machine.look(limits::fuel_per_look(life.nodes), limits::memory_bytes(life.nodes))?;
         self.machines.push((Rc::downgrade(step), machine));
         Ok(shown)
     }

@@ -155,10 +155,11 @@ const SCRIPT_CHECKS: &[(&str, &[&str])] = &[
     ("types of the scripts", &["node_modules/typescript/bin/tsc", "--project", "jsconfig.json"]),
 ];
 
-/// The first builds the command line too.
+/// The first builds the command line too. These run the user's code with the compiling runtime, which
+/// saves more time than its build takes. The unit tests have the default one.
 const OPTIMIZED_TESTS: &[(&str, &[&str])] = &[
-    ("native tests", &["--profile", PROFILE, "--test", "*"]),
-    ("examples of the API docs", &["--profile", PROFILE, "--doc"]),
+    ("native tests", &["--profile", PROFILE, "--features=wasmtime", "--test", "*"]),
+    ("examples of the API docs", &["--profile", PROFILE, "--features=wasmtime", "--doc"]),
 ];
 
 /// These compile the whole crate once more, so they get a profile that compiles faster.

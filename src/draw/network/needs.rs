@@ -113,8 +113,10 @@ impl Needs {
             }
             None => {
                 run.seek(0);
+                // A look at a node with code runs that code too.
+                let closely = if run.setup().code().is_some() { 0 } else { CLOSELY };
                 for step in 0..SURVEYED {
-                    if step < CLOSELY || step % STRIDE == 0 {
+                    if step < closely || step % STRIDE == 0 {
                         needs.note(&*run, &cast, staging);
                     }
                     if run.in_flight() > BUSY || run.effort_of_code() > CODE_EFFORT || !run.step() {

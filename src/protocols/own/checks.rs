@@ -89,7 +89,9 @@ impl<W: Workload> Monitor<W> {
         if is_due && self.sent() > most * calls && situation.is_whole() {
             verdicts.report(Property::FewMessages, &[], || {
                 let each = tenths(self.sent(), calls);
-                format!("the nodes send {each} messages for each operation, and {most} are allowed")
+                format!(
+                    "the nodes send {each} messages for each operation, but the limit is {most}"
+                )
             });
         }
     }
@@ -104,7 +106,7 @@ impl<W: Workload> Monitor<W> {
             ("operations", Some(calls.to_string())),
             ("messages for each", (calls > 0).then(|| tenths(self.sent(), calls))),
             ("latency", spread(self.latencies.iter().copied().collect())),
-            ("seen everywhere after", spread(self.checker.lags())),
+            ("last missed by a read", spread(self.checker.lags())),
         ];
         let rows = rows.into_iter().filter_map(|(name, value)| Some((name.to_string(), value?)));
         Panel::Table { title: COST, rows: rows.collect(), durable: true }

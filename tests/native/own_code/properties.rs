@@ -62,6 +62,6 @@ fn the_cost_is_what_one_counts_by_hand() {
     assert_eq!(violations(&lines(4), code), "");
     assert_eq!(
         violations(&lines(3), code),
-        "the nodes send 4.0 messages for each operation, and 3 are allowed"
+        "the nodes send 4.0 messages for each operation, but the limit is 3"
     );
 }

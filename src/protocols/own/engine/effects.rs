@@ -23,6 +23,8 @@ const SETUP: &str = "c0";
 const IDS_PER_LIFE: u64 = 1_000_000;
 /// This much fuel takes about as long as an ordinary event of the kernel.
 const FUEL_PER_EFFORT: u64 = 200;
+/// The effort of getting an event into the guest, or an effect out of it.
+const CROSSING: u64 = 20;
 /// The most characters of a line of the log, and of a wrong destination.
 const LOG_MAX: usize = 1_000;
 const NAME_MAX: usize = 30;
@@ -104,7 +106,7 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
     }
 
     fn apply(&mut self, turn: &Turn) -> Result<(), String> {
-        self.cx.spend(turn.fuel / FUEL_PER_EFFORT);
+        self.cx.spend(turn.fuel / FUEL_PER_EFFORT + CROSSING * (1 + turn.effects.len() as u64));
         // The messages of an event that fails would never arrive, but its log may tell why.
         let counts =
             |effect: &&Effect| turn.fault.is_none() || matches!(effect, Effect::Log { .. });
