@@ -5,7 +5,7 @@
 //   node tests/browser/bench.mjs FILE      the same without building; FILE is what
 //                                          `interleave bench --json` printed
 //   … --write                              rewrites docs/benchmarks.md
-//   … --only sizes,load,embeds,frames,gossip,diagram,idle,rates,seek,memory,search,hostile,stop,hours,thousand,designs,grading
+//   … --only sizes,load,embeds,frames,gossip,diagram,idle,rates,seek,memory,search,hostile,stop,hours,thousand,designs,code,grading
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { FIRST_LOAD, isLater } from '../../xtask/later.mjs';
+import { callRates, HOSTILE, longestPause, refutation } from './bench_code.mjs';
 import { classOf, LESSON } from './hand_ins.mjs';
 import { dist, launch, library, project, serve } from './site.mjs';
 
@@ -863,6 +864,28 @@ async function graded(browser, server, archive, size) {
   return measured;
 }
 
+// --- the user's code ----------------------------------------------------------------------------
+
+async function code(browser, server) {
+  const visiting = async (measure) => {
+    const { page, close } = await visitor(browser, { serviceWorkers: 'block' });
+    return measure(page).finally(close);
+  };
+  const [inPage, natively] = await visiting(async (page) => {
+    await visit(page, server, 'interleave 1\nping', 0);
+    return callRates(page, program);
+  });
+  const hundreds = (rate) => (Math.round(rate / 100) * 100).toLocaleString('en');
+  row('Code', 'handler calls a second, in the page', hundreds(inPage), '≥ 15,000', inPage >= 15_000);
+  row('Code', 'handler calls a second, on the command line', `${hundreds(natively)}, ${times(natively / inPage)} the page`);
+  const time = await visiting((page) => refutation(page, server.root));
+  row('Code', 'a naive broadcast on 5 nodes: refuted and shrunk', `${time.toFixed(1)} s`, '≤ 5 s', time <= 5);
+  for (const [name, text] of Object.entries(HOSTILE)) {
+    const pause = await visiting((page) => longestPause(page, server.root, text));
+    row('Code', `longest pause of the page: ${name}`, ms(pause), '≤ 200 ms', pause <= 200);
+  }
+}
+
 // --- the page of documentation ------------------------------------------------------------------
 
 function table(group) {
@@ -885,7 +908,7 @@ function page(version) {
     .replaceAll(/\{table: ([^}]+)\}/g, (_, group) => table(group));
 }
 
-const parts = { sizes, load, embeds, frames, gossip, diagram, idle, rates, seek, memory, search, hostile, stop, hours, thousand, designs, grading };
+const parts = { sizes, load, embeds, frames, gossip, diagram, idle, rates, seek, memory, search, hostile, stop, hours, thousand, designs, code, grading };
 const chosen = options.only?.split(',') ?? Object.keys(parts);
 const browser = await launch(['--enable-precise-memory-info']);
 const server = await serve();
