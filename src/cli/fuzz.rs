@@ -40,7 +40,7 @@ const EXAMPLES: &str = "\
 Examples:
   interleave fuzz all --seeds 10
   interleave fuzz ping --flaw answer_unasked > found.scenario
-  interleave fuzz own_broadcast --faults partitions";
+  interleave fuzz own_broadcast --faults none,messages --seeds 5";
 
 /// Injects random faults, and prints a violation as a minimal scenario
 #[derive(Args)]

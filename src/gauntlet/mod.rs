@@ -31,7 +31,7 @@ const SHRUNK_MAX: u32 = 5;
 const FEWEST_PEERS: u32 = 3;
 /// The mean effort of a run at which the gauntlet gives up: about a second.
 const EFFORT_PER_RUN: u64 = 1_000_000;
-/// The first runs may use the effort of this many more.
+/// The first runs may use the effort of this many more, and so may the search for a smaller failure.
 const ADVANCE: u64 = 20;
 
 /// What to try.
@@ -144,10 +144,16 @@ async fn smallest(
     let few = runs.with_at_most(FEWEST_PEERS).filter(|_| !best.0.setup.has_load());
     let count = runs.plan.runs;
     let of_few = few.iter().flat_map(|few| (0..count).map(move |number| few.get(stage, number)));
-    let mut shrunk = 0;
+    let (mut shrunk, mut effort) = (0, 0);
     for scenario in of_few.chain((failed..count).map(|number| runs.get(stage, number))) {
-        let found = play_code(&scenario).await?.violation;
-        let Some(found) = found.filter(|found| found.kind == violation.kind) else { continue };
+        let played = play_code(&scenario).await?;
+        effort += played.effort();
+        if effort > ADVANCE * EFFORT_PER_RUN {
+            break;
+        }
+        let Some(found) = played.violation.filter(|found| found.kind == violation.kind) else {
+            continue;
+        };
         let small = shrink_in_turns(&scenario, &found).await;
         if small.0.setup.script.len() <= best.0.setup.script.len() {
             best = small;
@@ -180,7 +186,7 @@ fn size(scenario: &Scenario) -> String {
     for scheduled in &scenario.setup.script {
         match scheduled.action {
             Action::Request { .. } => requests += 1,
-            Action::Load(_) | Action::Heal | Action::Restart(_) => {}
+            Action::Load(_) | Action::Network(_) | Action::Heal | Action::Restart(_) => {}
             _ => faults += 1,
         }
     }

@@ -5,7 +5,7 @@ use crate::order::SortShort;
 use crate::protocols::own::{Available, COUNTED_CALLS, Terms, WorkloadInfo};
 use crate::scenario::Scenario;
 use crate::scenario::parse::last_time;
-use crate::sim::action::{Action, Moment, Rule, RuleEffect, Scheduled, Target};
+use crate::sim::action::{Action, LinkChange, Moment, Rule, RuleEffect, Scheduled, Target};
 use crate::sim::info::Params;
 use crate::sim::load::Load;
 use crate::sim::rng::{Rng, Stream};
@@ -57,6 +57,7 @@ impl<'a> Runs<'a> {
             Stage::Calm if number + 1 == self.plan.runs => script.steady_load(),
             _ => script.story(stage),
         }
+        script.end_losses();
         let until = script.probe(script.end() + terms.settle + MARGIN);
         script.lines.sort_short_by_key(|line| line.moment);
 
@@ -269,6 +270,14 @@ impl Script<'_> {
     fn crash(&mut self, target: Target, at: Time, end: Time) {
         self.push(at, Action::Crash(target.clone()));
         self.push(end, Action::Restart(target));
+    }
+
+    /// Nothing would ever count as settled on a network that goes on losing messages.
+    fn end_losses(&mut self) {
+        if self.runs.base.setup.network.loss_ppm > 0 {
+            let sound = LinkChange { loss_ppm: Some(0), ..LinkChange::default() };
+            self.push(self.end(), Action::Network(sound));
+        }
     }
 
     /// Asks every node. Returns a time by which each answer has come or is overdue.

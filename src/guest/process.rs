@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::history::{Life, Step};
 use super::pool::POOL;
-use super::turn::{Boot, Clocks, Fault, Input, Shown, Turn};
+use super::turn::{Boot, Clocks, Input, Shown, Turn};
 use super::wire;
 
 /// The code of a node. It is compiled when it is first needed, once for all equal programs.
@@ -21,7 +21,8 @@ impl Program {
     }
 
     /// Returns why the code cannot be compiled. None of it runs.
-    pub fn syntax_error(&self) -> Option<Fault> {
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub fn syntax_error(&self) -> Option<super::turn::Fault> {
         POOL.with_borrow_mut(|pool| pool.compile(&self.code)).err()
     }
 }

@@ -37,6 +37,14 @@ fn each_example_works_until_the_fault_that_it_ignores() {
 }
 
 #[test]
+fn a_lossy_network_is_no_excuse_for_ever() {
+    let text = include_str!("../../../src/protocols/own/examples/broadcast.scenario");
+    let scenario = read(&format!("{text}network loss=30%\n"));
+    let outcome = finish(gauntlet::run(&scenario, &Plan::default(), &Cell::default())).unwrap();
+    assert!(outcome.failure.unwrap().sentence.contains("still does not have it"));
+}
+
+#[test]
 fn the_command_prints_a_counterexample_that_check_accepts() {
     let code = b"node.on('generate', (req) => node.reply(req, { type: 'generate_ok', id: 1 }));";
     let found = interleave_with(&["fuzz", "own_unique_ids", "--code", "-"], code);
