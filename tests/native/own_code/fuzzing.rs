@@ -10,13 +10,13 @@ use super::read;
 use crate::scenario_cli::{interleave_with, out};
 
 #[test]
-fn each_example_works_until_the_fault_that_it_ignores() {
+fn each_example_works_without_faults_and_gets_a_short_counterexample() {
     for (name, expected) in [
         ("echo", None),
         ("unique_ids", Some(("crashes", "a second time"))),
         ("broadcast", Some(("partitions", "still does not have it"))),
         ("counter", Some(("messages", "add"))),
-        ("kv", Some(("messages", "although"))),
+        ("kv", Some(("crashes", "although"))),
     ] {
         let path =
             format!("{}/src/protocols/own/examples/{name}.scenario", env!("CARGO_MANIFEST_DIR"));
