@@ -40,6 +40,7 @@ const INDEX: &[(&str, &[Part])] = &[
                 "teach, teacher, instructor, semester, Moodle, Canvas, ILIAS, LMS, SCORM";
             "lessons": "The Markdown of a lesson, with its questions and exercises.",
                 "own lesson, author, editor, quiz";
+            "code-tasks": "Exercises in which students write the code of the nodes.", "programming, autograder";
             "courses": "Our lessons and your own in chapters: as a link, a file or a handout.",
                 "own course, syllabus, print, PDF, worksheet";
             "translating": "Lessons and courses in another language.",

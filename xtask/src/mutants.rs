@@ -304,6 +304,9 @@ mod tests {
         for engine in &engines {
             assert!(digests.join(&engine.id).with_extension("txt").exists(), "{engine:?}");
         }
-        assert_eq!(engines.len(), fs::read_dir(digests).unwrap().count());
+        // The workloads for the user's code have no algorithm to mutate.
+        let names = fs::read_dir(digests).unwrap().map(|file| file.unwrap().file_name());
+        let built_in = names.filter(|name| !name.to_string_lossy().starts_with("own_"));
+        assert_eq!(engines.len(), built_in.count());
     }
 }
