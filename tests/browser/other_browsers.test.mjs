@@ -54,13 +54,6 @@ const CHECKS = {
     assert.deepEqual([...new Set(listed)].sort(), LESSONS);
   },
 
-  async 'the editor shows the line of a failure'(browser, { server }) {
-    await open(browser, `${server.root}lessons/build-a-server/?step=4`);
-    await press(browser, '#code-break');
-    await waitForText(browser, '#code-verdict', /It is on the stage/);
-    await waitForText(browser, '.cm-sender', /generate_ok/);
-  },
-
   async 'a lesson plays to its end'(browser, { server }) {
     await open(browser, `${server.root}lessons/who-is-in-charge/`);
     assert.equal(await styleOf(browser, '#lesson-step dfn', 'textDecorationLine'), 'underline');
@@ -94,6 +87,14 @@ const CHECKS = {
       await eventually(async () => assert.ok((await browser.run(() => interleave.text())).startsWith(protocol), id));
       assert.equal(await textOf(browser, '#lesson-step h2'), first.title);
     }
+  },
+
+  // From here on, that lesson resumes at its task.
+  async 'the editor shows the line of a failure'(browser, { server }) {
+    await open(browser, `${server.root}lessons/build-a-server/?step=4`);
+    await press(browser, '#code-break');
+    await waitForText(browser, '#code-verdict', /It is on the stage/);
+    await waitForText(browser, '.cm-sender', /generate_ok/);
   },
 
   async 'a protocol is loaded on demand'(browser, { server }) {
