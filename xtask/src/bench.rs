@@ -50,7 +50,7 @@ fn browser_and_page(no_build: bool) -> Result<PathBuf, Failure> {
 /// Builds the command line as users run it.
 fn command_line() -> Result<PathBuf, Failure> {
     let mut cargo = Command::new("cargo");
-    cargo.args(["build", "--locked", "--release", "--bin", "interleave"]);
+    cargo.args(["build", "--locked", "--release", "--features=wasmtime", "--bin=interleave"]);
     run::run(cargo.current_dir(run::project_root()))?;
     Ok(run::program("release"))
 }
