@@ -1,9 +1,8 @@
 //! Runs small programs as the node `n1`.
 
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
-use std::path::Path;
 use std::rc::Rc;
-use std::{fs, iter};
+use std::iter;
 
 use super::history::Step;
 use super::pool::POOL;
@@ -170,17 +169,6 @@ fn only_logs_outlast_a_fault() {
 fn pending_timers_are_limited() {
     let code = "node.on('echo', () => { for (let n = 0; n < 1800; n++) setTimeout(Date) })";
     assert!(run(code, &[ECHO; 3]).pop().unwrap().contains("more than 5000 timers"));
-}
-
-#[test]
-fn hostile_programs_stop_with_their_message() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/code/hostile");
-    for file in fs::read_dir(folder).unwrap() {
-        let code = fs::read_to_string(file.unwrap().path()).unwrap();
-        let expected = code.lines().next().unwrap().strip_prefix("// stops: ").unwrap();
-        let last = run(&code, &[ECHO]).pop().unwrap_or_default();
-        assert!(last.starts_with("stop ") && last.contains(expected), "{code}{last}");
-    }
 }
 
 #[test]

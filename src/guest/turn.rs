@@ -38,7 +38,7 @@ pub struct Turn {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// The body is a JSON object with a string `type`.
+    /// The body should be a JSON object with a `type`. Whoever parses it has to check that.
     Send {
         dest: Rc<str>,
         body: Rc<str>,

@@ -4,6 +4,8 @@
 //! out one by one, each as three lines: its kind and two fields. The code can tamper with what the
 //! prelude uses, so a record is checked like any input from outside.
 
+use std::rc::Rc;
+
 use serde_json::Value;
 
 use super::limits::{
@@ -52,18 +54,14 @@ impl Output {
         let number = |field: &str| field.parse::<u64>().map_err(|_| tampered());
         let effect = match kind {
             "send" => {
-                if !json("a message", first)?["type"].is_string() {
-                    return Err(Fault::from("it sent a message without a `type`".to_string()));
-                }
-                let dest = cut(second, LABEL_CHARS).into();
-                Effect::Send { dest, body: first.into(), line: line() }
+                let body = limited("a message", first)?;
+                Effect::Send { dest: cut(second, LABEL_CHARS).into(), body, line: line() }
             }
             "set" => Effect::SetTimer { id: number(first)?, after: number(second)? },
             "clear" => Effect::ClearTimer(number(first)?),
             "store" => {
-                let checked = |what, text: &str| json(what, text).map(|_| text.into());
-                let key = checked("a key on the disk", first)?;
-                let value = (!second.is_empty()).then(|| checked("a value on the disk", second));
+                let key = limited("a key on the disk", first)?;
+                let value = (!second.is_empty()).then(|| limited("a value on the disk", second));
                 Effect::Store { key, value: value.transpose()? }
             }
             "log" => {
@@ -71,7 +69,8 @@ impl Output {
                 Effect::Log { text: cut(second, TEXT_CHARS).into(), line: line() }
             }
             "show" if self.shown.len() < SHOWN_ITEMS => {
-                let value = shown(&json("a shown value", first)?).ok_or_else(tampered)?;
+                let json = serde_json::from_str(first).map_err(|_| tampered())?;
+                let value = shown(&json).ok_or_else(tampered)?;
                 self.shown.push((cut(second, LABEL_CHARS), value));
                 return Ok(());
             }
@@ -99,12 +98,11 @@ fn tampered() -> Fault {
     Fault::from("it changed a built-in that the node's interface needs".to_string())
 }
 
-fn json(what: &str, text: &str) -> Result<Value, String> {
+fn limited(what: &str, text: &str) -> Result<Rc<str>, String> {
     if text.len() > JSON_BYTES {
         return Err(format!("{what} is larger than {} KiB", JSON_BYTES / KIB));
     }
-    serde_json::from_str(text)
-        .map_err(|_| format!("{what} is nested too deeply, or has half of a Unicode character"))
+    Ok(text.into())
 }
 
 fn fault(place: &str, message: &str) -> Fault {

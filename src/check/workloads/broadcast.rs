@@ -63,28 +63,36 @@ impl Checker<Broadcast> for BroadcastChecker {
 }
 
 impl BroadcastChecker {
-    fn read(&mut self, call: &Call<'_, Broadcast>, values: &[i64]) -> Result<(), Anomaly> {
+    /// Walks along the values and the known numbers at once; both are in rising order.
+    fn read(&mut self, call: &Call<'_, Broadcast>, mut values: &[i64]) -> Result<(), Anomaly> {
         let Call { client, server, .. } = *call;
-        for (place, value) in values.iter().enumerate() {
-            let wrong = |why| Err(Anomaly::Wrong(format!("{server} lists {value}{why}")));
-            match self.numbers.get_mut(value) {
-                None => return wrong(", which nobody has broadcast"),
-                Some(Number { attempts: 0, .. }) => return wrong(", whose broadcast was refused"),
-                Some(_) if values.get(place + 1) == Some(value) => return wrong(" twice"),
-                Some(number) => {
+        let wrong = |value, why| Err(Anomaly::Wrong(format!("{server} lists {value}{why}")));
+        let mut lost = None;
+        for (value, number) in &mut self.numbers {
+            match values {
+                [first, ..] if first < value => break,
+                [first, rest @ ..] if first == value => {
+                    if number.attempts == 0 {
+                        return wrong(value, ", whose broadcast was refused");
+                    } else if rest.first() == Some(value) {
+                        return wrong(value, " twice");
+                    }
                     let how = || (call.now, format!("{client} has read {value}").into());
                     number.known.get_or_insert_with(how);
+                    values = rest;
+                }
+                _ => {
+                    number.missed_at = number.missed_at.max(call.called_at);
+                    lost = lost.or(number.known.as_ref().filter(|(at, _)| call.has_settled(*at)));
                 }
             }
         }
-
-        let missed = self.numbers.iter_mut().filter(|(it, _)| values.binary_search(it).is_err());
-        for (_, number) in missed {
-            number.missed_at = number.missed_at.max(call.called_at);
-            if let Some((_, how)) = number.known.as_ref().filter(|(at, _)| call.has_settled(*at)) {
-                return Err(Anomaly::Lost(format!("{how}, but {server} still does not have it")));
+        match (values, lost) {
+            ([value, ..], _) => wrong(value, ", which nobody has broadcast"),
+            ([], Some((_, how))) => {
+                Err(Anomaly::Lost(format!("{how}, but {server} still does not have it")))
             }
+            ([], None) => Ok(()),
         }
-        Ok(())
     }
 }

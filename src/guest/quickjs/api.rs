@@ -145,6 +145,9 @@ impl QuickJs<'_> {
     }
 
     pub fn word(&mut self, address: u32) -> Result<u32, Trap> {
+        if let Some(word) = self.0.peek(address) {
+            return Ok(word);
+        }
         let mut bytes = [0; 4];
         self.0.read(address, &mut bytes)?;
         Ok(u32::from_le_bytes(bytes))

@@ -11,19 +11,20 @@ use crate::guest::wasm::{FUEL, Trap};
 
 // The offsets of fields in the structures of `quickjs.c`.
 const RUNTIME_CURRENT_FRAME: u32 = 660;
-const FRAME_PREVIOUS: usize = 0;
-const FRAME_FUNCTION: usize = 8;
-const FRAME_PC: usize = 28;
-const OBJECT_CLASS: usize = 10;
-const OBJECT_BYTECODE: usize = 24;
-const BYTECODE_START: usize = 12;
-const BYTECODE_FILE: usize = 56;
-const BYTECODE_LINE: usize = 60;
-const BYTECODE_TABLE_LENGTH: usize = 72;
-const BYTECODE_TABLE: usize = 76;
+const FRAME_PREVIOUS: u32 = 0;
+const FRAME_FUNCTION: u32 = 8;
+const FRAME_PC: u32 = 28;
+/// The class is the upper half of this word.
+const OBJECT_CLASS: u32 = 8;
+const OBJECT_BYTECODE: u32 = 24;
+const BYTECODE_START: u32 = 12;
+const BYTECODE_FILE: u32 = 56;
+const BYTECODE_LINE: u32 = 60;
+const BYTECODE_TABLE_LENGTH: u32 = 72;
+const BYTECODE_TABLE: u32 = 76;
 
 /// The classes of functions that have bytecode: plain, generator, async, and async generator.
-const BYTECODE_CLASSES: [u16; 4] = [13, 17, 55, 59];
+const BYTECODE_CLASSES: [u32; 4] = [13, 17, 55, 59];
 
 // The code decides how long the search takes, so it is bounded, and pays for a long table.
 const FRAMES_MAX: usize = 32;
@@ -45,51 +46,43 @@ impl Frames {
     /// Returns the line of the innermost call in the file. It saves time to name a number of
     /// innermost calls that are known to be `elsewhere`.
     pub fn line(self, js: &mut QuickJs, elsewhere: usize) -> Option<u32> {
-        let mut next = js.word(self.runtime + RUNTIME_CURRENT_FRAME).ok()?;
+        let mut next = field(js, self.runtime, RUNTIME_CURRENT_FRAME)?;
         for depth in 0..FRAMES_MAX {
-            let frame = Structure::read(js, next, FRAME_PC)?;
-            next = frame.field(FRAME_PREVIOUS);
+            let frame = next;
+            next = field(js, frame, FRAME_PREVIOUS)?;
             if depth < elsewhere {
                 continue;
             }
-            let function = Structure::read(js, frame.field(FRAME_FUNCTION), OBJECT_BYTECODE)?;
-            if !BYTECODE_CLASSES.contains(&(function.field(OBJECT_CLASS) as u16)) {
+            let function = field(js, frame, FRAME_FUNCTION)?;
+            if !BYTECODE_CLASSES.contains(&(field(js, function, OBJECT_CLASS)? >> 16)) {
                 continue;
             }
-            let bytecode = Structure::read(js, function.field(OBJECT_BYTECODE), BYTECODE_TABLE)?;
-            if bytecode.field(BYTECODE_FILE) == self.file {
-                let table = line_table(js, &bytecode)?;
-                let pc = frame.field(FRAME_PC).saturating_sub(bytecode.field(BYTECODE_START));
-                return line_before(pc, bytecode.field(BYTECODE_LINE), &table);
+            let bytecode = field(js, function, OBJECT_BYTECODE)?;
+            if field(js, bytecode, BYTECODE_FILE)? == self.file {
+                let start = field(js, bytecode, BYTECODE_START)?;
+                let pc = field(js, frame, FRAME_PC)?.saturating_sub(start);
+                let table = line_table(js, bytecode)?;
+                return line_before(pc, field(js, bytecode, BYTECODE_LINE)?, &table);
             }
         }
         None
     }
 }
 
-/// A structure up to some field. It is read at once, because each read is slow in a browser.
-struct Structure([u8; BYTECODE_TABLE + 4]);
-
-impl Structure {
-    fn read(js: &mut QuickJs, address: u32, last_field: usize) -> Option<Structure> {
-        let mut bytes = [0; _];
-        js.0.read(address, &mut bytes[..last_field + 4]).ok()?;
-        (address != 0).then_some(Structure(bytes))
-    }
-
-    fn field(&self, offset: usize) -> u32 {
-        u32::from_le_bytes(*self.0[offset..].first_chunk().expect("the field was read"))
-    }
+/// Reads a word of a structure, unless its address is null.
+fn field(js: &mut QuickJs, structure: u32, offset: u32) -> Option<u32> {
+    js.word(structure.checked_add(offset).filter(|_| structure != 0)?).ok()
 }
 
-fn line_table(js: &mut QuickJs, bytecode: &Structure) -> Option<Vec<u8>> {
-    let length = bytecode.field(BYTECODE_TABLE_LENGTH).min(TABLE_BYTES_MAX);
+fn line_table(js: &mut QuickJs, bytecode: u32) -> Option<Vec<u8>> {
+    let address = field(js, bytecode, BYTECODE_TABLE)?;
+    let length = field(js, bytecode, BYTECODE_TABLE_LENGTH)?.min(TABLE_BYTES_MAX);
     if length > FREE_TABLE_BYTES {
         let fuel = js.0.global(FUEL);
         js.0.set_global(FUEL, fuel - length as i32);
     }
     let mut table = vec![0; length as usize];
-    js.0.read(bytecode.field(BYTECODE_TABLE), &mut table).ok().map(|()| table)
+    js.0.read(address, &mut table).ok().map(|()| table)
 }
 
 /// Returns the line of the instruction that ends at `pc`. Each entry of the table advances the

@@ -36,6 +36,11 @@ pub trait Sandbox {
     fn write(&mut self, address: u32, bytes: &[u8]) -> Result<(), Trap>;
     /// Grows the real memory to at least this size.
     fn reserve(&mut self, pages: u32) -> Result<(), Trap>;
+
+    /// Returns four bytes as a number, if the runtime has a quicker way to them than `read`.
+    fn peek(&self, _address: u32) -> Option<u32> {
+        None
+    }
 }
 
 /// Answers the calls of all imports, given the name and the first arguments. Those that are missing

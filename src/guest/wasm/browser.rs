@@ -6,7 +6,7 @@
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
-use js_sys::{Array, Object, Reflect, Uint8Array};
+use js_sys::{Array, Object, Reflect, Uint8Array, Uint32Array};
 use wasm_bindgen::prelude::*;
 
 use super::abi::{Exports, Host, PAGE_BYTES, Sandbox, Trap};
@@ -48,8 +48,9 @@ pub struct Instance {
 struct State {
     instance: OnceCell<JsValue>,
     exports: Exports<Rc<Export>>,
-    /// A view of the whole memory. It becomes empty when the memory grows.
+    /// Two views of the whole memory. They become empty when it grows.
     memory: RefCell<Uint8Array>,
+    words: RefCell<Uint32Array>,
 }
 
 impl Module {
@@ -60,8 +61,12 @@ impl Module {
 
 impl Instance {
     pub fn new(module: &Module, host: Host) -> Result<Instance, String> {
-        let memory = RefCell::new(Uint8Array::from(&[][..]));
-        let state = Rc::new(State { instance: OnceCell::new(), exports: Exports::new(), memory });
+        let state = Rc::new(State {
+            instance: OnceCell::new(),
+            exports: Exports::new(),
+            memory: Uint8Array::new(&JsValue::UNDEFINED).into(),
+            words: Uint32Array::new(&JsValue::UNDEFINED).into(),
+        });
 
         // The host tells imports apart by name alone, so all namespaces are one object.
         let (namespaces, functions) = (Object::new(), Object::new());
@@ -115,6 +120,12 @@ impl Sandbox for Rc<State> {
             missing => self.export("memory").grow(missing).or(Err(Trap)),
         }
     }
+
+    fn peek(&self, address: u32) -> Option<u32> {
+        // What is outside the view reads as 0.
+        let word = self.words.borrow().get_index(address / 4);
+        (word != 0 && address.is_multiple_of(4)).then_some(word)
+    }
 }
 
 impl State {
@@ -125,12 +136,14 @@ impl State {
         })
     }
 
-    /// Returns the size of the memory, and renews the view if it has grown.
+    /// Returns the size of the memory, and renews the views if it has grown.
     fn memory_bytes(&self) -> u32 {
         let mut memory = self.memory.borrow_mut();
         match memory.length() {
             0 => {
-                *memory = Uint8Array::new(&property(&self.export("memory"), "buffer"));
+                let buffer = property(&self.export("memory"), "buffer");
+                *memory = Uint8Array::new(&buffer);
+                self.words.replace(Uint32Array::new(&buffer));
                 memory.length()
             }
             bytes => bytes,

@@ -21,9 +21,20 @@ const WORDS_MAX: usize = 26;
 pub struct Body(Vec<(String, Json)>);
 
 impl Body {
-    /// Anything but an object has no fields.
+    /// Parses what the code has sent. The error says why it is no body.
+    pub fn checked(json: &str) -> Result<Body, &'static str> {
+        match serde_json::Deserializer::from_str(json).deserialize_map(Fields).map(Body) {
+            Ok(body) if body.get("type").is_some_and(Json::is_string) => Ok(body),
+            Err(error) if error.is_syntax() => {
+                Err("a message is nested too deeply, or has half of a Unicode character")
+            }
+            _ => Err("it sent a message without a `type`"),
+        }
+    }
+
+    /// Parses a body that has passed that check.
     pub fn parse(json: &str) -> Body {
-        Body(serde_json::Deserializer::from_str(json).deserialize_map(Fields).unwrap_or_default())
+        Body::checked(json).unwrap_or(Body(Vec::new()))
     }
 
     pub fn get(&self, name: &str) -> Option<&Json> {

@@ -150,7 +150,7 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
         let (names, peers, store) = (self.cx.names(), self.own.terms.peers, Store::find(dest));
         let to = match names.find(dest) {
             Some(client) if names.is_client(client) => {
-                return self.answer(client, &Body::parse(body));
+                return self.answer(client, &Body::checked(body)?);
             }
             Some(peer) if peer.0 < peers => peer,
             _ if dest == SETUP => return Ok(()),
@@ -167,7 +167,7 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
     }
 
     fn send_to_server(&mut self, to: NodeId, msg: Msg) -> Result<(), String> {
-        let body = Body::parse(&msg.body);
+        let body = Body::checked(&msg.body)?;
         if !self.cx.send_named(to, body.kind(), msg) {
             return Err(format!("a run has at most {} types of message", kinds::NUMBERS.len()));
         }
