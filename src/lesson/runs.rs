@@ -9,8 +9,9 @@ use crate::types::Time;
 /// A replay ends after this many events, so that no lesson and no attempt keeps a reader waiting.
 pub const EVENTS_MAX: u64 = 50_000;
 
-/// One event of a node's code can cost as much as thousands of others. This is about a second.
-const EFFORT_MAX: u64 = 1_000_000;
+/// One event of a node's code can cost as much as thousands of others. This is about 2,000 small
+/// handlers, and as long as the page may go without answering a click.
+const EFFORT_MAX: u64 = 200_000;
 
 /// Returns true if a run has used up its events or its effort.
 pub(super) fn is_spent(session: &dyn Session) -> bool {

@@ -101,23 +101,26 @@ impl Needs {
             return needs;
         }
         let mut run = session.fork();
+        // A card with code has to run that code, so only the last ones are looked at.
+        let mut note = |run: &dyn Session| match run.setup().code() {
+            Some(_) => needs.note_clients(run, &cast, staging),
+            None => needs.note(run, &cast, staging),
+        };
         match until {
             Some(until) => {
                 let (from, length) = (run.now(), until.saturating_sub(run.now()));
                 let effort = run.effort_of_code() + CODE_EFFORT;
                 for nth in 0..=MOMENTS.min(length) {
                     advance(&mut *run, from + length / MOMENTS * nth, effort);
-                    needs.note(&*run, &cast, staging);
+                    note(&*run);
                 }
                 advance(&mut *run, until, effort);
             }
             None => {
                 run.seek(0);
-                // A look at a node with code runs that code too.
-                let closely = if run.setup().code().is_some() { 0 } else { CLOSELY };
                 for step in 0..SURVEYED {
-                    if step < closely || step % STRIDE == 0 {
-                        needs.note(&*run, &cast, staging);
+                    if step < CLOSELY || step % STRIDE == 0 {
+                        note(&*run);
                     }
                     if run.in_flight() > BUSY || run.effort_of_code() > CODE_EFFORT || !run.step() {
                         break;
@@ -162,7 +165,14 @@ impl Needs {
                 self.pin(node, name, card.retold(cast));
             }
         }
-        let calls = run.last_calls().1;
+        self.note_clients(run, cast, staging);
+        let remark = remark.filter(|_| !staging.hides(None, Part::Remark));
+        let verdicts = if staging.hides(None, Part::Violation) { vec![] } else { run.verdicts() };
+        self.notices.widen(Notices::new(remark.as_ref(), &verdicts, cast));
+    }
+
+    fn note_clients(&mut self, run: &dyn Session, cast: &Cast, staging: &Staging) {
+        let (calls, names) = (run.last_calls().1, run.names());
         for call in &calls {
             let line = client::card(Some(call)).lines.first().map_or(0.0, |it| line_width(it, 0));
             self.client = self.client.max(line).max(head_width(cast.name(call.client), "c1"));
@@ -172,9 +182,6 @@ impl Needs {
             card.pins.lines = 1;
             self.pin(node, cast.name(node), card);
         }
-        let remark = remark.filter(|_| !staging.hides(None, Part::Remark));
-        let verdicts = if staging.hides(None, Part::Violation) { vec![] } else { run.verdicts() };
-        self.notices.widen(Notices::new(remark.as_ref(), &verdicts, cast));
     }
 
     /// Makes room for the pinned parts of a card.

@@ -28,6 +28,10 @@ const EVENTS_MAX: u32 = 4_000;
 /// and each of its messages count once for each node, and the user's code adds its effort.
 const WORK_MAX: usize = 50_000;
 
+/// That effort counts several times, because a browser has not yet optimized the interpreter when a run
+/// opens.
+const CODE_WEIGHT: usize = 4;
+
 /// The work that a comparison may take. A changed run may need more for as many events.
 const COMPARISON_WORK_MAX: usize = 4 * WORK_MAX;
 
@@ -132,7 +136,7 @@ fn play(scenario: &FullScenario, events_max: u32, work_max: usize) -> Option<Pla
         let run = &mut *runs[lane];
         let effort = run.effort_of_code();
         run.step();
-        work += (run.effort_of_code() - effort) as usize;
+        work += CODE_WEIGHT * (run.effort_of_code() - effort) as usize;
         let event = run.event(run.step_count())?;
         seen.number(lane as u64);
         seen.event(&event, run);

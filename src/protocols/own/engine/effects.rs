@@ -25,6 +25,8 @@ const IDS_PER_LIFE: u64 = 1_000_000;
 const FUEL_PER_EFFORT: u64 = 200;
 /// The effort of getting an event into the guest, or an effect out of it.
 const CROSSING: u64 = 20;
+/// The effort of giving a node its interpreter.
+const START: u64 = 1_000;
 /// The most characters of a line of the log, and of a wrong destination.
 const LOG_MAX: usize = 1_000;
 const NAME_MAX: usize = 30;
@@ -56,6 +58,7 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
     /// Runs the top level of the code, and introduces the other nodes.
     pub fn start(&mut self) -> Result<(), String> {
         self.cx.cancel_timer(Timer::Start);
+        self.cx.spend(START);
         let ids =
             Vec::from_iter((0..self.own.terms.peers).map(|it| self.cx.names().name(NodeId(it))));
         let [high, low] = [(); 2].map(|()| u64::from(self.cx.choose(u32::MAX)));
