@@ -71,10 +71,21 @@ impl Pool {
         let mut machine = self.machine_from(&prelude, 1)?;
         let start = machine.load_code(code);
         self.machines.push((Weak::new(), machine));
-        let start = Rc::new(start?);
+        let start = Rc::new(start.map_err(|fault| self.explained(fault, code))?);
         self.programs.insert(0, (code.clone(), start.clone()));
         self.programs.truncate(PROGRAMS_MAX);
         Ok(start)
+    }
+
+    /// The interpreter reports an `await` in a plain function as missing punctuation. That is the cause
+    /// if the line compiles without the word.
+    fn explained(&mut self, fault: Fault, code: &str) -> Fault {
+        let plain = code.replace("await ", "\t");
+        if plain == code || fault.line.is_none() || self.compile(&plain.into()).is_err_and(|it| it.line <= fault.line) {
+            return fault;
+        }
+        let message = "SyntaxError: `await` needs `async` before its function: `async (req) => …`";
+        Fault { message: message.to_string(), ..fault }
     }
 
     fn prelude(&mut self) -> Result<Rc<Snapshot>, Fault> {

@@ -83,6 +83,13 @@ fn an_rpc_ends_with_its_first_answer_or_a_timeout() {
 }
 
 #[test]
+fn code_with_its_own_ids_gets_answers_of_any_type() {
+    let code = "node.on('ack', req => console.log(req.body.in_reply_to));
+        node.send('n2', { type: 'ask', msg_id: 5 });";
+    assert_eq!(run(code, &[from_n2(r#"{"type":"ack","in_reply_to":5}"#)])[1..], ["5"]);
+}
+
+#[test]
 fn an_error_does_not_answer_a_request_twice() {
     let code = "node.on('echo', req => { node.reply(req, { type: 'ok' }); throw { code: 11 }; })";
     assert_eq!(run(code, &[ECHO])[1..], ["uncaught error 11: no reason given"]);
@@ -135,6 +142,12 @@ fn slips_are_named_at_their_line() {
         ("node.reply(req, { type: 'a', id: node.nodeId })", "cannot hold a function"),
         ("node.disk.set('a', [new Map().keys()])", "cannot hold an iterator"),
         ("node.disk.set('a')", "cannot be undefined"),
+        ("node.disk.set('a', node.disk.get('a') + 1)", "cannot be NaN"),
+        ("node.replay(req, {})", "node has no 'replay', only nodeId, "),
+        ("node.disk.put(1, 2)", "node.disk has no 'put', only get, set"),
+        ("node.peers().map(peer => await node.sleep(1))", "`await` needs `async`"),
+        ("function f() { await f(); }\nlet = = 1", "`await` needs `async`"),
+        ("await node.sleep(1 2)", "SyntaxError: Unexpected"),
         ("node.reply(req.body, { type: 'a' })", "needs the whole request"),
         ("node.send(2, { type: 'a' })", "needs a destination"),
         ("node.rpc('n2', {})", "needs a body with a type"),

@@ -1,5 +1,6 @@
 // `node.disk`. The host keeps the real one; reads are answered from this copy.
 
+import { sealed } from './errors.js';
 import { emit } from './host.js';
 import { encode, parse } from './values.js';
 
@@ -13,7 +14,7 @@ export function mount(entries) {
   stored = new Map(entries);
 }
 
-export const disk = Object.freeze({
+export const disk = sealed('node.disk', {
   /** @param {unknown} key */
   get(key) {
     const json = stored.get(encode(key, KEY));

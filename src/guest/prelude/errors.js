@@ -48,3 +48,21 @@ export function textOf(error) {
 
 /** @type {(expectation: string, value: unknown) => TypeError} */
 export const misuse = (expectation, value) => new TypeError(`${expectation}, but got ${inspect(value, 80, 1)}`);
+
+/**
+ * Freezes a part of the interface, and makes a misspelt member an error that lists the right ones.
+ * @template {object} T
+ * @param {string} name
+ * @param {T} members
+ * @returns {Readonly<T>}
+ */
+export function sealed(name, members) {
+  const others = new Proxy({}, {
+    get(plain, key) {
+      // `await` and JSON ask every object for these two.
+      if (typeof key === 'symbol' || key in plain || key === 'then' || key === 'toJSON') return Reflect.get(plain, key);
+      throw new TypeError(`${name} has no '${key}', only ${Object.keys(members).join(', ')}`);
+    },
+  });
+  return Object.freeze(Object.setPrototypeOf(members, others));
+}

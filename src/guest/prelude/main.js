@@ -1,7 +1,7 @@
 // Defines the globals that the code sees, and the functions that `machine.rs` calls.
 
 import { disk, mount } from './disk.js';
-import { uncaught } from './errors.js';
+import { sealed, uncaught } from './errors.js';
 import { setHost } from './host.js';
 import { log } from './inspect.js';
 import { on, open, receive, reply, rpc, self, send } from './messages.js';
@@ -13,7 +13,7 @@ import { parse, structuredClone } from './values.js';
 /** @type {typeof rpc} */
 const retryRPC = (dest, body) => rpc(dest, body).catch(() => retryRPC(dest, body));
 
-const node = Object.freeze({
+const node = sealed('node', {
   nodeId: () => self.id,
   nodeIds: () => self.ids.slice(),
   peers: () => self.peers.slice(),

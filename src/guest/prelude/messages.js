@@ -22,6 +22,8 @@ const calls = new Map();
 const answered = new WeakSet();
 /** @type {Message[] | undefined} While the top level awaits something, their handlers may still come. */
 let early = [];
+/** Code that numbers its messages by itself has handlers for their answers. */
+let hasOwnIds = false;
 
 /** @type {(type: string, handler: (req: Message) => unknown) => void} */
 export function on(type, handler) {
@@ -33,6 +35,7 @@ export function on(type, handler) {
 /** @type {(dest: string, body: Body) => void} */
 export function send(dest, body) {
   check('node.send', dest, body);
+  hasOwnIds ||= body.msg_id !== undefined;
   emit('send', encode(body, 'a message'), dest);
 }
 
@@ -85,8 +88,7 @@ export function receive(src, body) {
     clearTimer(call.timer);
     if (body.type !== 'error') call.resolve(body);
     else call.reject(new RpcError(typeof body.code === 'number' ? body.code : CRASH, textOf(body)));
-  } else if (id === undefined || isAnswer(body.type)) {
-    // Code that numbers its messages by itself has handlers for their answers.
+  } else if (id === undefined || isAnswer(body.type) || (hasOwnIds && handlers.has(body.type))) {
     dispatch({ src, dest: self.id, body });
   }
 }

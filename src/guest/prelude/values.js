@@ -19,7 +19,7 @@ export function encode(value, what) {
   subject = what;
   try {
     const json = stringify(value);
-    if (json === undefined) throw new TypeError(`${what} cannot be ${inspect(value)}`);
+    if (json === undefined || typeof value === 'number') throw new TypeError(`${what} cannot be ${inspect(value)}`);
     return json;
   } finally {
     subject = '';

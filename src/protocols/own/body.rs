@@ -16,6 +16,7 @@ pub const FAILED_PRECONDITION: i64 = 22;
 const HEAD: [&str; 3] = ["type", "msg_id", "in_reply_to"];
 /// The most characters of a message on the stage, and of a value in an error.
 const WORDS_MAX: usize = 26;
+const NULL_HINT: &str = "; in JSON, null also stands for NaN and undefined";
 
 /// The fields of a JSON object, in the order in which the code wrote them.
 pub struct Body(Vec<(String, Json)>);
@@ -56,7 +57,8 @@ impl Body {
         let value = self.get(name).ok_or_else(|| format!("`{kind}` needs `{name}`: {wanted}"))?;
         read(value).ok_or_else(|| {
             let value = shortened(&value.to_string(), WORDS_MAX);
-            format!("`{name}` in `{kind}` must be {wanted}, not {value}")
+            let hint = if value.contains("null") { NULL_HINT } else { "" };
+            format!("`{name}` in `{kind}` must be {wanted}, not {value}{hint}")
         })
     }
 

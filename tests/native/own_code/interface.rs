@@ -97,6 +97,7 @@ fn a_slip_is_named_with_its_node_and_line() {
         ),
         ("node.reply(req, { type: 'read_ok' })", "`read_ok` needs `messages`: an array of"),
         ("node.reply(req, { type: 'read_ok', messages: ['7'] })", "whole numbers, not [\"7\"]"),
+        ("node.reply(req, { type: 'read_ok', messages: [NaN] })", "null also stands for NaN"),
         ("node.send(req.src, { type: 'read_ok' })", "`read_ok` needs `in_reply_to`"),
         ("req.boddy.message", "TypeError"),
     ] {
