@@ -133,7 +133,12 @@ fn print(outcome: &Outcome, plan: &Plan, progress: gauntlet::Progress, out: &mut
         return lines.into_iter().for_each(|line| out.line(line));
     };
     lines.push(format!("{}: run {} fails", plan.stages[progress.survived].title(), progress.runs));
-    lines.extend([failure.sentence.clone(), failure.shrunk.clone()]);
+    lines.push(failure.sentence.clone());
+    lines.extend(failure.mishaps().iter().map(|mishap| match mishap.line {
+        Some(line) => format!("  {} Line {line} sent it.", mishap.sentence),
+        None => format!("  {}", mishap.sentence),
+    }));
+    lines.push(failure.shrunk.clone());
     lines.iter().for_each(|line| out.line(format!("# {line}")));
     out.text(&as_counterexample(&failure.scenario, &failure.violation).to_text());
 }

@@ -212,6 +212,7 @@ pub fn as_counterexample(scenario: &Scenario, violation: &Violation) -> Scenario
         ViolationKind::Recovery => ("not recovered".to_string(), Expectation::Recovered(false)),
     };
     scenario.title = match violation.kind {
+        _ if scenario.entry.runs_code() => format!("{}: a counterexample", info.title),
         ViolationKind::Property(place) => {
             format!(
                 "{}: {} is violated",

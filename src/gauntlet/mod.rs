@@ -3,6 +3,7 @@
 //! The first failure is shrunk to a few actions. The same plan gives the same result on every machine,
 //! so a plan can define a task.
 
+mod mishaps;
 mod runs;
 mod stage;
 
@@ -18,6 +19,8 @@ use crate::scenario::Scenario;
 use crate::sim::action::Action;
 use crate::sim::session::{Session, Watch};
 use crate::view::Panel;
+pub use mishaps::Mishap;
+pub(crate) use mishaps::Mishaps;
 use runs::Runs;
 pub use stage::Stage;
 
@@ -167,6 +170,18 @@ async fn smallest(
 }
 
 impl Failure {
+    /// Plays the run, and returns what its faults have done before the violation.
+    pub fn mishaps(&self) -> Vec<Mishap> {
+        let Ok(mut run) = self.scenario.start(Watch::ALL) else { return Vec::new() };
+        let mut mishaps = Mishaps::default();
+        while run.run_to(self.violation.at, 1) == 1
+            && let Some(event) = run.event(run.step_count())
+        {
+            mishaps.note(&mut *run, &event);
+        }
+        mishaps.told(&*run)
+    }
+
     fn new(
         first: &Scenario,
         (scenario, violation): (Scenario, Violation),

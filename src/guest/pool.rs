@@ -81,7 +81,10 @@ impl Pool {
     /// if the line compiles without the word.
     fn explained(&mut self, fault: Fault, code: &str) -> Fault {
         let plain = code.replace("await ", "\t");
-        if plain == code || fault.line.is_none() || self.compile(&plain.into()).is_err_and(|it| it.line <= fault.line) {
+        if plain == code
+            || fault.line.is_none()
+            || self.compile(&plain.into()).is_err_and(|it| it.line <= fault.line)
+        {
             return fault;
         }
         let message = "SyntaxError: `await` needs `async` before its function: `async (req) => …`";

@@ -1,8 +1,9 @@
 //! Runs small programs as the node `n1`.
 
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use std::path::Path;
 use std::rc::Rc;
-use std::iter;
+use std::{fs, iter};
 
 use super::history::Step;
 use super::pool::POOL;
@@ -182,6 +183,19 @@ fn only_logs_outlast_a_fault() {
 fn pending_timers_are_limited() {
     let code = "node.on('echo', () => { for (let n = 0; n < 1800; n++) setTimeout(Date) })";
     assert!(run(code, &[ECHO; 3]).pop().unwrap().contains("more than 5000 timers"));
+}
+
+#[test]
+fn hostile_programs_stop_with_their_message() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/code/hostile");
+    let files = fs::read_dir(folder).unwrap().map(Result::unwrap);
+    // Only the engine looks into bodies.
+    for file in files.filter(|file| !file.file_name().to_string_lossy().starts_with("body-")) {
+        let code = fs::read_to_string(file.path()).unwrap();
+        let expected = code.lines().next().unwrap().strip_prefix("// stops: ").unwrap();
+        let last = run(&code, &[ECHO]).pop().unwrap_or_default();
+        assert!(last.starts_with("stop ") && last.contains(expected), "{code}{last}");
+    }
 }
 
 #[test]

@@ -90,7 +90,28 @@ fn contradiction(history: &History<KeyValue>, conflict: &[usize], own: usize) ->
             client,
             KeyValueOp::Put(key, value) | KeyValueOp::Cas(key, _, value),
             KeyValueOut::Ok,
-        )) => format!("although {client}'s {key} = {value} was already acknowledged"),
+        )) => {
+            let is_newer = latest
+                .zip(written_by(history, own))
+                .is_some_and(|((_, call, _), at)| at < call.called_at);
+            let newer = if is_newer { "newer " } else { "" };
+            format!("although {client}'s {newer}{key} = {value} was already acknowledged")
+        }
         _ => "which no order of the calls explains".to_string(),
     }
+}
+
+/// Returns when the last write of the value that a read has returned was acknowledged.
+fn written_by(history: &History<KeyValue>, read: usize) -> Option<u64> {
+    let calls = history.calls();
+    let Outcome::Done { out: KeyValueOut::Value(Some(value)), .. } = &calls[read].outcome else {
+        return None;
+    };
+    calls.iter().rev().find_map(|call| match (&call.op, &call.outcome) {
+        (
+            KeyValueOp::Put(_, written) | KeyValueOp::Cas(.., written),
+            Outcome::Done { out: KeyValueOut::Ok, at },
+        ) if written == value => Some(*at),
+        _ => None,
+    })
 }

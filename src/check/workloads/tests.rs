@@ -109,6 +109,7 @@ fn key_value() {
         c1 put x 1 -> ok; c1 put x 2; c2 get x -> 2; c3 get x -> 1 => c3 reads x = 1 at n3, although c2 has already read x = 2
         c1 put x 1 -> ok; c1 cas x 1 2; c2 cas x 1 3 -> ok; c1 -> ok => c1 replaces x = 1 at n1, although c2's x = 3 was already acknowledged
         c1 put x 1 -> ok; c2 cas x 1 2 -> mismatch => c2 hears that x is not 1 at n2, although c1's x = 1 was already acknowledged
+        c1 put x 1 -> ok; c2 put x 2 -> ok; c3 get x -> 1 => c3 reads x = 1 at n3, although c2's newer x = 2 was already acknowledged
         c1 put x 1 -> refused; c2 get x -> 1 => c2 reads x = 1 at n2, which no order of the calls explains";
     check(KeyValueChecker::default(), out, table);
     let long = ["c1 put x 1 -> ok"; 401].join("; ");
