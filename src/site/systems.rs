@@ -82,7 +82,8 @@ fn own_code() -> Markup {
                 div {
                     h2 { "Your own code" }
                     p {
-                        "Write a protocol in JavaScript, and let the simulator try to break it. Start from an example, or read "
+                        "Write a protocol in JavaScript, and let the simulator try to break it. Learn it step by step in the chapter "
+                        a href={ (ROOT) "lessons/build-a-server/" } { "Build it" } ", start from an example, or read "
                         a href={ (ROOT) "docs/own-code/" } { "how it works" } "."
                     }
                 }

@@ -21,6 +21,10 @@ test('a failure is found in a worker, shared, and replayed with better code', as
   await friend.page.goto(await shareFailure(app));
   await sees(friend.app, '#narration', sentence);
   await holds(friend.app, codeOf(BROADCAST));
+  await sees(friend.app, '.code-mishap', /“gossip \d+” to n\d is lost/);
+  await sees(friend.app, '.cm-sender', 'node.send(peer');
+  await friend.app().locator('.code-mishap', { hasText: 'is lost' }).getByRole('button').click();
+  await sees(friend.app, '#code-status', 'line 8 sent this message');
 
   await run(app, `${codeOf(BROADCAST)}
 setInterval(() => node.peers().forEach((peer) => node.send(peer, { type: 'all', all: [...seen] })), 900);

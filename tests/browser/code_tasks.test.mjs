@@ -60,6 +60,7 @@ test('a task of the course fails, is shared, and is solved on a phone',
     await write(app, SOLUTION);
     await button(app, 'Try to break it').tap();
     await sees(app, '#lesson-result', 'Done.');
+    await sees(app, '#stage', /echo hello: hello/);
     await page.reload();
     await sees(app, '#lesson-result', 'Done.');
     await holds(app, SOLUTION);

@@ -109,11 +109,12 @@
   };
   addEventListener('pagehide', finish);
 
-  const state = get('suspend_data');
+  const [state, learner] = [get('suspend_data'), get('core.student_id')];
   const interleavePlatform = {
     state,
+    learner,
     // Earlier packages kept the answers in the browser, under this name. A new attempt has none.
-    formerLearner: state || get('core.entry') === 'ab-initio' ? '' : get('core.student_id'),
+    formerLearner: state || get('core.entry') === 'ab-initio' ? '' : learner,
     /** @param {string} json */
     save: (json) => isOpen && save(JSON.parse(json)),
   };

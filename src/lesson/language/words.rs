@@ -90,7 +90,8 @@ words! {
     GOAL_MISSED = "The goal “{goal}” is missed: {why}.",
     FAILS_WITHOUT = "The design fails when {part} crashes.",
 
-    SURVIVE = "The code must survive {runs} random runs of each kind:",
+    SURVIVE = "The tests, with {runs} random runs each:",
+    TO_EDITOR = "Go to the editor",
 
     HAND_IN = "Your result: {score} of {tasks}. Hand it in",
     YOUR_NAME = "Your name",

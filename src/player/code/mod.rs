@@ -1,6 +1,7 @@
 //! What the editor of the user's code needs to know about a run, and the texts that it puts on the
 //! stage.
 
+pub mod advice;
 pub mod drafts;
 pub mod origin;
 pub mod transcript;

@@ -5,6 +5,7 @@
 
 use std::collections::VecDeque;
 
+use crate::gauntlet::{Mishap, Mishaps};
 use crate::player::seek::Slice;
 use crate::player::teller::Teller;
 use crate::scenario::parse_full;
@@ -37,12 +38,15 @@ pub struct Violation {
     pub step: u64,
     /// What has gone wrong.
     pub sentence: String,
+    /// What the faults have done before it.
+    pub mishaps: Vec<Mishap>,
 }
 
 /// The transcript of a run, as far as it is computed.
 pub struct Transcript {
     run: Box<dyn Session>,
     until: Time,
+    mishaps: Mishaps,
     /// The latest output.
     pub lines: VecDeque<Line>,
     /// The number of all lines so far.
@@ -62,6 +66,7 @@ impl Transcript {
         Some(Transcript {
             run: scenario.lanes().nth(lane)?.start_alone(Watch::ALL).ok()?,
             until: scenario.until,
+            mishaps: Mishaps::default(),
             lines: VecDeque::new(),
             line_count: 0,
             violation: None,
@@ -89,6 +94,7 @@ impl Transcript {
     }
 
     fn record(&mut self, event: &Event) {
+        self.mishaps.note(&mut *self.run, event);
         let Event { step, at, node: Some(node), .. } = *event else { return };
         for text in event.notes.iter().filter_map(|note| note.text.strip_prefix("log: ")) {
             if self.lines.len() == LINES_MAX {
@@ -103,7 +109,8 @@ impl Transcript {
         }
 
         let sentence = Teller::new(&*self.run).sentence(event);
-        self.violation.get_or_insert(Violation { step, sentence });
+        let mishaps = self.mishaps.told(&*self.run);
+        self.violation.get_or_insert(Violation { step, sentence, mishaps });
         let fields = self.run.node(node).view.fields;
         let field = |name| fields.iter().find(|field| field.name == name).map(|it| &it.value);
         if let (Some(Value::Int(line)), Some(why)) = (field("error_line"), field("error")) {

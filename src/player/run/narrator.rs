@@ -28,6 +28,8 @@ pub struct Narration {
     fixed: bool,
     /// The step of a lesson that tells the story, with its directions for the picture.
     guide: Option<(Passage, Staging)>,
+    /// The run that these directions were given for.
+    guided_run: u32,
     /// The run for which the steps below are known.
     run: (u32, u32),
     steps: Rc<Vec<u64>>,
@@ -125,6 +127,7 @@ impl Player {
         let things = Things::of(&self.source().scenario);
         let staging = passage.direction.staging(&things, passage.is_answered).unwrap_or_default();
         self.narration.guide = Some((passage, staging));
+        self.narration.guided_run = self.run().0;
     }
 
     /// Shows what the step has withheld until its task is answered.
@@ -145,7 +148,13 @@ impl Player {
         if !written || self.is_guided() {
             staging.phrases.clear();
         }
-        self.narration.guide.iter().fold(staging, |staging, (_, own)| staging.then(own))
+        let Some((passage, own)) = &self.narration.guide else { return staging };
+        staging = staging.then(own);
+        // With other code or other actions, the step's words would point at the wrong things.
+        if passage.is_open_to_code(self.session()) && self.narration.guided_run != self.run().0 {
+            staging.phrases.clear();
+        }
+        staging
     }
 
     /// Returns true beside a lesson.

@@ -104,9 +104,9 @@ impl<W: Workload> Monitor<W> {
         let calls = self.latencies.len();
         let rows = [
             ("operations", Some(calls.to_string())),
-            ("messages for each", (calls > 0).then(|| tenths(self.sent(), calls))),
+            ("messages per operation", (calls > 0).then(|| tenths(self.sent(), calls))),
             ("latency", spread(self.latencies.iter().copied().collect())),
-            ("last missed by a read", spread(self.checker.lags())),
+            ("reads lag behind", spread(self.checker.lags())),
         ];
         let rows = rows.into_iter().filter_map(|(name, value)| Some((name.to_string(), value?)));
         Panel::Table { title: COST, rows: rows.collect(), durable: true }

@@ -7,7 +7,7 @@ use serde_json::Value as Json;
 use super::body::{Body, plain, shortened};
 use super::node::{Msg, State};
 use super::tables::INFO;
-use crate::guest::Shown;
+use crate::guest::{Fault, Shown};
 use crate::sim::info::RoleInfo;
 use crate::sim::kinds::NAMED;
 use crate::view::{Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Panel, Tone, Value};
@@ -27,7 +27,8 @@ const KEYS_MAX: usize = 50;
 type Values = Rc<[(String, Shown)]>;
 
 pub fn card(state: &State) -> Card {
-    let values = values(state);
+    let is_down = state.process.is_none() && state.lives > 0;
+    let values = if is_down { disk(state) } else { values(state) };
     let (word, tone) = match &*state.fault {
         Some(_) => ("stopped", Tone::Violated),
         None => (shown_role(&values).unwrap_or_default(), role(state, &values).tone),
@@ -39,6 +40,7 @@ pub fn card(state: &State) -> Card {
             items(value).into_iter().map(|it| Chip::new(shortened(&it, CHIP_MAX), Tone::Neutral));
         card.push(VALUES, CardLine::Named(shortened(name, CHIP_MAX), chips.collect()));
     }
+    card.pins.lines = card.lines.len().min(1);
     card
 }
 
@@ -53,19 +55,18 @@ pub fn view(state: &State) -> NodeView {
         panels.push(Panel::Table { title: "disk", rows: rows.collect(), durable: true });
     }
 
-    let fault = state.fault.as_ref();
-    let error = fault.map_or(Value::None, |it| shortened(&it.message, BODY_MAX).into());
-    let line = fault.and_then(|it| it.line).map_or(Value::None, Value::from);
+    let mut fields = Vec::new();
+    if let Some(Fault { message, line, .. }) = &*state.fault {
+        fields.push(field("error", "stopped by", shortened(message, BODY_MAX).into()));
+        fields.extend(line.map(|line| field("error_line", "at line", line.into())));
+    }
     NodeView {
         role: role.id,
         letter: char::from(role.id.as_bytes()[0].to_ascii_uppercase()),
         tone: role.tone,
         generation: None,
         headline: String::new(),
-        fields: vec![
-            field("error", "why the code has stopped", error),
-            field("error_line", "the line of that error", line),
-        ],
+        fields,
         panels,
         quorums: Vec::new(),
     }
@@ -86,22 +87,22 @@ pub fn message(msg: &Msg) -> MessageView {
     }
 }
 
-/// What the code shows. A node without running code shows what it has stored.
+/// What the running code shows, or what the services store.
 fn values(state: &State) -> Values {
-    let entry = |key: &str, value: String| (unquoted(key).to_string(), value);
-    if let Some(process) = &state.process {
-        process.shown()
-    } else if let Some(stores) = &*state.stores {
-        let entries = stores.entries().take(KEYS_MAX).map(|(key, value)| entry(key, plain(value)));
-        entries.map(|(key, value)| (key, Shown::Text(value))).collect()
-    } else if state.lives > 0 {
-        let entries = state.disk.entries().take(KEYS_MAX);
-        let first = entries.map(|(key, value)| entry(key, shortened(value, LINE_MAX))).collect();
-        let len = state.disk.entries().len() as u64;
-        Rc::new([("disk".to_string(), Shown::Map { first, len })])
-    } else {
-        Rc::new([])
+    let entry = |(key, value)| (unquoted(key).to_string(), Shown::Text(plain(value)));
+    match (&state.process, &*state.stores) {
+        (Some(process), _) => process.shown(),
+        (None, Some(stores)) => stores.entries().take(KEYS_MAX).map(entry).collect(),
+        (None, None) => Rc::new([]),
     }
+}
+
+/// The disk as a single value.
+fn disk(state: &State) -> Values {
+    let entries = state.disk.entries();
+    let len = entries.len() as u64;
+    let first = entries.map(|(key, value)| (unquoted(key).into(), shortened(value, LINE_MAX)));
+    Rc::new([("disk".to_string(), Shown::Map { first: first.take(KEYS_MAX).collect(), len })])
 }
 
 /// The parts of a value, with the number of those that are left out.

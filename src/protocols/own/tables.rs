@@ -139,7 +139,7 @@ pub const INFO: Info = Info {
     params: Param::INFOS,
     flaws: &[],
     roles: &[
-        RoleInfo::new("peer", "peers", Tone::Neutral, "Runs the code, and shows no role below."),
+        RoleInfo::new("peer", "peers", Tone::Neutral, "Runs your code."),
         RoleInfo::new("leader", "leaders", Tone::Leading, "Shows the `role` 'leader'."),
         RoleInfo::new("candidate", "candidates", Tone::Trying, "Shows the `role` 'candidate'."),
         RoleInfo::new("follower", "followers", Tone::Following, "Shows the `role` 'follower'."),

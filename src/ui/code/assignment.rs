@@ -1,5 +1,6 @@
 //! What the page around the editor asks of it.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use yew::Callback;
@@ -26,8 +27,8 @@ pub struct Assignment {
     pub title: String,
     /// The starting code, the cluster, and what the code must survive.
     pub task: CodeTask,
-    /// The reader's solution of an earlier visit. A learning platform brings it to any browser.
-    pub solved: Option<String>,
+    /// The reader's latest solution. A learning platform brings it to any browser.
+    pub solved: RefCell<Option<String>>,
     /// Called with the code that was tried, and with the reason if it has not survived.
     pub onresult: Callback<(Rc<str>, Option<String>)>,
 }

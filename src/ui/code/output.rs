@@ -7,8 +7,10 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::workbench::Workbench;
+use crate::gauntlet::Mishap;
 use crate::player::code::transcript::Transcript;
 use crate::player::describe;
+use crate::player::scene::Selection;
 use crate::player::seek::Slice;
 use crate::ui::components::code::with_code;
 use crate::ui::hooks::{browser, scroll};
@@ -40,12 +42,13 @@ pub fn use_transcript(view: &View, lane: Option<usize>) -> Rc<Option<RefCell<Tra
     transcript
 }
 
-/// Says how the run on the stage ends.
-pub fn verdict(bench: &Rc<Workbench>, transcript: &Transcript) -> Html {
-    match &transcript.violation {
+/// Says how the run on the stage ends, once that is known.
+pub fn verdict(bench: &Rc<Workbench>, transcript: &Transcript) -> Option<Html> {
+    Some(match &transcript.violation {
         Some(violation) => html! {
             <div class="code-card failed">
                 <strong>{with_code(&violation.sentence)}</strong>
+                {mishaps(bench, transcript)}
                 <button type="button" class="link" onclick={go_to(bench, violation.step)}>
                     {"Go to that moment"}
                 </button>
@@ -54,8 +57,25 @@ pub fn verdict(bench: &Rc<Workbench>, transcript: &Transcript) -> Html {
         None if transcript.is_complete && bench.is_used() => html! {
             <p class="code-note">{"Nothing goes wrong in the run on the stage. Other runs may differ."}</p>
         },
-        None => Html::default(),
-    }
+        None => return None,
+    })
+}
+
+/// What the faults have done before the violation. Each leads to its moment, and to its line.
+pub fn mishaps(bench: &Rc<Workbench>, transcript: &Transcript) -> Html {
+    let all = transcript.violation.iter().flat_map(|violation| &violation.mishaps);
+    let row = |&Mishap { step, message, ref sentence, .. }| {
+        let onclick = bench.on(move |bench| {
+            show_step(bench, step);
+            bench.store.send(Command::Select(message.map(Selection::Message)));
+        });
+        html! {
+            <p class="code-mishap">
+                {sentence}{" "}<button type="button" class="link" {onclick}>{"Show"}</button>
+            </p>
+        }
+    };
+    all.map(row).collect()
 }
 
 /// The output of `console.log`. A line leads to its event.
@@ -88,9 +108,11 @@ pub fn show_stage() {
 }
 
 fn go_to(bench: &Rc<Workbench>, step: u64) -> Callback<MouseEvent> {
-    bench.on(move |bench| {
-        bench.store.send(Command::SelectLane(bench.staged().lane));
-        bench.store.send(Command::Seek(step));
-        show_stage();
-    })
+    bench.on(move |bench| show_step(bench, step))
+}
+
+fn show_step(bench: &Workbench, step: u64) {
+    bench.store.send(Command::SelectLane(bench.staged().lane));
+    bench.store.send(Command::Seek(step));
+    show_stage();
 }

@@ -10,6 +10,7 @@ use super::output::{self, use_transcript};
 use super::trial::Trial;
 use super::workbench::Workbench;
 use super::{report, versions};
+use crate::player::code::advice::advice;
 use crate::player::code::transcript::Transcript;
 use crate::player::code::{StagedCode, arrival};
 use crate::player::scene::Selection;
@@ -47,20 +48,25 @@ pub fn Panel(props: &PanelProps) -> Html {
     let is_staged = bench.is_staged();
     let transcript = (*transcript).as_ref().map(|it| it.borrow());
     let stop = transcript.as_ref().and_then(|it| it.error.clone()).filter(|_| is_staged);
-    let sender = sender(&bench, view, *selection).filter(|_| is_staged);
+    let sender = match transcript.as_ref().and_then(|it| suspect(it, view, *selection)) {
+        Some(line) => Some((line, "the message named below")),
+        None => sender(&bench, view, *selection).map(|line| (line, "this message")),
+    };
+    let sender = sender.filter(|_| is_staged);
     let status = match (bench.syntax_error(), sender) {
         (Some((line, why)), _) => html! {
             <span class="wrong">{format!("syntax error in line {line}")}<span class="sr">{": "}{why}</span></span>
         },
-        (None, Some(line)) => {
-            html! { <span class="sender">{format!("line {line} sent this message")}</span> }
+        (None, Some((line, what))) => {
+            html! { <span class="sender">{format!("line {line} sent {what}")}</span> }
         }
         (None, None) => html! { if !is_staged { {"edited since the last run"} } },
     };
     html! {
         <div class="code-panel" lang="en" dir="ltr">
             {lanes(&bench)}
-            <Editor bench={bench.clone()} code={bench.code()} {sender} error={bench.syntax_error().or(stop)} />
+            <Editor bench={bench.clone()} code={bench.code()} sender={sender.map(|(line, _)| line)}
+                error={bench.syntax_error().or(stop)} />
             <div class="code-buttons">
                 if is_editable {
                     {buttons(&bench)}
@@ -98,6 +104,14 @@ fn use_workbench(mode: &Mode) -> Option<Rc<Workbench>> {
         move || bench.iter().for_each(|bench| bench.stop_trial())
     });
     bench
+}
+
+/// At a violation, the line of a message that a fault has hit. The answer that has just arrived only
+/// shows the damage.
+fn suspect(transcript: &Transcript, view: &View, selection: Option<Selection>) -> Option<u32> {
+    let violation = transcript.violation.as_ref().filter(|_| selection.is_none())?;
+    let line = violation.mishaps.iter().find_map(|mishap| mishap.line)?;
+    (view.event.as_ref()?.step == violation.step).then_some(line)
 }
 
 /// The line that has sent the selected message. Once that has left the stage, the message at whose
@@ -157,15 +171,20 @@ fn results(
     let trial = bench.trial();
     // Below a restored draft, the results of other code would mislead.
     let transcript = transcript.filter(|_| bench.is_used() || bench.is_staged());
+    let failure = transcript.filter(|_| shows_failure);
     let verdict = match &*trial {
         Some(trial) if trial.is_running() => None,
-        Some(trial) if let Some(result) = report::result(bench, trial, shows_failure) => {
-            Some(result)
-        }
-        _ => transcript.map(|it| output::verdict(bench, it)),
+        Some(trial) if let Some(result) = report::result(bench, trial, failure) => Some(result),
+        _ => transcript.and_then(|it| output::verdict(bench, it)),
     };
     html! {
         <>
+            if let Some(advice) = advice(&bench.code()) {
+                <p class="code-note">{with_code(&advice)}</p>
+            }
+            if !bench.is_staged() && verdict.is_some() {
+                <p class="code-note">{"Before your edit:"}</p>
+            }
             {trial.as_ref().map(report::stages).unwrap_or_default()}
             <div id="code-verdict" role="status">{verdict}</div>
             {transcript.map(|it| output::console(bench, view, it)).unwrap_or_default()}

@@ -5,9 +5,10 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::output::show_stage;
+use super::output::{mishaps, show_stage};
 use super::trial::{Failure, Outcome, Status, Trial};
 use super::workbench::Workbench;
+use crate::player::code::transcript::Transcript;
 use crate::player::panes::Dialog;
 use crate::protocols::blocks::phrases::counted;
 use crate::sim::explain::as_sentence;
@@ -38,11 +39,11 @@ fn state(trial: &Trial, place: usize) -> (&'static str, String) {
     }
 }
 
-/// The result, once there is one. A failure counts only while it is on the stage.
-pub fn result(bench: &Rc<Workbench>, trial: &Trial, shows_failure: bool) -> Option<Html> {
+/// The result, once there is one. A failure counts only while it is on the stage, and so has a transcript.
+pub fn result(bench: &Rc<Workbench>, trial: &Trial, shown: Option<&Transcript>) -> Option<Html> {
     let Status::Ended(end) = &trial.status else { return None };
     match end {
-        Ok(Outcome { failure: Some(it), .. }) => shows_failure.then(|| failure(bench, it)),
+        Ok(Outcome { failure: Some(it), .. }) => shown.map(|shown| failure(bench, it, shown)),
         Ok(Outcome { nodes, .. }) => Some(survival(trial, *nodes)),
         Err(why) => Some(html! {
             <div class="code-card failed"><strong>{with_code(&as_sentence(why))}</strong></div>
@@ -62,7 +63,7 @@ pub fn cost(trial: &Trial) -> Html {
     }
 }
 
-fn failure(bench: &Rc<Workbench>, failure: &Failure) -> Html {
+fn failure(bench: &Rc<Workbench>, failure: &Failure, transcript: &Transcript) -> Html {
     let watch = bench.on(|bench| {
         bench.store.send(Command::Seek(0));
         bench.store.send(Command::Watch);
@@ -71,6 +72,7 @@ fn failure(bench: &Rc<Workbench>, failure: &Failure) -> Html {
     html! {
         <div class="code-card failed">
             <strong>{with_code(&failure.sentence)}</strong>
+            {mishaps(bench, transcript)}
             <p>{&failure.shrunk}{" It is on the stage."}</p>
             <button type="button" class="link" onclick={watch}>{"Watch it from the start"}</button>
             <button type="button" class="link" aria-haspopup="dialog"

@@ -7,6 +7,7 @@ use crate::player::code::drafts::Drafts;
 use crate::player::code::origin::Origin;
 use crate::protocols::Entry;
 use crate::ui::hooks::storage;
+use crate::ui::lesson::platform;
 
 /// A value that is stored as JSON.
 pub trait Stored: Serialize + DeserializeOwned {
@@ -38,6 +39,8 @@ pub fn minute() -> u32 {
     (js_sys::Date::now() / 60_000.0) as u32
 }
 
+/// On a learning platform, students who share a computer do not see each other's work.
 fn key(kind: &str, workload: &Entry) -> String {
-    format!("interleave.{kind}.{}", workload.info.id)
+    let owner = platform::learner().map_or(String::new(), |learner| format!(".{learner}"));
+    format!("interleave.{kind}.{}{owner}", workload.info.id)
 }

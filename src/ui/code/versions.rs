@@ -33,7 +33,9 @@ pub fn others(bench: &Workbench) -> Vec<Version> {
         given("The code on the stage", &bench.staged().code),
     ];
     all.extend(match bench.assignment() {
-        Some(assignment) => assignment.solved.as_ref().map(|code| given("Your solution", code)),
+        Some(assignment) => {
+            assignment.solved.borrow().as_ref().map(|code| given("Your solution", code))
+        }
         None => Some(given("The code as it was opened", &bench.opened.code)),
     });
     for draft in bench.drafts().all() {

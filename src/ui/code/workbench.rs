@@ -46,7 +46,9 @@ impl Workbench {
         let code = match (&mode, drafts.at(&place)) {
             (Mode::Read, _) | (Mode::Free, None) => opened.code.clone(),
             (_, Some(draft)) => draft.code.as_str().into(),
-            (Mode::Task(it), None) => it.solved.as_deref().unwrap_or(&it.task.start).into(),
+            (Mode::Task(it), None) => {
+                it.solved.borrow().as_deref().unwrap_or(&it.task.start).into()
+            }
         };
         let (code, place) = (RefCell::new(code), RefCell::new(place));
         let (is_used, syntax_error, trial) = Default::default();
@@ -189,7 +191,10 @@ impl Workbench {
         trial.progress = progress;
         if let Some(end) = end {
             if let Ok(outcome) = &end {
-                outcome.failure.iter().for_each(|failure| self.show_failure(&trial.job, failure));
+                match &outcome.failure {
+                    Some(failure) => self.show_failure(&trial.job, failure),
+                    None => self.show_survival(&trial.code),
+                }
                 if let Some(assignment) = self.assignment() {
                     let why = outcome.failure.as_ref().map(|failure| failure.sentence.clone());
                     assignment.onresult.emit((trial.code.clone(), why));
@@ -205,6 +210,15 @@ impl Workbench {
         Origin { tried: job.text.clone(), failure: failure.text.clone() }.save(self.opened.entry);
         self.put_on_stage(self.staged().moved_to(&failure.text), "Show the failure");
         self.store.send(Command::SeekTime(failure.at));
+    }
+
+    /// Shows how the run ends with code that works. A task's explanation is about its own scenario.
+    fn show_survival(&self, code: &str) {
+        if let Some(assignment) = self.assignment() {
+            assignment.solved.replace(Some(code.to_string()));
+            self.put_on_stage(assignment.task.scenario(code), "Show the solution");
+        }
+        self.store.send(Command::SeekTime(self.store.read(|run| run.source().scenario.until)));
     }
 
     /// Plays a scenario from its start, as one step of undo.

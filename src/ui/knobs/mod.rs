@@ -59,10 +59,12 @@ pub fn Knobs(props: &KnobsProps) -> Html {
         };
         html! { <Slider name={LOAD} label="Load" {texts} {at} {onpick} /> }
     });
-    // A design has its own button for regions, among those for its parts.
+    // A design has its own button for regions, among those for its parts. Beside an editor, the stage
+    // needs the room, and the menu of actions has one.
     let is_composed = protocols::find(props.view.info.id).is_some_and(|entry| entry.is_composed());
     let is_full = store.query().controls == Controls::Full && !store.page().presenting;
-    let has_regions = is_full && !props.named && !plays_on && !is_composed;
+    let has_regions =
+        is_full && !props.named && !plays_on && !is_composed && store.page().coded == 0;
     html! {
         if !dials.is_empty() || load.is_some() || has_regions {
             <section class="knobs" aria-label="Parameters">

@@ -36,7 +36,7 @@ fn assignment(visit: &Rc<Visit>) -> Option<Assignment> {
         task: CodeTask::of(step)?,
         key: format!("{} {}", progress.lesson().id, step.title),
         title: step.title.clone(),
-        solved: progress.solved_code().map(String::from),
+        solved: progress.solved_code().map(String::from).into(),
         onresult: Callback::from(move |(code, failure): (Rc<str>, _)| {
             judged.conclude_code(&code, failure);
         }),

@@ -6,7 +6,7 @@ pub mod course;
 mod hand_in;
 pub mod summary;
 pub mod loading;
-mod platform;
+pub(super) mod platform;
 mod speech;
 mod task;
 mod visit;
@@ -67,6 +67,10 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
     let (awaits_play, state) = (visit.awaits_play(), progress.task());
     let is_answered = state.answer.is_some() || matches!(state.verdict, Verdict::Solved(_));
     let may_go_on = progress.is_complete() && !awaits_play;
+    let is_done = |other: usize| {
+        let mut records = progress.results().records.iter();
+        other < place && records.all(|record| record.step != other || record.is_answered())
+    };
     let pane = html! {
         <section class={classes!("lesson", is_answered.then_some("answered"))}
             aria-label={label(language, words::LESSON)} data-engines={visit.has_engines().then_some("")}
@@ -81,7 +85,7 @@ pub fn LessonPane(props: &LessonPaneProps) -> Html {
             </header>
             <ol class="lesson-steps" aria-label={label(language, words::STEPS)}>
                 for (other, known) in lesson.steps.iter().enumerate() {
-                    <li class={classes!((other < place).then_some("done"))}>
+                    <li class={classes!(is_done(other).then_some("done"))}>
                         <button type="button" onclick={go(other)} title={known.title.clone()}
                             aria-label={language.fill(words::STEP, &[&(other + 1).to_string(), &count, &known.title])}
                             aria-current={(other == place).then_some("step")} />

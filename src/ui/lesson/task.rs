@@ -13,6 +13,8 @@ use crate::lesson::code::CodeTask;
 use crate::lesson::language::{Language, words};
 use crate::lesson::progress::Progress;
 use crate::lesson::{Answers, Exercise, Prediction, Suggestion, Task};
+use crate::ui::hooks::browser;
+use crate::ui::hooks::scroll::{self, Edge};
 
 /// The id of the element that holds the result of a task.
 pub const RESULT: &str = "lesson-result";
@@ -211,6 +213,7 @@ fn code_task(visit: &Rc<Visit>, exercise: &Exercise, task: &CodeTask) -> Html {
     let (class, word) =
         if progress.is_shown() { ("shown", words::SHOWN) } else { ("right", words::DONE) };
     let kinds = Vec::from_iter(task.plan.stages.iter().map(|stage| stage.title()));
+    let to_editor = |_| browser::first(".code-side").map_or((), |it| scroll::align(&it, Edge::Top));
     html! {
         <div class="task exercise" role="group" aria-label={label(language, words::EXERCISE)}>
             <p class="kind">{say(language, words::TRY_IT)}</p>
@@ -228,6 +231,9 @@ fn code_task(visit: &Rc<Visit>, exercise: &Exercise, task: &CodeTask) -> Html {
                 }
             </div>
             <p class="more">
+                <button type="button" class="small to-editor" onclick={to_editor}>
+                    {say(language, words::TO_EDITOR)}
+                </button>
                 if state.is_demonstration {
                     {restart(visit, false)}
                 } else if !is_solved {
