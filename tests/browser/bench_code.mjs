@@ -28,21 +28,21 @@ async function seconds(work) {
   return (performance.now() - begin) / 1e3;
 }
 
-/** Handler calls a second in a page and on the command line: the medians of three seeds, without loading. */
+/** Handler calls a second in a page and on the command line: the medians of five seeds, without loading. */
 export async function callRates(page, program) {
-  const native = (input) => JSON.parse(execFileSync(program, ['run', '-', '--json'], { input }));
+  const native = (input) => JSON.parse(execFileSync(program, ['run', '-', '--json'], { input, stdio: 'pipe' }));
   const inPage = (text) => page.evaluate((given) => interleave.digest(given), text);
   await inPage(NAIVE);
   const start = await seconds(() => native(NAIVE));
   const rates = [[], []];
-  for (const seed of [1, 2, 3]) {
+  for (const seed of [1, 2, 3, 4, 5]) {
     const text = `${GOSSIP}seed ${seed}\n`;
-    const trace = execFileSync(program, ['run', '-', '--trace'], { input: text, encoding: 'utf8', maxBuffer: 1e8 });
+    const trace = execFileSync(program, ['run', '-', '--trace'], { input: text, stdio: 'pipe', encoding: 'utf8', maxBuffer: 1e8 });
     const calls = trace.match(/ n\d+ gets /g).length;
     rates[0].push(calls / (await seconds(() => inPage(text))));
     rates[1].push(calls / ((await seconds(() => native(text))) - start));
   }
-  return rates.map((three) => three.sort((a, b) => a - b)[1]);
+  return rates.map((five) => five.sort((a, b) => a - b)[2]);
 }
 
 async function openEditor(page, root, text) {

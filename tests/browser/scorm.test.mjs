@@ -294,7 +294,7 @@ test('stored attempts are resumed, and the student is told if one lacks moves', 
   }
 });
 
-test('code that solves a task of a course is scored, and returns in another browser', async (fixture) => {
+test('code that solves a task of a course is scored, and returns in another browser, but not to another student', async (fixture) => {
   const files = await packageOf(fixture, '---\ncourse: Code\n---\n\n## Servers\n\nlesson: build-a-server\n', '#/course');
   const solution = codeOf(example('echo'));
   const { frame, leave } = await launch(fixture, files);
@@ -309,4 +309,9 @@ test('code that solves a task of a course is scored, and returns in another brow
   const later = await launch(await fixture.fresh(), files, { kept });
   await button(later.frame, 'Continue').click();
   await holds(() => later.frame, solution);
+
+  const neighbour = await launch(fixture, files, { core: { student_id: 'bob' } });
+  await button(neighbour.frame, 'Begin').click();
+  await button(neighbour.frame, 'Skip').click();
+  await neighbour.frame.locator('.cm-line', { hasText: '// Answer here.' }).waitFor();
 });

@@ -31,8 +31,8 @@ const STRIDE: u32 = 6;
 const SURVEYED: u32 = 720;
 /// or when this many messages are in flight, so that a busy run opens at once.
 const BUSY: usize = 200;
-/// A survey ends when the user's code has taken this much effort, about 30 ms.
-const CODE_EFFORT: u64 = 30_000;
+/// A survey ends when the user's code has taken this much effort, about 20 ms.
+const CODE_EFFORT: u64 = 20_000;
 /// The survey of a span of time looks at this many moments,
 const MOMENTS: u64 = 24;
 /// and plays at most this many events from one to the next.

@@ -19,6 +19,8 @@ use crate::types::Time;
 
 /// The maximum time for looking ahead to choose a pace, in milliseconds.
 const LOOK_AHEAD_MS: f64 = 60.0;
+/// The same with the user's code, whose last event alone may take twice as long again.
+const CODE_AHEAD_MS: f64 = 20.0;
 
 /// Narrated play of a run.
 #[derive(Default)]
@@ -248,11 +250,12 @@ impl Player {
         let end = self.stop_at.unwrap_or(MAX_TIME);
         let (done, held) = (self.event_count(), self.holds());
         let mut ms = dt_ms;
+        let ahead_ms = if self.runs_code() { CODE_AHEAD_MS } else { LOOK_AHEAD_MS };
         let progress = loop {
             let before = self.event_count();
             let session = self.tree.session_mut();
             let narrator = &mut self.narration.narrator;
-            let enough = || slice.is_longer_than(LOOK_AHEAD_MS);
+            let enough = || slice.is_longer_than(ahead_ms);
             let progress = narrator.advance(session, captions, end, (ms, BATCH_SIZE), &enough);
             ms = 0.0;
             let there = self.event_count() - before < BATCH_SIZE;

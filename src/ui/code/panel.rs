@@ -106,11 +106,11 @@ fn use_workbench(mode: &Mode) -> Option<Rc<Workbench>> {
     bench
 }
 
-/// At a violation, the line of a message that a fault has hit. The answer that has just arrived only
+/// At a violation, the line of the message that a fault has hit first. The answer that has just arrived only
 /// shows the damage.
 fn suspect(transcript: &Transcript, view: &View, selection: Option<Selection>) -> Option<u32> {
     let violation = transcript.violation.as_ref().filter(|_| selection.is_none())?;
-    let line = violation.mishaps.iter().find_map(|mishap| mishap.line)?;
+    let line = violation.mishaps.first()?.line?;
     (view.event.as_ref()?.step == violation.step).then_some(line)
 }
 
