@@ -1,5 +1,8 @@
 //! The random runs: requests with faults close to them, a time to settle, and a last request to each node.
+//!
+//! Even seeds give [`stories`], and odd ones [`patterns`].
 
+mod patterns;
 mod script;
 mod stories;
 
@@ -14,7 +17,10 @@ use crate::types::NodeId;
 use script::{MARGIN, Script};
 
 /// The names of the first clients.
-const NAMES: [&str; 6] = ["Alice", "Bob", "Carol", "Dave", "Erin", "Frank"];
+const NAMES: [&str; 12] = [
+    "Alice", "Bob", "Carol", "Dave", "Erin", "Frank", "Grace", "Heidi", "Ivan", "Judy", "Ken",
+    "Lena",
+];
 
 /// The runs of a plan for one cluster.
 pub struct Runs<'a> {
@@ -46,9 +52,11 @@ impl<'a> Runs<'a> {
         let mut rng = Rng::stream(seed ^ (stage as u64) << 56, Stream::Workload);
         // A second client at a node lets handlers overlap.
         let clients = (terms.peers + rng.below(2) as u32).min(self.base.entry.info.clients.max);
-        let mut script = Script { runs: self, terms, clients, rng, lines: Vec::new(), calls: 0 };
+        let mut script =
+            Script { runs: self, terms, clients, turn: seed / 2, rng, lines: Vec::new(), calls: 0 };
         match stage {
             Stage::Calm if number + 1 == self.plan.runs => script.steady_load(),
+            _ if seed % 2 == 1 => script.pattern(stage),
             _ => script.story(stage),
         }
         script.end_losses();
@@ -58,9 +66,9 @@ impl<'a> Runs<'a> {
         let old = &self.base.setup;
         let entry = |node, words: [&str; 2]| (NodeId(node), words.map(String::from).to_vec());
         let mut given = vec![entry(0, [Setup::CODE, old.code().unwrap_or_default()])];
-        let named = (self.params.servers..).zip(NAMES).take(clients as usize);
+        let named = (self.params.servers..).zip(NAMES).take(script.clients as usize);
         given.extend(named.map(|(client, name)| entry(client, [Setup::NAME, name])));
-        let params = Params { clients, ..self.params.clone() };
+        let params = Params { clients: script.clients, ..self.params.clone() };
         Scenario {
             title: self.base.title.clone(),
             name: String::new(),

@@ -1,6 +1,7 @@
 //! The requests and faults of which runs are made.
 
 use super::Runs;
+use crate::gauntlet::Stage;
 use crate::protocols::own::Terms;
 use crate::scenario::parse::last_time;
 use crate::sim::action::{Action, LinkChange, Moment, Rule, RuleEffect, Scheduled, Target};
@@ -17,6 +18,8 @@ pub struct Script<'a> {
     pub runs: &'a Runs<'a>,
     pub terms: Terms,
     pub clients: u32,
+    /// Counts up with the seeds, for choices that a few runs must not miss by chance.
+    pub turn: u64,
     pub rng: Rng,
     pub lines: Vec<Scheduled>,
     pub calls: u64,
@@ -38,6 +41,17 @@ impl Script<'_> {
         (self.runs.workload.operation)(&self.runs.params, self.calls, &mut self.rng)
     }
 
+    /// An operation other than the probe, if a few tries give one. Some workloads have no other.
+    pub fn change(&mut self) -> String {
+        let probe = self.runs.workload.probe;
+        (0..4).map(|_| self.operation()).find(|op| op != probe).unwrap_or_else(|| probe.into())
+    }
+
+    /// Returns true if the plan has that kind of fault.
+    pub fn allows(&self, kind: Stage) -> bool {
+        self.runs.plan.stages.contains(&kind)
+    }
+
     /// Adds a rule for the messages of one node, to one other node or to all.
     pub fn rule(&mut self, effect: RuleEffect, at: Time, until: Time) {
         let [from, to, ..] = self.shuffled()[..] else { return };
@@ -55,17 +69,24 @@ impl Script<'_> {
         }
     }
 
-    pub fn partition(&mut self, at: Time, end: Time) {
-        let nodes = self.shuffled();
+    /// Cuts off a minority with that node in it.
+    pub fn partition(&mut self, victim: NodeId, at: Time, end: Time) {
+        let mut nodes = vec![victim];
+        nodes.extend(self.shuffled().into_iter().filter(|it| *it != victim));
         if nodes.len() > 1 {
-            let minority = &nodes[..self.rng.between(1, nodes.len() as u64 / 2) as usize];
-            let sides = [false, true].map(|side| {
-                let all = (0..self.terms.peers).map(NodeId);
-                all.filter(|it| minority.contains(it) == side).map(Target::Node).collect()
-            });
-            self.push(at, Action::Partition(sides.into()));
+            let few = self.rng.between(1, nodes.len() as u64 / 2) as usize;
+            self.split(at, &nodes[few..], &nodes[..few]);
             self.push(end, Action::Heal);
         }
+    }
+
+    /// Cuts the links between two sides, and mends those within each.
+    pub fn split(&mut self, at: Time, one: &[NodeId], other: &[NodeId]) {
+        let sides = [one, other].map(|side| {
+            let all = (0..self.terms.peers).map(NodeId);
+            all.filter(|it| side.contains(it)).map(Target::Node).collect()
+        });
+        self.push(at, Action::Partition(sides.into()));
     }
 
     pub fn crash(&mut self, target: Target, at: Time, end: Time) {

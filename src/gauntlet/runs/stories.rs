@@ -5,7 +5,7 @@ use crate::gauntlet::Stage;
 use crate::protocols::own::{Available, COUNTED_CALLS};
 use crate::sim::action::{Action, RuleEffect, Target};
 use crate::sim::load::Load;
-use crate::types::{MILLISECOND, SECOND, Time};
+use crate::types::{MILLISECOND, NodeId, SECOND, Time};
 
 /// The steady load has this many requests a second for each node, up to [`RATE_MAX`] in all.
 const RATE_PER_PEER: u32 = 10;
@@ -42,7 +42,7 @@ impl Script<'_> {
             };
         }
         self.burst(at);
-        if self.terms.available != Available::Calm && self.rng.below(3) == 0 {
+        if self.terms.available != Available::Calm && self.turn.is_multiple_of(2) {
             self.outage(stage);
         }
     }
@@ -63,10 +63,8 @@ impl Script<'_> {
     /// update soon covers one that was left half done. Returns the time of its end.
     fn interruption(&mut self, at: Time) -> Time {
         let (node, setup) = (self.shuffled()[0], &self.runs.base.setup);
-        let probe = self.runs.workload.probe;
-        // Some workloads have no other operation than their probe.
-        let update = (0..4).map(|_| self.operation()).find(|op| op != probe);
-        self.request(at, node.0, update.as_deref().unwrap_or(probe));
+        let update = self.change();
+        self.request(at, node.0, &update);
 
         let round_trip_ms = setup.network.round_trip() / MILLISECOND;
         let from = at + self.time(round_trip_ms / 4, round_trip_ms);
@@ -105,7 +103,7 @@ impl Script<'_> {
                 }
             }
             (Stage::Partitions, 0) => self.rule(RuleEffect::Drop, at, end),
-            (Stage::Partitions, _) => self.partition(at, end),
+            (Stage::Partitions, _) => self.partition(victim, at, end),
             (Stage::Crashes, 0) => {
                 self.push(at, Action::Pause { target: node, length: Some(end - at) })
             }
@@ -116,7 +114,7 @@ impl Script<'_> {
                 self.push(at, Action::Clock { target: node, offset_us, drift_ppm: None });
             }
             // Otherwise its last messages would always outlive it.
-            (Stage::Disks, 0 | 1) if self.runs.plan.stages.contains(&Stage::Partitions) => {
+            (Stage::Disks, 0 | 1) if self.allows(Stage::Partitions) => {
                 self.rule_from(victim, RuleEffect::Drop, at, end);
                 self.push(end, Action::Wipe(node));
             }
@@ -124,18 +122,19 @@ impl Script<'_> {
         }
     }
 
-    /// A fault that lasts long enough to show which nodes still answer.
+    /// A fault that lasts long enough to show which nodes still answer. It hits each node in turn.
     fn outage(&mut self, stage: Stage) {
         if !matches!(stage, Stage::Partitions | Stage::Crashes) {
             return;
         }
-        let (at, node) = (self.end() + MARGIN, Target::Node(self.shuffled()[0]));
+        let victim = NodeId((self.turn / 2 % u64::from(self.terms.peers)) as u32);
+        let at = self.end() + MARGIN;
         let settle = if self.terms.available == Available::Total { 0 } else { self.terms.settle };
         let last = self.burst(at + settle + MARGIN);
         let end = self.probe(last);
         match stage {
-            Stage::Partitions => self.partition(at, end),
-            _ => self.crash(node, at, end),
+            Stage::Partitions => self.partition(victim, at, end),
+            _ => self.crash(Target::Node(victim), at, end),
         }
     }
 }

@@ -16,7 +16,7 @@ fn each_example_works_without_faults_and_gets_a_short_counterexample() {
         ("unique_ids", Some(("crashes", "a second time"))),
         ("broadcast", Some(("partitions", "still does not have it"))),
         ("counter", Some(("messages", "add"))),
-        ("kv", Some(("crashes", "although"))),
+        ("kv", Some(("messages", "although"))),
     ] {
         let path =
             format!("{}/src/protocols/own/examples/{name}.scenario", env!("CARGO_MANIFEST_DIR"));
