@@ -145,6 +145,8 @@ fn slips_are_named_at_their_line() {
         ("node.disk.set('a')", "cannot be undefined"),
         ("node.disk.set('a', node.disk.get('a') + 1)", "cannot be NaN"),
         ("node.replay(req, {})", "node has no 'replay', only nodeId, "),
+        ("try { await node.rcp() } catch {}", "node has no 'rcp'"),
+        ("console.log(`${node.nodeId}-1`)", "node.nodeId is a function; call it"),
         ("node.disk.put(1, 2)", "node.disk has no 'put', only get, set"),
         ("node.peers().map(peer => await node.sleep(1))", "`await` needs `async`"),
         ("function f() { await f(); }\nlet = = 1", "`await` needs `async`"),
@@ -160,6 +162,8 @@ fn slips_are_named_at_their_line() {
         let lines = run(&format!("node.on('echo', async req => {{\n{slip}\n}})"), &[ECHO]);
         assert!(lines[0].starts_with("stop 2: ") && lines[0].contains(message), "{lines:?}");
     }
+    let returned = run("node.on('echo', () => ({ type: 'echo_ok' }))", &[ECHO]);
+    assert!(returned[0].contains("only node.reply"), "{returned:?}");
     assert_eq!(run("", &[ECHO]), ["stop 0: it got 'echo' from c1, but has no node.on('echo', …)"]);
 }
 
@@ -213,6 +217,9 @@ fn shown_values_are_current_and_bounded() {
         ("broken", Shown::Text("Error: no".into())),
     ];
     assert_eq!(*process.shown(), expected.map(|(name, value)| (name.to_string(), value)));
+
+    let waiting = start("await node.rpc('n2', { type: 'ask' })").0.shown();
+    assert_eq!(*waiting, [("open rpcs".to_string(), Shown::Text("ask to n2".into()))]);
 
     let endless = start("node.show(() => { for (;;); })").0.shown();
     assert!(matches!(&endless[0].1, Shown::Text(text) if text.contains("fuel")));

@@ -50,7 +50,8 @@ export function textOf(error) {
 export const misuse = (expectation, value) => new TypeError(`${expectation}, but got ${inspect(value, 80, 1)}`);
 
 /**
- * Freezes a part of the interface, and makes a misspelt member an error that lists the right ones.
+ * Freezes a part of the interface, and stops the node at a misspelt member or a forgotten call. The
+ * `catch` of a retry would hide an exception.
  * @template {object} T
  * @param {string} name
  * @param {T} members
@@ -61,8 +62,11 @@ export function sealed(name, members) {
     get(plain, key) {
       // `await` and JSON ask every object for these two.
       if (typeof key === 'symbol' || key in plain || key === 'then' || key === 'toJSON') return Reflect.get(plain, key);
-      throw new TypeError(`${name} has no '${key}', only ${Object.keys(members).join(', ')}`);
+      return stop(`${name} has no '${key}', only ${Object.keys(members).join(', ')}`);
     },
   });
+  for (const [key, member] of Object.entries(members)) {
+    if (typeof member === 'function') member.toString = () => stop(`${name}.${key} is a function; call it with ()`);
+  }
   return Object.freeze(Object.setPrototypeOf(members, others));
 }

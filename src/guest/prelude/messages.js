@@ -14,9 +14,9 @@ const CRASH = 13;
 
 export const self = { id: '', ids: [''], peers: [''], nextMsgId: 0 };
 
-/** @type {Map<string, (req: Message) => unknown>} */
+/** @type {Map<string, (req: Message) => any>} */
 const handlers = new Map();
-/** @type {Map<number, {resolve: (body: Body) => void, reject: (error: Error) => void, timer: number}>} */
+/** @type {Map<number, {resolve: (body: Body) => void, reject: (error: Error) => void, timer: number, dest: string, type: string}>} */
 const calls = new Map();
 /** @type {WeakSet<Body>} */
 const answered = new WeakSet();
@@ -56,7 +56,7 @@ export function rpc(dest, body, timeoutMs = 1000) {
   const id = self.nextMsgId++;
   emit('send', encode({ ...body, msg_id: id }, 'a message'), dest);
   const timer = setTimeout(timeOut, timeoutMs, id, dest, body.type, timeoutMs);
-  return new Promise((resolve, reject) => calls.set(id, { resolve, reject, timer }));
+  return new Promise((resolve, reject) => calls.set(id, { resolve, reject, timer, dest, type: body.type }));
 }
 
 /** @type {(id: number, dest: string, type: string, ms: number) => void} */
@@ -64,6 +64,9 @@ function timeOut(id, dest, type, ms) {
   calls.get(id)?.reject(new RpcError(TIMEOUT, `${dest} did not answer ${type} within ${ms} ms`));
   calls.delete(id);
 }
+
+/** The first calls that wait for their answers, in words. */
+export const openCalls = () => [...calls.values()].slice(0, 12).map(({ dest, type }) => `${type} to ${dest}`);
 
 /** @type {(caller: string, dest: string, body: Body) => void} */
 function check(caller, dest, body) {
@@ -102,7 +105,11 @@ function dispatch(req) {
   if (!handler) return unhandled(req);
   try {
     const result = handler(req);
-    if (result && result instanceof Promise) result.then(undefined, (error) => fail(req, error));
+    if (!result) return;
+    if (result instanceof Promise) result.then(undefined, (error) => fail(req, error));
+    else if (result.type === `${req.body.type}_ok` && !answered.has(req.body)) {
+      stop(`its handler returns '${result.type}', but only node.reply(req, …) sends an answer`);
+    }
   } catch (error) {
     fail(req, error);
   }

@@ -3,6 +3,7 @@
 import { misuse } from './errors.js';
 import { emit } from './host.js';
 import { inspect } from './inspect.js';
+import { openCalls } from './messages.js';
 import { stringify } from './values.js';
 
 /** @type {Map<string, () => unknown>} How to read the value of each name. */
@@ -33,6 +34,8 @@ export function look(most) {
       readers.set('show', () => error);
     }
   }
+  const calls = openCalls();
+  if (calls.length) readers.set('open rpcs', () => calls.join(', '));
   for (const [name, read] of [...readers].slice(0, most)) {
     let shown;
     try {

@@ -54,7 +54,9 @@ impl Body {
         read: impl Fn(&'a Json) -> Option<T>,
     ) -> Result<T, String> {
         let kind = shortened(self.kind(), WORDS_MAX);
-        let value = self.get(name).ok_or_else(|| format!("`{kind}` needs `{name}`: {wanted}"))?;
+        let value = self.get(name).ok_or_else(|| {
+            format!("`{kind}` needs `{name}`: {wanted}; it is missing or undefined")
+        })?;
         read(value).ok_or_else(|| {
             let value = shortened(&value.to_string(), WORDS_MAX);
             let hint = if value.contains("null") { NULL_HINT } else { "" };

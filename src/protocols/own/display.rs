@@ -16,6 +16,8 @@ use crate::view::{Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Pane
 pub const VALUES: &str = "values";
 /// The shown value that is the role on the card.
 const ROLE: &str = "role";
+/// A value that the guest adds for the inspector.
+const OPEN_RPCS: &str = "open rpcs";
 
 /// The most characters of a name or a chip, of a line, and of a body in the inspector.
 const CHIP_MAX: usize = 14;
@@ -35,7 +37,8 @@ pub fn card(state: &State) -> Card {
     };
     let icon = if state.stores.is_some() { Icon::Store } else { Icon::Server };
     let mut card = Card::new(icon, shortened(word, CHIP_MAX), tone);
-    for (name, value) in values.iter().filter(|(name, _)| name != ROLE).take(Card::LINES_MAX) {
+    let lines = values.iter().filter(|(name, _)| name != ROLE && name != OPEN_RPCS);
+    for (name, value) in lines.take(Card::LINES_MAX) {
         let chips =
             items(value).into_iter().map(|it| Chip::new(shortened(&it, CHIP_MAX), Tone::Neutral));
         card.push(VALUES, CardLine::Named(shortened(name, CHIP_MAX), chips.collect()));
