@@ -1,6 +1,7 @@
 //! What the faults of a run have done to the code: the links between a failure and its actions.
 //!
-//! These are facts of the trace. In a shrunk run, where each fault is needed, they are its causes.
+//! These are facts of the trace. In a shrunk run, where each fault is needed, the cause is usually
+//! among them.
 
 use crate::order::SortShort;
 use crate::protocols::blocks::phrases::counted;
@@ -12,6 +13,8 @@ use crate::types::{MILLISECOND, MessageName, NodeId};
 
 /// The most mishaps that are told.
 const TOLD_MAX: usize = 3;
+/// How the note of an uncaught timeout begins. Other errors are often passed on by design.
+const TIMEOUT: &str = "log: uncaught error 0: ";
 
 /// The kinds of mishap, the most telling first.
 #[derive(Clone, Copy, PartialEq)]
@@ -76,8 +79,8 @@ impl Mishaps {
         for gone in event.status.iter().flat_map(|status| &status.lost) {
             self.loss(run, gone.message, Some(gone.to));
         }
-        for error in event.notes.iter().filter_map(|it| it.text.strip_prefix("log: uncaught ")) {
-            let clause = || format!("{} does not catch {error}", name(run, event.node));
+        for error in event.notes.iter().filter_map(|it| it.text.strip_prefix(TIMEOUT)) {
+            let clause = || format!("{} does not catch a timeout: {error}", name(run, event.node));
             self.add(run, Kind::Uncaught, event.node, None, clause);
         }
     }
@@ -201,7 +204,7 @@ at 5s c3 read
     #[test]
     fn each_fault_is_told_by_what_it_has_hit() {
         let lost = "4 n1's “gossip 7” to n3 is lost.";
-        let timeout = "0 n1 does not catch error 0: n3 did not answer gossip within 1000 ms.";
+        let timeout = "0 n1 does not catch a timeout: n3 did not answer gossip within 1000 ms.";
         for (faults, expected) in [
             ("", &[][..]),
             ("from 1s to 2s drop n1 > n3", &[lost, timeout]),

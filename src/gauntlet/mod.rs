@@ -191,6 +191,7 @@ impl Failure {
             [before, after] if before == after => format!("The run has {after}."),
             [before, after] => format!("Shrunk from {before} to {after}."),
         };
+        let scenario = Scenario { poster: Some(violation.at), ..scenario };
         Ok(Failure { scenario, violation, sentence, shrunk })
     }
 }

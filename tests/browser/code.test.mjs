@@ -29,7 +29,7 @@ test('a failure is found in a worker, shared, and replayed with better code', as
   await run(app, `${codeOf(BROADCAST)}
 setInterval(() => node.peers().forEach((peer) => node.send(peer, { type: 'all', all: [...seen] })), 900);
 node.on('all', (req) => req.body.all.forEach(learn));`);
-  await verdict(app, 'Nothing goes wrong');
+  await verdict(app, 'violates no property');
   assert.match(await page.evaluate(() => interleave.text()), /^(at|from) .* (partition|drop)/m);
 
   // Even after a reload, the next trial has the first cluster.
@@ -122,7 +122,7 @@ test('a draft survives a reload, another link, and a return to the starting code
 test('two versions run side by side, each with its own draft', async ({ open, app }) => {
   await open({ hash: linkTo(ECHO) });
   const wrong = codeOf(ECHO).replace('req.body.echo', "'no'");
-  await write(app, wrong);
+  await run(app, wrong);
   await button(app, 'Run beside the old code').click();
   await button(app, 'Try to break it').click();
   await verdict(app, 'It is on the stage');
@@ -145,6 +145,19 @@ test('a store is edited beside Raft', async ({ open, app }) => {
   await sees(app, '.code-console', /n3\s*up/);
   await tab(app, 'Rules').click();
   await sees(app, '.rules', /vote/i);
+
+  await tab(app, 'Code').click();
+  await button(app, 'Try to break it').click();
+  await verdict(app, 'It is on the stage');
+  await sees(app, '#lane-second', 'Raft');
+});
+
+test('the script stays open when it gets another kind of run', async ({ open, app }) => {
+  await open({ hash: linkTo(example('kv')) });
+  await tab(app, 'Script').click();
+  await app().locator('.script textarea').fill(example('kv').replace('given', 'beside raft\ngiven'));
+  await sees(app, '#lane-second', 'Raft');
+  assert.equal(await tab(app, 'Script').getAttribute('aria-selected'), 'true');
 });
 
 test('other settings and a sweep keep the code and its draft', async ({ open, app }) => {

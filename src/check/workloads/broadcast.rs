@@ -90,7 +90,7 @@ impl BroadcastChecker {
         match (values, lost) {
             ([value, ..], _) => wrong(value, ", which nobody has broadcast"),
             ([], Some((_, how))) => {
-                Err(Anomaly::Lost(format!("{how}, but {server} still does not have it")))
+                Err(Anomaly::Lost(format!("{how}, but {server} lacks it long afterwards")))
             }
             ([], None) => Ok(()),
         }

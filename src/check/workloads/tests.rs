@@ -72,8 +72,8 @@ fn broadcast() {
         c1 broadcast 7; settle; c2 read -> none; c2 read -> 7 => right
         c1 broadcast 7 -> ok; c2 read; settle; c2 -> none => right
         c1 broadcast 7 -> ok; c2 broadcast 7 -> refused; c2 read -> 7 => right
-        c1 broadcast 7 -> ok; settle; c3 read -> none => lost: c1's 7 was acknowledged, but n3 still does not have it
-        c1 broadcast 7; c2 read -> 7; settle; c3 read -> none => lost: c2 has read 7, but n3 still does not have it
+        c1 broadcast 7 -> ok; settle; c3 read -> none => lost: c1's 7 was acknowledged, but n3 lacks it long afterwards
+        c1 broadcast 7; c2 read -> 7; settle; c3 read -> none => lost: c2 has read 7, but n3 lacks it long afterwards
         c1 read -> 7; c1 broadcast 7 -> ok => n1 lists 7, which nobody has broadcast
         c1 broadcast 7 -> refused; c2 read -> 7 => n2 lists 7, whose broadcast was refused
         c1 broadcast 7 -> ok; c2 read -> 7 7 => n2 lists 7 twice

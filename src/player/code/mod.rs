@@ -11,7 +11,7 @@ use std::rc::Rc;
 use super::run::Player;
 use crate::protocols::{self, Entry};
 use crate::scenario::lex::lex;
-use crate::scenario::{Document, LANES};
+use crate::scenario::{Document, LANES, parse_full};
 use crate::sim::trace::{Event, EventKind};
 use crate::types::MessageName;
 
@@ -51,12 +51,25 @@ impl StagedCode {
         Document::parse(text).with_code(code.trim_end(), lane).to_string()
     }
 
-    /// Returns the text of a single run with this code, and with the other version beside it.
-    pub fn moved_to(&self, text: &str) -> String {
-        let Some(other) = &self.other else { return self.replaced(text, &self.code) };
+    /// Returns the text of a single run with this code, and beside it what the `present` text has there.
+    pub fn moved_to(&self, text: &str, present: &str) -> String {
+        let Some(other) = &self.other else {
+            let alone = self.replaced(text, &self.code);
+            return self.with_built_in(&alone, present).unwrap_or(alone);
+        };
         let mut versions = [&*self.code, other];
         versions.swap(0, self.lane);
         side_by_side(text, versions)
+    }
+
+    /// Adds the built-in protocol of the `present` text, if it has one that can play this run.
+    fn with_built_in(&self, text: &str, present: &str) -> Option<String> {
+        let present = parse_full(present).ok().filter(|it| it.beside.is_some())?;
+        let beside =
+            present.document.alone(1 - self.lane).to_string().lines().find_map(as_beside)?;
+        let own = text.lines().find(|line| as_beside(line).is_some())?;
+        let both = text.replacen(&format!("\n{own}\n"), &format!("\n{own}\n{beside}\n"), 1);
+        parse_full(&both).is_ok().then_some(both)
     }
 }
 
@@ -65,16 +78,22 @@ pub fn side_by_side(text: &str, versions: [&str; 2]) -> String {
     let mut lines = Vec::new();
     for line in text.lines() {
         lines.push(line.to_string());
-        let tokens = lex(line).tokens;
-        if tokens.first().is_some_and(|first| protocols::listing(&first.text).is_some()) {
-            let is_own = |word: &&str| !word.starts_with("nodes=") && !word.starts_with("clients=");
-            let words = Vec::from_iter(tokens.iter().map(|token| &*token.text).filter(is_own));
-            lines.push(format!("beside {}", words.join(" ")));
+        if let Some(beside) = as_beside(line) {
+            lines.push(beside);
             lines.extend((1..).zip(LANES).map(|(n, lane)| format!("{lane} title \"Version {n}\"")));
         }
     }
     let [first, second] = versions.map(str::trim_end);
     Document::parse(&lines.join("\n")).with_code(first, None).with_code(second, Some(1)).to_string()
+}
+
+/// Turns the line that names a protocol into one that puts it beside another.
+fn as_beside(line: &str) -> Option<String> {
+    let tokens = lex(line).tokens;
+    protocols::listing(&tokens.first()?.text)?;
+    let is_own = |word: &&str| !word.starts_with("nodes=") && !word.starts_with("clients=");
+    let words = Vec::from_iter(tokens.iter().map(|token| &*token.text).filter(is_own));
+    Some(format!("beside {}", words.join(" ")))
 }
 
 /// Returns the message that has arrived in an event.

@@ -93,6 +93,11 @@ impl Transcript {
         true
     }
 
+    /// Returns true if the run so far has a fault.
+    pub fn has_faults(&self) -> bool {
+        self.run.truth().is_some_and(|truth| truth.quiet_since().is_some())
+    }
+
     fn record(&mut self, event: &Event) {
         self.mishaps.note(&mut *self.run, event);
         let Event { step, at, node: Some(node), .. } = *event else { return };

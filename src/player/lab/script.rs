@@ -119,7 +119,10 @@ impl Lab {
         let left = self.player.replace_here(opened);
         self.shell.script.draft = ran;
         self.undo.remember_edit(left);
+        // Another kind of run would open its own tab while the user types.
+        let tab = self.shell.tab;
         self.adapt_to_run();
+        self.shell.tab = tab;
         self.update_undo_labels();
         self.effects.push(Effect::Save);
         Some(format!("The script was applied. {}", self.position()))

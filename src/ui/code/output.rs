@@ -13,6 +13,7 @@ use crate::player::describe;
 use crate::player::scene::Selection;
 use crate::player::seek::Slice;
 use crate::ui::components::code::with_code;
+use crate::ui::components::lanes::titles;
 use crate::ui::hooks::{browser, scroll};
 use crate::ui::state::store::{Command, View, use_store};
 
@@ -54,9 +55,21 @@ pub fn verdict(bench: &Rc<Workbench>, transcript: &Transcript) -> Option<Html> {
                 </button>
             </div>
         },
-        None if transcript.is_complete && bench.is_used() => html! {
-            <p class="code-note">{"Nothing goes wrong in the run on the stage. Other runs may differ."}</p>
-        },
+        None if transcript.is_complete && bench.is_used() => {
+            let run = match bench.store.page().pair {
+                true => &titles(&bench.store)[bench.staged().lane],
+                false => "The run on the stage",
+            };
+            html! {
+                <p class="code-note">
+                    {run}{" violates no property. "}
+                    if transcript.has_faults() {
+                        {"During a fault and soon after it, a missing value does not count. "}
+                    }
+                    {"Other runs may differ."}
+                </p>
+            }
+        }
         None => return None,
     })
 }

@@ -50,7 +50,10 @@ pub fn Panel(props: &PanelProps) -> Html {
     let stop = transcript.as_ref().and_then(|it| it.error.clone()).filter(|_| is_staged);
     let sender = match transcript.as_ref().and_then(|it| suspect(it, view, *selection)) {
         Some(line) => Some((line, "the message named below")),
-        None => sender(&bench, view, *selection).map(|line| (line, "this message")),
+        None => sender(&bench, view, *selection).map(|line| match selection {
+            Some(Selection::Message(_)) => (line, "this message"),
+            _ => (line, "what has just arrived"),
+        }),
     };
     let sender = sender.filter(|_| is_staged);
     let status = match (bench.syntax_error(), sender) {
@@ -74,7 +77,7 @@ pub fn Panel(props: &PanelProps) -> Html {
                 <span id="code-status" role="status">{status}</span>
             </div>
             if is_editable {
-                <div class="code-results">
+                <div class={classes!("code-results", (!is_staged).then_some("outdated"))}>
                     {versions::notice(&bench, &others).unwrap_or_default()}
                     {results(&bench, view, transcript.as_deref(), *shows_failure)}
                     <div class="code-more">
@@ -204,7 +207,7 @@ fn scenario_buttons(bench: &Rc<Workbench>, view: &View, shows_failure: bool) -> 
     };
     html! {
         <>
-            if !bench.is_staged() && view.beside.is_none() && view.passage.is_none() && !view.manual {
+            if bench.old_code().is_some() && view.beside.is_none() && view.passage.is_none() && !view.manual {
                 {button("Run beside the old code", Workbench::compare)}
             }
             if shows_failure {

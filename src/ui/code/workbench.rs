@@ -25,6 +25,8 @@ pub struct Workbench {
     pub opened: StagedCode,
     redraw: UseForceUpdateHandle,
     code: RefCell<Rc<str>>,
+    /// The code that was on the stage before the present one.
+    former: RefCell<Option<Rc<str>>>,
     place: RefCell<Place>,
     /// True once the reader has edited or run the code.
     is_used: Cell<bool>,
@@ -51,8 +53,8 @@ impl Workbench {
             }
         };
         let (code, place) = (RefCell::new(code), RefCell::new(place));
-        let (is_used, syntax_error, trial) = Default::default();
-        Workbench { store, mode, opened, redraw, code, place, is_used, syntax_error, trial }
+        let (former, is_used, syntax_error, trial) = Default::default();
+        Workbench { store, mode, opened, redraw, code, former, place, is_used, syntax_error, trial }
     }
 
     /// Returns false if the page has gone on to other code.
@@ -129,14 +131,20 @@ impl Workbench {
         if !self.check_syntax() {
             return false;
         }
+        self.former.replace(self.old_code());
         self.put_on_stage(self.staged().replaced(&self.text(), &self.code()), "Run the code");
         self.is_staged()
     }
 
-    /// Plays the text in the editor beside the code on the stage.
+    /// The last code on the stage that differs from the text in the editor.
+    pub fn old_code(&self) -> Option<Rc<str>> {
+        if self.is_staged() { self.former.borrow().clone() } else { Some(self.staged().code) }
+    }
+
+    /// Plays the text in the editor beside the old code.
     pub fn compare(&self) {
-        if self.check_syntax() {
-            let text = side_by_side(&self.text(), [&self.staged().code, &self.code()]);
+        if let Some(old) = self.old_code().filter(|_| self.check_syntax()) {
+            let text = side_by_side(&self.text(), [&old, &self.code()]);
             self.put_on_stage(text, "Compare two versions");
         }
     }
@@ -152,7 +160,7 @@ impl Workbench {
 
     pub fn return_to_origin(&self) {
         if let Some(text) = self.origin() {
-            self.put_on_stage(self.staged().moved_to(&text), "Leave the failure");
+            self.put_on_stage(self.staged().moved_to(&text, &self.text()), "Leave the failure");
         }
     }
 
@@ -208,7 +216,7 @@ impl Workbench {
 
     fn show_failure(&self, job: &Job, failure: &Failure) {
         Origin { tried: job.text.clone(), failure: failure.text.clone() }.save(self.opened.entry);
-        self.put_on_stage(self.staged().moved_to(&failure.text), "Show the failure");
+        self.put_on_stage(self.staged().moved_to(&failure.text, &self.text()), "Show the failure");
         self.store.send(Command::SeekTime(failure.at));
     }
 

@@ -57,7 +57,9 @@ pub fn NodeDetails(props: &NodeDetailsProps) -> Html {
             if let Some(event) = event {
                 {last_event(&store, view, event)}
             }
-            <h3>{"State"}</h3>
+            if !snapshot.view.fields.is_empty() {
+                <h3>{"State"}</h3>
+            }
             {fields(&snapshot.view.fields, old_fields, lights, view)}
             for quorum in &snapshot.view.quorums {
                 <p class="gathered">{view.teller.retell(&describe::gathered(quorum, view.names))}</p>

@@ -172,8 +172,21 @@ impl Painter {
         self.apply_camera(&context);
         let staged = &scene.staged;
         stream::elements(staged, &layout, shown).iter().for_each(|element| self.draw(element));
+        // While the run rests, a selected message that is lost stays at its cross, with its words.
+        let lost = selected.filter(|_| !scene.playing).and_then(|(name, session)| {
+            Some((staged.losses.iter().find(|loss| loss.flight.name == name)?, session))
+        });
         for loss in pill::losses(staged) {
-            self.paint_loss(&layout, loss, scene, shown);
+            if lost.is_none_or(|(lost, _)| lost.flight.name != loss.flight.name) {
+                self.paint_loss(&layout, loss, scene, shown);
+            }
+        }
+        if let Some((loss, session)) = lost {
+            let mut pill = Pill::of_loss(loss, scene, &layout);
+            space.take(pill.area());
+            pill.say(&words(session, &loss.flight, &scene.cast), &mut space, true);
+            self.draw(&pill::lost(loss, scene, &layout));
+            pill.element().iter().for_each(|words| self.draw(words));
         }
 
         let sent = |it: &&Flight| {

@@ -14,7 +14,7 @@ fn each_example_works_without_faults_and_gets_a_short_counterexample() {
     for (name, expected) in [
         ("echo", None),
         ("unique_ids", Some(("crashes", "a second time"))),
-        ("broadcast", Some(("partitions", "still does not have it"))),
+        ("broadcast", Some(("partitions", "lacks it long afterwards"))),
         ("counter", Some(("messages", "add"))),
         ("kv", Some(("messages", "although"))),
     ] {
@@ -41,7 +41,7 @@ fn a_lossy_network_is_no_excuse_for_ever() {
     let text = include_str!("../../../src/protocols/own/examples/broadcast.scenario");
     let scenario = read(&format!("{text}network loss=30%\n"));
     let outcome = finish(gauntlet::run(&scenario, &Plan::default(), &Cell::default())).unwrap();
-    assert!(outcome.failure.unwrap().sentence.contains("still does not have it"));
+    assert!(outcome.failure.unwrap().sentence.contains("lacks it long afterwards"));
 }
 
 #[test]

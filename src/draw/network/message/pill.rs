@@ -86,6 +86,12 @@ impl<'a> Pill<'a> {
         Pill { flight, look: Look::of(flight, scene), way, part, words: None, recedes: false }
     }
 
+    /// A lost message without words, at its cross.
+    pub fn of_loss(loss: &'a Loss, scene: &Scene, places: &Places) -> Pill<'a> {
+        let (flight, (way, part)) = (&loss.flight, place_of_loss(loss, places));
+        Pill { flight, look: Look::of(flight, scene), way, part, words: None, recedes: false }
+    }
+
     /// The place of the message on its path.
     pub fn at(&self) -> Point {
         point_on(&self.way, self.part)
@@ -193,11 +199,17 @@ pub fn losses(scene: &Scene) -> Vec<&Loss> {
     latest
 }
 
+/// The way of a lost message, and the fraction of it at which the cross stands.
+fn place_of_loss(loss: &Loss, places: &Places) -> ([Point; 3], f64) {
+    let flight = &loss.flight;
+    let (way, part) = places.leg(flight.name.from, flight.to, message::lost_at(loss).min(0.88));
+    (way, places.crossing(&way).unwrap_or(part))
+}
+
 /// A lost message: its line ends at a cross.
 pub fn lost(loss: &Loss, scene: &Scene, places: &Places) -> Element {
     let flight = &loss.flight;
-    let (way, part) = places.leg(flight.name.from, flight.to, message::lost_at(loss).min(0.88));
-    let part = places.crossing(&way).unwrap_or(part);
+    let (way, part) = place_of_loss(loss, places);
     let [behind, _] = way::split(&way, part);
     let line = Element::path(way::path(&behind)).stroke(Look::of(flight, scene).colour, 1.25);
     let cross = Element::group(behind[2]).child(message::cross());
