@@ -210,7 +210,10 @@ at 5s c3 read
             ("from 1s to 2s drop n1 > n3", &[lost, timeout]),
             ("at 1.015s drop n1 > n3", &[lost, timeout]),
             ("at 1.015s partition n1 n2 | n3; at 2s heal", &[lost, timeout]),
-            ("at 1s crash n3", &["0 n3 crashes. Only the disk remains.", lost, timeout]),
+            (
+                "at 1s crash n3; at 2s restart n3",
+                &["0 n3 crashes. Only the disk remains.", lost, timeout],
+            ),
             ("at 1.015s duplicate n1 > n2", &["4 n1's “gossip” to n2 arrives twice."]),
             ("at 1.015s delay n1 > n2 90ms", &["4 n1's “gossip” to n2 arrives only after 100 ms."]),
         ] {

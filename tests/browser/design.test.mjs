@@ -175,7 +175,7 @@ async function openShop({ open, page }) {
   await open({ hash: '#/g/raft-first-election' });
   await page.locator('#tab-script').dispatchEvent('click');
   await page.locator('#script-text').fill(SHOP);
-  await page.locator('#tab-design[aria-selected=true]').waitFor();
+  await page.locator('#tab-design').dispatchEvent('click');
   await ready(page);
 }
 

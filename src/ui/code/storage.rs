@@ -1,5 +1,6 @@
 //! Keeps the drafts and the origin of the last failure in the browser, for each workload.
 
+use js_sys::Reflect;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -7,7 +8,6 @@ use crate::player::code::drafts::Drafts;
 use crate::player::code::origin::Origin;
 use crate::protocols::Entry;
 use crate::ui::hooks::storage;
-use crate::ui::lesson::platform;
 
 /// A value that is stored as JSON.
 pub trait Stored: Serialize + DeserializeOwned {
@@ -41,6 +41,12 @@ pub fn minute() -> u32 {
 
 /// On a learning platform, students who share a computer do not see each other's work.
 fn key(kind: &str, workload: &Entry) -> String {
-    let owner = platform::learner().map_or(String::new(), |learner| format!(".{learner}"));
+    let owner = learner().map_or(String::new(), |learner| format!(".{learner}"));
     format!("interleave.{kind}.{}{owner}", workload.info.id)
+}
+
+/// The id of the student, which the `scorm.js` of a package has got from its platform.
+fn learner() -> Option<String> {
+    let platform = Reflect::get(&js_sys::global(), &"interleavePlatform".into()).ok()?;
+    Reflect::get(&platform, &"learner".into()).ok()?.as_string()
 }

@@ -6,7 +6,7 @@ pub mod course;
 mod hand_in;
 pub mod summary;
 pub mod loading;
-pub(super) mod platform;
+mod platform;
 mod speech;
 mod task;
 mod visit;

@@ -116,11 +116,6 @@ impl Platform {
     }
 }
 
-/// The id of the student, if a platform has launched the page.
-pub fn learner() -> Option<String> {
-    property(&property(&browser::window()?.into(), CONNECTION), "learner").as_string()
-}
-
 fn property(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &name.into()).unwrap_or_default()
 }
