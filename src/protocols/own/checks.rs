@@ -56,6 +56,7 @@ impl<W: Workload> Monitor<W> {
                 self.messages.get_or_insert_with(|| [truth.server_messages(); 2]);
                 return self.checker.begin(&call);
             }
+            Phase::Abandoned => None,
             Phase::TimedOut => unanswered(format!("does not answer {} in time", request())),
             Phase::Refused(why) => {
                 self.checker.refuse(&call);

@@ -342,6 +342,11 @@ impl Client {
         self.ended
     }
 
+    /// How long it waits for an answer.
+    pub(super) fn timeout(&self) -> Time {
+        self.rules.timeout
+    }
+
     /// Lets it wait for at least that long before it repeats a request or gives up.
     pub(in crate::sim) fn extend_timeout(&mut self, timeout: Time) {
         self.rules.timeout = self.rules.timeout.max(timeout);

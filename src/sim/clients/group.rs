@@ -102,6 +102,9 @@ impl<S: Service> Clients<S> {
             Ending::Open => Phase::Sent,
             Ending::Done(..) => Phase::Answered(caller.outs.get(call)?.as_ref()?),
             Ending::Refused(why, _) => Phase::Refused(why),
+            Ending::Unknown(at) if at - record.called_at < caller.client.timeout() => {
+                Phase::Abandoned
+            }
             Ending::Unknown(_) => Phase::TimedOut,
         };
         Some((caller.ops.get(call)?, record.called_at, phase))

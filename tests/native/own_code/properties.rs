@@ -65,3 +65,14 @@ fn the_cost_is_what_one_counts_by_hand() {
         "the nodes send 4.0 messages for each operation, but the limit is 3"
     );
 }
+
+#[test]
+fn the_time_that_users_queue_for_a_client_does_not_count_against_the_code() {
+    let after = |ms| {
+        let answer = "node.reply(req, { type: 'echo_ok', echo: req.body.echo })";
+        let code = format!("node.on('echo', (req) => setTimeout(() => {answer}, {ms}));");
+        violations("own_echo; at 0s load 30/s; until 8s", &code)
+    };
+    assert_eq!(after(900), "");
+    assert!(after(1_000).contains("does not answer"));
+}

@@ -38,4 +38,6 @@ pub(crate) enum Phase<O> {
     Answered(O),
     Refused(&'static str),
     TimedOut,
+    /// Given up before its timeout, as by a user who has long queued for the client.
+    Abandoned,
 }
