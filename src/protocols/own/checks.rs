@@ -15,7 +15,7 @@ use crate::view::Panel;
 
 /// The title of the picture with messages and latencies.
 pub const COST: &str = "cost";
-/// The messages are counted after every so many answers. With fewer, timers would decide the count.
+/// The messages are counted after every so many calls. With fewer, timers would decide the count.
 pub const COUNTED_CALLS: u64 = 100;
 /// The most characters of a finding.
 const SENTENCE_MAX: usize = 300;
@@ -24,9 +24,11 @@ const SENTENCE_MAX: usize = 300;
 #[derive(Clone, Default)]
 pub struct Monitor<W: Workload> {
     checker: W::Checker,
+    /// The number of calls that have ended. Those without an answer have cost messages too.
+    calls: u64,
     /// One for each answer.
     latencies: Chunks<Time>,
-    /// The number of messages between nodes at the first request, and at the latest answer.
+    /// The number of messages between nodes at the first request, and at the latest end of a call.
     messages: Option<[u64; 2]>,
 }
 
@@ -51,6 +53,9 @@ impl<W: Workload> Monitor<W> {
             Some((Property::Available, format!("{whom} {what}, {duty}")))
         };
 
+        if !matches!(phase, Phase::Sent) {
+            self.count(situation, verdicts);
+        }
         let violation = match phase {
             Phase::Sent => {
                 self.messages.get_or_insert_with(|| [truth.server_messages(); 2]);
@@ -63,7 +68,7 @@ impl<W: Workload> Monitor<W> {
                 unanswered(format!("refuses {} ({why})", request()))
             }
             Phase::Answered(out) => {
-                self.count(situation, verdicts);
+                self.latencies.push(now - called_at);
                 match self.checker.answer(&call, out) {
                     Ok(()) => None,
                     Err(Anomaly::Wrong(why)) => Some((Property::RightAnswers, why)),
@@ -80,12 +85,12 @@ impl<W: Workload> Monitor<W> {
         }
     }
 
-    /// Counts an answer, and the messages so far.
+    /// Counts a call that has ended, and the messages so far.
     fn count(&mut self, situation: Situation<'_>, verdicts: &mut Verdicts) {
-        let Situation { terms, truth, called_at, .. } = situation;
-        self.latencies.push(truth.now() - called_at);
+        let Situation { terms, truth, .. } = situation;
+        self.calls += 1;
         self.messages = self.messages.map(|[first, _]| [first, truth.server_messages()]);
-        let (calls, most) = (self.latencies.len(), terms.messages);
+        let (calls, most) = (self.calls, terms.messages);
         let is_due = calls.is_multiple_of(COUNTED_CALLS) && truth.quiet_since().is_none();
         if is_due && self.sent() > most * calls && situation.is_whole() {
             verdicts.report(Property::FewMessages, &[], || {
@@ -102,7 +107,7 @@ impl<W: Workload> Monitor<W> {
     }
 
     pub fn cost(&self) -> Panel {
-        let calls = self.latencies.len();
+        let calls = self.calls;
         let rows = [
             ("operations", Some(calls.to_string())),
             ("messages per operation", (calls > 0).then(|| tenths(self.sent(), calls))),

@@ -76,3 +76,14 @@ fn the_time_that_users_queue_for_a_client_does_not_count_against_the_code() {
     assert_eq!(after(900), "");
     assert!(after(1_000).contains("does not answer"));
 }
+
+#[test]
+fn operations_without_an_answer_count_in_the_cost() {
+    let code = "node.on('echo', (req) => {
+          node.send('n2', { type: 'note_ok' });
+          if (req.body.echo === 'b') node.reply(req, { type: 'echo_ok', echo: 'b' });
+        });";
+    let run = play("own_echo; at 0s c1 echo a; at 2s c1 echo b; until 3s", code);
+    let cost = run.picture()[0].text().join("\n");
+    assert!(cost.contains("1.0"), "{cost}");
+}
