@@ -1,20 +1,22 @@
-//! Maelstrom's key-value services. The weak ones really give the answers that their models allow.
+//! Maelstrom's services. The weak ones really give the answers that their models allow.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use serde_json::{Value as Json, json};
 
-use super::body::{Body, FAILED_PRECONDITION, MALFORMED, MISSING_KEY, NOT_SUPPORTED};
+use super::body::{Body, FAILED_PRECONDITION, MISSING_KEY, NOT_SUPPORTED, shortened};
 use crate::sim::chunks::Chunks;
 use crate::types::NodeId;
 
 /// The number of copies in `lww-kv`.
 const COPIES: u32 = 3;
+/// The most characters of a value in the text of an error.
+const QUOTED_MAX: usize = 200;
 
 /// Returns a random number below its argument.
 type Choose<'a> = &'a mut dyn FnMut(u32) -> u32;
-/// A value and the number of its write.
+/// A value and the logical time of its write.
 type Version = (u32, Rc<Json>);
 
 /// One of the services.
@@ -22,15 +24,18 @@ type Version = (u32, Rc<Json>);
 pub enum Store {
     /// Every request sees the latest write.
     Linearizable,
-    /// A request that writes nothing sees any state since the last one that its node saw.
+    /// A request that changes nothing sees any state since the last one that its node saw.
     Sequential,
-    /// Each request goes to any copy. Copies meet now and then, and the later write wins.
+    /// Each request goes to any copy. Copies meet now and then, and the write with the greater
+    /// Lamport time wins, which need not be the later one.
     LastWriteWins,
+    /// Every request gets the next number.
+    Timestamps,
 }
 
 impl Store {
     pub fn find(name: &str) -> Option<Store> {
-        let all = [Store::Linearizable, Store::Sequential, Store::LastWriteWins];
+        let all = [Store::Linearizable, Store::Sequential, Store::LastWriteWins, Store::Timestamps];
         all.into_iter().find(|store| store.name() == name)
     }
 
@@ -39,6 +44,7 @@ impl Store {
             Store::Linearizable => "lin-kv",
             Store::Sequential => "seq-kv",
             Store::LastWriteWins => "lww-kv",
+            Store::Timestamps => "lin-tso",
         }
     }
 }
@@ -48,10 +54,11 @@ impl Store {
 pub struct Stores {
     linearizable: BTreeMap<Rc<str>, Rc<Json>>,
     sequential: BTreeMap<Rc<str>, Chunks<Version>>,
-    /// The last write that each node has seen in `seq-kv`.
+    /// The number of writes in `seq-kv`, and the last one that each node has seen.
+    writes: u32,
     seen: BTreeMap<NodeId, u32>,
     copies: BTreeMap<Rc<str>, [Option<Version>; COPIES as usize]>,
-    writes: u32,
+    timestamps: u64,
 }
 
 impl Stores {
@@ -66,6 +73,11 @@ impl Stores {
             }
             Store::Sequential => self.sequential(key, from, request, choose),
             Store::LastWriteWins => self.last_write_wins(key, request, choose),
+            Store::Timestamps if request.kind() == "ts" => {
+                self.timestamps += 1;
+                json!({ "type": "ts_ok", "ts": self.timestamps - 1 })
+            }
+            Store::Timestamps => error(NOT_SUPPORTED, "`lin-tso` takes only `ts`"),
         };
         if let Some(id) = request.get("msg_id") {
             answer["in_reply_to"] = id.clone();
@@ -81,7 +93,8 @@ impl Stores {
         };
         let seen = self.seen.entry(from).or_default();
         *seen += choose(self.writes - *seen + 1);
-        if let (answer, None) = perform(request, after(*seen)) {
+        let (answer, new) = perform(request, after(*seen));
+        if new.is_none() || new.as_ref() == after(*seen) {
             return answer;
         }
         // Nothing can be written into the past.
@@ -100,8 +113,9 @@ impl Stores {
         copies[to] = latest([&copies[from], &copies[to]]).cloned();
         let (answer, new) = perform(request, copies[asked].as_ref().map(|(_, value)| value));
         if let Some(value) = new {
-            self.writes += 1;
-            copies[asked] = Some((self.writes, value));
+            // The number of the copy breaks ties.
+            let round = copies[asked].as_ref().map_or(0, |(time, _)| time / COPIES + 1);
+            copies[asked] = Some((round * COPIES + asked as u32, value));
         }
         answer
     }
@@ -119,29 +133,39 @@ fn latest<'a>(copies: impl IntoIterator<Item = &'a Option<Version>>) -> Option<&
 }
 
 /// Returns the answer to a request that finds some value, and the value that it writes.
+///
+/// As in Maelstrom, a missing field is null. The errors have its texts, because programs read them.
 fn perform(request: &Body, found: Option<&Rc<Json>>) -> (Json, Option<Rc<Json>>) {
-    let error =
-        |code: i64, text: &str| (json!({ "type": "error", "code": code, "text": text }), None);
-    let needed: &[&str] = match request.kind() {
-        "read" => &["key"],
-        "write" => &["key", "value"],
-        "cas" => &["key", "from", "to"],
-        _ => return error(NOT_SUPPORTED, "a store takes `read`, `write` and `cas`"),
-    };
-    if let Some(name) = needed.iter().find(|name| request.get(name).is_none()) {
-        return error(MALFORMED, &format!("`{}` needs `{name}`", request.kind()));
-    }
-
-    let writes =
-        |kind: &str, name| (json!({ "type": kind }), request.get(name).cloned().map(Rc::new));
-    let may_create = request.get("create_if_not_exists") == Some(&Json::Bool(true));
+    let field = |name| request.get(name).unwrap_or_default();
+    let writes = |kind: &str, name| (json!({ "type": kind }), Some(Rc::new(field(name).clone())));
     match (request.kind(), found.map(Rc::as_ref)) {
         ("write", _) => writes("write_ok", "value"),
-        ("cas", None) if may_create => writes("cas_ok", "to"),
-        (_, None) => error(MISSING_KEY, "there is no such key"),
+        ("cas", None) if field("create_if_not_exists") == true => writes("cas_ok", "to"),
+        ("read" | "cas", None) => (error(MISSING_KEY, "key does not exist"), None),
         ("read", Some(value)) => (json!({ "type": "read_ok", "value": value }), None),
-        (_, value) if value == request.get("from") => writes("cas_ok", "to"),
-        _ => error(FAILED_PRECONDITION, "the key has another value"),
+        ("cas", Some(value)) if value == field("from") => writes("cas_ok", "to"),
+        ("cas", Some(value)) => {
+            let [value, from] = [value, field("from")].map(|it| shortened(&edn(it), QUOTED_MAX));
+            (error(FAILED_PRECONDITION, &format!("current value {value} is not {from}")), None)
+        }
+        _ => (error(NOT_SUPPORTED, "a store takes `read`, `write` and `cas`"), None),
+    }
+}
+
+fn error(code: i64, text: &str) -> Json {
+    json!({ "type": "error", "code": code, "text": text })
+}
+
+/// A value as Clojure prints it.
+fn edn(value: &Json) -> String {
+    match value {
+        Json::Null => "nil".to_string(),
+        Json::Array(items) => format!("[{}]", Vec::from_iter(items.iter().map(edn)).join(" ")),
+        Json::Object(fields) => {
+            let fields = fields.iter().map(|(name, value)| format!("{name:?} {}", edn(value)));
+            format!("{{{}}}", Vec::from_iter(fields).join(", "))
+        }
+        scalar => scalar.to_string(),
     }
 }
 
@@ -160,7 +184,10 @@ mod tests {
                 let request = Body::parse(&format!(r#"{{"key": 0, "type": {fields}}}"#));
                 let choose = &mut |bound: u32| rng.below(bound.into()) as u32;
                 let answer = stores.handle(store, NodeId(*node), &request, choose);
-                answer.get("value").or(answer.get("code")).map(Json::to_string)
+                ["value", "code", "ts"]
+                    .iter()
+                    .find_map(|name| answer.get(name))
+                    .map(Json::to_string)
             });
             Vec::from_iter(answers).join(" ")
         };
@@ -185,10 +212,52 @@ mod tests {
     }
 
     #[test]
+    fn only_a_change_brings_a_node_up_to_date_in_the_sequential_store() {
+        let after =
+            |request| outcomes(Store::Sequential, &[(0, WRITE), (0, CAS), (1, request), (1, READ)]);
+        let same = r#""cas", "from": 1, "to": 1"#;
+        assert_eq!(after(same), ["1", "2", "20 1", "20 2", "20 20", "22 2"]);
+        assert_eq!(after(WRITE), ["1", "2"]);
+        assert_eq!(after(r#""write", "value": 3"#), ["3"]);
+    }
+
+    #[test]
+    fn copies_agree_in_the_end_but_not_always_on_the_later_write() {
+        let requests =
+            [&[(0, WRITE), (0, r#""write", "value": 2"#)][..], &[(0, READ); 100]].concat();
+        let all = outcomes(Store::LastWriteWins, &requests);
+        let ends = BTreeSet::from_iter(all.iter().map(|it| &it[it.len() - 9..]));
+        assert_eq!(Vec::from_iter(ends), ["1 1 1 1 1", "2 2 2 2 2"]);
+    }
+
+    #[test]
+    fn timestamps_count_from_zero() {
+        let ts = r#""ts""#;
+        assert_eq!(
+            outcomes(Store::Timestamps, &[(0, ts), (1, ts), (0, READ), (0, ts)]),
+            ["0 1 10 2"]
+        );
+    }
+
+    #[test]
+    fn values_are_compared_and_quoted_as_in_clojure() {
+        for (value, from, text) in [
+            ("1", "1.0", Some("current value 1 is not 1.0")),
+            (r#"[1, "a"]"#, "null", Some(r#"current value [1 "a"] is not nil"#)),
+            (r#"{"a": 1, "b": 2}"#, r#"{"b": 2, "a": 1}"#, None),
+            ("", "1", Some("key does not exist")),
+        ] {
+            let request = Body::parse(&format!(r#"{{"type": "cas", "from": {from}}}"#));
+            let found = serde_json::from_str(value).ok();
+            assert_eq!(perform(&request, found.as_ref()).0["text"].as_str(), text);
+        }
+    }
+
+    #[test]
     fn errors_have_the_codes_of_maelstrom() {
         let create = r#""cas", "from": 0, "to": 1, "create_if_not_exists": true"#;
         let requests =
-            [CAS, create, create, CAS, READ, r#""write""#, r#""scan""#].map(|it| (0, it));
-        assert_eq!(outcomes(Store::Linearizable, &requests), ["20 22 2 12 10"]);
+            [CAS, create, create, CAS, READ, r#""write""#, READ, r#""scan""#].map(|it| (0, it));
+        assert_eq!(outcomes(Store::Linearizable, &requests), ["20 22 2 null 10"]);
     }
 }

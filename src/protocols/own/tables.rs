@@ -18,7 +18,7 @@ crate::params! {
         },
         /// The most messages between nodes for each operation, in a run without faults.
         MESSAGES: Count = "messages" { default: 1_000, bounds: 0..=100_000 },
-        /// Whether the last node runs no code, and is `lin-kv`, `seq-kv` and `lww-kv` instead.
+        /// Whether the last node runs no code, and is `lin-kv`, `seq-kv`, `lww-kv` and `lin-tso` instead.
         SERVICES: Flag = "services" { default: false },
     }
 }
@@ -133,7 +133,7 @@ pub const INFO: Info = Info {
     title: "",
     summary: "",
     reference: "Maelstrom, doc/workloads.md",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 3, min: 1, max: 32 },
     clients: Count { default: 3, min: 0, max: 32 },
     params: Param::INFOS,
@@ -143,7 +143,12 @@ pub const INFO: Info = Info {
         RoleInfo::new("leader", "leaders", Tone::Leading, "Shows the `role` 'leader'."),
         RoleInfo::new("candidate", "candidates", Tone::Trying, "Shows the `role` 'candidate'."),
         RoleInfo::new("follower", "followers", Tone::Following, "Shows the `role` 'follower'."),
-        RoleInfo::new("store", "stores", Tone::Neutral, "Is `lin-kv`, `seq-kv` and `lww-kv`."),
+        RoleInfo::new(
+            "store",
+            "stores",
+            Tone::Neutral,
+            "Is `lin-kv`, `seq-kv`, `lww-kv` and `lin-tso`.",
+        ),
     ],
     messages: &[MessageInfo { id: NAMED, reply: false, doc: "A JSON body with a `type`." }],
     timers: Timer::INFOS,

@@ -67,4 +67,5 @@ export const SERVICES = {
   'lin-kv': 'A linearizable store with read, write and cas. Needs services=on.',
   'seq-kv': 'A sequentially consistent store, whose reads may be stale. Needs services=on.',
   'lww-kv': 'A store in which the last write wins. Needs services=on.',
+  'lin-tso': 'Answers ts with a rising number ts. Needs services=on.',
 };
