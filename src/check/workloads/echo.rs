@@ -3,13 +3,15 @@
 use std::rc::Rc;
 
 use super::{Anomaly, Call, Checker};
-use crate::service::workloads::Echo;
 
 #[derive(Clone, Default)]
 pub struct EchoChecker;
 
-impl Checker<Echo> for EchoChecker {
-    fn answer(&mut self, call: &Call<'_, Echo>, text: &Rc<str>) -> Result<(), Anomaly> {
+impl Checker for EchoChecker {
+    type Op = Rc<str>;
+    type Out = Rc<str>;
+
+    fn answer(&mut self, call: &Call<'_, Rc<str>>, text: &Rc<str>) -> Result<(), Anomaly> {
         let Call { client, server, op, .. } = *call;
         if text == op {
             return Ok(());

@@ -1,7 +1,9 @@
 //! Linearizable key-value store: after each answer that tells a value, the calls on its key have an order.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
+use super::shared_map::SharedMap;
 use super::{Anomaly, Call, Checker};
 use crate::check::history::{History, Outcome};
 use crate::check::linearizability::{Limits, Verdict, linearizability};
@@ -10,38 +12,43 @@ use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
 /// Each answer starts a new search, so both the history of a key and the search must be short.
 const CALLS_MAX: usize = 400;
 const LIMITS: Limits = Limits { states: 20_000 };
+const TOO_LONG: &str = "a key has too many calls to judge while the run goes on";
 
 #[derive(Clone, Default)]
 pub struct KeyValueChecker {
     /// `None` for a key that is no longer judged.
-    keys: BTreeMap<String, Option<History<KeyValue>>>,
+    keys: SharedMap<Rc<str>, Option<Rc<History<KeyValue>>>>,
     /// The index of each client's last call in the history of its key.
     last: BTreeMap<String, usize>,
     /// Orders beginnings and answers, of which several may share a microsecond.
     position: u64,
 }
 
-impl Checker<KeyValue> for KeyValueChecker {
-    fn begin(&mut self, call: &Call<'_, KeyValue>) {
+impl Checker for KeyValueChecker {
+    type Op = KeyValueOp;
+    type Out = KeyValueOut;
+
+    fn begin(&mut self, call: &Call<'_, KeyValueOp>) {
         self.position += 1;
-        let history = self.keys.entry(key(call).into()).or_insert_with(|| Some(History::new()));
+        let history = self.keys.or_insert_with(key(call), || Some(Rc::default()));
         history.take_if(|history| history.calls().len() == CALLS_MAX);
         if let Some(history) = history {
-            let place = history.call(call.client, call.op.clone(), self.position);
+            let place = Rc::make_mut(history).call(call.client, call.op.clone(), self.position);
             self.last.insert(call.client.to_string(), place);
         }
     }
 
-    fn refuse(&mut self, call: &Call<'_, KeyValue>) {
-        if let Some(Some(history)) = self.keys.get_mut(key(call)) {
+    fn refuse(&mut self, call: &Call<'_, KeyValueOp>) -> Result<(), Anomaly> {
+        if let Some(history) = self.keys[key(call)].as_mut().map(Rc::make_mut) {
             history.close(self.last[call.client], Outcome::Refused);
         }
+        Ok(())
     }
 
-    fn answer(&mut self, call: &Call<'_, KeyValue>, out: &KeyValueOut) -> Result<(), Anomaly> {
+    fn answer(&mut self, call: &Call<'_, KeyValueOp>, out: &KeyValueOut) -> Result<(), Anomaly> {
         self.position += 1;
-        let Some(Some(history)) = self.keys.get_mut(key(call)) else {
-            return Err(Anomaly::Undecided);
+        let Some(history) = self.keys[key(call)].as_mut().map(Rc::make_mut) else {
+            return Err(Anomaly::Undecided(TOO_LONG));
         };
         let place = self.last[call.client];
         history.close(place, Outcome::Done { out: out.clone(), at: self.position });
@@ -55,23 +62,23 @@ impl Checker<KeyValue> for KeyValueChecker {
             (KeyValueOp::Cas(key, old, _), KeyValueOut::Mismatch) => {
                 format!("hears that {key} is not {old}")
             }
-            _ => return Err(call.misfit()),
+            _ => return Err(Anomaly::Misfit),
         };
         let anomaly = match linearizability(history, &LIMITS) {
             Verdict::Linearizable(_) => return Ok(()),
-            Verdict::Undecided(_) => Anomaly::Undecided,
+            Verdict::Undecided(_) => Anomaly::Undecided(TOO_LONG),
             Verdict::NotLinearizable(conflict) => {
                 let why = contradiction(history, &conflict.answers, place);
                 Anomaly::Wrong(format!("{client} {what} at {server}, {why}"))
             }
         };
-        self.keys.insert(key(call).into(), None);
+        self.keys.insert(key(call), None);
         Err(anomaly)
     }
 }
 
-fn key<'a>(call: &Call<'a, KeyValue>) -> &'a str {
-    KeyValue::part(call.op).unwrap_or_default()
+fn key(call: &Call<'_, KeyValueOp>) -> Rc<str> {
+    KeyValue::part(call.op).unwrap_or_default().into()
 }
 
 /// Names the latest answer of a conflict that the answer to the call `own` contradicts.

@@ -3,32 +3,41 @@
 //! They see only the clients' calls, as these begin and end. So a violation belongs to the answer that
 //! proves it, and nothing inside a node can deceive them.
 
-mod broadcast;
 mod counter;
 mod echo;
+mod kafka;
 mod key_value;
+mod set;
+mod shared_map;
+mod transactions;
 mod unique_ids;
 
-pub use broadcast::BroadcastChecker;
 pub use counter::CounterChecker;
 pub use echo::EchoChecker;
+pub use kafka::KafkaChecker;
 pub use key_value::KeyValueChecker;
+pub use set::SetChecker;
+pub use transactions::TransactionChecker;
 pub use unique_ids::UniqueIdsChecker;
 
-use crate::service::Service;
 use crate::types::Time;
 
 /// Judges the calls of one service. A client has one call at a time. A call that gets neither an answer
 /// nor a refusal may take effect at any later time, or never.
-pub trait Checker<S: Service>: Clone + Default + 'static {
+pub trait Checker: Clone + 'static {
+    type Op;
+    type Out;
+
     /// A client sends a request.
-    fn begin(&mut self, _call: &Call<'_, S>) {}
+    fn begin(&mut self, _call: &Call<'_, Self::Op>) {}
 
     /// The server says that the request has no effect.
-    fn refuse(&mut self, _call: &Call<'_, S>) {}
+    fn refuse(&mut self, _call: &Call<'_, Self::Op>) -> Result<(), Anomaly> {
+        Ok(())
+    }
 
     /// The client gets an answer.
-    fn answer(&mut self, call: &Call<'_, S>, out: &S::Out) -> Result<(), Anomaly>;
+    fn answer(&mut self, call: &Call<'_, Self::Op>, out: &Self::Out) -> Result<(), Anomaly>;
 
     /// For each update, how long after it began a read still missed it; empty if that is not measured.
     fn lags(&self) -> Vec<Time> {
@@ -37,10 +46,10 @@ pub trait Checker<S: Service>: Clone + Default + 'static {
 }
 
 /// A call at its beginning or at its end.
-pub struct Call<'a, S: Service> {
+pub struct Call<'a, Op> {
     pub client: &'a str,
     pub server: &'a str,
-    pub op: &'a S::Op,
+    pub op: &'a Op,
     pub called_at: Time,
     pub now: Time,
     /// What was acknowledged by this time has had its time to reach every node. `None` if faults have
@@ -55,15 +64,16 @@ pub enum Anomaly {
     Wrong(String),
     /// It lacks an update that has had its time to spread.
     Lost(String),
-    /// The history has become too large to judge.
-    Undecided,
+    /// It belongs to another request.
+    Misfit,
+    /// It cannot be judged, for this reason.
+    Undecided(&'static str),
 }
 
-impl<S: Service> Call<'_, S> {
-    /// The anomaly of an answer that belongs to another kind of request.
-    fn misfit(&self) -> Anomaly {
-        let (server, client, op) = (self.server, self.client, S::print_op(self.op));
-        Anomaly::Wrong(format!("{server} answers {client}'s {op} as if it were another request"))
+impl<Op> Call<'_, Op> {
+    /// The word before `after` in a finding, unless updates had no time to spread.
+    fn long(&self) -> &'static str {
+        if self.settled < Some(self.called_at) { "long " } else { "" }
     }
 
     fn has_settled(&self, at: Time) -> bool {

@@ -3,11 +3,16 @@
 use std::rc::Rc;
 
 use super::*;
-use crate::service::KeyValueOut;
+use crate::service::workloads::*;
+use crate::service::{KeyValue, KeyValueOut, Service};
 
 /// Judges steps that `;` separates: `c1 add 2 -> ok` is a whole call, `c1 add 2` its beginning, and
 /// `c1 -> ok` or `c1 -> refused` its end. At `settle`, all that was acknowledged has settled.
-fn judge<S: Service>(mut checker: impl Checker<S>, out: fn(&str) -> S::Out, steps: &str) -> String {
+fn judge<S: Service>(
+    mut checker: impl Checker<Op = S::Op, Out = S::Out>,
+    out: fn(&str) -> S::Out,
+    steps: &str,
+) -> String {
     let (mut open, mut settled) = (std::collections::BTreeMap::new(), None);
     for (now, step) in (1..).zip(steps.split("; ")) {
         if step == "settle" {
@@ -25,25 +30,31 @@ fn judge<S: Service>(mut checker: impl Checker<S>, out: fn(&str) -> S::Out, step
         if begins {
             checker.begin(&call);
         }
-        match answer {
-            "" => {}
+        let verdict = match answer {
+            "" => Ok(()),
             "refused" => checker.refuse(&call),
-            _ => match checker.answer(&call, &out(answer)) {
-                Ok(()) => {}
-                Err(Anomaly::Wrong(why)) => return why,
-                Err(Anomaly::Lost(why)) => return format!("lost: {why}"),
-                Err(Anomaly::Undecided) => return "undecided".to_string(),
-            },
+            _ => checker.answer(&call, &out(answer)),
+        };
+        match verdict {
+            Ok(()) => {}
+            Err(Anomaly::Wrong(why)) => return why,
+            Err(Anomaly::Lost(why)) => return format!("lost: {why}"),
+            Err(Anomaly::Misfit) => return "misfit".to_string(),
+            Err(Anomaly::Undecided(_)) => return "undecided".to_string(),
         }
     }
     "right".to_string()
 }
 
 /// Checks lines of the form `steps => verdict`.
-fn check<S: Service>(checker: impl Checker<S>, out: fn(&str) -> S::Out, table: &str) {
+fn check<S: Service>(
+    checker: impl Checker<Op = S::Op, Out = S::Out>,
+    out: fn(&str) -> S::Out,
+    table: &str,
+) {
     for line in table.trim().lines() {
         let (steps, verdict) = line.trim().split_once(" => ").unwrap();
-        assert_eq!(judge(checker.clone(), out, steps), verdict, "{steps}");
+        assert_eq!(judge::<S>(checker.clone(), out, steps), verdict, "{steps}");
     }
 }
 
@@ -52,7 +63,7 @@ fn echo() {
     let table = "
         c1 echo a -> a; c1 echo b -> b => right
         c1 echo a -> a; c1 echo b -> a => c1 sent “b”, but n1 answers “a”";
-    check(EchoChecker, |text| Rc::from(text), table);
+    check::<Echo>(EchoChecker, |text| Rc::from(text), table);
 }
 
 #[test]
@@ -61,7 +72,7 @@ fn unique_ids() {
         c1 generate -> 1; c2 generate -> "1"; c1 generate -> [1] => right
         c1 generate -> 1; c2 generate -> 1 => n2 gives c2 the id 1, which c1 already has
         c1 generate -> 1; c1 generate -> 2; c1 generate -> 1 => n1 gives c1 the id 1 a second time"#;
-    check(UniqueIdsChecker::default(), |id| Rc::from(id), table);
+    check::<UniqueIds>(UniqueIdsChecker::default(), |id| Rc::from(id), table);
 }
 
 #[test]
@@ -77,8 +88,8 @@ fn broadcast() {
         c1 read -> 7; c1 broadcast 7 -> ok => n1 lists 7, which nobody has broadcast
         c1 broadcast 7 -> refused; c2 read -> 7 => n2 lists 7, whose broadcast was refused
         c1 broadcast 7 -> ok; c2 read -> 7 7 => n2 lists 7 twice
-        c1 read -> ok => n1 answers c1's read as if it were another request";
-    check(BroadcastChecker::default(), out, table);
+        c1 read -> ok => misfit";
+    check::<Broadcast>(SetChecker::of_broadcasts(), out, table);
 }
 
 #[test]
@@ -91,8 +102,8 @@ fn counter() {
         c1 add 2 -> refused; c2 read -> 2 => c2 reads 2 at n2, but clients have added only 0
         c1 add 2 -> ok; c2 add 3 -> ok; settle; c2 read -> 3 => lost: c2 reads 3 at n2, long after a total of 5 was acknowledged
         c1 read -> -1 => c1 reads -1 at n1, which the additions cannot add up to
-        c1 add 2 -> 2 => n1 answers c1's add 2 as if it were another request";
-    check(CounterChecker::default(), |it| it.parse().ok(), table);
+        c1 add 2 -> 2 => misfit";
+    check::<PnCounter>(CounterChecker::default(), |it| it.parse().ok(), table);
 }
 
 #[test]
@@ -111,7 +122,7 @@ fn key_value() {
         c1 put x 1 -> ok; c2 cas x 1 2 -> mismatch => c2 hears that x is not 1 at n2, although c1's x = 1 was already acknowledged
         c1 put x 1 -> ok; c2 put x 2 -> ok; c3 get x -> 1 => c3 reads x = 1 at n3, although c2's newer x = 2 was already acknowledged
         c1 put x 1 -> refused; c2 get x -> 1 => c2 reads x = 1 at n2, which no order of the calls explains";
-    check(KeyValueChecker::default(), out, table);
+    check::<KeyValue>(KeyValueChecker::default(), out, table);
     let long = ["c1 put x 1 -> ok"; 401].join("; ");
-    assert_eq!(judge(KeyValueChecker::default(), out, &long), "undecided");
+    assert_eq!(judge::<KeyValue>(KeyValueChecker::default(), out, &long), "undecided");
 }

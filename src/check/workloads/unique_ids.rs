@@ -1,8 +1,8 @@
 //! Unique ids: no two answers are equal.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use super::shared_map::SharedMap;
 use super::{Anomaly, Call, Checker};
 use crate::service::Service;
 use crate::service::workloads::UniqueIds;
@@ -10,11 +10,14 @@ use crate::service::workloads::UniqueIds;
 #[derive(Clone, Default)]
 pub struct UniqueIdsChecker {
     /// The client that got each id.
-    owners: BTreeMap<Rc<str>, Rc<str>>,
+    owners: SharedMap<Rc<str>, Rc<str>>,
 }
 
-impl Checker<UniqueIds> for UniqueIdsChecker {
-    fn answer(&mut self, call: &Call<'_, UniqueIds>, id: &Rc<str>) -> Result<(), Anomaly> {
+impl Checker for UniqueIdsChecker {
+    type Op = ();
+    type Out = Rc<str>;
+
+    fn answer(&mut self, call: &Call<'_, ()>, id: &Rc<str>) -> Result<(), Anomaly> {
         let Call { client, server, .. } = *call;
         let Some(owner) = self.owners.insert(id.clone(), client.into()) else { return Ok(()) };
         let gives = format!("{server} gives {client} the id {}", UniqueIds::print_out(id));

@@ -60,7 +60,7 @@ impl<'a> Runs<'a> {
             _ => script.story(stage),
         }
         script.end_losses();
-        let until = script.probe(script.end() + terms.settle + MARGIN);
+        let until = script.finish(script.end() + terms.settle + MARGIN);
         script.lines.sort_short_by_key(|line| line.moment);
 
         let old = &self.base.setup;

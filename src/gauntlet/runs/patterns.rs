@@ -170,7 +170,7 @@ impl Script<'_> {
     }
 
     fn read(&mut self, at: Time, node: NodeId) -> Time {
-        self.ask(at, node, self.runs.workload.probe)
+        self.ask(at, node, &self.question())
     }
 
     fn update(&mut self, at: Time, node: NodeId) -> Time {

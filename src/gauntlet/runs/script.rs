@@ -30,7 +30,7 @@ impl Script<'_> {
     /// its end.
     pub fn tour(&mut self, mut at: Time) -> Time {
         for node in self.shuffled().into_iter().take(FEW_NODES) {
-            self.request(at, node.0, self.runs.workload.probe);
+            self.request(at, node.0, &self.question());
             at += MARGIN;
         }
         at
@@ -43,8 +43,15 @@ impl Script<'_> {
 
     /// An operation other than the probe, if a few tries give one. Some workloads have no other.
     pub fn change(&mut self) -> String {
-        let probe = self.runs.workload.probe;
-        (0..4).map(|_| self.operation()).find(|op| op != probe).unwrap_or_else(|| probe.into())
+        let Runs { workload, params, .. } = self.runs;
+        let found =
+            (0..4).map(|_| self.operation()).find(|op| !(workload.is_like_probe)(params, op));
+        found.unwrap_or_else(|| self.question())
+    }
+
+    /// The workload's probe after the operations so far.
+    pub fn question(&self) -> String {
+        (self.runs.workload.probe)(&self.runs.params, self.calls)
     }
 
     /// Returns true if the plan has that kind of fault.
@@ -104,9 +111,21 @@ impl Script<'_> {
 
     /// Asks every node. Returns a time by which each answer has come or is overdue.
     pub fn probe(&mut self, at: Time) -> Time {
+        self.ask_all(at, &[self.question()])
+    }
+
+    /// The same with the workload's last requests, if it has some.
+    pub fn finish(&mut self, at: Time) -> Time {
+        let last = (self.runs.workload.last_requests)(&self.runs.params, self.calls);
+        if last.is_empty() { self.probe(at) } else { self.ask_all(at, &last) }
+    }
+
+    fn ask_all(&mut self, at: Time, ops: &[String]) -> Time {
         let at = at.next_multiple_of(MARGIN);
-        (0..self.terms.peers).for_each(|client| self.request(at, client, self.runs.workload.probe));
-        at + self.runs.base.setup.clients.timeout + MARGIN
+        for op in ops {
+            (0..self.terms.peers).for_each(|client| self.request(at, client, op));
+        }
+        at + ops.len() as u64 * self.runs.base.setup.clients.timeout + MARGIN
     }
 
     /// The time by which every fault is over, and most requests have their answers.

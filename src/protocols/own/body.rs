@@ -11,6 +11,7 @@ pub const NOT_SUPPORTED: i64 = 10;
 pub const MALFORMED: i64 = 12;
 pub const MISSING_KEY: i64 = 20;
 pub const FAILED_PRECONDITION: i64 = 22;
+pub const CONFLICT: i64 = 30;
 
 /// The fields that say what a body is, and not what it carries.
 const HEAD: [&str; 3] = ["type", "msg_id", "in_reply_to"];
@@ -116,7 +117,7 @@ pub fn definite(code: i64) -> Option<&'static str> {
         MISSING_KEY => "no such key",
         21 => "the key exists",
         FAILED_PRECONDITION => "precondition failed",
-        30 => "conflict",
+        CONFLICT => "conflict",
         _ => return None,
     })
 }

@@ -1,12 +1,13 @@
 //! The properties. They read the clients' calls, the faults and the number of messages, and never what
 //! the code says about itself.
 
-use super::body::shortened;
+use super::body::{definite, shortened};
 use super::tables::{Available, Property, Terms};
 use super::workloads::Workload;
 use crate::check::workloads::{Anomaly, Call, Checker};
 use crate::guest::Fault;
 use crate::sim::chunks::Chunks;
+use crate::sim::info::Params;
 use crate::sim::protocol::{ObservedCall, Phase, Protocol};
 use crate::sim::truth::Truth;
 use crate::sim::verdict::Verdicts;
@@ -21,9 +22,10 @@ pub const COUNTED_CALLS: u64 = 100;
 const SENTENCE_MAX: usize = 300;
 
 /// What the clients have seen.
-#[derive(Clone, Default)]
+#[derive(Clone)]
 pub struct Monitor<W: Workload> {
-    checker: W::Checker,
+    /// `None` before the first call.
+    checker: Option<W::Checker>,
     /// The number of calls that have ended. Those without an answer have cost messages too.
     calls: u64,
     /// One for each answer.
@@ -32,10 +34,16 @@ pub struct Monitor<W: Workload> {
     messages: Option<[u64; 2]>,
 }
 
+impl<W: Workload> Default for Monitor<W> {
+    fn default() -> Self {
+        Monitor { checker: None, calls: 0, latencies: Chunks::new(), messages: None }
+    }
+}
+
 impl<W: Workload> Monitor<W> {
     pub fn observe<P: Protocol<Service = W>>(
         &mut self,
-        terms: Terms,
+        (params, terms): (&Params, Terms),
         ObservedCall { client, op, called_at, phase }: ObservedCall<'_, P>,
         truth: Truth<'_>,
         verdicts: &mut Verdicts,
@@ -56,31 +64,43 @@ impl<W: Workload> Monitor<W> {
         if !matches!(phase, Phase::Sent) {
             self.count(situation, verdicts);
         }
-        let violation = match phase {
+        let checker = self.checker.get_or_insert_with(|| W::checker(params));
+        let (verdict, silence) = match phase {
             Phase::Sent => {
                 self.messages.get_or_insert_with(|| [truth.server_messages(); 2]);
-                return self.checker.begin(&call);
+                return checker.begin(&call);
             }
-            Phase::Abandoned => None,
-            Phase::TimedOut => unanswered(format!("does not answer {} in time", request())),
+            Phase::Abandoned => return,
+            Phase::TimedOut => {
+                (Ok(()), unanswered(format!("does not answer {} in time", request())))
+            }
             Phase::Refused(why) => {
-                self.checker.refuse(&call);
-                unanswered(format!("refuses {} ({why})", request()))
+                // A transaction may have to give way to another one, however sound the cluster is.
+                let is_excused = W::EXCUSES.iter().any(|code| definite(*code) == Some(why));
+                let silence = unanswered(format!("refuses {} ({why})", request()));
+                (
+                    checker.refuse(&call),
+                    silence.filter(|_| !is_excused || terms.available == Available::Total),
+                )
             }
             Phase::Answered(out) => {
                 self.latencies.push(now - called_at);
-                match self.checker.answer(&call, out) {
-                    Ok(()) => None,
-                    Err(Anomaly::Wrong(why)) => Some((Property::RightAnswers, why)),
-                    Err(Anomaly::Lost(why)) => Some((Property::NothingLost, why)),
-                    Err(Anomaly::Undecided) => {
-                        let why = "a key has too many calls to judge while the run goes on";
-                        return verdicts.allow_breach(Property::RightAnswers, why);
-                    }
-                }
+                (checker.answer(&call, out), None)
             }
         };
-        if let Some((property, why)) = violation {
+        let anomaly = verdict.err().and_then(|anomaly| match anomaly {
+            Anomaly::Wrong(why) => Some((Property::RightAnswers, why)),
+            Anomaly::Lost(why) => Some((Property::NothingLost, why)),
+            Anomaly::Misfit => {
+                let why = format!("{whom} answers {} as if it were another request", request());
+                Some((Property::RightAnswers, why))
+            }
+            Anomaly::Undecided(why) => {
+                verdicts.allow_breach(Property::RightAnswers, why);
+                None
+            }
+        });
+        for (property, why) in anomaly.into_iter().chain(silence) {
             verdicts.report(property, &[server], || shortened(&why, SENTENCE_MAX));
         }
     }
@@ -112,7 +132,7 @@ impl<W: Workload> Monitor<W> {
             ("operations", Some(calls.to_string())),
             ("messages per operation", (calls > 0).then(|| tenths(self.sent(), calls))),
             ("latency", spread(self.latencies.iter().copied().collect())),
-            ("reads lag behind", spread(self.checker.lags())),
+            ("reads lag behind", self.checker.as_ref().and_then(|it| spread(it.lags()))),
         ];
         let rows = rows.into_iter().filter_map(|(name, value)| Some((name.to_string(), value?)));
         Panel::Table { title: COST, rows: rows.collect(), durable: true }

@@ -160,12 +160,18 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-/// The shared settings, and one more.
-pub const fn params_with(own: ParamInfo) -> [ParamInfo; 5] {
-    const fn shared(place: usize) -> ParamInfo {
-        ParamInfo { ..Param::INFOS[place] }
+/// The shared settings and those of a workload, which are `N` together.
+pub const fn params_with<const N: usize>(own: &[ParamInfo]) -> [ParamInfo; N] {
+    assert!(N == Param::INFOS.len() + own.len());
+    let (mut all, mut place) = ([const { ParamInfo { ..Param::INFOS[0] } }; N], 0);
+    while place < N {
+        all[place] = match place.checked_sub(Param::INFOS.len()) {
+            Some(later) => ParamInfo { ..own[later] },
+            None => ParamInfo { ..Param::INFOS[place] },
+        };
+        place += 1;
     }
-    [shared(0), shared(1), shared(2), shared(3), own]
+    all
 }
 
 /// The first `N` properties, with a workload's own words for its right answers.

@@ -6,15 +6,22 @@ pub enum Topology {
     /// Rows of the smallest square that holds all nodes.
     Grid,
     Line,
-    /// A binary tree, level by level.
-    Tree,
+    /// A tree with so many children for each node, level by level.
+    Tree(usize),
     Total,
 }
 
 impl Topology {
-    pub const WORDS: &[&str] = &["grid", "line", "tree", "total"];
-    pub const ALL: [Topology; 4] =
-        [Topology::Grid, Topology::Line, Topology::Tree, Topology::Total];
+    pub const WORDS: &[&str] = &["grid", "line", "tree", "tree2", "tree3", "tree4", "total"];
+    pub const ALL: [Topology; 7] = [
+        Topology::Grid,
+        Topology::Line,
+        Topology::Tree(2),
+        Topology::Tree(2),
+        Topology::Tree(3),
+        Topology::Tree(4),
+        Topology::Total,
+    ];
 
     /// The neighbours of one of `count` nodes, by their indices.
     pub fn neighbours(self, node: usize, count: usize) -> impl Iterator<Item = usize> {
@@ -25,7 +32,7 @@ impl Topology {
                 _ if low == high => false,
                 Topology::Grid => high == low + side || high == low + 1 && high % side != 0,
                 Topology::Line => high == low + 1,
-                Topology::Tree => low == (high - 1) / 2,
+                Topology::Tree(children) => low == (high - 1) / children,
                 Topology::Total => true,
             }
         })
@@ -42,7 +49,18 @@ mod tests {
             let of = |node| String::from_iter(shape.neighbours(node, 5).map(|it| it.to_string()));
             [0, 1, 2, 3, 4].map(of).join(" ")
         });
-        let total = "1234 0234 0134 0124 0123";
-        assert_eq!(all, ["13 024 1 04 13", "1 02 13 24 3", "12 034 0 1 1", total]);
+        let (binary, total) = ("12 034 0 1 1", "1234 0234 0134 0124 0123");
+        assert_eq!(
+            all,
+            [
+                "13 024 1 04 13",
+                "1 02 13 24 3",
+                binary,
+                binary,
+                "123 04 0 0 1",
+                "1234 0 0 0 0",
+                total
+            ]
+        );
     }
 }

@@ -172,6 +172,13 @@ impl Client {
         }
     }
 
+    /// Replaces the operation of a call.
+    pub(super) fn reword(&mut self, call: u64, op: Rc<str>) {
+        if let Some(call) = self.calls.get_mut(call) {
+            call.op = op;
+        }
+    }
+
     /// Makes the last call a request of the load.
     pub fn mark_arrived(&mut self) {
         if let Some(call) = self.calls.get_mut(self.calls.len().saturating_sub(1)) {

@@ -12,7 +12,7 @@ use crate::check::{Judgement, Limits};
 use crate::service::{Consistency, Service, workload};
 use crate::sim::basics::chunks::Chunks;
 use crate::sim::basics::digest::Digest;
-use crate::sim::contract::protocol::{Answer, Phase, Request, TimerTag, Token};
+use crate::sim::contract::protocol::{Answer, Complete, Phase, Request, TimerTag, Token};
 use crate::sim::contract::session::{Call, ClientRules};
 use crate::types::{NodeId, NodeNames, Time};
 use crate::view::{Field, MessageView, NodeView, Value};
@@ -108,6 +108,23 @@ impl<S: Service> Clients<S> {
             Ending::Unknown(_) => Phase::TimedOut,
         };
         Some((caller.ops.get(call)?, record.called_at, phase))
+    }
+
+    /// Completes the operation that a client is about to send. Returns it if it has changed.
+    pub(in crate::sim) fn complete(
+        &mut self,
+        place: usize,
+        complete: Complete<S>,
+    ) -> Option<S::Op> {
+        let Caller { client, ops, outs, .. } = Rc::make_mut(&mut self.callers[place]);
+        let call = client.pending_call()?;
+        let was_sent = |call: &u64| client.calls().get(*call).is_some_and(|it| it.attempts > 0);
+        let sent = (0..call).rev().filter(was_sent);
+        let mut earlier = sent.filter_map(|it| Some((ops.get(it)?, outs.get(it)?.as_ref())));
+        let op = complete(ops.get(call)?, &mut earlier)?;
+        client.reword(call, S::print_op(&op).into());
+        *ops.get_mut(call)? = op.clone();
+        Some(op)
     }
 
     /// A client, mutable.

@@ -359,7 +359,17 @@ impl<P: Protocol> Shell<P> {
         {
             *out = (hosting.understand)(op, out.clone());
         }
-        self.run_client(world, client, record, input);
+        let mut sent = None;
+        self.callers.handle(world, client, record, input, &mut |_, _, to, request, token| {
+            sent = Some((to, request, token));
+        });
+        if let Some((to, mut request, token)) = sent {
+            request.op =
+                self.callers.clients.complete(place, hosting.complete).unwrap_or(request.op);
+            let host = world.names().host(client);
+            let mut sink = EffectSink { world, record, packets: &mut self.packets };
+            sink.send((host, to), REQUEST, Packet::Request(request, token));
+        }
 
         let after = self.callers.clients.pending_call(place);
         if before == after || !world.watch.properties {

@@ -54,8 +54,9 @@ impl<W: Workload> Protocol for Own<W> {
     const PICTURES: &'static [StagePart] = &[StagePart::Picture(checks::COST)];
     const HOSTING: Option<Hosting<Self>> = Some(Hosting {
         observe_call: |own, monitor, call, truth, verdicts| {
-            monitor.observe(own.terms, call, truth, verdicts);
+            monitor.observe((&own.params, own.terms), call, truth, verdicts);
         },
+        complete: W::complete,
         understand: W::understand,
         cost: |monitor| monitor.cost(),
         source_line: |state, number| *state.lines.get(u64::from(number).checked_sub(1)?)?,

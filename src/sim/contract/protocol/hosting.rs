@@ -3,6 +3,7 @@
 //! Their states mean nothing to a property, so the protocol watches the clients' calls instead.
 
 use super::{Op, Out, Protocol};
+use crate::service::Service;
 use crate::sim::description::verdict::Verdicts;
 use crate::sim::machine::truth::Truth;
 use crate::types::{NodeId, Time};
@@ -12,6 +13,8 @@ use crate::view::Panel;
 pub struct Hosting<P: Protocol> {
     /// Checks the properties when a call begins or ends.
     pub(crate) observe_call: ObserveCall<P>,
+    /// Fills in what an operation leaves to its client, at the moment when it is sent.
+    pub(crate) complete: Complete<P::Service>,
     /// What an answer means for the operation that its client waits for. The server that answers may
     /// never have seen the request.
     pub(crate) understand: fn(&Op<P>, Out<P>) -> Out<P>,
@@ -23,6 +26,13 @@ pub struct Hosting<P: Protocol> {
 
 type ObserveCall<P> =
     fn(&P, &mut <P as Protocol>::Monitor, ObservedCall<'_, P>, Truth<'_>, &mut Verdicts);
+
+pub(crate) type Complete<S> =
+    fn(&<S as Service>::Op, EarlierCalls<'_, S>) -> Option<<S as Service>::Op>;
+
+/// The operations that a client has sent, with their answers, the latest first.
+pub(crate) type EarlierCalls<'a, S> =
+    &'a mut dyn Iterator<Item = (&'a <S as Service>::Op, Option<&'a <S as Service>::Out>)>;
 
 /// A call that has just begun or ended.
 pub(crate) struct ObservedCall<'a, P: Protocol> {

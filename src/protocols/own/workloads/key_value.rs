@@ -1,0 +1,134 @@
+//! The workload `lin-kv`.
+
+use std::rc::Rc;
+
+use serde_json::{Value as Json, json};
+
+use super::{SHARED, Workload, short};
+use crate::check::workloads::KeyValueChecker;
+use crate::protocols::own::body::{Body, FAILED_PRECONDITION, MISSING_KEY, plain};
+use crate::protocols::own::tables::{INFO, Terms, params_with, properties};
+use crate::service::{KeyValue, KeyValueOp, KeyValueOut};
+use crate::sim::info::{Info, ParamInfo, Params};
+use crate::sim::keys::{Choice, Flag};
+use crate::sim::rng::Rng;
+
+const CAS: Flag = Flag::new("cas", SHARED);
+const HAS_NUMBERS: Choice<bool> =
+    Choice::new("keys", SHARED + 1, &["words", "numbers"], &[false, true]);
+
+/// Random operations move on to another key after this many, which keeps each history short.
+const CALLS_PER_KEY: u64 = 100;
+
+impl Workload for KeyValue {
+    const NAME: &'static str = "lin-kv";
+    const PROTOCOL: &'static Info = &Info {
+        id: "own_kv",
+        title: "Your own key-value store",
+        summary: "Your code makes several nodes act like a single store.",
+        params: &params_with::<{ SHARED + 2 }>(&[
+            ParamInfo::flag(CAS.name, true, "Whether a load and the fuzzer also send `cas`."),
+            ParamInfo::choice(
+                HAS_NUMBERS.name,
+                HAS_NUMBERS.words,
+                "The keys of a load and the fuzzer. Maelstrom's are numbers.",
+            ),
+        ]),
+        properties: &properties::<4>(
+            "Linearizable",
+            "Each operation takes effect at one moment between its request and its answer.",
+        ),
+        ..INFO
+    };
+    const EXAMPLE: &'static str = include_str!("../examples/kv.scenario");
+    const BODIES: &'static [[&'static str; 2]] = &[
+        ["read { key }", "read_ok { value }, or error 20 without that key"],
+        ["write { key, value }", "write_ok"],
+        ["cas { key, from, to }", "cas_ok, or error 22 if the value is not `from`"],
+    ];
+    type Checker = KeyValueChecker;
+
+    fn checker(_: &Params) -> KeyValueChecker {
+        KeyValueChecker::default()
+    }
+
+    fn request(op: &KeyValueOp) -> Option<Json> {
+        Some(match op {
+            KeyValueOp::Get(key) => json!({ "type": "read", "key": typed(key) }),
+            KeyValueOp::Put(key, value) => {
+                json!({ "type": "write", "key": typed(key), "value": typed(value) })
+            }
+            KeyValueOp::Cas(key, from, to) => {
+                json!({ "type": "cas", "key": typed(key), "from": typed(from), "to": typed(to) })
+            }
+            KeyValueOp::Append(..) | KeyValueOp::Delete(_) => return None,
+        })
+    }
+
+    fn answer(body: &Body) -> Result<KeyValueOut, String> {
+        let value = |it: &Json| if it.is_null() { Some(None) } else { short(&plain(it)).map(Some) };
+        let wanted = "what was written, or null if nothing was";
+        match body.kind() {
+            "write_ok" | "cas_ok" => Ok(KeyValueOut::Ok),
+            "read_ok" => body.read("value", wanted, value).map(KeyValueOut::Value),
+            _ => Err(body.unexpected("`read_ok`, `write_ok` or `cas_ok`")),
+        }
+    }
+
+    fn answer_in_error(code: i64) -> Option<KeyValueOut> {
+        match code {
+            MISSING_KEY => Some(KeyValueOut::Value(None)),
+            FAILED_PRECONDITION => Some(KeyValueOut::Mismatch),
+            _ => None,
+        }
+    }
+
+    fn understand(op: &KeyValueOp, out: KeyValueOut) -> KeyValueOut {
+        match (op, out) {
+            (KeyValueOp::Cas(..), KeyValueOut::Value(None)) => KeyValueOut::Mismatch,
+            (_, out) => out,
+        }
+    }
+
+    /// No value is written twice, so that each read names its write.
+    fn operation(params: &Params, number: u64, rng: &mut Rng) -> KeyValueOp {
+        let key = match number / CALLS_PER_KEY {
+            0 => key(params, (rng.below(8) == 0).into()),
+            later => key(params, later + 1),
+        };
+        let value = |number: u64| number.to_string().into();
+        match rng.below(if CAS.get(params) { 5 } else { 4 }) {
+            0 | 1 => KeyValueOp::Get(key),
+            2 | 3 => KeyValueOp::Put(key, value(number)),
+            _ => {
+                KeyValueOp::Cas(key, value(number.saturating_sub(rng.between(1, 3))), value(number))
+            }
+        }
+    }
+
+    /// The nodes may first have to elect a leader.
+    fn terms(params: &Params) -> Terms {
+        let terms = Terms::new(params);
+        Terms { ready_at: terms.settle, ..terms }
+    }
+
+    fn probe(params: &Params, _: u64) -> KeyValueOp {
+        KeyValueOp::Get(key(params, 0))
+    }
+}
+
+/// The name of a key of random operations, counted from 0.
+fn key(params: &Params, number: u64) -> Rc<str> {
+    match number {
+        _ if HAS_NUMBERS.get(params) => number.to_string().into(),
+        0 => "x".into(),
+        1 => "y".into(),
+        _ => format!("x{}", number - 1).into(),
+    }
+}
+
+/// A word of a scenario as a number, if JavaScript would write that number in the same way.
+fn typed(word: &str) -> Json {
+    let number = word.parse::<i32>().ok().filter(|number| number.to_string() == word);
+    number.map_or_else(|| word.into(), Json::from)
+}
