@@ -39,7 +39,7 @@ Examples:
   interleave history history.edn
   interleave history history.edn --promise sequential --initial 0 --timeout 60s";
 
-/// Checks histories of Jepsen, Elle or Porcupine against an isolation level or a consistency model
+/// Checks histories of Jepsen, Maelstrom, Elle or Porcupine against a consistency model
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Options {
@@ -294,6 +294,9 @@ fn to_json(recording: &Recording, promised: Promised, others: Others) -> Value {
         "sorted_by_time": counts.out_of_order.is_some(),
     });
 
+    if let Some(name) = recording.workload_name() {
+        value["workload"] = name.into();
+    }
     if judgement.promise.info().transactions {
         let report = others.report.or(report).unwrap_or_else(Report::undecided);
         value["levels"] = words_of(&report.levels(), |level| level.info().id).into();

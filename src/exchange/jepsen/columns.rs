@@ -27,6 +27,7 @@ pub(super) async fn read(text: &str) -> Result<Events, String> {
     let is_log = text.lines().find_map(split).is_some_and(|first| first.has_prefix);
     let (mut events, mut in_turn) = (Events::default(), 0);
     let (mut logged, mut follows_event) = (FxHashSet::default(), false);
+    let mut follows_failure = false;
     for (number, line) in (1..).zip(text.lines()) {
         in_turn += line.len() + 1;
         if in_turn >= TURN {
@@ -42,7 +43,10 @@ pub(super) async fn read(text: &str) -> Result<Events, String> {
             is_log && !it.has_prefix && !follows_event && logged.contains(&it.gist(line))
         };
         let columns = split(line);
-        if columns.is_none() && is_broken_event(line, is_log, &events) {
+        // The reason of a failure may go on for lines, with a list that has a number on each.
+        let is_reason =
+            follows_failure && line.starts_with(' ') && line.trim().parse::<u64>().is_ok();
+        if columns.is_none() && !is_reason && is_broken_event(line, is_log, &events) {
             let expected = "expected `0 :invoke :read nil`";
             return Err(format!("line {number}: this is not an event; {expected}"));
         }
@@ -50,6 +54,7 @@ pub(super) async fn read(text: &str) -> Result<Events, String> {
         follows_event = columns.is_some();
         match columns {
             Some(columns) => {
+                follows_failure = matches!(columns.kind, Kind::Fail | Kind::Info);
                 logged.extend(is_log.then(|| columns.gist(line)));
                 add(&mut events, &columns, line, number)?;
             }

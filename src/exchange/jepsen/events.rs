@@ -136,6 +136,13 @@ pub(super) struct Calls {
     pub counts: Counts,
 }
 
+impl Calls {
+    /// The name of a call's function; empty if it has none.
+    pub fn function(&self, call: &Call) -> &str {
+        call.function.map_or("", |function| self.words.letters(function))
+    }
+}
+
 /// Matches the ends of calls with their beginnings.
 #[derive(Default)]
 pub(super) struct Events {
@@ -378,6 +385,7 @@ fn has_replaced_bytes(value: &Value<'_>) -> bool {
     match value {
         Value::Word(_, word) => !word.is_ascii() && word.contains(char::REPLACEMENT_CHARACTER),
         Value::List(items) => items.iter().any(has_replaced_bytes),
-        Value::Nil | Value::Map(_) => false,
+        Value::Map(all) => all.iter().flat_map(|(key, it)| [key, it]).any(has_replaced_bytes),
+        Value::Nil => false,
     }
 }

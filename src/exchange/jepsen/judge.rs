@@ -8,6 +8,7 @@ use super::keys::{self, Finding, event};
 pub use super::keys::{KeyCheck, KeyVerdict, Runner};
 use super::operations::Function;
 use super::recording::{Counts, Operations, Recording};
+use super::workloads;
 use crate::check::isolation::{self, Kind, Report};
 use crate::check::turns::{Work, end_turn, turn};
 use crate::check::{
@@ -39,7 +40,8 @@ pub const SERVICES: &[Judge] = &[Judge { info: &KeyValue::INFO }, Judge { info: 
 /// What to check, and how.
 #[derive(Clone)]
 pub struct Question {
-    /// The model; by default serializable for transactions, and linearizable for other calls.
+    /// The model; by default serializable for transactions, linearizable for single operations, and
+    /// eventual for the workloads with rules of their own, such as sets.
     pub promise: Option<Consistency>,
     /// The service of single operations; by default the one that has these operations.
     pub service: Option<&'static ServiceInfo>,
@@ -52,6 +54,9 @@ pub struct Question {
 impl Question {
     /// Returns the model that a recording is checked against. The error says why it does not apply.
     pub fn promise_for(&self, recording: &Recording) -> Result<Consistency, String> {
+        if let Some(workload) = recording.workload().filter(|_| self.service.is_none()) {
+            return workload.promise(self.promise);
+        }
         let transactions = self.service.is_none() && recording.of_transactions();
         let usual = match transactions {
             true => Consistency::Serializable,
@@ -177,6 +182,13 @@ fn examine(
     recording.check_reading()?;
     let limits = question.limits;
     let examination = Examination { recording: recording.clone(), promise, limits, announced };
+    if let Some(workload) = recording.workload().filter(|_| question.service.is_none()) {
+        if recording.reading().initial.is_some() || !recording.reading().initial_by_key.is_empty() {
+            return Err(format!("the workload `{}` takes no initial values", workload.name()));
+        }
+        let work = workload.judge(recording.calls.clone(), promise)?;
+        return Ok(Box::pin(examination.workload(work)));
+    }
     if promise.info().transactions {
         let history = recording.transactions()?;
         return Ok(examination.start(|it| Box::pin(it.transactions(history))));
@@ -239,6 +251,15 @@ impl Examination {
         checker.decide_all(&others).await;
         let report = checker.report();
         Others { remarks: vec![strongest(&report)], report: Some(report) }
+    }
+
+    async fn workload(self, work: Work<Judgement>) -> Others {
+        let judgement = work.await;
+        let texts =
+            judgement.against.iter().map(|it| workloads::describe(&self.recording.calls, *it));
+        let calls = self.shown(&judgement.against, texts);
+        self.announce(Promised { judgement, calls, report: None }).await;
+        Others::default()
     }
 
     async fn single_object(self, history: History<Consensus>) -> Others {

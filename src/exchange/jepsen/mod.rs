@@ -1,7 +1,8 @@
 //! Client histories as Jepsen, Elle, elle-cli and Porcupine write them.
 //!
 //! `docs/client-histories.md` describes the formats. In reading order: the syntax; the values; the
-//! formats of files; events, combined into calls; calls as transactions or as operations; the check.
+//! formats of files; events, combined into calls; calls as transactions, as operations or as those
+//! of other workloads; the check.
 
 mod syntax;
 
@@ -21,6 +22,7 @@ mod operations;
 mod register;
 mod service;
 mod transactions;
+mod workloads;
 
 pub mod judge;
 mod keys;

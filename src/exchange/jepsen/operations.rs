@@ -8,8 +8,8 @@ use crate::scenario::diagnostic::quote;
 pub(super) const REGISTER: &str = "register";
 
 const NOT_SCALAR: &str = "a value must be a number, a text or nil";
-const READ_OF_LIST: &str = "reads of lists or maps, as in a set, broadcast or bank workload, are not \
-                            supported; a value must be a number, a text or nil";
+const READ_OF_LIST: &str = "reads of lists or maps are not supported in a bank workload, or in any \
+                            other without `add` or `broadcast`; a value must be a number, a text or nil";
 
 /// Answers to a write that do not repeat its value.
 const ACKNOWLEDGEMENTS: [&str; 3] = ["ok", "OK", "true"];
@@ -37,7 +37,8 @@ impl Function {
             _ => {
                 return Err(format!(
                     "the workload with the function {} is not supported; expected `read`, `write`, \
-                     `cas`, `append` or `delete` of a key-value store, `propose`, or `txn`",
+                     `cas`, `append` or `delete` of a key-value store, `propose`, `txn`, `echo`, \
+                     `generate`, `broadcast`, `add`, `send` or `poll`",
                     quote(name)
                 ));
             }
@@ -61,7 +62,8 @@ impl Function {
 
 /// Returns true if a function with this name can be checked.
 pub(super) fn is_function(name: &str) -> bool {
-    name == "txn" || Function::named(name).is_ok()
+    ["txn", "echo", "generate", "broadcast", "add", "send", "poll"].contains(&name)
+        || Function::named(name).is_ok()
 }
 
 /// An operation. `None` stands for nil among its values.

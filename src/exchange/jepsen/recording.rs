@@ -11,6 +11,7 @@ pub use super::register::Reading;
 use super::register::{Change, Register, RegisterOp};
 use super::service::Answers;
 use super::values::{Speller, Word};
+use super::workloads::Workload;
 use super::{formats, transactions};
 use crate::check::turns::finish;
 use crate::check::{History, Outcome, isolation};
@@ -21,7 +22,7 @@ use crate::scenario::diagnostic::quote;
 pub struct Recording {
     /// Its name, if it has one.
     pub name: Option<String>,
-    calls: Arc<Calls>,
+    pub(super) calls: Arc<Calls>,
     reading: Reading,
 }
 
@@ -103,6 +104,17 @@ impl Recording {
     /// Returns true if its calls are transactions, false if they are operations of a service.
     pub fn of_transactions(&self) -> bool {
         transactions::are_transactions(&self.calls)
+    }
+
+    /// Its workload, if that has rules of its own. Transactions may have functions of any name.
+    pub(super) fn workload(&self) -> Option<Workload> {
+        Workload::of(&self.calls).filter(|it| *it == Workload::Kafka || !self.of_transactions())
+    }
+
+    /// The name of that workload.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn workload_name(&self) -> Option<&'static str> {
+        self.workload().map(Workload::name)
     }
 
     /// Returns its transactions. The error names the line.

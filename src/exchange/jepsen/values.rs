@@ -18,8 +18,7 @@ pub(super) enum Datum {
     Nil,
     Word(Word),
     List(Box<[Datum]>),
-    /// A map, whose contents no check needs.
-    Map,
+    Map(Box<[(Datum, Datum)]>),
 }
 
 impl Datum {
@@ -34,6 +33,14 @@ impl Datum {
     /// The value as a register holds it: a word or nothing. `None` for all other values.
     pub fn scalar(&self) -> Option<Option<Word>> {
         matches!(self, Datum::Nil | Datum::Word(_)).then(|| self.word())
+    }
+
+    /// The entries of a map.
+    pub fn map(&self) -> Option<&[(Datum, Datum)]> {
+        match self {
+            Datum::Map(entries) => Some(entries),
+            _ => None,
+        }
     }
 
     /// The elements of a list.
@@ -71,13 +78,42 @@ impl Words {
             Value::Nil => Datum::Nil,
             Value::Word(sort, letters) => Datum::Word(self.add(*sort, letters)),
             Value::List(items) => Datum::List(items.iter().map(|item| self.datum(item)).collect()),
-            Value::Map(_) => Datum::Map,
+            Value::Map(all) => {
+                Datum::Map(all.iter().map(|(key, it)| (self.datum(key), self.datum(it))).collect())
+            }
         }
     }
 
     /// The letters of a word, without quotes or a colon.
     pub fn letters(&self, word: Word) -> &str {
         &self.words[word.0 as usize].1
+    }
+
+    /// A value as a whole number, if it is one.
+    pub fn integer(&self, datum: &Datum) -> Option<i64> {
+        let (sort, letters) = &self.words[datum.word()?.0 as usize];
+        letters.parse().ok().filter(|_| *sort == Sort::Plain)
+    }
+
+    /// Writes a value in EDN, so that equal values and no others have the same text.
+    pub fn print(&self, datum: &Datum) -> String {
+        match datum {
+            Datum::Missing | Datum::Nil => "nil".to_string(),
+            Datum::Word(word) => match &self.words[word.0 as usize] {
+                (Sort::Plain, letters) => letters.to_string(),
+                (Sort::Keyword, letters) => format!(":{letters}"),
+                (Sort::Text, letters) => format!("{letters:?}"),
+            },
+            Datum::List(items) => {
+                format!("[{}]", Vec::from_iter(items.iter().map(|it| self.print(it))).join(" "))
+            }
+            Datum::Map(entries) => {
+                let print = |(key, it): &(_, _)| format!("{} {}", self.print(key), self.print(it));
+                let mut entries = Vec::from_iter(entries.iter().map(print));
+                entries.sort_unstable();
+                format!("{{{}}}", entries.join(", "))
+            }
+        }
     }
 
     /// Returns true if [`Words::spell`] writes some word like this.

@@ -44,7 +44,7 @@ fn each_file_has_its_verdict() {
         ("string-with-line-break.edn", 0, "Linearizable: 2 operations"),
         ("wrapped-history.edn", 0, "Linearizable: 2 operations"),
         ("utf16-history.edn", 0, "Linearizable: 2 operations"),
-        ("other-workload.edn", 2, "`add` is not supported; expected `read`"),
+        ("other-workload.edn", 2, "`enqueue` is not supported; expected `read`"),
         ("slow-verdict.txt", 1, "p0 get register → 1, called at event 1"),
     ] {
         run(&format!("history {arguments}"), "").is(code, &[text]);

@@ -7,6 +7,7 @@ mod forms;
 mod histories;
 mod logs;
 mod sizes;
+mod workloads;
 
 use std::io::Write;
 use std::path::Path;
