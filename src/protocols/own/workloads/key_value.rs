@@ -19,6 +19,10 @@ const HAS_NUMBERS: Choice<bool> =
 
 /// Random operations move on to another key after this many, which keeps each history short.
 const CALLS_PER_KEY: u64 = 100;
+/// With numbered keys, there is one at a time for this many clients, because a search among more calls
+/// at once may stay undecided. The keys take turns after a few calls.
+const CLIENTS_PER_KEY: u32 = 10;
+const CALLS_PER_TURN: u64 = 5;
 
 impl Workload for KeyValue {
     const NAME: &'static str = "lin-kv";
@@ -92,7 +96,11 @@ impl Workload for KeyValue {
 
     /// No value is written twice, so that each read names its write.
     fn operation(params: &Params, number: u64, rng: &mut Rng) -> KeyValueOp {
+        let keys = u64::from(params.clients.div_ceil(CLIENTS_PER_KEY));
         let key = match number / CALLS_PER_KEY {
+            round if keys > 1 && HAS_NUMBERS.get(params) => {
+                key(params, round / keys * keys + number / CALLS_PER_TURN % keys)
+            }
             0 => key(params, (rng.below(8) == 0).into()),
             later => key(params, later + 1),
         };
