@@ -102,6 +102,8 @@ fn counter() {
         c1 add 2 -> refused; c2 read -> 2 => c2 reads 2 at n2, but clients have added only 0
         c1 add 2 -> ok; c2 add 3 -> ok; settle; c2 read -> 3 => lost: c2 reads 3 at n2, long after a total of 5 was acknowledged
         c1 read -> -1 => c1 reads -1 at n1, which the additions cannot add up to
+        c1 add 5 -> ok; c2 add -2 -> ok; c3 read -> -2; c1 add -4; settle; c3 read -> -1; c3 read -> 3 => right
+        c1 add 5 -> ok; c2 add -2 -> ok; settle; c3 read -> 5 => lost: c3 reads 5 at n3, long after a total of 3 was acknowledged
         c1 add 2 -> 2 => misfit";
     check::<PnCounter>(CounterChecker::default(), |it| it.parse().ok(), table);
 }
@@ -125,4 +127,85 @@ fn key_value() {
     check::<KeyValue>(KeyValueChecker::default(), out, table);
     let long = ["c1 put x 1 -> ok"; 401].join("; ");
     assert_eq!(judge::<KeyValue>(KeyValueChecker::default(), out, &long), "undecided");
+}
+
+/// The anomalies that Maelstrom's `doc/workloads.md` lists, in a cluster of two nodes.
+#[test]
+fn kafka() {
+    let out = |it: &str| {
+        let pair =
+            |it: &str| it.split_once('=').map(|(at, it)| [at, it].map(|n| n.parse().unwrap()));
+        match it.parse() {
+            Ok(offset) => KafkaOut::Sent(offset),
+            Err(_) if it == "ok" => KafkaOut::Committed,
+            Err(_) => {
+                KafkaOut::Polled([("a".into(), it.split(' ').filter_map(pair).collect())].into())
+            }
+        }
+    };
+    let table = "
+        c1 send a 7 -> 10; c2 send a 8 -> 5; c1 send b 7 -> 10; c1 poll a:0 -> 5=8; c1 poll a:6 -> 10=7 => right
+        c1 send a 7; c2 poll a:0 -> 0=7; c1 -> 0; c1 send a 7 -> 1 => right
+        c1 send a 7 -> 0; c2 send a 8 -> 0 => n2 has 8 at offset 0 of key a, where c1 has seen 7
+        c1 send a 7 -> 0; c2 poll a:0 -> 0=7 1=7 => n2 has 7 at offset 1 of key a, but it is also at offset 0
+        c2 poll a:0 -> 0=7 => n2 has 7 at offset 0 of key a, but nobody has sent that
+        c1 send a 7 -> refused; c2 poll a:0 -> 0=7 => n2 has 7 at offset 0 of key a, although its send was refused
+        c1 send a 7; c2 poll a:0 -> 0=7; c1 -> refused => n1 refuses c1's 7 for key a, which a poll has already delivered
+        c1 send a 7 -> 4; c1 send a 8 -> 2 => n1 gives c1's 8 offset 2 of key a, although c1's previous message got offset 4
+        c1 send a 7 -> 0; c2 poll a:1 -> 0=7 => c2's poll at n2 goes back to offset 0 of key a, although it should go on at 1
+        c1 send a 7 -> 1; c1 send a 8 -> 2; c2 poll a:1 -> 2=8 => c1 was told that 7 is at offset 1 of key a, but c2's poll at n2 skips it
+        c1 send a 7; c2 send a 6 -> 0; c2 send a 8 -> 2; c2 poll a:0 -> 0=6 2=8; c1 -> 1 => n1 has 7 at offset 1 of key a, which a poll of c2 has skipped
+        c1 send a 7 -> 0; c1 poll a:0 -> none; settle; c2 poll a:0 -> none; c2 poll a:0 -> none => right
+        c1 send a 7 -> 0; c1 send a 8 -> 1; settle; c1 poll a:0 -> 1=8; c2 poll a:0 -> none => lost: c1 was told that 7 is at offset 0 of key a, but no node delivers it long afterwards
+        c1 send a 7 -> 0; c1 send b 8 -> 0; settle; c1 poll a:0,b:0 -> 0=7; c2 poll a:0,b:0 -> 0=7 => right
+        c1 send a 7 -> 0; c1 poll a:0 -> 0=7; c1 commit a:0 -> ok; settle; c1 poll a:0 -> none; c2 poll a:0 -> none => right
+        c1 poll a:0 -> ok => misfit";
+    check::<Kafka>(KafkaChecker::new(2), out, table);
+}
+
+/// Each history is allowed by the first level and forbidden by the second, after Adya and Bailis et al.
+#[test]
+fn transactions() {
+    use crate::service::Consistency::*;
+    let out = |steps: &str| {
+        let step = |text: &str| {
+            let (step, found) = text.split_once('=').unwrap_or((text, ""));
+            let found = found.split('+').flat_map(str::parse).collect();
+            (RwRegister::parse(&["txn", step]).unwrap()[0], found)
+        };
+        steps.split(',').map(step).collect()
+    };
+    let both = [
+        (ReadUncommitted, ReadCommitted, "
+            c1 txn w:1:7; c2 txn r:1 -> r:1=7; c1 -> refused => c2 reads 7 in key 1 from a transaction of c1 that is refused
+            c1 txn w:1:7,w:1:8; c2 txn r:1 -> r:1=7 => c2 reads 7 in key 1 from the middle of c1's transaction
+            c1 txn w:1:7,r:2; c2 txn w:2:8,r:1 -> w:2:8,r:1=7; c1 -> w:1:7,r:2=8 => c1 reads c2's 8 in key 2, although c2 reads c1's 7 in key 1, which is not read committed"),
+        (ReadCommitted, MonotonicAtomicView, "
+            c1 txn w:1:7,w:2:8; c2 txn r:1,r:2 -> r:1=7,r:2 => c2 reads 7 in key 1, but misses 8 in key 2 of the same transaction
+            c1 txn w:1:7,r:1 -> w:1:7,r:1 => c1 writes 7 in key 1, but then reads something else there"),
+        (MonotonicAtomicView, SnapshotIsolation, "
+            c1 txn r:1,w:1:7 -> r:1,w:1:7; c2 txn r:1,w:1:8 -> r:1,w:1:8 => c2 misses c1's 7 in key 1, although c1 misses c2's 8 in key 1, which is not snapshot isolation"),
+        (SnapshotIsolation, Serializable, "
+            c1 txn r:2,w:1:7 -> r:2,w:1:7; c2 txn r:1,w:2:8 -> r:1,w:2:8 => c2 misses c1's 7 in key 1, although c1 misses c2's 8 in key 2, which is not serializable"),
+        (Serializable, StrictSerializable, "
+            c1 txn w:1:7 -> w:1:7; c1 txn w:1:8 -> w:1:8; c2 txn r:1 -> r:1=7 => c2 misses c1's 8 in key 1, although c2 began after c1 had the answer, which is not strict serializable"),
+    ];
+    for ((weak, strong, table), has_lists) in
+        both.into_iter().flat_map(|it| [(it, true), (it, false)])
+    {
+        check::<RwRegister>(TransactionChecker::new(strong, has_lists), out, table);
+        for (steps, _) in table.lines().filter_map(|line| line.trim().split_once(" => ")) {
+            assert_eq!(
+                judge::<RwRegister>(TransactionChecker::new(weak, has_lists), out, steps),
+                "right"
+            );
+        }
+    }
+    let never = "
+        c1 txn w:1:7,w:2:7; c2 txn w:1:8,w:2:8 -> w:1:8,w:2:8; c3 txn r:1,r:2 -> r:1=7+8,r:2=8+7; c1 -> w:1:7,w:2:7 => c1's 7 in key 2 follows c2's write, although c2's 8 in key 1 follows c1's write, which is not read uncommitted
+        c1 txn w:1:7; c2 txn r:1 -> r:1=7+7 => c2 reads 7 in key 1 twice
+        c1 txn r:1 -> r:1=7 => c1 reads 7 in key 1, which nobody has written
+        c1 txn r:1,r:2 -> r:1 => misfit
+        c1 txn w:1:7; c2 txn w:1:7 -> w:1:7 => undecided";
+    check::<RwRegister>(TransactionChecker::new(ReadUncommitted, true), out, never);
 }

@@ -71,7 +71,7 @@ impl<const HAS_LISTS: bool> Service for Table<HAS_LISTS> {
 
     fn print_op(steps: &Rc<[Step]>) -> String {
         let word = |steps: &[Step]| joined(steps.iter().map(|step| step.print(Self::WRITE)), ",");
-format!("txn {}", joined(steps.chunks(STEPS_PER_WORD).map(word), " "))
+        format!("txn {}", joined(steps.chunks(STEPS_PER_WORD).map(word), " "))
     }
 
     fn print_out(steps: &Performed) -> String {

@@ -17,6 +17,11 @@ fn each_example_works_without_faults_and_gets_a_short_counterexample() {
         ("broadcast", Some(("partitions", "lacks it long afterwards"))),
         ("counter", Some(("messages", "add"))),
         ("kv", Some(("messages", "although"))),
+        ("set", Some(("partitions", "lacks it long afterwards"))),
+        ("pn_counter", Some(("messages", "reads"))),
+        ("kafka", Some(("messages", "also at offset"))),
+        ("rw_register", Some(("messages", "in key"))),
+        ("list_append", Some(("messages", "in key"))),
     ] {
         let path =
             format!("{}/src/protocols/own/examples/{name}.scenario", env!("CARGO_MANIFEST_DIR"));

@@ -363,3 +363,6 @@ fn writes(steps: &[Step]) -> impl Iterator<Item = Version> {
         .filter(|it| it.written.is_some())
         .map(|it| Version { key: it.key, value: it.written })
 }
+
+#[cfg(test)]
+mod tests;

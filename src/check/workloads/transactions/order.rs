@@ -129,6 +129,9 @@ impl Order {
                 Reason::IsMissed(it) | Reason::IsMissedByWriter(it) => {
                     format!("{earlier} misses {later}'s {it}")
                 }
+                Reason::BeginsLater if earlier == later => {
+                    format!("{later} ran one transaction after the other")
+                }
                 Reason::BeginsLater => format!("{later} began after {earlier} had the answer"),
             }
         });

@@ -100,3 +100,6 @@ fn short(text: &str) -> Option<Rc<str>> {
 fn list<T>(array: &Json, read: impl Fn(&Json) -> Option<T>) -> Option<Vec<T>> {
     array.as_array()?.iter().map(read).collect()
 }
+
+#[cfg(test)]
+mod tests;
