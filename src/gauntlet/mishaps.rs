@@ -108,7 +108,10 @@ impl Mishaps {
         let words = || explain::action(action, run.names());
         match action {
             Action::Crash(_) => {
-                self.add(run, Kind::Node, event.node, None, || words() + ". Only the disk remains");
+                let has_disk = run.setup().program().is_none();
+                let rest =
+                    if has_disk { ". Only the disk remains" } else { ". Its memory is gone" };
+                self.add(run, Kind::Node, event.node, None, || words() + rest);
             }
             Action::Wipe(_) | Action::Pause { .. } | Action::Clock { .. } => {
                 self.add(run, Kind::Node, event.node, None, words);

@@ -215,7 +215,7 @@ fn size(scenario: &Scenario) -> String {
     }
 }
 
-fn cost_of(session: &dyn Session) -> Vec<(String, String)> {
+pub(crate) fn cost_of(session: &dyn Session) -> Vec<(String, String)> {
     let rows = session.picture().into_iter().find_map(|panel| match panel {
         Panel::Table { title: COST, rows, .. } => Some(rows),
         _ => None,

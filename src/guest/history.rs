@@ -71,5 +71,6 @@ fn hash_effect(hash: u64, effect: &Effect) -> u64 {
             mix(4, key.as_bytes(), value.as_deref().unwrap_or_default().as_bytes())
         }
         Effect::Log { text, .. } => mix(5, text.as_bytes(), &[]),
+        Effect::Output { text, .. } => mix(6, text.as_bytes(), &[]),
     }
 }

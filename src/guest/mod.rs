@@ -1,4 +1,4 @@
-//! Runs a stranger's JavaScript as a node: confined, limited, and the same on every machine.
+//! Runs a stranger's code as a node: confined, limited, and the same on every machine.
 //!
 //! A [`Process`] takes an [`Input`] and returns a [`Turn`] of effects. It is a value that holds
 //! only its past. Any copy can be continued, because the same inputs rebuild the same heap,
@@ -12,6 +12,7 @@
 //! | `wire` | the texts that go to the prelude, and the checks of those that come back |
 //! | `host`, `machine` | one interpreter with the prelude, which handles one event at a time |
 //! | `history`, `snapshots`, `pool` | bring a machine into the state after any list of inputs |
+//! | [`programs`] | in place of JavaScript, a whole program that reads and writes lines |
 //!
 //! *Invariant:* effects, fuel and faults depend only on the code and its inputs: not on the
 //! runtime, on what was cached, or on who has looked at the node.
@@ -29,6 +30,7 @@ mod history;
 mod snapshots;
 mod pool;
 mod process;
+pub mod programs;
 #[cfg(test)]
 mod tests;
 

@@ -55,6 +55,11 @@ pub enum Effect {
         key: Rc<str>,
         value: Option<Rc<str>>,
     },
+    /// A line on the standard output of a program, with its number. It should be a message.
+    Output {
+        text: Rc<str>,
+        line: u32,
+    },
     Log {
         text: Rc<str>,
         line: Option<u32>,

@@ -279,6 +279,12 @@ impl Entry {
         }
     }
 
+    /// The same with its own type, for a run that is driven from outside.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn start_run(&self, setup: Setup, watch: Watch) -> Result<Run, String> {
+        Run::of(self.kind, setup, watch).map_err(|(_, message)| message)
+    }
+
     /// Returns true if the action `load` works in a cluster with these nodes.
     pub fn takes_load(&self, names: NodeNames) -> bool {
         self.entrance.is_some() || names.clients > 0 && !self.service.ops.is_empty()

@@ -11,6 +11,7 @@
 pub mod limits;
 
 mod syntax;
+pub(crate) use syntax::program;
 pub use syntax::{
     action, cursor, diagnostic, document, encoding, expect, lex, parse, print, staging, thing,
     units,
@@ -36,13 +37,14 @@ pub use syntax::full::FullScenario;
 pub use syntax::parse::{Parsed, parse, parse_bytes, parse_full, parse_full_with, parse_with};
 pub use syntax::unsupported::Unsupported;
 
+use crate::guest::programs;
 use crate::protocols::Entry;
 use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
 use crate::sim::full_verdict::is_promised;
 use crate::sim::info::{ParamValue, Params, StagePart};
 use crate::sim::load::LOAD_REVISION;
 use crate::sim::pair::Pair;
-use crate::sim::session::{LinkConditions, Session, Setup, Watch};
+use crate::sim::session::{LinkConditions, NamedProgram, Session, Setup, Watch};
 use crate::types::{NodeNames, Time};
 
 /// The version of the text that this program reads and writes: the number behind `interleave`.
@@ -170,7 +172,16 @@ impl Scenario {
 
     /// Starts the run without the one beside it.
     pub fn start_alone(&self, watch: Watch) -> Result<Box<dyn Session>, String> {
+        if let Some(program) = self.missing_program() {
+            return Err(format!("this run needs the module {} ({})", program.file, program.hash));
+        }
         self.entry.start(self.setup.clone(), watch).map_err(|error| error.message)
+    }
+
+    /// Returns a program of its runs that the user has not provided.
+    pub(crate) fn missing_program(&self) -> Option<NamedProgram<'_>> {
+        let mut named = self.lanes().filter_map(|lane| lane.setup.program());
+        named.find(|program| programs::find(program.hash).is_none())
     }
 
     /// Describes the settings that cannot work on the scenario's initial network, one sentence

@@ -1,7 +1,7 @@
 //! Cards: what the stage shows of each node, and how the nodes are arranged.
 
 use super::Tone;
-use crate::types::{NodeId, NodeNames};
+use crate::types::{MessageName, NodeId, NodeNames};
 
 /// What a node shows on the stage: its kind, its role, and the values that the story is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -341,6 +341,10 @@ pub struct Cast {
 }
 
 impl Cast {
+    /// The id of the first node in Maelstrom. Here it is the name of the last node with a program, so that
+    /// all others have the same id in both.
+    pub(crate) const NODE_ZERO: &str = "n0";
+
     /// Creates a cast. A node without a name is called by its id.
     pub fn new(ids: NodeNames, name: impl Fn(NodeId) -> Option<String>) -> Cast {
         let names = ids.all().map(|node| name(node).unwrap_or_else(|| ids.name(node))).collect();
@@ -352,7 +356,7 @@ impl Cast {
     /// Sentences do not mark such texts, so an id is recognized by the signs that join it to the rest.
     /// Where it stands alone, it cannot be told from the node, and then both keep the id.
     pub(crate) fn keep(&mut self, text: &str) {
-        let joint = |sign| if matches!(sign, '/' | '-' | '@') { sign } else { ' ' };
+        let joint = |sign| if matches!(sign, '/' | '-' | '@' | '`') { sign } else { ' ' };
         for (before, word, after) in words(text) {
             let mention = self.ids.find(word).map(|node| (joint(before), node, joint(after)));
             self.kept.extend(mention.filter(|it| !self.kept.contains(it)));
@@ -362,6 +366,20 @@ impl Cast {
     /// The name of a node.
     pub fn name(&self, node: NodeId) -> &str {
         self.names.get(node.index()).map_or("", String::as_str)
+    }
+
+    /// The id of a node for readers: [`Cast::NODE_ZERO`] if that is its name.
+    pub(crate) fn id(&self, node: NodeId) -> String {
+        if self.name(node) == Cast::NODE_ZERO {
+            Cast::NODE_ZERO.into()
+        } else {
+            self.ids.name(node)
+        }
+    }
+
+    /// The name of a message with that id of its sender.
+    pub(crate) fn message(&self, name: MessageName) -> String {
+        name.text(self.ids).replacen(&self.ids.name(name.from), &self.id(name.from), 1)
     }
 
     /// Returns true if the node has a name other than its id.

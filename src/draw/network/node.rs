@@ -61,7 +61,7 @@ impl Node {
             () if !breaks.is_empty() => Condition::Violating,
             () => Condition::Running,
         };
-        let (id, card) = (snapshot.name.clone(), scene.card(node));
+        let (id, card) = (scene.cast.id(node), scene.card(node));
         let mut face = Face { name: scene.cast.name(node).to_string(), id, card, condition };
         if let Some(grouping) = &layout.grouping {
             grouping.dress(scene, node, &mut face);
@@ -181,7 +181,8 @@ impl Node {
             let fits = |letter: &str| {
                 text::width(&[letter, digits].concat(), SMALLEST, true) <= radius * 2.0 - 3.0
             };
-            let forms = [(&node.name[..1], &node.name[..]), ("", &node.name[1..])];
+            let id = if self.face.id.is_empty() { &node.name } else { &self.face.id };
+            let forms = [(&id[..1], &id[..]), ("", &id[1..])];
             let id = forms.into_iter().find(|(letter, _)| fits(letter)).map(|(_, id)| id);
             let id = id.map(|id| Element::text(middle(SMALLEST), SMALLEST, id).bold().middle());
             out.extend(id.map(|id| id.fill(NodeStyle::of(node, tone, false).ink).class("name")));

@@ -10,6 +10,7 @@ use super::{Plan, Stage};
 use crate::order::SortShort;
 use crate::protocols::own::WorkloadInfo;
 use crate::scenario::Scenario;
+use crate::scenario::limits::MAX_NODES;
 use crate::sim::info::Params;
 use crate::sim::rng::{Rng, Stream};
 use crate::sim::session::Setup;
@@ -51,7 +52,7 @@ impl<'a> Runs<'a> {
         let terms = (self.workload.terms)(&self.params);
         let mut rng = Rng::stream(seed ^ (stage as u64) << 56, Stream::Workload);
         // A second client at a node lets handlers overlap.
-        let clients = (terms.peers + rng.below(2) as u32).min(self.base.entry.info.clients.max);
+        let clients = (terms.peers + rng.below(2) as u32).min(MAX_NODES - self.params.servers);
         let mut script =
             Script { runs: self, terms, clients, turn: seed / 2, rng, lines: Vec::new(), calls: 0 };
         match stage {
@@ -65,7 +66,10 @@ impl<'a> Runs<'a> {
 
         let old = &self.base.setup;
         let entry = |node, words: [&str; 2]| (NodeId(node), words.map(String::from).to_vec());
-        let mut given = vec![entry(0, [Setup::CODE, old.code().unwrap_or_default()])];
+        let mut given = match old.program() {
+            Some(program) => program.entries(terms.peers).into(),
+            None => vec![entry(0, [Setup::CODE, old.code().unwrap_or_default()])],
+        };
         let named = (self.params.servers..).zip(NAMES).take(script.clients as usize);
         given.extend(named.map(|(client, name)| entry(client, [Setup::NAME, name])));
         let params = Params { clients: script.clients, ..self.params.clone() };

@@ -27,7 +27,7 @@ impl From<&str> for Refusal {
 
 impl From<BinaryReaderError> for Refusal {
     fn from(error: BinaryReaderError) -> Refusal {
-        error.message().into()
+        Refusal(format!("{} at byte {}", error.message(), error.offset()))
     }
 }
 

@@ -9,11 +9,21 @@ use wasmparser::{FuncType, Parser, Payload, SectionLimited, TypeRef};
 use super::abi::{FUEL, PAGES, SPARE_PAGES, STACK, STACK_POINTER};
 use super::body::{self, Globals, Refusal};
 
+/// Why a module with threads is refused.
+pub const THREADS: &str = "it needs threads, which a WASI module cannot have here; \
+    test the program as an ordinary executable";
+
 /// A module that keeps to its budgets. The runtimes take no other.
 pub struct Metered {
     pub(super) bytes: Vec<u8>,
     /// The namespace and the name of each imported function.
     pub(super) imports: Vec<(String, String)>,
+}
+
+impl Metered {
+    pub fn bytes(&self) -> &[u8] {
+        &self.bytes
+    }
 }
 
 /// Returns the metered module, or why there is none. The runtime validates it.
@@ -47,8 +57,10 @@ impl Rewriter {
             Payload::ImportSection(imports) => {
                 for import in imports {
                     let import = import?;
-                    if !matches!(import.ty, TypeRef::Func(_)) {
-                        return Err("it imports more than functions".into());
+                    match import.ty {
+                        TypeRef::Func(_) => {}
+                        TypeRef::Memory(memory) if memory.shared => return Err(THREADS.into()),
+                        _ => return Err("it imports more than functions".into()),
                     }
                     self.imports.push((import.module.into(), import.name.into()));
                 }
@@ -58,8 +70,9 @@ impl Rewriter {
             }
             Payload::MemorySection(memories) => {
                 match memories.into_iter().collect::<Result<Vec<_>, _>>()?[..] {
-                    [memory] if !memory.shared => self.initial_pages = memory.initial as i32,
-                    _ => return Err("it needs threads or several memories".into()),
+                    [memory] if memory.shared => return Err(THREADS.into()),
+                    [memory] => self.initial_pages = memory.initial as i32,
+                    _ => return Err("it needs several memories".into()),
                 }
             }
             Payload::GlobalSection(globals) => {

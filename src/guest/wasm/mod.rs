@@ -15,6 +15,6 @@ mod native;
 pub use abi::{FUEL, PAGE_BYTES, PAGES, SPARE_PAGES, STACK, STACK_POINTER, Sandbox, Trap};
 #[cfg(target_arch = "wasm32")]
 pub use browser::{Instance, Module};
-pub use meter::meter;
+pub use meter::{Metered, THREADS, meter};
 #[cfg(not(target_arch = "wasm32"))]
 pub use native::{Instance, Module};

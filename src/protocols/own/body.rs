@@ -17,6 +17,7 @@ pub const CONFLICT: i64 = 30;
 const HEAD: [&str; 3] = ["type", "msg_id", "in_reply_to"];
 /// The most characters of a message on the stage, and of a value in an error.
 const WORDS_MAX: usize = 26;
+const NO_TYPE: &str = "it sent a message without a `type`";
 const NULL_HINT: &str = "; in JSON, null also stands for NaN and undefined";
 
 /// The fields of a JSON object, in the order in which the code wrote them.
@@ -25,18 +26,24 @@ pub struct Body(Vec<(String, Json)>);
 impl Body {
     /// Parses what the code has sent. The error says why it is no body.
     pub fn checked(json: &str) -> Result<Body, &'static str> {
-        match serde_json::Deserializer::from_str(json).deserialize_map(Fields).map(Body) {
-            Ok(body) if body.get("type").is_some_and(Json::is_string) => Ok(body),
+        let has_type = |body: &Body| body.get("type").is_some_and(Json::is_string);
+        Some(Body::of_any_type(json)?).filter(has_type).ok_or(NO_TYPE)
+    }
+
+    /// The same for a program, whose messages to other nodes need no `type`.
+    pub fn of_any_type(json: &str) -> Result<Body, &'static str> {
+        match serde_json::Deserializer::from_str(json).deserialize_map(Fields) {
+            Ok(fields) => Ok(Body(fields)),
             Err(error) if error.is_syntax() => {
                 Err("a message is nested too deeply, or has half of a Unicode character")
             }
-            _ => Err("it sent a message without a `type`"),
+            _ => Err(NO_TYPE),
         }
     }
 
     /// Parses a body that has passed that check.
     pub fn parse(json: &str) -> Body {
-        Body::checked(json).unwrap_or(Body(Vec::new()))
+        Body::of_any_type(json).unwrap_or(Body(Vec::new()))
     }
 
     pub fn get(&self, name: &str) -> Option<&Json> {
@@ -44,7 +51,7 @@ impl Body {
     }
 
     pub fn kind(&self) -> &str {
-        self.get("type").and_then(Json::as_str).unwrap_or_default()
+        self.get("type").and_then(Json::as_str).unwrap_or("untyped")
     }
 
     /// Reads a field. The error says that it should be `wanted`.

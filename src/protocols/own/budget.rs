@@ -3,17 +3,28 @@
 use crate::guest::FUEL_PER_EVENT;
 use crate::types::{SECOND, Time};
 
-/// A node may send this many messages in a second, and [`MESSAGES_PER_PEER`] more for each node.
-const MESSAGES: u64 = 1_000;
+/// A node may send this many more messages in a second for each node.
 const MESSAGES_PER_PEER: u64 = 200;
-/// The limits of one second: timers that fire, lines of the log, and fuel.
+/// The most timers of a node that fire in one second.
 const TIMERS: u64 = 5_000;
-const LOGS: u64 = 2_000;
-const FUEL: u64 = 20 * FUEL_PER_EVENT;
-/// What all nodes together may produce in a run. Rewinding needs all of it.
-const RUN_BYTES: u64 = 128 << 20;
 /// What it takes to keep an event or an effect, besides its texts.
 const OVERHEAD: u64 = 128;
+
+/// What a node may use in one second, and all nodes together in a run. Rewinding needs all these bytes.
+pub struct Limits {
+    messages: u64,
+    logs: u64,
+    fuel: u64,
+    run_bytes: u64,
+}
+
+impl Limits {
+    pub const OF_CODE: Limits =
+        Limits { messages: 1_000, logs: 2_000, fuel: 20 * FUEL_PER_EVENT, run_bytes: 128 << 20 };
+    /// Programs get a thousand requests a second, and their libraries log every message.
+    pub const OF_PROGRAMS: Limits =
+        Limits { messages: 30_000, logs: 100_000, fuel: 2_000_000_000, run_bytes: 2 << 30 };
+}
 
 /// Something that counts against a limit.
 #[derive(Clone, Copy)]
@@ -39,7 +50,13 @@ pub struct Budget {
 
 impl Budget {
     /// Counts an expense of one of so many nodes. The error names the limit that it exceeds.
-    pub fn charge(&mut self, expense: Expense, now: Time, nodes: u32) -> Result<(), String> {
+    pub fn charge(
+        &mut self,
+        expense: Expense,
+        now: Time,
+        nodes: u32,
+        limits: &Limits,
+    ) -> Result<(), String> {
         if now / SECOND != self.second {
             *self = Budget { second: now / SECOND, bytes: self.bytes, ..Budget::default() };
         }
@@ -55,15 +72,15 @@ impl Budget {
             self.bytes += bytes as u64;
         }
 
-        let messages = MESSAGES + MESSAGES_PER_PEER * u64::from(nodes);
-        let bytes = RUN_BYTES / u64::from(nodes);
+        let messages = limits.messages + MESSAGES_PER_PEER * u64::from(nodes);
+        let bytes = limits.run_bytes / u64::from(nodes);
         Err(if self.messages > messages {
             format!("it sent more than {messages} messages in one second, which is a message storm")
         } else if self.timers > TIMERS {
             format!("more than {TIMERS} of its timers fired in one second")
-        } else if self.logs > LOGS {
-            format!("it logged more than {LOGS} lines in one second")
-        } else if self.fuel > FUEL {
+        } else if self.logs > limits.logs {
+            format!("it logged more than {} lines in one second", limits.logs)
+        } else if self.fuel > limits.fuel {
             "it computed more than the fuel of one second allows".to_string()
         } else if self.bytes > bytes {
             format!("its events and their output take more than {} MiB in this run", bytes >> 20)

@@ -161,6 +161,7 @@ impl Situation<'_> {
         let Terms { available, settle, ready_at, .. } = self.terms;
         let has_settled = self.was_quiet_for(settle) && self.called_at >= ready_at;
         match available {
+            Available::None => None,
             _ if !self.was_quiet_for(0) || !self.can_talk(self.client, self.server) => None,
             _ if has_settled && self.is_whole() => Some(match self.truth.quiet_since() {
                 Some(_) => "long after the last fault",

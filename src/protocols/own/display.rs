@@ -5,7 +5,7 @@ use std::rc::Rc;
 use serde_json::Value as Json;
 
 use super::body::{Body, plain, shortened};
-use super::node::{Msg, State};
+use super::node::{Life, Msg, State};
 use super::tables::INFO;
 use crate::guest::{Fault, Shown};
 use crate::sim::info::RoleInfo;
@@ -14,6 +14,8 @@ use crate::view::{Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Pane
 
 /// The topic of all lines of a card.
 pub const VALUES: &str = "values";
+/// The field that says whether a program takes requests.
+pub const READY: &str = "ready";
 /// The shown value that is the role on the card.
 const ROLE: &str = "role";
 /// A value that the guest adds for the inspector.
@@ -25,12 +27,14 @@ const LINE_MAX: usize = 160;
 const BODY_MAX: usize = 2_000;
 /// The most keys of a disk or of the services that are listed.
 const KEYS_MAX: usize = 50;
+/// The number of a program's latest lines of log in the inspector.
+const LOG_LINES: u64 = 20;
 
 type Values = Rc<[(String, Shown)]>;
 
-pub fn card(state: &State) -> Card {
+pub fn card(state: &State, is_program: bool) -> Card {
     let is_down = state.process.is_none() && state.lives > 0;
-    let values = if is_down { disk(state) } else { values(state) };
+    let values = if is_down && !is_program { disk(state) } else { values(state) };
     let (word, tone) = match &*state.fault {
         Some(_) => ("stopped", Tone::Violated),
         None => (shown_role(&values).unwrap_or_default(), role(state, &values).tone),
@@ -47,18 +51,27 @@ pub fn card(state: &State) -> Card {
     card
 }
 
-pub fn view(state: &State) -> NodeView {
+pub fn view(state: &State, is_program: bool) -> NodeView {
     let values = values(state);
     let role = role(state, &values);
     let row = |key: &str, value: &str| (shortened(key, LINE_MAX), shortened(value, LINE_MAX));
     let rows = values.iter().map(|(name, value)| row(name, &items(value).join(" "))).collect();
     let mut panels = vec![Panel::Table { title: VALUES, rows, durable: state.stores.is_some() }];
-    if state.stores.is_none() {
+    if state.stores.is_none() && is_program {
+        let (all, first) = (state.log.len(), state.log.len().saturating_sub(LOG_LINES));
+        let lines = (first + 1..).zip(state.log.range(first, all));
+        let rows = lines.map(|(number, text)| row(&number.to_string(), text)).collect();
+        panels.push(Panel::Table { title: "standard error", rows, durable: true });
+    } else if state.stores.is_none() {
         let rows = state.disk.entries().take(KEYS_MAX).map(|(key, it)| row(unquoted(key), it));
         panels.push(Panel::Table { title: "disk", rows: rows.collect(), durable: true });
     }
 
     let mut fields = Vec::new();
+    if is_program && state.stores.is_none() {
+        let is_ready = matches!(&state.process, Some(Life::Program(it)) if it.owes.is_none());
+        fields.push(field(READY, "has answered `init`", Value::Bool(is_ready)));
+    }
     if let Some(Fault { message, line, .. }) = &*state.fault {
         fields.push(field("error", "stopped by", shortened(message, BODY_MAX).into()));
         fields.extend(line.map(|line| field("error_line", "at line", line.into())));
@@ -94,7 +107,12 @@ pub fn message(msg: &Msg) -> MessageView {
 fn values(state: &State) -> Values {
     let entry = |(key, value)| (unquoted(key).to_string(), Shown::Text(plain(value)));
     match (&state.process, &*state.stores) {
-        (Some(process), _) => process.shown(),
+        (Some(Life::Code(process)), _) => process.shown(),
+        (Some(Life::Program(hosted)), _) => {
+            let owed = hosted.owes.map(|request| ("owes", format!("{request}_ok")));
+            let shown = owed.or_else(|| Some(("said", hosted.answered.clone()?)));
+            shown.map(|(name, text)| (name.to_string(), Shown::Text(text))).into_iter().collect()
+        }
         (None, Some(stores)) => stores.entries().take(KEYS_MAX).map(entry).collect(),
         (None, None) => Rc::new([]),
     }

@@ -32,7 +32,8 @@ pub use checks::{COST, COUNTED_CALLS};
 use engine::Own;
 pub use tables::{Available, Terms};
 use workloads::Workload;
-pub use workloads::consistency_of;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use {display::READY, tables::Timer, workloads::consistency_of};
 
 /// How long a client waits for its answer, unless the scenario says otherwise.
 pub const CLIENT_TIMEOUT: Time = SECOND;

@@ -1,13 +1,16 @@
 //! The state of a node, and the messages between nodes.
 
 use std::collections::{BTreeMap, btree_map};
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::budget::Budget;
 use super::stores::{Store, Stores};
+use crate::guest::programs::Running;
 use crate::guest::{Fault, Process};
 use crate::sim::chunks::Chunks;
 use crate::sim::declare::Unhashed;
+use crate::types::NodeId;
 
 /// The size of a disk, in bytes of JSON.
 const DISK_BYTES: u64 = 256 << 10;
@@ -16,7 +19,7 @@ const DISK_BYTES: u64 = 256 << 10;
 #[derive(Clone, Default, Hash)]
 pub struct State {
     /// `None` until the code has started.
-    pub process: Option<Process>,
+    pub process: Option<Life>,
     pub disk: Disk,
     /// How often the code has started.
     pub lives: u64,
@@ -27,6 +30,38 @@ pub struct State {
     pub budget: Unhashed<Budget>,
     /// The line of the code for each message that the node has sent, in their order.
     pub lines: Unhashed<Chunks<Option<u32>>>,
+    /// What its program has written to standard error.
+    pub log: Unhashed<Chunks<Rc<str>>>,
+}
+
+/// What a node runs from a start to the next crash.
+#[derive(Clone)]
+pub enum Life {
+    Code(Process),
+    Program(Box<Hosted>),
+}
+
+/// A program, and how far its conversation with the run has come.
+#[derive(Clone)]
+pub struct Hosted {
+    pub running: Running,
+    /// The number of messages that it has got.
+    pub inputs: u64,
+    /// The type of the request that it must answer before it is ready.
+    pub owes: Option<&'static str>,
+    /// The senders and bodies of the messages that wait for that.
+    pub held: Vec<(String, String)>,
+    /// Its latest answer to a client, in words.
+    pub answered: Option<String>,
+}
+
+impl Hash for Life {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        match self {
+            Life::Code(process) => process.hash(state),
+            Life::Program(hosted) => hosted.running.hash(state),
+        }
+    }
 }
 
 #[derive(Clone, Hash)]
@@ -35,6 +70,8 @@ pub struct Msg {
     pub body: Rc<str>,
     /// The service that it goes to or comes from.
     pub store: Option<Store>,
+    /// The `src` that a program has written, if it is not its own. So nodes pass a client's request on.
+    pub on_behalf_of: Option<NodeId>,
 }
 
 /// Keys and values as JSON.

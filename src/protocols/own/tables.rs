@@ -9,12 +9,13 @@ crate::params! {
     pub struct Param {
         /// How long a change may take to reach every node, and the nodes to get over a fault.
         SETTLE: Duration = "settle" { default: 2 * SECOND, bounds: 100 * MILLISECOND..=60 * SECOND },
-        /// Which nodes must answer: those of a cluster without faults, those that reach a majority, or
-        /// every running one.
+        /// Which nodes must answer: those of a cluster without faults, those that reach a majority,
+        /// every running one, or none.
         AVAILABLE: Choice<Available> = "available" {
             "calm" => Available::Calm,
             "majority" => Available::Majority,
             "total" => Available::Total,
+            "none" => Available::None,
         },
         /// The most messages between nodes for each operation, in a run without faults.
         MESSAGES: Count = "messages" { default: 1_000, bounds: 0..=100_000 },
@@ -29,6 +30,7 @@ pub enum Available {
     Calm,
     Majority,
     Total,
+    None,
 }
 
 /// What the settings demand of the code.
@@ -115,6 +117,18 @@ crate::notes! {
             text: "error {0} for {1}, which counts as no answer",
             plain: "{node} has only error {0} for {1}, so the request may or may not take effect.",
         },
+        /// A program has written a line to standard error. Many do so for every message.
+        Stderr = "stderr" {
+            importance: Detail,
+            text: "log: {0}",
+            plain: "{node} logs: {0}",
+        },
+        /// A program has sent a client something that answers no request.
+        Unasked = "unasked" {
+            importance: Step,
+            text: "{1} ignores {0}, which has no `in_reply_to`",
+            plain: "{node} sends {0} without `in_reply_to`, so {1} ignores it.",
+        },
     }
 }
 
@@ -124,6 +138,10 @@ crate::timers! {
         Start = "start",
         /// A timer of the code, or the timeout of an `rpc`.
         Code = "code",
+        /// A program goes on without a message.
+        Wake = "wake",
+        /// A program should have answered `init` or `topology` by now.
+        Setup = "setup",
     }
 }
 
@@ -133,9 +151,9 @@ pub const INFO: Info = Info {
     title: "",
     summary: "",
     reference: "Maelstrom, doc/workloads.md",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 3, min: 1, max: 32 },
-    clients: Count { default: 3, min: 0, max: 32 },
+    clients: Count { default: 3, min: 0, max: 62 },
     params: Param::INFOS,
     flaws: &[],
     roles: &[

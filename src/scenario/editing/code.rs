@@ -1,6 +1,7 @@
-//! Replaces the code in a scenario's text.
+//! Replaces the code or the program in a scenario's text.
 
-use crate::scenario::syntax::lex::{code_line, lex};
+use crate::scenario::syntax::lex::{bare_or_quoted, code_line, lex};
+use crate::scenario::syntax::program;
 use crate::scenario::{Document, LANES};
 
 impl Document {
@@ -9,6 +10,19 @@ impl Document {
         let is_code = |line: &&String| lex(line).code().is_some();
         let lines = self.lines().get(..line as usize)?;
         lines.last().filter(is_code).map(|_| lines.iter().filter(is_code).count() as u32)
+    }
+
+    /// Returns the text with a module in place of the one with the hash `old`.
+    pub(crate) fn with_program(&self, old: &str, file: &str, hash: &str) -> Document {
+        let replaced = |line: &String| {
+            let lexed = lex(line);
+            let mut words = Vec::from_iter(lexed.tokens.iter().map(|token| &*token.text));
+            let place = program::place_in(&lexed).filter(|it| words.get(it + 2) == Some(&old))?;
+            words[place + 1..place + 3].copy_from_slice(&[file, hash]);
+            Some(Vec::from_iter(words.into_iter().map(bare_or_quoted)).join(" "))
+        };
+        let lines = self.lines().iter().map(|line| replaced(line).unwrap_or_else(|| line.clone()));
+        Document::from_lines(lines.collect())
     }
 
     /// Returns the text with other code: for all its runs, or for one of two. The code stays where it

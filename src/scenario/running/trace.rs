@@ -23,7 +23,8 @@ pub fn line(event: &Event, names: NodeNames, info: &Info) -> String {
 /// Puts the names of a design's nodes into a sentence, because its text has no ids. The sentences of
 /// other runs stay as they are.
 pub(crate) fn with_names(run: &dyn Session, sentence: &str) -> String {
-    if !protocols::listing(run.info().id).is_some_and(|it| it.is_composed) {
+    let is_composed = protocols::listing(run.info().id).is_some_and(|it| it.is_composed);
+    if !is_composed && run.setup().program().is_none() {
         return sentence.to_string();
     }
     // The name of a message begins with that of its sender.

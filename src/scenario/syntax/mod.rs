@@ -13,6 +13,7 @@ mod load;
 mod naming;
 pub mod parse;
 pub mod print;
+pub(crate) mod program;
 pub(super) mod spelling;
 pub mod staging;
 pub mod thing;

@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use super::action::{print_scheduled, print_untimed};
 use super::lex::{bare_or_quoted, code_line, quoted};
+use super::program::PROGRAM;
 use super::units::{show_change, show_delay};
 use crate::blueprint;
 use crate::scenario::{LANES, Scenario, VERSION};
@@ -12,6 +13,7 @@ use crate::sim::info::Params;
 use crate::sim::region;
 use crate::sim::session::{ClientRules, LinkConditions, Setup};
 use crate::types::Span;
+use crate::view::Cast;
 
 impl Scenario {
     /// The text that parses back to this scenario.
@@ -92,14 +94,19 @@ impl Scenario {
         // The names, groups and goals of a design follow from its lines.
         let given = setup.given.iter().filter(|(_, words)| match is_composed {
             true => blueprint::is_line(words),
+            false if setup.program().is_some() && words[..] == [Setup::NAME, Cast::NODE_ZERO] => {
+                false
+            }
             false => !region::is_entry(words) && words.first().is_none_or(|it| it != Setup::CODE),
         });
         let given = given.map(|(node, words)| {
+            let is_program = words.first().is_some_and(|it| it == Setup::PROGRAM);
             let words: Vec<_> = words.iter().map(|word| bare_or_quoted(word)).collect();
             match &words[..] {
+                _ if is_program => format!("{PROGRAM} {}", words[1..].join(" ")),
                 _ if is_composed => words.join(" "),
                 [first, group] if first == Setup::GROUP => {
-                    format!("group {group} {}", names.name(*node))
+                    self.with_names(format!("group {group} {}", names.name(*node)))
                 }
                 _ => format!("given {} {}", names.name(*node), words.join(" ")),
             }
@@ -115,15 +122,17 @@ impl Scenario {
     }
 
     /// Returns the line of an action as this text should have it. The ids of a design move with its
-    /// edits, so there it has the names of the nodes.
+    /// edits, so there it has the names of the nodes. With a program, it has `n0`.
     pub(crate) fn with_names(&self, line: String) -> String {
-        if !self.entry.is_composed() {
+        let is_composed = self.entry.is_composed();
+        if !is_composed && self.setup.program().is_none() {
             return line;
         }
         let mut named = String::new();
         for word in line.split_inclusive([' ', '#']) {
             let (id, end) = word.split_at(word.trim_end_matches([' ', '#']).len());
             let name = self.names().find(id).and_then(|node| self.setup.name_of(node));
+            let name = name.filter(|name| is_composed || name == Cast::NODE_ZERO);
             named.extend([name.as_deref().unwrap_or(id), end]);
         }
         named

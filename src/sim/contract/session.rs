@@ -13,6 +13,7 @@ use crate::sim::description::action::{Action, MessageRef};
 use crate::sim::description::command::TextField;
 use crate::sim::description::full_verdict::FullVerdict;
 use crate::sim::description::info::{Info, MarkKind};
+pub(crate) use crate::sim::description::setup::NamedProgram;
 pub use crate::sim::description::setup::{ClientRules, LinkConditions, Setup, Watch};
 use crate::sim::description::verdict::Verdict;
 pub use crate::sim::machine::network::LossReason;

@@ -9,9 +9,9 @@ impl Setup {
         self.given.iter().any(|(_, words)| !Setup::is_label(words) && words[..] != [Setup::ABSENT])
     }
 
-    /// Returns true for the words of a `given` entry about a name, a group, a region or code.
+    /// Returns true for the words of a `given` entry about a name, a group, a region, code or a program.
     pub(crate) fn is_label(words: &[String]) -> bool {
-        words.first().is_some_and(|it| [Setup::NAME, Setup::GROUP, Setup::CODE].contains(&&**it))
-            || region::is_entry(words)
+        let labels = [Setup::NAME, Setup::GROUP, Setup::CODE, Setup::PROGRAM];
+        words.first().is_some_and(|it| labels.contains(&&**it)) || region::is_entry(words)
     }
 }

@@ -4,6 +4,7 @@ use super::action::{Action, Delay, LinkChange, Scheduled};
 use super::info::Params;
 use crate::service::Consistency;
 use crate::types::{NodeId, NodeNames, Time};
+use crate::view::Cast;
 
 /// All inputs of a run. The same setup gives the same run on every machine.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,6 +25,24 @@ pub struct Setup {
     pub given: Vec<(NodeId, Vec<String>)>,
     /// The actions, in order of time.
     pub script: Vec<Scheduled>,
+}
+
+/// What a scenario says about its program.
+#[derive(Clone, Copy)]
+pub(crate) struct NamedProgram<'a> {
+    /// The name of its file, without a folder.
+    pub file: &'a str,
+    pub hash: &'a str,
+    pub arguments: &'a [String],
+}
+
+impl NamedProgram<'_> {
+    /// Returns its entries of [`Setup::given`] if that many nodes run it.
+    pub fn entries(self, peers: u32) -> [(NodeId, Vec<String>); 2] {
+        let head = [Setup::PROGRAM, self.file, self.hash].map(String::from);
+        let name = [Setup::NAME, Cast::NODE_ZERO].map(String::from);
+        [(NodeId(0), [&head, self.arguments].concat()), (NodeId(peers - 1), name.into())]
+    }
 }
 
 /// The network conditions of a link.
@@ -140,6 +159,19 @@ impl Setup {
     pub fn code(&self) -> Option<&str> {
         self.given.iter().find_map(|(_, words)| match &words[..] {
             [first, code] if first == Setup::CODE => Some(code.as_str()),
+            _ => None,
+        })
+    }
+
+    /// The first word of the entry with the words of a `program` line.
+    pub(crate) const PROGRAM: &str = "program\n";
+
+    /// The program that the nodes run in place of code.
+    pub(crate) fn program(&self) -> Option<NamedProgram<'_>> {
+        self.given.iter().find_map(|(_, words)| match &words[..] {
+            [first, file, hash, arguments @ ..] if first == Setup::PROGRAM => {
+                Some(NamedProgram { file, hash, arguments })
+            }
             _ => None,
         })
     }

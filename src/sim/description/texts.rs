@@ -7,6 +7,10 @@ use crate::view::Cast;
 
 /// Tells a cast all texts of a setup. The words after one of `node_lists` are nodes, and no texts.
 pub(crate) fn keep_in(cast: &mut Cast, setup: &Setup, info: &Info, node_lists: &[&str]) {
+    if setup.program().is_some() {
+        // An error quotes a destination that the program lacks, but that is the id of a named node.
+        return (1..=setup.params.servers).for_each(|node| cast.keep(&format!("`n{node}`")));
+    }
     let is_text = |word: &&String| !node_lists.contains(&word.as_str());
     for (_, words) in &setup.given {
         if words.first().is_some_and(|first| first != Setup::NAME && first != Setup::CODE) {

@@ -16,8 +16,8 @@ use crate::sim::basics::digest::Digest;
 use crate::sim::basics::rng::Rng;
 use crate::sim::clients::group::{AnyClients, of_user, reply_view, request_view};
 use crate::sim::contract::protocol::{
-    Answer, Cx, EffectSink, Hosting, ObservedCall, Op, Packet, Protocol, Request, Servers, Token,
-    keep,
+    Answer, Cx, EffectSink, Hosting, INDEFINITE, ObservedCall, Op, Packet, Protocol, Request,
+    Servers, Token, keep,
 };
 use crate::sim::contract::rules::RuleGroup;
 use crate::sim::description::command::{Command, FreshCommand, TextField};
@@ -27,6 +27,7 @@ use crate::sim::description::roles::FormerRole;
 use crate::sim::description::setup::{ClientRules, Setup};
 use crate::sim::description::verdict::Verdicts;
 use crate::sim::machine::core::REQUEST;
+use crate::sim::machine::core::TIMEOUT;
 use crate::sim::machine::core::TimerTag;
 use crate::sim::machine::truth::Truth;
 use crate::sim::machine::users;
@@ -358,6 +359,11 @@ impl<P: Protocol> Shell<P> {
             && let Some((op, ..)) = before.and_then(|it| self.callers.clients.phase(place, it))
         {
             *out = (hosting.understand)(op, out.clone());
+        }
+        if let Input::Reply(_, number, Answer::Refused(INDEFINITE), _) = input
+            && before.is_some_and(|it| self.callers().client(place).call_of(number) == Some(it))
+        {
+            input = Input::Timer(TIMEOUT);
         }
         let mut sent = None;
         self.callers.handle(world, client, record, input, &mut |_, _, to, request, token| {

@@ -9,6 +9,7 @@
 
 use std::sync::OnceLock;
 
+use crate::guest::programs;
 use crate::sim::contract::session::Session;
 
 /// How many bytes the program may have in use: 192 MiB on 32-bit targets such as Wasm, and twice as
@@ -29,9 +30,9 @@ pub fn count_with(count: fn() -> usize) {
     let _ = COUNT.set(count);
 }
 
-/// Returns how many bytes are in use.
+/// Returns how many bytes are in use. The memories of WASI modules have limits of their own.
 pub fn used() -> usize {
-    COUNT.get().map_or(0, |count| count())
+    COUNT.get().map_or(0, |count| count().saturating_sub(programs::memory_bytes()))
 }
 
 /// Returns true if there is room for another copy of all states. A keyframe shares its states with

@@ -122,6 +122,17 @@ impl Run {
         engine.downcast_ref::<Shell<P>>().map(Shell::states)
     }
 
+    /// Sets a server's timer from outside, so that it fires now. The run then no longer follows from
+    /// its setup, and must not go back.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn wake(
+        &mut self,
+        node: NodeId,
+        tag: impl Into<crate::sim::machine::core::TimerTag>,
+    ) {
+        self.live.world.core.set_timer(node, tag.into(), 0);
+    }
+
     /// Returns the next action of the script or event of the core, with its time.
     fn next(&mut self) -> Option<(Time, Next)> {
         if self.live.world.core.is_halted {
@@ -497,12 +508,8 @@ impl Session for Run {
         }
         // Recorded actions that have not happened yet belong to the discarded future, even those at
         // the current time.
-        let mut ahead = self.live.world.script_done as u64;
-        self.setup.script.retain(|other| {
-            let done = ahead > 0;
-            ahead = ahead.saturating_sub(1);
-            done || !other.recorded
-        });
+        let ahead = self.live.world.script_done..;
+        self.setup.script.extract_if(ahead, |other| other.recorded).for_each(drop);
     }
 
     fn slot(&self) -> u32 {
@@ -665,7 +672,9 @@ impl Session for Run {
     }
 
     fn requests(&self, key: &str, value: u64) -> Vec<Shortcut> {
-        self.live.engine.requests(key, value)
+        // Programs may take only the keys that Maelstrom sends, which are numbers.
+        let needs_number = self.setup.program().is_some() && key.parse::<u64>().is_err();
+        self.live.engine.requests(if needs_number { "0" } else { key }, value)
     }
 
     fn text_field(&self, node: NodeId) -> Option<TextField> {

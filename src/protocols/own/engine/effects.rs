@@ -7,8 +7,8 @@ use serde_json::Value as Json;
 use super::Own;
 use crate::guest::{Boot, Clocks, Effect, Fault, Input, Process, Turn};
 use crate::protocols::own::body::{Body, definite, shortened};
-use crate::protocols::own::budget::Expense;
-use crate::protocols::own::node::{Msg, State};
+use crate::protocols::own::budget::{Expense, Limits};
+use crate::protocols::own::node::{Life, Msg, State};
 use crate::protocols::own::stores::Store;
 use crate::protocols::own::tables::{Note, Timer};
 use crate::protocols::own::workloads::Workload;
@@ -16,26 +16,26 @@ use crate::sim::kinds;
 use crate::sim::protocol::{Answer, Cx};
 use crate::types::NodeId;
 
-/// The sender of `init` and `topology`. It is no node, and wants no answer.
-const SETUP: &str = "c0";
+/// The sender of `init` and `topology`. It is no node.
+pub const SETUP: &str = "c0";
 /// Each life of a node numbers its requests from a multiple of this, so that no answer to an earlier
 /// life fits. The budget of a run ends before the numbers do.
 const IDS_PER_LIFE: u64 = 1_000_000;
 /// This much fuel takes about as long as an ordinary event of the kernel.
 const FUEL_PER_EFFORT: u64 = 200;
 /// The effort of getting an event into the guest, or an effect out of it.
-const CROSSING: u64 = 20;
+pub const CROSSING: u64 = 20;
 /// The effort of giving a node its interpreter.
 const START: u64 = 1_000;
 /// The most characters of a line of the log, and of a wrong destination.
-const LOG_MAX: usize = 1_000;
-const NAME_MAX: usize = 30;
+pub const LOG_MAX: usize = 1_000;
+pub const NAME_MAX: usize = 30;
 
 /// A node during an event.
 pub struct Host<'a, 'cx, W: Workload> {
-    own: &'a Own<W>,
-    state: &'a mut State,
-    cx: &'a mut Cx<'cx, Own<W>>,
+    pub own: &'a Own<W>,
+    pub state: &'a mut State,
+    pub cx: &'a mut Cx<'cx, Own<W>>,
     /// The line of the code whose effect is being applied.
     line: Option<u32>,
 }
@@ -59,20 +59,24 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
     pub fn start(&mut self) -> Result<(), String> {
         self.cx.cancel_timer(Timer::Start);
         self.cx.spend(START);
+        let [high, low] = [(); 2].map(|()| u64::from(self.cx.choose(u32::MAX)));
+        let seed = high << 32 | low;
+        if let Some(program) = &self.own.program {
+            return self.launch(program, seed);
+        }
         let ids =
             Vec::from_iter((0..self.own.terms.peers).map(|it| self.cx.names().name(NodeId(it))));
-        let [high, low] = [(); 2].map(|()| u64::from(self.cx.choose(u32::MAX)));
         let mut disk = self.state.disk.entries().map(|(key, value)| (&**key, &**value));
         let boot = Boot {
             id: &ids[self.cx.me().index()],
             ids: &ids,
             disk: &mut disk,
-            seed: high << 32 | low,
+            seed,
             first_msg_id: self.state.lives * IDS_PER_LIFE + 1,
             clocks: self.clocks(),
         };
-        let (process, turn) = Process::start(&self.own.program, boot);
-        self.state.process = Some(process);
+        let (process, turn) = Process::start(&self.own.code, boot);
+        self.state.process = Some(Life::Code(process));
         self.state.lives += 1;
         self.apply(&turn)?;
         match W::introduction(&self.own.params, &ids) {
@@ -87,8 +91,14 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
             self.start()?;
         }
         let clocks = self.clocks();
-        let turn = self.state.process.as_mut().map(|process| process.handle(input, clocks));
-        turn.map_or(Ok(()), |turn| self.apply(&turn))
+        match (&mut self.state.process, input) {
+            (Some(Life::Code(process)), _) => {
+                let turn = process.handle(input, clocks);
+                self.apply(&turn)
+            }
+            (_, Input::Message { src, body }) => self.receive(src, body),
+            (_, Input::Timer(_)) => Ok(()),
+        }
     }
 
     /// Answers a request to one of the services.
@@ -97,14 +107,23 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
         let answer = stores.handle(store, from, request, &mut |bound| self.cx.choose(bound));
         let body: Rc<str> = answer.to_string().into();
         self.charge(Expense::Stored(body.len()))?;
-        self.send_to_server(from, Msg { body, store: Some(store) })
+        let answer = &Body::checked(&body)?;
+        match self.cx.names().is_client(from) {
+            true => self.answer_of_program(from, answer),
+            false => self.send_to_server(
+                from,
+                answer,
+                Msg { body, store: Some(store), on_behalf_of: None },
+            ),
+        }
     }
 
     pub fn charge(&mut self, expense: Expense) -> Result<(), String> {
-        self.state.budget.charge(expense, self.cx.true_time(), self.cx.servers())
+        let limits = if self.own.program.is_some() { Limits::OF_PROGRAMS } else { Limits::OF_CODE };
+        self.state.budget.charge(expense, self.cx.true_time(), self.cx.servers(), &limits)
     }
 
-    fn clocks(&self) -> Clocks {
+    pub fn clocks(&self) -> Clocks {
         Clocks { wall: self.cx.signed_clock(), monotonic: self.cx.monotonic() }
     }
 
@@ -140,6 +159,7 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
                 self.charge(Expense::Stored(key.len() + value.as_deref().map_or(0, str::len)))?;
                 self.state.disk.store(key, value.as_ref())?;
             }
+            Effect::Output { .. } => {}
             Effect::Log { text, line } => {
                 self.line = *line;
                 self.charge(Expense::Log(text.len()))?;
@@ -166,15 +186,18 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
                 return Err(format!("it sent to `{dest}`, which is not among `node.nodeIds()`"));
             }
         };
-        self.send_to_server(to, Msg { body: body.clone(), store })
+        self.send_to_server(
+            to,
+            &Body::checked(body)?,
+            Msg { body: body.clone(), store, on_behalf_of: None },
+        )
     }
 
-    fn send_to_server(&mut self, to: NodeId, msg: Msg) -> Result<(), String> {
-        let body = Body::checked(&msg.body)?;
+    pub fn send_to_server(&mut self, to: NodeId, body: &Body, msg: Msg) -> Result<(), String> {
         if !self.cx.send_named(to, body.kind(), msg) {
             return Err(format!("a run has at most {} types of message", kinds::NUMBERS.len()));
         }
-        self.record(to, &body);
+        self.record(to, body);
         Ok(())
     }
 
@@ -197,7 +220,7 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
         Ok(())
     }
 
-    fn record(&mut self, to: NodeId, body: &Body) {
+    pub fn record(&mut self, to: NodeId, body: &Body) {
         self.state.lines.push(self.line);
         self.cx.report(Note::Sent, || [body.words().into(), to.into()]);
     }

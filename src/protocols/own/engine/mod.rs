@@ -1,6 +1,7 @@
 //! The protocol of a workload: it passes the kernel's events to the code.
 
 mod effects;
+mod programs;
 
 use std::marker::PhantomData;
 use std::rc::Rc;
@@ -23,13 +24,15 @@ use crate::sim::rng::Rng;
 use crate::sim::session::Setup;
 use crate::sim::verdict::Verdicts;
 use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Card, MessageView, NodeView};
+use crate::view::{Card, Cast, MessageView, NodeView};
 use effects::Host;
 
 /// The code and the settings.
 #[derive(Clone)]
 pub struct Own<W> {
-    program: Program,
+    code: Program,
+    /// The hash and the arguments of the program that runs in place of the code.
+    program: Option<Rc<(String, Vec<String>)>>,
     params: Rc<Params>,
     terms: Terms,
     workload: PhantomData<W>,
@@ -37,8 +40,16 @@ pub struct Own<W> {
 
 impl<W: Workload> Own<W> {
     fn with_code(params: &Params, code: &str) -> Own<W> {
-        let (program, terms) = (Program::new(code), W::terms(params));
-        Own { program, params: Rc::new(params.clone()), terms, workload: PhantomData }
+        let (code, terms) = (Program::new(code), W::terms(params));
+        Own { code, program: None, params: Rc::new(params.clone()), terms, workload: PhantomData }
+    }
+
+    /// The id by which the nodes know each other.
+    fn id_of(&self, node: NodeId, names: NodeNames) -> String {
+        match self.program.is_some() && node.0 + 1 == self.terms.peers {
+            true => Cast::NODE_ZERO.to_string(),
+            false => names.name(node),
+        }
     }
 
     fn is_store(&self, node: NodeId) -> bool {
@@ -71,7 +82,8 @@ impl<W: Workload> Protocol for Own<W> {
     }
 
     fn of_setup(setup: &Setup) -> Own<W> {
-        Own::with_code(&setup.params, setup.code().unwrap_or_default())
+        let program = setup.program().map(|it| Rc::new((it.hash.into(), it.arguments.into())));
+        Own { program, ..Own::with_code(&setup.params, setup.code().unwrap_or_default()) }
     }
 
     fn init(&self, me: NodeId) -> State {
@@ -94,8 +106,12 @@ impl<W: Workload> Protocol for Own<W> {
         State { process: None, disk: Disk::default(), stores: self.init(me).stores, ..old.clone() }
     }
 
-    fn on_timer(&self, state: &mut State, _: TimerTag, cx: &mut Cx<'_, Self>) {
-        Host::run(self, state, cx, Host::start);
+    fn on_timer(&self, state: &mut State, tag: TimerTag, cx: &mut Cx<'_, Self>) {
+        Host::run(self, state, cx, |host| match tag {
+            _ if tag == Timer::Wake.into() => host.feed(""),
+            _ if tag == Timer::Setup.into() => Err(host.silence()),
+            _ => host.start(),
+        });
     }
 
     fn on_timer_for(&self, state: &mut State, _: TimerTag, id: u64, cx: &mut Cx<'_, Self>) {
@@ -106,7 +122,9 @@ impl<W: Workload> Protocol for Own<W> {
     }
 
     fn on_message(&self, state: &mut State, from: NodeId, msg: Msg, cx: &mut Cx<'_, Self>) {
-        let src = &msg.store.map_or_else(|| cx.names().name(from), |store| store.name().into());
+        let from = msg.on_behalf_of.unwrap_or(from);
+        let src =
+            &msg.store.map_or_else(|| self.id_of(from, cx.names()), |store| store.name().into());
         let store = msg.store.filter(|_| state.stores.is_some());
         Host::run(self, state, cx, |host| match store {
             Some(store) => host.serve(store, from, &Body::parse(&msg.body)),
@@ -143,11 +161,11 @@ impl<W: Workload> Protocol for Own<W> {
     }
 
     fn view(&self, state: &State, _: NodeNames) -> NodeView {
-        display::view(state)
+        display::view(state, self.program.is_some())
     }
 
     fn card(&self, node: NodeId, servers: &Servers<'_, Self>) -> Card {
-        display::card(&servers.states[node.index()])
+        display::card(&servers.states[node.index()], self.program.is_some())
     }
 
     fn message_view(&self, msg: &Msg, _: NodeNames) -> MessageView {

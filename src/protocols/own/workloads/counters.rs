@@ -13,7 +13,6 @@ const GROWING: Info = Info {
     id: "own_counter",
     title: "Your own counter",
     summary: "Your code keeps a sum to which every node can add.",
-    revision: 2,
     properties: &properties::<5>("Counted once", "A read counts each addition at most once."),
     ..INFO
 };
@@ -22,7 +21,6 @@ const SIGNED: Info = Info {
     id: "own_pn_counter",
     title: "Your own up-and-down counter",
     summary: "Your code keeps a sum that every node can raise and lower.",
-    revision: INFO.revision,
     ..GROWING
 };
 

@@ -20,6 +20,7 @@ use crate::sim::info::{Info, Params};
 use crate::sim::protocol::EarlierCalls;
 use crate::sim::rng::Rng;
 use crate::view::writing::is_hidden;
+#[cfg(not(target_arch = "wasm32"))]
 pub use transactions::consistency_of;
 
 /// The number of settings that all workloads have. Those of a single one follow them.

@@ -64,6 +64,7 @@ const REGISTERS: Info = Info {
 };
 
 /// Returns the word of the setting `consistency` for a model as Elle names it.
+#[cfg(not(target_arch = "wasm32"))]
 pub fn consistency_of(elle_name: &str) -> Result<&'static str, String> {
     let name = elle_name.trim().trim_start_matches(':').to_lowercase().replace('-', "_");
     let word = match name.as_str() {

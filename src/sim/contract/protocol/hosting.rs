@@ -51,3 +51,6 @@ pub(crate) enum Phase<O> {
     /// Given up before its timeout, as by a user who has long queued for the client.
     Abandoned,
 }
+
+/// The reason of an answer that only ends the wait: its request may take effect all the same.
+pub(crate) const INDEFINITE: &str = "error, outcome unknown";

@@ -42,7 +42,7 @@ use crate::sim::machine::truth::Truth;
 use crate::types::{NodeId, NodeNames, SECOND, Time};
 use crate::view::{Arrangement, Board, Card, Field, MessageView, NodeView, Panel, Remark};
 pub use context::*;
-pub(crate) use hosting::{Complete, EarlierCalls, Hosting, ObservedCall, Phase};
+pub(crate) use hosting::{Complete, EarlierCalls, Hosting, INDEFINITE, ObservedCall, Phase};
 
 /// A protocol.
 pub trait Protocol: Clone + 'static {

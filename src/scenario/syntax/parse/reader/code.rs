@@ -1,23 +1,30 @@
-//! The lines of the user's code.
+//! The lines of the user's code, and the line of a program.
 
 use super::Reader;
 use crate::protocols::{Entry, own};
 use crate::scenario::syntax::diagnostic::{Diagnostic, one_of, quote, words_of};
 use crate::scenario::syntax::lex::Lexed;
 use crate::scenario::syntax::parse::keywords::{lane_of, protocol_of};
+use crate::scenario::syntax::program;
 use crate::sim::action::{Action, MessageRef};
+use crate::sim::info::Params;
 use crate::sim::kinds::NAMED;
 use crate::sim::session::Setup;
 use crate::types::NodeId;
 
 impl Reader {
-    /// Joins the lines of code of this run. Beside a protocol that runs no code, they need no `first`.
-    pub(super) fn code(&mut self, entry: &Entry, lines: &[Lexed<'_>]) {
-        let own = (1..).zip(lines).filter(|(_, it)| lane_of(it).is_none_or(|it| it == self.lane));
-        let mut own = own.filter_map(|(line, lexed)| Some((line, lexed, lexed.code()?))).peekable();
+    /// Joins the lines of code of this run, or reads its program. Beside a protocol that runs no code,
+    /// they need no `first`.
+    pub(super) fn code(&mut self, entry: &Entry, params: Option<&Params>, lines: &[Lexed<'_>]) {
+        let lane = self.lane;
+        let of_lane = (1..).zip(lines).filter(|(_, it)| lane_of(it).is_none_or(|it| it == lane));
+        let program = of_lane.clone().find(|(_, lexed)| program::place_in(lexed).is_some());
+        let mut own = of_lane.filter(|(_, lexed)| lexed.code().is_some()).peekable();
         let Some(workload) = entry.workload else {
             let is_wanted = lines.iter().filter_map(protocol_of).any(|it| it.runs_code);
-            if let Some((line, ..)) = own.find(|(_, it, _)| !is_wanted || lane_of(it).is_some()) {
+            if let Some((line, _)) =
+                own.chain(program).find(|(_, it)| !is_wanted || lane_of(it).is_some())
+            {
                 let message = format_args!("{} runs no code", quote(entry.info.id));
                 let protocols = one_of(&words_of(own::LISTINGS, |listing| listing.id));
                 self.faults.push(*Diagnostic::new(line, 1, 1, message).expected(protocols));
@@ -25,8 +32,18 @@ impl Reader {
             return;
         };
 
+        if let Some((line, lexed)) = program {
+            let message = format!("the nodes already run the program of line {line}");
+            self.faults.extend(own.next().map(|(line, _)| *Diagnostic::new(line, 1, 1, message)));
+            let peers = params.map_or(1, |params| (workload.terms)(params).peers);
+            return match program::read(line, lexed, peers) {
+                Ok(entries) => self.given.extend(entries.map(|(node, words)| (line, node, words))),
+                Err(fault) => self.faults.push(*fault),
+            };
+        }
+
         let first = own.peek().map_or(1, |(line, ..)| *line);
-        let code = String::from_iter(own.flat_map(|(.., code)| [code, "\n"]));
+        let code = String::from_iter(own.flat_map(|(_, it)| [it.code().unwrap_or_default(), "\n"]));
         if let Err(message) = (workload.availability)() {
             self.faults.push(*Diagnostic::new(1, 1, 0, message));
         }

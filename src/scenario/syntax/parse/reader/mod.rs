@@ -28,6 +28,7 @@ use crate::scenario::syntax::diagnostic::{Diagnostic, Fault, one_of, quote};
 use crate::scenario::syntax::expect::Expect;
 use crate::scenario::syntax::lex::Lexed;
 use crate::scenario::syntax::naming::with_id;
+use crate::scenario::syntax::program::PROGRAM;
 use crate::scenario::{Document, FullScenario, LANES, Say, Scenario};
 use crate::sim::action::Scheduled;
 use crate::sim::info::{Params, StagePart};
@@ -149,7 +150,7 @@ impl Reader {
             self.flaws = vec![false; entry.info.flaws.len()];
             self.clients = entry.client_rules();
             self.declare_regions(lines, entry.info);
-            self.code(entry, lines);
+            self.code(entry, params.as_ref(), lines);
             if let Some(composer) = entry.composer {
                 self.is_composed = true;
                 params = params.and_then(|params| self.compose(composer, lines, params));
@@ -230,6 +231,7 @@ impl Reader {
                 None => Ok(()),
             },
             "network" => self.network(cursor),
+            PROGRAM => self.once(cursor, PROGRAM),
             _ if self.is_design_word(word) => Ok(()),
             "given" | "group" if self.is_composed => {
                 let message = format_args!("a design has no {} lines", quote(word));
@@ -272,6 +274,7 @@ impl Reader {
             return Ok(());
         }
         let mut words = OF_ONE.to_vec();
+        words.extend(entry.filter(|it| it.runs_code()).map(|_| PROGRAM));
         if self.is_composed {
             words.retain(|word| *word != "given");
             words.extend(blueprint::KEYWORDS);

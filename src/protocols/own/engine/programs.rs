@@ -1,0 +1,235 @@
+//! Speaks Maelstrom's JSON lines with a program: introduces the cluster, and checks each line it writes.
+
+use std::mem;
+
+use serde::Deserialize;
+use serde_json::value::RawValue;
+use serde_json::{Value as Json, json};
+
+use super::effects::{CROSSING, Host, LOG_MAX, NAME_MAX, SETUP};
+use crate::guest::Effect;
+use crate::guest::programs::{Launch, Running};
+use crate::protocols::own::body::{Body, definite, shortened};
+use crate::protocols::own::budget::Expense;
+use crate::protocols::own::node::{Hosted, Life, Msg};
+use crate::protocols::own::stores::Store;
+use crate::protocols::own::tables::{Note, Timer};
+use crate::protocols::own::workloads::Workload;
+use crate::sim::protocol::{Answer, INDEFINITE};
+use crate::types::{NodeId, SECOND, Time};
+use crate::view::Cast;
+
+const INIT: &str = "init";
+const TOPOLOGY: &str = "topology";
+/// How long a program has for each of these two.
+const PATIENCE: Time = 10 * SECOND;
+/// This much fuel takes about as long as an ordinary event. The page has to interpret the module.
+const FUEL_PER_EFFORT: u64 = if cfg!(target_arch = "wasm32") { 4 } else { 200 };
+/// The most characters that an error quotes of a line.
+const QUOTED_MAX: usize = 120;
+
+#[derive(Deserialize)]
+#[serde(expecting = "an object")]
+struct Envelope<'a> {
+    src: String,
+    dest: String,
+    #[serde(borrow)]
+    body: &'a RawValue,
+}
+
+impl<W: Workload> Host<'_, '_, W> {
+    /// Starts the program, and sends it `init`.
+    pub fn launch(&mut self, program: &(String, Vec<String>), seed: u64) -> Result<(), String> {
+        let (program, arguments) = program.clone();
+        let (node, nodes) = (self.cx.me().index(), self.own.terms.peers as usize);
+        let running = Running::new(Launch { program, arguments, node, nodes, seed });
+        let running = running.ok_or("its program is not at hand")?;
+        let hosted = Hosted { running, inputs: 0, owes: None, held: Vec::new(), answered: None };
+        self.state.process = Some(Life::Program(hosted.into()));
+        self.state.lives += 1;
+        let (id, ids) = (self.own_id(), self.ids());
+        self.ask(INIT, &json!({ "type": INIT, "msg_id": 1, "node_id": id, "node_ids": ids }))
+    }
+
+    /// Passes a message on. Programs count on getting no request before they are ready, except from nodes
+    /// that start with them.
+    pub fn receive(&mut self, src: &str, body: &str) -> Result<(), String> {
+        let is_early = self.hosted().owes.is_some()
+            && (src.starts_with('c') || self.state.lives > 1)
+            && Body::parse(body).get("in_reply_to").is_none_or(Json::is_null);
+        if is_early {
+            self.hosted().held.push((src.into(), body.into()));
+            return Ok(());
+        }
+        self.write(src, body)
+    }
+
+    /// Lets the program go on with some input, and carries out what it does.
+    pub fn feed(&mut self, input: &str) -> Result<(), String> {
+        let (clocks, owed) = (self.clocks(), self.hosted().owes);
+        let turn = self.hosted().running.advance(input, clocks);
+        self.cx.spend(turn.fuel / FUEL_PER_EFFORT + CROSSING);
+        for effect in &turn.effects {
+            self.carry_out(effect)?;
+        }
+        if let Some(fault) = &turn.fault {
+            return Err(fault.message.clone());
+        }
+        self.charge(Expense::Fuel(turn.fuel))?;
+        match owed.filter(|_| self.hosted().owes.is_none()) {
+            Some(answered) => self.go_on_after(answered),
+            None => Ok(()),
+        }
+    }
+
+    /// The error when its patience has ended.
+    pub fn silence(&mut self) -> String {
+        let (request, seconds) = (self.hosted().owes.unwrap_or(INIT), PATIENCE / SECOND);
+        format!(
+            "it did not answer `{request}` within {seconds} s; it has to write `{request}_ok` to \
+             {SETUP} as one line on standard output, and flush it"
+        )
+    }
+
+    pub fn answer_of_program(&mut self, client: NodeId, body: &Body) -> Result<(), String> {
+        let number = body.get("in_reply_to").and_then(|it| u32::try_from(it.as_u64()?).ok());
+        let Some(number) = number else {
+            self.cx.report(Note::Unasked, || [body.words().into(), client.into()]);
+            return Ok(());
+        };
+        let answer = if body.kind() == "error" {
+            // Maelstrom's library for Go leaves out the code 0.
+            let code = body.get("code").and_then(Json::as_i64).unwrap_or(0);
+            let refusal = Answer::Refused(definite(code).unwrap_or(INDEFINITE));
+            W::answer_in_error(code).map_or(refusal, Answer::Done)
+        } else {
+            Answer::Done(W::answer_of_program(body)?)
+        };
+        if let (Some(Life::Program(hosted)), Answer::Done(out)) = (&mut self.state.process, &answer)
+        {
+            hosted.answered = Some(W::print_out(out));
+        }
+        self.cx.reply(client, number.into(), answer);
+        self.record(client, body);
+        Ok(())
+    }
+
+    fn ask(&mut self, request: &'static str, body: &Json) -> Result<(), String> {
+        self.hosted().owes = Some(request);
+        self.cx.set_timer(Timer::Setup, PATIENCE, PATIENCE);
+        self.write(SETUP, &body.to_string())
+    }
+
+    fn go_on_after(&mut self, answered: &str) -> Result<(), String> {
+        self.cx.cancel_timer(Timer::Setup);
+        match W::introduction(&self.own.params, &self.ids()).filter(|_| answered == INIT) {
+            Some(body) => self.ask(TOPOLOGY, &body),
+            None => {
+                let held = mem::take(&mut self.hosted().held);
+                held.iter().try_for_each(|(src, body)| self.write(src, body))
+            }
+        }
+    }
+
+    fn write(&mut self, src: &str, body: &str) -> Result<(), String> {
+        let (id, dest) = (self.hosted().inputs, self.own_id());
+        self.hosted().inputs += 1;
+        self.feed(&(format!(r#"{{"id":{id},"src":"{src}","dest":"{dest}","body":{body}}}"#) + "\n"))
+    }
+
+    fn carry_out(&mut self, effect: &Effect) -> Result<(), String> {
+        let quoting = |why: String, line: u32, stream: &str, text: &str| {
+            format!("{why}; line {line} of its {stream}: {}", shortened(text, QUOTED_MAX))
+        };
+        match effect {
+            Effect::Output { text, line } => {
+                self.output(text).map_err(|why| quoting(why, *line, "output", text))?;
+            }
+            Effect::Log { text, line } => {
+                let charged = self.charge(Expense::Log(text.len()));
+                charged.map_err(|why| quoting(why, line.unwrap_or(0), "log", text))?;
+                self.state.log.push(text.clone());
+                self.cx.report(Note::Stderr, || [shortened(text, LOG_MAX).into()]);
+            }
+            Effect::SetTimer { after, .. } => self.cx.set_timer(Timer::Wake, *after, *after),
+            Effect::ClearTimer(_) => self.cx.cancel_timer(Timer::Wake),
+            Effect::Send { .. } | Effect::Store { .. } => {}
+        }
+        Ok(())
+    }
+
+    fn output(&mut self, line: &str) -> Result<(), String> {
+        self.charge(Expense::Message(line.len()))?;
+        let Envelope { src, dest, body: raw } = envelope(line)?;
+        let body = &Body::of_any_type(raw.get())?;
+        if dest == SETUP {
+            return self.answer_to_setup(body);
+        }
+        let (names, peers, store) = (self.cx.names(), self.own.terms.peers, Store::find(&dest));
+        let to = match store {
+            Some(_) if peers < names.servers => NodeId(peers),
+            Some(_) => return Err(format!("`{dest}` needs the setting `services=on`")),
+            None => self.find(&dest, "to")?,
+        };
+        if names.is_client(to) {
+            return self.answer_of_program(to, body);
+        }
+        let on_behalf_of = Some(self.find(&src, "as")?).filter(|it| *it != self.cx.me());
+        self.send_to_server(to, body, Msg { body: raw.get().into(), store, on_behalf_of })
+    }
+
+    /// Further answers to an earlier request are ignored, as by any client.
+    fn answer_to_setup(&mut self, body: &Body) -> Result<(), String> {
+        let Some(request) = self.hosted().owes else { return Ok(()) };
+        let msg_id = if request == INIT { 1 } else { 2 };
+        let is_right = body.kind().strip_suffix("_ok") == Some(request);
+        match (is_right, body.get("in_reply_to") == Some(&msg_id.into())) {
+            (true, true) => self.hosted().owes = None,
+            (false, false) => {}
+            _ => {
+                return Err(format!(
+                    "`{request}` needs `{request}_ok` with `in_reply_to` {msg_id}"
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the node or client that programs know by an id.
+    fn find(&self, id: &str, preposition: &str) -> Result<NodeId, String> {
+        let (names, last) = (self.cx.names(), NodeId(self.own.terms.peers - 1));
+        let found = names.find(id).filter(|it| *it < last || names.is_client(*it));
+        found.or((id == Cast::NODE_ZERO).then_some(last)).ok_or_else(|| {
+            let id = shortened(id, NAME_MAX);
+            format!("it sent {preposition} `{id}`, which is no node, client or service")
+        })
+    }
+
+    fn own_id(&self) -> String {
+        self.own.id_of(self.cx.me(), self.cx.names())
+    }
+
+    fn ids(&self) -> Vec<String> {
+        (0..self.own.terms.peers).map(|number| format!("n{number}")).collect()
+    }
+
+    fn hosted(&mut self) -> &mut Hosted {
+        match &mut self.state.process {
+            Some(Life::Program(hosted)) => hosted,
+            _ => unreachable!("a program is launched before its first event"),
+        }
+    }
+}
+
+fn envelope(line: &str) -> Result<Envelope<'_>, String> {
+    const HINT: &str = "logs belong on standard error";
+    serde_json::from_str(line).map_err(|error| match error {
+        _ if line.is_empty() => format!("it wrote an empty line, and {HINT}"),
+        _ if !line.trim_start().starts_with('{') => format!("it wrote no JSON message, and {HINT}"),
+        _ if error.is_eof() => "its JSON does not end on the same line".to_string(),
+        _ if error.is_data() => {
+            "a message needs the texts `src` and `dest`, and a `body`".to_string()
+        }
+        _ => format!("its output is not JSON from column {} on", error.column()),
+    })
+}
