@@ -58,6 +58,9 @@ mod parallel;
 #[cfg(not(target_arch = "wasm32"))]
 mod raster;
 
+#[cfg(not(target_arch = "wasm32"))]
+mod maelstrom;
+
 mod reference;
 
 mod site;

@@ -5,7 +5,7 @@ use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
-use super::remark;
+use super::{modules, remark};
 use crate::exchange::picture;
 use crate::lesson;
 use crate::lesson::course::{self, is_course};
@@ -84,6 +84,15 @@ pub fn try_load(word: &str) -> Result<Input, Vec<String>> {
 
 /// Like [`try_load`], but also takes a lesson or a course, or a link that carries one.
 pub fn load_any(word: &str) -> Result<Loaded, Vec<String>> {
+    let loaded = load_text(word)?;
+    if let Loaded::Scenario(input) = &loaded {
+        modules::provide_for(&input.scenario, word);
+    }
+    Ok(loaded)
+}
+
+/// Like [`load_any`], without looking for the module that a scenario names.
+pub fn load_text(word: &str) -> Result<Loaded, Vec<String>> {
     let boxed = |input| Loaded::Scenario(Box::new(input));
     if word != "-" && !Path::new(word).exists() {
         if let Some(loaded) = unpack(word) {

@@ -24,11 +24,13 @@ mod list;
 mod output;
 mod pipe;
 mod placement;
+mod modules;
 mod progress;
 mod properties;
 mod run;
 mod site;
 mod sweep;
+mod test;
 mod trace;
 mod usage;
 mod values;
@@ -67,6 +69,7 @@ enum Command {
     Import(import::Options),
     Check(check::Options),
     Fuzz(fuzz::Options),
+    Test(test::Options),
     Explore(explore::Options),
     Anomalies(anomalies::Options),
     Link(link::LinkOptions),
@@ -92,6 +95,7 @@ enum Verdict {
 /// The command line as a program.
 pub fn main() -> ExitCode {
     let args: Vec<OsString> = std::env::args_os().collect();
+    let args = usage::with_plain_dashes(&grammar(), args);
     let mut out = Out::new();
     let result = dispatch(&args, &mut out);
     if let Err(message) = &result
@@ -148,6 +152,7 @@ impl Command {
             Command::Import(options) => import::run(options, out),
             Command::Check(options) => check::run(options, out),
             Command::Fuzz(options) => fuzz::run(options, out),
+            Command::Test(options) => test::run(options, out),
             Command::Explore(options) => explore::run(options, out),
             Command::Anomalies(options) => anomalies::run(options, out),
             Command::Link(options) => link::link(options, out),
@@ -165,7 +170,7 @@ impl Command {
     /// as if it had passed. `None` for a command that writes files, and therefore goes on.
     fn code_if_unread(&self) -> Option<i32> {
         match self {
-            Command::Site(_) => None,
+            Command::Site(_) | Command::Test(_) => None,
             Command::Sweep(options) => options.plot.is_none().then_some(pipe::CUT_SHORT),
             Command::Trace(options) => options.output.is_none().then_some(0),
             Command::Draw(options) => options.output.is_none().then_some(0),

@@ -21,6 +21,17 @@ pub fn with_conventions(command: Command) -> Command {
     })
 }
 
+/// Repairs the options whose hyphens a web page has turned into a dash: `–-nemesis`, `—rate`.
+pub fn with_plain_dashes(grammar: &Command, args: Vec<OsString>) -> Vec<OsString> {
+    let command = named(grammar, &args);
+    let repaired = |arg: &OsString| {
+        let name = arg.to_str()?.strip_prefix(['–', '—'])?.trim_start_matches(['-', '–']);
+        let is_known = command?.get_arguments().any(|arg| arg.get_long() == Some(name));
+        is_known.then(|| format!("--{name}").into())
+    };
+    args.into_iter().map(|arg| repaired(&arg).unwrap_or(arg)).collect()
+}
+
 /// Returns true if the arguments ask a command for JSON. Then its errors are JSON, too.
 pub fn wants_json(grammar: &Command, args: &[OsString]) -> bool {
     let has_json = |command: &Command| command.get_arguments().any(|arg| arg.get_id() == "json");

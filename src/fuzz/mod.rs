@@ -30,6 +30,8 @@ mod targets;
 pub(crate) use code::play_code;
 pub use judge::{Examination, Found, Violation, ViolationKind, as_counterexample, examine, judge};
 pub use requests::operation;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use {judge::first_violation, targets::for_each_target};
 
 use crate::blueprint::{Blueprint, SAMPLE};
 use crate::protocols::Entry;

@@ -34,6 +34,7 @@ const LAYERS: &[&str] = &[
     "player",
     "parallel",
     "raster",
+    "maelstrom",
     "reference",
     "site",
     "cli",

@@ -1,0 +1,298 @@
+//! The options of `interleave test`, and the plan that they give.
+//!
+//! Names, meanings and defaults are those of `src/maelstrom/core.clj` in github.com/jepsen-io/maelstrom,
+//! and of `jepsen/cli.clj` in github.com/jepsen-io/jepsen.
+
+use std::path::PathBuf;
+
+use clap::{Args, ValueEnum};
+
+use crate::cli::remark;
+use crate::cli::values::{self, with_nearest};
+use crate::maelstrom::{Fault, Plan, Program};
+use crate::protocols::{Entry, Listing, own};
+use crate::scenario::diagnostic::one_of;
+use crate::scenario::limits::MAX_NODES;
+use crate::scenario::{Scenario, parse_full};
+use crate::sim::action::Delay;
+use crate::types::{MILLISECOND, SECOND, Span, Time};
+
+const EXAMPLES: &str = "\
+With a solution of your own:
+  test -w echo --bin ./node --node-count 1 --time-limit 10
+  test -w broadcast --bin node.wasm --time-limit 20 --rate 10 --nemesis partition,crash
+  test --bin node.wasm --replay store/broadcast.scenario";
+
+const FAULTS: [(&str, Fault); 6] = [
+    ("partition", Fault::Partition),
+    ("crash", Fault::Crash),
+    ("kill", Fault::Crash),
+    ("pause", Fault::Pause),
+    ("loss", Fault::Loss),
+    ("duplicate", Fault::Duplicate),
+];
+
+/// Tests a program that was written for Maelstrom, with Maelstrom's options
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct Options {
+    /// What clients ask: echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv, kafka,
+    /// txn-list-append or txn-rw-register
+    #[arg(short, long, value_name = "NAME", value_parser = workload, default_value = "lin-kv")]
+    workload: &'static str,
+    /// The program: an executable, which runs in real time, or a WASI module, whose runs repeat
+    #[arg(long, value_name = "FILE")]
+    pub bin: PathBuf,
+    /// The number of nodes [default: 5]
+    #[arg(long, value_name = "N", value_parser = values::positive)]
+    node_count: Option<u64>,
+    /// As many nodes as these names
+    #[arg(short, long, alias = "node", value_name = "NAMES", value_delimiter = ',')]
+    nodes: Vec<String>,
+    /// For how long clients make requests
+    #[arg(long, value_name = "SECONDS", value_parser = seconds, default_value = "60")]
+    time_limit: Time,
+    /// The requests of all clients in a second
+    #[arg(long, value_name = "N", value_parser = rate, default_value = "5")]
+    rate: f64,
+    /// The number of clients; `2n` means two for each node
+    #[arg(long, value_name = "N", value_parser = concurrency, default_value = "1n")]
+    concurrency: (u64, bool),
+    /// The mean delay of a message between nodes
+    #[arg(long, value_name = "MILLIS", value_parser = values::number, default_value = "0")]
+    latency: u64,
+    /// How that delay varies
+    #[arg(long, value_name = "KIND", default_value = "constant")]
+    latency_dist: Distribution,
+    /// The neighbours that broadcast suggests: grid, line, total, tree2, tree3 or tree4 [default: grid]
+    #[arg(long, value_name = "SHAPE")]
+    topology: Option<String>,
+    /// The faults, with commas: partition, crash, pause, loss, duplicate
+    #[arg(long, value_name = "FAULTS", value_delimiter = ',', value_parser = fault)]
+    nemesis: Vec<Fault>,
+    /// The mean time between two faults of a kind
+    #[arg(long, value_name = "SECONDS", value_parser = seconds, default_value = "10")]
+    nemesis_interval: Time,
+    /// What transactions promise, with commas [default: strict-serializable]
+    #[arg(long, value_name = "MODELS", value_delimiter = ',', value_parser = |it: &str| own::consistency_of(it.trim()))]
+    consistency_models: Vec<&'static str>,
+    /// The share of the requests that must succeed: 0 to 1, or `total`
+    #[arg(long, value_name = "SHARE", value_parser = availability, default_value = "0")]
+    pub availability: f64,
+    /// The keys that are in use at a time, in kafka and transactions
+    #[arg(long, value_name = "N")]
+    key_count: Option<String>,
+    /// The most reads and writes of a transaction [default: 4]
+    #[arg(long, value_name = "N")]
+    max_txn_length: Option<String>,
+    /// The writes after which another key takes over [default: 16]
+    #[arg(long, value_name = "N")]
+    max_writes_per_key: Option<String>,
+    /// Test that often, with one seed after another, until a test fails
+    #[arg(long, value_name = "N", value_parser = values::positive, default_value = "1")]
+    pub test_count: u64,
+    /// Afterwards, print the logs of the nodes
+    #[arg(long)]
+    pub log_stderr: bool,
+    /// Afterwards, print the messages that nodes sent
+    #[arg(long)]
+    pub log_net_send: bool,
+    /// Afterwards, print the messages that arrived
+    #[arg(long)]
+    pub log_net_recv: bool,
+    /// The seed of requests, faults and delays [default: a random one]
+    #[arg(long, value_name = "N", value_parser = values::number, help_heading = "Beyond Maelstrom")]
+    pub seed: Option<u64>,
+    /// How long a change may take to reach every node; the wait before the last reads
+    #[arg(long, value_name = "SECONDS", value_parser = seconds, default_value = "10", help_heading = "Beyond Maelstrom")]
+    settle: Time,
+    /// Give a module the workload, the nodes and the actions of a scenario, such as an earlier failure
+    #[arg(long, value_name = "SCENARIO", help_heading = "Beyond Maelstrom")]
+    pub replay: Option<String>,
+    /// Report the failure of a module as it was found
+    #[arg(long, help_heading = "Beyond Maelstrom")]
+    pub no_shrink: bool,
+    /// The report; a module's scenario is written beside it [default: store/WORKLOAD.html]
+    #[arg(long, value_name = "FILE.html", help_heading = "Beyond Maelstrom")]
+    pub output: Option<PathBuf>,
+    /// Print the result as JSON
+    #[arg(long, help_heading = "Beyond Maelstrom")]
+    pub json: bool,
+    /// The arguments of the program
+    #[arg(value_name = "ARGUMENT")]
+    pub arguments: Vec<String>,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Distribution {
+    Constant,
+    Uniform,
+    Exponential,
+}
+
+impl Options {
+    pub fn plan(&self, program: Program) -> Result<Plan, String> {
+        let (entry, workload) =
+            workloads().find(|(_, it)| it.name == self.workload).expect("it was parsed");
+        let nodes = self.node_count(entry)?;
+        let (count, is_per_node) = self.concurrency;
+        let wanted = count.saturating_mul(if is_per_node { nodes.into() } else { 1 });
+        let clients = wanted.min((MAX_NODES - nodes - 1).into()) as u32;
+        if u64::from(clients) < wanted {
+            remark(&format!("warning: there is room for only {clients} of the {wanted} clients"));
+        }
+
+        let mean = self.latency.min(3_600_000) * MILLISECOND;
+        let latency = (mean > 0).then_some(match self.latency_dist {
+            Distribution::Constant => Delay::Uniform { lo: mean, hi: mean },
+            Distribution::Uniform => Delay::Uniform { lo: 0, hi: 2 * mean },
+            Distribution::Exponential => Delay::Tail { base: 0, mean },
+        });
+        // On a slower network, nothing would ever count as settled or as lost.
+        let settle = self.settle.max(latency.map_or(0, |delay| 2 * delay.longest()));
+        let mut base = self.base(entry, settle)?;
+        base.setup.clients.timeout = match workload.name {
+            "lin-kv" => SECOND.max(10 * mean),
+            _ => 5 * SECOND,
+        };
+
+        let mut faults = self.nemesis.clone();
+        faults.sort_unstable();
+        faults.dedup();
+        Ok(Plan {
+            base,
+            workload,
+            program,
+            nodes,
+            clients,
+            time_limit: self.time_limit,
+            gap: (self.rate > 0.0).then(|| (SECOND as f64 / self.rate.max(1e-6)) as Time),
+            latency,
+            faults,
+            fault_interval: self.nemesis_interval,
+        })
+    }
+
+    fn node_count(&self, entry: &Entry) -> Result<u32, String> {
+        let named = Some(self.nodes.len() as u64).filter(|count| *count > 0);
+        if named.is_some() {
+            remark("only the number of `--nodes` counts; their ids begin at n0");
+        }
+        let (count, most) = (self.node_count.or(named).unwrap_or(5), entry.info.servers.max - 1);
+        let nodes = u32::try_from(count).ok().filter(|count| *count <= most);
+        nodes.ok_or_else(|| format!("--node-count {count}: a test has at most {most} nodes"))
+    }
+
+    /// Lets the parser of scenarios check the options that are settings of the protocol.
+    fn base(&self, entry: &Entry, settle: Time) -> Result<Scenario, String> {
+        let has = |name: &str| entry.info.params.iter().any(|param| param.name == name);
+        let available = if self.availability < 1.0 { "none" } else { "total" };
+        let keys = if has("keys") { "keys=numbers" } else { "" };
+        let mut text = format!(
+            "interleave 1\nprogram any sha256:{:064}\n{} services=on messages=100000 available={available} {keys}",
+            0, entry.info.id
+        );
+        let options = [
+            (
+                if settle > self.settle { "latency" } else { "settle" },
+                "settle",
+                &Some(Span(settle).to_string()),
+            ),
+            ("topology", "topology", &self.topology),
+            ("consistency-models", "consistency", &self.strongest_model()?.map(String::from)),
+            ("key-count", "key_count", &self.key_count),
+            ("max-txn-length", "max_txn_length", &self.max_txn_length),
+            ("max-writes-per-key", "max_writes_per_key", &self.max_writes_per_key),
+        ];
+        let read = |text: &str| {
+            parse_full(text).map(|it| it.scenario).map_err(|errors| errors[0].to_string())
+        };
+        for (option, setting, value) in options {
+            match value {
+                Some(value) if has(setting) => {
+                    text += &format!(" {setting}={}", value.replace(char::is_whitespace, "_"));
+                    // The place in a text that the user has not written would only confuse.
+                    read(&text).map_err(|why| {
+                        format!("--{option}: {}", why.split_once(": ").map_or(&*why, |it| it.1))
+                    })?;
+                }
+                Some(_) => {
+                    remark(&format!("warning: `--{option}` has no effect on {}", self.workload))
+                }
+                None => {}
+            }
+        }
+        read(&text)
+    }
+
+    /// The model that implies all others. Of the two in the middle, neither implies the other.
+    fn strongest_model(&self) -> Result<Option<&'static str>, String> {
+        const STRONGEST_FIRST: [&str; 7] = [
+            "strict_serializable",
+            "serializable",
+            "snapshot_isolation",
+            "repeatable_read",
+            "monotonic_atomic_view",
+            "read_committed",
+            "read_uncommitted",
+        ];
+        let mut wanted =
+            STRONGEST_FIRST.into_iter().filter(|it| self.consistency_models.contains(it));
+        match [wanted.next(), wanted.next()] {
+            [Some("snapshot_isolation"), Some("repeatable_read")] => {
+                Err("--consistency-models: test snapshot-isolation and repeatable-read one by one"
+                    .into())
+            }
+            [strongest, _] => Ok(strongest),
+        }
+    }
+}
+
+fn workloads() -> impl Iterator<Item = (&'static Entry, &'static own::WorkloadInfo)> {
+    own::LISTINGS.iter().filter_map(Listing::entry).filter_map(|it| Some((it, it.workload?)))
+}
+
+fn workload(word: &str) -> Result<&'static str, String> {
+    choice(word, "workload", &Vec::from_iter(workloads().map(|(_, it)| (it.name, it.name))))
+}
+
+fn fault(word: &str) -> Result<Fault, String> {
+    choice(word.trim(), "fault", &FAULTS)
+}
+
+fn choice<T: Copy>(word: &str, what: &str, known: &[(&str, T)]) -> Result<T, String> {
+    let words = Vec::from_iter(known.iter().map(|(word, _)| *word));
+    let found = known.iter().find(|(known, _)| *known == word).map(|(_, value)| *value);
+    found.ok_or_else(|| {
+        with_nearest(format!("there is no such {what}"), word, &words, &one_of(&words))
+    })
+}
+
+fn number(word: &str, least: f64, most: f64) -> Result<f64, String> {
+    let number = word.parse().ok().filter(|number| (least..=most).contains(number));
+    number.ok_or_else(|| format!("expected a number from {least} to {most}"))
+}
+
+fn seconds(word: &str) -> Result<Time, String> {
+    Ok((number(word, 0.1, 3_600.0)? * 1_000.0).round() as Time * MILLISECOND)
+}
+
+fn rate(word: &str) -> Result<f64, String> {
+    number(word, 0.0, 100_000.0)
+}
+
+fn availability(word: &str) -> Result<f64, String> {
+    if word == "total" {
+        Ok(1.0)
+    } else {
+        number(word, 0.0, 1.0).map_err(|why| why + ", or `total`")
+    }
+}
+
+fn concurrency(word: &str) -> Result<(u64, bool), &'static str> {
+    let count = values::positive(word.strip_suffix('n').unwrap_or(word));
+    Ok((
+        count.or(Err("expected a number such as 10, or 2n for two at each node"))?,
+        word.ends_with('n'),
+    ))
+}

@@ -1,0 +1,21 @@
+//! Tests a program that was written for Maelstrom, the way Maelstrom does.
+//!
+//! The kernel is the network, the clients and the judge for both kinds of node: a WASI module on the
+//! virtual clock, and a process in real time. Either test leaves an ordinary scenario, from which the
+//! report is made. That of processes plays back a recording, so it cannot be changed or stored.
+
+mod plan;
+mod nemesis;
+mod driver;
+mod children;
+mod real_time;
+mod verdict;
+mod smaller;
+mod report;
+
+pub use driver::{Tested, on_virtual_clock, replay};
+pub use plan::{Fault, Plan, Program};
+pub use real_time::in_real_time;
+pub use report::{Echo, Story, html};
+pub use smaller::smaller;
+pub use verdict::{Judgement, Tally};

@@ -1,0 +1,128 @@
+//! Plays a test once more, and keeps what its report shows.
+
+use std::collections::VecDeque;
+
+use super::diagram::Diagram;
+use crate::gauntlet::Mishaps;
+use crate::maelstrom::driver::Tested;
+use crate::sim::action::Action;
+use crate::sim::explain;
+use crate::sim::session::Watch;
+use crate::sim::trace::{Event, EventKind};
+use crate::types::{NodeId, Time};
+use crate::view::Cast;
+
+/// The most lines of all logs together. A longer log loses its middle.
+const LOG_LINES: usize = 30_000;
+
+/// Something that a node has done, for the terminal.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Echo {
+    Log,
+    Sent,
+    Received,
+}
+
+pub struct Story {
+    pub(super) cast: Cast,
+    pub(super) diagram: Diagram,
+    /// The log of each node with the program.
+    pub(super) logs: Vec<Log>,
+    /// Each action but the requests, with its step and time.
+    pub(super) faults: Vec<(u64, Time, String)>,
+    /// The step of the violation.
+    pub(super) failed_at: Option<u64>,
+    /// What the faults have done before it, as sentences.
+    pub mishaps: Vec<String>,
+    /// The first answer that a client has ignored, as a sentence.
+    pub ignored: Option<String>,
+}
+
+#[derive(Clone, Default)]
+pub struct Log {
+    pub first: Vec<String>,
+    pub left_out: u64,
+    pub last: VecDeque<String>,
+}
+
+impl Story {
+    /// Plays up to the first violation, and passes each line of a log and each message to `echo`.
+    pub fn of(tested: &Tested, echo: &dyn Fn(Echo, &dyn Fn() -> String)) -> Result<Story, String> {
+        let scenario = &tested.scenario;
+        let mut run = scenario.start_alone(Watch::ALL)?;
+        let peers = tested.terms().peers;
+        let mut story = Story {
+            cast: run.cast(),
+            diagram: Diagram::default(),
+            logs: vec![Log::default(); peers as usize],
+            faults: Vec::new(),
+            failed_at: None,
+            mishaps: Vec::new(),
+            ignored: None,
+        };
+        let mut mishaps = Mishaps::default();
+        while story.failed_at.is_none()
+            && run.run_to(scenario.until, 1) == 1
+            && let Some(event) = run.event(run.step_count())
+        {
+            mishaps.note(&mut *run, &event);
+            story.diagram.note(&mut *run, &event);
+            story.failed_at = (!event.broke.is_empty()).then_some(event.step);
+            match &event.kind {
+                EventKind::Action { action: Action::Request { .. }, .. } => {}
+                EventKind::Action { action, no_effect: None } => {
+                    let words = story.cast.sentence(&explain::action(action, run.names()));
+                    event.node.inspect(|node| story.log(*node, event.at, &format!("— {words} —")));
+                    story.faults.push((event.step, event.at, words));
+                }
+                _ => story.note(&event, echo),
+            }
+        }
+        story.mishaps = mishaps.told(&*run).into_iter().map(|mishap| mishap.sentence).collect();
+        story.diagram.arrange(&*run, peers);
+        Ok(story)
+    }
+
+    fn note(&mut self, event: &Event, echo: &dyn Fn(Echo, &dyn Fn() -> String)) {
+        let Some(node) = event.node else { return };
+        let line =
+            |cast: &Cast, text: &str| format!("{} {} {text}", seconds(event.at), cast.name(node));
+        if let EventKind::Receive { message, summary, .. } = &event.kind {
+            let from = self.cast.name(message.from);
+            echo(Echo::Received, &|| line(&self.cast, &format!("gets from {from}: {summary}")));
+        }
+        for note in &event.notes {
+            match (note.id, note.text.strip_prefix("log: ")) {
+                (_, Some(text)) => {
+                    echo(Echo::Log, &|| line(&self.cast, &note.text));
+                    self.log(node, event.at, text);
+                }
+                ("sent", _) => {
+                    echo(Echo::Sent, &|| line(&self.cast, &self.cast.retell(&note.text)))
+                }
+                ("unasked", _) => {
+                    _ = self.ignored.get_or_insert_with(|| self.cast.retell(&note.plain))
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn log(&mut self, node: NodeId, at: Time, text: &str) {
+        let (most, line) = (LOG_LINES / self.logs.len(), format!("{:>8}  {text}\n", seconds(at)));
+        let Some(log) = self.logs.get_mut(node.index()) else { return };
+        if log.first.len() < most / 4 {
+            return log.first.push(line);
+        }
+        log.last.push_back(line);
+        if log.first.len() + log.last.len() > most {
+            log.last.pop_front();
+            log.left_out += 1;
+        }
+    }
+}
+
+/// `1.2345`
+pub fn seconds(at: Time) -> String {
+    format!("{:.4}", at as f64 / 1e6)
+}

@@ -1,0 +1,109 @@
+//! Judges a test: by the properties of its run, and by how many of its requests have succeeded.
+
+use std::collections::BTreeMap;
+
+use super::driver::Tested;
+use crate::protocols::blocks::phrases::counted;
+use crate::sim::session::{Call, Outcome, Session};
+
+/// The texts are sentences.
+pub enum Judgement {
+    Passed,
+    Failed(String),
+    Undecided(String),
+}
+
+/// The number of requests with each outcome.
+#[derive(Clone, Copy, Default)]
+pub struct Tally {
+    pub answered: u64,
+    pub refused: u64,
+    pub unknown: u64,
+}
+
+impl Tally {
+    pub fn of<'a>(calls: impl IntoIterator<Item = &'a Call>) -> Tally {
+        let mut tally = Tally::default();
+        calls.into_iter().for_each(|call| tally.add(call));
+        tally
+    }
+
+    pub fn all(self) -> u64 {
+        self.answered + self.refused + self.unknown
+    }
+
+    /// `200 requests: 198 answered, 2 refused`
+    pub fn words(self) -> String {
+        let others = [(self.refused, "refused"), (self.unknown, "with unknown outcome")];
+        let others =
+            others.iter().filter(|it| it.0 > 0).map(|(count, what)| format!(", {count} {what}"));
+        format!(
+            "{}: {} answered{}",
+            counted(self.all(), "request"),
+            self.answered,
+            String::from_iter(others)
+        )
+    }
+
+    fn add(&mut self, call: &Call) {
+        match call.outcome {
+            Outcome::Done { .. } => self.answered += 1,
+            Outcome::Refused { .. } => self.refused += 1,
+            Outcome::Unknown { .. } => self.unknown += 1,
+            Outcome::Open => {}
+        }
+    }
+}
+
+impl Tested {
+    /// `availability` is the share of the requests that must succeed.
+    pub fn judge(&self, availability: f64) -> Judgement {
+        let (calls, cast) = (self.run.calls(), self.run.cast());
+        let violation = self.violation.as_ref().map(|violation| violation.because.clone());
+        match violation.or_else(|| self.shortfall(&calls, availability)) {
+            Some(why) => Judgement::Failed(cast.sentence(&why)),
+            None => self
+                .doubt(&calls)
+                .map_or(Judgement::Passed, |why| Judgement::Undecided(cast.sentence(&why))),
+        }
+    }
+
+    /// As in Maelstrom, each kind of request must succeed once. A node that does not run owes no answer.
+    fn shortfall(&self, calls: &[Call], availability: f64) -> Option<String> {
+        let owed = calls.iter().filter(|call| match call.outcome {
+            Outcome::Unknown { at } => !self.is_excused(call.client, call.called_at, at),
+            _ => true,
+        });
+        let mut kinds = BTreeMap::<&str, Tally>::new();
+        for call in owed.clone() {
+            kinds.entry(call.op.split(' ').next().unwrap_or_default()).or_default().add(call);
+        }
+        if let Some((kind, tally)) = kinds.iter().find(|(_, it)| it.answered == 0 && it.all() > 0) {
+            return Some(format!("no `{kind}` succeeds ({})", tally.words()));
+        }
+        let tally = Tally::of(owed);
+        let (answered, all) = (tally.answered, tally.all());
+        (answered as f64 / (all as f64) < availability).then(|| {
+            format!("only {answered} of {all} requests succeed, but the availability must be {availability}")
+        })
+    }
+
+    fn doubt(&self, calls: &[Call]) -> Option<String> {
+        if Tally::of(calls).answered == 0 {
+            return Some("there is no answer to judge".to_string());
+        }
+        if self.run.full_verdicts().iter().any(|verdict| !verdict.is_promised) {
+            return Some(
+                "a part of the history is too complex to judge; try a lower `--concurrency`".into(),
+            );
+        }
+        let last =
+            calls.iter().filter(|call| self.settled_at.is_some_and(|at| at <= call.called_at));
+        let failed = { last }.find(|call| !matches!(call.outcome, Outcome::Done { .. }))?;
+        let node = self.run.names().name(self.server_of(failed.client));
+        Some(format!(
+            "the last `{}` at {node} does not succeed, so it may have lost something",
+            failed.op
+        ))
+    }
+}
