@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use super::analysis::{self, Jump};
+use super::module::ModuleFile;
 use super::panes::{Context, Dialog, MenuStyle, Tab};
 use super::passage::Passage;
 use super::scene::Selection;
@@ -103,6 +104,8 @@ pub enum Command {
     Form(form::FormCommand),
     /// Open the dialog for logs of other systems with a file: its name and its text.
     OpenLog(Rc<str>, Rc<str>),
+    /// Ask what to run with a module.
+    OpenModule(Rc<ModuleFile>),
     /// Change the log in that dialog.
     EditLog(LogText),
     /// Restart the run with a changed text, and return to the current moment.
@@ -211,6 +214,7 @@ impl Command {
                 | Command::RestoreDraft(_)
                 | Command::Form(_)
                 | Command::OpenLog(..)
+                | Command::OpenModule(_)
                 | Command::EditLog(_)
                 | Command::Resize(..)
                 | Command::Stage(_)

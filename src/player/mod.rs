@@ -21,6 +21,7 @@ pub mod stage;
 pub mod fitting;
 
 pub mod seek;
+pub mod module;
 pub mod source;
 
 pub mod run;

@@ -110,6 +110,8 @@ pub enum Dialog {
     Repair,
     /// Open a log of another system.
     Import,
+    /// Choose a run for a WASI module.
+    Module,
     /// Change the regions.
     Regions,
     /// Find a counterexample.

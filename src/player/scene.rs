@@ -176,7 +176,7 @@ impl Scene {
                 self.regions.get(place).map(|it| format!("Region {}", it.name)).unwrap_or_default()
             }
             Selection::Message(name) => {
-                let text = name.text(self.names);
+                let text = self.cast.message(name);
                 match self.flights.iter().find(|flight| flight.name == name) {
                     Some(flight) => {
                         let (from, to) = (self.teller.name(name.from), self.teller.name(flight.to));

@@ -6,6 +6,7 @@ use super::analysis::Analysis;
 use super::command::{Command, Highlight};
 use super::fitting::Fitting;
 use super::form::FormState;
+use super::module::ModuleFile;
 use super::panes::{Context, Dialog, MenuStyle, Tab};
 use super::query::Query;
 use super::run::{DEFAULT_SPEED, Player};
@@ -92,6 +93,8 @@ pub struct Shell {
     pub composed: bool,
     /// The number of runs that execute the user's code.
     pub coded: usize,
+    /// True if the text has some of that code, and does not only name a module.
+    pub has_code: bool,
     /// True while the page shows only stage and caption, in large type.
     pub presenting: bool,
     /// The open dialog.
@@ -118,6 +121,8 @@ pub struct Shell {
     pub broken: Option<Rc<OpenError>>,
     /// The log in the dialog for logs of other systems.
     pub log: Rc<LogText>,
+    /// The module that the user has opened, until a run is chosen for it.
+    pub module: Option<Rc<ModuleFile>>,
     /// The open form for exact values.
     pub form: Option<Rc<FormState>>,
     /// The state of the script editor.
@@ -163,7 +168,7 @@ impl Shell {
     pub fn tabs(&self) -> Vec<Tab> {
         let there = |tab: &Tab| match tab {
             Tab::Design => self.composed,
-            Tab::Code => self.coded > 0,
+            Tab::Code => self.has_code,
             Tab::Rules => self.coded <= usize::from(self.pair),
             Tab::Compare => self.pair,
             Tab::Clients => !self.composed,
@@ -179,16 +184,19 @@ impl Shell {
         let scenario = &player.source().scenario;
         let (pair, composed) = (scenario.beside.is_some(), scenario.entry.is_composed());
         let coded = scenario.lanes().filter(|lane| lane.entry.runs_code()).count();
-        if (pair, composed, coded) == (self.pair, self.composed, self.coded) {
+        let has_code = scenario.lanes().any(|lane| lane.setup.code().is_some());
+        if (pair, composed, coded, has_code)
+            == (self.pair, self.composed, self.coded, self.has_code)
+        {
             return;
         }
         if composed != self.composed && self.query.speed.is_none() {
             player.speed = if composed { 1.0 } else { DEFAULT_SPEED };
         }
-        (self.pair, self.composed, self.coded) = (pair, composed, coded);
+        (self.pair, self.composed, self.coded, self.has_code) = (pair, composed, coded, has_code);
         self.tab = match () {
             () if composed && Tab::Design.shown(&self.query) => Tab::Design,
-            () if coded > 0 && Tab::Code.shown(&self.query) => Tab::Code,
+            () if has_code && Tab::Code.shown(&self.query) => Tab::Code,
             () if pair => Tab::Compare,
             () => Tab::Rules,
         };
@@ -220,6 +228,7 @@ impl Shell {
             pair: false,
             composed: false,
             coded: 0,
+            has_code: false,
             dialog: None,
             context: None,
             menu: MenuStyle::LIST,
@@ -232,6 +241,7 @@ impl Shell {
             reduced_motion,
             broken: None,
             log: Rc::default(),
+            module: None,
             form: None,
             layouts: StageOnly([Layout::default(), Layout::default()]),
             fitting: StageOnly(Rc::default()),

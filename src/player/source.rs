@@ -230,13 +230,17 @@ pub fn open_fragment(fragment: &str) -> Result<Opened, OpenError> {
     let (scenario, at) =
         link::open_full(fragment).map_err(|error| broken_link(fragment, &error))?;
     let link_warning = link::warning(fragment, &scenario).map(Rc::new);
-    let opened = start(scenario)?;
+    // The link is opened again when its module is there, and has the time.
+    let opened = start(scenario).map_err(|error| match error.title {
+        NEEDS_MODULE => OpenError { text: fragment.into(), ..error },
+        _ => error,
+    })?;
     Ok(Opened { at, source: Source { link_warning, ..opened.source }, ..opened })
 }
 
 fn start(scenario: FullScenario) -> Result<Opened, OpenError> {
     let session = scenario.start(Watch::ALL).map_err(|why| OpenError {
-        title: TITLE,
+        title: if scenario.missing_program().is_some() { NEEDS_MODULE } else { TITLE },
         text: scenario.document.to_string().into(),
         problems: vec![why.into()],
         hint: REPAIR_HINT.into(),
@@ -246,6 +250,8 @@ fn start(scenario: FullScenario) -> Result<Opened, OpenError> {
     Ok(Opened { tree: Tree::new(session), source, at: None, poster: None })
 }
 
+/// The title of the error for a scenario whose WASI module the user has yet to open.
+pub const NEEDS_MODULE: &str = "This run needs a module";
 const TITLE: &str = "Cannot open this scenario";
 const REPAIR_HINT: &str = "Your text is kept below. Correct it and open it again.";
 

@@ -325,7 +325,7 @@ fn open(lab: &Lab, subject: Subject) -> Option<FormState> {
             ("Ramp or spike".to_string(), doc, "load".to_string())
         }
         Subject::Delay(message) => {
-            let text = message.text(scene.names);
+            let text = scene.cast.message(message);
             fields.add("", "by", "50ms".to_string(), TIME_FORM, Kind::Text(SPANS));
             (
                 format!("Delay a message of {}", name(message.from)),

@@ -109,6 +109,10 @@ impl Lab {
                 shell.log = Rc::new(LogText { title, text, ..LogText::default() });
                 self.show_dialog(Some(Dialog::Import));
             }
+            Command::OpenModule(module) => {
+                shell.module = Some(module);
+                self.show_dialog(Some(Dialog::Module));
+            }
             Command::EditLog(log) => shell.log = Rc::new(log),
         }
         None
@@ -222,7 +226,7 @@ impl Lab {
         } else if std::mem::take(&mut self.left_rules) {
             self.shell.tab = match () {
                 () if self.shell.composed => Tab::Design,
-                () if self.shell.coded > 0 => Tab::Code,
+                () if self.shell.has_code => Tab::Code,
                 () => Tab::Rules,
             };
         }

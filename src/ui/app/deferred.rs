@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use wasm_bindgen_futures::spawn_local;
-use web_sys::File;
+use web_sys::{File, FileList};
 use yew::prelude::*;
 
 use super::dialogs::Dialogs;
@@ -15,7 +15,7 @@ use crate::player::panes::Tab;
 use crate::player::query::Controls;
 use crate::player::shell::Shell;
 use crate::player::spacetime::RELATION;
-use crate::ui::components::files::open_file;
+use crate::ui::components::files::{listed, open_files};
 use crate::ui::components::loading::{FAILED, Need, use_part};
 use crate::ui::spacetime::SpaceTime;
 use crate::ui::state::store::{Command, Store, View};
@@ -40,17 +40,18 @@ pub fn get() -> Option<Deferred> {
     PART.get()
 }
 
-/// Opens a file that was dropped onto the page, once the readers of files are loaded.
-pub fn open_dropped(store: &Store, file: Option<File>) {
-    type Open = fn(&Store, Option<File>);
-    static FILES: Part<Open> = part!(files, Open, open_file);
+/// Opens the files that were dropped onto the page, once the readers of files are loaded.
+pub fn open_dropped(store: &Store, files: Option<FileList>) {
+    type Open = fn(&Store, Vec<File>);
+    static FILES: Part<Open> = part!(files, Open, open_files);
     const WHY: &str = "Could not load the part of the page that reads files. Drop the file again.";
 
-    let store = store.clone();
+    // The list is emptied when its event is over.
+    let (store, files) = (store.clone(), listed(files));
     spawn_local(async move {
         FILES.load().await;
         match FILES.get() {
-            Some(open) => open(&store, file),
+            Some(open) => open(&store, files),
             None => store.send(Command::Notify(WHY.to_string(), true)),
         }
     });

@@ -4,10 +4,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::modules;
 use super::repair::Repair;
 use crate::answers::Question;
 use crate::player::panes::Dialog;
 use crate::player::shell::Shell;
+use crate::player::source::NEEDS_MODULE;
 use crate::ui::actions::Actions;
 use crate::ui::actions::form::Form;
 use crate::ui::actions::partition::Partition;
@@ -45,7 +47,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
     // The chosen format stays selected while the page is open.
     let format = use_state(Format::default);
     let store = use_store();
-    let on_log = use_callback(store, |log, store| show_recorded(store, log));
+    let on_log = use_callback(store.clone(), |log, store| show_recorded(store, log));
     let Some(dialog) = shell.dialog else { return Html::default() };
     let title = |text: &'static str| AttrValue::Static(text);
     let edit = shell.query.edit;
@@ -77,6 +79,9 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             Some(broken) if let Some(summary) = summary(&broken.text) => {
                 (title("Result of a lesson"), false, summary)
             }
+            Some(broken) if broken.title == NEEDS_MODULE => {
+                (title(broken.title), false, modules::request(broken))
+            }
             Some(broken) => {
                 let body = html! { <Repair broken={broken.clone()} {edit} /> };
                 (title(broken.title), true, body)
@@ -94,6 +99,7 @@ pub fn Dialogs(props: &DialogsProps) -> Html {
             let body = html! { <Request view={view.clone()} shell={shell.clone()} {pick} /> };
             (title("Trace of a request"), true, body)
         }
+        Dialog::Module => (title("Run a module"), false, modules::offer(&store, shell)),
         Dialog::Import => (title("Open a log"), true, html! { <Import log={shell.log.clone()} /> }),
     };
     html! { <Modal {title} {wide}>{body}</Modal> }

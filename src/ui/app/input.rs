@@ -91,7 +91,7 @@ fn on_file(store: &Store, event: &Event) {
     }
     event.prevent_default();
     if event.type_() == "drop" {
-        deferred::open_dropped(store, data.files().and_then(|files| files.get(0)));
+        deferred::open_dropped(store, data.files());
     }
 }
 

@@ -7,6 +7,7 @@ mod design;
 mod dialogs;
 mod header;
 mod input;
+mod modules;
 mod panels;
 mod present;
 mod repair;

@@ -2,9 +2,10 @@
 
 use js_sys::Uint8Array;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{File, HtmlInputElement};
+use web_sys::{File, FileList, HtmlInputElement};
 use yew::prelude::*;
 
+use super::modules;
 use crate::exchange::expression::is_log;
 use crate::exchange::jepsen::is_history;
 use crate::exchange::picture;
@@ -39,22 +40,47 @@ pub fn OpenFile() -> Html {
     };
     let onchange = move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
-        open_file(&store, field.files().and_then(|files| files.get(0)));
+        open_files(&store, listed(field.files()));
+        field.set_value("");
     };
     html! {
         <>
             <SmallButton {onclick}>{"Open a file…"}</SmallButton>
             // No `accept`: iOS disables files whose extension it does not know, such as `.scenario`.
-            <input type="file" id="open-file" ref={field} hidden={true} tabindex="-1"
+            <input type="file" id="open-file" ref={field} hidden={true} multiple={true} tabindex="-1"
                 aria-hidden="true" {onchange} />
         </>
     }
 }
 
+/// Returns the files of a field or a drop.
+pub fn listed(files: Option<FileList>) -> Vec<File> {
+    (0..).map_while(|place| files.as_ref()?.get(place)).collect()
+}
+
+/// Opens the WASI modules among some files, and then a scenario or the first other one.
+pub fn open_files(store: &Store, files: Vec<File>) {
+    let ends = |file: &File, ending| file.name().to_ascii_lowercase().ends_with(ending);
+    let (wasm, others): (Vec<File>, _) = files.into_iter().partition(|file| ends(file, ".wasm"));
+    let other = others.into_iter().min_by_key(|file| !ends(file, ".scenario"));
+    let store = store.clone();
+    spawn_local(async move {
+        let mut last = None;
+        for file in wasm {
+            let Some(module) = modules::load(&store, &file).await else { return };
+            last = Some(module);
+        }
+        match (other, last) {
+            (Some(file), _) => open_file(&store, file),
+            (None, Some(module)) => modules::open(&store, module),
+            (None, None) => {}
+        }
+    });
+}
+
 /// Opens a file that was chosen or dropped onto the page: a scenario, a lesson, a link, a log, or
 /// a picture that leads to its run.
-pub fn open_file(store: &Store, file: Option<File>) {
-    let Some(file) = file else { return };
+fn open_file(store: &Store, file: File) {
     let store = store.clone();
     // In the dialog for logs, every file is a log.
     let wants_log = store.page().dialog == Some(Dialog::Import);

@@ -12,6 +12,7 @@ pub mod lanes;
 pub(crate) mod loading;
 pub mod menu;
 pub mod modal;
+mod modules;
 pub mod source_line;
 pub mod switch;
 pub mod warnings;

@@ -34,7 +34,7 @@ pub fn MessageDetails(props: &MessageDetailsProps) -> Html {
     let content = store.read(|player| player.session().message(*name));
     let flight = view.flights.iter().find(|flight| flight.name == *name);
     let loss = view.losses.iter().find(|loss| loss.flight.name == *name);
-    let text = name.text(view.names);
+    let text = view.cast.message(*name);
     let (Some(content), Some(flight)) = (content, flight.or(loss.map(|loss| &loss.flight))) else {
         return html! {
             <article class="inspect">

@@ -36,7 +36,8 @@ pub fn NodeDetails(props: &NodeDetailsProps) -> Html {
     let old_fields = before.map_or(&[][..], |before| &before.view.fields);
     let name = view.teller.name(*node);
     // A scenario refers to a named node by its id.
-    let id = if name == snapshot.name { String::new() } else { format!("{}, ", snapshot.name) };
+    let id =
+        if name == view.cast.id(*node) { String::new() } else { format!("{}, ", snapshot.name) };
     let kind = id + &describe::words(snapshot.view.role);
     html! {
         <article class="inspect" data-inspect={snapshot.name.clone()}>

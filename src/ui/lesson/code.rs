@@ -22,7 +22,7 @@ pub fn use_editor(visit: &Rc<Visit>) -> Option<Html> {
         (Some(_), _) | (None, Task::Explore(_)) => Mode::Free,
         (None, _) => return None,
     };
-    (shell.coded > 0).then(|| {
+    shell.has_code.then(|| {
         html! {
             <aside class="code-side" aria-label="Code"><Code {view} {shell} {mode} /></aside>
         }

@@ -8,7 +8,8 @@ use crate::ui::components::loading::FAILED;
 use crate::ui::state::store::{Command, Store};
 
 const TITLE: &str = "Your own code";
-const ABOUT: &str = "Write a protocol in JavaScript, and let the simulator try to break it.";
+const ABOUT: &str = "Write a protocol in JavaScript, and let the simulator try to break it. \
+    A Maelstrom solution in Go or Rust runs too: drop its .wasm file onto the page.";
 
 /// The section of those whose description fits the search.
 pub fn section(store: &Store, fits: impl Fn(&str) -> bool) -> Option<Html> {

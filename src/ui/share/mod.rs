@@ -36,7 +36,7 @@ pub fn Share(props: &ShareProps) -> Html {
     let store = use_store();
     // The frame of a run with code shows that code, unless the user chooses otherwise.
     let preset = format.clone();
-    use_effect_with(store.page().coded > 0, move |&has_code| {
+    use_effect_with(store.page().has_code, move |&has_code| {
         let code = PANELS.iter().position(|(_, name)| *name == "code");
         if let Some(panels) = code.filter(|_| has_code && preset.panels == 0) {
             preset.set(Format { panels, ..(*preset).clone() });
