@@ -31,6 +31,35 @@ pub struct Recorded<'a> {
 }
 
 impl Recorded<'_> {
+    /// The entry of one of its events.
+    pub(crate) fn entry_of(&mut self, event: &Event) -> Entry {
+        let kind = match &event.kind {
+            EventKind::Receive { .. } | EventKind::Missed { .. } => Kind::Receive,
+            EventKind::Timer(_) => Kind::Timer,
+            _ if navigate::Kind::of(event) == navigate::Kind::Fault => Kind::Fault,
+            _ => Kind::Local,
+        };
+        let mut conditions = event.status.as_ref().map(|status| status.nodes.clone());
+        if let (EventKind::Wake, Some(node)) = (&event.kind, event.node) {
+            let mut nodes = self.conditions(event.step);
+            if let Some(condition) = nodes.get_mut(node.index()) {
+                condition.paused = false;
+            }
+            conditions = Some(nodes);
+        }
+        Entry {
+            host: event.node.map(|node| node.0),
+            at: event.at,
+            kind,
+            mark: self.mark(event),
+            importance: self.importance(event),
+            clock: if is_own(event) { event.vector.clone() } else { Box::default() },
+            messages: self.messages(event),
+            conditions,
+            authority: self.authority(event),
+        }
+    }
+
     /// The roles of servers that differ from the others permanently, such as a lock service. Such
     /// roles have no tone, because they do not change with the server's state.
     fn roles(&self) -> Vec<&'static str> {
@@ -166,31 +195,7 @@ impl Trace for Recorded<'_> {
 
     fn entry(&mut self, number: u64) -> Option<Entry> {
         let event = self.run.event(number)?;
-        let kind = match &event.kind {
-            EventKind::Receive { .. } | EventKind::Missed { .. } => Kind::Receive,
-            EventKind::Timer(_) => Kind::Timer,
-            _ if navigate::Kind::of(&event) == navigate::Kind::Fault => Kind::Fault,
-            _ => Kind::Local,
-        };
-        let mut conditions = event.status.as_ref().map(|status| status.nodes.clone());
-        if let (EventKind::Wake, Some(node)) = (&event.kind, event.node) {
-            let mut nodes = self.conditions(number);
-            if let Some(condition) = nodes.get_mut(node.index()) {
-                condition.paused = false;
-            }
-            conditions = Some(nodes);
-        }
-        Some(Entry {
-            host: event.node.map(|node| node.0),
-            at: event.at,
-            kind,
-            mark: self.mark(&event),
-            importance: self.importance(&event),
-            clock: if is_own(&event) { event.vector.clone() } else { Box::default() },
-            messages: self.messages(&event),
-            conditions,
-            authority: self.authority(&event),
-        })
+        Some(self.entry_of(&event))
     }
 
     fn describe(&mut self, number: u64) -> [String; 2] {

@@ -24,7 +24,7 @@ const LAST_PHASE: Time = 60 * SECOND;
 
 /// Lets the time of a run pass.
 pub trait Clock {
-    fn run_to(&mut self, run: &mut Run, at: Time) -> Result<(), String>;
+    fn run_to(&mut self, run: &mut Run, at: Time) -> Result<(), Stop>;
 
     /// Follows an action that may have stopped or continued a node.
     fn after_fault(&mut self, _run: &Run) {}
@@ -33,7 +33,7 @@ pub trait Clock {
 struct Virtual;
 
 impl Clock for Virtual {
-    fn run_to(&mut self, run: &mut Run, at: Time) -> Result<(), String> {
+    fn run_to(&mut self, run: &mut Run, at: Time) -> Result<(), Stop> {
         run.run_to(at, u64::MAX);
         Ok(())
     }
@@ -50,11 +50,14 @@ pub struct Tested {
     pub episodes: Vec<Episode>,
     /// When the last requests began, if there were any.
     pub settled_at: Option<Time>,
+    pub was_overloaded: bool,
 }
 
 /// Why a test ends early.
-enum Stop {
+pub enum Stop {
     Violation,
+    /// The run cannot keep up with real time.
+    Overload,
     Error(String),
 }
 
@@ -94,8 +97,9 @@ pub fn drive(
 ) -> Result<Tested, String> {
     let (tested, rng) = (Tested::start(plan.scenario(seed))?, Rng::stream(seed, Stream::Workload));
     let mut driver = Driver { plan, clock, progress, rng, requests: 0, tested };
-    if let Err(Stop::Error(why)) = driver.test() {
-        return Err(why);
+    match driver.test() {
+        Err(Stop::Error(why)) => return Err(why),
+        end => driver.tested.was_overloaded = matches!(end, Err(Stop::Overload)),
     }
     let Tested { scenario, run, episodes, .. } = &mut driver.tested;
     (scenario.setup, scenario.until) = (run.setup().clone(), run.now());
@@ -120,15 +124,27 @@ pub fn drop_unused_groups(setup: &mut Setup) {
 impl Tested {
     fn start(scenario: Scenario) -> Result<Tested, String> {
         let run = scenario.entry.start_run(scenario.setup.clone(), Watch::PROPERTIES)?;
-        Ok(Tested { scenario, run, violation: None, episodes: Vec::new(), settled_at: None })
+        Ok(Tested {
+            scenario,
+            run,
+            violation: None,
+            episodes: Vec::new(),
+            settled_at: None,
+            was_overloaded: false,
+        })
     }
 
     pub fn workload(&self) -> &'static WorkloadInfo {
         self.scenario.entry.workload.expect("only workloads run programs")
     }
 
-    pub fn terms(&self) -> Terms {
+    fn terms(&self) -> Terms {
         (self.workload().terms)(&self.scenario.setup.params)
+    }
+
+    /// The number of nodes with the program.
+    pub fn nodes(&self) -> u32 {
+        self.terms().peers
     }
 
     /// The node that a client asks.
@@ -227,7 +243,7 @@ impl Driver<'_> {
     fn run_to(&mut self, at: Time) -> Result<(), Stop> {
         while self.now() < at {
             let next = at.min(self.now() + BEAT);
-            self.clock.run_to(&mut self.tested.run, next).map_err(Stop::Error)?;
+            self.clock.run_to(&mut self.tested.run, next)?;
             (self.progress)(next);
             self.tested.violation = first_violation(&self.tested.run);
             if self.tested.violation.is_some() {

@@ -27,10 +27,11 @@ pub fn episodes(plan: &Plan, span: Range<Time>, rng: &mut Rng) -> Vec<Episode> {
     let short = interval.min(plan.time_limit / 2);
     for &fault in &plan.faults {
         // What a node does after its return is more telling than its absence.
-        let longest = if fault.stops_node() { short / 2 } else { 2 * interval };
+        let (least, more) =
+            if fault.stops_node() { (0, short / 2) } else { (interval / 2, interval) };
         let mut at = span.start + up_to(short, rng);
         while at < span.end && (fault.stops_node() || plan.nodes > 1) {
-            let end = span.end.min(at + up_to(longest, rng));
+            let end = span.end.min(at + least + up_to(more, rng));
             all.push(Episode::new(plan, fault, at..end, rng));
             at = end + up_to(2 * interval, rng);
         }

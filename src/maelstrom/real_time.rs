@@ -10,18 +10,20 @@ use std::sync::mpsc::{self, Receiver, SyncSender};
 use std::time::{Duration, Instant};
 
 use super::children::{Child, Chunk, Nursery};
-use super::driver::{Clock, Tested, drive};
+use super::driver::{Clock, Stop, Tested, drive};
 use super::plan::Plan;
 use crate::guest::programs::{Order, Streams, Tape, provide};
 use crate::protocols::own::Timer;
 use crate::sim::run::Run;
 use crate::sim::session::Session;
-use crate::types::{MILLISECOND, NodeId, Time};
+use crate::types::{MILLISECOND, NodeId, SECOND, Time};
 
 /// How often exits and signals are looked for. An exit counts one round later, when its last words are read.
 const ROUND: Time = 50 * MILLISECOND;
 /// With this many chunks of output unread, processes have to wait.
-const CHUNKS: usize = 64;
+const CHUNKS: usize = 512;
+/// A test that is this late ends. Its nodes repeat their messages by now, which only adds to the work.
+const LAG_MAX: Time = 5 * SECOND;
 
 struct RealTime<'a> {
     binary: &'a Path,
@@ -71,10 +73,12 @@ pub fn in_real_time(
 }
 
 impl Clock for RealTime<'_> {
-    fn run_to(&mut self, run: &mut Run, at: Time) -> Result<(), String> {
+    fn run_to(&mut self, run: &mut Run, at: Time) -> Result<(), Stop> {
         while run.now() < at {
             if self.nursery.is_interrupted() {
-                return Err("the test was interrupted".to_string());
+                return Err(Stop::Error("the test was interrupted".to_string()));
+            } else if self.lag > LAG_MAX {
+                return Err(Stop::Overload);
             }
             let due = run.next_at().map_or(at, |next| next.min(at));
             self.listen(due.min(self.next_round));
@@ -88,7 +92,7 @@ impl Clock for RealTime<'_> {
             }
             run.run_to(now.clamp(run.now(), at), u64::MAX);
             self.pass_output(run);
-            self.obey().map_err(|why| self.cannot_start(&why))?;
+            self.obey().map_err(|why| Stop::Error(self.cannot_start(&why)))?;
         }
         Ok(())
     }

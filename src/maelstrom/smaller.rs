@@ -6,11 +6,10 @@
 use super::driver::{Tested, drop_unused_groups, on_virtual_clock, replay};
 use super::plan::Plan;
 use crate::fuzz::Violation;
-use crate::fuzz::shrink::{shrink, without_server};
+use crate::fuzz::shrink::shrink;
 use crate::scenario::Scenario;
-use crate::sim::info::ParamValue;
 use crate::sim::session::{LinkConditions, Session};
-use crate::types::{NodeId, SECOND, Time};
+use crate::types::{MILLISECOND, SECOND, Time};
 
 const FEW_NODES: u32 = 3;
 const FEW_REQUESTS: u64 = 40;
@@ -51,7 +50,7 @@ pub fn smaller(plan: &Plan, scenario: &Scenario, violation: &Violation) -> Resul
         }
     }
     drop_unused_groups(&mut best.setup);
-    plainer(replay(best)?)
+    slower(replay(best)?)
 }
 
 /// A race needs requests as dense as before, and a fault needs time. The tests take turns.
@@ -64,36 +63,19 @@ fn short(plan: &Plan, number: u64) -> Plan {
         clients: plan.clients.min(nodes * plan.clients.div_ceil(plan.nodes).min(2)),
         time_limit,
         gap: plan.gap.map(|gap| gap.max(time_limit / FEW_REQUESTS)),
-        fault_interval: plan.fault_interval.min(time_limit / 3),
+        fault_interval: plan.fault_interval.min((time_limit / 3).next_multiple_of(2 * MILLISECOND)),
         ..plan.clone()
     }
 }
 
-/// Leaves out the services, and gives messages a delay that the eye can follow, if the failure stays.
-fn plainer(mut best: Tested) -> Result<Tested, String> {
-    let changes: [fn(&mut Scenario); 2] = [without_services, |scenario| {
-        let (network, usual) = (&mut scenario.setup.network, LinkConditions::default());
-        if network.round_trip() < usual.round_trip() {
-            network.delay = usual.delay;
-        }
-    }];
-    for change in changes {
-        let mut scenario = best.scenario.clone();
-        change(&mut scenario);
-        let changed = replay(scenario)?;
-        let [old, new] =
-            [&best, &changed].map(|it| Some(it.run.cast().retell(&it.violation.as_ref()?.because)));
-        if old == new {
-            best = changed;
-        }
+/// Gives messages a delay that the eye can follow, if the failure stays the same.
+fn slower(best: Tested) -> Result<Tested, String> {
+    let (mut scenario, usual) = (best.scenario.clone(), LinkConditions::default());
+    if scenario.setup.network.round_trip() >= usual.round_trip() {
+        return Ok(best);
     }
-    Ok(best)
-}
-
-fn without_services(scenario: &mut Scenario) {
-    without_server(scenario, NodeId(scenario.setup.params.servers - 1));
-    let settings = scenario.entry.info.params.iter().zip(&mut scenario.setup.params.values);
-    settings
-        .filter(|(it, _)| it.name == "services")
-        .for_each(|(_, it)| *it = ParamValue::Flag(false));
+    scenario.setup.network.delay = usual.delay;
+    let slow = replay(scenario)?;
+    let [old, new] = [&best, &slow].map(|it| it.violation.as_ref().map(|it| &it.because));
+    Ok(if old == new { slow } else { best })
 }

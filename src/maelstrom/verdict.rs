@@ -34,6 +34,9 @@ impl Tally {
 
     /// `200 requests: 198 answered, 2 refused`
     pub fn words(self) -> String {
+        if self.all() == 0 {
+            return "no finished request".to_string();
+        }
         let others = [(self.refused, "refused"), (self.unknown, "with unknown outcome")];
         let others =
             others.iter().filter(|it| it.0 > 0).map(|(count, what)| format!(", {count} {what}"));
@@ -58,6 +61,10 @@ impl Tally {
 impl Tested {
     /// `availability` is the share of the requests that must succeed.
     pub fn judge(&self, availability: f64) -> Judgement {
+        if self.was_overloaded {
+            let why = "The nodes send more than this machine can carry; try a lower `--rate`";
+            return Judgement::Undecided(why.to_string());
+        }
         let (calls, cast) = (self.run.calls(), self.run.cast());
         let violation = self.violation.as_ref().map(|violation| violation.because.clone());
         match violation.or_else(|| self.shortfall(&calls, availability)) {
@@ -68,8 +75,10 @@ impl Tested {
         }
     }
 
-    /// As in Maelstrom, each kind of request must succeed once. A node that does not run owes no answer.
+    /// As in Maelstrom, each kind of request must succeed once, and every echo. A node that does not run
+    /// owes no answer.
     fn shortfall(&self, calls: &[Call], availability: f64) -> Option<String> {
+        let availability = if self.workload().name == "echo" { 1.0 } else { availability };
         let owed = calls.iter().filter(|call| match call.outcome {
             Outcome::Unknown { at } => !self.is_excused(call.client, call.called_at, at),
             _ => true,

@@ -68,7 +68,10 @@ const INDEX: &[(&str, &[Part])] = &[
             "designs": "Composing your own system on the stage.", "system design, architecture, editor";
             "design-text": "Parts, calls and their settings.", "";
             "own-code": "Your own JavaScript on the nodes: workloads, checks and fuzzing.",
-                "code, programming, Maelstrom, Gossip Glomers";
+                "code, programming";
+            "maelstrom": "From a solution in Go to a picture of its failure.",
+                "Gossip Glomers, Rust, Python, WASI";
+            "maelstrom-reference": "Faults, verdicts, WASI modules and limits.", "nemesis";
             "node-interface": "The functions that your code can call, and its limits.", "API, JavaScript";
             "scenario-format": "The syntax of scenarios, and links.", "script";
             "system-notes": "Details of some systems that their tables leave out.", "";

@@ -392,7 +392,7 @@ impl Cast {
         self.ids.all().any(|node| self.is_named(node))
     }
 
-    /// Replaces the ids in a sentence of an engine by names. Names of messages (`n1#7`) stay, and so
+    /// Replaces the ids in a sentence of an engine by names. Names of messages (`n1#7`) keep an id, and so
     /// do the users' texts in the run.
     pub fn retell(&self, sentence: &str) -> String {
         // An engine may have shortened a text.
@@ -403,7 +403,12 @@ impl Cast {
                 self.kept.iter().any(|it| it.1 == node && fits(it.0, before) && fits(it.2, after))
             };
             let node = self.ids.find(word).filter(|node| !is_kept(*node));
-            told.push_str(node.map_or(word, |node| self.name(node)));
+            match MessageName::parse(word, self.ids) {
+                Some(name) if self.name(name.from) == Cast::NODE_ZERO => {
+                    told += &self.message(name)
+                }
+                _ => told += node.map_or(word, |node| self.name(node)),
+            }
             told.push(after);
         }
         told.pop();

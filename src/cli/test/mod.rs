@@ -3,9 +3,9 @@
 mod options;
 mod summary;
 
-use std::fs;
 use std::hash::{BuildHasher, RandomState};
 use std::path::{self, Path, PathBuf};
+use std::{env, fs};
 
 use super::input::{self, Loaded};
 use super::progress::Progress;
@@ -13,7 +13,8 @@ use super::{Out, Verdict, modules, remark};
 use crate::fuzz::as_counterexample;
 use crate::guest::programs::is_module;
 use crate::maelstrom::{self, Echo, Judgement, Plan, Program, Story, Tested};
-use crate::scenario::{Document, Scenario, parse_full, program};
+use crate::scenario::limits::{MAX_ACTIONS, MAX_TEXT};
+use crate::scenario::{Document, Scenario, program};
 use crate::types::{SECOND, Time};
 pub use options::Options;
 use summary::Summary;
@@ -50,9 +51,14 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
     let suffix = if options.replay.is_some() { "-replay" } else { "" };
     let usual = || format!("store/{}{suffix}.html", tested.workload().name).into();
     let report: PathBuf = options.output.clone().unwrap_or_else(usual);
-    let html = maelstrom::html(&tested, story, summary.word(), &summary.lines());
+    let words = Vec::from_iter(env::args_os().skip(1).map(|word| word.display().to_string()));
+    let lines = [summary.lines(), vec![format!("`interleave {}`", words.join(" "))]].concat();
+    let html = maelstrom::html(&tested, story, summary.word(), &lines);
+    // A run that passes leaves the last failure for `--replay`.
+    let has_passed = matches!(summary.judgement, Judgement::Passed);
+    let scenario = report.with_extension(if has_passed { "passed.scenario" } else { "scenario" });
     let saved = save(&report, html.as_bytes()).and_then(|()| match &module {
-        Some(bytes) => save_run(&tested, &program, bytes, &report),
+        Some(bytes) => save_run(&tested, &program, bytes, &scenario),
         None => Ok(None),
     });
     drop(progress);
@@ -73,9 +79,11 @@ fn load(options: &Options) -> Result<(Program, Option<Vec<u8>>), String> {
     {
         return Err(format!("{}: expected a name that ends with .html", path.display()));
     }
-    let start = input::read_start(&options.bin.to_string_lossy(), 4)?;
+    let start = input::read_start(&options.bin.to_string_lossy(), 4)
+        .map_err(|why| why + "; `--bin` takes the path of a file, and does not search PATH")?;
     let is_module = is_module(&start) || options.bin.extension().is_some_and(|it| it == "wasm");
     let (hash, bytes) = is_module.then(|| modules::load(&options.bin)).transpose()?.unzip();
+    options.warn_of_arguments();
     let name = options.bin.file_name().unwrap_or_default().to_string_lossy();
     let file = program::file_word(&name);
     let hash = hash.unwrap_or(PROCESSES.to_string());
@@ -136,7 +144,7 @@ fn save_run(
     tested: &Tested,
     program: &Program,
     module: &[u8],
-    report: &Path,
+    path: &Path,
 ) -> Result<Option<[PathBuf; 2]>, String> {
     let mut scenario = tested.scenario.clone();
     if let Some(violation) = &tested.violation {
@@ -149,10 +157,10 @@ fn save_run(
     let text = Document::parse(&scenario.to_text())
         .with_program(&program.hash, &file, &program.hash)
         .to_string();
-    if parse_full(&text).is_err() {
+    if text.len() > MAX_TEXT || scenario.setup.script.len() > MAX_ACTIONS {
         return Ok(None);
     }
-    let paths = [report.with_extension("scenario"), report.with_file_name(file)];
+    let paths = [path.into(), path.with_file_name(file)];
     save(&paths[0], text.as_bytes())?;
     save(&paths[1], module).map(|()| Some(paths))
 }

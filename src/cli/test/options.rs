@@ -3,7 +3,7 @@
 //! Names, meanings and defaults are those of `src/maelstrom/core.clj` in github.com/jepsen-io/maelstrom,
 //! and of `jepsen/cli.clj` in github.com/jepsen-io/jepsen.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 
@@ -18,10 +18,10 @@ use crate::sim::action::Delay;
 use crate::types::{MILLISECOND, SECOND, Span, Time};
 
 const EXAMPLES: &str = "\
-With a solution of your own:
-  test -w echo --bin ./node --node-count 1 --time-limit 10
-  test -w broadcast --bin node.wasm --time-limit 20 --rate 10 --nemesis partition,crash
-  test --bin node.wasm --replay store/broadcast.scenario";
+Examples:
+  interleave test -w echo --bin ./node --node-count 1 --time-limit 10
+  interleave test -w broadcast --bin node.wasm --time-limit 20 --nemesis partition,crash
+  interleave test --bin node.wasm --replay store/broadcast.scenario";
 
 const FAULTS: [(&str, Fault); 6] = [
     ("partition", Fault::Partition),
@@ -171,6 +171,22 @@ impl Options {
             faults,
             fault_interval: self.nemesis_interval,
         })
+    }
+
+    /// Any word can be meant for the program, but some are more likely mistakes.
+    pub fn warn_of_arguments(&self) {
+        for word in &self.arguments {
+            let path = Path::new(word);
+            if fault(word).is_ok() && !self.nemesis.is_empty() {
+                remark(&format!(
+                    "warning: `{word}` goes to the program; a comma would add it to `--nemesis`"
+                ));
+            } else if path.is_relative() && path.extension().is_some() && path.is_file() {
+                remark(&format!(
+                    "warning: nodes do not run in this folder, so `{word}` needs its full path"
+                ));
+            }
+        }
     }
 
     fn node_count(&self, entry: &Entry) -> Result<u32, String> {

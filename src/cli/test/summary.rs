@@ -48,7 +48,7 @@ impl Summary {
         let figures = Figures {
             title: scenario.title.clone(),
             seed: scenario.setup.seed,
-            nodes: tested.terms().peers,
+            nodes: tested.nodes(),
             actions: scenario.setup.script.len(),
             length: run.now(),
             faults: kinds.map(|all| faults(all[0].fault, all.len())).collect(),
@@ -63,13 +63,24 @@ impl Summary {
 
     pub fn shrink_to(&mut self, small: &Tested) {
         self.judgement = small.judge(0.0);
-        self.shrunk = Some((small.terms().peers, small.scenario.setup.script.len()));
+        self.shrunk = Some((small.nodes(), small.scenario.setup.script.len()));
     }
 
-    /// Only in a shrunk run is each fault likely to matter.
+    /// In a shrunk run each fault is likely to matter, and in another the last ones.
     pub fn explain(&mut self, story: &Story) {
-        let mishaps = story.mishaps.iter().filter(|_| self.shrunk.is_some());
-        self.hints = mishaps.chain(&story.ignored).cloned().collect();
+        let before = match self.shrunk {
+            Some(_) => Some(story.mishaps.join(" ")).filter(|it| !it.is_empty()),
+            None => story.last_faults(),
+        };
+        self.hints.extend(before.map(|it| format!("Before that: {it}")));
+        let weak = story
+            .weak_service
+            .iter()
+            .filter(|_| self.figures.broken.as_deref() != Some("code_runs"));
+        self.hints.extend(
+            weak.map(|it| format!("The nodes use {it}, which may answer with old values.")),
+        );
+        self.hints.extend(story.ignored.clone());
     }
 
     pub fn word(&self) -> &'static str {
@@ -87,14 +98,19 @@ impl Summary {
         let test = match self.tests {
             0 => "The replay".to_string(),
             1 => "The test".to_string(),
+            count if self.reason().is_none() => format!("All {count} tests passed. The last"),
             number => format!("Test {number}"),
         };
         let had = [&[counted((*nodes).into(), "node")], &faults[..]].concat().join(", ");
         let seconds = *length as f64 / SECOND as f64;
         lines.push(format!("{test} ran for {seconds:.1} s with {had} and {}.", requests.words()));
-        if let Some((nodes, left)) = self.shrunk.filter(|it| *it != (*nodes, *actions)) {
+        if let Some((nodes, left)) = self.shrunk.filter(|it| it.1 > 0 && *it != (*nodes, *actions))
+        {
             let (left, nodes) = (counted(left as u64, "action"), counted(nodes.into(), "node"));
             lines.push(format!("The failure above is shrunk to {left} on {nodes}."));
+        }
+        if self.reason().is_some() && self.figures.broken.is_none() && self.lag.is_none() {
+            lines.push("With `--availability total`, a request that fails is shrunk too.".into());
         }
         if self.reason().is_none() {
             let figures = cost.iter().skip(1).map(|(name, value)| format!("{name}: {value}"));
@@ -146,7 +162,7 @@ impl Summary {
         self.lines().iter().for_each(|line| out.line(format!("  {line}")));
         report.iter().for_each(|report| out.line(format!("Report: {report}")));
         if let Some([scenario, module]) = run {
-            out.line(format!("To watch it, drop {scenario} and {module} into the page."));
+            out.line(format!("To watch it, drop {scenario} and {module} into the laboratory."));
         } else if report.is_some() && self.lag.is_none() {
             out.line("The run has too many actions to be saved as a scenario.");
         }

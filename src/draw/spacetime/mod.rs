@@ -144,14 +144,7 @@ fn latest_stamped(trace: &mut dyn Trace, view: &View) -> Option<u64> {
 /// Draws a moment of a trace: all of it if it is short, or else the events around the position.
 pub fn spacetime(trace: &mut dyn Trace, view: &View, (width, height): (f64, f64)) -> Drawing {
     let words = words::explain(trace, view);
-    with_words(trace, (view, view.position), &words, (width, height))
-}
-
-/// Draws the events of a finished trace around a position.
-#[cfg(not(target_arch = "wasm32"))]
-pub(crate) fn sheet(trace: &mut dyn Trace, position: u64, size: (f64, f64)) -> Drawing {
-    let view = View { position: trace.count(), ..View::default() };
-    with_words(trace, (&view, position), &[], size)
+    with_words(trace, (view, None), &words, (width, height))
 }
 
 /// The same under an author's directions. A diagram that the author has named has no legend.
@@ -164,12 +157,19 @@ pub(super) fn staged(
 ) -> Drawing {
     let trace = &mut Staged { trace, staging, info };
     let words = if staging.insists() { Vec::new() } else { words::explain(trace, view) };
-    with_words(trace, (view, view.position), &words, size)
+    with_words(trace, (view, None), &words, size)
+}
+
+/// Draws what a camera sees of a finished trace.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn sheet(trace: &mut dyn Trace, camera: Camera, size: (f64, f64)) -> Drawing {
+    let view = View { position: trace.count(), ..View::default() };
+    with_words(trace, (&view, Some(camera)), &[], size)
 }
 
 fn with_words(
     trace: &mut dyn Trace,
-    (view, around): (&View, u64),
+    (view, camera): (&View, Option<Camera>),
     words: &[String],
     (width, height): (f64, f64),
 ) -> Drawing {
@@ -196,7 +196,8 @@ fn with_words(
     let mut lanes = Lanes::new(hosts.len(), &[], size);
     lanes.down = down;
     let mut diagram = Diagram::default();
-    diagram.fit(trace, around, &lanes);
+    diagram.fit(trace, view.position, &lanes);
+    diagram.camera = camera.unwrap_or(diagram.camera);
     let elements = diagram.draw(trace, &lanes, view);
 
     let label = format!("Space-time diagram of {} lanes and {} events", hosts.len(), trace.count());

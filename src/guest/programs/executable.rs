@@ -2,7 +2,7 @@
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use crate::guest::history::Step;
 use crate::guest::turn::{Clocks, Turn};
@@ -10,7 +10,9 @@ use crate::guest::turn::{Clocks, Turn};
 /// The id of a program's only timer.
 pub const WAKE: u64 = 0;
 
-static PROVIDED: Mutex<Vec<(String, Arc<dyn Executable>)>> = Mutex::new(Vec::new());
+type Provided = Vec<(String, Arc<dyn Executable>)>;
+
+static PROVIDED: Mutex<Provided> = Mutex::new(Vec::new());
 
 /// Something that can be a node.
 pub trait Executable: Send + Sync {
@@ -38,14 +40,23 @@ pub struct Launch {
 
 /// Lets scenarios run a program by that name.
 pub fn provide(name: &str, executable: Arc<dyn Executable>) {
-    let mut provided = PROVIDED.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut provided = provided();
     provided.retain(|(known, _)| known != name);
     provided.push((name.to_string(), executable));
 }
 
 pub fn find(name: &str) -> Option<Arc<dyn Executable>> {
-    let provided = PROVIDED.lock().unwrap_or_else(PoisonError::into_inner);
-    provided.iter().find(|(known, _)| known == name).map(|(_, executable)| executable.clone())
+    provided().iter().find(|(known, _)| known == name).map(|(_, executable)| executable.clone())
+}
+
+/// Returns true if a text has the name of a provided program.
+#[cfg(target_arch = "wasm32")]
+pub fn is_named_in(text: &str) -> bool {
+    provided().iter().any(|(name, _)| text.contains(name))
+}
+
+fn provided() -> MutexGuard<'static, Provided> {
+    PROVIDED.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// One life of one node. A clone takes constant time, and can be continued on its own.

@@ -9,6 +9,8 @@ mod wasi;
 #[cfg(not(target_arch = "wasm32"))]
 mod tape;
 
+#[cfg(target_arch = "wasm32")]
+pub use executable::is_named_in;
 pub use executable::{Launch, Running, find};
 pub use wasi::{MODULE_BYTES, load, memory_bytes};
 #[cfg(not(target_arch = "wasm32"))]

@@ -5,8 +5,10 @@ use std::collections::BTreeSet;
 
 use crate::diagram::camera::Camera;
 use crate::diagram::run::Recorded;
-use crate::diagram::trace::{Entry, Host, Kind, Trace};
+use crate::diagram::trace::{Delivery, Entry, Host, Kind, Trace};
 use crate::draw::{Drawing, spacetime};
+use crate::sim::action::Action;
+use crate::sim::info::MarkKind;
 use crate::sim::kinds;
 use crate::sim::session::Session;
 use crate::sim::status::Condition;
@@ -14,14 +16,15 @@ use crate::sim::trace::{Event, EventKind};
 use crate::types::{NodeId, Time};
 
 const WIDTH: f64 = 1_180.0;
-/// The most room that the names of the lanes take.
-const GUTTER: f64 = 100.0;
+/// The room for the names of the lanes, and for the last caption.
+const MARGINS: f64 = 180.0;
+const DOTS_PER_SHEET: usize = 24;
 /// More clients than this share a lane.
 const CLIENT_LANES: usize = 6;
-/// The most sheets, which keeps the file small enough to open.
-const SHEETS: usize = 150;
+/// The most events on all sheets, which keeps the file small enough to open.
+const DOTS: usize = 12_000;
 /// The most characters on an arrow.
-const SAID: usize = 22;
+const SAID: usize = 24;
 
 #[derive(Default)]
 pub struct Diagram {
@@ -29,12 +32,14 @@ pub struct Diagram {
     dots: Vec<Dot>,
 }
 
+#[derive(Default)]
 struct Dot {
     step: u64,
     entry: Entry,
+    /// False if it has only a place: a message that its node misses, or the room before a fault.
+    is_drawn: bool,
     /// What the message says that arrives here.
     says: Box<str>,
-    /// Of a fault or the violation.
     captions: Box<[String]>,
 }
 
@@ -46,24 +51,49 @@ impl Diagram {
         if is_wake && event.sent.is_empty() && event.broke.is_empty() {
             return;
         }
-        let mut trace = Recorded { run, describe: spacetime::describe };
-        let Some(mut entry) = trace.entry(event.step) else { return };
+        let mut entry = Recorded { run, describe: spacetime::describe }.entry_of(event);
         // From outside, a timer cannot be told from the late end of a handler.
         entry.kind = if is_wake { Kind::Local } else { entry.kind };
-        entry.clock = Box::default();
+        entry.mark = entry.mark.or((entry.kind == Kind::Fault).then_some(MarkKind::Fault));
         for message in &mut entry.messages {
             let place = self.place_of(message.sent);
             message.sent = place as u64 + 1;
             message.sent_at = self.dots.get(place).map_or(event.at, |dot| dot.entry.at);
-            message.kind = "";
+            // The others have a caption.
+            if message.kind != kinds::NAMED || message.delivery == Delivery::Lost {
+                message.kind = "";
+            }
         }
-        let captions = match entry.kind {
-            _ if !event.broke.is_empty() => trace.captions(event.step).into(),
-            Kind::Fault => trace.describe(event.step)[..1].into(),
-            Kind::Timer => ["no answer".to_string()].into(),
-            _ => Box::default(),
+
+        let (says, caption) = match &event.kind {
+            EventKind::Action { action: Action::Request { op, .. }, .. } => {
+                (None, Some(op.join(" ")))
+            }
+            EventKind::Action { .. } if event.node.is_none() => {
+                let [words, _] = spacetime::describe(event, run.info(), run.names());
+                (None, Some(run.cast().retell(&words)))
+            }
+            EventKind::Receive { summary, .. } if is_at_client => (None, Some(summary.clone())),
+            EventKind::Receive { summary, .. } => (Some(shortened(summary)), None),
+            EventKind::Missed { message, .. } => (run.message_words(*message), None),
+            _ => (None, is_at_client.then(|| "no answer".to_string())),
         };
-        self.dots.push(Dot { step: event.step, entry, says: says(event).into(), captions });
+        let lost = event.sent.iter().find(|sent| sent.lost.is_some());
+        let lost = lost.and_then(|sent| Some(run.message_words(sent.message)? + " is lost"));
+        let failure = (!event.broke.is_empty()).then(|| "the failure".to_string());
+        let captions = [failure, caption, lost].into_iter().flatten().collect();
+        if event.node.is_none() && self.dots.last().is_some_and(|dot| dot.entry.host.is_some()) {
+            let entry =
+                Entry { host: Some(0), at: event.at, kind: Kind::Receive, ..Entry::default() };
+            self.dots.push(Dot { step: event.step, entry, ..Dot::default() });
+        }
+        self.dots.push(Dot {
+            is_drawn: !matches!(event.kind, EventKind::Missed { .. }),
+            step: event.step,
+            entry,
+            says: says.unwrap_or_default().into(),
+            captions,
+        });
     }
 
     /// Gives the nodes their lanes, from `n0` on.
@@ -97,11 +127,11 @@ impl Diagram {
 
     /// The number of sheets.
     pub fn sheets(&self) -> usize {
-        self.dots.len().div_ceil(dots_per_sheet())
+        self.dots.len().div_ceil(self.dots_per_sheet())
     }
 
     pub fn sheet_of(&self, step: u64) -> usize {
-        self.place_of(step) / dots_per_sheet()
+        self.place_of(step) / self.dots_per_sheet()
     }
 
     /// The sheets that are drawn: those nearest to the start, the end, and these steps.
@@ -110,23 +140,31 @@ impl Diagram {
         let centres = BTreeSet::from_iter(steps.map(|step| self.sheet_of(step)).chain([0, last]));
         let mut sheets = Vec::from_iter((0..self.sheets()).rev());
         sheets.sort_by_cached_key(|sheet| centres.iter().map(|it| it.abs_diff(*sheet)).min());
-        sheets.truncate(SHEETS);
+        sheets.truncate(DOTS / self.dots_per_sheet());
         sheets.sort_unstable();
         sheets
     }
 
     /// The times of the first and the last event of a sheet.
     pub fn span(&self, sheet: usize) -> [Time; 2] {
-        let dots = self.dots.chunks(dots_per_sheet()).nth(sheet).unwrap_or_default();
+        let dots = self.dots.chunks(self.dots_per_sheet()).nth(sheet).unwrap_or_default();
         [dots.first(), dots.last()].map(|dot| dot.map_or(0, |dot| dot.entry.at))
     }
 
     pub fn draw(&mut self, sheet: usize) -> Drawing {
         let lanes = self.hosts.len() as f64;
         let height = 70.0 + lanes * (420.0 / lanes).clamp(24.0, 70.0);
-        // A view ends a fifth of its events after its position.
-        let position = (sheet + 1) * dots_per_sheet() - dots_per_sheet() / 5;
-        spacetime::sheet(self, position as u64, (WIDTH, height))
+        // Events are equally far apart, and the last sheet is as full as the others.
+        let count = self.dots_per_sheet().min(self.dots.len());
+        let first = (sheet * count).min(self.dots.len() - count);
+        let scale = (WIDTH - MARGINS) / count as f64;
+        let camera = Camera { anchor: first as u64 + 1, scale, pace: 0, ..Camera::default() };
+        spacetime::sheet(self, camera, (WIDTH, height))
+    }
+
+    /// With many lanes, more events fit beside each other, and a message spans more of them.
+    fn dots_per_sheet(&self) -> usize {
+        (self.hosts.len().pow(2) / 4).max(DOTS_PER_SHEET)
     }
 
     fn place_of(&self, step: u64) -> usize {
@@ -138,19 +176,12 @@ impl Diagram {
     }
 }
 
-fn dots_per_sheet() -> usize {
-    Camera::capacity(WIDTH - GUTTER) as usize
-}
-
-fn says(event: &Event) -> String {
-    let EventKind::Receive { kind, summary, .. } = &event.kind else { return String::new() };
-    match kinds::named(kind, summary) {
-        _ if summary.chars().count() <= SAID => {
-            summary.replacen(", ", " ", usize::from(*kind == kinds::NAMED))
-        }
-        (name, _) if name != *kind => name.to_string(),
-        _ => summary.chars().take(SAID - 1).chain(['…']).collect(),
+/// Leaves of a long message its type, and the first fields that fit.
+fn shortened(mut summary: &str) -> String {
+    while let Some((first, _)) = summary.rsplit_once(", ").filter(|_| summary.len() > SAID) {
+        summary = first;
     }
+    summary.to_string()
 }
 
 impl Trace for Diagram {
@@ -167,7 +198,12 @@ impl Trace for Diagram {
     }
 
     fn entry(&mut self, number: u64) -> Option<Entry> {
-        Some(self.dot(number)?.entry.clone())
+        // Without a selection, a clock only has to say that the event has happened at its host.
+        let dot = self.dot(number)?;
+        Some(Entry {
+            clock: vec![dot.is_drawn.into(); self.hosts.len()].into(),
+            ..dot.entry.clone()
+        })
     }
 
     fn describe(&mut self, number: u64) -> [String; 2] {

@@ -50,7 +50,7 @@ pub fn html(tested: &Tested, story: Story, verdict: &str, lines: &[String]) -> S
             body {
                 header class=(verdict.to_lowercase()) {
                     h1 { (title) }
-                    @for line in lines { p { (line) } }
+                    @for line in lines { p { (with_code(line)) } }
                 }
                 nav { a href="#diagram" { "Diagram" } a href="#history" { "History" } a href="#logs" { "Logs" } }
                 main { (report.diagram()) (report.history()) (report.logs()) }
@@ -58,6 +58,15 @@ pub fn html(tested: &Tested, story: Story, verdict: &str, lines: &[String]) -> S
         }
     };
     page.into_string()
+}
+
+/// Marks what stands between backticks as code.
+fn with_code(line: &str) -> Markup {
+    html! {
+        @for (place, piece) in line.split('`').enumerate() {
+            @if place % 2 == 1 { code { (piece) } } @else { (piece) }
+        }
+    }
 }
 
 /// The colours of drawings as variables, for both themes.
@@ -91,7 +100,7 @@ impl Report<'_> {
         };
         html! {
             h2 #diagram { "Space-time diagram" }
-            p.hint { "Time runs to the right, with quiet spans shortened. An arrow is a message, and a cross a lost one." }
+            p.hint { "Time runs to the right, one step for each event. An arrow is a message, and one that ends in a cross is lost." }
             @for sheet in open { (figure(sheet)) }
             @if !folded.is_empty() {
                 details {

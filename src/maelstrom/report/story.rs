@@ -7,7 +7,7 @@ use crate::gauntlet::Mishaps;
 use crate::maelstrom::driver::Tested;
 use crate::sim::action::Action;
 use crate::sim::explain;
-use crate::sim::session::Watch;
+use crate::sim::session::{Session, Watch};
 use crate::sim::trace::{Event, EventKind};
 use crate::types::{NodeId, Time};
 use crate::view::Cast;
@@ -36,6 +36,8 @@ pub struct Story {
     pub mishaps: Vec<String>,
     /// The first answer that a client has ignored, as a sentence.
     pub ignored: Option<String>,
+    /// A service with stale reads that has answered a node, in a run with a violation.
+    pub weak_service: Option<String>,
 }
 
 #[derive(Clone, Default)]
@@ -49,8 +51,8 @@ impl Story {
     /// Plays up to the first violation, and passes each line of a log and each message to `echo`.
     pub fn of(tested: &Tested, echo: &dyn Fn(Echo, &dyn Fn() -> String)) -> Result<Story, String> {
         let scenario = &tested.scenario;
-        let mut run = scenario.start_alone(Watch::ALL)?;
-        let peers = tested.terms().peers;
+        let mut run = scenario.entry.start_run(scenario.setup.clone(), Watch::PROPERTIES)?;
+        let peers = tested.nodes();
         let mut story = Story {
             cast: run.cast(),
             diagram: Diagram::default(),
@@ -59,14 +61,23 @@ impl Story {
             failed_at: None,
             mishaps: Vec::new(),
             ignored: None,
+            weak_service: None,
         };
         let mut mishaps = Mishaps::default();
         while story.failed_at.is_none()
-            && run.run_to(scenario.until, 1) == 1
-            && let Some(event) = run.event(run.step_count())
+            && let Some(event) = run.next_event(scenario.until)
         {
-            mishaps.note(&mut *run, &event);
-            story.diagram.note(&mut *run, &event);
+            // That clients have no latency is no fault.
+            if event.at == 0
+                && matches!(event.kind, EventKind::Action { action: Action::Link(..), .. })
+            {
+                continue;
+            }
+            mishaps.note(&mut run, &event);
+            story.diagram.note(&mut run, &event);
+            if tested.violation.is_some() && event.node == Some(NodeId(peers)) {
+                story.weak_service = story.weak_service.or_else(|| weak_service(&run, &event));
+            }
             story.failed_at = (!event.broke.is_empty()).then_some(event.step);
             match &event.kind {
                 EventKind::Action { action: Action::Request { .. }, .. } => {}
@@ -78,9 +89,17 @@ impl Story {
                 _ => story.note(&event, echo),
             }
         }
-        story.mishaps = mishaps.told(&*run).into_iter().map(|mishap| mishap.sentence).collect();
-        story.diagram.arrange(&*run, peers);
+        story.mishaps = mishaps.told(&run).into_iter().map(|mishap| mishap.sentence).collect();
+        story.diagram.arrange(&run, peers);
         Ok(story)
+    }
+
+    /// The last faults before a violation, as a sentence.
+    pub fn last_faults(&self) -> Option<String> {
+        let last = self.faults.rchunks(2).next().filter(|_| self.failed_at.is_some())?;
+        let told =
+            last.iter().map(|(_, at, words)| format!("{words} ({:.1} s).", *at as f64 / 1e6));
+        Some(Vec::from_iter(told).join(" "))
     }
 
     fn note(&mut self, event: &Event, echo: &dyn Fn(Echo, &dyn Fn() -> String)) {
@@ -120,6 +139,12 @@ impl Story {
             log.left_out += 1;
         }
     }
+}
+
+fn weak_service(run: &dyn Session, answering: &Event) -> Option<String> {
+    let fields = run.message(answering.sent.first()?.message)?.fields;
+    let name = fields.iter().find(|field| field.name == "service")?.value.show(run.names());
+    ["seq-kv", "lww-kv"].contains(&&*name).then_some(name)
 }
 
 /// `1.2345`

@@ -28,7 +28,9 @@ const BODY_MAX: usize = 2_000;
 /// The most keys of a disk or of the services that are listed.
 const KEYS_MAX: usize = 50;
 /// The number of a program's latest lines of log in the inspector.
-const LOG_LINES: u64 = 20;
+const LOG_LINES: u64 = 10;
+/// A table would cut a row with more characters.
+const LOG_ROW: usize = 60;
 
 type Values = Rc<[(String, Shown)]>;
 
@@ -60,7 +62,7 @@ pub fn view(state: &State, is_program: bool) -> NodeView {
     if state.stores.is_none() && is_program {
         let (all, first) = (state.log.len(), state.log.len().saturating_sub(LOG_LINES));
         let lines = (first + 1..).zip(state.log.range(first, all));
-        let rows = lines.map(|(number, text)| row(&number.to_string(), text)).collect();
+        let rows = lines.flat_map(|(number, text)| log_rows(number, text)).collect();
         panels.push(Panel::Table { title: "standard error", rows, durable: true });
     } else if state.stores.is_none() {
         let rows = state.disk.entries().take(KEYS_MAX).map(|(key, it)| row(unquoted(key), it));
@@ -70,7 +72,7 @@ pub fn view(state: &State, is_program: bool) -> NodeView {
     let mut fields = Vec::new();
     if is_program && state.stores.is_none() {
         let is_ready = matches!(&state.process, Some(Life::Program(it)) if it.owes.is_none());
-        fields.push(field(READY, "has answered `init`", Value::Bool(is_ready)));
+        fields.push(field(READY, "has answered init", Value::Bool(is_ready)));
     }
     if let Some(Fault { message, line, .. }) = &*state.fault {
         fields.push(field("error", "stopped by", shortened(message, BODY_MAX).into()));
@@ -110,12 +112,19 @@ fn values(state: &State) -> Values {
         (Some(Life::Code(process)), _) => process.shown(),
         (Some(Life::Program(hosted)), _) => {
             let owed = hosted.owes.map(|request| ("owes", format!("{request}_ok")));
-            let shown = owed.or_else(|| Some(("said", hosted.answered.clone()?)));
+            let shown = owed.or_else(|| Some(("answer", hosted.answered.clone()?)));
             shown.map(|(name, text)| (name.to_string(), Shown::Text(text))).into_iter().collect()
         }
         (None, Some(stores)) => stores.entries().take(KEYS_MAX).map(entry).collect(),
         (None, None) => Rc::new([]),
     }
+}
+
+/// A line of a log as rows, of which the first has its number.
+fn log_rows(number: u64, text: &str) -> Vec<(String, String)> {
+    let (letters, mut key) =
+        (Vec::from_iter(shortened(text, BODY_MAX).chars()), number.to_string());
+    letters.chunks(LOG_ROW).map(|row| (std::mem::take(&mut key), String::from_iter(row))).collect()
 }
 
 /// The disk as a single value.

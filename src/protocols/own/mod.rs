@@ -1,11 +1,11 @@
-//! The user's own protocol: every node runs the JavaScript in the scenario's text.
+//! The user's own protocol: every node runs the JavaScript in the scenario's text, or a program.
 //!
 //! Nodes exchange Maelstrom's messages (`doc/protocol.md`, `workloads.md` and `services.md` in
 //! github.com/jepsen-io/maelstrom). A *workload* says what clients ask and how their answers are judged,
 //! and there is one protocol for each. They are not in the catalog, because they have no algorithm.
 //!
-//! As in Maelstrom, a client stays with one node and sends each request once. Unlike there, ids count
-//! from 1, and clients are on the network like everyone else.
+//! As in Maelstrom, a client stays with one node and sends each request once. Unlike there, the ids of
+//! JavaScript count from 1, and clients are on the network like everyone else.
 
 mod body;
 mod budget;

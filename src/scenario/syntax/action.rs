@@ -300,7 +300,7 @@ fn read_ends(cursor: &mut Cursor<'_>, known: ActionContext) -> Read<(Target, Tar
     let token = cursor.peek();
     let to = cursor.target(known.names, known.info());
     let to = to.map_err(|fault| fault.fitting(|word| word != print_target(&from, known.names)))?;
-    if let (Some(token), true) = (token, from == to) {
+    if let (Some(token), true) = (token, from == to && !cursor.is_group(&to)) {
         return Err(cursor.at(token, "a link must connect two different nodes"));
     }
     Ok((from, to, way))

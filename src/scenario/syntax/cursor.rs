@@ -48,6 +48,11 @@ impl<'a> Cursor<'a> {
         Cursor { groups, ..self }
     }
 
+    /// Returns true for a group or a region, which has links among its own nodes.
+    pub(super) fn is_group(&self, target: &Target) -> bool {
+        matches!(target, Target::Role(name) if self.groups.contains(name))
+    }
+
     /// The line's number.
     pub fn line(&self) -> u32 {
         self.line

@@ -133,6 +133,15 @@ impl Run {
         self.live.world.core.set_timer(node, tag.into(), 0);
     }
 
+    /// Executes the next event of a run without a trace, and returns it.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn next_event(&mut self, until: Time) -> Option<Event> {
+        let (at, next) = self.next().filter(|(at, _)| *at <= until)?;
+        let mut record = Record { on: true, ..Record::default() };
+        self.execute(at, next, &mut record);
+        Some(Self::event(&self.live, record))
+    }
+
     /// Returns the next action of the script or event of the core, with its time.
     fn next(&mut self) -> Option<(Time, Next)> {
         if self.live.world.core.is_halted {

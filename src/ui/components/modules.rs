@@ -10,6 +10,7 @@ use crate::on_demand::{Part, part};
 use crate::player::module::{ModuleFile, waiting};
 use crate::player::source::OpenError;
 use crate::scenario::{link, program};
+use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store};
 
 type Load = fn(&[u8]) -> Result<String, String>;
@@ -19,6 +20,11 @@ static RUNTIME: Part<Load> = part!(wasi, Load, programs::load);
 /// Provides a module to all runs, or tells the user why not.
 pub async fn load(store: &Store, file: &File) -> Option<ModuleFile> {
     let name = file.name();
+    if !browser::root_attribute_is("data-place", "lab") {
+        let advice = format!("{name} runs in the laboratory. Open that, and drop the file there.");
+        store.send(Command::Notify(advice, true));
+        return None;
+    }
     store.send(Command::Notify(format!("Loading {name}…"), false));
     match hash_of(file).await {
         Ok(hash) => {

@@ -17,6 +17,7 @@ use yew::Callback;
 
 use super::browser;
 use crate::check::turns::turn;
+use crate::guest::programs;
 
 /// The length of a slice, in milliseconds. A frame of the page has 16, and a worker has no frames.
 const SLICE_MS: f64 = 10.0;
@@ -112,6 +113,11 @@ fn start_worker<T: Task>(
     report: Callback<T::Update>,
     blocked: impl Fn() + 'static,
 ) -> Option<Worker> {
+    let input = serde_json::to_string(task).ok()?;
+    // Only the page has the modules that the user has opened.
+    if programs::is_named_in(&input) {
+        return None;
+    }
     // The laboratory as a single file has no such link, and its program has no address.
     let program = browser::first("link[rel=modulepreload]")?.get_attribute("href")?;
     let program = Url::new_with_base(&program, &browser::laboratory()).ok()?.href();
@@ -121,7 +127,7 @@ fn start_worker<T: Task>(
     let script = Blob::new_with_str_sequence(&Array::of1(&script.into())).ok()?;
     let url = Url::create_object_url_with_blob(&script).ok()?;
     let options = WorkerOptions::new();
-    options.set_name(&format!("{}{}", T::NAME, serde_json::to_string(task).ok()?));
+    options.set_name(&format!("{}{input}", T::NAME));
     let worker = Worker::new_with_options(&url, &options).ok()?;
     let on_message = Closure::<dyn Fn(JsValue)>::new(move |event: JsValue| {
         let message = event.dyn_ref::<MessageEvent>().and_then(|event| event.data().as_string());

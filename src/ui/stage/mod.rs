@@ -204,7 +204,10 @@ fn network(store: &Store, props: &StageProps, tool: &Tool, active: bool) -> Html
     let logs = Logs::new(scene, layout).map(Rc::new);
     let link = |link: Link| {
         let (key, what) = (format!("{}-{}", link.a.0, link.b.0), Selection::Link(link.a, link.b));
-        html! { <LinkFigure {key} {link} selected={selection == Some(what)} /> }
+        let label = [link.a, link.b].iter().fold(link.label(), |label, end| {
+            label.replace(&scene.name(*end), &scene.cast.id(*end))
+        });
+        html! { <LinkFigure {key} {link} {label} selected={selection == Some(what)} /> }
     };
     let is_calm = scene.flights.len() <= GLOWS && !view.racing;
     let event = view
@@ -379,18 +382,19 @@ fn mark_fresh(card: &mut [Element], layout: &Layout, unchanged: &mut Unchanged) 
 #[derive(Properties, PartialEq)]
 struct LinkFigureProps {
     link: Link,
+    label: String,
     selected: bool,
 }
 
 /// A link, with an invisible wide line that can be pressed.
 #[component]
 fn LinkFigure(props: &LinkFigureProps) -> Html {
-    let LinkFigureProps { link, selected } = props;
+    let LinkFigureProps { link, label, selected } = props;
     let (names, elements) = (link.layout.names, link.elements());
     html! {
         <g class={classes!("link", selected.then_some("selected"))} tabindex="-1" role="button"
             data-select={format!("link:{}-{}", names.name(link.a), names.name(link.b))}
-            aria-label={link.label()} aria-pressed={selected.to_string()}>
+            aria-label={label.clone()} aria-pressed={selected.to_string()}>
             <path class="hit" d={link.layout.track(link.a, link.b)} />
             <g aria-hidden="true">
                 { for elements.iter().map(|element| render(element, names)) }

@@ -223,7 +223,7 @@ impl TransactionChecker {
         for (place, element) in found.iter().enumerate().skip(common) {
             self.see(id, after(place + 1))?;
             if !distinct.insert(element) {
-                return self.wrong_read(id, after(place + 1), " twice");
+                return self.wrong_read(id, after(place + 1), " twice in one list");
             }
         }
         match known.get(common) {

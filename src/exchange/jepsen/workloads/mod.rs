@@ -76,7 +76,7 @@ impl Workload {
             Workload::Broadcast | Workload::Set => {
                 "no number is invented, and the last read lacks none"
             }
-            Workload::Counter => "every read is a sum of additions, and the final reads lack none",
+            Workload::Counter => "every read is a sum of additions, and no final read lacks one",
             Workload::Kafka => "each message has one offset, and polls skip, repeat and lose none",
         }
     }
