@@ -5,7 +5,7 @@
 //   node tests/browser/bench.mjs FILE      the same without building; FILE is what
 //                                          `interleave bench --json` printed
 //   … --write                              rewrites docs/benchmarks.md
-//   … --only sizes,load,embeds,frames,gossip,diagram,idle,rates,seek,memory,search,hostile,stop,hours,thousand,designs,code,grading
+//   … --only sizes,load,embeds,frames,gossip,diagram,idle,rates,seek,memory,search,hostile,stop,hours,thousand,designs,code,maelstrom,grading
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,6 +15,7 @@ import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { FIRST_LOAD, isLater } from '../../xtask/later.mjs';
 import { callRates, HOSTILE, longestPause, refutation } from './bench_code.mjs';
+import * as go from './go_nodes.mjs';
 import { classOf, LESSON } from './hand_ins.mjs';
 import { dist, launch, library, project, serve } from './site.mjs';
 
@@ -886,6 +887,21 @@ async function code(browser, server) {
   }
 }
 
+function maelstrom() {
+  if (go.missing) return row('Maelstrom', '25 nodes in Go', `skipped: ${go.missing}`);
+  const [processes, modules] = ['go', 'go.wasm'].map(go.build).map((bin) => {
+    const begin = performance.now();
+    const result = go.tested(program, bin, '-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 broadcast');
+    if (result.verdict !== 'passed') throw new Error(JSON.stringify(result));
+    return { ...result, ratio: ((performance.now() - begin) * 1_000) / result.length_us };
+  });
+  const [share, lag] = [processes.answered / modules.answered, processes.lag_us / 1_000];
+  row('Maelstrom', 'processes: time against real time', times(processes.ratio));
+  row('Maelstrom', 'processes: answers against those on the virtual clock', times(share), '≥ 0.95 ×', share >= 0.95);
+  row('Maelstrom', 'processes: the most that a message or request is late', ms(lag), '< 100 ms', lag < 100);
+  row('Maelstrom', 'WASI modules: time against real time', times(modules.ratio), '< 1 ×', modules.ratio < 1);
+}
+
 // --- the page of documentation ------------------------------------------------------------------
 
 function table(group) {
@@ -908,7 +924,7 @@ function page(version) {
     .replaceAll(/\{table: ([^}]+)\}/g, (_, group) => table(group));
 }
 
-const parts = { sizes, load, embeds, frames, gossip, diagram, idle, rates, seek, memory, search, hostile, stop, hours, thousand, designs, code, grading };
+const parts = { sizes, load, embeds, frames, gossip, diagram, idle, rates, seek, memory, search, hostile, stop, hours, thousand, designs, code, maelstrom, grading };
 const chosen = options.only?.split(',') ?? Object.keys(parts);
 const browser = await launch(['--enable-precise-memory-info']);
 const server = await serve();

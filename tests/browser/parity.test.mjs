@@ -1,30 +1,12 @@
 // The same text gives the same run: the command line and the page agree on the number of events,
 // the virtual time and the digest, for every scenario of the library and for random ones.
 
-import { execFile } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
+import { output, program } from './command_line.mjs';
 import { assert, dist, project, test } from './support.mjs';
 import { library, runsWithCode } from './site.mjs';
-
-/** Runs a program without blocking the other tests, and returns its output. */
-async function output(file, args, input) {
-  const running = promisify(execFile)(file, args, { cwd: project, maxBuffer: 64 * 1024 * 1024 });
-  running.child.stdin.end(input);
-  return (await running).stdout;
-}
-
-/** Returns the path of the command line. It is built, unless the suite has done that. */
-async function program() {
-  if (process.env.INTERLEAVE) return process.env.INTERLEAVE;
-  const build = ['build', '--locked', '--release', '--bin', 'interleave', '--message-format', 'json'];
-  const messages = (await output('cargo', build)).split('\n').filter(Boolean).map((line) => JSON.parse(line));
-  const found = messages.findLast(({ executable, target }) => executable && target.name === 'interleave');
-  assert.ok(found, 'cargo names the program that it has built');
-  return found.executable;
-}
 
 /** The result of the command line for a text, in the format of `window.interleave.digest`. */
 async function nativeDigest(interleave, text) {

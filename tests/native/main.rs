@@ -41,6 +41,7 @@ mod link;
 mod link_revisions;
 mod load;
 mod logical_clocks;
+mod maelstrom;
 mod manual;
 mod map_reduce;
 mod membership;
@@ -94,4 +95,14 @@ mod zab;
 fn seeds(default: u64) -> u64 {
     let requested = std::env::var("INTERLEAVE_SEEDS").ok();
     requested.map_or(default, |requested| requested.parse().expect("INTERLEAVE_SEEDS is a number"))
+}
+
+/// Reports a skipped test. The test runner counts it as passed and hides what `println!` prints, so
+/// this writes a line of its own, which `cargo xtask test` counts.
+fn skip(why: &str) {
+    use std::io::Write;
+
+    let thread = std::thread::current();
+    let test = thread.name().unwrap_or("a test");
+    let _ = writeln!(std::io::stdout(), "skipped: {test}, because {why}");
 }

@@ -1,8 +1,7 @@
 //! Results of other programs, to compare with. `tests/data/README.md` names their sources.
 
-use std::io::{self, Write};
 use std::path::{Path, PathBuf};
-use std::{env, fs, thread};
+use std::{env, fs};
 
 use serde_json::Value;
 
@@ -33,11 +32,6 @@ pub fn outside(name: &str) -> Option<PathBuf> {
     Some(folder)
 }
 
-/// Reports a skipped test. The test runner counts it as passed and hides what `println!` prints, so
-/// this writes a line of its own, which `cargo xtask test` counts.
 fn skip(missing: &str) {
-    let thread = thread::current();
-    let test = thread.name().unwrap_or("a test");
-    let why = format!("INTERLEAVE_DATA has no folder {missing}; see tests/data/README.md");
-    let _ = writeln!(io::stdout(), "skipped: {test}, because {why}");
+    crate::skip(&format!("INTERLEAVE_DATA has no folder {missing}; see tests/data/README.md"));
 }

@@ -1,0 +1,84 @@
+//! Real processes: their report, their pauses, and their end.
+
+use std::time::Duration;
+use std::{fs, thread};
+
+use rustix::process::{Pid, Signal, kill_process, test_kill_process};
+
+use super::nodes::{Form, go, python, rust};
+use super::{Desk, says};
+
+const ID: &str = r#"reply "\"type\":\"generate_ok\",\"id\":\"$src $id\"""#;
+
+fn listed(desk: &Desk) -> Vec<Pid> {
+    let text = fs::read_to_string(desk.path("pids")).unwrap_or_default();
+    text.split_whitespace().filter_map(|word| Pid::from_raw(word.parse().ok()?)).collect()
+}
+
+#[track_caller]
+fn all_have_ended(desk: &Desk, least: usize) {
+    let pids = listed(desk);
+    assert!(pids.len() >= least, "{pids:?}");
+    assert!(pids.iter().all(|pid| test_kill_process(*pid).is_err()), "{pids:?}");
+}
+
+/// The diagram comes from a playback, which must arrive at the same violation.
+#[test]
+fn the_report_shows_the_run_that_does_not_repeat() {
+    let Some(program) = rust(Form::Process) else { return };
+    let desk = Desk::new();
+    let flags =
+        "-w unique-ids --rate 500 --nemesis crash,pause,partition --time-limit 4 unique-ids wrong";
+    let printed = String::from_utf8(desk.tester(program, flags).output().unwrap().stdout).unwrap();
+    says(
+        &printed,
+        "Failed: unique-ids*a second time*does not repeat*Report: store/unique-ids.html",
+    );
+    says(
+        &desk.read(&"store/unique-ids.html".into()),
+        "does not repeat*<svg*>the failure<*</svg>*← the failure*Logs",
+    );
+    assert_eq!(fs::read_dir(desk.path("store")).unwrap().count(), 1);
+}
+
+#[test]
+fn a_pause_stops_the_process() {
+    let desk = Desk::new();
+    let node = desk.script(&format!("trap 'exit 7' CONT; {ID}"));
+    says(&desk.test(&node, "-w unique-ids --node-count 1 --nemesis pause")["because"], "code 7");
+}
+
+#[test]
+fn stubborn_processes_and_their_children_end_with_the_command() {
+    let Some(program) = python() else { return };
+    for signal in [None, Some(Signal::INT), Some(Signal::TERM), Some(Signal::HUP)] {
+        let (desk, seconds) = (Desk::new(), if signal.is_some() { 100 } else { 1 });
+        let flags = format!(
+            "-w echo --time-limit {seconds} --nemesis pause,crash --nemesis-interval 0.5 stubborn"
+        );
+        let mut tester = desk.tester(&program, &flags).arg(desk.path("pids")).spawn().unwrap();
+        while listed(&desk).len() < 6 && tester.try_wait().unwrap().is_none() {
+            thread::sleep(Duration::from_millis(20));
+        }
+        signal.inspect(|signal| kill_process(Pid::from_child(&tester), *signal).unwrap());
+        assert_eq!(tester.wait().unwrap().code(), Some(signal.map_or(0, |_| 130)));
+        all_have_ended(&desk, 6);
+    }
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn a_daemon_ends_too() {
+    let desk = Desk::new();
+    let node = desk.script(r#"setsid sleep 100 & echo $! >> "${0%/*}/pids"; sleep 1; exit 1"#);
+    says(&desk.test(&node, "-w echo")["because"], "exited with code 1");
+    all_have_ended(&desk, 1);
+}
+
+#[test]
+fn a_failure_names_the_weak_service() {
+    let Some(program) = go(Form::Process) else { return };
+    let desk = Desk::new();
+    let result = desk.test(program, "-w lin-kv --time-limit 20 lin-kv wrong");
+    says(&desk.read(&result["report"]), "The nodes use seq-kv");
+}
