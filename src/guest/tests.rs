@@ -47,6 +47,7 @@ fn run(code: &str, inputs: &[Input]) -> Vec<String> {
             Effect::SetTimer { id, after } => format!("set {id} {after}"),
             Effect::ClearTimer(id) => format!("clear {id}"),
             Effect::Store { key, value } => format!("{key} = {}", value.as_deref().unwrap_or("-")),
+            Effect::Output { .. } => unreachable!("only programs write lines"),
             Effect::Log { text, .. } => text.to_string(),
         }));
         if let Some(fault) = &turn.fault {

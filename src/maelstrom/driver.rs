@@ -81,8 +81,8 @@ pub fn replay(scenario: Scenario) -> Result<Tested, String> {
     let Tested { scenario, run, .. } = &mut tested;
     run.run_to(scenario.until, u64::MAX);
     // A changed program may answer later than the one whose failure has ended the scenario.
-    while first_violation(run).is_none() && !busy_clients(run).is_empty() && run.next_at().is_some()
-    {
+    let end = scenario.until + LAST_PHASE;
+    while first_violation(run).is_none() && !busy_clients(run).is_empty() && scenario.until < end {
         scenario.until += BEAT;
         run.run_to(scenario.until, u64::MAX);
     }

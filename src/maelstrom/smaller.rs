@@ -56,7 +56,8 @@ pub fn smaller(plan: &Plan, scenario: &Scenario, violation: &Violation) -> Resul
 /// A race needs requests as dense as before, and a fault needs time. The tests take turns.
 fn short(plan: &Plan, number: u64) -> Plan {
     let dense = plan.gap.map_or(LEISURE, |gap| gap * FEW_REQUESTS).min(plan.time_limit);
-    let time_limit = if number % 2 == 0 && !plan.faults.is_empty() { LEISURE } else { dense };
+    let time_limit =
+        if number.is_multiple_of(2) && !plan.faults.is_empty() { LEISURE } else { dense };
     let nodes = plan.nodes.min(FEW_NODES);
     Plan {
         nodes,

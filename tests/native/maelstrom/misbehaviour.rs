@@ -3,15 +3,13 @@
 use super::nodes::{Form, rust};
 use super::{Desk, passes, says};
 
-const OF_BOTH: [[&str; 2]; 8] = [
+const OF_BOTH: [[&str; 2]; 6] = [
     ["not-json", "no JSON*standard error; line 2 of its output: debug: got a request"],
     ["no-init", "did not answer `init` within 10 s"],
     ["unknown-dest", "sent to `nobody`*line 2 of its output"],
     ["exit", "exited with code 3; line * of its log: giving up"],
     ["panic", "of its log: this node cannot go on (src/main.rs:"],
     ["endless-line", "a line of more than 8 MiB; line 2 of its output: xxx"],
-    ["endless-messages", "; line * of its output: {"],
-    ["endless-log", "; line * of its log: still working"],
 ];
 
 fn stop_with(form: Form, cases: &[[&str; 2]]) {
@@ -31,6 +29,8 @@ fn as_a_process() {
 #[test]
 fn as_a_module() {
     let own = [
+        ["endless-messages", "; line * of its output: {"],
+        ["endless-log", "; line * of its log: still working"],
         ["threads", "needs threads*ordinary executable"],
         ["endless-loop", "computes without end"],
         ["memory", "more than 256 MiB"],
@@ -49,6 +49,8 @@ fn each_kind_of_wrong_line_has_its_own_words() {
         (r#"echo '{"src":"n0","dest":"n3","body":{}}'"#, "sent to `n3`, which is no node"),
         (r#"echo '{"src":"","dest":"n1","body":{}}'"#, "sent as ``"),
         (r#"reply '"type":"echo"'"#, "expects `echo_ok`, not `echo`; line 2"),
+        ("yes >&2", "of its log: y"),
+        (r#"yes '{"src":"n0","dest":"c1","body":{}}'"#, "of its output: {"),
         ("kill -KILL $$", "ended by signal: 9"),
     ] {
         let desk = Desk::new();

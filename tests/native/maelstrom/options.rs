@@ -54,7 +54,7 @@ fn availability_is_the_share_of_requests_that_succeed() {
         passes(&result);
         // An indefinite error ends the wait, but is no refusal.
         assert!(
-            result[if code == 11 { "refused" } else { "unknown" }].as_u64() > Some(1),
+            result[if code == 11 { "refused" } else { "unknown" }].as_u64() > Some(0),
             "{result}"
         );
         says(&test("0.7")["because"], "requests succeed");

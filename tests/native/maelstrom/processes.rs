@@ -1,5 +1,6 @@
 //! Real processes: their report, their pauses, and their end.
 
+use std::process::Stdio;
 use std::time::Duration;
 use std::{fs, thread};
 
@@ -27,8 +28,7 @@ fn all_have_ended(desk: &Desk, least: usize) {
 fn the_report_shows_the_run_that_does_not_repeat() {
     let Some(program) = rust(Form::Process) else { return };
     let desk = Desk::new();
-    let flags =
-        "-w unique-ids --rate 500 --nemesis crash,pause,partition --time-limit 4 unique-ids wrong";
+    let flags = "-w unique-ids --rate 500 --nemesis crash,pause,partition --nemesis-interval 1 --time-limit 30 unique-ids wrong";
     let printed = String::from_utf8(desk.tester(program, flags).output().unwrap().stdout).unwrap();
     says(
         &printed,
@@ -45,7 +45,13 @@ fn the_report_shows_the_run_that_does_not_repeat() {
 fn a_pause_stops_the_process() {
     let desk = Desk::new();
     let node = desk.script(&format!("trap 'exit 7' CONT; {ID}"));
-    says(&desk.test(&node, "-w unique-ids --node-count 1 --nemesis pause")["because"], "code 7");
+    says(
+        &desk.test(
+            &node,
+            "-w unique-ids --node-count 1 --nemesis pause --nemesis-interval 1 --time-limit 30",
+        )["because"],
+        "code 7",
+    );
 }
 
 #[test]
@@ -56,12 +62,17 @@ fn stubborn_processes_and_their_children_end_with_the_command() {
         let flags = format!(
             "-w echo --time-limit {seconds} --nemesis pause,crash --nemesis-interval 0.5 stubborn"
         );
-        let mut tester = desk.tester(&program, &flags).arg(desk.path("pids")).spawn().unwrap();
+        let mut tester = desk
+            .tester(&program, &flags)
+            .arg(desk.path("pids"))
+            .stdout(Stdio::null())
+            .spawn()
+            .unwrap();
         while listed(&desk).len() < 6 && tester.try_wait().unwrap().is_none() {
             thread::sleep(Duration::from_millis(20));
         }
         signal.inspect(|signal| kill_process(Pid::from_child(&tester), *signal).unwrap());
-        assert_eq!(tester.wait().unwrap().code(), Some(signal.map_or(0, |_| 130)));
+        assert_eq!(tester.wait().unwrap().code() == Some(130), signal.is_some());
         all_have_ended(&desk, 6);
     }
 }

@@ -8,7 +8,12 @@ use super::{Desk, passes, says};
 /// A workload, the flags that its bug needs, and the property and the words of its failure.
 const CASES: [[&str; 4]; 10] = [
     ["echo", "", "", "hello"],
-    ["unique-ids", "--nemesis crash", "right_answers", "the id * a second time"],
+    [
+        "unique-ids",
+        "--nemesis crash --nemesis-interval 1 --time-limit 6",
+        "right_answers",
+        "the id * a second time",
+    ],
     ["broadcast", "--nemesis partition", "nothing_lost", "was acknowledged, but n* lacks it"],
     ["g-set", "", "nothing_lost", "was acknowledged, but n* lacks it"],
     ["g-counter", "", "nothing_lost", "long after a total of"],
