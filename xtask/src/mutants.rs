@@ -35,7 +35,6 @@ features = { wasmtime = [] }
 
 [dependencies]
 md-5 = { version = "*", default-features = false }
-wasmi = { version = "*", default-features = false, features = ["std", "validate", "auto-dispatch"] }
 "#;
 
 /// The layers up to the scenarios, and the checks of a mutant.

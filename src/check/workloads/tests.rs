@@ -203,7 +203,7 @@ fn transactions() {
     }
     let never = "
         c1 txn w:1:7,w:2:7; c2 txn w:1:8,w:2:8 -> w:1:8,w:2:8; c3 txn r:1,r:2 -> r:1=7+8,r:2=8+7; c1 -> w:1:7,w:2:7 => c1's 7 in key 2 follows c2's write, although c2's 8 in key 1 follows c1's write, which is not read uncommitted
-        c1 txn w:1:7; c2 txn r:1 -> r:1=7+7 => c2 reads 7 in key 1 twice
+        c1 txn w:1:7; c2 txn r:1 -> r:1=7+7 => c2 reads 7 in key 1 twice in one list
         c1 txn r:1 -> r:1=7 => c1 reads 7 in key 1, which nobody has written
         c1 txn r:1,r:2 -> r:1 => misfit
         c1 txn w:1:7; c2 txn w:1:7 -> w:1:7 => undecided";
