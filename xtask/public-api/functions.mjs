@@ -44,13 +44,15 @@ export function functionChecks(syntax, path, { sig, generics, header }, ...outer
 }
 
 /**
- * Checks the type of a constant. The tuple prevents coercions.
+ * Checks the type of a constant. The tuple prevents coercions. If other crates cannot write the
+ * type, this checks that the constant exists.
  * @param {Syntax} syntax
  * @param {Scope} scope
  * @param {string} path
  * @param {Type} type
  */
 export function constantCheck(syntax, scope, path, type) {
+  if (!syntax.canName(type)) return check(scope, '()', `let _ = ${path};`);
   return `const ${check(scope, `() -> (${syntax.type(withLifetime(type, "'static"))},)`, `let it = (${path},); it`)}`;
 }
 
