@@ -4,7 +4,8 @@ use std::fs;
 use std::path::Path;
 
 /// The generated files and their CRC-32. Lines are added here, and never changed.
-const GENERATED: &[(&str, u32)] = &[("release_1a277cc6", 0x82fadc39)];
+const GENERATED: &[(&str, u32)] =
+    &[("release_1a277cc6", 0x82fadc39), ("release_b95dad8b", 0x5b0cd760)];
 
 #[test]
 fn generated_files_are_unchanged_and_compiled() {

@@ -10,3 +10,7 @@ mod own_protocol;
 #[rustfmt::skip]
 #[allow(warnings, clippy::all, reason = "generated, and never edited")]
 mod release_1a277cc6;
+
+#[rustfmt::skip]
+#[allow(warnings, clippy::all, reason = "generated, and never edited")]
+mod release_b95dad8b;
