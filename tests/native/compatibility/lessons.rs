@@ -14,7 +14,7 @@ use serde_json::Value;
 use super::{RELEASES, interleave, links, none, path, printed, read};
 
 /// Stands for `interleave.html`.
-const LABORATORY: &str = r#"<meta charset="utf-8" /><script type="importmap">"#;
+pub const LABORATORY: &str = r#"<meta charset="utf-8" /><script type="importmap">"#;
 
 /// Returns the ids and the files of a release's lessons.
 fn files(release: &str) -> Vec<(String, String)> {
@@ -144,16 +144,23 @@ fn grade_prints_the_released_table() {
 /// identifiers and files.
 #[test]
 fn a_scorm_package_is_made_again_with_the_same_manifest() {
-    let head = read("tests/releases/scorm/head.html");
-    let json = head.split_once("application/json\">").and_then(|(_, rest)| rest.split_once('<'));
-    let source: Source = serde_json::from_str(json.expect("a source").0).expect("a source");
+    let source = source(&read("tests/releases/scorm/head.html"));
     let lesson = own::read(&source.markdown).expect("a lesson");
     let package = export::scorm(LABORATORY, &lesson, &source).expect("a package");
+    assert_eq!(manifest(&package), read("tests/releases/scorm/imsmanifest.xml"));
+}
 
-    let archive = rawzip::ZipArchive::from_slice(&package).expect("a zip file");
+/// Returns the lesson or the course in the head of an exported page.
+pub fn source(head: &str) -> Source {
+    let json = head.split_once("application/json\">").and_then(|(_, rest)| rest.split_once('<'));
+    serde_json::from_str(json.expect("a source").0).expect("a source")
+}
+
+/// Returns the manifest of a package.
+pub fn manifest(package: &[u8]) -> String {
+    let archive = rawzip::ZipArchive::from_slice(package).expect("a zip file");
     let first = archive.entries().next_entry().expect("a directory").expect("a file");
     let packed = archive.get_entry(first.wayfinder()).expect("the manifest");
     let manifest = miniz_oxide::inflate::decompress_to_vec(packed.data()).expect("deflate");
-    let released = read("tests/releases/scorm/imsmanifest.xml");
-    assert_eq!(String::from_utf8_lossy(&manifest), released);
+    String::from_utf8(manifest).expect("text")
 }
