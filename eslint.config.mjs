@@ -15,7 +15,7 @@ export default [
   { languageOptions: { globals: globals.node } },
   { files: ['src/**', 'static/**', 'examples/*/**'], languageOptions: { globals: globals.browser } },
   // The code of nodes, whose interface src/guest/prelude defines.
-  { files: ['tests/data/code/**'], languageOptions: { globals: { node: 'readonly' } } },
+  { files: ['tests/data/code/**', 'tests/releases/code/**'], languageOptions: { globals: { node: 'readonly' } } },
   { files: ['static/boot.js'], languageOptions: { sourceType: 'script' } },
   {
     // Tests pass functions to the browser, where the page defines `interleave`.

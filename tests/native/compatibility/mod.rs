@@ -3,6 +3,7 @@
 //! The files in `tests/links` and `tests/releases` were written by the releases. Lines are added to
 //! them, and never changed or removed. Only `tests/links/digests` follows the engines.
 
+mod commands;
 mod courses;
 mod digests;
 mod internal;

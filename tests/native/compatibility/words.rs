@@ -1,4 +1,4 @@
-//! Every word, id, command, flag and JSON field of a release is still understood.
+//! Every word and id of a release is still understood.
 
 use interleave::lesson;
 use interleave::player::query::Query;
@@ -7,7 +7,6 @@ use interleave::scenario::lex::lex;
 use interleave::scenario::link::{self, Target};
 use interleave::scenario::parse;
 use interleave::scenario::{action, lex::quoted};
-use serde_json::Value;
 
 use super::{none, printed, read};
 
@@ -80,6 +79,7 @@ fn is_word_of(protocol: &str, kind: &str, word: &str) -> bool {
         "milestone" | "note" => format!("expect by 1s reached {word}"),
         "field" => format!("expect never n1.{word} = 0"),
         "picture" => format!("stage {word}"),
+        "thing" => format!("show {word}\nhide {word}"),
         _ => panic!("`{kind}` is not a kind of word"),
     };
     parses(&format!("{protocol}\n{lines}"))
@@ -113,47 +113,4 @@ fn is_in_page(kind: &str, word: &str) -> bool {
         _ => panic!("`{kind}` is not a kind of word"),
     };
     files.iter().any(|file| read(&format!("src/{file}")).contains(&quoted(word)))
-}
-
-/// Checks `commands.txt`, whose lines are a command and its flags. A command accepts the flags that
-/// its usage names.
-#[test]
-fn every_released_command_takes_its_flags() {
-    let mut wrong = Vec::new();
-    for line in read("tests/releases/commands.txt").lines() {
-        let mut words = line.split(' ');
-        let command = words.next().expect("a command");
-        for flag in words.chain([command]) {
-            let help = printed([command, flag, "1", "--help"]);
-            let usage = help.lines().next().unwrap_or_default();
-            if !usage.split([' ', '[', ']', '|']).any(|word| word == flag) {
-                wrong.push(format!("{command} {flag}"));
-            }
-        }
-    }
-    none("commands and flags that are lost", &wrong);
-}
-
-/// Checks `fields.txt`, whose lines are arguments, a colon, and the JSON fields of their output.
-#[test]
-fn every_released_json_field_is_written() {
-    let mut wrong = Vec::new();
-    for line in read("tests/releases/fields.txt").lines() {
-        let (args, fields) = line.split_once(": ").expect("arguments and fields");
-        let output = printed(args.split(' '));
-        let values = serde_json::Deserializer::from_str(&output).into_iter::<Value>();
-        let values = Value::Array(values.map(|value| value.expect(args)).collect());
-        let lost = fields.split(' ').filter(|field| !has_field(&values, field));
-        wrong.extend(lost.map(|field| format!("{args}: {field}")));
-    }
-    none("JSON fields that are lost", &wrong);
-}
-
-/// Returns true if a value, or an element of a list, has a field such as `events.sent.to`.
-fn has_field(value: &Value, field: &str) -> bool {
-    match (value, field.split_once('.')) {
-        (Value::Array(all), _) => all.iter().any(|value| has_field(value, field)),
-        (_, Some((name, rest))) => value.get(name).is_some_and(|value| has_field(value, rest)),
-        (_, None) => value.get(field).is_some(),
-    }
 }
