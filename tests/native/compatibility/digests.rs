@@ -95,9 +95,9 @@ fn records() -> BTreeMap<&'static str, Record> {
         add(format!("faults/{name}"), &runs::unchecked(&link));
     }
     // The first release has no recorded digests.
-    for release in &RELEASES[1..] {
-        for (name, link) in links(release.commit) {
-            add(format!("{}/{name}", release.commit), &runs::of_library(&link).lanes);
+    for file in RELEASES[1..].iter().map(|release| release.commit).chain(["samples"]) {
+        for (name, link) in links(file) {
+            add(format!("{file}/{name}"), &runs::of_library(&link).lanes);
         }
     }
     records

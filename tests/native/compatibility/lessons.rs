@@ -121,7 +121,7 @@ fn every_released_result_link_gets_the_same_marks() {
             count += 1;
         }
     }
-    assert!(count >= 77, "only {count} result links");
+    assert!(count >= 77 + 86, "only {count} result links");
     none("result links that are graded differently", &wrong);
 }
 

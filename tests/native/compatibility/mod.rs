@@ -27,10 +27,11 @@ struct Release {
 }
 
 /// The releases, the oldest first. A file may leave out the texts that an earlier release has.
-const RELEASES: [Release; 3] = [
+const RELEASES: [Release; 4] = [
     Release { commit: "62808117", version: "0.1.0", scenarios: 121, lessons: 0 },
     Release { commit: "e288a2b7", version: "0.1.0", scenarios: 274, lessons: 33 },
     Release { commit: "1a277cc6", version: "0.1.0", scenarios: 481, lessons: 77 },
+    Release { commit: "b95dad8b", version: "0.1.1", scenarios: 34, lessons: 86 },
 ];
 
 fn path(name: &str) -> PathBuf {

@@ -31,11 +31,12 @@ pub struct Checked {
     pub lanes: Vec<Lane>,
 }
 
-/// Returns the run of a link from the library of a release.
+/// Returns the run of a link from the library of a release, or from `samples.txt`.
 pub fn of_library(link: &str) -> &'static Checked {
     static RUNS: LazyLock<BTreeMap<String, Checked>> = LazyLock::new(|| {
         let mut runs = BTreeMap::new();
-        for (_, link) in RELEASES.iter().flat_map(|release| links(release.commit)) {
+        let files = RELEASES.iter().map(|release| release.commit).chain(["samples"]);
+        for (_, link) in files.flat_map(links) {
             let failed = |error| Checked { failures: vec![error], ..Checked::default() };
             runs.entry(link).or_insert_with_key(|link| checked(link).unwrap_or_else(failed));
         }

@@ -25,6 +25,18 @@ fn the_library_of_every_release_passes_its_checks() {
     none("released scenarios that fail", &wrong);
 }
 
+/// Checks `samples.txt`, which has the kinds of scenario that the libraries lack.
+#[test]
+fn every_released_sample_passes_its_checks() {
+    let (samples, mut wrong) = (links("samples"), Vec::new());
+    assert!(samples.len() >= 6, "only {} samples", samples.len());
+    for (name, link) in samples {
+        let failures = &runs::of_library(&link).failures;
+        wrong.extend(failures.iter().map(|failure| format!("{name}: {failure}")));
+    }
+    none("released samples that fail", &wrong);
+}
+
 /// Release 62808117 passes these expectations.
 #[test]
 fn former_roles_select_the_nodes_that_had_them() {
