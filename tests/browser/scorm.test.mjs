@@ -294,6 +294,31 @@ test('stored attempts are resumed, and the student is told if one lacks moves', 
   }
 });
 
+test('a new package of a released course resumes its stored attempt and drafts', async (lecturer) => {
+  const stored = (name) => read(`tests/releases/course/${name}`);
+  const [files, student] = [await packageOf(lecturer, stored('course.md'), '#/course'), await lecturer.fresh()];
+  const released = JSON.parse(stored('platform.json'));
+  await student.open();
+  await student.page.evaluate((items) => Object.assign(localStorage, items), JSON.parse(stored('platform-storage.json')));
+
+  // The platform gives no status and no score, so both come from the attempt.
+  const kept = { suspend_data: released.suspend_data, core: { exit: released.core.exit } };
+  const { frame, notice, reports } = await launch(student, files, { kept });
+  await frame.getByText('Ihr Ergebnis: 3 von 6').waitFor();
+  await reports(released.core.lesson_status, released.core.score.raw);
+  assert.equal(await notice.textContent(), '');
+  await frame.getByRole('button', { name: 'Ticket numbers' }).click();
+  await holds(() => frame, '// An idea of Alice');
+
+  // The same answers in a new attempt are the same interactions.
+  const next = await launch(student, files);
+  await button(next.frame, 'Beginnen').click();
+  await predict(next.frame, 'n1');
+  await next.frame.locator('#lesson-next').click();
+  await predict(next.frame, 'Sie wählen neu');
+  await eventually(async () => assert.deepEqual(interactions(await next.reports('incomplete', '0')), released.interactions.slice(0, 2)));
+});
+
 test('code that solves a task of a course is scored, and returns in another browser, but not to another student', async (fixture) => {
   const files = await packageOf(fixture, '---\ncourse: Code\n---\n\n## Servers\n\nlesson: build-a-server\n', '#/course');
   const solution = codeOf(example('echo'));

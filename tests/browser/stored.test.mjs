@@ -1,8 +1,9 @@
-// What people stored with a release still opens: addresses, pictures, lessons, results, long texts
-// and drafts. The keys and values in this file and in tests/releases never change.
+// What people stored with a release still opens: addresses, pictures, lessons, courses, results,
+// designs, code, long texts and drafts. The keys and values in this file and in tests/releases never change.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { button, chooseVersion, holds, sees } from './code.mjs';
 import { assert, dist, eventually, project, ready, test } from './support.mjs';
 
 const read = (path) => readFileSync(join(project, path), 'utf8');
@@ -75,13 +76,15 @@ test('a stored draft returns to the editor', async ({ context, open, page }) => 
 
 test('the site has the pages and scripts of the releases', () => {
   const words = stored('words.txt').trim().split('\n').map((line) => line.split(' '));
-  const systems = words.map(([owner]) => owner).filter((owner) => owner !== 'all' && owner !== 'page');
+  // The workloads for the user's code have no pages.
+  const systems = words.map(([owner]) => owner).filter((owner) => !/^(all$|page$|own_)/.test(owner));
   const ids = (...files) => files.flatMap((file) => [...links(file).keys()]);
   const paths = [
     ...stored('site.txt').trim().split('\n'),
     ...systems.map((id) => `systems/${id}/index.html`),
-    ...ids('e288a2b7', '1a277cc6').map((id) => `scenarios/${id}/index.html`),
-    ...ids('lessons/e288a2b7', 'lessons/1a277cc6').map((id) => `lessons/${id}/index.html`),
+    ...ids('e288a2b7', '1a277cc6', 'b95dad8b').map((id) => `scenarios/${id}/index.html`),
+    ...ids('lessons/e288a2b7', 'lessons/1a277cc6', 'lessons/b95dad8b').map((id) => `lessons/${id}/index.html`),
+    ...ids('lessons/b95dad8b').map((id) => `lessons/${id}/lesson.md`),
   ];
   assert.deepEqual(paths.filter((path) => !existsSync(join(dist, path))), []);
 });
@@ -150,4 +153,106 @@ test("a SCORM package with today's program reports the stored answers of its stu
   }
   await page.goto(`${server.root}package/platform.html`);
   await eventually(async () => assert.equal(await page.evaluate(() => globalThis.API.cmi.core.score.raw), '50'));
+});
+
+/** The storage of release b95dad8b, after a course was written and taken. */
+const COURSE = JSON.parse(stored('course/storage.json'));
+const COURSE_LINK = stored('course/course.link').trim();
+const COURSE_RESULT = stored('course/class.csv').match(/#\/result\/\S+/)[0];
+const FAILURE = stored('code/failure.link').trim();
+
+const textOnStage = (page) => page.evaluate(() => interleave.text());
+const file = (name) => ({ name: name.split('/').at(-1), mimeType: '', buffer: readFileSync(join(project, 'tests/releases', name)) });
+
+test('a course link finds the stored results and name, and a result link shows them', async ({ context, open, page }) => {
+  await restoreStorage(context, COURSE);
+  await open({ hash: COURSE_LINK });
+  for (const state of ['Abgeschlossen 1 von 4 richtig', 'Abgeschlossen 1 von 1 richtig']) await page.getByText(state).waitFor();
+  await page.getByText('Ihr Ergebnis: 3 von 6').click();
+  assert.equal(await page.getByLabel('Ihr Name').inputValue(), 'Zoë');
+
+  await open({ hash: COURSE_RESULT });
+  const summary = await page.getByRole('dialog').innerText();
+  assert.match(summary, /Zoë[^]*Zwei Anführer[^]*Too many users[^]*Ticket numbers/);
+});
+
+test('a course link opens a lesson by its number, with the stored draft of its task', async ({ context, open, app }) => {
+  await restoreStorage(context, COURSE);
+  await open({ query: 'lesson=3', hash: COURSE_LINK });
+  await holds(app, '// An idea for the task');
+});
+
+test('the editor of courses has the stored draft', async ({ context, open, page }) => {
+  await restoreStorage(context, COURSE);
+  await open({ hash: '#/course' });
+  await button(() => page, 'Text').first().click();
+  assert.equal(await page.locator('#lesson-markdown').inputValue(), stored('course/course.md'));
+});
+
+test('the grading page takes the stored course and its exported page, and writes the released table', async ({ open, app, page }) => {
+  const exported = { ...file('course/head.html'), buffer: Buffer.from(`<!doctype html>${stored('course/head.html')}`) };
+  for (const assignment of [file('course/course.md'), exported]) {
+    await open({ hash: '#/grade' });
+    await page.setInputFiles('#assignment-files', assignment);
+    await sees(app, '#assignment', 'Verteilte Systeme');
+    await page.setInputFiles('#hand-ins-files', file('course/class.csv'));
+    await sees(app, '#grading-status', '3.0 of 6');
+    const [table] = await Promise.all([page.waitForEvent('download'), button(app, 'Download the CSV').click()]);
+    assert.equal(readFileSync(await table.path(), 'utf8'), stored('course/grades.csv').replaceAll('course/', ''));
+  }
+});
+
+test('an empty design offers the stored one', async ({ context, app, page, server }) => {
+  const storage = JSON.parse(stored('design/storage.json'));
+  await restoreStorage(context, storage);
+  await page.goto(server.root);
+  await page.getByRole('link', { name: 'Design your own system' }).click();
+  await button(app, 'Go on with your last design').click();
+  await eventually(async () => assert.equal(await textOnStage(page), storage['interleave-design']));
+});
+
+test('a failure of code finds its stored drafts, and the scenario in which it was found', async ({ context, open, app, page }) => {
+  await restoreStorage(context, JSON.parse(stored('code/storage.json')));
+  await open({ hash: FAILURE });
+  await holds(app, '// A draft beside the failure');
+  await chooseVersion(app, { index: 2 });
+  await holds(app, '// An earlier draft');
+
+  assert.match(await textOnStage(page), /crash n3/);
+  await button(app, 'Back to the first scenario').click();
+  await eventually(async () => assert.match(await textOnStage(page), /clients=2[^]*at 0.2s Bob generate/));
+});
+
+test('a stored scenario plays with its module', async ({ open, app, page }) => {
+  await open({ hash: '#/g/ping-first' });
+  await button(app, 'Share').click();
+  await page.setInputFiles('#open-file', file('maelstrom/unique-ids.scenario'));
+  await sees(app, 'dialog', 'ids-1027d18f.wasm');
+  await page.setInputFiles('#open-file', file('maelstrom/ids-1027d18f.wasm'));
+  await sees(app, '#stage', 'n0');
+  await page.locator('#play').click();
+  await sees(app, '#narration', 'n2-1');
+});
+
+for (const [panel, hash, selector] of [
+  ['design', links('samples').get('design-defaults'), '[aria-label="Add Cache"]'],
+  ['code', links('samples').get('code-interface'), '.cm-line'],
+]) {
+  test(`an embed has an editor with panels=${panel}`, async ({ open, page }) => {
+    await open({ query: `embed=1&panels=${panel}`, hash });
+    await page.locator(selector).first().waitFor();
+    await open({ query: 'embed=1', hash });
+    assert.equal(await page.locator(selector).count(), 0);
+  });
+}
+
+test('the addresses of a step, a chapter and a term lead to them', async ({ page, server }) => {
+  await page.goto(`${server.root}lessons/who-is-in-charge/?step=3`);
+  await ready(page);
+  const { steps } = JSON.parse(await page.locator('#lesson').textContent());
+  await page.locator('#lesson-step').getByRole('heading', { name: steps[2].title, exact: true }).waitFor();
+  for (const address of ['course/#course-3', 'systems/#systems-time', 'glossary/#write-skew']) {
+    await page.goto(server.root + address);
+    await page.locator(':target').waitFor();
+  }
 });
