@@ -1,6 +1,19 @@
-//! The paths that releases gave to the modules of `fuzz` and `narration`.
+//! The names that releases gave to modules. `docs/compatibility.md` lists all aliases.
 
-#[doc(hidden)]
-pub use crate::fuzz::{self, anomalies, bench, shrink};
-#[doc(hidden)]
-pub use crate::narration::{captions, commentary, glossary, pacing as narration};
+/// Defines a module with the items of a renamed one.
+macro_rules! renamed {
+    ($($note:literal: $old:ident = $($new:ident)::+;)*) => {$(
+        #[doc(hidden)]
+        #[deprecated = $note]
+        pub mod $old {
+            pub use $($new)::+::*;
+        }
+    )*};
+}
+
+renamed! {
+    "renamed to `formats`": exchange = interleave_analysis::formats;
+    "renamed to `fuzz::user_code`": gauntlet = interleave_analysis::fuzz::user_code;
+    "use the sorts of the standard library": order = interleave_model::sort;
+    "renamed to `spec`": service = interleave_model::spec;
+}

@@ -1,57 +1,74 @@
 //! Interleave: a laboratory for distributed systems that runs in a browser tab.
 //!
-//! The modules in reading order; each uses only those above it.
+//! A scenario is a short text. [`scenario::parse_full`] reads it, and [`scenario::run::run_lanes`]
+//! runs it:
+//!
+//! ```
+//! use interleave::scenario::{parse_full, run::run_lanes};
+//!
+//! let text = "\
+//! interleave 1
+//! raft nodes=5
+//! at 1s crash leader
+//! expect always election_safety
+//! until 3s
+//! ";
+//! let scenario = parse_full(text).expect("the text has no errors");
+//! for report in run_lanes(&scenario).expect("the run starts") {
+//!     assert!(report.passed(), "{:?}", report.failures());
+//! }
+//! ```
+//!
+//! | to | see |
+//! |---|---|
+//! | step through a run | [`scenario::FullScenario::start`], [`sim::session::Session`] |
+//! | write an engine | [`sim::protocol::Protocol`], and the engines in [`protocols`] |
+//! | look for bugs | [`fuzz`], [`explore`] |
+//! | judge a history of calls | [`check`], [`spec`] |
+//! | draw or export a run | [`draw`], [`formats`] |
+//!
+//! This crate holds the two front ends, and re-exports the library from the crates under `crates`.
+//! Only what it documents is promised; see `docs/compatibility.md`.
 
-#[doc(hidden)]
-pub mod order;
-
-mod checksum;
-
-pub mod types;
+#[doc(inline)]
+pub use interleave_model::{spec, types, view};
 
 #[cfg(target_arch = "wasm32")]
-pub mod on_demand;
+#[doc(inline)]
+pub use interleave_model::on_demand;
 
-mod guest;
+#[doc(inline)]
+pub use {
+    interleave_catalog as protocols, interleave_check as check, interleave_diagram as diagram,
+    interleave_draw as draw, interleave_lesson as lesson, interleave_sim as sim,
+};
 
-pub mod view;
-
-pub mod service;
-
-pub mod check;
-
-pub mod sim;
-
-pub mod diagram;
-
-mod blueprint;
-
-pub mod protocols;
-
-pub mod scenario;
-
-pub mod fuzz;
-
-pub mod gauntlet;
-
-pub mod narration;
-
-pub mod explore;
-
-pub mod exchange;
-
-pub mod draw;
-
-mod sweep;
-
-mod answers;
-
-pub mod lesson;
+#[doc(inline)]
+pub use interleave_sim::{clocks, flaws, messages, notes, params, properties, timers};
 
 #[doc(hidden)]
-pub mod player;
+pub use interleave_sim::keyed_table;
 
-mod aliases;
+/// The scenario text: its syntax, editing and running it, links, and the library.
+pub mod scenario {
+    #[doc(inline)]
+    pub use interleave_scenario::*;
+
+    // Earlier releases had these modules here.
+    #[doc(hidden)]
+    pub use interleave_analysis::fuzz::{self, anomalies, bench, shrink};
+    #[doc(hidden)]
+    pub use interleave_analysis::narration::{captions, commentary, glossary, pacing as narration};
+}
+
+#[doc(inline)]
+pub use interleave_analysis::{explore, formats, fuzz, narration};
+
+#[doc(hidden)]
+pub use interleave_player as player;
+
+mod compat;
+pub use compat::*;
 
 mod parallel;
 

@@ -4,18 +4,24 @@ use std::alloc::System;
 
 use cap::Cap;
 use interleave::sim::memory;
+use interleave_sandbox::programs;
 
 #[global_allocator]
 static ALLOCATOR: Cap<System> = Cap::new(System, usize::MAX);
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    memory::count_with(|| ALLOCATOR.allocated());
+    memory::count_with(bytes_in_use);
     interleave::ui::main();
 }
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
-    memory::count_with(|| ALLOCATOR.allocated());
+    memory::count_with(bytes_in_use);
     interleave::cli::main()
+}
+
+/// Leaves out the memories of WASI modules, which have limits of their own.
+fn bytes_in_use() -> usize {
+    ALLOCATOR.allocated().saturating_sub(programs::memory_bytes())
 }

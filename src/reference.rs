@@ -1,7 +1,6 @@
 //! The words that a scenario can use with a protocol, as tables. `interleave list` prints them, and
 //! the page of a system shows them.
 
-use crate::blueprint::{Kind, REQUEST_SETTINGS, SAMPLE, Setting, call_settings};
 use crate::protocols::Entry;
 use crate::scenario::limits::MAX_NODES;
 use crate::scenario::parse;
@@ -10,6 +9,7 @@ use crate::sim::info::{
 };
 use crate::sim::session::Watch;
 use crate::types::NodeId;
+use interleave_design::{Kind, REQUEST_SETTINGS, SAMPLE, Setting, call_settings};
 
 /// The words of one kind.
 pub struct Table {

@@ -5,9 +5,9 @@ use clap::{Args, Command, ValueHint};
 use clap_complete::Shell;
 
 use super::{Out, Verdict, fuzz, values};
-use crate::exchange::jepsen::judge::SERVICES;
+use crate::formats::jepsen::judge::SERVICES;
 use crate::scenario::diagnostic::words_of;
-use crate::service::Consistency;
+use crate::spec::Consistency;
 
 const EXAMPLES: &str = "\
 Examples:

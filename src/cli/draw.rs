@@ -7,7 +7,7 @@ use clap::{Args, ValueEnum};
 use super::{Out, Verdict, input, lesson, progress, remark, values};
 use crate::draw::still::Still;
 use crate::draw::{Drawing, Theme, stage, svg};
-use crate::exchange::picture;
+use crate::formats::picture;
 use crate::lesson::moment::Moment;
 use crate::narration::pacing::{self, Narrator, Progress, reading_time};
 use crate::raster;

@@ -1,8 +1,8 @@
 //! `run --shiviz`, `--jsonl`, `--mermaid`, `--csv`: a run in the formats of other tools.
 
 use super::{Out, Verdict, remark};
-use crate::exchange::walk::Window;
-use crate::exchange::{json_lines, mermaid, metrics, shiviz};
+use crate::formats::walk::Window;
+use crate::formats::{json_lines, mermaid, metrics, shiviz};
 use crate::narration::pacing;
 use crate::scenario::FullScenario;
 use crate::scenario::run::advance;

@@ -14,8 +14,8 @@ use super::{Out, Verdict, fuzz_code, remark};
 use crate::fuzz;
 use crate::fuzz::progress::{Stall, Trial};
 use crate::fuzz::shrink;
+use crate::fuzz::user_code::{self, Plan};
 use crate::fuzz::{Examination, Violation};
-use crate::gauntlet::{self, Plan};
 use crate::parallel;
 use crate::protocols::{self, CATALOG, Entry};
 use crate::scenario::diagnostic::{one_of, quote, words_of};
@@ -54,7 +54,7 @@ pub struct Options {
          of your own code, {} for each kind of fault]",
         fuzz::SEEDS,
         fuzz::LONG_SEEDS,
-        gauntlet::RUNS,
+        user_code::RUNS,
     ))]
     seeds: Option<u64>,
     /// The first seed
@@ -82,13 +82,15 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         if options.long || options.progress || options.flaw.is_some() {
             return Err("your own code takes none of `--long`, `--progress` and `--flaw`".into());
         }
-        let runs = options.seeds.map_or(Ok(gauntlet::RUNS), u32::try_from);
+        let runs = options.seeds.map_or(Ok(user_code::RUNS), u32::try_from);
         let runs = runs.map_err(|_| format!("`--seeds` is at most {}", u32::MAX))?;
-        let plan = Plan { runs, first_seed: options.first, ..Plan::default() };
+        let mut plan = Plan::default();
+        plan.runs = runs;
+        plan.first_seed = options.first;
         return fuzz_code::run(&options.protocol, options.own, plan, options.json, out);
     }
     if options.own.is_used() {
-        let workloads = one_of(&words_of(protocols::own::LISTINGS, |listing| listing.id));
+        let workloads = one_of(&words_of(protocols::WORKLOADS, |listing| listing.id));
         return Err(format!("`--code` and `--faults` need a scenario with code, or {workloads}"));
     }
     let entries = match options.protocol.as_str() {

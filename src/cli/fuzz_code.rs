@@ -12,7 +12,7 @@ use super::values::with_nearest;
 use super::{Out, Verdict, input, remark};
 use crate::check::turns::turn;
 use crate::fuzz::as_counterexample;
-use crate::gauntlet::{self, Outcome, Plan, Stage};
+use crate::fuzz::user_code::{self, Outcome, Plan, Stage};
 use crate::protocols;
 use crate::protocols::blocks::phrases::counted;
 use crate::scenario::diagnostic::{one_of, words_of};
@@ -59,9 +59,9 @@ pub fn run(
     }
 
     let (progress, runs) = (Cell::default(), u64::from(plan.runs));
-    let done = |it: gauntlet::Progress| it.survived as u64 * runs + u64::from(it.runs);
+    let done = |it: user_code::Progress| it.survived as u64 * runs + u64::from(it.runs);
     let bar = Progress::bar("Fuzzing", plan.stages.len() as u64 * runs, "runs");
-    let mut work = pin!(gauntlet::run(&scenario, &plan, &progress));
+    let mut work = pin!(user_code::run(&scenario, &plan, &progress));
     let outcome = loop {
         match turn(work.as_mut()) {
             Poll::Ready(outcome) => break outcome?,
@@ -119,7 +119,7 @@ fn load(word: &str, file: Option<&str>) -> Result<FullScenario, String> {
 }
 
 /// With a failure, the whole output is a scenario.
-fn print(outcome: &Outcome, plan: &Plan, progress: gauntlet::Progress, out: &mut Out) {
+fn print(outcome: &Outcome, plan: &Plan, progress: user_code::Progress, out: &mut Out) {
     let mut lines = Vec::new();
     for stage in &plan.stages[..progress.survived] {
         lines.push(format!("{}: survives {}", stage.title(), counted(plan.runs.into(), "run")));

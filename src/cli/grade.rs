@@ -91,13 +91,13 @@ impl Source {
     fn deliver(self, mut receive: impl FnMut(Delivery)) {
         let file = match self {
             Source::Link(link) => {
-                return receive(Delivery { texts: vec![link], ..Delivery::default() });
+                return receive(Delivery::of_link(link));
             }
             Source::File(path) => path.display().to_string(),
         };
         match input::read(&file, FILE_MAX, "a hand-in") {
             Ok(bytes) => inbox::open(&file, &bytes).for_each(receive),
-            Err(why) => receive(Delivery { file, problems: vec![why], ..Delivery::default() }),
+            Err(why) => receive(Delivery::unreadable(file, why)),
         }
     }
 }

@@ -14,17 +14,17 @@ use super::{Out, Verdict, input};
 use crate::check::isolation::{Anomaly, Report};
 use crate::check::turns::{Work, turn};
 use crate::check::{Judgement, Limits};
-use crate::exchange::jepsen::judge::{
+use crate::formats::jepsen::judge::{
     Explaining, Judge, KeyCheck, Others, Promised, Question, Runner, SERVICES, decide_first,
     may_lack_initial, summary,
 };
-use crate::exchange::jepsen::packed::unpack;
-use crate::exchange::jepsen::recording::{self, Counts, Reading, Recording};
+use crate::formats::jepsen::packed::unpack;
+use crate::formats::jepsen::recording::{self, Counts, Reading, Recording};
 use crate::parallel;
 use crate::scenario::diagnostic::{one_of, quote, words_of};
 use crate::scenario::encoding::decode_lossy;
 use crate::scenario::units;
-use crate::service::Consistency;
+use crate::spec::Consistency;
 
 /// Recordings may be longer than simulated histories: this takes some seconds for each key at worst.
 const LIMITS: Limits = Limits { states: 20_000_000 };

@@ -5,9 +5,9 @@ use serde_json::{Value, json};
 
 use super::{Out, Verdict, input, remark};
 use crate::diagram::trace::{Log, Trace};
-use crate::exchange::expression::{Execution, Expression, FORMATS, Source};
-use crate::exchange::read::{self, Fault};
-use crate::exchange::{LogLimits, matcher};
+use crate::formats::expression::{Execution, Expression, FORMATS, Source};
+use crate::formats::read::{self, Fault};
+use crate::formats::{LogLimits, matcher};
 use crate::scenario::encoding::decode_lossy;
 
 /// The maximum size of all files together.

@@ -6,7 +6,7 @@ use std::io::Read;
 use std::path::Path;
 
 use super::{modules, remark};
-use crate::exchange::picture;
+use crate::formats::picture;
 use crate::lesson;
 use crate::lesson::course::{self, is_course};
 use crate::lesson::read::{BYTES_MAX, is_lesson};

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use unicode_width::UnicodeWidthStr;
 
 use super::{Out, Verdict, values};
-use crate::protocols::{CATALOG, Entry, Listing, own};
+use crate::protocols::{CATALOG, Entry, Listing, WORKLOADS};
 use crate::reference::{self, Allowed, FieldInfo, Parameter, Table};
 use crate::scenario::library;
 use crate::sim::info::{ArgInfo, ArgKind, CommandInfo, ParamKind, ParamValue};
@@ -50,7 +50,7 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
 }
 
 fn workloads() -> impl Iterator<Item = &'static Entry> {
-    own::LISTINGS.iter().filter_map(Listing::entry)
+    WORKLOADS.iter().filter_map(Listing::entry)
 }
 
 /// A scenario of the library.

@@ -45,7 +45,7 @@ use output::{Out, remark};
 
 #[doc(hidden)]
 #[deprecated = "moved to `exchange::jepsen`"]
-pub use crate::exchange::jepsen::recording;
+pub use crate::formats::jepsen::recording;
 
 const NOTES: &str = "\
 SCENARIO is a file, `-` for standard input, the name of a scenario of the library, or a link.

@@ -4,8 +4,8 @@ use std::fs;
 use std::path::Path;
 
 use super::remark;
-use crate::guest::programs::{self, MODULE_BYTES};
 use crate::scenario::Scenario;
+use interleave_sandbox::programs::{self, MODULE_BYTES};
 
 /// Provides the module in a file. Returns its hash and its bytes.
 pub fn load(path: &Path) -> Result<(String, Vec<u8>), String> {

@@ -10,8 +10,8 @@ use super::{Out, Verdict, input, remark, values};
 use crate::check::turns::finish;
 use crate::draw::{Theme, svg};
 use crate::scenario::diagnostic::{one_of, quote};
-use crate::sweep::{FIGURES, Plan, Report, Request, measure};
 use crate::{parallel, raster};
+use interleave_analysis::sweep::{FIGURES, Plan, Report, Request, measure};
 
 const EXAMPLES: &str = "\
 Examples:

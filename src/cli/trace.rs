@@ -7,7 +7,7 @@ use clap::Args;
 use super::draw::{self, ThemeName};
 use super::{Out, Verdict, input, progress, values};
 use crate::draw::request::figure;
-use crate::exchange;
+use crate::formats;
 use crate::scenario::run::advance;
 use crate::scenario::units;
 use crate::sim::request::{Pick, Tracer};
@@ -117,8 +117,8 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
         fs::write(path, file).map_err(|why| format!("{path}: {why}"))?;
     }
     match options.json {
-        true => out.json(&exchange::request::json(&traces)),
-        false => out.text(&exchange::request::text(&traces)),
+        true => out.json(&formats::request::json(&traces)),
+        false => out.text(&formats::request::text(&traces)),
     }
     Ok(Verdict::Good)
 }

@@ -10,7 +10,7 @@ use std::{fs, thread};
 use rustix::process::{Pid, Signal, kill_process_group};
 use tempfile::TempDir;
 
-use crate::guest::programs::Stream;
+use interleave_sandbox::programs::Stream;
 
 /// The exit code after Ctrl-C.
 const INTERRUPTED: i32 = 130;

@@ -6,7 +6,6 @@
 use super::nemesis::{Episode, episodes};
 use super::plan::Plan;
 use crate::fuzz::{Violation, first_violation, for_each_target};
-use crate::protocols::own::{READY, Terms, WorkloadInfo};
 use crate::scenario::Scenario;
 use crate::sim::action::{Action, Target};
 use crate::sim::rng::{Rng, Stream};
@@ -14,6 +13,8 @@ use crate::sim::run::Run;
 use crate::sim::session::{Outcome, Session, Setup, Watch};
 use crate::types::{MILLISECOND, NodeId, SECOND, Time};
 use crate::view::Value;
+use interleave_entry::{Terms, WorkloadInfo};
+use interleave_user_code::READY;
 
 /// The longest time without a look at the run.
 const BEAT: Time = 100 * MILLISECOND;

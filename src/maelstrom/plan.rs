@@ -1,10 +1,10 @@
 //! What to test, and the scenario with which each such test begins.
 
-use crate::protocols::own::WorkloadInfo;
 use crate::scenario::Scenario;
 use crate::sim::action::{Action, Delay, Direction, LinkChange, Moment, Scheduled, Target};
 use crate::sim::session::{LinkConditions, NamedProgram, Setup};
 use crate::types::{NodeId, Time};
+use interleave_entry::WorkloadInfo;
 
 /// The delay of a message without latency. With none at all, a loop of retries would stop the clock.
 const PROMPT: Delay = Delay::Uniform { lo: 100, hi: 500 };

@@ -12,11 +12,11 @@ use std::time::{Duration, Instant};
 use super::children::{Child, Chunk, Nursery};
 use super::driver::{Clock, Stop, Tested, drive};
 use super::plan::Plan;
-use crate::guest::programs::{Order, Streams, Tape, provide};
-use crate::protocols::own::Timer;
 use crate::sim::run::Run;
 use crate::sim::session::Session;
 use crate::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_sandbox::programs::{Order, Streams, Tape, provide};
+use interleave_user_code::Timer;
 
 /// How often exits and signals are looked for. An exit counts one round later, when its last words are read.
 const ROUND: Time = 50 * MILLISECOND;

@@ -11,8 +11,8 @@ use resvg::usvg::{FontResolver, Options};
 use unicode_bidi::{Level, ParagraphBidiInfo};
 
 use crate::draw::{Anchor, Drawing, Element, Point, Shape, text};
-use crate::order::SortShort;
 use crate::view::writing;
+use interleave_model::sort::SortShort;
 
 const FAMILY: &str = "Inter";
 const REGULAR_WEIGHT: u16 = 400;
@@ -21,8 +21,8 @@ const BOLD_WEIGHT: u16 = 600;
 /// The included typeface alone, so that a picture in its letters is the same on every machine.
 static INCLUDED: LazyLock<Arc<Database>> = LazyLock::new(|| {
     let mut fonts = Database::new();
-    fonts.load_font_data(include_bytes!("../draw/fonts/inter-400.otf").to_vec());
-    fonts.load_font_data(include_bytes!("../draw/fonts/inter-600.otf").to_vec());
+    fonts.load_font_data(include_bytes!("../../crates/draw/fonts/inter-400.otf").to_vec());
+    fonts.load_font_data(include_bytes!("../../crates/draw/fonts/inter-600.otf").to_vec());
     fonts.set_sans_serif_family(FAMILY);
     Arc::new(fonts)
 });

@@ -7,7 +7,7 @@ use maud::{Markup, html};
 use super::pages::{Page, footer, header, image, system_address};
 use super::{catalog, system};
 use crate::draw::Drawing;
-use crate::protocols::{Entry, Family, Listing, own};
+use crate::protocols::{Entry, Family, Listing, WORKLOADS};
 use crate::scenario::{link, parse_full};
 
 /// The address of the page, from the root of the site.
@@ -89,7 +89,7 @@ fn own_code() -> Markup {
                 }
             }
             ul.systems {
-                @for listing in own::LISTINGS {
+                @for listing in WORKLOADS {
                     @if let Some(fragment) = example(listing) {
                         li {
                             a href={ (ROOT) (fragment) } {

@@ -10,13 +10,13 @@ use std::rc::Rc;
 use yew::{hook, use_effect_with, use_state};
 
 use crate::check::Limits;
-use crate::order::SortShort;
 use crate::player::scene::Scene;
 use crate::scenario::run::{Outcome, Position, Runner};
 use crate::scenario::{FullScenario, LANES, parse_full};
 use crate::sim::session::Watch;
 use crate::types::Time;
 use crate::ui::hooks::browser;
+use interleave_model::sort::SortShort;
 
 /// The length of one slice of the run, and of the pause after it, in milliseconds.
 const SLICE_MS: f64 = 5.0;

@@ -8,7 +8,7 @@ use web_sys::{DataTransfer, Element, Event};
 
 use super::hooks::browser;
 use super::state::store::Store;
-use crate::exchange::MAX_LOG;
+use crate::formats::MAX_LOG;
 use crate::scenario::limits::MAX_TEXT;
 
 /// The maximum number of characters that may be pasted into a field of one line.

@@ -65,7 +65,7 @@ pub fn serve(mut arguments: Arguments) -> Result<(), Stop> {
 fn precompile(release: bool) {
     run::say("compiling the page");
     let profile = if release { "page" } else { "page-dev" };
-    let build = ["build", "--locked", "--package", "interleave", "--features", "split"];
+    let build = ["build", "--locked", "--package", "interleave", "--features", "page"];
     // Errors in the source are ignored here. Trunk reports them, and waits for a change.
     run::answers("cargo", &[&build[..], &["--profile", profile, "--target", WASM_TARGET]].concat());
 }

@@ -1,8 +1,8 @@
 //! Distributes the bank's accounts over several servers, and adds them up.
 
-use crate::service::Account;
-use crate::types::NodeId;
-use crate::view::{Remark, Tone};
+use interleave_model::spec::Account;
+use interleave_model::types::NodeId;
+use interleave_model::view::{Remark, Tone};
 
 /// The server of each account, as an index among those with accounts. An order uses the stock, the
 /// customer's account and the shipping department, which are on different servers.

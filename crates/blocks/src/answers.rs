@@ -1,10 +1,10 @@
 //! The picture of what clients of replicated registers see: their latest calls, and the copies behind
 //! the answers.
 
-use crate::order::SortShort;
-use crate::sim::session::{Call, Outcome};
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Head, MatrixRow, Panel, Pointer, Spot, Tone};
+use interleave_model::sort::SortShort;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{Head, MatrixRow, Panel, Pointer, Spot, Tone};
+use interleave_sim::session::{Call, Outcome};
 
 /// The number of calls that are shown. This many fit on a phone, even with two runs side by side.
 const CALLS_MAX: usize = 3;

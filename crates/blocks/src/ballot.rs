@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use crate::types::NodeId;
-use crate::view::{Value, dotted};
+use interleave_model::types::NodeId;
+use interleave_model::view::{Value, dotted};
 
 /// The highest round that the parser accepts.
 const ROUND_MAX: u32 = 1_000_000;
@@ -72,8 +72,8 @@ impl From<Ballot> for Value {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocols::blocks::quorum::SERVERS_MAX;
-    use crate::view::{read_generation, show_generation};
+    use crate::quorum::SERVERS_MAX;
+    use interleave_model::view::{read_generation, show_generation};
 
     #[test]
     fn ballots_and_their_generations_have_one_order() {

@@ -7,8 +7,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::sim::protocol::{Cx, Protocol, TimerTag};
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::protocol::{Cx, Protocol, TimerTag};
 
 /// How many messages are resent at a time to a process that acknowledges nothing.
 const WINDOW: usize = 16;
@@ -138,7 +138,8 @@ impl<M: Clone> Channels<M> {
     }
 
     /// Runs the resend timer, of length `again`, as long as a message is not acknowledged.
-    pub(crate) fn keep_sending<P: Protocol>(
+    #[doc(hidden)]
+    pub fn keep_sending<P: Protocol>(
         &mut self,
         timer: impl Into<TimerTag>,
         again: Time,
@@ -176,7 +177,7 @@ impl<M: Clone> Channels<M> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::rng::Rng;
+    use interleave_sim::rng::Rng;
 
     const A: NodeId = NodeId(0);
     const B: NodeId = NodeId(1);

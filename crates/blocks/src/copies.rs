@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use super::quorum::{bit, nodes};
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Chip, Remark, Tone, Value};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Chip, Remark, Tone, Value};
 
 /// The maximum number of keys on a card.
 pub const KEYS_MAX: usize = 2;

@@ -5,10 +5,10 @@
 //! arrive, and each consumer what it has [`Consumed`]. These are records of the past, so `on_crash`
 //! and `on_wipe` keep them and no handler acts on them. A [`Tally`] compares the two sides.
 
-use crate::protocols::blocks::numbered::Numbered;
-use crate::sim::chunks::Chunks;
-use crate::sim::declare::Unhashed;
-use crate::view::{CardLine, Chip, Count, Field, Panel, Remark, Tone};
+use crate::numbered::Numbered;
+use interleave_model::view::{CardLine, Chip, Count, Field, Panel, Remark, Tone};
+use interleave_sim::chunks::Chunks;
+use interleave_sim::declare::Unhashed;
 
 /// The title of [`Tally::panel`].
 pub const DELIVERIES: &str = "deliveries";
@@ -90,7 +90,8 @@ impl Numbers {
     }
 
     /// Removes a number, if the set has it.
-    pub(crate) fn remove(&mut self, number: u64) {
+    #[doc(hidden)]
+    pub fn remove(&mut self, number: u64) {
         if self.contains(number)
             && let Some(word) = self.words.get_mut(number / WORD_BITS)
         {
@@ -192,7 +193,8 @@ impl Consumed {
     }
 
     /// The latest deliveries with a verb before each: `got 3`, `got 3 again`. Without any, `none`.
-    pub(crate) fn told(&self, verb: &str, none: &str) -> CardLine {
+    #[doc(hidden)]
+    pub fn told(&self, verb: &str, none: &str) -> CardLine {
         let told = |chip: Chip| Chip::new(format!("{verb} {}", chip.text), chip.tone);
         match self.last {
             Some(_) => CardLine::Sequence(self.chips().map(told).collect()),

@@ -4,13 +4,13 @@
 
 use std::collections::BTreeSet;
 
-use crate::service::{KeyValue, Service};
-use crate::sim::action::{Action, Delay, Direction, LinkChange, Moment, Scheduled, Target};
-use crate::sim::info::{Info, Params};
-use crate::sim::rng::Rng;
-use crate::sim::run::Run;
-use crate::sim::session::{ClientRules, LinkConditions, Session, Setup};
-use crate::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_model::spec::{KeyValue, Service};
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_sim::action::{Action, Delay, Direction, LinkChange, Moment, Scheduled, Target};
+use interleave_sim::info::{Info, Params};
+use interleave_sim::rng::Rng;
+use interleave_sim::run::Run;
+use interleave_sim::session::{ClientRules, LinkConditions, Session, Setup};
 
 /// An action at a time.
 pub fn at(time: Time, action: Action) -> Scheduled {

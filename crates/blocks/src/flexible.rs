@@ -5,9 +5,9 @@
 //! With quorums by size, the two sizes must add up to more than the number of acceptors.
 
 use super::quorum::{SERVERS_MAX, majority};
-use crate::sim::action::Action;
-use crate::sim::info::{Info, ParamInfo, ParamValue, Params};
-use crate::sim::rng::Rng;
+use interleave_sim::action::Action;
+use interleave_sim::info::{Info, ParamInfo, ParamValue, Params};
+use interleave_sim::rng::Rng;
 
 /// The parameter for the size of the quorums of phase 1.
 pub const PHASE_1: ParamInfo = ParamInfo::count(

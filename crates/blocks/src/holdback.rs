@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::order::SortShort;
-use crate::types::NodeId;
+use interleave_model::sort::SortShort;
+use interleave_model::types::NodeId;
 
 /// Waiting messages, by their sender and their number there.
 ///

@@ -5,9 +5,10 @@ pub mod answers;
 pub mod ballot;
 pub mod channel;
 pub mod clocks;
-pub(crate) mod copies;
+#[doc(hidden)]
+pub mod copies;
 pub mod deliveries;
-#[cfg(test)]
+#[doc(hidden)]
 pub mod faults;
 pub mod flexible;
 pub mod holdback;
@@ -16,11 +17,15 @@ pub mod merkle;
 pub mod murmur;
 pub mod numbered;
 pub mod payments;
-pub(crate) mod phrases;
+#[doc(hidden)]
+pub mod phrases;
 pub mod placement;
 pub mod quorum;
-pub(crate) mod reliable;
+#[doc(hidden)]
+pub mod reliable;
 pub mod sessions;
 pub mod siblings;
 pub mod station;
 pub mod warnings;
+
+mod compat;

@@ -2,8 +2,8 @@
 //!
 //! An entry looks settled once its own server knows that it is, on cards and panels alike.
 
-use crate::types::{NodeId, NodeNames};
-use crate::view::{
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
     Card, Cell, Chip, Head, MatrixRow, Panel, PanelMark, Pointer, Remark, Spot, Tone,
     show_generation,
 };

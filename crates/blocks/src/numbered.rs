@@ -3,7 +3,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::sim::chunks::Chunks;
+use interleave_sim::chunks::Chunks;
 
 /// Each multiple of this begins a series of numbers, before which a gap costs nothing.
 pub const SERIES: u64 = 10_000_000;

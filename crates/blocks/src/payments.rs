@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::numbered::Numbered;
-use crate::sim::info::PropertyInfo;
-use crate::sim::protocol::{Cx, Protocol, Request};
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_sim::info::PropertyInfo;
+use interleave_sim::protocol::{Cx, Protocol, Request};
+use interleave_sim::verdict::Verdicts;
 
 /// The property. It belongs in [`Protocol::NEEDS_KEYS`].
 pub const PAID_ONCE: PropertyInfo = PropertyInfo::always(

@@ -1,6 +1,6 @@
 //! Short phrases for cards and messages.
 
-use crate::types::{NodeId, NodeNames};
+use interleave_model::types::{NodeId, NodeNames};
 
 /// A line of a card has room for this many names.
 const NAMED_MAX: usize = 3;

@@ -2,7 +2,7 @@
 //!
 //! A set is a `u64` with a bit for each server.
 
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
 
 /// The maximum number of servers in a cluster.
 pub const SERVERS_MAX: usize = 9;

@@ -8,8 +8,8 @@ use std::collections::BTreeSet;
 
 use super::channel::{Channels, Packet};
 use super::warnings::unless_longer;
-use crate::sim::protocol::{Cx, Protocol, TimerTag};
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::protocol::{Cx, Protocol, TimerTag};
 
 /// A receipt is delayed by the time until a resend, divided by this.
 const RECEIPTS_PER_RESEND: Time = 3;

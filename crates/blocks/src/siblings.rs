@@ -8,7 +8,7 @@
 use std::hash::{Hash, Hasher};
 
 use super::clocks::vector::Vector;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
 
 /// The name of a write: the server that took it, and its number there.
 pub type Dot = (NodeId, u64);

@@ -5,10 +5,10 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::sim::Jobs;
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::{Cx, Protocol, TimerTag};
-use crate::types::Time;
+use interleave_model::types::Time;
+use interleave_sim::Jobs;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::{Cx, Protocol, TimerTag};
 
 /// The size of a station.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,6 +1,6 @@
-//! Sentences about settings that cannot work, for [`crate::sim::protocol::Protocol::warnings`].
+//! Sentences about settings that cannot work, for [`interleave_sim::protocol::Protocol::warnings`].
 
-use crate::types::{SECOND, Span, Time};
+use interleave_model::types::{SECOND, Span, Time};
 
 /// The words for the longest time that a message and its answer take.
 pub const ROUND_TRIP: &str = "a round trip on this network";

@@ -6,7 +6,7 @@ macro_rules! moved {
         #[doc(hidden)]
         #[deprecated = "moved into the folder of its family, or into `blocks`"]
         pub mod $name {
-            pub use crate::protocols::$folder::$name::*;
+            pub use crate::$folder::$name::*;
             $($item)*
         }
     )*};
@@ -30,11 +30,11 @@ moved! {
     mutual_exclusion = time { pub type Say = Stamped; }
     mvcc = transactions {
         pub mod diary {
-            pub use crate::protocols::transactions::mvcc::journal::*;
+            pub use crate::transactions::mvcc::journal::*;
             pub type Diary = Journal;
         }
         pub mod versions {
-            pub use crate::protocols::transactions::mvcc::versions::*;
+            pub use crate::transactions::mvcc::versions::*;
             pub type Sight = Visibility;
         }
     }

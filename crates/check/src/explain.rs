@@ -58,7 +58,8 @@ fn explain_order(
 }
 
 /// The first line of the explanation of a violation in a part with that many calls.
-pub(crate) fn headline(part: Option<&str>, calls: usize) -> String {
+#[doc(hidden)]
+pub fn headline(part: Option<&str>, calls: usize) -> String {
     let about = on(part);
     match calls {
         1 => format!("Not linearizable: the only operation{about} cannot give this answer."),
@@ -121,7 +122,8 @@ fn explain_conflict(
 }
 
 /// The answers of a contradiction as an explanation lists them.
-pub(crate) struct Listed {
+#[doc(hidden)]
+pub struct Listed {
     /// Those that are written out. None are if they are too many: a part of them proves nothing.
     pub answers: Vec<usize>,
     /// Those of them that stand for earlier writes of the same value, with the number of these.
@@ -131,7 +133,8 @@ pub(crate) struct Listed {
 /// A stale value is explained by all its earlier writes. Of the writes of one value that
 /// ended while none of the other calls was under way, and with none of them in between, this lists only
 /// the last. `answers` are in the order in which they came.
-pub(crate) fn listed(history: &dyn UntypedHistory, answers: &[usize]) -> Listed {
+#[doc(hidden)]
+pub fn listed(history: &dyn UntypedHistory, answers: &[usize]) -> Listed {
     let bare = history.bare();
     let stored = |call: usize| history.key_call(call)?.stores();
     let mut writes = BTreeMap::<_, Vec<usize>>::new();

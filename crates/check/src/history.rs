@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::key::KeyCall;
 use super::search::{Model, Places, hash, numbers};
-use crate::service::{Access, Service, Statement};
+use interleave_model::spec::{Access, Service, Statement};
 
 /// All calls of clients, in the order in which they were recorded.
 ///
@@ -103,7 +103,8 @@ impl<S: Service> History<S> {
     }
 
     /// Tells the checker that each part of the service is a key, and what the calls do to it.
-    pub(crate) fn of_keys(self, key_call: AsKeyCall<S>) -> History<S> {
+    #[doc(hidden)]
+    pub fn of_keys(self, key_call: AsKeyCall<S>) -> History<S> {
         History { key_call, ..self }
     }
 

@@ -2,7 +2,7 @@
 
 use super::isolation::{History, Kind, Report, explain};
 use super::linearizability::{Effect, Verdict};
-use crate::service::Consistency;
+use interleave_model::spec::Consistency;
 
 /// Whether a service that keeps its promise could give these answers, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 
 use std::any::{Any, TypeId};
 
-use crate::service::{
+use interleave_model::spec::{
     KeyValue, KeyValueOp, KeyValueOut, MultiValue, MultiValueOp, MultiValueOut, Service,
 };
 
@@ -46,7 +46,8 @@ pub enum Saw<V> {
 
 impl<'a> KeyCall<'a> {
     /// Describes a call with an answer of the key-value store.
-    pub(crate) fn new(
+    #[doc(hidden)]
+    pub fn new(
         initial: Option<&'a str>,
         act: Act<'a, Option<&'a str>>,
         out: Option<&'a KeyValueOut>,

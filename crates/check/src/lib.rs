@@ -1,7 +1,7 @@
 //! Checks what clients saw against what the service promises.
 //!
 //! A checker gets a history (which client called what and when, and the answers) and a
-//! [`Service`](crate::service::Service), the sequential specification. It depends on neither the
+//! [`Service`](interleave_model::spec::Service), the sequential specification. It depends on neither the
 //! protocol nor the kernel, so it can judge recorded histories as well as simulated ones. In
 //! reading order: the history; linearizability of single operations, and its explanation; weaker
 //! models of reads and writes; isolation of transactions; the judgement that they share.
@@ -18,23 +18,27 @@ mod explain;
 mod history;
 pub mod isolation;
 mod judgement;
-pub(crate) mod key;
+#[doc(hidden)]
+pub mod key;
 mod linearizability;
 pub mod registers;
 #[cfg(test)]
 mod rng;
 mod search;
 pub mod turns;
-pub(crate) mod workloads;
+#[doc(hidden)]
+pub mod workloads;
 
 pub use explain::explain;
-pub(crate) use explain::{headline, listed};
+#[doc(hidden)]
+pub use explain::{headline, listed};
 pub use history::{History, Interval, Outcome, UntypedCall, UntypedHistory};
 pub use judgement::Judgement;
 pub use linearizability::{
     Conflict, Effect, Limits, Undecided, Verdict, linearizability, linearizability_in_turns,
 };
-pub(crate) use linearizability::{Decision, Refutation, decide};
+#[doc(hidden)]
+pub use linearizability::{Decision, Refutation, decide};
 
 #[doc(hidden)]
 #[deprecated = "renamed to `UntypedHistory`"]
@@ -47,7 +51,7 @@ pub type Bare = UntypedCall;
 mod moved {
     use super::Judgement;
     use super::isolation::{History, Report};
-    use crate::service::Consistency;
+    use interleave_model::spec::Consistency;
 
     #[doc(hidden)]
     #[deprecated = "use `Judgement::of_transactions`"]

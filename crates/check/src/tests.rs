@@ -4,7 +4,7 @@ use proptest::prelude::*;
 
 use super::history::{UntypedHistory, ranks};
 use super::{Conflict, Effect, History, Limits, Outcome, Verdict, explain, linearizability};
-use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
+use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
 
 /// `c1 0-5 put x 1 = ok`: client, positions of call and answer, operation and answer. `?` means no
 /// answer and `!` a refusal; the second position is then ignored.

@@ -4,7 +4,7 @@
 use super::model::{Blueprint, Call, Details, Kind, Part};
 use super::settings::*;
 use super::values::Values;
-use crate::types::Span;
+use interleave_model::types::Span;
 
 /// The settings of retries.
 const OF_RETRIES: &[&Setting] = &[BACKOFF, JITTER, BUDGET];

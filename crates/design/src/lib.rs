@@ -21,8 +21,8 @@ pub use settings::*;
 pub use summary::{Figures, show_share};
 
 use self::nodes::Composition;
-use crate::sim::session::{Session, Setup};
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::session::{Session, Setup};
 
 /// The first word of an entry of [`Setup::given`] that makes a property a goal of the design.
 pub const PROMISE: &str = "promise";

@@ -1,7 +1,7 @@
 //! The types of a design. Parts and kinds of request refer to each other by their indices.
 
-use crate::sim::region::same_name;
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::region::same_name;
 
 /// The first words of the lines of a design.
 pub const KEYWORDS: &[&str] =

@@ -7,9 +7,9 @@ use super::model::{Blueprint, CONTROL, Part};
 use super::problem::{Line, Problem};
 use super::read::read;
 use super::settings::{IN, NODES_MAX};
-use crate::sim::region::same_name;
-use crate::sim::session::Setup;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::region::same_name;
+use interleave_sim::session::Setup;
 
 /// A design in the form of a setup.
 pub struct Composition {

@@ -5,7 +5,7 @@ use super::problem::{Line, Problem};
 use super::settings::*;
 use super::values::{Value, Values};
 use super::{advice, graph};
-use crate::sim::region::same_name;
+use interleave_sim::region::same_name;
 
 /// How many lookups can wait at a cache.
 const CACHE_QUEUE: u32 = 1_000;

@@ -2,8 +2,8 @@
 //! the same tables.
 
 use super::model::Kind;
-use crate::sim::load::{MAX_KEYS, MAX_QUEUE};
-use crate::types::{MILLISECOND, SECOND, Time};
+use interleave_model::types::{MILLISECOND, SECOND, Time};
+use interleave_sim::load::{MAX_KEYS, MAX_QUEUE};
 
 /// The most nodes of a design. It is the limit of every scenario.
 pub const NODES_MAX: u32 = 64;

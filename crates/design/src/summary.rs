@@ -3,12 +3,12 @@
 use super::is_line;
 use super::model::Kind;
 use super::settings::{REQUEST_SETTINGS, call_settings};
-use crate::sim::meter::Metric;
-use crate::sim::quantity;
-use crate::sim::request::duration;
-use crate::sim::session::{Session, Setup};
-use crate::types::NodeId;
-use crate::view::{Icon, Stack, Tone, Value};
+use interleave_model::types::NodeId;
+use interleave_model::view::{Icon, Stack, Tone, Value};
+use interleave_sim::meter::Metric;
+use interleave_sim::quantity;
+use interleave_sim::request::duration;
+use interleave_sim::session::{Session, Setup};
 
 /// The most names or changes that a sentence lists.
 const LISTED: usize = 3;

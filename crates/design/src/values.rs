@@ -2,8 +2,8 @@
 
 use super::problem::{Line, Problem};
 use super::settings::{Form, Setting};
-use crate::sim::quantity::{read_share, read_time_unbounded, show_share};
-use crate::types::{Span, Time};
+use interleave_model::types::{Span, Time};
+use interleave_sim::quantity::{read_share, read_time_unbounded, show_share};
 
 /// The value of a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,7 +5,7 @@
 
 use super::trace::Trace;
 use super::window::{NO_HOST, Window};
-use crate::types::Time;
+use interleave_model::types::Time;
 
 /// The largest number of events that are placed.
 pub const MAX_EVENTS: usize = 12_000;

@@ -1,22 +1,12 @@
 //! The methods and variants of release 62808117 that have other names.
-//!
-//! Aliases of types and functions are in their modules. `docs/compatibility.md` lists what has no
-//! alias.
 
-use crate::diagram::camera::{Axis, Camera, Columns};
-use crate::diagram::cone::{Focus, Relation};
-use crate::diagram::picture::Picture;
-use crate::diagram::trace::{Entry, Trace};
-use crate::diagram::window::{EventInfo, Window};
-use crate::protocols::blocks::sessions::Requests;
-use crate::scenario::{Say, Scenario};
-use crate::service::KeyValue;
-use crate::sim::core::{Core, SendResult};
-use crate::sim::protocol::{Cx, Protocol};
-use crate::sim::status::Condition;
-use crate::sim::tree::Tree;
-use crate::types::{NodeId, Time};
-use crate::view::Panel;
+use interleave_sim::status::Condition;
+
+use crate::camera::{Axis, Camera, Columns};
+use crate::cone::{Focus, Relation};
+use crate::picture::Picture;
+use crate::trace::{Entry, Trace};
+use crate::window::{EventInfo, Window};
 
 /// Defines hidden, deprecated items of types.
 macro_rules! renamed {
@@ -75,50 +65,6 @@ renamed! {
         "use `conditions`":
         pub fn standings(&self) -> impl Iterator<Item = (u64, &[Condition])> {
             self.conditions()
-        }
-    }
-    Requests {
-        "use `redirect_all`":
-        pub fn send_away<P: Protocol<Service = KeyValue>>(
-            &mut self,
-            leader: Option<NodeId>,
-            cx: &mut Cx<'_, P>,
-        ) {
-            self.redirect_all(leader, cx);
-        }
-    }
-    crate::protocols::Entry {
-        "use `Listing::entry`":
-        pub fn here(&self) -> bool {
-            crate::protocols::listing(self.info.id).is_none_or(|listing| listing.entry().is_some())
-        }
-    }
-    Scenario {
-        "use `caption_at`":
-        pub fn said_at(&self, time: Time) -> Option<&Say> {
-            self.caption_at(time)
-        }
-    }
-    Core {
-        "use `send`":
-        pub fn launch(&mut self, from: NodeId, to: NodeId, kind: u8) -> SendResult {
-            self.send(from, to, kind)
-        }
-        "use `remove_flight`":
-        pub fn land(&mut self, slot: u32) {
-            self.remove_flight(slot);
-        }
-    }
-    Tree {
-        "use `switch_lane`":
-        pub fn turn(&mut self) {
-            self.switch_lane();
-        }
-    }
-    Panel {
-        "use `errors`":
-        pub fn faults(&self) -> Vec<String> {
-            self.errors()
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use super::trace::{Delivery, Entry, Reading, Trace};
 use super::window::{EventInfo, NO_HOST, Window};
-use crate::types::Time;
+use interleave_model::types::Time;
 
 /// The number of events in which the last known event of each host is looked for.
 const KNOWN_WITHIN: u64 = 20_000;

@@ -1,7 +1,7 @@
 //! The model of a space-time diagram (Lamport 1978, figure 1): time along one axis, a lane for each
 //! host, messages as arrows between the lanes.
 //!
-//! This module contains no colours or shapes; [`crate::draw::spacetime`] draws the diagram. In
+//! This module contains no colours or shapes; `draw::spacetime` draws the diagram. In
 //! reading order: traces, and runs as traces; the part of a trace in view, and the positions of its
 //! events; the causal order.
 //!
@@ -20,3 +20,5 @@ pub mod window;
 
 pub mod cone;
 pub mod picture;
+
+mod compat;

@@ -5,7 +5,7 @@ use super::camera::Columns;
 use super::cone::{Focus, Relation};
 use super::trace::{Delivery, Kind};
 use super::window::{EventInfo, Window};
-use crate::sim::info::{Importance, MarkKind};
+use interleave_sim::info::{Importance, MarkKind};
 
 /// Rough limits for the events and the messages that are drawn.
 const EVENTS: f64 = 6_000.0;

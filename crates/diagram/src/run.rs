@@ -1,15 +1,15 @@
 //! Runs as traces.
 
 use super::trace::{Delivery, Entry, Host, InFlight, Kind, Message, Reading, Trace};
-use crate::sim::action::Action;
-use crate::sim::info::{ClockForm, Importance, Info, MarkKind};
-use crate::sim::session::{Flight, Session};
-use crate::sim::status::Condition;
-use crate::sim::trace::{CUT, Event, EventKind, Note};
-use crate::sim::verdict::Finding;
-use crate::sim::{kinds, navigate};
-use crate::types::{NodeId, NodeNames};
-use crate::view::Tone;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::Tone;
+use interleave_sim::action::Action;
+use interleave_sim::info::{ClockForm, Importance, Info, MarkKind};
+use interleave_sim::session::{Flight, Session};
+use interleave_sim::status::Condition;
+use interleave_sim::trace::{CUT, Event, EventKind, Note};
+use interleave_sim::verdict::Finding;
+use interleave_sim::{kinds, navigate};
 
 /// Describes an event: a line, and details.
 pub type Describe = fn(&Event, &Info, NodeNames) -> [String; 2];
@@ -32,7 +32,8 @@ pub struct Recorded<'a> {
 
 impl Recorded<'_> {
     /// The entry of one of its events.
-    pub(crate) fn entry_of(&mut self, event: &Event) -> Entry {
+    #[doc(hidden)]
+    pub fn entry_of(&mut self, event: &Event) -> Entry {
         let kind = match &event.kind {
             EventKind::Receive { .. } | EventKind::Missed { .. } => Kind::Receive,
             EventKind::Timer(_) => Kind::Timer,

@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
-use crate::sim::info::{ClockForm, Importance, MarkKind};
-use crate::sim::status::Condition;
-use crate::types::Time;
+use interleave_model::types::Time;
+use interleave_sim::info::{ClockForm, Importance, MarkKind};
+use interleave_sim::status::Condition;
 
 /// A process with a lane of its own: a node, a client.
 #[derive(Clone, Debug, PartialEq, Eq)]

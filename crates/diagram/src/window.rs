@@ -4,9 +4,9 @@
 use std::collections::VecDeque;
 
 use super::trace::{Kind, Message, Trace};
-use crate::sim::info::{Importance, MarkKind};
-use crate::sim::status::Condition;
-use crate::types::Time;
+use interleave_model::types::Time;
+use interleave_sim::info::{Importance, MarkKind};
+use interleave_sim::status::Condition;
 
 /// The host of events that concern the whole system.
 pub const NO_HOST: u32 = u32::MAX;

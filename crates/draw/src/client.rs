@@ -1,9 +1,9 @@
 //! The words for clients: their cards, their requests and the replies to them.
 
-use crate::sim::explain::capitalized;
-use crate::sim::session::{Call, Outcome};
-use crate::types::{MILLISECOND, Span};
-use crate::view::{Card, Icon, Tone};
+use interleave_model::types::{MILLISECOND, Span};
+use interleave_model::view::{Card, Icon, Tone};
+use interleave_sim::explain::capitalized;
+use interleave_sim::session::{Call, Outcome};
 
 /// The card of a client, from its last call. The lines are alternatives, the fullest first: a
 /// client's card has room for one.

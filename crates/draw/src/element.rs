@@ -2,11 +2,10 @@
 
 use std::borrow::Cow;
 
-use super::colour::Colour;
 use super::point::{Area, Point};
 use super::text;
-use crate::types::{MessageName, NodeId};
-use crate::view::Tone;
+use crate::Colour;
+use interleave_model::types::{MessageName, NodeId};
 
 /// A picture of a single moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -316,28 +315,6 @@ impl Element {
                 visit(self, Area { at, width, height: size * 0.93 });
             }
             _ => {}
-        }
-    }
-}
-
-impl Tone {
-    /// The colour of text with this meaning.
-    pub fn ink(self) -> Colour {
-        if self == Tone::Neutral { Colour::Ink } else { self.colour() }
-    }
-
-    /// The colour of text and outlines with this meaning.
-    pub fn colour(self) -> Colour {
-        match self {
-            Tone::Neutral => Colour::Edge,
-            Tone::Leading => Colour::Leading,
-            Tone::Trying => Colour::Trying,
-            Tone::Following => Colour::Following,
-            Tone::Client => Colour::Client,
-            Tone::Down => Colour::Ink3,
-            Tone::Suspect => Colour::Suspect,
-            Tone::Violated => Colour::Violated,
-            Tone::Settled => Colour::Settled,
         }
     }
 }

@@ -3,8 +3,8 @@
 use super::Subject;
 use super::scene::{LinkPair, Scene};
 use super::sides::{islands, members, separates};
-use crate::sim::session::LinkSnapshot;
-use crate::types::{NodeId, Span, Time};
+use interleave_model::types::{NodeId, Span, Time};
+use interleave_sim::session::LinkSnapshot;
 
 /// A crashed, paused or slow node, a partition, or links that do not work as usual.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,18 +1,19 @@
 //! What has been done to a run, in the few words that fit above a plot.
 
-use crate::sim::action::{Action, Target};
-use crate::sim::explain;
-use crate::sim::load::{Load, Slowdown};
-use crate::sim::session::Session;
-use crate::types::{Span, Time};
-use crate::view::Cast;
+use interleave_model::types::{Span, Time};
+use interleave_model::view::Cast;
+use interleave_sim::action::{Action, Target};
+use interleave_sim::explain;
+use interleave_sim::load::{Load, Slowdown};
+use interleave_sim::session::Session;
 
 /// A plot marks at most this many.
 const MOST: usize = 8;
 
 /// A fault, a repair, a command or a change of the load.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Incident {
+#[doc(hidden)]
+pub struct Incident {
     pub at: Time,
     pub words: String,
 }

@@ -9,16 +9,19 @@
 //! on a moving run: a drawing shows a single moment.
 
 pub mod client;
-mod colour;
 mod element;
 pub mod faults;
-pub(crate) mod groups;
-pub(crate) mod incidents;
-pub(crate) mod lights;
+#[doc(hidden)]
+pub mod groups;
+#[doc(hidden)]
+pub mod incidents;
+#[doc(hidden)]
+pub mod lights;
 pub mod network;
 pub mod notices;
 mod point;
-pub(crate) mod request;
+#[doc(hidden)]
+pub mod request;
 pub mod scale;
 pub mod scene;
 pub mod sides;
@@ -31,8 +34,9 @@ mod widths;
 
 pub mod panels;
 
-pub use colour::{Colour, Theme};
 pub use element::{Anchor, Drawing, Element, Shape, Subject};
+#[doc(inline)]
+pub use interleave_model::colour::{Colour, Theme};
 pub use point::{Area, Point, between, fixed};
 pub use scene::{FullScene, Scene};
 pub use stage::still;

@@ -4,10 +4,10 @@
 //! the review of lessons all look at what is really drawn.
 
 use super::{Area, Colour, Element, Point, Shape};
-use crate::scenario::staging::Phrase;
-use crate::scenario::thing::{Part, Thing};
-use crate::sim::info::StagePart;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_scenario::staging::Phrase;
+use interleave_scenario::thing::{Part, Thing};
+use interleave_sim::info::StagePart;
 
 /// The attribute that holds the word of a thing.
 const OF: &str = "data-of";
@@ -55,7 +55,8 @@ impl Element {
 
 /// A text or a rectangle of a drawing.
 #[derive(Clone, Copy)]
-pub(crate) struct Leaf<'a> {
+#[doc(hidden)]
+pub struct Leaf<'a> {
     pub area: Area,
     /// Its words and their size.
     pub text: Option<(&'a str, f64)>,
@@ -82,7 +83,8 @@ struct Scope<'a> {
 }
 
 /// The leaves of a drawing, from back to front.
-pub(crate) struct Leaves<'a>(pub Vec<Leaf<'a>>);
+#[doc(hidden)]
+pub struct Leaves<'a>(pub Vec<Leaf<'a>>);
 
 impl<'a> Leaves<'a> {
     /// Collects the leaves of elements, which may belong to a node.
@@ -207,7 +209,8 @@ pub(super) const LOG: &str = "log";
 
 /// Lights what some phrases mark in elements, which may belong to a node: with a highlighter behind a
 /// few words, and otherwise with an outline. Each light has the number of its phrase.
-pub(crate) fn light(elements: &mut Vec<Element>, node: Option<NodeId>, phrases: &[Phrase]) {
+#[doc(hidden)]
+pub fn light(elements: &mut Vec<Element>, node: Option<NodeId>, phrases: &[Phrase]) {
     if phrases.is_empty() {
         return;
     }

@@ -5,9 +5,9 @@ use super::faults::Fault;
 use super::scale::SMALLEST;
 use super::scene::Scene;
 use super::{Area, Colour, Element, Point, text};
-use crate::scenario::thing::Part;
-use crate::sim::verdict::Verdict;
-use crate::view::{Cast, Remark};
+use interleave_model::view::{Cast, Remark};
+use interleave_scenario::thing::Part;
+use interleave_sim::verdict::Verdict;
 
 /// The height of the line of faults.
 pub const FAULTS: f64 = 28.0;

@@ -1,10 +1,10 @@
 //! The trace of a request: a bar for each row, and below them the waits that make up its latency.
 
 use super::{Colour, Drawing, Element, Point, text};
-use crate::sim::load::Fate;
-use crate::sim::request::{Phase, RequestTrace, Row, Share, Wait, duration};
-use crate::types::Time;
-use crate::view::Tone;
+use interleave_model::types::Time;
+use interleave_model::view::Tone;
+use interleave_sim::load::Fate;
+use interleave_sim::request::{Phase, RequestTrace, Row, Share, Wait, duration};
 
 const SIZE: f64 = 12.0;
 const TITLE_SIZE: f64 = 13.0;
@@ -271,6 +271,7 @@ impl Sheet<'_> {
 }
 
 /// The bar of a phase, by the middle of its left edge.
+#[deny(clippy::wildcard_enum_match_arm)]
 fn bar(wait: Wait, at: Point, length: f64) -> Element {
     let block = |height: f64| Element::rect(at.moved(0.0, -height / 2.0), length, height);
     let outline = |colour| block(BAR - 1.0).corner(2.0).stroke(colour, 1.0).dashed(3.0, 2.0);
@@ -284,6 +285,7 @@ fn bar(wait: Wait, at: Point, length: f64) -> Element {
         Wait::Backoff => Colour::Trying,
         Wait::Replicas => Colour::Client,
         Wait::Fetch => Colour::Suspect,
+        _ => Colour::Line,
     };
     block(BAR).corner(2.0).fill(colour)
 }

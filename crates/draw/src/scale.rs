@@ -31,7 +31,8 @@ pub fn factor((width, height): (f64, f64), presenting: bool) -> f64 {
 
 /// The same for a stage whose pictures an author may have named. They matter more than large type, so
 /// it then keeps the room of a lesson's frame.
-pub(crate) fn of_stage((width, height): (f64, f64), presenting: bool, is_named: bool) -> f64 {
+#[doc(hidden)]
+pub fn of_stage((width, height): (f64, f64), presenting: bool, is_named: bool) -> f64 {
     let most =
         if is_named { (width / LEAST_NAMED.0).min(height / LEAST_NAMED.1) } else { f64::MAX };
     factor((width, height), presenting).min(most.max(1.0))
@@ -91,7 +92,8 @@ fn scaled_path(path: &str, by: f64) -> String {
 }
 
 /// Reads a number with few digits. The parser of floats would add its tables to the page.
-pub(crate) fn decimal(number: &str) -> Option<f64> {
+#[doc(hidden)]
+pub fn decimal(number: &str) -> Option<f64> {
     let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
     let digits: i64 = [whole, fraction].concat().parse().ok()?;
     Some(fraction.bytes().fold(digits as f64, |value, _| value / 10.0))

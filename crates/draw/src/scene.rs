@@ -9,18 +9,18 @@ use std::rc::Rc;
 
 use super::client;
 use super::incidents::{self, Incident};
-use crate::sim::action::Delay;
-use crate::sim::core::REQUEST;
-use crate::sim::full_verdict::FullVerdict;
-use crate::sim::info::{Info, StagePart};
-use crate::sim::load::Slowdown;
-use crate::sim::region::Region;
-use crate::sim::session::{Call, Flight, LinkSnapshot, Loss, NodeSnapshot, Session};
-use crate::sim::status;
-use crate::sim::stream::Sampled;
-use crate::sim::verdict::Verdict;
-use crate::types::{MessageName, NodeId, NodeNames, Time};
-use crate::view::{Board, Card, Cast, Cell, Panel, Stack, Tone, Value};
+use interleave_model::types::{MessageName, NodeId, NodeNames, Time};
+use interleave_model::view::{Board, Card, Cast, Cell, Panel, Stack, Tone, Value};
+use interleave_sim::action::Delay;
+use interleave_sim::core::REQUEST;
+use interleave_sim::full_verdict::FullVerdict;
+use interleave_sim::info::{Info, StagePart};
+use interleave_sim::load::Slowdown;
+use interleave_sim::region::Region;
+use interleave_sim::session::{Call, Flight, LinkSnapshot, Loss, NodeSnapshot, Session};
+use interleave_sim::status;
+use interleave_sim::stream::Sampled;
+use interleave_sim::verdict::Verdict;
 
 /// A scene holds at most this many messages.
 pub const FLIGHTS_MAX: usize = 1_000;
@@ -29,6 +29,7 @@ pub const FLIGHTS_MAX: usize = 1_000;
 pub const WORDED_MAX: usize = 24;
 
 /// A run at one moment.
+#[doc(hidden)]
 #[derive(Clone)]
 pub struct Scene {
     /// The protocol.
@@ -75,20 +76,27 @@ pub struct Scene {
     pub rate: u32,
 }
 
-/// A [`Scene`] with everything else that drawings may show.
+/// Everything that drawings may show of a run at one moment.
+///
+/// Besides the fields below, it has the `step`, the time `now`, the `nodes`, the messages in
+/// `flights`, the `links` and the `board` of cards by dereferencing. A function that takes a `&Scene`
+/// accepts a reference to this type.
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct FullScene {
     /// The part that every release knows.
+    #[doc(hidden)]
     pub scene: Scene,
-    /// The companions of its verdicts.
+    /// Every property and its state.
     pub full_verdicts: Rc<Vec<FullVerdict>>,
     /// The worded messages that bring no news, such as heartbeats.
     pub(crate) background: Rc<Vec<MessageName>>,
     /// A sample of the requests that were sent lately under load.
-    pub(crate) stream: Rc<Vec<Sampled>>,
+    #[doc(hidden)]
+    pub stream: Rc<Vec<Sampled>>,
     /// The latest faults and changes of the load, if a plot can mark them.
-    pub(crate) incidents: Rc<Vec<Incident>>,
+    #[doc(hidden)]
+    pub incidents: Rc<Vec<Incident>>,
     /// The regions of the scenario.
     pub regions: Rc<Vec<Region>>,
 }
@@ -144,7 +152,8 @@ pub struct LinkPair {
 
 impl LinkPair {
     /// Returns true if exactly one of its ends is in a region.
-    pub(crate) fn leaves(&self, region: &Region) -> bool {
+    #[doc(hidden)]
+    pub fn leaves(&self, region: &Region) -> bool {
         region.nodes.contains(&self.a) != region.nodes.contains(&self.b)
     }
 }
@@ -230,6 +239,7 @@ impl FullScene {
     }
 
     /// Returns the part that a [`Scene`] holds.
+    #[doc(hidden)]
     pub fn into_released(self) -> Scene {
         let FullScene {
             scene,
@@ -313,7 +323,8 @@ impl Scene {
     }
 
     /// Returns true if a region has links to other nodes, and all of them are cut.
-    pub(crate) fn is_cut_off(&self, region: &Region) -> bool {
+    #[doc(hidden)]
+    pub fn is_cut_off(&self, region: &Region) -> bool {
         let mut border = self.links.iter().filter(|link| link.leaves(region)).peekable();
         // The links of a composed system may all lead to another region, which is the one cut off.
         let side = |node: &NodeId| self.sides.get(node.index());

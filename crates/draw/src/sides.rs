@@ -2,7 +2,7 @@
 //! has the same.
 
 use super::scene::{LinkPair, Scene};
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
 
 /// The side of each node; none for a client that reaches more than one of them.
 pub type Sides = Vec<Option<u32>>;

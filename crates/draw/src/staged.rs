@@ -4,12 +4,12 @@
 use std::rc::Rc;
 
 use super::scene::{FullScene, SharedNode};
-use crate::order::SortShort;
-use crate::scenario::staging::Staging;
-use crate::scenario::thing::{Part, Thing};
-use crate::sim::session::{Flight, Loss, NodeSnapshot};
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, CardLine, Cast, Field, Pins, Stack, Tone, stack};
+use interleave_model::sort::SortShort;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{Card, CardLine, Cast, Field, Pins, Stack, Tone, stack};
+use interleave_scenario::staging::Staging;
+use interleave_scenario::thing::{Part, Thing};
+use interleave_sim::session::{Flight, Loss, NodeSnapshot};
 
 impl FullScene {
     /// Returns the scene as the stage shows it. Background messages lose their words, unless the author
@@ -24,12 +24,14 @@ impl FullScene {
         let scene = &mut staged.scene;
         let board = Rc::make_mut(&mut scene.board);
         for (card, node) in board.cards.iter_mut().zip(&self.nodes) {
-            staging.card(card, node.id, (self.names, &self.cast), &|| node.view.fields.clone());
+            direct_card(staging, card, node.id, (self.names, &self.cast), &|| {
+                node.view.fields.clone()
+            });
         }
         for Stack { nodes, card, .. } in &mut board.stacks {
             let Some(&node) = nodes.first() else { continue };
             let fields = || self.nodes[node.index()].view.fields.clone();
-            staging.card(card, node, (self.names, &self.cast), &fields);
+            direct_card(staging, card, node, (self.names, &self.cast), &fields);
         }
         board.remark.take_if(|_| staging.hides(None, Part::Remark));
         if staging.hides(None, Part::Violation) {
@@ -60,7 +62,8 @@ impl FullScene {
 
     /// Returns true if the stage has a way for a message. Between parts, a stream stands for all
     /// messages that move, and probes are left out.
-    pub(crate) fn has_way(&self, flight: &Flight) -> bool {
+    #[doc(hidden)]
+    pub fn has_way(&self, flight: &Flight) -> bool {
         let is_news = || self.stream.is_empty() && !self.background.contains(&flight.name);
         self.board.stacks.is_empty()
             || (flight.held || is_news()) && self.board.carries(flight.name.from, flight.to)
@@ -96,64 +99,60 @@ impl FullScene {
     }
 }
 
-impl Staging {
-    /// Directs the card of a server. `fields` returns those of its view.
-    pub(super) fn card(
-        &self,
-        card: &mut Card,
-        node: NodeId,
-        (names, cast): (NodeNames, &Cast),
-        fields: &dyn Fn() -> Vec<Field>,
-    ) {
-        if self.orders.is_empty() {
-            return;
-        }
-        let wants = |part| self.wants(Some(node), part);
-        let is_own = |thing: &&Thing| thing.node.is_none_or(|other| other == node);
-        let quoted = self.shown().filter(is_own).filter(|it| it.part == Part::Whole);
-        let quoted: Vec<String> = quoted.map(|thing| thing.text.to_lowercase()).collect();
-        let is_quoted = |words: &str| {
-            let words = cast.retell(words).to_lowercase();
-            quoted.iter().any(|text| !text.is_empty() && words.contains(text))
-        };
-        let is_named = |topic| self.shown().any(|thing| thing.part == Part::Topic(topic));
-
-        // Each line with its rank: pinned, pinned on another card, or neither.
-        let (essential, insists) = (card.pins, self.insists());
-        let mut lines: Vec<(u8, &'static str, CardLine)> = Vec::new();
-        let extras = std::mem::take(&mut card.extras).into_iter().filter(|it| is_named(it.0));
-        for (nth, (topic, line)) in card.take_lines().into_iter().chain(extras).enumerate() {
-            let rank = match wants(Part::Topic(topic)) {
-                Some(false) => continue,
-                Some(true) => 0,
-                None if is_quoted(&line.words()) || !insists && nth < essential.lines => 0,
-                None => 2 - u8::from(is_named(topic)),
-            };
-            lines.push((rank, topic, line));
-        }
-        for thing in self.shown().filter(|it| is_own(it) && wants(it.part) == Some(true)) {
-            let Part::Field(name) = thing.part else { continue };
-            let field = fields().into_iter().find(|field| field.name == name);
-            if let Some(field) = field.filter(|_| lines.iter().all(|line| line.1 != name)) {
-                let words = format!("{}: {}", name.replace('_', " "), field.value.show(names));
-                lines.push((0, name, CardLine::Text(words, Tone::Neutral)));
-            }
-        }
-        lines.sort_short_by_key(|(rank, ..)| [u64::from(*rank), 0, 0]);
-
-        let is_kept = |pin: bool| wants(Part::Role).unwrap_or(pin);
-        card.pins = Pins {
-            lines: lines.iter().filter(|(rank, ..)| *rank == 0).count(),
-            role: is_kept(
-                essential.role || quoted.contains(&String::new()) || is_quoted(&card.role),
-            ),
-            detail: is_kept(essential.detail || is_quoted(&card.detail)),
-            timer: wants(Part::Timer) == Some(true),
-        };
-        lines.into_iter().for_each(|(_, topic, line)| card.push(topic, line));
-        if wants(Part::Role) == Some(false) {
-            (card.role, card.detail, card.tone) = (String::new(), String::new(), Tone::Neutral);
-        }
-        card.timer.take_if(|_| wants(Part::Timer) == Some(false));
+/// Directs the card of a server. `fields` returns those of its view.
+pub(super) fn direct_card(
+    staging: &Staging,
+    card: &mut Card,
+    node: NodeId,
+    (names, cast): (NodeNames, &Cast),
+    fields: &dyn Fn() -> Vec<Field>,
+) {
+    if staging.orders.is_empty() {
+        return;
     }
+    let wants = |part| staging.wants(Some(node), part);
+    let is_own = |thing: &&Thing| thing.node.is_none_or(|other| other == node);
+    let quoted = staging.shown().filter(is_own).filter(|it| it.part == Part::Whole);
+    let quoted: Vec<String> = quoted.map(|thing| thing.text.to_lowercase()).collect();
+    let is_quoted = |words: &str| {
+        let words = cast.retell(words).to_lowercase();
+        quoted.iter().any(|text| !text.is_empty() && words.contains(text))
+    };
+    let is_named = |topic| staging.shown().any(|thing| thing.part == Part::Topic(topic));
+
+    // Each line with its rank: pinned, pinned on another card, or neither.
+    let (essential, insists) = (card.pins, staging.insists());
+    let mut lines: Vec<(u8, &'static str, CardLine)> = Vec::new();
+    let extras = std::mem::take(&mut card.extras).into_iter().filter(|it| is_named(it.0));
+    for (nth, (topic, line)) in card.take_lines().into_iter().chain(extras).enumerate() {
+        let rank = match wants(Part::Topic(topic)) {
+            Some(false) => continue,
+            Some(true) => 0,
+            None if is_quoted(&line.words()) || !insists && nth < essential.lines => 0,
+            None => 2 - u8::from(is_named(topic)),
+        };
+        lines.push((rank, topic, line));
+    }
+    for thing in staging.shown().filter(|it| is_own(it) && wants(it.part) == Some(true)) {
+        let Part::Field(name) = thing.part else { continue };
+        let field = fields().into_iter().find(|field| field.name == name);
+        if let Some(field) = field.filter(|_| lines.iter().all(|line| line.1 != name)) {
+            let words = format!("{}: {}", name.replace('_', " "), field.value.show(names));
+            lines.push((0, name, CardLine::Text(words, Tone::Neutral)));
+        }
+    }
+    lines.sort_short_by_key(|(rank, ..)| [u64::from(*rank), 0, 0]);
+
+    let is_kept = |pin: bool| wants(Part::Role).unwrap_or(pin);
+    card.pins = Pins {
+        lines: lines.iter().filter(|(rank, ..)| *rank == 0).count(),
+        role: is_kept(essential.role || quoted.contains(&String::new()) || is_quoted(&card.role)),
+        detail: is_kept(essential.detail || is_quoted(&card.detail)),
+        timer: wants(Part::Timer) == Some(true),
+    };
+    lines.into_iter().for_each(|(_, topic, line)| card.push(topic, line));
+    if wants(Part::Role) == Some(false) {
+        (card.role, card.detail, card.tone) = (String::new(), String::new(), Tone::Neutral);
+    }
+    card.timer.take_if(|_| wants(Part::Timer) == Some(false));
 }

@@ -3,10 +3,10 @@
 
 use std::fmt::Write;
 
-use super::colour::{Colour, Theme};
 use super::element::{Anchor, Drawing, Element, Shape};
 use super::point::{Point, fixed};
 use super::text::{self, FAMILY};
+use crate::{Colour, Theme};
 
 /// Returns the drawing as the text of an SVG file.
 pub fn write(drawing: &Drawing, theme: Theme) -> String {

@@ -2,8 +2,8 @@
 //! same on every machine, and a native test can tell whether a text fits.
 
 use super::widths::{REGULAR, SEMIBOLD, SIGNS};
-use crate::types::Time;
-use crate::view::writing;
+use interleave_model::types::Time;
+use interleave_model::view::writing;
 
 /// The font family, with fallbacks that are no wider.
 pub const FAMILY: &str = "Inter, Arial, Helvetica, sans-serif";

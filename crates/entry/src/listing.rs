@@ -4,14 +4,16 @@
 //! and the tables of every other protocol into a file of their own (`on_demand`), and the page loads
 //! it when a text names the protocol. So a new protocol adds only its [`Listing`] to a first visit.
 
-use super::{Entry, Family};
+use crate::entry::Entry;
+use crate::family::Family;
 #[cfg(target_arch = "wasm32")]
-use crate::on_demand::Part;
-use crate::service::Service;
-use crate::sim::info::{Count, Info};
-use crate::sim::protocol::Protocol;
+use interleave_model::on_demand::Part;
+use interleave_model::spec::Service;
+use interleave_sim::info::{Count, Info};
+use interleave_sim::protocol::Protocol;
 
 /// The parts of a protocol's [`Info`] that lists and suggestions need.
+#[derive(Clone, Copy)]
 pub struct Listing {
     /// The family of the protocol.
     pub family: Family,
@@ -32,16 +34,20 @@ pub struct Listing {
     /// The load of a new scenario, in requests a second; 0 unless a server stands for its users.
     pub first_rate: u32,
     /// See [`Info::revision`].
-    pub(crate) revision: u32,
+    #[doc(hidden)]
+    pub revision: u32,
     /// See [`Protocol::IS_COMPOSED`].
-    pub(crate) is_composed: bool,
+    #[doc(hidden)]
+    pub is_composed: bool,
     /// See [`Entry::runs_code`].
-    pub(crate) runs_code: bool,
+    #[doc(hidden)]
+    pub runs_code: bool,
     location: Location,
 }
 
 /// Where the rest of a protocol is.
-pub(super) enum Location {
+#[derive(Clone, Copy)]
+pub enum Location {
     /// In the program.
     Included(&'static Entry),
     /// In a file that the page loads on demand.
@@ -50,7 +56,8 @@ pub(super) enum Location {
 }
 
 impl Listing {
-    pub(super) const fn of<P: Protocol>(family: Family, location: Location) -> Listing {
+    #[doc(hidden)]
+    pub const fn of<P: Protocol>(family: Family, location: Location) -> Listing {
         let &Info { id, title, summary, reference, servers, clients, revision, .. } = P::INFO;
         let service = <P::Service as Service>::INFO.id;
         let first_rate = if P::ENTRANCE.is_some() { P::RATES[P::RATES.len() / 3] } else { 0 };
@@ -80,6 +87,14 @@ impl Listing {
         }
     }
 
+    /// Returns the whole protocol, which a native program always contains.
+    #[cfg(not(target_arch = "wasm32"))]
+    #[doc(hidden)]
+    pub const fn included(&self) -> &'static Entry {
+        let Location::Included(entry) = self.location;
+        entry
+    }
+
     /// Loads the protocol unless it is loaded. Returns false if that failed.
     #[cfg(target_arch = "wasm32")]
     pub async fn load(&self) -> bool {
@@ -90,26 +105,51 @@ impl Listing {
     }
 }
 
-/// Returns the [`Location`] of a protocol, given its module and its [`Entry`]. Protocols that share a
-/// module each add a name: `own as echo`.
-#[cfg(not(target_arch = "wasm32"))]
-macro_rules! location {
-    ($module:ident $(as $name:ident)?, $entry:expr) => {
-        Location::Included(&const { $entry })
+/// Defines the `LISTINGS` of a family's crate, given the family and its engines in the order of the
+/// catalog: `family!(Consensus: raft::Raft, paxos::Paxos)`.
+///
+/// The crate's unit tests do without the list, so they compile only the engines that they run.
+#[macro_export]
+macro_rules! family {
+    ($family:ident: $($module:ident::$protocol:ident),* $(,)?) => {
+        #[cfg(not(test))]
+        #[doc(hidden)]
+        pub static LISTINGS: &[$crate::Listing] = &[$(
+            $crate::Listing::of::<$module::$protocol>(
+                $crate::Family::$family,
+                $crate::location!(
+                    $module,
+                    $crate::Entry::in_family::<$module::$protocol>($crate::Family::$family)
+                ),
+            ),
+        )*];
     };
 }
 
-#[cfg(target_arch = "wasm32")]
+/// Returns the [`Location`] of a protocol, given its module and its [`Entry`]. Protocols that share a
+/// module each add a name: `user_code as echo`.
+#[cfg(not(target_arch = "wasm32"))]
+#[macro_export]
 macro_rules! location {
-    // The page opens with this protocol.
-    (raft, $entry:expr) => {
-        Location::Included(&const { $entry })
-    };
     ($module:ident $(as $name:ident)?, $entry:expr) => {{
-        use crate::on_demand::{Part, part};
-        static PART: Part<&Entry> = part!($module $(as $name)?, &'static Entry, &const { $entry });
-        Location::Separate(&PART)
+        static ENTRY: $crate::Entry = $entry;
+        $crate::Location::Included(&ENTRY)
     }};
 }
 
-pub(super) use location;
+/// Returns the [`Location`] of a protocol, given its module and its [`Entry`].
+#[cfg(target_arch = "wasm32")]
+#[macro_export]
+macro_rules! location {
+    // The page opens with this protocol.
+    (raft, $entry:expr) => {{
+        static ENTRY: $crate::Entry = $entry;
+        $crate::Location::Included(&ENTRY)
+    }};
+    ($module:ident $(as $name:ident)?, $entry:expr) => {{
+        use $crate::on_demand::{Part, part};
+        static PART: Part<&$crate::Entry> =
+            part!($module $(as $name)?, &'static $crate::Entry, &const { $entry });
+        $crate::Location::Separate(&PART)
+    }};
+}

@@ -15,16 +15,16 @@ use super::language::{Language, words};
 pub use super::runs::EVENTS_MAX;
 use super::runs::{advance, is_spent, read_scenario, scenario_of};
 use super::{Answers, Exercise, Prediction, Step, Suggestion};
-use crate::check::turns::finish;
-use crate::order::SortShort;
-use crate::scenario::FullScenario;
-use crate::scenario::action::{
+use interleave_check::turns::finish;
+use interleave_model::sort::SortShort;
+use interleave_model::types::Time;
+use interleave_scenario::FullScenario;
+use interleave_scenario::action::{
     ActionContext, VERBS, parse_action_in, print_action, print_scheduled,
 };
-use crate::scenario::units::{read_moment, read_time};
-use crate::sim::action::{Action, Scheduled};
-use crate::sim::session::{Session, Watch};
-use crate::types::Time;
+use interleave_scenario::units::{read_moment, read_time};
+use interleave_sim::action::{Action, Scheduled};
+use interleave_sim::session::{Session, Watch};
 
 /// The number of actions in an attempt.
 const ACTIONS_MAX: usize = 200;
@@ -447,8 +447,8 @@ fn added(own: &[Scheduled], mut script: Vec<Scheduled>) -> Vec<Scheduled> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::Task;
-    use crate::lesson::read::read;
+    use crate::Task;
+    use crate::read::read;
 
     const LESSON: &str = "---\ntitle: T\nquestion: Q?\ntopic: T\nabout: raft\ndescription: D.\n---\n\
         ```scenario\ninterleave 1\nraft nodes=3 clients=1\nseed 1\nuntil 2s\n```\n\

@@ -3,8 +3,8 @@
 use maud::{Markup, html};
 use pulldown_cmark::Event;
 
-use crate::narration::glossary::{self, Term};
-use crate::protocols::Family;
+use interleave_analysis::narration::glossary::{self, Term};
+use interleave_catalog::Family;
 
 /// Returns a text in which each glossary term shows its definition on hover, tap or keyboard focus.
 /// `definitions.css` displays the tooltip.

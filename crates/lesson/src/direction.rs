@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::scenario::staging::{Marking, Staging};
-use crate::scenario::thing::{Thing, Things};
+use interleave_scenario::staging::{Marking, Staging};
+use interleave_scenario::thing::{Thing, Things};
 
 /// The directions of one step, as they are written. Their words belong to the step's scenario.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -21,7 +21,8 @@ pub struct Direction {
 
 /// A word after `show` or `hide`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Order {
+#[doc(hidden)]
+pub struct Order {
     pub shown: bool,
     pub word: String,
     /// True if it is in quotes.

@@ -4,12 +4,12 @@ use super::moment::Moment;
 use super::problem::Problem;
 use super::results::untagged;
 use super::{FullLesson, Step, Task};
-use crate::draw::lights::{Leaf, Leaves};
-use crate::draw::scale::{SMALLEST, decimal};
-use crate::draw::{Area, Drawing, fixed};
-use crate::scenario::staging::{Phrase, SEE};
-use crate::scenario::thing::{Part, Thing};
-use crate::sim::info::StagePart;
+use interleave_draw::lights::{Leaf, Leaves};
+use interleave_draw::scale::{SMALLEST, decimal};
+use interleave_draw::{Area, Drawing, fixed};
+use interleave_scenario::staging::{Phrase, SEE};
+use interleave_scenario::thing::{Part, Thing};
+use interleave_sim::info::StagePart;
 
 /// A kind of screen, and the least room that the page gives the stage of a lesson on it.
 #[non_exhaustive]
@@ -211,7 +211,7 @@ impl<'a> Sight<'a> {
                 found.extend(self.flaw(thing).map(|flaw| format!("{name} {flaw}")));
             }
         }
-        for Phrase { words, things } in &staging.phrases {
+        for Phrase { words, things, .. } in &staging.phrases {
             let flaw = things.iter().find_map(|thing| self.flaw(thing));
             found.extend(flaw.map(|flaw| format!("what “{words}” marks {flaw}")));
             let said =

@@ -9,15 +9,18 @@ use super::language::Language;
 use super::lines::Source;
 use super::problem::Problem;
 use super::{Lesson, Task};
-use crate::scenario::Unsupported;
+use interleave_scenario::Unsupported;
 
-/// A [`Lesson`] with everything else that its file gives.
+/// A lesson, as [`read_full`](crate::read::read_full) reads it from a file.
 ///
-/// A field about single steps is a list in the order of [`Lesson::steps`].
+/// Besides the fields below, it has its [`steps`](crate::Step) by dereferencing, and the keys of the
+/// file's head: `id`, `title`, `question`, `topic`, `about`, `minutes`, `description`, `search` and
+/// `next`. A field about single steps is a list in their order.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct FullLesson {
     /// The part that every release knows.
+    #[doc(hidden)]
     pub lesson: Lesson,
     /// The problems of the file that show without playing it: rules of style, and errors such as a
     /// misspelt block, with which it still opens.
@@ -69,6 +72,7 @@ impl FullLesson {
     }
 
     /// Returns the part that a [`Lesson`] holds, unless that part would run or be judged otherwise.
+    #[doc(hidden)]
     pub fn into_released(self) -> Result<Lesson, Unsupported> {
         // Without `..`: a field that changes a run or a verdict must give an error here whenever it
         // is used.

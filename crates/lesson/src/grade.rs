@@ -10,7 +10,7 @@ use super::code::CodeTask;
 use super::code::trials::{Trial, Trials};
 use super::results::{Record, Results};
 use super::{Lesson, Step, Task};
-use crate::types::Time;
+use interleave_model::types::Time;
 
 /// The grade of one hand-in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

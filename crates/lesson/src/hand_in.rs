@@ -1,6 +1,6 @@
 //! Result links, which students hand in: `#/result/1.<payload>`.
 //!
-//! The payload is that of a scenario's link ([`crate::scenario::link`]), with JSON as its text: the
+//! The payload is that of a scenario's link ([`interleave_scenario::link`]), with JSON as its text: the
 //! [`Results`] of a lesson, or shorter ones for each lesson of a course. Beside them stand the
 //! revisions of the engines, which links of release 1a277cc6 lack. The checksum detects damage, and
 //! not forgery.
@@ -14,8 +14,8 @@ use super::attempt::Attempt;
 use super::course::Course;
 use super::results::{Record, Results};
 use super::revisions::Revisions;
-use crate::scenario::link::packed;
-use crate::types::Time;
+use interleave_model::types::Time;
+use interleave_scenario::link::packed;
 
 /// The beginning of such a link.
 pub const PREFIX: &str = "#/result/";

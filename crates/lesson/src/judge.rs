@@ -1,10 +1,10 @@
 //! Whether conditions of a lesson hold in a run: the same ones that `expect` lines name.
 
 use super::{Answers, Prediction};
-use crate::scenario::expect::{Expectation, When};
-use crate::scenario::fact::Scene;
-use crate::scenario::parse_full;
-use crate::sim::session::Session;
+use interleave_scenario::expect::{Expectation, When};
+use interleave_scenario::fact::Scene;
+use interleave_scenario::parse_full;
+use interleave_sim::session::Session;
 
 /// A condition, parsed for the runs of one scenario.
 #[derive(Clone, Debug, PartialEq)]
@@ -118,7 +118,7 @@ pub(super) fn about(condition: &str, name: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::session::Watch;
+    use interleave_sim::session::Watch;
 
     const TEXT: &str = "interleave 1\nraft nodes=3\nseed 1\nuntil 5s\n";
 

@@ -34,16 +34,17 @@ pub mod review;
 mod revisions;
 mod runs;
 pub mod suspend;
-#[cfg(test)]
-pub(crate) mod testing;
+#[doc(hidden)]
+pub mod testing;
 pub mod tracking;
 
 use serde::{Deserialize, Serialize};
 
 pub use self::full::FullLesson;
-use crate::types::Time;
+use interleave_model::types::Time;
 
 /// A lesson.
+#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Lesson {
     /// Its name in addresses: `who-is-in-charge`.

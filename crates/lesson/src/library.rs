@@ -44,6 +44,7 @@ pub fn place(id: &str) -> Option<(&'static Chapter, usize)> {
 }
 
 /// Like [`all_full`], for the parts that a [`Lesson`] holds.
+#[doc(hidden)]
 pub fn all() -> Result<Vec<Lesson>, String> {
     let released = |full: FullLesson| {
         let id = full.id.clone();

@@ -1,12 +1,12 @@
 //! Links that carry a whole lesson: `#/l/1.<payload>`.
 //!
-//! The payload is that of a scenario's link ([`crate::scenario::link`]), with the Markdown file as
+//! The payload is that of a scenario's link ([`interleave_scenario::link`]), with the Markdown file as
 //! its text and 0 as its revision. So it survives the same changes by mail programs and chats.
 
 use super::read::is_lesson;
-use crate::scenario::limits::MAX_TEXT;
-use crate::scenario::link::{LinkError, MAX_LINK, packed};
-use crate::scenario::parse::protocols_in;
+use interleave_scenario::limits::MAX_TEXT;
+use interleave_scenario::link::{LinkError, MAX_LINK, packed};
+use interleave_scenario::parse::protocols_in;
 
 /// The beginning of such a link. `static/boot.js` knows it too.
 pub const PREFIX: &str = "#/l/";

@@ -5,13 +5,13 @@ use super::challenge::Challenge;
 use super::code::CodeTask;
 use super::runs::{advance, read_scenario};
 use super::{FullLesson, Step, Task};
-use crate::draw::Drawing;
-use crate::draw::stage::{self, Lane, still::Still};
-use crate::scenario::FullScenario;
-use crate::scenario::staging::Staging;
-use crate::scenario::thing::Things;
-use crate::sim::session::{Session, Watch};
-use crate::types::Time;
+use interleave_draw::Drawing;
+use interleave_draw::stage::{self, Lane, still::Still};
+use interleave_model::types::Time;
+use interleave_scenario::FullScenario;
+use interleave_scenario::staging::Staging;
+use interleave_scenario::thing::Things;
+use interleave_sim::session::{Session, Watch};
 
 /// A step's run where it waits for the reader, or where its task is answered.
 pub struct Moment {
@@ -49,8 +49,9 @@ impl Moment {
             }
             _ => advance(&mut *run, if is_answered { step.ends_at() } else { step.rests_at() })?,
         }
-        let orders = scenario.staging_at(run.now()).orders;
-        let staging = Staging { orders, phrases: Vec::new() }.then(&own);
+        let mut staging = scenario.staging_at(run.now());
+        staging.phrases.clear();
+        let staging = staging.then(&own);
         Ok(Moment { scenario, staging, run, span, lanes })
     }
 

@@ -10,6 +10,7 @@ use super::{FullLesson, Lesson};
 pub const TEMPLATE: &str = include_str!("template.md");
 
 /// Like [`read_full`], for the part that a [`Lesson`] holds.
+#[doc(hidden)]
 pub fn read(markdown: &str) -> Result<Lesson, Problem> {
     read_full(markdown)?.into_released().map_err(|it| refusal(&it, "own::read_full"))
 }
@@ -30,7 +31,8 @@ pub fn read_all(markdown: &str) -> Result<FullLesson, Vec<Problem>> {
 }
 
 /// Like [`read_full`], with as much of the lesson as can be read.
-pub(crate) fn reading(markdown: &str) -> Reading {
+#[doc(hidden)]
+pub fn reading(markdown: &str) -> Reading {
     let id = format!("own.{:016x}", xxh64(normalized(markdown).trim_end().as_bytes(), 0));
     let mut reading = Reading::of(&id, markdown);
     reading.lesson.lesson.next = None;

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::scenario::Unsupported;
+use interleave_scenario::Unsupported;
 
 /// Something that is wrong with a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,7 +16,8 @@ pub struct Problem {
 }
 
 impl Problem {
-    pub(crate) fn error(line: usize, message: impl Into<String>) -> Problem {
+    #[doc(hidden)]
+    pub fn error(line: usize, message: impl Into<String>) -> Problem {
         Problem { line, is_error: true, message: message.into() }
     }
 

@@ -7,9 +7,9 @@ use super::challenge::{Challenge, Design};
 use super::direction::Direction;
 use super::results::{Record, Results};
 use super::{Answers, Exercise, FullLesson, Lesson, Step, Task, WrongAttempt};
-use crate::protocols::blocks::phrases::counted;
-use crate::sim::rng::Rng;
-use crate::sim::session::Session;
+use interleave_blocks::phrases::counted;
+use interleave_sim::rng::Rng;
+use interleave_sim::session::Session;
 
 /// One visit to a lesson, from opening its page to leaving it.
 #[derive(Debug)]
@@ -404,12 +404,12 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
-    use crate::lesson::attempt::read_action;
-    use crate::lesson::read::read;
-    use crate::lesson::runs::{advance, scenario_of};
-    use crate::lesson::testing::LESSON;
-    use crate::sim::session::Watch;
-    use crate::types::SECOND;
+    use crate::attempt::read_action;
+    use crate::read::read;
+    use crate::runs::{advance, scenario_of};
+    use crate::testing::LESSON;
+    use interleave_model::types::SECOND;
+    use interleave_sim::session::Watch;
 
     fn visit(text: &str, step: usize, stored: Option<&Results>) -> Progress {
         Progress::new(Rc::new(read("x", text).expect("a lesson")), step, stored.cloned(), 1)

@@ -80,7 +80,8 @@ impl Results {
 
     /// Returns these results for another version of their lesson. A task keeps its record if it has kept
     /// its title, and a prediction the chosen answer.
-    pub(crate) fn carried_over(self, lesson: &Lesson) -> Results {
+    #[doc(hidden)]
+    pub fn carried_over(self, lesson: &Lesson) -> Results {
         if self.is_of(lesson) {
             return self;
         }
@@ -171,8 +172,8 @@ pub(super) fn untagged(html: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::Results;
-    use crate::lesson::read::read;
-    use crate::lesson::testing::LESSON;
+    use crate::read::read;
+    use crate::testing::LESSON;
 
     fn fingerprint(id: &str, text: &str) -> String {
         read(id, text).expect("a lesson").fingerprint()

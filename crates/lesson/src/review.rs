@@ -15,12 +15,12 @@ pub use super::problem::Problem;
 use super::problem::by_line;
 use super::runs::advance;
 use super::{Answers, Exercise, FullLesson, Lesson, Prediction, Step, Suggestion, Task};
-use crate::check::turns::finish;
-use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::thing::Things;
-use crate::scenario::{Document, FullScenario, parse_full};
-use crate::sim::session::{Session, Watch};
-use crate::types::{SECOND, Span, Time};
+use interleave_check::turns::finish;
+use interleave_model::types::{SECOND, Span, Time};
+use interleave_scenario::diagnostic::Diagnostic;
+use interleave_scenario::thing::Things;
+use interleave_scenario::{Document, FullScenario, parse_full};
+use interleave_sim::session::{Session, Watch};
 
 /// An attempt that must fail is watched for this long after its last move.
 const PATIENCE: Time = 10 * SECOND;
@@ -54,7 +54,8 @@ impl FullLesson {
     }
 
     /// Adds the problems of its file to those of its steps.
-    pub(crate) fn with_advice(&self, problems: Vec<Problem>) -> Vec<Problem> {
+    #[doc(hidden)]
+    pub fn with_advice(&self, problems: Vec<Problem>) -> Vec<Problem> {
         by_line([self.advice.clone(), problems].concat())
     }
 }

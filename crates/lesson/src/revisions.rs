@@ -4,9 +4,9 @@ use serde::{Deserialize, Serialize};
 
 use super::runs::scenario_of;
 use super::{Lesson, Step};
-use crate::scenario::Scenario;
-use crate::scenario::parse::protocols_in;
-use crate::sim::load::LOAD_REVISION;
+use interleave_scenario::Scenario;
+use interleave_scenario::parse::protocols_in;
+use interleave_sim::load::LOAD_REVISION;
 
 /// Stands for [`LOAD_REVISION`] among the ids of protocols.
 const LOAD: &str = "+load";

@@ -1,10 +1,10 @@
 //! Reads and plays the scenario of a step, within the limits on events and effort.
 
 use super::Step;
-use crate::scenario::limits::MAX_TIME;
-use crate::scenario::{FullScenario, parse_full};
-use crate::sim::session::Session;
-use crate::types::Time;
+use interleave_model::types::Time;
+use interleave_scenario::limits::MAX_TIME;
+use interleave_scenario::{FullScenario, parse_full};
+use interleave_sim::session::Session;
 
 /// A replay ends after this many events, so that no lesson and no attempt keeps a reader waiting.
 pub const EVENTS_MAX: u64 = 50_000;

@@ -11,31 +11,54 @@
 use std::pin::Pin;
 use std::sync::OnceLock;
 
+#[doc(hidden)]
+pub use wasm_split_helpers;
 use wasm_split_helpers::SplitLoaderError;
 
 type Loading<T> = Pin<Box<dyn Future<Output = Result<T, SplitLoaderError>>>>;
 
 /// Returns a [`Part`], given the name of its file, its type and its value. A second value in the same
 /// file needs a name of its own: `part!(FILE as NAME, …)`.
+#[macro_export]
 macro_rules! part {
     ($file:ident, $type:ty, $value:expr) => {
-        $crate::on_demand::part!($file as load, $type, $value)
+        $crate::part!($file as load, $type, $value)
     };
     ($file:ident as $load:ident, $type:ty, $value:expr) => {{
-        #[cfg(split)]
-        #[wasm_split_helpers::wasm_split($file, fallible)]
-        fn $load() -> Result<$type, wasm_split_helpers::SplitLoaderError> {
-            Ok($value)
-        }
-        #[cfg(not(split))]
-        async fn $load() -> Result<$type, wasm_split_helpers::SplitLoaderError> {
-            Ok($value)
-        }
+        use $crate::on_demand::wasm_split_helpers as helpers;
+        $crate::loader!(
+            $file,
+            fn $load() -> Result<$type, helpers::SplitLoaderError> {
+                Ok($value)
+            }
+        );
         $crate::on_demand::Part::new(|| Box::pin($load()))
     }};
 }
 
-pub(crate) use part;
+/// Makes a function asynchronous, and moves what only it reaches into a file.
+#[cfg(split)]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! loader {
+    ($file:ident, $($function:tt)*) => {
+        #[helpers::wasm_split($file, fallible, wasm_split_path = helpers)]
+        $($function)*
+    };
+}
+
+/// Makes a function asynchronous.
+#[cfg(not(split))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! loader {
+    ($file:ident, $($function:tt)*) => {
+        async $($function)*
+    };
+}
+
+#[doc(hidden)]
+pub use part;
 
 /// A value that comes with such a file: a table of functions, or data.
 pub struct Part<T: 'static> {
@@ -55,7 +78,8 @@ impl<T: Copy> Part<T> {
     }
 
     /// Starts to load the value at once, while the caller waits for something else.
-    pub(crate) fn prefetch(&'static self) {
+    #[doc(hidden)]
+    pub fn prefetch(&'static self) {
         wasm_bindgen_futures::spawn_local(async { _ = self.load().await });
     }
 

@@ -11,13 +11,14 @@ use super::run::{Player, UPDATE_BACKOFF};
 use super::scene::{Scene, Selection};
 use super::seek::{BATCH_SIZE, Progress, Slice};
 use super::teller::Teller;
-use crate::check::turns::{Work, turn};
-use crate::check::{Judgement, Limits};
-use crate::sim::info::MarkKind;
-use crate::sim::navigate::{self, Kind};
-use crate::sim::session::Call;
-use crate::sim::trace::Event;
-use crate::types::NodeId;
+use interleave_check::turns::{Work, turn};
+use interleave_check::{Judgement, Limits};
+use interleave_model::types::NodeId;
+use interleave_sim::HistoryChecker;
+use interleave_sim::info::MarkKind;
+use interleave_sim::navigate::{self, Kind};
+use interleave_sim::session::Call;
+use interleave_sim::trace::Event;
 
 /// The length of one slice of the search, in milliseconds.
 const SLICE_MS: f64 = 7.0;
@@ -223,10 +224,10 @@ impl Analyzer {
         {
             return history.clone();
         }
-        crate::sim::link_checker();
         let history = player.at_head(|session| {
             let limits = Limits { states: effort };
-            let check = (effort > 0).then(|| session.judge_in_turns(session.promise(), limits));
+            let check = (effort > 0)
+                .then(|| session.judge_with(HistoryChecker::link(), session.promise(), limits));
             (Rc::new(session.calls()), check)
         });
         if let Some((calls, check)) = history {

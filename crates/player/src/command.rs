@@ -12,10 +12,10 @@ use super::spacetime::{self, LogText};
 use super::stage::StageCommand;
 use super::tuning::Setting;
 use super::{form, script};
-use crate::lesson::direction::Direction;
-use crate::lesson::{Step, Suggestion};
-use crate::sim::action::Action;
-use crate::types::{NodeId, Time};
+use interleave_lesson::direction::Direction;
+use interleave_lesson::{Step, Suggestion};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::action::Action;
 
 /// A command of the user.
 #[derive(Clone, Debug)]

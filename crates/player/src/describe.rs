@@ -1,15 +1,15 @@
 //! Descriptions of events, times and places. The list of events, the captions and the live region
 //! all take their words from here.
 
-use crate::sim::explain;
-use crate::sim::info::Info;
-use crate::sim::kinds;
-use crate::sim::navigate::Kind;
-use crate::sim::session::LossReason;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::verdict::Verdict;
-use crate::types::{NodeNames, Time};
-use crate::view::{Quorum, Value};
+use interleave_model::types::{NodeNames, Time};
+use interleave_model::view::{Quorum, Value};
+use interleave_sim::explain;
+use interleave_sim::info::Info;
+use interleave_sim::kinds;
+use interleave_sim::navigate::Kind;
+use interleave_sim::session::LossReason;
+use interleave_sim::trace::{Event, EventKind};
+use interleave_sim::verdict::Verdict;
 
 /// Formats a virtual time with a fixed number of digits: `1.234 s`.
 pub fn clock(at: Time) -> String {

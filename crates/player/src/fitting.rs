@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use super::scene::Scene;
-use crate::draw::network::{Cluster, Needs};
-use crate::scenario::staging::Staging;
-use crate::sim::session::Session;
-use crate::types::NodeNames;
+use interleave_draw::network::{Cluster, Needs};
+use interleave_model::types::NodeNames;
+use interleave_scenario::staging::Staging;
+use interleave_sim::session::Session;
 
 /// The size of the stage, and the cluster of each of two runs. A single run is the first.
 #[derive(Clone, Debug)]

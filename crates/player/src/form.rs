@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::scenario::revise::HeadPlace;
-use crate::sim::action::Direction;
-use crate::types::{MessageName, NodeId};
+use interleave_model::types::{MessageName, NodeId};
+use interleave_scenario::revise::HeadPlace;
+use interleave_sim::action::Direction;
 
 /// A change of a form.
 #[derive(Clone, Debug)]

@@ -7,11 +7,11 @@ use super::scene::{Scene, Selection};
 use super::shell::Shell;
 use super::spacetime;
 use super::stage::StageCommand;
-use crate::draw::{Area, Point};
-use crate::protocols;
-use crate::sim::action::Action;
-use crate::sim::session::Session;
-use crate::types::NodeId;
+use interleave_catalog as catalog;
+use interleave_draw::{Area, Point};
+use interleave_model::types::NodeId;
+use interleave_sim::action::Action;
+use interleave_sim::session::Session;
 
 /// The number of requests or commands among the main actions.
 const MAIN_SHORTCUTS: usize = 3;
@@ -30,7 +30,7 @@ pub fn main_choices(scene: &Scene, session: &dyn Session, what: Selection) -> Ve
     list.truncate(MAIN_SHORTCUTS);
     let keys = main_keys(scene, what);
     // Where work takes time, a slow server teaches more than a paused one.
-    let works = protocols::find(scene.info.id).is_some_and(|entry| entry.has_service_time);
+    let works = catalog::find(scene.info.id).is_some_and(|entry| entry.has_service_time);
     let is_main = |choice: &Choice| match &choice.command {
         Command::Act(Action::Slow(..)) => works,
         Command::Act(Action::Pause { .. }) if works => false,

@@ -3,9 +3,9 @@
 use std::fmt::Write;
 
 use super::source::{NEEDS_MODULE, OpenError};
-use crate::protocols::Entry;
-use crate::scenario::{FullScenario, link, parse_full};
-use crate::sim::rng::Rng;
+use interleave_catalog::Entry;
+use interleave_scenario::{FullScenario, link, parse_full};
+use interleave_sim::rng::Rng;
 
 /// The number of requests in a new run.
 const REQUESTS: u64 = 8;

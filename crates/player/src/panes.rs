@@ -2,7 +2,7 @@
 
 use super::query::Query;
 use super::scene::Selection;
-use crate::sim::request::Pick;
+use interleave_sim::request::Pick;
 
 /// A tab beside the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,11 +3,11 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::lesson::challenge::Challenge;
-use crate::lesson::direction::Direction;
-use crate::lesson::{Step, Task};
-use crate::sim::session::Session;
-use crate::types::Time;
+use interleave_lesson::challenge::Challenge;
+use interleave_lesson::direction::Direction;
+use interleave_lesson::{Step, Task};
+use interleave_model::types::Time;
+use interleave_sim::session::Session;
 
 /// A step's span of time, and what it says about its picture.
 #[derive(Clone, Debug, Default, PartialEq)]

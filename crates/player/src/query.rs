@@ -3,8 +3,8 @@
 //! [`PARAMS`] is the single table: the parser uses it, the notice about a wrong value quotes it,
 //! and a test compares it with the table in `docs/embedding.md`.
 
-use crate::draw::text;
-use crate::scenario::lex::is_hidden;
+use interleave_draw::text;
+use interleave_scenario::lex::is_hidden;
 
 /// The allowed values of a parameter.
 #[derive(Clone, Copy, Debug, PartialEq)]

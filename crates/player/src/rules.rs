@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use crate::sim::rules::{self, Fired, Trigger};
-use crate::sim::session::Session;
-use crate::sim::trace::Event;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::rules::{self, Fired, Trigger};
+use interleave_sim::session::Session;
+use interleave_sim::trace::Event;
 
 /// The number of recent events among which an occasion is searched.
 const RECENT: u64 = 200;

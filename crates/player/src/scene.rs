@@ -6,17 +6,17 @@ use std::rc::Rc;
 
 use super::passage::Passage;
 use super::teller::Teller;
-use crate::draw::scene;
-pub use crate::draw::scene::{LinkPair, SharedNode};
-use crate::narration::pacing;
-use crate::scenario::link::Warning;
-use crate::scenario::staging::Staging;
-use crate::service::ServiceInfo;
-use crate::sim::info::MarkKind;
-use crate::sim::session::{Mark, NodeSnapshot};
-use crate::sim::trace::Event;
-use crate::sim::tree::BranchId;
-use crate::types::{MessageName, NodeId, Time};
+use interleave_analysis::narration::pacing;
+use interleave_draw::scene;
+pub use interleave_draw::scene::{LinkPair, SharedNode};
+use interleave_model::spec::ServiceInfo;
+use interleave_model::types::{MessageName, NodeId, Time};
+use interleave_scenario::link::Warning;
+use interleave_scenario::staging::Staging;
+use interleave_sim::info::MarkKind;
+use interleave_sim::session::{Mark, NodeSnapshot};
+use interleave_sim::trace::Event;
+use interleave_sim::tree::BranchId;
 
 /// A run at one position, with further data for the page. Components compare it by pointer.
 #[derive(Clone)]

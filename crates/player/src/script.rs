@@ -6,12 +6,12 @@
 
 use std::rc::Rc;
 
-use crate::scenario::complete::{Candidate, complete};
-use crate::scenario::lex::lex;
-use crate::scenario::limits::MAX_TEXT;
-use crate::scenario::units::{read_moment, read_time};
-use crate::scenario::{Diagnostic, parse_full};
-use crate::types::Time;
+use interleave_model::types::Time;
+use interleave_scenario::complete::{Candidate, complete};
+use interleave_scenario::lex::lex;
+use interleave_scenario::limits::MAX_TEXT;
+use interleave_scenario::units::{read_moment, read_time};
+use interleave_scenario::{Diagnostic, parse_full};
 
 /// The height of the list of suggestions, in lines.
 pub(super) const POPUP_LINES: i32 = 7;
@@ -106,7 +106,7 @@ pub struct Editor {
     /// Lines that an intervention has just written, from 0.
     pub fresh: Vec<usize>,
     /// Counts the changes, so that a pause after an earlier one is ignored.
-    pub(crate) version: u32,
+    pub version: u32,
     /// Whether the next change inserts a suggestion.
     pub(super) choosing: bool,
 }

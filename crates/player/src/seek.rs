@@ -5,11 +5,11 @@ use std::rc::Rc;
 use std::task::Poll;
 
 use super::describe;
-use crate::scenario::link::Position;
-use crate::sim::memory;
-use crate::sim::navigate::{self, Search};
-use crate::sim::session::Session;
-use crate::types::Time;
+use interleave_model::types::Time;
+use interleave_scenario::link::Position;
+use interleave_sim::memory;
+use interleave_sim::navigate::{self, Search};
+use interleave_sim::session::Session;
 
 /// How long a slice takes, in milliseconds. A frame has 16.
 pub const SLICE_MS: f64 = 8.0;

@@ -16,9 +16,9 @@ use super::seek::Progress;
 use super::source::OpenError;
 use super::spacetime::{DiagramState, LogText};
 use super::stage::{Plan, StageState, Tool};
-use crate::draw::network::Layout;
-use crate::draw::scale;
-use crate::types::{NodeId, NodeNames};
+use interleave_draw::network::Layout;
+use interleave_draw::scale;
+use interleave_model::types::{NodeId, NodeNames};
 
 /// A short message to the user.
 #[derive(Clone, Debug, PartialEq)]

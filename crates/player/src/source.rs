@@ -3,16 +3,16 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use crate::draw::stage::{self, Lane};
-use crate::narration::pacing::{self, Caption};
-use crate::scenario::diagnostic::quote;
-use crate::scenario::link::{self, Comparison, LinkError, Origin, Position, Warning};
-use crate::scenario::{Diagnostic, FullScenario, library, parse_full, run};
-use crate::service::ServiceInfo;
-use crate::sim::action::Action;
-use crate::sim::session::{Session, Watch};
-use crate::sim::tree::Tree;
-use crate::types::{NodeNames, Span, Time};
+use interleave_analysis::narration::pacing::{self, Caption};
+use interleave_draw::stage::{self, Lane};
+use interleave_model::spec::ServiceInfo;
+use interleave_model::types::{NodeNames, Span, Time};
+use interleave_scenario::diagnostic::quote;
+use interleave_scenario::link::{self, Comparison, LinkError, Origin, Position, Warning};
+use interleave_scenario::{Diagnostic, FullScenario, library, parse_full, run};
+use interleave_sim::action::Action;
+use interleave_sim::session::{Session, Watch};
+use interleave_sim::tree::Tree;
 
 /// The scenario of a run.
 pub struct Source {
@@ -194,14 +194,14 @@ pub fn position(session: &mut dyn Session) -> Option<Position> {
 
 /// The line of a scenario for an action, without its time.
 pub fn action_line(action: &Action, names: NodeNames) -> String {
-    crate::scenario::action::print_action(action, names)
+    interleave_scenario::action::print_action(action, names)
 }
 
 /// The line of a scenario for an action that was just taken.
 pub fn recorded_line(session: &dyn Session, action: &Action) -> Option<String> {
     let script = &session.setup().script;
     let last = script.iter().rev().find(|done| done.recorded && done.action == *action)?;
-    Some(crate::scenario::action::print_scheduled(last, session.names()))
+    Some(interleave_scenario::action::print_scheduled(last, session.names()))
 }
 
 /// The run that the page opens with: the first of the library.

@@ -6,17 +6,17 @@ use std::rc::Rc;
 use super::describe;
 use super::run::Player;
 use super::scene::Scene;
-use crate::diagram::camera::Axis;
-use crate::diagram::cone::explain;
-use crate::diagram::run::Recorded;
-use crate::diagram::trace::{Log, Trace};
-use crate::draw::spacetime;
-use crate::exchange::expression::Expression;
+use interleave_analysis::formats::expression::Expression;
+use interleave_diagram::camera::Axis;
+use interleave_diagram::cone::explain;
+use interleave_diagram::run::Recorded;
+use interleave_diagram::trace::{Log, Trace};
+use interleave_draw::spacetime;
 #[cfg(target_arch = "wasm32")]
-use crate::on_demand::{Part, part};
-use crate::sim::info::Info;
-use crate::sim::trace::{Event, EventKind};
-use crate::types::NodeNames;
+use interleave_model::on_demand::{Part, part};
+use interleave_model::types::NodeNames;
+use interleave_sim::info::Info;
+use interleave_sim::trace::{Event, EventKind};
 
 /// The reader's choices.
 #[derive(Clone, Default)]

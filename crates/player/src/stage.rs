@@ -4,17 +4,17 @@
 
 use std::rc::Rc;
 
-use crate::draw::network::Cluster;
-pub use crate::draw::network::Plan;
-use crate::draw::network::layout::{Arrangement, EDGE, Layout};
-use crate::draw::stage::{self, Lane};
-use crate::draw::{Point, between, fixed};
-use crate::service::title;
-use crate::sim::action::{Action, Target};
-use crate::sim::info::{ArgKind, CommandInfo, StagePart};
-use crate::sim::session::Session;
-use crate::types::{NodeId, NodeNames};
-use crate::view;
+use interleave_draw::network::Cluster;
+pub use interleave_draw::network::Plan;
+use interleave_draw::network::layout::{Arrangement, EDGE, Layout};
+use interleave_draw::stage::{self, Lane};
+use interleave_draw::{Point, between, fixed};
+use interleave_model::spec::title;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view;
+use interleave_sim::action::{Action, Target};
+use interleave_sim::info::{ArgKind, CommandInfo, StagePart};
+use interleave_sim::session::Session;
 
 /// The camera: a point of the layout appears at `k` times its coordinates, shifted by `x` and `y`.
 #[derive(Clone, Copy, Debug, PartialEq)]

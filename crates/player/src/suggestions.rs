@@ -2,10 +2,10 @@
 
 use super::choices::{self, Choice, KEPT, LOST, List, shortcuts};
 use super::scene::{Scene, SharedNode};
-use crate::sim::action::{Action, Target};
-use crate::sim::info::RoleInfo;
-use crate::sim::session::{LinkSnapshot, Session};
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::action::{Action, Target};
+use interleave_sim::info::RoleInfo;
+use interleave_sim::session::{LinkSnapshot, Session};
 
 const HEALED: &str = "All links work again.";
 
@@ -22,12 +22,13 @@ pub fn suggestions(scene: &Scene, session: &dyn Session) -> Vec<Choice> {
 }
 
 /// Puts the faults that suit the moment around some requests or commands.
-pub(crate) fn suggest(scene: &Scene, mut shortcuts: Vec<Choice>) -> Vec<Choice> {
+pub fn suggest(scene: &Scene, mut shortcuts: Vec<Choice>) -> Vec<Choice> {
     let mut list = List::default();
     if scene.locked {
         return list.0;
     }
-    let authority = scene.info.roles.iter().find(|role| role.tone == crate::view::Tone::Leading);
+    let authority =
+        scene.info.roles.iter().find(|role| role.tone == interleave_model::view::Tone::Leading);
     if let Some(beside) = &scene.beside {
         return suggestions_for_pair(scene, beside, authority, shortcuts);
     }

@@ -2,14 +2,14 @@
 //! wrong where a property is violated.
 
 use super::describe;
-use crate::sim::action::Action;
-use crate::sim::explain;
-use crate::sim::info::Info;
-use crate::sim::session::Session;
-use crate::sim::trace::Event;
-use crate::sim::verdict::Verdict;
-use crate::types::{NodeId, NodeNames};
-use crate::view::Cast;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::Cast;
+use interleave_sim::action::Action;
+use interleave_sim::explain;
+use interleave_sim::info::Info;
+use interleave_sim::session::Session;
+use interleave_sim::trace::Event;
+use interleave_sim::verdict::Verdict;
 
 /// The words for one run.
 #[derive(Clone, Debug)]

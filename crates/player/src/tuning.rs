@@ -1,13 +1,13 @@
 //! Knobs and switches: changes of one parameter or flaw in the text of a run.
 
 use super::run::Player;
-use crate::protocols;
-use crate::scenario::lex::lex;
-use crate::scenario::limits::MAX_TEXT;
-use crate::scenario::revise::HeadPlace;
-use crate::scenario::{Document, LANES, parse_full};
-use crate::sim::action::Action;
-use crate::sim::info::{Knob, ParamKind, ParamValue};
+use interleave_catalog as catalog;
+use interleave_scenario::lex::lex;
+use interleave_scenario::limits::MAX_TEXT;
+use interleave_scenario::revise::HeadPlace;
+use interleave_scenario::{Document, LANES, parse_full};
+use interleave_sim::action::Action;
+use interleave_sim::info::{Knob, ParamKind, ParamValue};
 
 /// A change of the selected run.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,7 +33,7 @@ pub struct Dial {
 
 /// Returns the knobs of the selected run that have more than one valid value.
 pub fn dials(player: &Player) -> Vec<Dial> {
-    let knobs = protocols::find(player.session().info().id).map_or(&[][..], |entry| entry.knobs);
+    let knobs = catalog::find(player.session().info().id).map_or(&[][..], |entry| entry.knobs);
     let (document, omitted) = without_schedule(player);
     let document = without_story(&document);
     knobs.iter().filter_map(|knob| dial(player, (&document, omitted), knob)).collect()
@@ -46,7 +46,7 @@ pub fn dials(player: &Player) -> Vec<Dial> {
 fn without_schedule(player: &Player) -> (Document, usize) {
     let run = player.session();
     let is_separator = |letter: char| !letter.is_alphanumeric();
-    let entry = protocols::find(run.info().id);
+    let entry = catalog::find(run.info().id);
     let names = run.names().all().filter_map(|node| entry?.node_name(&run.setup().params, node));
     let names = names.filter_map(|name| Some(name.split(is_separator).next()?.to_lowercase()));
     let mut names: Vec<String> = names.collect();
@@ -73,7 +73,7 @@ fn without_schedule(player: &Player) -> (Document, usize) {
 pub fn rates(player: &Player) -> Vec<u32> {
     let run = player.session();
     let has_load = run.setup().script.iter().any(|it| matches!(it.action, Action::Load(_)));
-    let entry = protocols::find(run.info().id).filter(|it| has_load || it.entrance.is_some());
+    let entry = catalog::find(run.info().id).filter(|it| has_load || it.entrance.is_some());
     let Some(entry) = entry.filter(|_| !run.setup().manual) else { return Vec::new() };
 
     let (mut rates, present) = (entry.rates.to_vec(), run.truth().map_or(0, |it| it.rate()));
@@ -88,7 +88,7 @@ impl Player {
     pub fn takes_load(&self) -> bool {
         let run = self.session();
         !run.setup().manual
-            && protocols::find(run.info().id).is_some_and(|it| it.takes_load(run.names()))
+            && catalog::find(run.info().id).is_some_and(|it| it.takes_load(run.names()))
     }
 
     /// Says what limits the load of each run. It follows the user's actions, such as those of the slider.
@@ -96,7 +96,7 @@ impl Player {
         let (run, lanes) = (self.session(), &self.source().lanes);
         let told = lanes.iter().enumerate().filter_map(|(place, lane)| {
             let run = if place == self.lane() { run } else { run.beside()? };
-            let limit = protocols::find(run.info().id)?.bottleneck(run.setup())?;
+            let limit = catalog::find(run.info().id)?.bottleneck(run.setup())?;
             Some(if lanes.len() > 1 { format!("{}: {limit}", lane.name) } else { limit })
         });
         told.collect()

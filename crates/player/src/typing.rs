@@ -1,9 +1,9 @@
 //! Typing at a card: turns a change of a text field into the protocol's commands.
 
-use crate::scenario::lex::is_hidden;
-use crate::sim::action::{Action, Target};
-use crate::sim::command::TextField;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_scenario::lex::is_hidden;
+use interleave_sim::action::{Action, Target};
+use interleave_sim::command::TextField;
 
 /// Returns the commands that change a server's text into `new`. `caret` is the number of characters
 /// before the caret after the change; it tells which of several equal letters was typed or erased.

@@ -192,7 +192,7 @@ fn pending_timers_are_limited() {
 
 #[test]
 fn hostile_programs_stop_with_their_message() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/code/hostile");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/data/code/hostile");
     let files = fs::read_dir(folder).unwrap().map(Result::unwrap);
     // Only the engine looks into bodies.
     for file in files.filter(|file| !file.file_name().to_string_lossy().starts_with("body-")) {

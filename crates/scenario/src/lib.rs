@@ -11,14 +11,16 @@
 pub mod limits;
 
 mod syntax;
-pub(crate) use syntax::program;
+#[doc(hidden)]
+pub use syntax::program;
 pub use syntax::{
     action, cursor, diagnostic, document, encoding, expect, lex, parse, print, staging, thing,
     units,
 };
 
 mod editing;
-pub(crate) use editing::design;
+#[doc(hidden)]
+pub use editing::design;
 pub use editing::{complete, regions, revise};
 
 mod running;
@@ -27,8 +29,7 @@ pub use running::{fact, run, trace};
 pub mod library;
 pub mod link;
 
-mod aliases;
-pub use aliases::*;
+mod compat;
 
 pub use syntax::diagnostic::Diagnostic;
 pub use syntax::document::Document;
@@ -37,20 +38,21 @@ pub use syntax::full::FullScenario;
 pub use syntax::parse::{Parsed, parse, parse_bytes, parse_full, parse_full_with, parse_with};
 pub use syntax::unsupported::Unsupported;
 
-use crate::guest::programs;
-use crate::protocols::Entry;
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::sim::full_verdict::is_promised;
-use crate::sim::info::{ParamValue, Params, StagePart};
-use crate::sim::load::LOAD_REVISION;
-use crate::sim::pair::Pair;
-use crate::sim::session::{LinkConditions, NamedProgram, Session, Setup, Watch};
-use crate::types::{NodeNames, Time};
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
+use interleave_catalog::Entry;
+use interleave_model::types::{NodeNames, Time};
+use interleave_sandbox::programs;
+use interleave_sim::full_verdict::is_promised;
+use interleave_sim::info::{ParamValue, Params, StagePart};
+use interleave_sim::load::LOAD_REVISION;
+use interleave_sim::pair::Pair;
+use interleave_sim::session::{LinkConditions, NamedProgram, Session, Setup, Watch};
 
 /// The version of the text that this program reads and writes: the number behind `interleave`.
 pub const VERSION: u64 = 1;
 
 /// A parsed scenario.
+#[doc(hidden)]
 #[derive(Clone)]
 pub struct Scenario {
     /// The title; empty if the text has none.
@@ -100,7 +102,7 @@ impl Scenario {
 
     /// Returns false for a property that the scenario gives up by switching the clients' idempotency
     /// keys off. Its violation is no failure of a check, and no finding of fuzzing.
-    pub fn promises(&self, property: &crate::sim::info::PropertyInfo) -> bool {
+    pub fn promises(&self, property: &interleave_sim::info::PropertyInfo) -> bool {
         is_promised(property, self.entry.needs_keys, self.setup.clients)
     }
 
@@ -179,7 +181,8 @@ impl Scenario {
     }
 
     /// Returns a program of its runs that the user has not provided.
-    pub(crate) fn missing_program(&self) -> Option<NamedProgram<'_>> {
+    #[doc(hidden)]
+    pub fn missing_program(&self) -> Option<NamedProgram<'_>> {
         let mut named = self.lanes().filter_map(|lane| lane.setup.program());
         named.find(|program| programs::find(program.hash).is_none())
     }
@@ -194,7 +197,8 @@ impl Scenario {
     }
 
     /// Like [`Scenario::warnings`], without those that depend on the load.
-    pub(crate) fn setting_warnings(&self) -> Vec<String> {
+    #[doc(hidden)]
+    pub fn setting_warnings(&self) -> Vec<String> {
         self.titled(&|lane| {
             let mut warnings = lane.warnings_on(lane.setup.network);
             let (entry, params) = (lane.entry, &lane.setup.params);
@@ -220,7 +224,8 @@ impl Scenario {
     }
 
     /// Describes the settings of this run alone that cannot work on a network.
-    pub(crate) fn warnings_on(&self, network: LinkConditions) -> Vec<String> {
+    #[doc(hidden)]
+    pub fn warnings_on(&self, network: LinkConditions) -> Vec<String> {
         let (Setup { params, clients, .. }, round_trip) =
             (&self.setup, self.setup.slowest_link(network).round_trip());
         let mut warnings = self.entry.warnings(params, round_trip);

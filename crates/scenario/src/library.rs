@@ -5,9 +5,9 @@
 //! The page contains only the first one. It loads those of a family when a link names one of them, and
 //! all when a person opens the library.
 
-use crate::scenario::syntax::lex::lex;
-use crate::scenario::syntax::parse::protocols_in;
-use crate::scenario::{Diagnostic, FullScenario, Scenario, parse_full};
+use crate::syntax::lex::lex;
+use crate::syntax::parse::protocols_in;
+use crate::{Diagnostic, FullScenario, Scenario, parse_full};
 
 /// A scenario of the library.
 #[derive(Debug)]
@@ -51,6 +51,7 @@ impl LibraryEntry {
     }
 
     /// Like [`LibraryEntry::full_scenario`], for the part that a [`Scenario`] holds.
+    #[doc(hidden)]
     pub fn scenario(&self) -> Result<Scenario, Diagnostic> {
         self.full_scenario()?.into_released().map_err(|it| it.refusal("full_scenario"))
     }
@@ -74,7 +75,8 @@ pub fn all() -> &'static [LibraryEntry] {
 }
 
 #[cfg(target_arch = "wasm32")]
-pub(crate) use shelves::load_for;
+#[doc(hidden)]
+pub use shelves::load_for;
 #[cfg(target_arch = "wasm32")]
 pub use shelves::{all, is_loaded, load};
 
@@ -84,8 +86,8 @@ mod shelves {
     use std::sync::OnceLock;
 
     use super::{LIBRARY, LibraryEntry};
-    use crate::on_demand::{Part, part};
-    use crate::protocols::LISTINGS;
+    use interleave_catalog::LISTINGS;
+    use interleave_model::on_demand::{Part, part};
 
     type Entries = &'static [LibraryEntry];
     type Shelf = Part<Entries>;
@@ -130,7 +132,8 @@ mod shelves {
 
     /// Loads the scenario with an id, which mostly begins with that of its protocol. If no scenario of
     /// that family has the id, it loads all. Returns false if that failed.
-    pub(crate) async fn load_for(id: &str) -> bool {
+    #[doc(hidden)]
+    pub async fn load_for(id: &str) -> bool {
         let words = id.replace('-', "_");
         let family = LISTINGS.iter().find(|it| words.starts_with(it.id)).map(|it| it.family.id());
         if let Some((_, shelf)) = SHELVES.iter().find(|(it, _)| Some(*it) == family)

@@ -1,7 +1,7 @@
 //! How large a scenario may be. Checked before anything runs, so that no text, however hostile,
 //! hangs or allocates without bound.
 
-use crate::types::{MILLISECOND, SECOND, Time};
+use interleave_model::types::{MILLISECOND, SECOND, Time};
 
 /// The maximum size of a text, in bytes.
 pub const MAX_TEXT: usize = 64 * 1024;

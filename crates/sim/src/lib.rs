@@ -20,26 +20,30 @@
 //!   computed only if a trace is kept.
 
 mod basics;
-pub(crate) use basics::quantity;
+#[doc(hidden)]
+pub use basics::quantity;
 pub use basics::{chunks, digest, rng};
 
 mod description;
 pub use description::{action, command, full_verdict, info, keys, load, region, roles, verdict};
 
 mod machine;
-pub(crate) use description::curve::Curve;
+#[doc(hidden)]
+pub use description::curve::Curve;
 pub use description::demand::Demand;
 pub use description::need::Need;
 pub use machine::gauge::Jobs;
 pub use machine::gauge::Usage;
 pub use machine::{core, meter, status, trace, truth};
-pub(crate) use machine::{kinds, stream};
+#[doc(hidden)]
+pub use machine::{kinds, stream};
 
 mod contract;
+#[doc(hidden)]
+pub use contract::linked::{HistoryChecker, RecoveryChecker};
 pub use contract::{declare, protocol, rules, session, testing};
 
 mod clients;
-pub(crate) use clients::judge::link_checker;
 
 mod engine;
 pub use engine::{cluster, recovery, untimed};
@@ -50,5 +54,5 @@ pub use analysis::{explain, load_panels, navigate, request, tally};
 mod timeline;
 pub use timeline::{memory, pair, run, tree};
 
-mod aliases;
-pub use aliases::*;
+mod compat;
+pub use compat::*;

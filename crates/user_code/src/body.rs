@@ -5,7 +5,7 @@ use std::fmt;
 use serde::de::{Deserializer, MapAccess, Visitor};
 use serde_json::Value as Json;
 
-use crate::view::writing::is_hidden;
+use interleave_model::view::writing::is_hidden;
 
 pub const NOT_SUPPORTED: i64 = 10;
 pub const MALFORMED: i64 = 12;

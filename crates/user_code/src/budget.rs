@@ -1,7 +1,7 @@
 //! The limits of a node over many events. The guest limits each single one.
 
-use crate::guest::FUEL_PER_EVENT;
-use crate::types::{SECOND, Time};
+use interleave_model::types::{SECOND, Time};
+use interleave_sandbox::FUEL_PER_EVENT;
 
 /// A node may send this many more messages in a second for each node.
 const MESSAGES_PER_PEER: u64 = 200;

@@ -2,17 +2,18 @@
 //! the code says about itself.
 
 use super::body::{definite, shortened};
-use super::tables::{Available, Property, Terms};
+use super::tables::Property;
 use super::workloads::Workload;
-use crate::check::workloads::{Anomaly, Call, Checker};
-use crate::guest::Fault;
-use crate::sim::chunks::Chunks;
-use crate::sim::info::Params;
-use crate::sim::protocol::{ObservedCall, Phase, Protocol};
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{MILLISECOND, NodeId, NodeNames, Time};
-use crate::view::Panel;
+use interleave_check::workloads::{Anomaly, Call, Checker};
+use interleave_entry::{Available, Terms};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
+use interleave_model::view::Panel;
+use interleave_sandbox::Fault;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::info::Params;
+use interleave_sim::protocol::{ObservedCall, Phase, Protocol};
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 /// The title of the picture with messages and latencies.
 pub const COST: &str = "cost";

@@ -7,10 +7,12 @@ use serde_json::Value as Json;
 use super::body::{Body, plain, shortened};
 use super::node::{Life, Msg, State};
 use super::tables::INFO;
-use crate::guest::{Fault, Shown};
-use crate::sim::info::RoleInfo;
-use crate::sim::kinds::NAMED;
-use crate::view::{Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Panel, Tone, Value};
+use interleave_model::view::{
+    Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Panel, Tone, Value,
+};
+use interleave_sandbox::{Fault, Shown};
+use interleave_sim::info::RoleInfo;
+use interleave_sim::kinds::NAMED;
 
 /// The topic of all lines of a card.
 pub const VALUES: &str = "values";

@@ -18,34 +18,26 @@ mod tables;
 mod topology;
 mod workloads;
 
-use super::listing::{Listing, Location, location};
-use super::{Entry, Family};
-use crate::guest;
-use crate::service::KeyValue;
-use crate::service::workloads::{
-    Broadcast, Counter, Echo, GrowSet, Kafka, ListAppend, PnCounter, RwRegister, UniqueIds,
-};
-use crate::sim::info::Params;
-use crate::sim::rng::Rng;
-use crate::types::{SECOND, Time};
 pub use checks::{COST, COUNTED_CALLS};
 use engine::Own;
-pub use tables::{Available, Terms};
+use interleave_entry::{Family, Listing, WorkloadInfo, location};
+use interleave_model::spec::KeyValue;
+use interleave_model::spec::workloads::{
+    Broadcast, Counter, Echo, GrowSet, Kafka, ListAppend, PnCounter, RwRegister, UniqueIds,
+};
+use interleave_sandbox as sandbox;
 use workloads::Workload;
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) use {display::READY, tables::Timer, workloads::consistency_of};
-
-/// How long a client waits for its answer, unless the scenario says otherwise.
-pub const CLIENT_TIMEOUT: Time = SECOND;
+pub use {display::READY, tables::Timer, workloads::consistency_of};
 
 macro_rules! listings {
     ($($name:ident: $workload:ty),*) => {
         &[$(Listing::of::<Own<$workload>>(
             Family::Communication,
-            location!(own as $name, Entry {
-                workload: Some(&const { WorkloadInfo::of::<$workload>() }),
-                ..Entry::of::<Own<$workload>>()
-            }),
+            location!(
+                user_code as $name,
+                interleave_entry::Entry::of::<Own<$workload>>().with_workload(&const { info_of::<$workload>() })
+            ),
         )),*]
     };
 }
@@ -64,45 +56,20 @@ pub static LISTINGS: &[Listing] = listings!(
     list_append: ListAppend
 );
 
-/// A workload without its types.
-pub struct WorkloadInfo {
-    /// Maelstrom's name for it: `g-set`.
-    pub name: &'static str,
-    /// A scenario to start from. Its code works as long as nothing fails.
-    pub example: &'static str,
-    /// The body of each request, with that of its answer.
-    pub bodies: &'static [[&'static str; 2]],
-    /// The operation that shows what a node knows after so many random operations.
-    pub probe: fn(&Params, u64) -> String,
-    /// Returns true if an operation does no more than a probe.
-    pub is_like_probe: fn(&Params, &str) -> bool,
-    /// The words of a random operation, given its number in the run.
-    pub operation: fn(&Params, u64, &mut Rng) -> String,
-    /// What one client at each node sends in turn, when so many random operations have settled. It is
-    /// empty if Maelstrom has no final phase.
-    pub last_requests: fn(&Params, u64) -> Vec<String>,
-    pub terms: fn(&Params) -> Terms,
-    /// Says how to get the interpreter, if the program lacks it.
-    pub availability: fn() -> Result<(), String>,
-}
-
-impl WorkloadInfo {
-    const fn of<W: Workload>() -> WorkloadInfo {
-        WorkloadInfo {
-            name: W::NAME,
-            example: W::EXAMPLE,
-            bodies: W::BODIES,
-            probe: |params, calls| W::print_op(&W::probe(params, calls)),
-            is_like_probe: |params, op| {
-                W::parse(&Vec::from_iter(op.split(' ')))
-                    .is_ok_and(|op| W::is_like_probe(params, &op))
-            },
-            operation: |params, number, rng| W::print_op(&W::operation(params, number, rng)),
-            last_requests: |params, calls| {
-                W::last_requests(params, calls).iter().map(W::print_op).collect()
-            },
-            terms: W::terms,
-            availability: guest::availability,
-        }
+const fn info_of<W: Workload>() -> WorkloadInfo {
+    WorkloadInfo {
+        name: W::NAME,
+        example: W::EXAMPLE,
+        bodies: W::BODIES,
+        probe: |params, calls| W::print_op(&W::probe(params, calls)),
+        is_like_probe: |params, op| {
+            W::parse(&Vec::from_iter(op.split(' '))).is_ok_and(|op| W::is_like_probe(params, &op))
+        },
+        operation: |params, number, rng| W::print_op(&W::operation(params, number, rng)),
+        last_requests: |params, calls| {
+            W::last_requests(params, calls).iter().map(W::print_op).collect()
+        },
+        terms: W::terms,
+        availability: sandbox::availability,
     }
 }

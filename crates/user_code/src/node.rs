@@ -6,11 +6,11 @@ use std::rc::Rc;
 
 use super::budget::Budget;
 use super::stores::{Store, Stores};
-use crate::guest::programs::Running;
-use crate::guest::{Fault, Process};
-use crate::sim::chunks::Chunks;
-use crate::sim::declare::Unhashed;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sandbox::programs::Running;
+use interleave_sandbox::{Fault, Process};
+use interleave_sim::chunks::Chunks;
+use interleave_sim::declare::Unhashed;
 
 /// The size of a disk, in bytes of JSON.
 const DISK_BYTES: u64 = 256 << 10;

@@ -6,8 +6,8 @@ use std::rc::Rc;
 use serde_json::{Value as Json, json};
 
 use super::body::{Body, FAILED_PRECONDITION, MISSING_KEY, NOT_SUPPORTED, shortened};
-use crate::sim::chunks::Chunks;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::chunks::Chunks;
 
 /// The number of copies in `lww-kv`.
 const COPIES: u32 = 3;
@@ -174,7 +174,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
-    use crate::sim::rng::Rng;
+    use interleave_sim::rng::Rng;
 
     /// All sequences of values and error codes that these nodes can get for their requests on one key.
     fn outcomes(store: Store, requests: &[(u32, &str)]) -> Vec<String> {

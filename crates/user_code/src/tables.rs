@@ -1,11 +1,12 @@
 //! The settings, properties and notes that all workloads share.
 
-use crate::sim::info::*;
-use crate::sim::kinds::NAMED;
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::Tone;
+use interleave_entry::{Available, Terms};
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::kinds::NAMED;
 
-crate::params! {
+interleave_sim::params! {
     pub struct Param {
         /// How long a change may take to reach every node, and the nodes to get over a fault.
         SETTLE: Duration = "settle" { default: 2 * SECOND, bounds: 100 * MILLISECOND..=60 * SECOND },
@@ -24,45 +25,18 @@ crate::params! {
     }
 }
 
-/// Which nodes must answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Available {
-    Calm,
-    Majority,
-    Total,
-    None,
-}
-
-/// What the settings demand of the code.
-#[derive(Clone, Copy)]
-pub struct Terms {
-    /// The number of nodes that run it. They come first.
-    pub peers: u32,
-    pub settle: Time,
-    /// The time from which on a new cluster must answer.
-    pub ready_at: Time,
-    pub available: Available,
-    pub messages: u64,
-}
-
-impl Terms {
-    pub(super) fn new(params: &Params) -> Terms {
-        Terms {
-            peers: (params.servers - u32::from(Param::SERVICES.get(params))).max(1),
-            settle: Param::SETTLE.get(params),
-            ready_at: 0,
-            available: Param::AVAILABLE.get(params),
-            messages: Param::MESSAGES.get(params),
-        }
-    }
-
-    /// The node that a client asks.
-    pub fn server_of(self, client: NodeId, names: NodeNames) -> NodeId {
-        NodeId((client.0 - names.servers) % self.peers)
+/// Returns the settings that every workload has.
+pub(super) fn terms(params: &Params) -> Terms {
+    Terms {
+        peers: (params.servers - u32::from(Param::SERVICES.get(params))).max(1),
+        settle: Param::SETTLE.get(params),
+        ready_at: 0,
+        available: Param::AVAILABLE.get(params),
+        messages: Param::MESSAGES.get(params),
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub enum Property {
         /// The code throws no error, sends only well-formed messages, and stays within its limits.
         CodeRuns = "code_runs" {
@@ -97,7 +71,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub enum Note {
         /// The code has sent a message.
         Sent = "sent" {
@@ -132,7 +106,7 @@ crate::notes! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     pub enum Timer {
         /// The code starts.
         Start = "start",

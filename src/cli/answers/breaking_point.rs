@@ -4,13 +4,15 @@ use clap::Args;
 use serde_json::{Value, json};
 
 use super::{Common, goals_as_json, link_of, title};
-use crate::answers::{BreakingPoint, Limit, Question, Standing, Study, Tried, show_rate};
 use crate::check::turns::finish;
 use crate::cli::progress::Progress;
 use crate::cli::{Out, Verdict};
-use crate::exchange::csv;
+use crate::formats::csv;
 use crate::parallel;
 use crate::sim::load::MAX_RATE;
+use interleave_analysis::resilience::{
+    BreakingPoint, Limit, Question, Standing, Study, Tried, show_rate,
+};
 
 const EXAMPLES: &str = "\
 Exit: 1 if the goals hold at no rate, or not at the required one; 3 if that rate is too high to try.

@@ -7,8 +7,8 @@ use clap::Args;
 use serde_json::{Value, json};
 
 use super::{input, remark, values};
-use crate::answers::{Question, Request, Standing, Study};
 use crate::scenario::{link, parse_full};
+use interleave_analysis::resilience::{Question, Request, Standing, Study};
 
 #[derive(Args)]
 struct Common {

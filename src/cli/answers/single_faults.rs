@@ -4,14 +4,14 @@ use clap::Args;
 use serde_json::{Value, json};
 
 use super::{Common, goals_as_json, link_of, title};
-use crate::answers::{self, Baseline, Outcome, Question, Standing, Study};
 use crate::check::turns::finish;
 use crate::cli::progress::Progress;
 use crate::cli::{Out, Verdict, values};
-use crate::exchange::csv;
+use crate::formats::csv;
 use crate::parallel;
 use crate::scenario::diagnostic::{one_of, quote};
 use crate::sim::region::same_name;
+use interleave_analysis::resilience::{self, Baseline, Outcome, Question, Standing, Study};
 
 const EXAMPLES: &str = "\
 Exit: 1 if a goal breaks without a fault, or by one that is not allowed; 3 if a run is too large.
@@ -79,9 +79,9 @@ pub fn run(Options { common, allow }: Options, out: &mut Out) -> Result<Verdict,
     if common.csv && is_broken {
         answers.iter().flat_map(|it| it.baseline.remarks()).for_each(|it| crate::cli::remark(&it));
     }
-    Ok(match is_broken || has(answers::Verdict::Breaks) {
+    Ok(match is_broken || has(resilience::Verdict::Breaks) {
         true => Verdict::Bad,
-        false if has(answers::Verdict::Undecided) => Verdict::Undecided,
+        false if has(resilience::Verdict::Undecided) => Verdict::Undecided,
         false => Verdict::Good,
     })
 }
@@ -112,9 +112,9 @@ fn print(study: &Study, lane: usize, answer: &Answer, is_allowed: Allowed<'_>, o
     out.line(Outcome::headline(&answer.outcomes));
     answer.baseline.remarks().iter().for_each(|remark| out.line(remark));
     let width = answer.outcomes.iter().map(|it| it.words.chars().count()).max().unwrap_or(0);
-    for verdict in answers::Verdict::ALL {
+    for verdict in resilience::Verdict::ALL {
         for outcome in answer.outcomes.iter().filter(|it| it.verdict == verdict) {
-            let is_survived = verdict == answers::Verdict::Survived;
+            let is_survived = verdict == resilience::Verdict::Survived;
             let word = if is_allowed(outcome) && !is_survived { "allowed" } else { verdict.word() };
             out.line(
                 format!("{word:<9} {:<width$}  {}", outcome.words, outcome.details()).trim_end(),

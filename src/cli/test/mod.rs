@@ -11,11 +11,11 @@ use super::input::{self, Loaded};
 use super::progress::Progress;
 use super::{Out, Verdict, modules, remark};
 use crate::fuzz::as_counterexample;
-use crate::guest::programs::is_module;
 use crate::maelstrom::{self, Echo, Judgement, Plan, Program, Story, Tested};
 use crate::scenario::limits::{MAX_ACTIONS, MAX_TEXT};
 use crate::scenario::{Document, Scenario, program};
 use crate::types::{SECOND, Time};
+use interleave_sandbox::programs::is_module;
 pub use options::Options;
 use summary::Summary;
 

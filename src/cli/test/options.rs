@@ -10,12 +10,14 @@ use clap::{Args, ValueEnum};
 use crate::cli::remark;
 use crate::cli::values::{self, with_nearest};
 use crate::maelstrom::{Fault, Plan, Program};
-use crate::protocols::{Entry, Listing, own};
+use crate::protocols::{Entry, Listing, WORKLOADS};
 use crate::scenario::diagnostic::one_of;
 use crate::scenario::limits::MAX_NODES;
 use crate::scenario::{Scenario, parse_full};
 use crate::sim::action::Delay;
 use crate::types::{MILLISECOND, SECOND, Span, Time};
+use interleave_entry::WorkloadInfo;
+use interleave_user_code::consistency_of;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -74,7 +76,7 @@ pub struct Options {
     #[arg(long, value_name = "SECONDS", value_parser = seconds, default_value = "10")]
     nemesis_interval: Time,
     /// What transactions promise, with commas [default: strict-serializable]
-    #[arg(long, value_name = "MODELS", value_delimiter = ',', value_parser = |it: &str| own::consistency_of(it.trim()))]
+    #[arg(long, value_name = "MODELS", value_delimiter = ',', value_parser = |it: &str| consistency_of(it.trim()))]
     consistency_models: Vec<&'static str>,
     /// The share of the requests that must succeed: 0 to 1, or `total`
     #[arg(long, value_name = "SHARE", value_parser = availability, default_value = "0")]
@@ -264,8 +266,8 @@ impl Options {
     }
 }
 
-fn workloads() -> impl Iterator<Item = (&'static Entry, &'static own::WorkloadInfo)> {
-    own::LISTINGS.iter().filter_map(Listing::entry).filter_map(|it| Some((it, it.workload?)))
+fn workloads() -> impl Iterator<Item = (&'static Entry, &'static WorkloadInfo)> {
+    WORKLOADS.iter().filter_map(Listing::entry).filter_map(|it| Some((it, it.workload?)))
 }
 
 fn workload(word: &str) -> Result<&'static str, String> {

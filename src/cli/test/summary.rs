@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use serde_json::{Value, json};
 
 use crate::cli::Out;
-use crate::gauntlet::cost_of;
+use crate::fuzz::user_code::cost_of;
 use crate::maelstrom::{Fault, Judgement, Story, Tally, Tested};
 use crate::protocols::blocks::phrases::counted;
 use crate::sim::session::Session;
@@ -114,7 +114,7 @@ impl Summary {
         }
         if self.reason().is_none() {
             let figures = cost.iter().skip(1).map(|(name, value)| format!("{name}: {value}"));
-            lines.push(crate::service::title(&Vec::from_iter(figures).join("; ")) + ".");
+            lines.push(crate::spec::title(&Vec::from_iter(figures).join("; ")) + ".");
         }
         if let Some(lag) = self.lag.filter(|lag| *lag > LAG_MAX) {
             let lag = lag / MILLISECOND;

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use super::diagram::Diagram;
-use crate::gauntlet::Mishaps;
+use crate::fuzz::user_code::Mishaps;
 use crate::maelstrom::driver::Tested;
 use crate::sim::action::Action;
 use crate::sim::explain;

@@ -8,12 +8,12 @@ use yew::prelude::*;
 use super::goals::Goals;
 use super::results::{self, Lane};
 use super::task::Update;
-use crate::answers::{Progress, Question, Request};
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::code::with_code;
 use crate::ui::components::warnings::warnings;
 use crate::ui::hooks::worker::{self, Running};
 use crate::ui::state::store::{View, use_store};
+use interleave_analysis::resilience::{Progress, Question, Request};
 
 thread_local! {
     /// The last complete answer to each question. It outlives the dialog, so that the user can open one

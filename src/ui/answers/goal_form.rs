@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use crate::answers::{Goal, spaced};
 use crate::scenario::expect::{LoadFact, Op};
 use crate::scenario::units::{read_share, read_time, show_share};
 use crate::sim::meter::Metric;
 use crate::types::Span;
 use crate::ui::components::button::SmallButton;
 use crate::ui::hooks::browser;
+use interleave_analysis::resilience::{Goal, spaced};
 
 /// Properties of [`GoalForm`].
 #[derive(Properties, PartialEq)]
@@ -100,7 +100,8 @@ pub fn GoalForm(props: &GoalFormProps) -> Html {
 
 /// Returns the goal with the entered numbers. A bare bound is in milliseconds or per cent.
 fn read(old: &LoadFact, entered: &Entered) -> Result<LoadFact, String> {
-    let mut fact = LoadFact { recent: entered.recent, ..old.clone() };
+    let mut fact = old.clone();
+    fact.recent = entered.recent;
     if let Metric::Percentile(percent) = &mut fact.metric {
         let typed = entered.percent.trim_matches([' ', '%']).parse().ok();
         let typed = typed.filter(|it| (1..=100).contains(it));

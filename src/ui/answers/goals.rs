@@ -5,8 +5,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::goal_form::GoalForm;
-use crate::answers::{Goal, Standing, blueprint, unwritten_goals};
-use crate::blueprint::Blueprint;
 use crate::player::panes::Dialog;
 use crate::scenario::expect::LoadFact;
 use crate::scenario::lex::lex;
@@ -18,6 +16,8 @@ use crate::ui::components::button::{IconButton, SmallButton};
 use crate::ui::components::lanes::titles;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store, View, use_store};
+use interleave_analysis::resilience::{Goal, Standing, blueprint, unwritten_goals};
+use interleave_design::Blueprint;
 
 /// The bound of a new goal about latency.
 const FIRST_LATENCY: u64 = 300 * MILLISECOND;

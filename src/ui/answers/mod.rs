@@ -13,7 +13,6 @@ use yew::prelude::*;
 
 use self::dialog::Asking;
 pub use self::goals::Goals;
-use crate::answers::{Question, Request};
 use crate::on_demand::{Part, part};
 use crate::player::panes::Dialog;
 use crate::player::shell::Shell;
@@ -21,6 +20,7 @@ use crate::ui::components::button::SmallButton;
 use crate::ui::components::loading::{Need, use_part};
 use crate::ui::hooks::worker::{self, Task};
 use crate::ui::state::store::{Command, View, use_store};
+use interleave_analysis::resilience::{Question, Request};
 
 /// The code of the questions, which few visits need.
 #[derive(Clone, Copy)]

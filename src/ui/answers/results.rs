@@ -3,12 +3,12 @@
 use yew::prelude::*;
 
 use super::goals::sign;
-use crate::answers::{BreakingPoint, Limit, Outcome, Tried, Verdict, show_rate};
 use crate::types::Time;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::code::with_code;
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store};
+use interleave_analysis::resilience::{BreakingPoint, Limit, Outcome, Tried, Verdict, show_rate};
 
 const SCALED_UP: &str = "This copy has all replicas that autoscaling can start. The browser's Back returns to your design.";
 

@@ -5,10 +5,12 @@ use std::cell::RefCell;
 use serde::{Deserialize, Serialize};
 use yew::Callback;
 
-use crate::answers::{Baseline, BreakingPoint, Outcome, Progress, Question, Request, Study};
 use crate::types::Time;
 use crate::ui::hooks::worker::{Slices, Task};
 use crate::ui::state::store::loading;
+use interleave_analysis::resilience::{
+    Baseline, BreakingPoint, Outcome, Progress, Question, Request, Study,
+};
 
 /// What a question tells the page. Runs side by side are answered one after the other.
 #[derive(Serialize, Deserialize)]

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::modules;
 use super::repair::Repair;
-use crate::answers::Question;
 use crate::player::panes::Dialog;
 use crate::player::shell::Shell;
 use crate::player::source::NEEDS_MODULE;
@@ -27,6 +26,7 @@ use crate::ui::share::{Format, Share};
 use crate::ui::state::store::{View, use_store};
 use crate::ui::traces::import::Import;
 use crate::ui::traces::show_recorded;
+use interleave_analysis::resilience::Question;
 
 /// Properties of [`Dialogs`].
 #[derive(Properties, PartialEq)]

@@ -104,7 +104,7 @@ pub fn Header(props: &HeaderProps) -> Html {
 
 /// Marks a run that may not be the one that was shared. A click explains why.
 fn link_mark(store: &Store, warning: Option<&Warning>) -> Html {
-    let Some(Warning { comparison, text }) = warning else { return Html::default() };
+    let Some(Warning { comparison, text, .. }) = warning else { return Html::default() };
     let (label, class) = match comparison {
         Comparison::Differs => ("Run differs", "link-mark differs"),
         _ => ("May differ", "link-mark"),

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::player::module::{ModuleFile, waiting};
 use crate::player::shell::Shell;
 use crate::player::source::OpenError;
-use crate::protocols::{Listing, own};
+use crate::protocols::{Listing, WORKLOADS};
 use crate::scenario::parse_full;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::files::OpenFile;
@@ -64,7 +64,7 @@ pub fn offer(store: &Store, shell: &Shell) -> Html {
             }
             <p>{"Or choose its workload, for a new run of three nodes:"}</p>
             <div class="actions">
-                for listing in own::LISTINGS {
+                for listing in WORKLOADS {
                     <SmallButton onclick={onclick(listing)}>{listing.title.trim_start_matches("Your own ")}</SmallButton>
                 }
             </div>

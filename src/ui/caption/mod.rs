@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 use super::components::explained::Explained;
 use crate::narration::pacing;
-use crate::order::SortShort;
 use crate::player::scene;
 use crate::protocols::Family;
 use crate::view::writing;
+use interleave_model::sort::SortShort;
 
 /// The height is reserved for this many of the longest captions, because the one with the most
 /// letters need not have the most lines.

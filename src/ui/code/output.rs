@@ -7,7 +7,7 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use super::workbench::Workbench;
-use crate::gauntlet::Mishap;
+use crate::fuzz::user_code::Mishap;
 use crate::player::code::transcript::Transcript;
 use crate::player::describe;
 use crate::player::scene::Selection;

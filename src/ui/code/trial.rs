@@ -6,7 +6,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 use yew::Callback;
 
-use crate::gauntlet::{self, Plan, Progress};
+use crate::fuzz::user_code::{self, Plan, Progress};
 use crate::scenario::parse_full;
 use crate::types::Time;
 use crate::ui::hooks::worker::{Running, Slices, Task};
@@ -45,7 +45,7 @@ pub struct Update {
     pub end: Option<Result<Outcome, String>>,
 }
 
-/// A [`gauntlet::Outcome`] that can leave a worker.
+/// A [`user_code::Outcome`] that can leave a worker.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Outcome {
     /// The size of the cluster that was tried.
@@ -54,7 +54,7 @@ pub struct Outcome {
     pub failure: Option<Failure>,
 }
 
-/// The same for a [`gauntlet::Failure`].
+/// The same for a [`user_code::Failure`].
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Failure {
     pub text: String,
@@ -89,7 +89,7 @@ impl Task for Job {
 impl Job {
     async fn outcome(&self, progress: &Cell<Progress>) -> Result<Outcome, String> {
         let scenario = parse_full(&self.text).map_err(|errors| errors[0].message.clone())?;
-        let outcome = gauntlet::run(&scenario, &self.plan, progress).await?;
+        let outcome = user_code::run(&scenario, &self.plan, progress).await?;
         let failure = outcome.failure.map(|failure| Failure {
             text: failure.scenario.to_text(),
             at: failure.violation.at,

@@ -9,13 +9,13 @@ use yew::functional::UseForceUpdateHandle;
 use super::assignment::{Assignment, Mode};
 use super::storage::{Stored, minute};
 use super::trial::{Failure, Job, Status, Trial, Update};
-use crate::guest::Program;
 use crate::player::code::drafts::{Draft, Drafts, Place};
 use crate::player::code::origin::Origin;
 use crate::player::code::{StagedCode, side_by_side};
 use crate::scenario::Document;
 use crate::ui::hooks::{browser, worker};
 use crate::ui::state::store::{Command, Store};
+use interleave_sandbox::Program;
 
 /// The work on one piece of code. It ends when something else puts other code on the stage.
 pub struct Workbench {

@@ -2,7 +2,6 @@
 
 use yew::prelude::*;
 
-use crate::blueprint::Figures;
 use crate::player::describe;
 use crate::scenario::Document;
 use crate::sim::session::Session;
@@ -13,6 +12,7 @@ use crate::ui::components::lanes::titles;
 use crate::ui::panel_view::PanelView;
 use crate::ui::state::store::{Command, Store, View, use_store};
 use crate::view::Panel;
+use interleave_design::Figures;
 
 /// The least width of an outage on the time line, in percent.
 const LEAST_WIDTH: f64 = 0.4;

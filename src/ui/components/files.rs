@@ -6,10 +6,10 @@ use web_sys::{File, FileList, HtmlInputElement};
 use yew::prelude::*;
 
 use super::modules;
-use crate::exchange::expression::is_log;
-use crate::exchange::jepsen::is_history;
-use crate::exchange::picture;
-use crate::exchange::{MAX_HISTORY, MAX_LOG};
+use crate::formats::expression::is_log;
+use crate::formats::jepsen::is_history;
+use crate::formats::picture;
+use crate::formats::{MAX_HISTORY, MAX_LOG};
 use crate::lesson::course::is_course;
 use crate::lesson::read::{BYTES_MAX, is_lesson};
 use crate::player::panes::Dialog;

@@ -5,13 +5,13 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 
 use super::loading::FAILED;
-use crate::guest::programs::{self, MODULE_BYTES};
 use crate::on_demand::{Part, part};
 use crate::player::module::{ModuleFile, waiting};
 use crate::player::source::OpenError;
 use crate::scenario::{link, program};
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store};
+use interleave_sandbox::programs::{self, MODULE_BYTES};
 
 type Load = fn(&[u8]) -> Result<String, String>;
 

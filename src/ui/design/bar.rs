@@ -5,11 +5,11 @@ use yew::prelude::*;
 use super::comparison::COMPARISON;
 use super::editor::{Editor, HEADING, refusal, use_editor};
 use super::last;
-use crate::blueprint::Kind;
 use crate::player::design::Edit;
 use crate::player::panes::{Dialog, Tab};
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, View};
+use interleave_design::Kind;
 
 const KINDS: [Kind; 5] = [Kind::Service, Kind::Balancer, Kind::Cache, Kind::Database, Kind::Queue];
 /// Properties of [`Bar`].

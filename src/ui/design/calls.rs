@@ -5,10 +5,10 @@ use yew::prelude::*;
 use super::button::Buttons;
 use super::editor::Editor;
 use super::settings::Settings;
-use crate::blueprint::{GUARDS, Kind};
 use crate::player::design::{Edit, PartLine, Subject};
 use crate::ui::hooks::browser;
 use crate::ui::state::store::Command;
+use interleave_design::{GUARDS, Kind};
 
 /// Properties of [`Calls`].
 #[derive(Properties, PartialEq)]

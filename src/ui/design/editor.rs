@@ -5,7 +5,6 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::blueprint::{Blueprint, Gap};
 use crate::lesson::challenge::Challenge;
 use crate::player::design::{self, Edit, Outline, PartLine};
 use crate::player::lab::Reader;
@@ -14,6 +13,7 @@ use crate::scenario::Document;
 use crate::types::{NodeId, Time};
 use crate::ui::hooks::browser;
 use crate::ui::state::store::{Command, Store, use_store};
+use interleave_design::{Blueprint, Gap};
 
 /// The id of the heading of the open form.
 pub const HEADING: &str = "design-heading";

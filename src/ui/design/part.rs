@@ -9,11 +9,11 @@ use super::editor::{Editor, HEADING, refusal};
 use super::field::Field;
 use super::settings::Settings;
 use super::users;
-use crate::blueprint::{Gap, IN, Kind, MAX, PATIENCE, READS, RETRIES, SYNC, Setting, TIMEOUT};
 use crate::player::design::{Edit, PartLine, Subject};
 use crate::ui::components::button::IconButton;
 use crate::ui::components::lanes::titles;
 use crate::ui::hooks::browser;
+use interleave_design::{Gap, IN, Kind, MAX, PATIENCE, READS, RETRIES, SYNC, Setting, TIMEOUT};
 
 const NAME: &str = "design-name";
 

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use super::editor::Editor;
 use super::field::{Control, Field};
-use crate::blueprint::{Form, Kind, NODES_MAX, Setting};
 use crate::player::design::{Edit, Item, Subject};
+use interleave_design::{Form, Kind, NODES_MAX, Setting};
 
 /// A line whose settings a form shows.
 pub struct Settings<'a> {

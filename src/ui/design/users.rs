@@ -6,9 +6,9 @@ use super::button::Buttons;
 use super::editor::Editor;
 use super::field::{Control, Field};
 use super::settings::Settings;
-use crate::blueprint::REQUEST_SETTINGS;
 use crate::player::design::{Edit, Item, Subject, Surge};
 use crate::types::Span;
+use interleave_design::REQUEST_SETTINGS;
 
 /// A field of a `load` line: its setting, its label, its hint while it is empty, and its meaning.
 type LoadField = (&'static str, &'static str, &'static str, &'static str);

@@ -12,7 +12,7 @@ use crate::explore::Gaps;
 use crate::explore::counterexample::{Counterexample, Plan, Tried, can_search};
 use crate::explore::schedules::Bounds;
 use crate::scenario::{Document, Scenario, parse};
-use crate::service;
+use crate::spec;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::choice::Choice;
 use crate::ui::hooks::browser;
@@ -207,7 +207,7 @@ fn Flaws(props: &PartProps) -> Html {
             <h3>{"Leave out a rule"}</h3>
             for (place, flaw) in scenario.entry.info.flaws.iter().enumerate() {
                 <div class="gap check" key={flaw.id}>
-                    <label for={format!("flaw-{place}")}>{service::title(flaw.id)}</label>
+                    <label for={format!("flaw-{place}")}>{spec::title(flaw.id)}</label>
                     <span class="fill">
                         <input type="checkbox" id={format!("flaw-{place}")}
                             aria-describedby={format!("about-flaw-{place}")}

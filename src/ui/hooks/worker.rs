@@ -17,7 +17,7 @@ use yew::Callback;
 
 use super::browser;
 use crate::check::turns::turn;
-use crate::guest::programs;
+use interleave_sandbox::programs;
 
 /// The length of a slice, in milliseconds. A frame of the page has 16, and a worker has no frames.
 const SLICE_MS: f64 = 10.0;

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::components::button::SmallButton;
 use super::hooks::browser;
 use super::state::store::{Command, use_store};
-use crate::exchange::recorded::{RECORDED, Recorded};
+use crate::formats::recorded::{RECORDED, Recorded};
 use crate::player::panes::Dialog;
 use crate::protocols::{LISTINGS, Listing};
 use crate::scenario::VERSION;

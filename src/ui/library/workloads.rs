@@ -3,7 +3,7 @@
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::protocols::{Listing, own};
+use crate::protocols::{Listing, WORKLOADS};
 use crate::ui::components::loading::FAILED;
 use crate::ui::state::store::{Command, Store};
 
@@ -14,7 +14,7 @@ const ABOUT: &str = "Write a protocol in JavaScript, and let the simulator try t
 /// The section of those whose description fits the search.
 pub fn section(store: &Store, fits: impl Fn(&str) -> bool) -> Option<Html> {
     let is_found = |it: &&Listing| fits(&format!("{TITLE} JavaScript {} {}", it.title, it.summary));
-    let found = Vec::from_iter(own::LISTINGS.iter().filter(is_found));
+    let found = Vec::from_iter(WORKLOADS.iter().filter(is_found));
     let onclick = |listing| {
         let store = store.clone();
         move |_| spawn_local(open(store.clone(), listing))

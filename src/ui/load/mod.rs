@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 use self::sweep::Sweep;
 pub use self::task::{is_sweep, serve};
-use crate::exchange::metrics::{self, Measured};
-use crate::exchange::walk::lanes;
+use crate::formats::metrics::{self, Measured};
+use crate::formats::walk::lanes;
 use crate::sim::action::Action;
 use crate::sim::load;
 use crate::sim::load_panels::{self, LATENCY, THROUGHPUT};

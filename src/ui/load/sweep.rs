@@ -8,7 +8,6 @@ use yew::prelude::*;
 use super::task::Update;
 use crate::draw::{Theme, svg};
 use crate::scenario::{Document, Scenario, parse};
-use crate::sweep::{FIGURES, Figures, Plan, Report, Request, proposed_rates, settings};
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::choice::Choice;
 use crate::ui::components::files::file_name;
@@ -17,6 +16,9 @@ use crate::ui::hooks::browser;
 use crate::ui::hooks::worker::{self, Running};
 use crate::ui::panel_view::PanelView;
 use crate::ui::state::store::{Store, use_store};
+use interleave_analysis::sweep::{
+    FIGURES, Figures, Plan, Report, Request, proposed_rates, settings,
+};
 
 const SEEDS: [(u64, &str); 4] = [(1, "1"), (3, "3"), (5, "5"), (10, "10")];
 /// The choice of no second setting.

@@ -6,9 +6,9 @@ use yew::Callback;
 
 use crate::check::turns::end_turn;
 use crate::on_demand::{Part, part};
-use crate::sweep::{Figures, Plan, Request, measure};
 use crate::ui::hooks::worker::{self, Slices, Task};
 use crate::ui::state::store::loading;
+use interleave_analysis::sweep::{Figures, Plan, Request, measure};
 
 /// What a sweep tells the page.
 #[derive(Serialize, Deserialize)]

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::following::{Traces, use_following};
 use crate::draw::{Theme, request, svg};
-use crate::exchange;
+use crate::formats;
 use crate::sim::request::Pick;
 use crate::ui::components::button::SmallButton;
 use crate::ui::components::files::file_name;
@@ -137,7 +137,7 @@ fn footer(store: &Store, view: &View, traces: &Traces) -> Html {
         move |_: MouseEvent| browser::save(&name, &write(&traces))
     };
     let picture = save("svg", |it| svg::write(&request::figure(it, FILE_WIDTH), Theme::Light));
-    let json = save("json", |it| format!("{}\n", exchange::request::json(it)));
+    let json = save("json", |it| format!("{}\n", formats::request::json(it)));
     let go = {
         let (store, at) = (store.clone(), first.arrived_at);
         move |_: MouseEvent| {
@@ -154,7 +154,7 @@ fn footer(store: &Store, view: &View, traces: &Traces) -> Html {
             </div>
             <details>
                 <summary>{"In words"}</summary>
-                <pre id="request-words">{exchange::request::text(traces)}</pre>
+                <pre id="request-words">{formats::request::text(traces)}</pre>
             </details>
         </>
     }

@@ -7,7 +7,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::draw::stage::Lane;
-use crate::exchange::walk::lanes;
+use crate::formats::walk::lanes;
 use crate::player::seek::Slice;
 use crate::sim::request::{RequestTrace, Tracer};
 use crate::sim::session::Session;

@@ -4,9 +4,9 @@ use std::ops::Range;
 
 use yew::prelude::*;
 
-use crate::blueprint::KEYWORDS;
 use crate::scenario::lex::{Token, lex};
 use crate::scenario::{Diagnostic, LANES, action};
+use interleave_design::KEYWORDS;
 
 /// Properties of [`Line`].
 #[derive(Properties, PartialEq)]

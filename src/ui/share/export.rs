@@ -1,9 +1,9 @@
 //! Runs in the formats of other tools, and as pictures.
 
 use crate::draw::{Drawing, Theme, svg};
-use crate::exchange::mermaid::{self, Diagram};
-use crate::exchange::walk::{Window, lanes};
-use crate::exchange::{json_lines, picture, shiviz};
+use crate::formats::mermaid::{self, Diagram};
+use crate::formats::walk::{Window, lanes};
+use crate::formats::{json_lines, picture, shiviz};
 use crate::sim::session::Session;
 use crate::types::Time;
 use crate::ui::components::canvas::Canvas;

@@ -13,7 +13,7 @@ use super::components::choice::Choice;
 use super::components::files::{OpenFile, file_name};
 use super::hooks::browser;
 use super::state::store::{Store, View, use_store};
-use crate::exchange::mermaid::Diagram;
+use crate::formats::mermaid::Diagram;
 use crate::player::describe;
 use crate::scenario::limits::{MAX_ACTIONS, MAX_TEXT};
 use crate::scenario::link;

@@ -11,14 +11,14 @@ use yew::prelude::*;
 use super::timeline::timeline;
 use crate::check::Limits;
 use crate::check::turns::{Work, end_turn, turn};
-use crate::exchange::jepsen::judge::{
+use crate::formats::jepsen::judge::{
     Promised, Question, ShownCall, decide_first, may_lack_initial, summary,
 };
-use crate::exchange::jepsen::recording::{self, Counts, Reading};
+use crate::formats::jepsen::recording::{self, Counts, Reading};
 use crate::on_demand::{Part, part};
 use crate::player::seek::Slice;
-use crate::service::Consistency;
 use crate::sim::memory;
+use crate::spec::Consistency;
 use crate::ui::components::choice::Choice;
 use crate::ui::components::code::with_code;
 use crate::ui::hooks::browser;

@@ -8,8 +8,8 @@ use wasm_bindgen::prelude::Closure;
 use web_sys::{Blob, MessageEvent, Url, Worker};
 use yew::Callback;
 
-use crate::exchange::MAX_LOG_EVENTS;
-use crate::exchange::expression::{Execution, Expression, Found, Source};
+use crate::formats::MAX_LOG_EVENTS;
+use crate::formats::expression::{Execution, Expression, Found, Source};
 
 const SCRIPT: &str = include_str!("matcher.js");
 

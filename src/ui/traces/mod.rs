@@ -12,8 +12,8 @@ use yew::Callback;
 
 use super::state::store::{Command, Store};
 use crate::diagram::trace::Log;
-use crate::exchange::expression::Source;
-use crate::exchange::recorded::Recorded;
+use crate::formats::expression::Source;
+use crate::formats::recorded::Recorded;
 use crate::player::spacetime::{self, LogText};
 
 /// Opens a recorded log of the library as a space-time diagram.

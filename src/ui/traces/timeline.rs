@@ -4,7 +4,7 @@
 
 use yew::prelude::*;
 
-use crate::exchange::jepsen::judge::ShownCall;
+use crate::formats::jepsen::judge::ShownCall;
 use crate::ui::components::icons::icon;
 
 /// The distance between two events, in pixels: room for three lines of a transaction.

@@ -12,18 +12,18 @@ use serde::{Deserialize, Serialize};
 use super::gaps::Gaps;
 use super::schedules::{Bounds, Schedules};
 use super::search::{End, Limits, Search};
-use crate::check::turns::end_turn;
 use crate::fuzz::shrink::{shrink_actions, shrink_in_turns, without_server};
 use crate::fuzz::{
     Violation, as_counterexample, judge, scenario_with, with_faults, without_faults,
 };
 use crate::narration::captions;
-use crate::scenario::Scenario;
-use crate::scenario::limits::MAX_TIME;
-use crate::sim::info::Faults;
-use crate::sim::memory;
-use crate::sim::recovery::PROMPT;
-use crate::types::NodeId;
+use interleave_check::turns::end_turn;
+use interleave_model::types::NodeId;
+use interleave_scenario::Scenario;
+use interleave_scenario::limits::MAX_TIME;
+use interleave_sim::info::Faults;
+use interleave_sim::memory;
+use interleave_sim::recovery::PROMPT;
 
 /// How many states are expanded before the task yields.
 const AT_ONCE: u32 = 8;

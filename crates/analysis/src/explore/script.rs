@@ -1,9 +1,9 @@
 //! What becomes of each action of a scenario in a search: it is tried, the search's own events
 //! cover it, or it is a gap.
 
-use crate::sim::action::{Action, LinkChange, Rule, RuleEffect, Target};
-use crate::sim::region::{self, Region};
-use crate::sim::session::Setup;
+use interleave_sim::action::{Action, LinkChange, Rule, RuleEffect, Target};
+use interleave_sim::region::{self, Region};
+use interleave_sim::session::Setup;
 
 /// The actions of a scenario, sorted by what a search needs to cover them. A fault that lasts, such
 /// as a cut link, counts once.

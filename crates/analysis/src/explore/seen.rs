@@ -74,7 +74,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
-    use crate::sim::rng::Rng;
+    use interleave_sim::rng::Rng;
 
     #[test]
     fn the_set_contains_exactly_the_inserted_fingerprints() {

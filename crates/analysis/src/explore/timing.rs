@@ -5,12 +5,12 @@
 //! which a key expires, is reached by a *late* message, which waits for the longest duration among
 //! the parameters.
 
-use crate::scenario::limits::{MANUAL_STEP, MAX_ACTIONS, MAX_TIME};
-use crate::sim::action::{Action, Target};
-use crate::sim::cluster::Cluster;
-use crate::sim::info::{ParamValue, Params};
-use crate::sim::untimed;
-use crate::types::Time;
+use interleave_model::types::Time;
+use interleave_scenario::limits::{MANUAL_STEP, MAX_ACTIONS, MAX_TIME};
+use interleave_sim::action::{Action, Target};
+use interleave_sim::cluster::Cluster;
+use interleave_sim::info::{ParamValue, Params};
+use interleave_sim::untimed;
 
 /// No action waits beyond this time, so that the rest of the run still fits into a scenario.
 const LATEST: Time = MAX_TIME - (MAX_ACTIONS as Time + 1) * MANUAL_STEP;

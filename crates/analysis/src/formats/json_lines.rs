@@ -3,11 +3,11 @@
 //! `docs/traces.md` has every field. Fields are only ever added.
 
 use super::walk::{Walk, Window};
-use crate::scenario::action::print_action;
-use crate::scenario::trace;
-use crate::sim::session::Session;
-use crate::sim::trace::{Event, EventKind};
-use crate::types::{MessageName, NodeId, NodeNames};
+use interleave_model::types::{MessageName, NodeId, NodeNames};
+use interleave_scenario::action::print_action;
+use interleave_scenario::trace;
+use interleave_sim::session::Session;
+use interleave_sim::trace::{Event, EventKind};
 
 /// Writes the events of the runs, one run after the other.
 pub fn write(runs: &[(&str, &dyn Session)], window: Window, line: &mut dyn FnMut(&str)) {

@@ -7,13 +7,13 @@
 
 use super::walk::{Step, Walk, Window};
 use crate::narration::pacing::Caption;
-use crate::scenario::action::print_action;
-use crate::sim::info::Info;
-use crate::sim::kinds;
-use crate::sim::session::{Flight, Session};
-use crate::sim::trace::{Event, EventKind};
-use crate::types::{MessageName, NodeId, NodeNames, Span, Time};
-use crate::view::writing;
+use interleave_model::types::{MessageName, NodeId, NodeNames, Span, Time};
+use interleave_model::view::writing;
+use interleave_scenario::action::print_action;
+use interleave_sim::info::Info;
+use interleave_sim::kinds;
+use interleave_sim::session::{Flight, Session};
+use interleave_sim::trace::{Event, EventKind};
 
 /// The maximum length of a text that Mermaid draws by default (`maxTextSize`).
 pub const MAX_TEXT: usize = 50_000;

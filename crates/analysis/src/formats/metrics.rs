@@ -4,13 +4,13 @@
 
 use super::csv;
 use super::json_lines::Object;
-use crate::sim::Usage;
-use crate::sim::action::Action;
-use crate::sim::load::decimal;
-use crate::sim::meter::{Meter, Metric, SLICE, Sample};
-use crate::sim::session::Session;
-use crate::sim::truth::Truth;
-use crate::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_sim::Usage;
+use interleave_sim::action::Action;
+use interleave_sim::load::decimal;
+use interleave_sim::meter::{Meter, Metric, SLICE, Sample};
+use interleave_sim::session::Session;
+use interleave_sim::truth::Truth;
 
 /// A run in which requests have arrived, at its current position.
 #[derive(Clone, Copy)]
@@ -199,7 +199,7 @@ pub fn table(runs: &[(&str, &dyn Session)]) -> Option<String> {
             row.extend(LATENCIES.map(|(_, of)| milliseconds(of(&sample))));
             for server in &servers {
                 let usage = usages.iter().find(|(other, _)| other == server).map(|it| it.1);
-                let Usage { queue, busy_permille, latency, lost } = usage.unwrap_or_default();
+                let Usage { queue, busy_permille, latency, lost, .. } = usage.unwrap_or_default();
                 row.extend([
                     queue.to_string(),
                     decimal(busy_permille.into(), 10),
@@ -221,5 +221,5 @@ pub fn milliseconds(time: Option<Time>) -> String {
 /// Writes a latency with three significant digits.
 pub fn show_time(time: Time) -> String {
     let unit = 10u64.pow(time.checked_ilog10().unwrap_or(0).saturating_sub(2));
-    crate::types::Span((time + unit / 2) / unit * unit).to_string()
+    interleave_model::types::Span((time + unit / 2) / unit * unit).to_string()
 }

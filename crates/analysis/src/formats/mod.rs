@@ -25,11 +25,14 @@ pub mod recorded;
 
 pub mod walk;
 
-pub(crate) mod csv;
+#[doc(hidden)]
+pub mod csv;
 pub mod json_lines;
 pub mod mermaid;
-pub(crate) mod metrics;
-pub(crate) mod request;
+#[doc(hidden)]
+pub mod metrics;
+#[doc(hidden)]
+pub mod request;
 pub mod shiviz;
 
 /// The maximum size of a client history in the page, in bytes.

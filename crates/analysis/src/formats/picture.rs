@@ -27,7 +27,7 @@ pub fn into_png(file: &[u8], link: &str) -> Vec<u8> {
     let (head, rest) = file.split_at(PNG_HEAD.min(file.len()));
     let chunk = [b"tEXt", KEYWORD, link.as_bytes()].concat();
     let length = (chunk.len() as u32 - 4).to_be_bytes();
-    let sum = crate::checksum::crc32(&[&chunk]).to_be_bytes();
+    let sum = interleave_model::checksum::crc32(&[&chunk]).to_be_bytes();
     [head, &length, &chunk, &sum, rest].concat()
 }
 

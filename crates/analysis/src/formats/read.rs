@@ -10,8 +10,8 @@ use std::fmt;
 use super::clock;
 use super::expression::{Execution, Found};
 use super::{LogLimits, MAX_FAULTS};
-use crate::diagram::trace::{Host, Line, Log, Trace};
-use crate::scenario::lex::visible;
+use interleave_diagram::trace::{Host, Line, Log, Trace};
+use interleave_scenario::lex::visible;
 
 /// An error in a log, and its line.
 #[derive(Clone, Debug, PartialEq, Eq)]

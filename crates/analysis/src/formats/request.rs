@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::sim::load::Fate;
-use crate::sim::request::{RequestTrace, Row};
+use interleave_sim::load::Fate;
+use interleave_sim::request::{RequestTrace, Row};
 
 /// Returns the trace of a run, with that of a second one as `beside`. Times count from the run's start.
 pub fn json(traces: &[(String, RequestTrace)]) -> Value {

@@ -8,8 +8,8 @@
 use super::clock;
 use super::expression::{DELIMITER, FORMATS};
 use super::walk::{Walk, Window};
-use crate::scenario::trace;
-use crate::sim::session::Session;
+use interleave_scenario::trace;
+use interleave_sim::session::Session;
 
 /// Writes the log of the runs with their titles, line by line.
 pub fn write(runs: &[(&str, &dyn Session)], window: Window, line: &mut dyn FnMut(&str)) {

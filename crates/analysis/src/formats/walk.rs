@@ -7,9 +7,9 @@
 
 use std::rc::Rc;
 
-use crate::sim::session::Session;
-use crate::sim::trace::{Event, EventKind};
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::session::Session;
+use interleave_sim::trace::{Event, EventKind};
 
 /// A time window that includes both ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,16 +4,18 @@
 //! seeds run sessions on the same few rows, and the checker reports every anomaly in the clients'
 //! histories, forbidden or not.
 
-use crate::check::Limits;
-use crate::check::isolation::Kind;
 use crate::fuzz;
-use crate::order::SortShort;
-use crate::protocols::Entry;
-use crate::scenario::Scenario;
-use crate::scenario::run;
-use crate::service::Consistency;
-use crate::sim::info::{ParamKind, ParamValue};
-use crate::sim::session::Watch;
+use interleave_catalog::Entry;
+use interleave_check::Limits;
+use interleave_check::isolation::Kind;
+use interleave_check::turns::finish;
+use interleave_model::sort::SortShort;
+use interleave_model::spec::Consistency;
+use interleave_scenario::Scenario;
+use interleave_scenario::run;
+use interleave_sim::HistoryChecker;
+use interleave_sim::info::{ParamKind, ParamValue};
+use interleave_sim::session::Watch;
 
 /// How many seeds run for each level: enough to show every anomaly that the level allows.
 pub const SEEDS: u64 = 1_000;
@@ -117,7 +119,8 @@ impl Level {
             let scenario = scenario(entry, place, word, seed);
             let Ok(mut session) = scenario.start(Watch::RAW) else { continue };
             let _ = run::advance(&mut *session, scenario.until);
-            let judgement = session.judge(promise, &Limits { states: STATES });
+            let limits = Limits { states: STATES };
+            let judgement = finish(session.judge_with(HistoryChecker::link(), promise, limits));
             for &kind in &judgement.shown {
                 if !row.shown.contains(&kind) {
                     row.shown.push(kind);

@@ -7,14 +7,14 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::designs::setup_of;
-use crate::blueprint::SAMPLE;
 use crate::fuzz;
-use crate::protocols::{self, Entry};
-use crate::sim::action::{Action, Moment, Scheduled};
-use crate::sim::info::Params;
-use crate::sim::rng::{Rng, Stream};
-use crate::sim::session::{LinkConditions, Session, Setup, Watch};
-use crate::types::{MILLISECOND, NodeNames, SECOND, Time};
+use interleave_catalog::{self as catalog, Entry};
+use interleave_design::SAMPLE;
+use interleave_model::types::{MILLISECOND, NodeNames, SECOND, Time};
+use interleave_sim::action::{Action, Moment, Scheduled};
+use interleave_sim::info::Params;
+use interleave_sim::rng::{Rng, Stream};
+use interleave_sim::session::{LinkConditions, Session, Setup, Watch};
 
 /// The default protocol.
 pub const PROTOCOL: &str = "raft";
@@ -51,7 +51,7 @@ impl Workload {
 
     /// Returns the workload with that load and mode.
     pub fn named(load: &str, mode: &str) -> Option<Workload> {
-        let entry = protocols::find(PROTOCOL)?;
+        let entry = catalog::find(PROTOCOL)?;
         let (_, clients) = LOADS.iter().find(|(name, _)| *name == load)?;
         let (_, watch) = MODES.iter().find(|(name, _)| *name == mode)?;
         Workload::new(entry, *watch, *clients).ok()

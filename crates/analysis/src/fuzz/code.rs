@@ -2,15 +2,16 @@
 //! event can take as long as thousands of others.
 
 use super::judge::{Violation, first_violation};
-use crate::check::turns::end_turn;
-use crate::scenario::Scenario;
-use crate::sim::session::{Session, Watch};
+use interleave_check::turns::end_turn;
+use interleave_scenario::Scenario;
+use interleave_sim::session::{Session, Watch};
 
 /// The effort after which a run yields: a few milliseconds.
 const TURN: u64 = 4_000;
 
 /// A run at its end, or soon after its first violation.
-pub(crate) struct Played {
+#[doc(hidden)]
+pub struct Played {
     pub session: Box<dyn Session>,
     pub violation: Option<Violation>,
 }

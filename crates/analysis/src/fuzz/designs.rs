@@ -2,13 +2,13 @@
 
 use super::generator::Generator;
 use super::settings::rounded;
-use crate::blueprint::*;
-use crate::protocols::Entry;
-use crate::scenario::parse_with;
-use crate::sim::info::Params;
-use crate::sim::quantity::show_share;
-use crate::sim::session::{Setup, Watch};
-use crate::types::{MILLISECOND, SECOND, Span, Time};
+use interleave_catalog::Entry;
+use interleave_design::*;
+use interleave_model::types::{MILLISECOND, SECOND, Span, Time};
+use interleave_scenario::parse_with;
+use interleave_sim::info::Params;
+use interleave_sim::quantity::show_share;
+use interleave_sim::session::{Setup, Watch};
 
 /// The kinds of the parts, each as often as it is wanted.
 const KINDS: [Kind; 10] = {

@@ -1,13 +1,13 @@
 //! The end of a random scenario: a quiet phase, and a limit on the number of events.
 
-use crate::scenario::Scenario;
-use crate::scenario::limits::MAX_TIME;
-use crate::sim::Curve;
-use crate::sim::action::{Action, LinkChange, Moment, Rule, RuleEffect, Scheduled, Target};
-use crate::sim::load::{Load, Slowdown};
-use crate::sim::recovery::PROMPT;
-use crate::sim::session::{LinkConditions, Outcome, Session, Setup, Watch};
-use crate::types::{MILLISECOND, Time};
+use interleave_model::types::{MILLISECOND, Time};
+use interleave_scenario::Scenario;
+use interleave_scenario::limits::MAX_TIME;
+use interleave_sim::Curve;
+use interleave_sim::action::{Action, LinkChange, Moment, Rule, RuleEffect, Scheduled, Target};
+use interleave_sim::load::{Load, Slowdown};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::session::{LinkConditions, Outcome, Session, Setup, Watch};
 
 /// Ends every fault and the load at the current end of the scenario.
 pub fn end_faults(scenario: &mut Scenario) {

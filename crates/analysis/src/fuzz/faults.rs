@@ -1,10 +1,10 @@
 //! Single random faults.
 
 use super::generator::Generator;
-use crate::sim::action::{
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_sim::action::{
     Action, Delay, Direction, LinkChange, MessageRef, Rule, RuleEffect, Target,
 };
-use crate::types::{NodeId, NodeNames, Time};
 
 impl Generator {
     /// Adds a fault of a server or of a link between servers.

@@ -2,15 +2,15 @@
 
 use super::ending::cut_script;
 use super::targets::name_single_nodes;
-use crate::order::SortShort;
-use crate::protocols::Entry;
-use crate::scenario::Scenario;
-use crate::sim::action::{Action, Moment, Scheduled, Target};
-use crate::sim::info::{Faults, Info, Params};
-use crate::sim::rng::{Rng, Stream};
-use crate::sim::session::{ClientRules, LinkConditions, Setup};
-use crate::types::{MILLISECOND, NodeId, NodeNames, Time};
-use crate::view::Tone;
+use interleave_catalog::Entry;
+use interleave_model::sort::SortShort;
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
+use interleave_model::view::Tone;
+use interleave_scenario::Scenario;
+use interleave_sim::action::{Action, Moment, Scheduled, Target};
+use interleave_sim::info::{Faults, Info, Params};
+use interleave_sim::rng::{Rng, Stream};
+use interleave_sim::session::{ClientRules, LinkConditions, Setup};
 
 /// Generates one scenario.
 pub struct Generator {

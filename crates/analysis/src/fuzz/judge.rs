@@ -2,16 +2,17 @@
 //! recovery.
 
 use super::ending::{last_disturbance, longest_delay};
-use crate::check;
-use crate::scenario::expect::{Expectation, HistoryFact};
-use crate::scenario::limits::MAX_TIME;
-use crate::scenario::{Expect, Scenario, run};
-use crate::service::Consistency;
-use crate::sim::action::Action;
-use crate::sim::info::Info;
-use crate::sim::recovery::UNUSABLE;
-use crate::sim::session::{LinkConditions, Recovery, Session, Watch};
-use crate::types::Time;
+use interleave_check as check;
+use interleave_model::spec::Consistency;
+use interleave_model::types::Time;
+use interleave_scenario::expect::{Expectation, HistoryFact};
+use interleave_scenario::limits::MAX_TIME;
+use interleave_scenario::{Expect, Scenario, run};
+use interleave_sim::action::Action;
+use interleave_sim::info::Info;
+use interleave_sim::recovery::UNUSABLE;
+use interleave_sim::session::{LinkConditions, Recovery, Session, Watch};
+use interleave_sim::{HistoryChecker, RecoveryChecker};
 
 /// How many states the checker may try for a short history.
 const HISTORY_STATES: u64 = 20_000;
@@ -97,8 +98,8 @@ pub fn examine(scenario: &Scenario) -> Result<Examination, String> {
     if violation.is_none() && scenario.setup.clients.key && scenario.names().clients > 0 {
         let calls = session.last_calls().0 as u64;
         let limits = check::Limits { states: HISTORY_STATES.max(STATES_PER_CALL * calls) };
-        crate::sim::link_checker();
-        let judgement = session.judge(session.promise(), &limits);
+        let work = session.judge_with(HistoryChecker::link(), session.promise(), limits);
+        let judgement = check::turns::finish(work);
         undecided = judgement.kept.is_none() && !judgement.needs_calls;
         history_judged = calls > 0 && judgement.kept.is_some();
         if judgement.kept == Some(false) {
@@ -145,13 +146,12 @@ pub fn first_violation(session: &dyn Session) -> Option<Violation> {
 /// the cluster gets one more round trip for each action to catch up. Servers that still work off
 /// their queues get as long as a scenario may take.
 fn recovery(scenario: &Scenario, session: &dyn Session) -> (Recovery, Time) {
-    crate::sim::recovery::link();
     let drifts = |action: &Action| matches!(action, Action::Clock { drift_ppm: Some(_), .. });
     let has_drift = scenario.setup.script.iter().any(|line| drifts(&line.action));
     // What the algorithm does not claim to repair is not judged.
     let verdict = |session: &dyn Session| match session.is_beyond_repair() {
         true => Recovery::Pending,
-        false => match session.recovery() {
+        false => match session.recovery_with(RecoveryChecker::link()) {
             // Drift outlasts the faults, and can make a timeout too short for any request.
             Recovery::Failed(why) if has_drift && why == UNUSABLE => Recovery::Pending,
             recovery => recovery,

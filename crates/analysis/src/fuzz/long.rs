@@ -2,9 +2,9 @@
 //! comes back with what it knew. It finds tables that forget too early.
 
 use super::generator::{Generator, names};
-use crate::sim::action::{Action, Direction, Rule, RuleEffect, Target};
-use crate::sim::info::{Faults, Params};
-use crate::types::{NodeId, NodeNames, Time};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_sim::action::{Action, Direction, Rule, RuleEffect, Target};
+use interleave_sim::info::{Faults, Params};
 
 /// The least and the greatest number of requests. Their lines fit into a scenario text.
 const REQUESTS: (u64, u64) = (1_000, 1_200);

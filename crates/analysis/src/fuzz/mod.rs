@@ -26,23 +26,25 @@ mod settings;
 pub mod shrink;
 mod smaller_designs;
 mod targets;
+pub mod user_code;
 
 pub(crate) use code::play_code;
 pub use judge::{Examination, Found, Violation, ViolationKind, as_counterexample, examine, judge};
 pub use requests::operation;
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) use {judge::first_violation, targets::for_each_target};
+#[doc(hidden)]
+pub use {judge::first_violation, targets::for_each_target};
 
-use crate::blueprint::{Blueprint, SAMPLE};
-use crate::protocols::Entry;
-use crate::scenario::Scenario;
-use crate::sim::action::Action;
-use crate::sim::info::Params;
-use crate::sim::load::Load;
-use crate::sim::session::{LinkConditions, Setup};
-use crate::types::{MILLISECOND, SECOND, Time};
 use designs::Range;
 use generator::Generator;
+use interleave_catalog::Entry;
+use interleave_design::{Blueprint, SAMPLE};
+use interleave_model::types::{MILLISECOND, SECOND, Time};
+use interleave_scenario::Scenario;
+use interleave_sim::action::Action;
+use interleave_sim::info::Params;
+use interleave_sim::load::Load;
+use interleave_sim::session::{LinkConditions, Setup};
 
 #[doc(hidden)]
 #[deprecated = "renamed to `Violation`"]

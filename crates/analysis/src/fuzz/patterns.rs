@@ -4,9 +4,9 @@
 //! entries. So most patterns aim at one of them.
 
 use super::generator::Generator;
-use crate::sim::action::{Action, Direction, Rule, RuleEffect, Target};
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::Tone;
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::Tone;
+use interleave_sim::action::{Action, Direction, Rule, RuleEffect, Target};
 
 impl Generator {
     /// Random requests and random faults.

@@ -1,13 +1,13 @@
 //! Random load, slow servers and lost disks, and the lines that a protocol adds to a run itself.
 
 use super::generator::{Generator, names};
-use crate::scenario::{Scenario, parse_with};
-use crate::sim::action::{Action, Target};
-use crate::sim::info::Params;
-use crate::sim::load::{Load, MAX_RATE, Slowdown};
-use crate::sim::rng::{Rng, mix};
-use crate::sim::session::LinkConditions;
-use crate::types::{NodeId, SECOND, Time};
+use interleave_model::types::{NodeId, SECOND, Time};
+use interleave_scenario::{Scenario, parse_with};
+use interleave_sim::action::{Action, Target};
+use interleave_sim::info::Params;
+use interleave_sim::load::{Load, MAX_RATE, Slowdown};
+use interleave_sim::rng::{Rng, mix};
+use interleave_sim::session::LinkConditions;
 
 /// The least and the greatest number of arrivals in a short run.
 pub const SHORT_ARRIVALS: (u64, u64) = (4, 200);

@@ -2,15 +2,15 @@
 
 use super::ending;
 use super::generator::{Generator, names};
-use crate::protocols::Entry;
-use crate::scenario::Scenario;
-use crate::service::Consistency;
-use crate::sim::action::{Action, Moment, Scheduled, Target};
-use crate::sim::command;
-use crate::sim::info::Params;
-use crate::sim::rng::Rng;
-use crate::sim::session::{LinkConditions, Watch};
-use crate::types::{NodeId, NodeNames, Time};
+use interleave_catalog::Entry;
+use interleave_model::spec::Consistency;
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_scenario::Scenario;
+use interleave_sim::action::{Action, Moment, Scheduled, Target};
+use interleave_sim::command;
+use interleave_sim::info::Params;
+use interleave_sim::rng::Rng;
+use interleave_sim::session::{LinkConditions, Watch};
 
 /// The operations that the models below linearizability can judge.
 const REGISTER_OPS: [&str; 2] = ["get", "put"];

@@ -2,11 +2,11 @@
 
 use super::generator::Generator;
 use super::pressure::Purpose;
-use crate::scenario::limits::MAX_NODES;
-use crate::sim::action::Delay;
-use crate::sim::info::{Count, Faults, ParamKind, ParamValue, Params};
-use crate::sim::session::{ClientRules, LinkConditions};
-use crate::types::{MILLISECOND, Time};
+use interleave_model::types::{MILLISECOND, Time};
+use interleave_scenario::limits::MAX_NODES;
+use interleave_sim::action::Delay;
+use interleave_sim::info::{Count, Faults, ParamKind, ParamValue, Params};
+use interleave_sim::session::{ClientRules, LinkConditions};
 
 /// The shortest and the longest tick. With the longest one, every pattern still ends within the
 /// time that a scenario may take.

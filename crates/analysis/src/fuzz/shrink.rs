@@ -4,15 +4,15 @@
 use super::smaller_designs::Smaller;
 use super::targets::for_each_target;
 use super::{Violation, ViolationKind, judge, play_code};
-use crate::check::turns::{end_turn, finish};
-use crate::order::SortShort;
-use crate::scenario::Scenario;
-use crate::scenario::limits::AFTER_LAST;
-use crate::sim::action::{Action, MessageRef, Target};
-use crate::sim::info::Params;
-use crate::sim::region;
-use crate::sim::session::{LinkConditions, Setup};
-use crate::types::{MILLISECOND, NodeId, Time};
+use interleave_check::turns::{end_turn, finish};
+use interleave_model::sort::SortShort;
+use interleave_model::types::{MILLISECOND, NodeId, Time};
+use interleave_scenario::Scenario;
+use interleave_scenario::limits::AFTER_LAST;
+use interleave_sim::action::{Action, MessageRef, Target};
+use interleave_sim::info::Params;
+use interleave_sim::region;
+use interleave_sim::session::{LinkConditions, Setup};
 
 /// How many runs the shrinking of one counterexample may take.
 const MAX_RUNS: u32 = 1_500;
@@ -357,7 +357,7 @@ impl Shrinker {
 
     /// The latest time that a line names.
     fn last_time(&self) -> Time {
-        self.best.setup.script.iter().map(crate::scenario::parse::last_time).max().unwrap_or(0)
+        self.best.setup.script.iter().map(interleave_scenario::parse::last_time).max().unwrap_or(0)
     }
 }
 

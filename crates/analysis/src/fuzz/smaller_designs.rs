@@ -3,11 +3,11 @@
 //! They are made from its text, in which actions name their nodes. So an action stays with its
 //! replica while the numbers of the nodes change, and goes if the replica does.
 
-use crate::blueprint::KEYWORDS;
-use crate::scenario::parse::last_time;
-use crate::scenario::{Scenario, parse_with};
-use crate::sim::region::same_name;
-use crate::sim::session::Setup;
+use interleave_design::KEYWORDS;
+use interleave_scenario::parse::last_time;
+use interleave_scenario::{Scenario, parse_with};
+use interleave_sim::region::same_name;
+use interleave_sim::session::Setup;
 
 /// One way to make a design smaller. The numbers are those of lines and words of its text.
 #[derive(Clone, Copy)]

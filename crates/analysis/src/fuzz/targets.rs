@@ -1,7 +1,7 @@
 //! The targets of actions.
 
-use crate::sim::action::{Action, Rule, Target};
-use crate::sim::session::Setup;
+use interleave_sim::action::{Action, Rule, Target};
+use interleave_sim::session::Setup;
 
 /// Names each part that has a single node as a group, which is how its name is read from a text.
 pub fn name_single_nodes(setup: &mut Setup) {

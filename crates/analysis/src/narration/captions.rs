@@ -1,12 +1,12 @@
 //! Generates captions for a counterexample from the notes that the protocol reports.
 
 use crate::fuzz::{Violation, ViolationKind};
-use crate::scenario::limits::{MAX_STRING, MAX_TIME};
-use crate::scenario::{Say, Scenario};
-use crate::sim::explain;
-use crate::sim::info::{Importance, Info};
-use crate::sim::session::Watch;
-use crate::types::{MILLISECOND, Time};
+use interleave_model::types::{MILLISECOND, Time};
+use interleave_scenario::limits::{MAX_STRING, MAX_TIME};
+use interleave_scenario::{Say, Scenario};
+use interleave_sim::explain;
+use interleave_sim::info::{Importance, Info};
+use interleave_sim::session::Watch;
 
 /// Of events closer together than this, only the most important one gets a caption. Without a
 /// clock, every event can have one.

@@ -4,13 +4,13 @@
 //! each kind, a second leader, and the reason why a client waits.
 
 use super::pacing::Caption;
-use crate::sim::action::Action;
-use crate::sim::explain;
-use crate::sim::info::Importance;
-use crate::sim::session::{NodeSnapshot, Session};
-use crate::sim::trace::{Event, EventKind};
-use crate::types::{NodeId, SECOND, Time};
-use crate::view::Tone;
+use interleave_model::types::{NodeId, SECOND, Time};
+use interleave_model::view::Tone;
+use interleave_sim::action::Action;
+use interleave_sim::explain;
+use interleave_sim::info::Importance;
+use interleave_sim::session::{NodeSnapshot, Session};
+use interleave_sim::trace::{Event, EventKind};
 
 /// Later events no longer count as consequences of the action.
 const HORIZON: Time = 3 * SECOND;
@@ -151,8 +151,8 @@ fn waiting(run: &dyn Session, client: NodeId, timeout: &Event) -> Option<String>
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::parse;
-    use crate::sim::session::Watch;
+    use interleave_scenario::parse;
+    use interleave_sim::session::Watch;
 
     /// The commentary on actions at 1 s in a Raft cluster that n1 leads.
     fn after(actions: &[&str]) -> Vec<Caption> {

@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use crate::protocols::Family;
+use interleave_catalog::Family;
 
 /// A term of distributed systems, explained for newcomers.
 #[derive(Debug, PartialEq, Eq)]

@@ -11,12 +11,12 @@
 
 use std::rc::Rc;
 
-use crate::order::SortShort;
-use crate::scenario::Say;
-use crate::sim::session::Session;
-use crate::sim::stream::LOAD_RATE;
-use crate::types::Time;
-use crate::view::writing;
+use interleave_model::sort::SortShort;
+use interleave_model::types::Time;
+use interleave_model::view::writing;
+use interleave_scenario::Say;
+use interleave_sim::session::Session;
+use interleave_sim::stream::LOAD_RATE;
 
 /// Even a short caption stays for this long, because the reader also looks at the picture.
 const SHORTEST_MS: u32 = 2_000;
@@ -335,8 +335,8 @@ mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
-    use crate::scenario::library;
-    use crate::sim::session::Watch;
+    use interleave_scenario::library;
+    use interleave_sim::session::Watch;
 
     #[test]
     fn two_hundred_words_take_a_minute() {

@@ -2,10 +2,10 @@
 //! system cannot go on like this.
 
 use super::timing::BROKER_SLACK;
-use crate::blueprint::{Blueprint, Details};
-use crate::sim::meter::SLICE;
-use crate::sim::session::Session;
-use crate::types::{NodeId, Time};
+use interleave_design::{Blueprint, Details};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::meter::SLICE;
+use interleave_sim::session::Session;
 
 /// A shorter backlog can be chance: at a broker, and before the workers of any other node.
 const LEAST: (u64, u64) = (BROKER_SLACK as u64, 100);

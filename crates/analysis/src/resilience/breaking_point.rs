@@ -9,10 +9,10 @@ use super::search::Search;
 use super::study::Study;
 use super::trial::{Progress, Trial};
 use super::words::show_rate;
-use crate::blueprint::Kind;
-use crate::scenario::limits::MAX_EVENTS;
-use crate::sim::load::MAX_RATE;
-use crate::sim::meter::Metric;
+use interleave_design::Kind;
+use interleave_scenario::limits::MAX_EVENTS;
+use interleave_sim::load::MAX_RATE;
+use interleave_sim::meter::Metric;
 
 /// The first rate: cheap, and high enough to measure how busy it keeps the nodes.
 const FIRST_RATE: u32 = 200;

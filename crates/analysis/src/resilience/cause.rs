@@ -8,10 +8,10 @@ use serde::{Deserialize, Serialize};
 use super::hidden;
 use super::trial::Trial;
 use super::words::{show_busy, show_rate, show_share, show_time};
-use crate::blueprint::{Blueprint, Details, Kind, Part};
-use crate::sim::meter::{Metric, SLICE};
-use crate::sim::session::Setup;
-use crate::types::{NodeId, SECOND, Time};
+use interleave_design::{Blueprint, Details, Kind, Part};
+use interleave_model::types::{NodeId, SECOND, Time};
+use interleave_sim::meter::{Metric, SLICE};
+use interleave_sim::session::Setup;
 
 /// From this busy share on, a node is saturated, in tenths of a per cent.
 const SATURATED: u32 = 900;
@@ -74,7 +74,7 @@ impl<'a> Usage<'a> {
             Some(_) => periods.len(),
             None => periods.len().min((SECOND / SLICE) as usize),
         };
-        let sum = |node: usize, from: usize, of: fn(&crate::sim::Usage) -> u32| {
+        let sum = |node: usize, from: usize, of: fn(&interleave_sim::Usage) -> u32| {
             all[node].iter().skip(from).take(length).map(of).sum::<u32>()
         };
         let total = |from, of| (0..all.len()).map(|node| sum(node, from, of)).sum::<u32>();

@@ -3,14 +3,14 @@
 use serde::{Deserialize, Serialize};
 
 use super::words::{show_share, show_time, spaced};
-use crate::scenario::expect::{Expectation, Fact, LoadFact, Op, When};
-use crate::scenario::fact::Scene;
-use crate::scenario::{Expect, Scenario, units};
-use crate::sim::info::PropertyInfo;
-use crate::sim::meter::{Meter, Metric};
-use crate::sim::session::Session;
-use crate::types::{SECOND, Span};
-use crate::view::Value;
+use interleave_model::types::{SECOND, Span};
+use interleave_model::view::Value;
+use interleave_scenario::expect::{Expectation, Fact, LoadFact, Op, When};
+use interleave_scenario::fact::Scene;
+use interleave_scenario::{Expect, Scenario, units};
+use interleave_sim::info::PropertyInfo;
+use interleave_sim::meter::{Meter, Metric};
+use interleave_sim::session::Session;
 
 /// 100 %, in parts per million.
 const WHOLE: u64 = 1_000_000;
@@ -55,7 +55,7 @@ impl Goal {
     /// An upper bound on a latency, or on the share of errors.
     pub const fn below(metric: Metric, value: u64, recent: bool) -> Goal {
         let is_share = matches!(metric, Metric::Errors);
-        Goal::Load(LoadFact { metric, recent, op: Op::Less, value, is_share })
+        Goal::Load(LoadFact::below(metric, recent, value, is_share))
     }
 
     /// Returns the goal of an `expect` line, if it is one.
@@ -77,7 +77,9 @@ impl Goal {
             metric if metric.is_fate() => is_none || fact.is_share && is_upper,
             metric => metric.is_latency() && is_upper,
         };
-        is_goal.then(|| Goal::Load(LoadFact { is_share: fact.metric.is_fate(), ..fact.clone() }))
+        let mut fact = fact.clone();
+        fact.is_share = fact.metric.is_fate();
+        is_goal.then_some(Goal::Load(fact))
     }
 
     /// Returns the goals of a run, in the order of their lines.
@@ -102,7 +104,9 @@ impl Goal {
     /// The same goal for the last second, if it is about the load.
     pub fn at_last(&self) -> Option<Goal> {
         let Goal::Load(fact) = self else { return None };
-        Some(Goal::Load(LoadFact { recent: true, ..fact.clone() }))
+        let mut fact = fact.clone();
+        fact.recent = true;
+        Some(Goal::Load(fact))
     }
 
     /// The words after `expect`.

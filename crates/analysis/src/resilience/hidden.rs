@@ -4,10 +4,10 @@
 use super::backlog;
 use super::goal::{Goal, Standing};
 use super::words::show_share;
-use crate::blueprint::{Blueprint, Details, Part};
-use crate::sim::session::Session;
-use crate::types::{NodeId, Time};
-use crate::view::{Tone, Value};
+use interleave_design::{Blueprint, Details, Part};
+use interleave_model::types::{NodeId, Time};
+use interleave_model::view::{Tone, Value};
+use interleave_sim::session::Session;
 
 /// The broken goals that have no `expect` line: that no backlog grows, from the time at which the
 /// load is steady, and that queues give up no messages.

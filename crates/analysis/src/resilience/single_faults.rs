@@ -7,11 +7,11 @@ use super::hidden;
 use super::study::{Study, ending_at};
 use super::trial::Trial;
 use super::words::show_time;
-use crate::scenario::Document;
-use crate::sim::action::{Action, Target};
-use crate::sim::region::{self, Region};
-use crate::sim::session::Session;
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
+use interleave_scenario::Document;
+use interleave_sim::action::{Action, Target};
+use interleave_sim::region::{self, Region};
+use interleave_sim::session::Session;
 
 /// Up to so many servers outside of a design are each tried. Of more, one of each role and region is.
 const EACH_SERVER: u32 = 9;

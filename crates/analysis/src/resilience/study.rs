@@ -5,18 +5,18 @@ use serde::{Deserialize, Serialize};
 use super::goal::Goal;
 use super::timing::{self, AFTER_FAULT};
 use super::words::{show_rate, show_time};
-use crate::blueprint::Blueprint;
-use crate::scenario::design::{Edit, Subject};
-use crate::scenario::expect::Expectation;
-use crate::scenario::lex::lex;
-use crate::scenario::limits::MAX_TIME;
-use crate::scenario::revise::HeadPlace;
-use crate::scenario::{Document, FullScenario, LANES, Scenario, parse_full};
-use crate::sim::action::{Action, Moment, Scheduled};
-use crate::sim::load::{Load, MAX_RATE, USUAL_KEYS};
-use crate::sim::meter::SLICE;
-use crate::sim::recovery::PROMPT;
-use crate::types::{SECOND, Span, Time};
+use interleave_design::Blueprint;
+use interleave_model::types::{SECOND, Span, Time};
+use interleave_scenario::design::{Edit, Subject};
+use interleave_scenario::expect::Expectation;
+use interleave_scenario::lex::lex;
+use interleave_scenario::limits::MAX_TIME;
+use interleave_scenario::revise::HeadPlace;
+use interleave_scenario::{Document, FullScenario, LANES, Scenario, parse_full};
+use interleave_sim::action::{Action, Moment, Scheduled};
+use interleave_sim::load::{Load, MAX_RATE, USUAL_KEYS};
+use interleave_sim::meter::SLICE;
+use interleave_sim::recovery::PROMPT;
 
 /// The load of a text that has none. It begins late enough for an election.
 const USUAL_LOAD: (Time, u32) = (SECOND, 20);
@@ -51,7 +51,6 @@ pub struct Study {
     /// How the runs differ from the user's text, one sentence each.
     pub notes: Vec<String>,
     /// What is probably wrong with the text's settings, one sentence each.
-    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "the page has them already"))]
     pub warnings: Vec<String>,
     /// The title of each run side by side, or a single empty one.
     pub titles: Vec<String>,
@@ -156,7 +155,8 @@ impl Study {
         let from = begin(&scenario) + ramp.unwrap_or(0);
         let until = MAX_TIME.min(from + timing::steady(&designs, rate));
         let steady = |lane: &Scenario| {
-            let mut load = Load { rate, ramp, ..Load::default() };
+            let mut load = Load::at(rate);
+            load.ramp = ramp;
             let begin = first_load(lane).map_or(0, |(at, _)| at);
             for (_, earlier) in loads(lane).filter(|(at, _)| *at <= begin) {
                 (load.keys, load.skew) = (earlier.keys.or(load.keys), earlier.skew.or(load.skew));

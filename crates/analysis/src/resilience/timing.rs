@@ -1,8 +1,8 @@
 //! How long the runs of a question last. Slow parts and long queues hide an overload or a fault for a
 //! while, so the lengths follow from the design.
 
-use crate::blueprint::{Blueprint, Details, Kind, Part};
-use crate::types::{SECOND, Time};
+use interleave_design::{Blueprint, Details, Kind, Part};
+use interleave_model::types::{SECOND, Time};
 
 /// The requests of a steady load, as far as its length allows.
 const REQUESTS: u64 = 20_000;

@@ -5,16 +5,16 @@ use serde::{Deserialize, Serialize};
 use super::goal::{Goal, Standing};
 use super::study::{blueprint, read};
 use super::{backlog, hidden};
-use crate::blueprint::Blueprint;
-use crate::check::turns::end_turn;
-use crate::scenario::Scenario;
-use crate::scenario::expect::{Expectation, LoadFact};
-use crate::scenario::limits::MAX_TIME;
-use crate::scenario::run::check_limits;
-use crate::sim::Curve;
-use crate::sim::meter::{Metric, SLICE};
-use crate::sim::session::{Session, Watch};
-use crate::types::{NodeId, SECOND, Time};
+use interleave_check::turns::end_turn;
+use interleave_design::Blueprint;
+use interleave_model::types::{NodeId, SECOND, Time};
+use interleave_scenario::Scenario;
+use interleave_scenario::expect::{Expectation, LoadFact};
+use interleave_scenario::limits::MAX_TIME;
+use interleave_scenario::run::check_limits;
+use interleave_sim::Curve;
+use interleave_sim::meter::{Metric, SLICE};
+use interleave_sim::session::{Session, Watch};
 
 /// The number of events in a turn.
 const TURN: u64 = 256;

@@ -1,8 +1,8 @@
 //! Numbers as sentences have them.
 
-pub use crate::blueprint::show_share;
-use crate::exchange::metrics;
-use crate::types::Time;
+use crate::formats::metrics;
+pub use interleave_design::show_share;
+use interleave_model::types::Time;
 
 /// Writes `2,400 requests a second`.
 pub fn show_rate(rate: u32) -> String {

@@ -2,14 +2,14 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::check::turns::end_turn;
-use crate::exchange::metrics::{Measured, show_time};
-use crate::scenario::parse;
-use crate::scenario::run::check_limits;
-use crate::sim::load::decimal;
-use crate::sim::meter::Metric;
-use crate::sim::session::{Session, Watch};
-use crate::view::Unit;
+use crate::formats::metrics::{Measured, show_time};
+use interleave_check::turns::end_turn;
+use interleave_model::view::Unit;
+use interleave_scenario::parse;
+use interleave_scenario::run::check_limits;
+use interleave_sim::load::decimal;
+use interleave_sim::meter::Metric;
+use interleave_sim::session::{Session, Watch};
 
 /// The number of events in a turn.
 const TURN: u64 = 64;
@@ -91,8 +91,9 @@ pub struct Figures {
 /// Runs one of a plan's texts, in short turns.
 pub async fn measure(text: &str) -> Figures {
     let missing = || vec![None; FIGURES.len()];
-    let start =
-        |it: crate::scenario::Scenario| Some((it.start_alone(Watch::PROPERTIES).ok()?, it.until));
+    let start = |it: interleave_scenario::Scenario| {
+        Some((it.start_alone(Watch::PROPERTIES).ok()?, it.until))
+    };
     let Some((mut run, until)) = parse(text).scenario.and_then(start) else {
         let problem = Some("the run could not start".to_string());
         return Figures { values: missing(), problem, ..Figures::default() };

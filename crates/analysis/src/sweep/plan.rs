@@ -2,15 +2,15 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::blueprint::{Blueprint, Kind};
-use crate::scenario::diagnostic::{nearest, one_of, quote};
-use crate::scenario::revise::HeadPlace;
-use crate::scenario::{Document, Scenario, parse};
-use crate::sim::Curve;
-use crate::sim::action::{Action, Moment, Scheduled};
-use crate::sim::load::{Load, MAX_RATE};
-use crate::sim::region::same_name;
-use crate::types::{NodeId, SECOND};
+use interleave_design::{Blueprint, Kind};
+use interleave_model::types::{NodeId, SECOND};
+use interleave_scenario::diagnostic::{nearest, one_of, quote};
+use interleave_scenario::revise::HeadPlace;
+use interleave_scenario::{Document, Scenario, parse};
+use interleave_sim::Curve;
+use interleave_sim::action::{Action, Moment, Scheduled};
+use interleave_sim::load::{Load, MAX_RATE};
+use interleave_sim::region::same_name;
 
 /// The most runs of a sweep.
 const MAX_RUNS: u64 = 1_000;

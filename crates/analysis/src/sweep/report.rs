@@ -2,12 +2,12 @@
 
 use super::figures::{FIGURES, Figures};
 use super::plan::{Plan, Point, RATE};
-use crate::draw::{Drawing, panels};
-use crate::exchange::csv;
-use crate::scenario::units::read_time;
-use crate::sim::load::decimal;
-use crate::types::NodeNames;
-use crate::view::{Axis, Form, Panel, Series, Tone, Unit};
+use crate::formats::csv;
+use interleave_draw::{Drawing, panels};
+use interleave_model::types::NodeNames;
+use interleave_model::view::{Axis, Form, Panel, Series, Tone, Unit};
+use interleave_scenario::units::read_time;
+use interleave_sim::load::decimal;
 
 /// The runs that have ended so far.
 #[derive(Clone, Copy)]
@@ -136,7 +136,7 @@ impl<'a> Report<'a> {
         let (names, inner) = (NodeNames { servers: 0, clients: 0 }, 2.0 * MARGIN);
         let plot = panels::large(&self.plot(figure), names, SIZE.0 - inner, SIZE.1 - inner);
         let mut drawing = Drawing::new(SIZE.0, plot.height + inner, plot.label.clone());
-        drawing.push(plot.placed(crate::draw::Point::new(MARGIN, MARGIN)));
+        drawing.push(plot.placed(interleave_draw::Point::new(MARGIN, MARGIN)));
         drawing
     }
 

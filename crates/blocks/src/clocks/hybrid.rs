@@ -1,7 +1,7 @@
 //! Hybrid logical clocks (Kulkarni, Demirbas, Madappa, Avva and Leone, *Logical Physical Clocks and
 //! Consistent Snapshots in Globally Distributed Databases*, 2014).
 
-use crate::types::{Span, Time};
+use interleave_model::types::{Span, Time};
 
 /// A hybrid clock: `l` is the greatest known physical time, and `c` counts events while `l` stays
 /// the same. Timestamps are compared by `l`, then by `c`.

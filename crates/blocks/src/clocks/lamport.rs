@@ -1,7 +1,7 @@
 //! Lamport's logical clock and the total order that it gives (Lamport, *Time, Clocks, and the
 //! Ordering of Events in a Distributed System*, 1978).
 
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
 
 /// A process's clock: a counter.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

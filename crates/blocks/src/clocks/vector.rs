@@ -3,7 +3,7 @@
 
 use std::cmp::Ordering;
 
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
 
 /// A vector of counters: the number of known events of each process. A missing entry counts as 0.
 #[derive(Clone, Debug, Default, Hash)]

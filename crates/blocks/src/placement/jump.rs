@@ -85,7 +85,7 @@ pub fn scaled(factor: u64, divisor: u64) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::rng::Rng;
+    use interleave_sim::rng::Rng;
 
     #[test]
     fn growing_moves_keys_to_the_new_bucket_alone() {

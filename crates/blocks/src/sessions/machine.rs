@@ -8,17 +8,21 @@
 use std::rc::Rc;
 
 use super::{Session, Status, status};
-use crate::service::{KeyValue, KeyValueOp, Service};
-use crate::sim::chunks::Chunks;
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::{Answer, Cx, Protocol, Request};
-use crate::types::{NodeId, NodeNames};
+use interleave_model::spec::{KeyValue, KeyValueOp, Service};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_sim::chunks::Chunks;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::{Answer, Cx, Protocol, Request};
 
 // The ids of the notes of this module. An engine declares them with its own sentences.
-pub(crate) const REQUEST_PENDING: &str = "request_pending";
-pub(crate) const DUPLICATE_REQUEST_SUPPRESSED: &str = "duplicate_request_suppressed";
-pub(crate) const WAITING_REDIRECTED: &str = "waiting_redirected";
-pub(crate) const REQUEST_REDIRECTED: &str = "request_redirected";
+#[doc(hidden)]
+pub const REQUEST_PENDING: &str = "request_pending";
+#[doc(hidden)]
+pub const DUPLICATE_REQUEST_SUPPRESSED: &str = "duplicate_request_suppressed";
+#[doc(hidden)]
+pub const WAITING_REDIRECTED: &str = "waiting_redirected";
+#[doc(hidden)]
+pub const REQUEST_REDIRECTED: &str = "request_redirected";
 
 /// The command of a log entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

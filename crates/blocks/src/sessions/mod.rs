@@ -5,14 +5,15 @@
 //! lower number is one that the client no longer waits for. [`Sessions`] is that table. [`Machine`]
 //! and [`Requests`] apply the same rule to a replicated log.
 
-pub(crate) mod machine;
+#[doc(hidden)]
+pub mod machine;
 
 pub use machine::{Command, Journal, Machine, Requests, redirect};
 
 use std::cmp::Ordering;
 
-use crate::service::KeyValueOut;
-use crate::types::NodeId;
+use interleave_model::spec::KeyValueOut;
+use interleave_model::types::NodeId;
 
 /// A client's latest request and its answer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::service::Consistency;
+use interleave_model::spec::Consistency;
 
 /// Something that a serial execution would not show.
 #[derive(Clone, Debug, PartialEq, Eq)]

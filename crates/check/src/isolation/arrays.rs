@@ -4,7 +4,7 @@
 //! differs from another one in few values. Here an array is a tree whose nodes are stored once, so a
 //! change takes a node for each level, and equal arrays have the same id.
 
-use crate::check::search::{Places, hash};
+use crate::search::{Places, hash};
 
 /// The number of bits of an index that each level of the tree takes.
 const BITS: u32 = 3;

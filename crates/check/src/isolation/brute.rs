@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use super::{History, Status, Transaction, judge};
-use crate::check::Limits;
-use crate::check::rng::Rng;
-use crate::service::Consistency::{Serializable, SnapshotIsolation, StrictSerializable};
-use crate::service::{Access, Found, Predicate};
+use crate::Limits;
+use crate::rng::Rng;
+use interleave_model::spec::Consistency::{Serializable, SnapshotIsolation, StrictSerializable};
+use interleave_model::spec::{Access, Found, Predicate};
 
 const KEYS: [&str; 3] = ["x", "y", "z"];
 const CASES: u64 = 5_000;

@@ -6,7 +6,7 @@ use super::history::{History, Status};
 use super::reads::Fault;
 use super::report::Report;
 use super::versions::{Seen, Versions};
-use crate::service::{Access, Consistency, Found};
+use interleave_model::spec::{Access, Consistency, Found};
 
 /// How many transactions of an order are written out.
 const LINES_MAX: usize = 40;

@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::anomaly::{Dependency, Kind};
-use crate::check::turns::end_turn;
-use crate::service::Consistency;
+use crate::turns::end_turn;
+use interleave_model::spec::Consistency;
 
 /// One transaction has to come after another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::anomaly::Anomaly;
-use crate::service::{Access, Statement};
+use interleave_model::spec::{Access, Statement};
 
 /// Transactions, in the order in which they began.
 ///
@@ -12,8 +12,9 @@ use crate::service::{Access, Statement};
 /// with its statements, and puts the transactions together:
 ///
 /// ```
+/// # mod interleave { pub use {interleave_check as check, interleave_model::spec}; }
 /// use interleave::check::isolation::{History, Status};
-/// use interleave::service::{Access, Found, Statement};
+/// use interleave::spec::{Access, Found, Statement};
 ///
 /// let mut history = History::new();
 /// history.given("x", "10");
@@ -32,7 +33,7 @@ use crate::service::{Access, Statement};
 /// versions that it writes, the checker relies on that. Otherwise it infers from values, as far as
 /// they determine it, which write each read returned and in which order the versions came.
 ///
-/// [`Found::Version`]: crate::service::Found::Version
+/// [`Found::Version`]: interleave_model::spec::Found::Version
 #[derive(Clone, Debug, Default)]
 pub struct History {
     transactions: Vec<Transaction>,
@@ -106,7 +107,7 @@ impl History {
     /// when it was answered, if it was. Refused calls are recorded without statements, so that
     /// calls are counted correctly.
     ///
-    /// [`Service::statements`]: crate::service::Service::statements
+    /// [`Service::statements`]: interleave_model::spec::Service::statements
     pub fn call(
         &mut self,
         session: &str,

@@ -11,9 +11,9 @@ use super::real_time::{draw_time, moments};
 use super::report::Report;
 use super::serial::Serial;
 use super::versions::{Seen, Versions};
-use crate::check::Limits;
-use crate::check::turns::{end_turn, finish};
-use crate::service::{Access, Consistency};
+use crate::Limits;
+use crate::turns::{end_turn, finish};
+use interleave_model::spec::{Access, Consistency};
 
 /// The kinds of cycles, in the order of the search.
 const CYCLES: [Kind; 8] = [

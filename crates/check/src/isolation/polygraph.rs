@@ -20,7 +20,7 @@ use super::ordering::{Outcome, Rule};
 use super::reads::Reads;
 use super::topological::Topological;
 use super::versions::Versions;
-use crate::check::turns::end_turn;
+use crate::turns::end_turn;
 
 /// The number of steps, each a visit of an edge or a write, that cost one state of the budget.
 const STEPS_PER_STATE: u64 = 32;

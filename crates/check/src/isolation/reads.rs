@@ -6,7 +6,7 @@ use std::rc::Rc;
 use super::anomaly::{Dependency, Kind};
 use super::graph::{Arrow, Graph};
 use super::versions::{Seen, Versions};
-use crate::service::{Access, Found, Predicate};
+use interleave_model::spec::{Access, Found, Predicate};
 
 /// A read of an initial version, or of a version that another transaction wrote.
 #[derive(Clone, Copy)]

@@ -5,12 +5,12 @@
 use std::rc::Rc;
 
 use super::{History, Status, Transaction, judge};
-use crate::check::Limits;
-use crate::check::rng::Rng;
-use crate::service::Consistency::{
+use crate::Limits;
+use crate::rng::Rng;
+use interleave_model::spec::Consistency::{
     RepeatableRead, Serializable, SnapshotIsolation, StrictSerializable,
 };
-use crate::service::{Access, Found};
+use interleave_model::spec::{Access, Found};
 
 const CASES: u64 = 50_000;
 /// Two registers and two lists.

@@ -1,7 +1,7 @@
 //! The result of checking a history of transactions.
 
 use super::anomaly::Anomaly;
-use crate::service::Consistency;
+use interleave_model::spec::Consistency;
 
 /// The result of checking a history of transactions.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -12,7 +12,7 @@ use super::history::Status;
 use super::ordering::{Outcome, Rule};
 use super::reads::Reads;
 use super::versions::Versions;
-use crate::check::search::{Found, Model, Operation, Places, hash, search};
+use crate::search::{Found, Model, Operation, Places, hash, search};
 
 /// What transactions read and wrote.
 pub(super) struct Serial<'a> {

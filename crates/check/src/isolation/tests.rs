@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use super::{History, Kind, Report, Status, Transaction, explain, judge};
-use crate::check::{Judgement, Limits};
-use crate::service::Consistency::{
+use crate::{Judgement, Limits};
+use interleave_model::spec::Consistency::{
     MonotonicAtomicView, ReadCommitted, ReadUncommitted, RepeatableRead, Serializable,
     SnapshotIsolation, StrictSerializable,
 };
-use crate::service::{Access, Consistency, Found, Predicate, Statement};
+use interleave_model::spec::{Access, Consistency, Found, Predicate, Statement};
 
 /// How the checker learns which write a read returned.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -6,10 +6,10 @@
 use std::collections::BTreeSet;
 
 use super::{History, Status, Transaction, judge};
-use crate::check::Limits;
-use crate::check::rng::Rng;
-use crate::service::Consistency::{Serializable, SnapshotIsolation};
-use crate::service::{Access, Found};
+use crate::Limits;
+use crate::rng::Rng;
+use interleave_model::spec::Consistency::{Serializable, SnapshotIsolation};
+use interleave_model::spec::{Access, Found};
 
 const CASES: u64 = 3_000;
 const TRANSACTIONS: usize = 8;

@@ -11,8 +11,8 @@ use std::rc::Rc;
 use rustc_hash::FxHashMap;
 
 use super::history::{History, Status};
-use crate::check::search::hash;
-use crate::service::{Access, Found, Predicate};
+use crate::search::hash;
+use interleave_model::spec::{Access, Found, Predicate};
 
 /// The maximum number of versions that one question about their order visits.
 const REACH: usize = 256;

@@ -120,14 +120,16 @@ pub async fn linearizability_in_turns(history: &dyn UntypedHistory, limits: &Lim
 }
 
 /// A verdict whose violation is not explained yet.
-pub(crate) enum Decision {
+#[doc(hidden)]
+pub enum Decision {
     Linearizable(Vec<Effect>),
     Refuted(Refutation),
     Undecided(Undecided),
 }
 
 /// The proof that a part has no order.
-pub(crate) struct Refutation {
+#[doc(hidden)]
+pub struct Refutation {
     /// The calls of the part, by their places in the history.
     pub calls: Vec<usize>,
     evidence: Evidence,
@@ -144,7 +146,8 @@ enum Evidence {
 
 /// Judges a history, and returns as soon as the verdict is known. Without any states in the limits,
 /// it only looks for the violations that need no search.
-pub(crate) async fn decide(history: &dyn UntypedHistory, limits: &Limits) -> Decision {
+#[doc(hidden)]
+pub async fn decide(history: &dyn UntypedHistory, limits: &Limits) -> Decision {
     let bare = history.bare();
     let ranks = ranks(&bare);
     let refuted = |part: &Part<'_>, evidence| {

@@ -6,9 +6,9 @@ use super::calls::{Call, NEVER, Weight, Weighted};
 use super::relevance::Relevance;
 use super::states::States;
 use super::values::Values;
-use crate::check::history::UntypedHistory;
-use crate::check::search::{Found, Model, Operation, search};
-use crate::check::turns::end_turn;
+use crate::history::UntypedHistory;
+use crate::search::{Found, Model, Operation, search};
+use crate::turns::end_turn;
 
 /// Looking for this many texts costs as much as one configuration of a search.
 const STEPS_PER_STATE: usize = 16;

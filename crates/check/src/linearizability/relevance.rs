@@ -8,7 +8,7 @@ use rustc_hash::FxHashMap;
 
 use super::calls::{Call, Weight, Weighted};
 use super::values::Values;
-use crate::check::key::{Act, Saw};
+use crate::key::{Act, Saw};
 
 /// Appended texts are looked for in the wanted values if that takes no more than this many steps.
 const STEPS_MAX: usize = 1 << 20;

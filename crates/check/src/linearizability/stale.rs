@@ -15,8 +15,8 @@ use rustc_hash::FxHashSet;
 
 use super::calls::Call;
 use super::values::{Sources, Values};
-use crate::check::key::{Act, KeyCall, Saw};
-use crate::check::turns::end_turn;
+use crate::key::{Act, KeyCall, Saw};
+use crate::turns::end_turn;
 
 /// How many of the answers before a call are looked at.
 const LOOK_BACK: usize = 64;

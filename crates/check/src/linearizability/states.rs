@@ -5,8 +5,8 @@ use rustc_hash::FxHashMap;
 use super::calls::{Call, NEVER, Weight, Weighted};
 use super::relevance::{Offsets, Relevance};
 use super::values::{Sources, Values};
-use crate::check::key::{Act, Saw};
-use crate::check::search::{Model, numbers};
+use crate::key::{Act, Saw};
+use crate::search::{Model, numbers};
 
 /// The state of all values that are not useful.
 const USELESS: usize = u32::MAX as usize;

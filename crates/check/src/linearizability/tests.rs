@@ -5,9 +5,9 @@ use proptest::prelude::ProptestConfig;
 use rustc_hash::FxHashSet;
 
 use super::{Conflict, Limits, Verdict, linearizability};
-use crate::check::rng::Rng;
-use crate::check::{History, Interval, Outcome, UntypedHistory, explain, listed};
-use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
+use crate::rng::Rng;
+use crate::{History, Interval, Outcome, UntypedHistory, explain, listed};
+use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
 
 type Calls = [Interval<KeyValue>];
 

@@ -1,8 +1,8 @@
 //! The values of one key as numbers, and which of them can grow into which by appends.
 
 use super::calls::Call;
-use crate::check::key::KeyCall;
-use crate::check::search::numbers;
+use crate::key::KeyCall;
+use crate::search::numbers;
 
 /// The calls to a key, with a number for each value.
 pub(super) struct Values<'a> {

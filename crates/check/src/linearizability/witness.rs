@@ -7,8 +7,8 @@
 
 use super::calls::Weight;
 use super::part::{Part, SharedModel};
-use crate::check::key::{KeyCall, Saw};
-use crate::check::search::Found;
+use crate::key::{KeyCall, Saw};
+use crate::search::Found;
 
 /// The part of the remaining work that one search may use up.
 const SHARES: u64 = 4;

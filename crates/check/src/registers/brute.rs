@@ -8,13 +8,13 @@ use std::collections::BTreeMap;
 use super::budget::Budget;
 use super::models::Models;
 use super::{Finding, History};
-use crate::check::rng::Rng;
-use crate::check::turns::finish;
-use crate::check::{self, Interval, Limits, Outcome};
-use crate::service::{Consistency, KeyValue, KeyValueOp, KeyValueOut};
+use crate::rng::Rng;
+use crate::turns::finish;
+use crate::{Interval, Limits, Outcome};
 use Consistency::{
     Causal, MonotonicReads, MonotonicWrites, Pram, ReadYourWrites, Sequential, WritesFollowReads,
 };
+use interleave_model::spec::{Consistency, KeyValue, KeyValueOp, KeyValueOut};
 
 const CASES: u64 = 20_000;
 const CLIENTS: [&str; 3] = ["c1", "c2", "c3"];
@@ -28,8 +28,8 @@ type Set = u32;
 
 /// Up to eight calls of up to three clients on two keys. There are only few values, so it is often
 /// unclear which write a read returned.
-fn random(rng: &mut Rng, appends: bool) -> check::History<KeyValue> {
-    let mut history = check::History::<KeyValue>::new();
+fn random(rng: &mut Rng, appends: bool) -> crate::History<KeyValue> {
+    let mut history = crate::History::<KeyValue>::new();
     let clients = 1 + rng.below(3);
     for at in 0..3 + rng.below(6) as u64 {
         let client = CLIENTS[rng.below(clients)];
@@ -66,7 +66,8 @@ fn judge(history: &History, model: Consistency) -> Finding {
 }
 
 fn key(call: &Call) -> &str {
-    <KeyValue as crate::service::Service>::part(&call.op).expect("every operation has a key")
+    <KeyValue as interleave_model::spec::Service>::part(&call.op)
+        .expect("every operation has a key")
 }
 
 fn done(call: &Call) -> bool {

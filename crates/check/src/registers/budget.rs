@@ -1,7 +1,7 @@
 //! The work that the check of one model may do.
 
-use crate::check::Limits;
-use crate::check::turns::end_turn;
+use crate::Limits;
+use crate::turns::end_turn;
 
 /// The number of steps that take as long as one configuration of [`Limits::states`].
 const STEPS_PER_STATE: u64 = 64;

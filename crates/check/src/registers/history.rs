@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::check::{self, Interval, Outcome};
-use crate::service::{Access, Found, Service, Statement};
+use crate::{Interval, Outcome};
+use interleave_model::spec::{Access, Found, Service, Statement};
 
 /// What a key holds; `None` if it is absent.
 pub(super) type Value = Option<Rc<str>>;
@@ -106,7 +106,7 @@ impl Call {
 
 impl History {
     /// Converts the history of a service, as far as its calls read and write keys.
-    pub fn of<S: Service>(calls: &check::History<S>) -> History {
+    pub fn of<S: Service>(calls: &crate::History<S>) -> History {
         let mut history = History::default();
         for Interval { client, op, called_at, outcome } in calls.calls() {
             let (out, end, answered_at) = match outcome {

@@ -66,9 +66,9 @@ pub use history::History;
 use super::history::UntypedHistory;
 use super::judgement::Judgement;
 use super::linearizability::Limits;
-use crate::service::Consistency;
 use budget::Budget;
 use finding::{Conflict, Finding};
+use interleave_model::spec::Consistency;
 use models::Models;
 
 /// The maximum number of calls listed for a contradiction.

@@ -7,7 +7,7 @@ use super::history::History;
 use super::sessions::Guarantee;
 use super::sources::{Assignment, Sources, returned};
 use super::{eventual, sequential, views};
-use crate::service::Consistency;
+use interleave_model::spec::Consistency;
 
 /// A history with what all models need to know about it.
 pub(super) struct Models<'a> {

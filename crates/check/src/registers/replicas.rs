@@ -4,13 +4,13 @@
 use std::collections::BTreeSet;
 
 use super::{Finding, History, Report};
-use crate::check::rng::Rng;
-use crate::check::turns::finish;
-use crate::check::{self, Limits, Outcome};
-use crate::service::{Consistency, KeyValue, KeyValueOp, KeyValueOut};
+use crate::rng::Rng;
+use crate::turns::finish;
+use crate::{Limits, Outcome};
 use Consistency::{
     Causal, MonotonicReads, MonotonicWrites, Pram, ReadYourWrites, Sequential, WritesFollowReads,
 };
+use interleave_model::spec::{Consistency, KeyValue, KeyValueOp, KeyValueOut};
 
 const CLIENTS: usize = 4;
 const REPLICAS: usize = 3;
@@ -43,7 +43,7 @@ fn receive(replica: &mut Writes, writes: &[Write], wanted: impl IntoIterator<Ite
 /// Returns the history of a store that keeps a model, or none. Writes use `values` different values.
 fn simulate(model: Option<Consistency>, calls: u64, values: usize, rng: &mut Rng) -> History {
     let keeps = |guarantee| model.is_some_and(|model| model.includes(guarantee));
-    let mut history = check::History::<KeyValue>::new();
+    let mut history = crate::History::<KeyValue>::new();
     let mut writes: Vec<Write> = Vec::new();
     let mut replicas = vec![Writes::new(); REPLICAS];
     let mut sessions = vec![(Writes::new(), Writes::new()); CLIENTS];

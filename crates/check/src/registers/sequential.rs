@@ -13,7 +13,7 @@ use super::graph::Graph;
 use super::history::{History, Value};
 use super::sources::{Assignment, Sources, returned};
 use super::views;
-use crate::check::search::hash;
+use crate::search::hash;
 
 /// The first pass places an unanswered write only for a read among this many next calls of a client.
 const LOOKAHEAD: usize = 4;

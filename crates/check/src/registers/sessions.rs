@@ -12,7 +12,7 @@ use super::finding::Conflict;
 use super::graph::{Graph, Pasts, Reason};
 use super::history::{History, Write};
 use super::sources::{Assignment, Source};
-use crate::service::Consistency;
+use interleave_model::spec::Consistency;
 
 /// A guarantee, and the history that it is applied to.
 #[derive(Clone, Copy)]

@@ -1,21 +1,21 @@
 //! The models against histories that textbooks and papers use to tell them apart.
 
 use super::{Finding, History, Report, judge};
-use crate::check::turns::finish;
-use crate::check::{self, Judgement, Limits, Outcome, explain, linearizability};
-use crate::service::{
-    Consistency, KeyValue, KeyValueOp, KeyValueOut, MultiValue, MultiValueOp, MultiValueOut,
-};
+use crate::turns::finish;
+use crate::{Judgement, Limits, Outcome, explain, linearizability};
 use Consistency::{
     Causal, Eventual, MonotonicReads, MonotonicWrites, Pram, ReadYourWrites, Sequential,
     WritesFollowReads,
+};
+use interleave_model::spec::{
+    Consistency, KeyValue, KeyValueOp, KeyValueOut, MultiValue, MultiValueOp, MultiValueOut,
 };
 
 /// Reads a history in the notation of the textbooks, a line for each process: `P1: W(x)1 R(y)0`. A read
 /// of 0 finds nothing, and `A(x)a` appends. The first operations of all processes come first, then the second ones, so that
 /// every write is made before or while it is read.
-fn history(text: &str) -> check::History<KeyValue> {
-    let mut history = check::History::new();
+fn history(text: &str) -> crate::History<KeyValue> {
+    let mut history = crate::History::new();
     let lines: Vec<(&str, Vec<&str>)> = text
         .lines()
         .filter_map(|line| line.trim().split_once(": "))
@@ -349,7 +349,7 @@ fn kept(history: &History, model: Consistency) -> Option<bool> {
 #[test]
 fn siblings_are_not_sequential_but_can_converge() {
     let after_reads = |answers: [&[&str]; 2]| {
-        let mut calls = check::History::<MultiValue>::new();
+        let mut calls = crate::History::<MultiValue>::new();
         let writes =
             ["1", "2"].map(|it| (MultiValueOp::Put("x".into(), it.into()), MultiValueOut::Ok));
         let reads = answers.map(|values| {

@@ -2,8 +2,8 @@
 
 use super::shared_map::SharedMap;
 use super::{Anomaly, Call, Checker};
-use crate::service::workloads::GrowOp;
-use crate::types::Time;
+use interleave_model::spec::workloads::GrowOp;
+use interleave_model::types::Time;
 
 /// With more additions in doubt, only the least and the greatest sum are checked.
 const DOUBTFUL_MAX: i64 = 10;

@@ -8,8 +8,8 @@ use std::rc::Rc;
 
 use super::shared_map::SharedMap;
 use super::{Anomaly, Call, Checker};
-use crate::service::workloads::{KafkaOp, KafkaOut, Offsets, Polled};
-use crate::types::Time;
+use interleave_model::spec::workloads::{KafkaOp, KafkaOut, Offsets, Polled};
+use interleave_model::types::Time;
 
 #[derive(Clone)]
 pub struct KafkaChecker {

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use super::shared_map::SharedMap;
 use super::{Anomaly, Call, Checker};
-use crate::check::history::{History, Outcome};
-use crate::check::linearizability::{Limits, Verdict, linearizability};
-use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
+use crate::history::{History, Outcome};
+use crate::linearizability::{Limits, Verdict, linearizability};
+use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
 
 /// Each answer starts a new search, so both the history of a key and the search must be short.
 const CALLS_MAX: usize = 400;

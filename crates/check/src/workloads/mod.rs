@@ -20,7 +20,7 @@ pub use set::SetChecker;
 pub use transactions::TransactionChecker;
 pub use unique_ids::UniqueIdsChecker;
 
-use crate::types::Time;
+use interleave_model::types::Time;
 
 /// Judges the calls of one service. A client has one call at a time. A call that gets neither an answer
 /// nor a refusal may take effect at any later time, or never.

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use super::shared_map::SharedMap;
 use super::{Anomaly, Call, Checker};
-use crate::service::workloads::GrowOp;
-use crate::types::Time;
+use interleave_model::spec::workloads::GrowOp;
+use interleave_model::types::Time;
 
 #[derive(Clone)]
 pub struct SetChecker {

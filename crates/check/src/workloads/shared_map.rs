@@ -90,7 +90,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
-    use crate::check::rng::Rng;
+    use crate::rng::Rng;
 
     #[test]
     fn every_copy_stays_equal_to_a_copy_of_a_tree() {

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use super::*;
-use crate::service::workloads::*;
-use crate::service::{KeyValue, KeyValueOut, Service};
+use interleave_model::spec::workloads::*;
+use interleave_model::spec::{KeyValue, KeyValueOut, Service};
 
 /// Judges steps that `;` separates: `c1 add 2 -> ok` is a whole call, `c1 add 2` its beginning, and
 /// `c1 -> ok` or `c1 -> refused` its end. At `settle`, all that was acknowledged has settled.
@@ -166,7 +166,7 @@ fn kafka() {
 /// Each history is allowed by the first level and forbidden by the second, after Adya and Bailis et al.
 #[test]
 fn transactions() {
-    use crate::service::Consistency::*;
+    use interleave_model::spec::Consistency::*;
     let out = |steps: &str| {
         let step = |text: &str| {
             let (step, found) = text.split_once('=').unwrap_or((text, ""));

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use super::shared_map::SharedMap;
 use super::{Anomaly, Call, Checker};
-use crate::service::Service;
-use crate::service::workloads::UniqueIds;
+use interleave_model::spec::Service;
+use interleave_model::spec::workloads::UniqueIds;
 
 #[derive(Clone, Default)]
 pub struct UniqueIdsChecker {

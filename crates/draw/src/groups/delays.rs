@@ -2,11 +2,11 @@
 
 use super::frames::Framed;
 use super::route::Route;
-use crate::draw::scale::SMALLEST;
-use crate::draw::{Area, Colour, Element, Point, text};
-use crate::sim::action::Delay;
-use crate::sim::region::Region;
-use crate::types::{MILLISECOND, Time};
+use crate::scale::SMALLEST;
+use crate::{Area, Colour, Element, Point, text};
+use interleave_model::types::{MILLISECOND, Time};
+use interleave_sim::action::Delay;
+use interleave_sim::region::Region;
 
 /// The height of a line of words.
 pub const LINE: f64 = 17.0;

@@ -4,12 +4,12 @@
 use super::frames;
 use super::graph::Graph;
 use super::grid::{ACROSS, ALONG, Block, Grid, Line, widest};
-use crate::draw::network::arrange::{client_size, fit_worth, sizes};
-use crate::draw::network::card::{CardSize, head_width};
-use crate::draw::network::{Cluster, Plan};
-use crate::draw::scale::SMALLEST;
-use crate::draw::{Area, between, text};
-use crate::order::SortShort;
+use crate::network::arrange::{client_size, fit_worth, sizes};
+use crate::network::card::{CardSize, head_width};
+use crate::network::{Cluster, Plan};
+use crate::scale::SMALLEST;
+use crate::{Area, between, text};
+use interleave_model::sort::SortShort;
 
 /// The widths of the cards of parts.
 const WIDTHS: [f64; 12] =

@@ -2,10 +2,10 @@
 
 use super::graph::Bond;
 use super::route::Route;
-use crate::draw::scale::SMALLEST;
-use crate::draw::scene::Scene;
-use crate::draw::{Area, Colour, Element, Point, text};
-use crate::sim::region::Region;
+use crate::scale::SMALLEST;
+use crate::scene::Scene;
+use crate::{Area, Colour, Element, Point, text};
+use interleave_sim::region::Region;
 
 /// The margins inside a frame: left, top, right and bottom. The name is in the upper one.
 pub const PADDING: [f64; 4] = [11.0, 31.0, 11.0, 7.0];

@@ -1,9 +1,9 @@
 //! The cards of a stage, the calls between them, and the block in which each stands.
 
-use crate::draw::network::Cluster;
-use crate::sim::region::{Region, place_of};
-use crate::types::NodeId;
-use crate::view::{Arrangement, Board, Icon};
+use crate::network::Cluster;
+use interleave_model::types::NodeId;
+use interleave_model::view::{Arrangement, Board, Icon};
+use interleave_sim::region::{Region, place_of};
 
 /// A card: of a node, or of a closed stack.
 #[derive(Debug)]

@@ -4,7 +4,7 @@
 //! and the blocks of a group stand side by side *across* it. A pair of lengths is `[along, across]`.
 
 use super::frames::PADDING;
-use crate::draw::{Area, Point};
+use crate::{Area, Point};
 
 pub const ALONG: usize = 0;
 pub const ACROSS: usize = 1;

@@ -22,13 +22,14 @@ mod stacks;
 use super::network::Cluster;
 use super::network::layout::{Arrangement, Frame, Layout};
 #[cfg(target_arch = "wasm32")]
-use crate::on_demand::{Part, part};
-use crate::sim::info::StagePart;
-use crate::types::NodeNames;
+use interleave_model::on_demand::{Part, part};
+use interleave_model::types::NodeNames;
+use interleave_sim::info::StagePart;
 
 /// The functions that lay out groups.
 #[derive(Clone, Copy)]
-pub(crate) struct Layouts {
+#[doc(hidden)]
+pub struct Layouts {
     network: fn(&Cluster, Frame, &Arrangement) -> Layout,
     composed: fn(&Cluster, Frame, &Arrangement, &[StagePart]) -> Layout,
 }
@@ -37,7 +38,8 @@ const LAYOUTS: Layouts = Layouts { network: place::network, composed: place::com
 
 /// Until this is loaded, a stage with groups has no nodes.
 #[cfg(target_arch = "wasm32")]
-pub(crate) static PART: Part<Layouts> = part!(groups, Layouts, LAYOUTS);
+#[doc(hidden)]
+pub static PART: Part<Layouts> = part!(groups, Layouts, LAYOUTS);
 
 fn layouts() -> Option<Layouts> {
     #[cfg(target_arch = "wasm32")]

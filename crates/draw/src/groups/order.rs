@@ -6,8 +6,8 @@
 use super::graph::{Edge, Graph};
 use super::grid::Line;
 use super::route::passes;
-use crate::draw::{Area, Point, between};
-use crate::order::SortShort;
+use crate::{Area, Point, between};
+use interleave_model::sort::SortShort;
 
 /// How often all lines are sorted, and how often their cards move.
 const SWEEPS: usize = 8;

@@ -5,18 +5,18 @@ use super::frames::Framed;
 use super::graph::{Bond, Graph};
 use super::route::Route;
 use super::stacks;
-use crate::draw::faults::{self, Trouble};
-use crate::draw::network::card::{Condition, Face, role_in_full};
+use crate::faults::{self, Trouble};
+use crate::network::card::{Condition, Face, role_in_full};
 #[cfg(target_arch = "wasm32")]
-use crate::draw::network::layout::Head;
-use crate::draw::network::layout::{Grouping, Places};
-use crate::draw::network::space::Space;
-use crate::draw::network::way::arrowhead;
-use crate::draw::scene::{LinkPair, Scene};
-use crate::draw::{Colour, Element, Point, client, sides};
-use crate::sim::region::Region;
-use crate::types::NodeId;
-use crate::view::CardLine;
+use crate::network::layout::Head;
+use crate::network::layout::{Grouping, Places};
+use crate::network::space::Space;
+use crate::network::way::arrowhead;
+use crate::scene::{LinkPair, Scene};
+use crate::{Colour, Element, Point, client, sides};
+use interleave_model::types::NodeId;
+use interleave_model::view::CardLine;
+use interleave_sim::region::Region;
 
 /// The groups of a layout.
 #[derive(Debug)]

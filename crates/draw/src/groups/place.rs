@@ -8,15 +8,15 @@ use super::order::order;
 use super::picture::Picture;
 use super::route::{Route, Terrain};
 use super::stacks;
-use crate::draw::network::card::CardSize;
-use crate::draw::network::cluster::CARDS_MAX;
-use crate::draw::network::layout::{Arrangement, Frame, Layout, Places, Plan};
-use crate::draw::network::{Cluster, Needs};
-use crate::draw::{Area, Point, between};
-use crate::order::SortShort;
-use crate::sim::info::StagePart;
-use crate::sim::region::{Region, place_of};
-use crate::types::{NodeId, NodeNames};
+use crate::network::card::CardSize;
+use crate::network::cluster::CARDS_MAX;
+use crate::network::layout::{Arrangement, Frame, Layout, Places, Plan};
+use crate::network::{Cluster, Needs};
+use crate::{Area, Point, between};
+use interleave_model::sort::SortShort;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_sim::info::StagePart;
+use interleave_sim::region::{Region, place_of};
 
 /// The distance of cards and frames from the edge of the network.
 const MARGIN: f64 = 11.0;

@@ -2,8 +2,8 @@
 //! around the corners of what is.
 
 use super::graph::Edge;
-use crate::draw::{Area, Point, between};
-use crate::order::SortShort;
+use crate::{Area, Point, between};
+use interleave_model::sort::SortShort;
 
 /// The greatest distance between two links at one side of a card.
 const PORTS_APART: f64 = 14.0;

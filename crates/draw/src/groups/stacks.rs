@@ -1,11 +1,11 @@
 //! What the card of a stack says about its replicas, and the sheets behind it.
 
-use crate::draw::network::card::{CORNER, Condition, Face, head_width};
-use crate::draw::scale::SMALLEST;
-use crate::draw::scene::{Scene, SharedNode, slowed};
-use crate::draw::{Area, Colour, Element, Point, text};
-use crate::types::NodeId;
-use crate::view::{Stack, Tone};
+use crate::network::card::{CORNER, Condition, Face, head_width};
+use crate::scale::SMALLEST;
+use crate::scene::{Scene, SharedNode, slowed};
+use crate::{Area, Colour, Element, Point, text};
+use interleave_model::types::NodeId;
+use interleave_model::view::{Stack, Tone};
 
 /// How far a sheet looks out from behind the one before it.
 const SHEET: f64 = 3.5;

@@ -8,10 +8,10 @@ use super::logs::Logs;
 use super::space::{LABEL_HEIGHT, LABEL_SIZE, Space};
 use super::way::{beside, point_on};
 use super::{island, partition, quorum, rows};
-use crate::draw::faults::Trouble;
-use crate::draw::scene::Scene;
-use crate::draw::{Element, Point, text};
-use crate::sim::info::LogWords;
+use crate::faults::Trouble;
+use crate::scene::Scene;
+use crate::{Element, Point, text};
+use interleave_sim::info::LogWords;
 
 /// Of many links with the same fault, only this many say it in words.
 const LABELLED: usize = 3;

@@ -6,10 +6,10 @@ use std::f64::consts::TAU;
 use super::card::CardSize;
 use super::cluster::{Cluster, Needs};
 use super::lines::Fit;
-use crate::draw::sides::members;
-use crate::draw::{Area, Point, between};
-use crate::types::NodeId;
-use crate::view::{Arrangement, Card};
+use crate::sides::members;
+use crate::{Area, Point, between};
+use interleave_model::types::NodeId;
+use interleave_model::view::{Arrangement, Card};
 
 /// The least and the greatest width of a server's full card.
 const FULL: (f64, f64) = (136.0, 220.0);

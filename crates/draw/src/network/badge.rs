@@ -1,8 +1,8 @@
 //! The badge of a generation: the number of a term or a ballot.
 
-use crate::draw::scale::SMALLEST;
-use crate::draw::{Colour, Element, Point, text};
-use crate::view::show_generation;
+use crate::scale::SMALLEST;
+use crate::{Colour, Element, Point, text};
+use interleave_model::view::show_generation;
 
 /// The width of a generation's badge.
 pub fn badge_width(generation: u64, height: f64) -> f64 {

@@ -5,10 +5,10 @@
 
 use super::icon;
 use super::lines::{self, Fit, LINE, Pen, ROW, SLACK};
-use crate::draw::scale::{SMALLEST, scale};
-use crate::draw::{Area, Colour, Element, Point, Shape, text};
-use crate::scenario::thing::Part;
-use crate::view::{Card, CardLine, Tone};
+use crate::scale::{SMALLEST, scale};
+use crate::{Area, Colour, Element, Point, Shape, text};
+use interleave_model::view::{Card, CardLine, Tone};
+use interleave_scenario::thing::Part;
 
 /// The radius of a card's corners.
 pub const CORNER: f64 = 9.0;

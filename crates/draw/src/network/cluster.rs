@@ -1,12 +1,12 @@
 //! What a layout has to know about a run.
 
 pub use super::needs::{CARDS_MAX, Needs};
-use crate::draw::faults;
-use crate::draw::notices::Notices;
-use crate::draw::scene::Scene;
-use crate::draw::sides::{self, Sides};
-use crate::types::NodeNames;
-use crate::view::{Arrangement, Board};
+use crate::faults;
+use crate::notices::Notices;
+use crate::scene::Scene;
+use crate::sides::{self, Sides};
+use interleave_model::types::NodeNames;
+use interleave_model::view::{Arrangement, Board};
 
 /// The facts about a run on which its layout depends. Few events change them.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,7 +23,7 @@ pub struct Cluster {
     /// True if all links have the same fault, which is then named once.
     pub troubled: bool,
     /// The stacks and arrows of a composed system.
-    pub(in crate::draw) outline: Board,
+    pub(crate) outline: Board,
 }
 
 impl Cluster {
@@ -52,7 +52,7 @@ impl Cluster {
     }
 
     /// Returns true for the parts of a composed system.
-    pub(in crate::draw) fn is_composed(&self) -> bool {
+    pub(crate) fn is_composed(&self) -> bool {
         !self.outline.stacks.is_empty()
     }
 }

@@ -1,7 +1,7 @@
 //! The icons of cards, each about 16 units wide, with its middle as the origin.
 
-use crate::draw::{Colour, Element, Point};
-use crate::view::Icon;
+use crate::{Colour, Element, Point};
+use interleave_model::view::Icon;
 
 /// The sign of a crashed node.
 pub const CRASHED: &str = "M-5.5 -5.5L5.5 5.5M5.5 -5.5L-5.5 5.5";
@@ -11,6 +11,7 @@ pub const PAUSED: &str = "M-3 -6V6M3 -6V6";
 pub const VIOLATING: &str = "M0 -7L7.5 6.5H-7.5ZM0 -2V1.8M0 3.2V4.8";
 
 /// The outline of an icon.
+#[deny(clippy::wildcard_enum_match_arm)]
 pub fn path(icon: Icon) -> &'static str {
     match icon {
         Icon::Server => "M-7 -6.5H7V-1H-7ZM-7 1H7V6.5H-7ZM-4.8 -3.7h2M-4.8 3.8h2",
@@ -27,6 +28,7 @@ pub fn path(icon: Icon) -> &'static str {
         Icon::Balancer => "M-7.5 0H7M7 -5.5H2L-2.5 0L2 5.5H7",
         Icon::Queue => "M-7.5 -4.5H7V4.5H-7.5M3 -4.5V4.5M-1 -4.5V4.5",
         Icon::Clock => "M-6.5 0a6.5 6.5 0 1 0 13 0a6.5 6.5 0 1 0 -13 0M0 -3.8V0L2.8 1.8",
+        _ => path(Icon::Server),
     }
 }
 

@@ -4,9 +4,9 @@ use super::arrange::STRAIT;
 use super::layout::Places;
 use super::partition::{self, Sides};
 use super::way::point_on;
-use crate::draw::scale::SMALLEST;
-use crate::draw::{Area, Colour, Element, Point, text};
-use crate::types::{NodeId, NodeNames};
+use crate::scale::SMALLEST;
+use crate::{Area, Colour, Element, Point, text};
+use interleave_model::types::{NodeId, NodeNames};
 
 /// The ground of the islands and the cracks between them, or a tint around the nodes of each side
 /// if they do not stand in islands.

@@ -1,9 +1,9 @@
 //! The lines of a card: values, texts, rows of chips and queues.
 
 use super::queue;
-use crate::draw::scale::SMALLEST;
-use crate::draw::{Area, Colour, Element, Point, Shape, text};
-use crate::view::{CardLine, Chip, Tone};
+use crate::scale::SMALLEST;
+use crate::{Area, Colour, Element, Point, Shape, text};
+use interleave_model::view::{CardLine, Chip, Tone};
 
 /// The font size of values, from that of a single one in a roomy card down.
 const VALUE_SIZES: [f64; 4] = [16.0, 14.0, 13.0, SMALLEST];
@@ -24,7 +24,7 @@ const EMPTY: &str = "empty";
 
 /// How much of something is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::draw) enum Fit {
+pub(crate) enum Fit {
     Missing,
     /// Some of its chips are left out.
     Cut,
@@ -45,6 +45,7 @@ impl Drawn {
 }
 
 /// The width of a line that does not wrap, with at most so many of its chips.
+#[deny(clippy::wildcard_enum_match_arm)]
 pub fn width(line: &CardLine, most: usize) -> f64 {
     let chip = |chip: &Chip| text::width(&chip.text, VALUE_SIZES[2], true) + CHIP + GAP;
     match line {
@@ -57,6 +58,7 @@ pub fn width(line: &CardLine, most: usize) -> f64 {
             let values: f64 = chips.iter().take(most).map(chip).sum();
             name_width(name) + values.max(name_width(EMPTY))
         }
+        _ => 0.0,
     }
 }
 
@@ -78,6 +80,7 @@ pub struct Pen {
 
 impl Pen {
     /// Draws a line. `room` is the height that is left.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub fn line(&self, line: &CardLine, room: f64) -> Option<Drawn> {
         match line {
             CardLine::Value(chip) => self.value(chip, room),
@@ -99,6 +102,7 @@ impl Pen {
                 LINE,
                 true,
             ),
+            _ => None,
         }
     }
 

@@ -4,10 +4,10 @@
 use super::layout::Layout;
 use super::partition;
 use super::way::{self, point_on};
-use crate::draw::faults::{self, Trouble};
-use crate::draw::scene::{LinkPair, Scene};
-use crate::draw::{Colour, Element, Point};
-use crate::types::NodeId;
+use crate::faults::{self, Trouble};
+use crate::scene::{LinkPair, Scene};
+use crate::{Colour, Element, Point};
+use interleave_model::types::NodeId;
 
 /// A link with everything that its picture depends on. Equal links look the same.
 #[derive(Clone, PartialEq)]

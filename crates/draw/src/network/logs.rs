@@ -5,11 +5,11 @@
 
 use super::badge::{badge, badge_width};
 use super::layout::{Layout, Rows, Side};
-use crate::draw::scale::SMALLEST;
-use crate::draw::scene::{Scene, SharedNode};
-use crate::draw::{Anchor, Colour, Element, Point, between, text};
-use crate::order::SortShort;
-use crate::view::{Cell, Tone, show_generation};
+use crate::scale::SMALLEST;
+use crate::scene::{Scene, SharedNode};
+use crate::{Anchor, Colour, Element, Point, between, text};
+use interleave_model::sort::SortShort;
+use interleave_model::view::{Cell, Tone, show_generation};
 
 /// What the logs of all rows have in common.
 #[derive(Clone, Debug, PartialEq)]

@@ -24,7 +24,8 @@ mod queue;
 pub mod quorum;
 pub mod roles;
 pub mod space;
-pub(crate) mod stream;
+#[doc(hidden)]
+pub mod stream;
 mod timers;
 pub mod way;
 
@@ -41,7 +42,7 @@ pub use timers::timers;
 
 use super::Element;
 use super::scene::Scene;
-use crate::sim::info::LogWords;
+use interleave_sim::info::LogWords;
 
 /// How long a lost message shows its cross, in microseconds.
 const RECENT: u64 = 40_000;

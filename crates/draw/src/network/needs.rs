@@ -7,15 +7,15 @@ use std::sync::Arc;
 
 use super::card::{CardSize, Condition, Face, head_width, line_width, role_in_full};
 use super::lines::Fit;
-use crate::draw::client;
-use crate::draw::notices::Notices;
-use crate::draw::scene::{Scene, slowed};
-use crate::scenario::staging::Staging;
-use crate::scenario::thing::Part;
-use crate::sim::region::Region;
-use crate::sim::session::Session;
-use crate::types::{NodeId, Time};
-use crate::view::{Board, Card, Cast, Panel, Pins, Tone};
+use crate::client;
+use crate::notices::Notices;
+use crate::scene::{Scene, slowed};
+use interleave_model::types::{NodeId, Time};
+use interleave_model::view::{Board, Card, Cast, Panel, Pins, Tone};
+use interleave_scenario::staging::Staging;
+use interleave_scenario::thing::Part;
+use interleave_sim::region::Region;
+use interleave_sim::session::Session;
 
 /// With more nodes than this, all of them are dots.
 pub const CARDS_MAX: u32 = 24;
@@ -63,11 +63,12 @@ pub struct Needs {
     /// For each node with pinned parts, a card with the largest of them.
     pub(super) pinned: Vec<(NodeId, Face)>,
     /// True if an author has named the pictures, so that none may be left out.
-    pub(crate) insists: bool,
+    #[doc(hidden)]
+    pub insists: bool,
     /// The pictures that the author has named, each with its least height and the one it would like.
-    pub(in crate::draw) pictures: Vec<(&'static str, (f64, f64))>,
+    pub(crate) pictures: Vec<(&'static str, (f64, f64))>,
     /// The regions, each of which needs a frame.
-    pub(in crate::draw) regions: Arc<[Region]>,
+    pub(crate) regions: Arc<[Region]>,
 }
 
 /// Runs to the next moment of a survey, unless the user's code reaches that effort before.
@@ -87,7 +88,8 @@ impl Needs {
 
     /// The same under an author's directions. With `until`, only the time from the present to then
     /// counts.
-    pub(crate) fn staged(session: &dyn Session, staging: &Staging, until: Option<Time>) -> Needs {
+    #[doc(hidden)]
+    pub fn staged(session: &dyn Session, staging: &Staging, until: Option<Time>) -> Needs {
         let (names, cast) = (session.names(), session.cast());
         let open = session.setup().script.is_empty() && !staging.insists();
         let regions = session.setup().regions().into();
@@ -146,7 +148,9 @@ impl Needs {
     fn note(&mut self, run: &dyn Session, cast: &Cast, staging: &Staging) {
         let (Board { cards, remark, .. }, names) = (run.board(), run.names());
         for (node, mut card) in names.servers().zip(cards) {
-            staging.card(&mut card, node, (names, cast), &|| run.node(node).view.fields);
+            crate::staged::direct_card(staging, &mut card, node, (names, cast), &|| {
+                run.node(node).view.fields
+            });
             let name = cast.name(node);
             let most = Card::LINES_MAX.max(card.pins.lines);
             self.lines = self.lines.max(card.lines.len().min(most));
@@ -240,7 +244,7 @@ impl Needs {
     }
 
     /// How much of the pinned parts of servers, or of clients, the cards of one size show.
-    pub(in crate::draw) fn fit(&self, size: CardSize, is_meant: &dyn Fn(NodeId) -> bool) -> Fit {
+    pub(crate) fn fit(&self, size: CardSize, is_meant: &dyn Fn(NodeId) -> bool) -> Fit {
         let meant = self.pinned.iter().filter(|(node, _)| is_meant(*node));
         meant.map(|(_, face)| face.fit(size)).min().unwrap_or(Fit::Whole)
     }

@@ -6,15 +6,15 @@ use super::badge::middle;
 use super::card::{Condition, Face, role_in_full};
 use super::layout::Layout;
 use super::logs::{self, Logs};
-use crate::draw::scale::SMALLEST;
-use crate::draw::scene::{Scene, SharedNode};
-use crate::draw::{Area, Colour, Element, Point, between, fixed, text};
-use crate::draw::{client, lights};
-use crate::scenario::thing::Part;
-use crate::sim::info::StagePart;
-use crate::sim::session::{NodeSnapshot, TimerSnapshot};
-use crate::types::{NodeId, Time};
-use crate::view::{CardLine, Quorum, Tone};
+use crate::scale::SMALLEST;
+use crate::scene::{Scene, SharedNode};
+use crate::{Area, Colour, Element, Point, between, fixed, text};
+use crate::{client, lights};
+use interleave_model::types::{NodeId, Time};
+use interleave_model::view::{CardLine, Quorum, Tone};
+use interleave_scenario::thing::Part;
+use interleave_sim::info::StagePart;
+use interleave_sim::session::{NodeSnapshot, TimerSnapshot};
 
 /// A node with everything that its picture depends on. Equal nodes look the same.
 #[derive(Clone, PartialEq)]
@@ -85,7 +85,8 @@ impl Node {
     /// Returns true if another node looks the same. Under load the state of a stack's first replica
     /// changes with every frame, and its card far less often.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn looks_like(&self, other: &Node) -> bool {
+    #[doc(hidden)]
+    pub fn looks_like(&self, other: &Node) -> bool {
         let state =
             |it: &Node| (it.snapshot.id, it.snapshot.up, it.snapshot.paused, it.snapshot.view.role);
         match self.layout.has_stacks() {

@@ -3,10 +3,10 @@
 //! nearest node, which works in every layout.
 
 use super::layout::Places;
-pub use crate::draw::sides::{Sides, islands, members, separates, sides};
-use crate::draw::{Colour, Element, Point};
-use crate::types::{NodeId, NodeNames};
-use crate::view::Value;
+pub use crate::sides::{Sides, islands, members, separates, sides};
+use crate::{Colour, Element, Point};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::Value;
 
 /// Marks an edge on the border of the picture, which has no neighbouring node.
 const FRAME: u32 = u32::MAX;

@@ -3,8 +3,8 @@
 //! All queues have one scale, so that those of different cards and moments can be compared. The length
 //! grows with the square root of the number: 3 jobs can be seen, and 45 still differ from 150.
 
-use crate::draw::scale::SMALLEST;
-use crate::draw::{Area, Colour, Element, Point, text};
+use crate::scale::SMALLEST;
+use crate::{Area, Colour, Element, Point, text};
 
 /// The width in which a queue reads well.
 pub const WIDTH: f64 = 148.0;

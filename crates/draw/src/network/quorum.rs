@@ -6,10 +6,10 @@ use super::card::CORNER;
 use super::layout::Places;
 use super::logs::Logs;
 use super::space::{LABEL_SIZE as SIZE, Space};
-use crate::draw::scene::{Scene, SharedNode};
-use crate::draw::{Colour, Element, Point, text};
-use crate::scenario::thing::Part;
-use crate::view::{Cell, Quorum};
+use crate::scene::{Scene, SharedNode};
+use crate::{Colour, Element, Point, text};
+use interleave_model::view::{Cell, Quorum};
+use interleave_scenario::thing::Part;
 
 /// The width of a ring.
 const RING: f64 = 3.5;

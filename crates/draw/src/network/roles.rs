@@ -1,8 +1,8 @@
 //! The key to the letters of roles, for pictures made of [`super::node::form`].
 
 use super::layout::Layout;
-use crate::draw::scene::Scene;
-use crate::draw::{Area, Colour, Element, Point, text};
+use crate::scene::Scene;
+use crate::{Area, Colour, Element, Point, text};
 
 const SIZE: f64 = 12.0;
 const LINE: f64 = 15.0;

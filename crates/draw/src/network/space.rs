@@ -1,6 +1,6 @@
 //! Finds room for labels and messages, so that no text covers another.
 
-use crate::draw::{Area, Colour, Element, Point, between, text};
+use crate::{Area, Colour, Element, Point, between, text};
 
 /// The font size of labels.
 pub const LABEL_SIZE: f64 = 13.0;

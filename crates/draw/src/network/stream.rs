@@ -6,10 +6,10 @@
 use super::layout::Places;
 use super::node::circle;
 use super::way::{beside, point_on};
-use crate::draw::scene::FullScene;
-use crate::draw::{Colour, Element, Point, between};
-use crate::sim::stream::{KEPT, Sampled};
-use crate::types::{NodeId, SECOND, Time};
+use crate::scene::FullScene;
+use crate::{Colour, Element, Point, between};
+use interleave_model::types::{NodeId, SECOND, Time};
+use interleave_sim::stream::{KEPT, Sampled};
 
 /// The radius of a dot.
 const DOT: f64 = 3.5;
@@ -19,7 +19,8 @@ const ROOMY: Time = 113;
 const BAND: (f64, f64) = (3.0, 30.0);
 
 /// Draws the stream of a scene at a time.
-pub(crate) fn elements(scene: &FullScene, places: &Places, now: f64) -> Vec<Element> {
+#[doc(hidden)]
+pub fn elements(scene: &FullScene, places: &Places, now: f64) -> Vec<Element> {
     // The requests between each two cards, so those of a stack's replicas count together.
     let mut links: Vec<((NodeId, NodeId), Vec<&Sampled>)> = Vec::new();
     for sent in scene.stream.iter() {

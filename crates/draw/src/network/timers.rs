@@ -2,11 +2,11 @@
 
 use super::layout::Layout;
 use super::node::timer_bar;
-use crate::draw::scale::SMALLEST;
-use crate::draw::scene::{Scene, SharedNode};
-use crate::draw::{Area, Colour, Element, Point};
-use crate::scenario::thing::Part;
-use crate::types::{MILLISECOND, Time};
+use crate::scale::SMALLEST;
+use crate::scene::{Scene, SharedNode};
+use crate::{Area, Colour, Element, Point};
+use interleave_model::types::{MILLISECOND, Time};
+use interleave_scenario::thing::Part;
 
 /// The height of a pinned bar.
 const THICK: f64 = 5.0;

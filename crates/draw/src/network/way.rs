@@ -1,6 +1,6 @@
 //! The geometry of a path: a quadratic curve, given by its start, its control point and its end.
 
-use crate::draw::{Area, Point, between};
+use crate::{Area, Point, between};
 
 /// Moves a point to the right of the direction from `a` to `b`.
 pub(super) fn beside(a: Point, b: Point, at: Point, by: f64) -> Point {

@@ -4,8 +4,8 @@
 //! entry has full colour and a solid border, and one that may still be lost is pale and dashed.
 
 use super::Room;
-use crate::draw::{Colour, Element, Point, text};
-use crate::view::{Pointer, Spot, Tone};
+use crate::{Colour, Element, Point, text};
+use interleave_model::view::{Pointer, Spot, Tone};
 
 /// The maximum number of lines of a label.
 const LINES_MAX: usize = 3;

@@ -2,8 +2,8 @@
 
 use super::notes::Notes;
 use super::{Room, boxes, flow};
-use crate::draw::{Colour, Drawing, Element, Point, text};
-use crate::view::ChainRow;
+use crate::{Colour, Drawing, Element, Point, text};
+use interleave_model::view::ChainRow;
 
 const ARROW: f64 = 26.0;
 const GAP: f64 = 6.0;

@@ -1,8 +1,8 @@
 //! Arrows across a ring. They bend towards its middle, so that those between neighbours show too.
 
 use super::covered;
-use crate::draw::{Area, Colour, Element, Point};
-use crate::view::{RingArrow, Tone};
+use crate::{Area, Colour, Element, Point};
+use interleave_model::view::{RingArrow, Tone};
 
 /// How far the control point of an arrow moves from its middle towards that of the ring.
 const BEND: f64 = 0.55;

@@ -1,8 +1,8 @@
 //! Large numbers, each with its bar against a total.
 
 use super::{Room, SMALLEST, boxes};
-use crate::draw::{Colour, Drawing, Element, Point, text};
-use crate::view::Count;
+use crate::{Colour, Drawing, Element, Point, text};
+use interleave_model::view::Count;
 
 const BAR: f64 = 8.0;
 /// The least width of a column, in units of the font size.

@@ -5,10 +5,10 @@
 
 use super::notes::Notes;
 use super::{Room, boxes, count};
-use crate::draw::scale::SMALLEST;
-use crate::draw::{Colour, Drawing, Element, Point, between, text};
-use crate::order::SortShort;
-use crate::view::{GraphEdge, Spot, Tone};
+use crate::scale::SMALLEST;
+use crate::{Colour, Drawing, Element, Point, between, text};
+use interleave_model::sort::SortShort;
+use interleave_model::view::{GraphEdge, Spot, Tone};
 
 /// With this many arrows or more, labels are short.
 const WORDS_MAX: usize = 24;

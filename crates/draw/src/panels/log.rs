@@ -2,8 +2,8 @@
 
 use super::notes::{Notes, bar, kind, mark_names};
 use super::{Room, SMALLEST, boxes, count, flow};
-use crate::draw::{Colour, Drawing, Element, Point};
-use crate::view::{Cell, PanelMark, Spot, show_generation};
+use crate::{Colour, Drawing, Element, Point};
+use interleave_model::view::{Cell, PanelMark, Spot, show_generation};
 
 const GAP: f64 = 8.0;
 

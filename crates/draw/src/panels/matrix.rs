@@ -2,9 +2,9 @@
 
 use super::notes::{Notes, bar, kind, mark_names};
 use super::{Room, boxes, count};
-use crate::draw::network::layout::Columns;
-use crate::draw::{Colour, Drawing, Element, Point, between, text};
-use crate::view::{Head, MatrixRow, Pointer};
+use crate::network::layout::Columns;
+use crate::{Colour, Drawing, Element, Point, between, text};
+use interleave_model::view::{Head, MatrixRow, Pointer};
 
 const ROW_GAP: f64 = 5.0;
 

@@ -22,8 +22,8 @@ use super::incidents::Incident;
 use super::network::layout::Columns;
 use super::scale::SMALLEST;
 use super::{Area, Colour, Drawing, Element, Point, Subject, between, text};
-use crate::types::NodeNames;
-use crate::view::{Count, Panel, Pointer};
+use interleave_model::types::NodeNames;
+use interleave_model::view::{Count, Panel, Pointer};
 
 /// The font size where not everything can be shown anyway.
 const READABLE: f64 = 13.0;

@@ -1,8 +1,8 @@
 //! Notes below a drawing: what its marks mean, and how much was left out.
 
 use super::{Room, SMALLEST, flow};
-use crate::draw::{Colour, Drawing, Element, Point, text};
-use crate::view::PanelMark;
+use crate::{Colour, Drawing, Element, Point, text};
+use interleave_model::view::PanelMark;
 
 /// The width of a sample, with the gap behind it.
 const SAMPLE: f64 = 18.0;

@@ -4,10 +4,10 @@ use std::fmt::Write;
 
 use super::notes::Notes;
 use super::{Room, SMALLEST, covered};
-use crate::draw::incidents::Incident;
-use crate::draw::{Area, Colour, Drawing, Element, Point, between, text};
-use crate::order::SortShort;
-use crate::view::{Axis, Form, Level, Series, Tone, Unit};
+use crate::incidents::Incident;
+use crate::{Area, Colour, Drawing, Element, Point, between, text};
+use interleave_model::sort::SortShort;
+use interleave_model::view::{Axis, Form, Level, Series, Tone, Unit};
 
 /// Up to this many bars show their numbers above them.
 const NUMBERED_MAX: usize = 12;

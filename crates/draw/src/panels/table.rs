@@ -2,7 +2,7 @@
 
 use super::notes::Notes;
 use super::{Room, boxes, count};
-use crate::draw::{Colour, Drawing, Element, Point, text};
+use crate::{Colour, Drawing, Element, Point, text};
 
 /// Draws a table.
 pub(super) fn table(rows: &[(String, String)], room: &Room) -> Drawing {

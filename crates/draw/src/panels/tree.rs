@@ -2,8 +2,8 @@
 
 use super::notes::Notes;
 use super::{Room, boxes};
-use crate::draw::{Colour, Drawing, Element, Point, text};
-use crate::view::TreeNode;
+use crate::{Colour, Drawing, Element, Point, text};
+use interleave_model::view::TreeNode;
 
 /// The distance between columns, in which the lines run.
 const LINES: f64 = 28.0;

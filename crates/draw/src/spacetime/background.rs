@@ -2,14 +2,14 @@
 
 use super::frame::{Frame, Strokes};
 use super::labels::{Line, SIZE};
-use crate::diagram::camera::Axis;
-use crate::diagram::picture::State;
-use crate::diagram::trace::Trace;
-use crate::diagram::window::NO_HOST;
-use crate::draw::text::seconds;
-use crate::draw::{Anchor, Colour, Element, Point, Subject, between, text};
-use crate::order::SortShort;
-use crate::types::{MILLISECOND, SECOND, Time};
+use crate::text::seconds;
+use crate::{Anchor, Colour, Element, Point, Subject, between, text};
+use interleave_diagram::camera::Axis;
+use interleave_diagram::picture::State;
+use interleave_diagram::trace::Trace;
+use interleave_diagram::window::NO_HOST;
+use interleave_model::sort::SortShort;
+use interleave_model::types::{MILLISECOND, SECOND, Time};
 
 /// The smallest distance of two times in the margin.
 const TIMES_APART: f64 = 72.0;

@@ -4,11 +4,11 @@ use std::fmt::Write;
 
 use super::frame::{Frame, MAX_DOTS, Stamps, Strokes};
 use super::labels::{Line, SIZE};
-use crate::diagram::cone::{Focus, Relation};
-use crate::diagram::picture::EventMark;
-use crate::diagram::window::NO_HOST;
-use crate::draw::{Area, Colour, Element, Point, Subject, between, fixed, text};
-use crate::sim::info::MarkKind;
+use crate::{Area, Colour, Element, Point, Subject, between, fixed, text};
+use interleave_diagram::cone::{Focus, Relation};
+use interleave_diagram::picture::EventMark;
+use interleave_diagram::window::NO_HOST;
+use interleave_sim::info::MarkKind;
 
 impl Frame<'_> {
     /// Joins two events: by a dashed curve if they are concurrent, or else along the messages that

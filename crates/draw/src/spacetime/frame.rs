@@ -6,14 +6,14 @@ use std::fmt::Write;
 
 use super::labels::{Labels, Line, SIZE, around};
 use super::{Diagram, Lanes, View};
-use crate::diagram::camera::{Camera, Columns};
-use crate::diagram::cone::{Focus, Relation};
-use crate::diagram::picture::{EventMark, Picture};
-use crate::diagram::trace::{Kind, Reading, Trace};
-use crate::diagram::window::{NO_HOST, Window};
-use crate::draw::{Colour, Element, Point, text};
-use crate::order::SortShort;
-use crate::sim::info::{ClockForm, Importance, MarkKind};
+use crate::{Colour, Element, Point, text};
+use interleave_diagram::camera::{Camera, Columns};
+use interleave_diagram::cone::{Focus, Relation};
+use interleave_diagram::picture::{EventMark, Picture};
+use interleave_diagram::trace::{Kind, Reading, Trace};
+use interleave_diagram::window::{NO_HOST, Window};
+use interleave_model::sort::SortShort;
+use interleave_sim::info::{ClockForm, Importance, MarkKind};
 
 /// With more events in view they are ticks instead of dots.
 pub const MAX_DOTS: usize = 400;

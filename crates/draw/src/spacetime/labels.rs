@@ -1,7 +1,7 @@
 //! Places for labels that cover neither each other nor an event, and cross as few arrows as
 //! possible.
 
-use crate::draw::{Anchor, Area, Colour, Element, Point, text};
+use crate::{Anchor, Area, Colour, Element, Point, text};
 
 /// The font size of labels.
 pub const SIZE: f64 = 12.0;

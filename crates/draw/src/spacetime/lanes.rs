@@ -1,7 +1,7 @@
 //! The frame of a space-time diagram: the direction of time and the places of the lanes.
 
-use crate::diagram::window::NO_HOST;
-use crate::draw::{Point, between};
+use crate::{Point, between};
+use interleave_diagram::window::NO_HOST;
 
 /// The margin beside the lanes that holds the times.
 pub const MARGIN: f64 = 22.0;

@@ -5,13 +5,13 @@ use std::fmt::Write;
 use super::frame::{Frame, MAX_DOTS, Strokes};
 use super::labels::Line;
 use super::lanes::Lanes;
-use crate::diagram::cone::Relation;
-use crate::diagram::picture::Arrow;
-use crate::diagram::trace::{Delivery, InFlight, Trace};
-use crate::draw::{Colour, Element, Point, between};
-use crate::order::SortShort;
-use crate::sim::kinds;
-use crate::types::Time;
+use crate::{Colour, Element, Point, between};
+use interleave_diagram::cone::Relation;
+use interleave_diagram::picture::Arrow;
+use interleave_diagram::trace::{Delivery, InFlight, Trace};
+use interleave_model::sort::SortShort;
+use interleave_model::types::Time;
+use interleave_sim::kinds;
 
 /// With more messages in view their kinds are not written.
 const MAX_KINDS: usize = 24;

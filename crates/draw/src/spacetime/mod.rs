@@ -16,21 +16,22 @@ mod staged;
 mod words;
 
 pub use lanes::{LEAST_PITCH, Lanes, MARGIN};
-pub(crate) use staged::Staged;
+#[doc(hidden)]
+pub use staged::Staged;
 pub use words::{explain, intervention};
 
 use self::frame::Frame;
 use super::{Anchor, Colour, Drawing, Element, Point, Subject, between, text};
-use crate::diagram::camera::{Camera, Columns};
-use crate::diagram::cone::{Focus, Relation};
-use crate::diagram::picture::Picture;
-use crate::diagram::trace::{InFlight, Trace};
-use crate::diagram::window::Window;
-use crate::scenario::staging::Staging;
-use crate::scenario::thing::Part;
-use crate::sim::info::{Info, StagePart};
-use crate::sim::trace::{Event, EventKind};
-use crate::types::{NodeNames, Time};
+use interleave_diagram::camera::{Camera, Columns};
+use interleave_diagram::cone::{Focus, Relation};
+use interleave_diagram::picture::Picture;
+use interleave_diagram::trace::{InFlight, Trace};
+use interleave_diagram::window::Window;
+use interleave_model::types::{NodeNames, Time};
+use interleave_scenario::staging::Staging;
+use interleave_scenario::thing::Part;
+use interleave_sim::info::{Info, StagePart};
+use interleave_sim::trace::{Event, EventKind};
 
 /// The hit radius of a click or tap, in pixels.
 const REACH: f64 = 14.0;
@@ -162,7 +163,8 @@ pub(super) fn staged(
 
 /// Draws what a camera sees of a finished trace.
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) fn sheet(trace: &mut dyn Trace, camera: Camera, size: (f64, f64)) -> Drawing {
+#[doc(hidden)]
+pub fn sheet(trace: &mut dyn Trace, camera: Camera, size: (f64, f64)) -> Drawing {
     let view = View { position: trace.count(), ..View::default() };
     with_words(trace, (&view, Some(camera)), &[], size)
 }
@@ -249,7 +251,8 @@ pub fn describe(event: &Event, _: &Info, names: NodeNames) -> [String; 2] {
         EventKind::Action { action, no_effect: None } => words::intervention(action, names),
         _ => None,
     };
-    let what = || crate::scenario::trace::what(event, names).trim_start_matches("! ").to_string();
+    let what =
+        || interleave_scenario::trace::what(event, names).trim_start_matches("! ").to_string();
     [plain.unwrap_or_else(what), String::new()]
 }
 

@@ -1,14 +1,15 @@
 //! A trace without the clocks and messages that an author has hidden.
 
-use crate::diagram::trace::{Entry, Host, InFlight, Reading, Trace};
-use crate::scenario::staging::Staging;
-use crate::scenario::thing::Part;
-use crate::sim::info::Info;
-use crate::sim::status::Condition;
-use crate::types::NodeId;
+use interleave_diagram::trace::{Entry, Host, InFlight, Reading, Trace};
+use interleave_model::types::NodeId;
+use interleave_scenario::staging::Staging;
+use interleave_scenario::thing::Part;
+use interleave_sim::info::Info;
+use interleave_sim::status::Condition;
 
 /// The trace of a run of a protocol, under an author's directions.
-pub(crate) struct Staged<'a> {
+#[doc(hidden)]
+pub struct Staged<'a> {
     pub trace: &'a mut dyn Trace,
     pub staging: &'a Staging,
     pub info: &'static Info,

@@ -1,12 +1,12 @@
 //! The sentences below a space-time diagram.
 
 use super::{View, latest_stamped, relation};
-use crate::diagram::cone::{Focus, Relation};
-use crate::diagram::trace::Trace;
-use crate::sim::action::{Action, Delay, Direction, MessageRef, RuleEffect, Target};
-use crate::sim::explain::is_proper_name;
-use crate::sim::info::ClockForm;
-use crate::types::{NodeNames, Span};
+use interleave_diagram::cone::{Focus, Relation};
+use interleave_diagram::trace::Trace;
+use interleave_model::types::{NodeNames, Span};
+use interleave_sim::action::{Action, Delay, Direction, MessageRef, RuleEffect, Target};
+use interleave_sim::explain::is_proper_name;
+use interleave_sim::info::ClockForm;
 
 /// Returns the explanation of a diagram: how the compared events are related, or what the colours
 /// mean; and how to read the timestamps.
@@ -112,8 +112,8 @@ pub fn intervention(action: &Action, names: NodeNames) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::action::Rule;
-    use crate::types::{MILLISECOND, NodeId};
+    use interleave_model::types::{MILLISECOND, NodeId};
+    use interleave_sim::action::Rule;
 
     #[test]
     fn the_fate_of_messages_is_told_in_words() {

@@ -10,13 +10,13 @@ use super::network::layout::{Arrangement, Frame, Layout, Places, Plan};
 use super::notices::Notices;
 use super::scene::Scene;
 use super::{Area, Colour, Drawing, Element, Point, between, faults, groups, notices, panels};
-use crate::order::SortShort;
-use crate::scenario::Scenario;
-use crate::scenario::staging::Staging;
-use crate::sim::info::{LogWords, StagePart};
-use crate::sim::session::Session;
-use crate::types::{NodeId, NodeNames};
-use crate::view::Panel;
+use interleave_model::sort::SortShort;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::Panel;
+use interleave_scenario::Scenario;
+use interleave_scenario::staging::Staging;
+use interleave_sim::info::{LogWords, StagePart};
+use interleave_sim::session::Session;
 
 /// The distance between two pictures.
 const GAP: f64 = 16.0;
@@ -98,7 +98,8 @@ fn beside_frames(parts: Vec<StagePart>) -> Vec<StagePart> {
 
 impl Lane {
     /// Returns the run with the pictures that an author has named.
-    pub(crate) fn staged(&self, staging: &Staging, names: NodeNames) -> Lane {
+    #[doc(hidden)]
+    pub fn staged(&self, staging: &Staging, names: NodeNames) -> Lane {
         Lane { name: self.name.clone(), parts: staging.parts(&self.parts, NodeId(names.servers)) }
     }
 }
@@ -279,7 +280,8 @@ pub fn picture(
 }
 
 /// The same with incidents, which a plot over time marks.
-pub(crate) fn marked_picture(
+#[doc(hidden)]
+pub fn marked_picture(
     shown: Option<&Panel>,
     part: StagePart,
     names: NodeNames,

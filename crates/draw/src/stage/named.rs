@@ -1,13 +1,13 @@
 //! A stage whose pictures an author has named. None is left out, so they share the room by their needs.
 
-use crate::draw::incidents::Incident;
-use crate::draw::network::layout::{Arrangement, Frame, Layout, Plan};
-use crate::draw::network::lines::Fit;
-use crate::draw::network::{Cluster, Needs};
-use crate::draw::{Area, Colour, Element, Point, groups, panels};
-use crate::sim::info::StagePart;
-use crate::types::{NodeId, NodeNames};
-use crate::view::Panel;
+use crate::incidents::Incident;
+use crate::network::layout::{Arrangement, Frame, Layout, Plan};
+use crate::network::lines::Fit;
+use crate::network::{Cluster, Needs};
+use crate::{Area, Colour, Element, Point, groups, panels};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::Panel;
+use interleave_sim::info::StagePart;
 
 /// From this width on, pictures may stand beside each other.
 const WIDE: f64 = 520.0;

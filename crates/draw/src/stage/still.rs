@@ -1,18 +1,18 @@
 //! Still pictures of a run, for files, posters and thumbnails.
 
-use crate::diagram::run::Recorded;
-use crate::draw::lights::{highlight, light};
-use crate::draw::network::{self, Arrangement, Cluster, Needs, stream};
-use crate::draw::notices::{FAULTS, Notices};
-use crate::draw::scene::FullScene;
-use crate::draw::stage::{self, GAP, Lane};
-use crate::draw::{Area, Colour, Drawing, Element, Point, faults, scale, spacetime, text};
-use crate::scenario::FullScenario;
-use crate::scenario::staging::{Phrase, Staging};
-use crate::sim::info::StagePart;
-use crate::sim::session::Session;
-use crate::types::Time;
-use crate::view::writing;
+use crate::lights::{highlight, light};
+use crate::network::{self, Arrangement, Cluster, Needs, stream};
+use crate::notices::{FAULTS, Notices};
+use crate::scene::FullScene;
+use crate::stage::{self, GAP, Lane};
+use crate::{Area, Colour, Drawing, Element, Point, faults, scale, spacetime, text};
+use interleave_diagram::run::Recorded;
+use interleave_model::types::Time;
+use interleave_model::view::writing;
+use interleave_scenario::FullScenario;
+use interleave_scenario::staging::{Phrase, Staging};
+use interleave_sim::info::StagePart;
+use interleave_sim::session::Session;
 
 /// The height of the name of a run that stands beside another.
 const NAME: f64 = 28.0;

@@ -2,10 +2,10 @@
 
 use std::fmt;
 
-use crate::blueprint::{Kind, Setting, call_settings};
-use crate::scenario::diagnostic::{one_of, quote};
-use crate::scenario::lex::as_written;
-use crate::sim::region::same_name;
+use interleave_design::{Kind, Setting, call_settings};
+use interleave_scenario::diagnostic::{one_of, quote};
+use interleave_scenario::lex::as_written;
+use interleave_sim::region::same_name;
 
 const CALL: &str = "call";
 const REMOVE: &str = "remove";
@@ -90,7 +90,7 @@ impl Design {
     }
 
     /// Returns the edits that lead from `start` to this design.
-    pub(in crate::lesson) fn changes(&self, start: &Design) -> Vec<String> {
+    pub(crate) fn changes(&self, start: &Design) -> Vec<String> {
         let mut unmatched: Vec<&Line> = start.lines.iter().collect();
         let mut changes = Vec::new();
         for line in &self.lines {

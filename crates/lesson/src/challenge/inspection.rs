@@ -6,9 +6,9 @@
 
 use super::design::{Design, Head, Line, Name};
 use super::rules::{Free, Rules, amount};
-use crate::blueprint::{CACHE, Kind, MODE, Setting};
-use crate::lesson::language::Language;
-use crate::lesson::language::words::{self, Word};
+use crate::language::Language;
+use crate::language::words::{self, Word};
+use interleave_design::{CACHE, Kind, MODE, Setting};
 
 pub(super) struct Inspection<'a> {
     pub start: &'a Design,

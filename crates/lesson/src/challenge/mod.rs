@@ -17,11 +17,11 @@ use super::judge::{Condition, property_in};
 use super::language::{Language, words};
 use super::runs::{advance, read_scenario};
 use super::{Exercise, Failure, Step, Task};
-use crate::blueprint::{Blueprint, CACHE, CALLS_MAX, Kind, NODES_MAX, Setting};
-use crate::scenario::lex::lex;
-use crate::scenario::parse_full;
-use crate::sim::session::{Session, Watch};
-use crate::types::{Span, Time};
+use interleave_design::{Blueprint, CACHE, CALLS_MAX, Kind, NODES_MAX, Setting};
+use interleave_model::types::{Span, Time};
+use interleave_scenario::lex::lex;
+use interleave_scenario::parse_full;
+use interleave_sim::session::{Session, Watch};
 
 /// The maximum number of parts and calls in an attempt. No design has more.
 const LINES_MAX: usize = NODES_MAX as usize + CALLS_MAX;

@@ -1,10 +1,10 @@
 //! What the author of a challenge leaves to the reader. Everything else is fixed.
 
 use super::design::{self, Design, Head, Name};
-use crate::blueprint::{Kind, Setting};
-use crate::scenario::diagnostic::{one_of, quote};
-use crate::scenario::units::{TIME_FORM, read_share, read_time};
-use crate::types::Time;
+use interleave_design::{Kind, Setting};
+use interleave_model::types::Time;
+use interleave_scenario::diagnostic::{one_of, quote};
+use interleave_scenario::units::{TIME_FORM, read_share, read_time};
 
 const MACHINES: &str = "machines";
 const MAY_CHANGE: &str = "may change";
@@ -12,13 +12,13 @@ const MAY_ADD: &str = "may add";
 const SURVIVE: &str = "survive";
 
 /// The keys of an `exercise` block that make it a challenge.
-pub(in crate::lesson) const RULE_KEYS: [&str; 4] = [MACHINES, MAY_CHANGE, MAY_ADD, SURVIVE];
+pub(crate) const RULE_KEYS: [&str; 4] = [MACHINES, MAY_CHANGE, MAY_ADD, SURVIVE];
 
 /// The kinds of part that pass requests on, and so can stand before another one.
 const ADDABLE: [Kind; 3] = [Kind::Balancer, Kind::Cache, Kind::Queue];
 
 #[derive(Clone, Debug, Default)]
-pub(in crate::lesson) struct Rules {
+pub(crate) struct Rules {
     pub(super) machines: Option<u32>,
     pub(super) changes: Vec<Change>,
     pub(super) additions: Vec<Addition>,

@@ -10,10 +10,10 @@ use std::cell::Cell;
 
 use super::runs::read_scenario;
 use super::{Exercise, Lesson, Step, Task};
-use crate::gauntlet::{self, Plan};
-use crate::scenario::lex::lex;
-use crate::scenario::parse::protocols_in;
-use crate::scenario::{Document, parse_full};
+use interleave_analysis::fuzz::user_code::{self, Plan};
+use interleave_scenario::lex::lex;
+use interleave_scenario::parse::protocols_in;
+use interleave_scenario::{Document, parse_full};
 
 /// What a code task gives and demands. Making one runs no code.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -85,7 +85,7 @@ impl CodeTask {
             return Err("the scenario of the task runs no code".to_string());
         }
         let outcome = match parse_full(&self.scenario(code)) {
-            Ok(scenario) => gauntlet::run(&scenario, &self.plan, &Cell::default()).await,
+            Ok(scenario) => user_code::run(&scenario, &self.plan, &Cell::default()).await,
             Err(faults) => Err(faults.first().map(|it| it.message.clone()).unwrap_or_default()),
         };
         Ok(match outcome {
@@ -102,7 +102,8 @@ impl CodeTask {
 }
 
 /// Returns the code of a scenario with a single run. Its engine need not be loaded.
-pub(crate) fn code_in(scenario: &str) -> String {
+#[doc(hidden)]
+pub fn code_in(scenario: &str) -> String {
     scenario.lines().filter_map(|line| Some(format!("{}\n", lex(line).code()?))).collect()
 }
 

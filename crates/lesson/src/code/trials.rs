@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::task::Poll;
 
 use super::{CodeTask, Refutation};
-use crate::check::turns::{Work, turn};
+use interleave_check::turns::{Work, turn};
 
 /// The result of [`CodeTask::refute`].
 pub type Trial = Result<Option<Refutation>, String>;

@@ -1,10 +1,10 @@
 //! Links that carry a whole course: `#/c/1.<payload>`, packed as the link of a lesson is.
 
 use super::is_course;
-use crate::lesson::link::explain;
-use crate::lesson::read::is_lesson;
-use crate::scenario::link::packed;
-use crate::scenario::parse::protocols_in;
+use crate::link::explain;
+use crate::read::is_lesson;
+use interleave_scenario::link::packed;
+use interleave_scenario::parse::protocols_in;
 
 /// The beginning of such a link. `static/boot.js` knows it too.
 pub const PREFIX: &str = "#/c/";

@@ -16,9 +16,9 @@ use super::language::{ENGLISH, Language};
 use super::problem::{Problem, by_line};
 use super::read::{self, BYTES_MAX, normalized};
 use super::{FullLesson, own};
-use crate::check::turns::finish;
-use crate::scenario::diagnostic::{nearest, quote, words_of};
-use crate::scenario::link::lesson_id;
+use interleave_check::turns::finish;
+use interleave_scenario::diagnostic::{nearest, quote, words_of};
+use interleave_scenario::link::lesson_id;
 
 /// The course with which an author begins.
 pub const TEMPLATE: &str =
@@ -101,7 +101,8 @@ pub fn read(text: &str, texts: Texts) -> Result<Course, Vec<Problem>> {
 }
 
 /// As much of a course as can be read, so that a review finds all errors at once.
-pub(crate) struct Reading {
+#[doc(hidden)]
+pub struct Reading {
     /// The course. Its advice has the errors too.
     pub course: Course,
     /// True if an error keeps it from opening. As on its own, a lesson may open with an error that

@@ -3,9 +3,9 @@
 
 use std::ops::Range;
 
-use crate::lesson::problem::Problem;
-use crate::lesson::read::{BlockKind, Fence, is_lesson, is_rule, normalized, scalar, split_info};
-use crate::scenario::diagnostic::{nearest, quote};
+use crate::problem::Problem;
+use crate::read::{BlockKind, Fence, is_lesson, is_rule, normalized, scalar, split_info};
+use interleave_scenario::diagnostic::{nearest, quote};
 
 /// The key of the front matter that holds the title, and makes a text a course.
 pub const TITLE: &str = "course";
@@ -222,7 +222,8 @@ fn block(name: &str, text: &str) -> String {
 type Lines<'a> = &'a [(usize, &'a str)];
 
 /// Returns the value of a line `key: value` with that key, as it is written.
-pub(crate) fn value_of<'a>(line: &'a str, key: &str) -> Option<&'a str> {
+#[doc(hidden)]
+pub fn value_of<'a>(line: &'a str, key: &str) -> Option<&'a str> {
     let (known, value) = line.split_once(':')?;
     known.trim().eq_ignore_ascii_case(key).then_some(value.trim())
 }

@@ -128,7 +128,7 @@ fn zip(files: &[(&str, &str)]) -> Result<Vec<u8>, rawzip::Error> {
         let bytes = text.as_bytes();
         entry.write_all(&compress_to_vec(bytes, CompressionLevel::BestSpeed as u8))?;
         entry.finish(DataDescriptorOutput::new(
-            crate::checksum::crc32(&[bytes]),
+            interleave_model::checksum::crc32(&[bytes]),
             bytes.len() as u64,
         ))?;
     }

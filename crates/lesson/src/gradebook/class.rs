@@ -1,7 +1,7 @@
 //! What the class has done in each task.
 
 use super::{Column, Gradebook, Mark};
-use crate::lesson::Task;
+use crate::Task;
 
 /// The students who have given one answer to a prediction, or have fared alike in an exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]

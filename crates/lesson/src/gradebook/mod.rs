@@ -18,7 +18,7 @@ use super::inbox::Delivery;
 use super::results::{Record, Results};
 use super::revisions::Engine;
 use super::{FullLesson, Step};
-use crate::scenario::link::is_link;
+use interleave_scenario::link::is_link;
 
 /// The hand-ins for a lesson or a course.
 pub struct Gradebook {

@@ -1,16 +1,16 @@
 //! A student's moves or code as a scenario that the laboratory plays.
 
 use super::Gradebook;
-use crate::lesson::attempt::{Attempt, Verdict};
-use crate::lesson::challenge::Challenge;
-use crate::lesson::code::CodeTask;
-use crate::lesson::language::Language;
-use crate::lesson::runs::read_scenario;
-use crate::lesson::{Step, Task};
-use crate::scenario::lex::lex;
-use crate::scenario::link::{self, Position};
-use crate::scenario::parse_full;
-use crate::types::Span;
+use crate::attempt::{Attempt, Verdict};
+use crate::challenge::Challenge;
+use crate::code::CodeTask;
+use crate::language::Language;
+use crate::runs::read_scenario;
+use crate::{Step, Task};
+use interleave_model::types::Span;
+use interleave_scenario::lex::lex;
+use interleave_scenario::link::{self, Position};
+use interleave_scenario::parse_full;
 
 /// The lines of a scenario that speak of its run without the student's moves.
 const REPLACED: [&str; 5] = ["title", "say", "expect", "poster", "until"];

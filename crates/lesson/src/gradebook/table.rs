@@ -1,7 +1,7 @@
 //! The gradebook as CSV.
 
 use super::{Column, Gradebook, Mark};
-use crate::exchange::csv;
+use interleave_analysis::formats::csv;
 
 impl Gradebook {
     /// Returns the finished rows as CSV. If an export has named a student, the last column is

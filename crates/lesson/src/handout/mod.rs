@@ -12,7 +12,7 @@ use super::language::{Language, direction};
 use super::moment::Moment;
 use super::progress::shuffled;
 use super::{Answers, Exercise, FullLesson, Prediction, Suggestion, Task, evidence};
-use crate::draw::{Theme, svg};
+use interleave_draw::{Theme, svg};
 
 /// Pictures have the size of the stage in a frame, at which a review has looked for what the text says.
 const PICTURE: (f64, f64) = evidence::SCREENS[1].stage;

@@ -13,7 +13,7 @@ use rawzip::{
 
 use super::limits::{Budget, ENTRIES_MAX, FILE_MAX, short, too_large};
 use super::text::utf8_or;
-use crate::checksum::crc32;
+use interleave_model::checksum::crc32;
 
 /// Returns true if bytes begin like a zip file, which may be empty.
 pub fn is_zip(bytes: &[u8]) -> bool {

@@ -2,7 +2,7 @@
 
 use super::delivery::Delivery;
 use super::text::{has_link, is_utf16};
-use crate::lesson::hand_in;
+use crate::hand_in;
 
 const PICTURE: &str = "this is a picture; ask for the link as text";
 const ARCHIVE: &str = "only zip archives are read; unpack this one first";

@@ -19,6 +19,18 @@ pub struct Delivery {
 }
 
 impl Delivery {
+    /// A link that is in no file.
+    #[doc(hidden)]
+    pub fn of_link(link: String) -> Self {
+        Delivery { texts: vec![link], ..Delivery::default() }
+    }
+
+    /// A file that cannot be read.
+    #[doc(hidden)]
+    pub fn unreadable(file: String, why: String) -> Self {
+        Delivery { file, problems: vec![why], ..Delivery::default() }
+    }
+
     pub(super) fn at(file: &str) -> Self {
         Delivery { file: file.to_string(), ..Delivery::default() }
     }

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use mail_parser::decoders::charsets::map::charset_decoder;
 
-use crate::scenario::encoding;
+use interleave_scenario::encoding;
 
 /// Decodes UTF-8 or UTF-16, and takes other bytes as Windows-1252, which extends Latin-1. The mails
 /// of one mailbox may differ in that.
@@ -54,7 +54,7 @@ pub fn has_link(text: &str) -> bool {
     ["#/result/", "%23/result/", "%2523/result/", "2fresult%2"].iter().any(|it| joined.contains(it))
 }
 
-/// Undoes the changes to links that [`crate::lesson::hand_in::read_all`] does not know.
+/// Undoes the changes to links that [`crate::hand_in::read_all`] does not know.
 pub fn mend(mut text: String) -> String {
     const CHANGES: [(&str, &str); 10] = [
         // Hyphens of word processors, and places to break a line.

@@ -5,7 +5,7 @@ pub mod words;
 use serde::{Deserialize, Serialize};
 
 use self::words::Word;
-use crate::scenario::diagnostic::{nearest, quote, words_of};
+use interleave_scenario::diagnostic::{nearest, quote, words_of};
 
 /// The language of the frame's own words, and of a file that names none.
 pub const ENGLISH: &str = "en";

@@ -5,21 +5,19 @@ use super::entries::{Entries, Entry, entries, hint, is_gap, replaced, unknown};
 use super::fence::Kind;
 use super::markup::inline;
 use super::text::{self, COMMENT};
-use crate::gauntlet::Plan;
-use crate::lesson::challenge::RULE_KEYS;
-use crate::lesson::code::plan;
-use crate::lesson::direction::{Direction, Order};
-use crate::lesson::lines::{Intact, Lines, Part};
-use crate::lesson::problem::Problem;
-use crate::lesson::{
-    Answers, Choice, Exercise, Failure, Prediction, Step, Suggestion, Task, WrongAttempt,
-};
-use crate::protocols::Family;
-use crate::scenario::action::VERBS;
-use crate::scenario::diagnostic::{nearest, quote};
-use crate::scenario::lex::lex;
-use crate::scenario::units::{TIME_FORM, read_time};
-use crate::types::Time;
+use crate::challenge::RULE_KEYS;
+use crate::code::plan;
+use crate::direction::{Direction, Order};
+use crate::lines::{Intact, Lines, Part};
+use crate::problem::Problem;
+use crate::{Answers, Choice, Exercise, Failure, Prediction, Step, Suggestion, Task, WrongAttempt};
+use interleave_analysis::fuzz::user_code::Plan;
+use interleave_catalog::Family;
+use interleave_model::types::Time;
+use interleave_scenario::action::VERBS;
+use interleave_scenario::diagnostic::{nearest, quote};
+use interleave_scenario::lex::lex;
+use interleave_scenario::units::{TIME_FORM, read_time};
 
 /// The maximum number of actions of a button, and of buttons in a list of moves.
 const PARTS_MAX: usize = 30;

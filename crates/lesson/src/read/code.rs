@@ -1,15 +1,15 @@
 //! The parts of a code task: the lines of its plan, and the blocks `js start` and `js solution`.
 
 use super::entries::{Entry, unknown};
-use crate::gauntlet::{Plan, Stage};
-use crate::lesson::code::plan::{self, RUNS_MAX};
-use crate::lesson::code::{code_in, with_code};
-use crate::lesson::lines::{Intact, Lines, Part};
-use crate::lesson::problem::Problem;
-use crate::lesson::{Step, Task};
-use crate::scenario::diagnostic::words_of;
-use crate::scenario::limits::MAX_TEXT;
-use crate::scenario::parse::protocols_in;
+use crate::code::plan::{self, RUNS_MAX};
+use crate::code::{code_in, with_code};
+use crate::lines::{Intact, Lines, Part};
+use crate::problem::Problem;
+use crate::{Step, Task};
+use interleave_analysis::fuzz::user_code::{Plan, Stage};
+use interleave_scenario::diagnostic::words_of;
+use interleave_scenario::limits::MAX_TEXT;
+use interleave_scenario::parse::protocols_in;
 
 /// The keys that make an exercise a code task.
 pub const PLAN_KEYS: [&str; 3] = ["fault kinds", "runs", "first seed"];

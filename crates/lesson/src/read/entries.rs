@@ -1,9 +1,9 @@
 //! Lines of the form `key: value`, as the front matter and the blocks have them.
 
-use crate::lesson::problem::Problem;
-use crate::scenario::diagnostic::{nearest, quote};
-use crate::scenario::lex::{is_hidden, is_zero_width, lex};
-use crate::scenario::limits::MAX_DIAGNOSTICS;
+use crate::problem::Problem;
+use interleave_scenario::diagnostic::{nearest, quote};
+use interleave_scenario::lex::{is_hidden, is_zero_width, lex};
+use interleave_scenario::limits::MAX_DIAGNOSTICS;
 
 /// The keys of which every line counts. Of another key, only the last line does.
 const REPEATED: [&str; 14] = [

@@ -1,8 +1,8 @@
 //! The fenced blocks that mean something in a lesson, and how to recognize a misspelt one.
 
 use super::entries::{is_gap, split_key};
-use crate::scenario::diagnostic::{nearest, words_of};
-use crate::scenario::units::read_time;
+use interleave_scenario::diagnostic::{nearest, words_of};
+use interleave_scenario::units::read_time;
 
 /// A kind of block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

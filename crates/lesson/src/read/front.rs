@@ -1,7 +1,7 @@
 //! The front matter: lines `key: value` between two lines of `---`, with the quotes and lists of YAML.
 
 use super::entries::{Entry, entries, is_gap};
-use crate::lesson::problem::Problem;
+use crate::problem::Problem;
 
 /// The quotes that may enclose a value, as keyboards and word processors write them.
 const QUOTES: [(char, char); 10] = [

@@ -8,9 +8,9 @@ use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd, TextMergeStream, html};
 
-use crate::lesson::definitions::explain;
-use crate::protocols::Family;
-use crate::scenario::staging::{Marking, SEE};
+use crate::definitions::explain;
+use interleave_catalog::Family;
+use interleave_scenario::staging::{Marking, SEE};
 
 const SCHEMES: [&str; 3] = ["http", "https", "mailto"];
 

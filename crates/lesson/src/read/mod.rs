@@ -23,20 +23,21 @@ mod steps;
 mod text;
 mod tidy;
 
-pub(in crate::lesson) use self::entries::entries;
+pub(crate) use self::entries::entries;
 use self::entries::{Entry, hint};
-pub(in crate::lesson) use self::fence::{Fence, Kind as BlockKind, split_info};
+pub(crate) use self::fence::{Fence, Kind as BlockKind, split_info};
 use self::front::{Front, list};
-pub(crate) use self::front::{is_rule, scalar};
+#[doc(hidden)]
+pub use self::front::{is_rule, scalar};
 pub use self::scenario::needs_library;
 use self::tidy::is_margin;
-pub(in crate::lesson) use self::tidy::printable;
+pub(crate) use self::tidy::printable;
 use self::tidy::tidy;
 use super::language::Language;
 use super::problem::{Problem, by_line, refusal};
 use super::{FullLesson, Lesson, Next};
-use crate::protocols::{self, Family};
-use crate::scenario::diagnostic::nearest;
+use interleave_catalog::{self as catalog, Family};
+use interleave_scenario::diagnostic::nearest;
 
 /// The maximum size of a lesson's file, in bytes. A link holds less.
 pub const BYTES_MAX: usize = 1 << 20;
@@ -91,6 +92,7 @@ const BOM: char = '\u{feff}';
 
 /// Like [`read_full`], for the part that a [`Lesson`] holds. It refuses a file if that part would
 /// run or be judged otherwise.
+#[doc(hidden)]
 pub fn read(id: &str, text: &str) -> Result<Lesson, String> {
     read_full(id, text)?.into_released().map_err(|it| refusal(&it, "read_full").to_string())
 }
@@ -103,7 +105,8 @@ pub fn read_full(id: &str, text: &str) -> Result<FullLesson, String> {
 }
 
 /// As much of a lesson as its file gives.
-pub(crate) struct Reading {
+#[doc(hidden)]
+pub struct Reading {
     /// The lesson, whose advice has every problem of the file. Its review plays what is intact.
     pub lesson: FullLesson,
     /// The first error that keeps it from opening.
@@ -165,7 +168,7 @@ fn fill(full: &mut FullLesson, text: &str, problems: &mut Vec<Problem>) -> Optio
     }
 
     // After an error in `about`, the glossary of any family will do.
-    let family = protocols::listing(&full.about).map_or(Family::Consensus, |it| it.family);
+    let family = catalog::listing(&full.about).map_or(Family::Consensus, |it| it.family);
     let body = steps::read(&front, &full.lesson.title, family, &mut full.language);
     problems.extend(body.refusals);
     if body.steps.is_empty() {
@@ -197,8 +200,8 @@ fn set(full: &mut FullLesson, entry: &Entry) -> Result<(), String> {
         }
         _ => {
             lesson.about = entry.words().to_ascii_lowercase();
-            if !value.is_empty() && protocols::listing(&lesson.about).is_none() {
-                let known = Vec::from_iter(protocols::listings().map(|it| it.id));
+            if !value.is_empty() && catalog::listing(&lesson.about).is_none() {
+                let known = Vec::from_iter(catalog::listings().map(|it| it.id));
                 let hint = hint(nearest(&lesson.about, &known));
                 return Err(format!("`about` needs the id of a protocol{hint}"));
             }
@@ -220,11 +223,7 @@ fn at_most(problems: Vec<Problem>) -> Vec<Problem> {
 }
 
 /// Reads a `words` block, which begins at the line `first`, and returns its errors.
-pub(in crate::lesson) fn read_words(
-    block: &str,
-    first: usize,
-    language: &mut Language,
-) -> Vec<Problem> {
+pub(crate) fn read_words(block: &str, first: usize, language: &mut Language) -> Vec<Problem> {
     let lines = (first..).zip(block.lines());
     let errors =
         lines.filter_map(|(at, line)| Some(Problem::error(at, language.translate(line).err()?)));
@@ -232,7 +231,7 @@ pub(in crate::lesson) fn read_words(
 }
 
 /// Returns Markdown without blocks of a lesson as HTML that is safe to show.
-pub(in crate::lesson) fn prose(markdown: &str) -> String {
+pub(crate) fn prose(markdown: &str) -> String {
     let events = text::parse(markdown).into_iter().map(|(event, _)| text::demoted(event));
     markup::html(events, None, None)
 }
@@ -240,7 +239,7 @@ pub(in crate::lesson) fn prose(markdown: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::Task;
+    use crate::Task;
 
     const HEAD: &str =
         "---\ntitle: T\nquestion: Q?\ntopic: T\nabout: raft\ndescription: D.\nminutes: 5\n---\n";

@@ -2,11 +2,11 @@
 
 use super::entries::hint;
 use super::fence::{Fence, Kind, split_info};
-use crate::lesson::problem::Problem;
-use crate::scenario::diagnostic::{nearest, quote, words_of};
-use crate::scenario::lex::lex;
-use crate::scenario::library;
-use crate::scenario::limits::MAX_TEXT;
+use crate::problem::Problem;
+use interleave_scenario::diagnostic::{nearest, quote, words_of};
+use interleave_scenario::lex::lex;
+use interleave_scenario::library;
+use interleave_scenario::limits::MAX_TEXT;
 
 /// Returns the text of the scenario that a block, which begins at the line `first`, has or names.
 pub fn read(block: &str, first: usize) -> Result<String, Problem> {

@@ -12,16 +12,16 @@ use super::fence::{Fence, Kind, is_language, split_info};
 use super::front::Front;
 use super::text::{self, COMMENT, Piece, inner_text};
 use super::{STEPS_MAX, markup, read_words, scenario};
-use crate::lesson::direction::Direction;
-use crate::lesson::language::Language;
-use crate::lesson::lines::{Intact, Part};
-use crate::lesson::problem::Problem;
-use crate::lesson::{Step, Task};
-use crate::protocols::Family;
-use crate::scenario::diagnostic::quote;
-use crate::scenario::limits::MAX_DIAGNOSTICS;
-use crate::scenario::staging::SEE;
-use crate::types::Time;
+use crate::direction::Direction;
+use crate::language::Language;
+use crate::lines::{Intact, Part};
+use crate::problem::Problem;
+use crate::{Step, Task};
+use interleave_catalog::Family;
+use interleave_model::types::Time;
+use interleave_scenario::diagnostic::quote;
+use interleave_scenario::limits::MAX_DIAGNOSTICS;
+use interleave_scenario::staging::SEE;
 
 /// The maximum number of things of its picture that a step names.
 const THINGS_MAX: usize = 60;

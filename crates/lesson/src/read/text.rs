@@ -6,7 +6,7 @@ use std::ops::Range;
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
 use super::markup::is_page;
-use crate::scenario::staging::SEE;
+use interleave_scenario::staging::SEE;
 
 /// What begins a comment. Of one without an end, nothing else is left.
 pub const COMMENT: &str = "<!--";

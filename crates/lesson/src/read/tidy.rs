@@ -3,10 +3,10 @@
 use super::entries::is_gap;
 use super::fence::Fence;
 use super::{LINES_MAX, normalized};
-use crate::lesson::problem::Problem;
+use crate::problem::Problem;
 
 /// Returns a file's text as Markdown that means what its author saw.
-pub(in crate::lesson) fn tidy(text: &str, problems: &mut Vec<Problem>) -> String {
+pub(crate) fn tidy(text: &str, problems: &mut Vec<Problem>) -> String {
     let text = printable(&normalized(text), problems);
     let mut tidied = String::with_capacity(text.len());
     // The fence of the block that the line is in, with its indentation.
@@ -41,7 +41,7 @@ pub(in crate::lesson) fn tidy(text: &str, problems: &mut Vec<Problem>) -> String
 }
 
 /// Puts spaces in place of control characters, which no page and no XML file can show.
-pub(in crate::lesson) fn printable(text: &str, advice: &mut Vec<Problem>) -> String {
+pub(crate) fn printable(text: &str, advice: &mut Vec<Problem>) -> String {
     let is_control = |it: char| {
         (it.is_control() && !matches!(it, '\t' | '\n')) || matches!(it, '\u{fffe}' | '\u{ffff}')
     };

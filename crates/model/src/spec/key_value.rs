@@ -59,7 +59,9 @@ impl KeyValue {
     }
 
     /// The number of keys.
-    pub(crate) fn len(&self) -> usize {
+    #[doc(hidden)]
+    #[expect(clippy::len_without_is_empty, reason = "only displays count the keys")]
+    pub fn len(&self) -> usize {
         self.values.len()
     }
 }

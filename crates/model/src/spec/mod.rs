@@ -13,7 +13,8 @@ mod nothing;
 mod records;
 mod statement;
 mod transactions;
-pub(crate) mod workloads;
+#[doc(hidden)]
+pub mod workloads;
 
 use std::fmt::Debug;
 use std::hash::Hash;

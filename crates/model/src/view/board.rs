@@ -18,16 +18,21 @@ pub struct Board {
     /// The pairs of servers that talk to each other, if the arrangement does not imply them.
     pub links: Option<Vec<(NodeId, NodeId)>>,
     /// The parts of a composed system. If there are any, a server in none of them is not drawn.
-    pub(crate) stacks: Vec<Stack>,
+    #[doc(hidden)]
+    pub stacks: Vec<Stack>,
     /// The caller and the callee of each call, as indices of stacks. Between two stacks of one
     /// part, the first copies its data to the second.
-    pub(crate) arrows: Vec<(usize, usize)>,
+    #[doc(hidden)]
+    pub arrows: Vec<(usize, usize)>,
     /// The same for calls that are made only when the usual callee has failed.
-    pub(crate) standbys: Vec<(usize, usize)>,
+    #[doc(hidden)]
+    pub standbys: Vec<(usize, usize)>,
     /// The nodes of each region, and the mean delay from there to each region.
-    pub(crate) distances: Vec<(Vec<NodeId>, Vec<Time>)>,
+    #[doc(hidden)]
+    pub distances: Vec<(Vec<NodeId>, Vec<Time>)>,
     /// The names of the stacks that show each of their replicas.
-    pub(crate) opened: Vec<String>,
+    #[doc(hidden)]
+    pub opened: Vec<String>,
 }
 
 impl Board {
@@ -39,24 +44,28 @@ impl Board {
     }
 
     /// The mean delay between the regions of two nodes; 0 unless they are in two.
-    pub(crate) fn distance(&self, a: NodeId, b: NodeId) -> Time {
+    #[doc(hidden)]
+    pub fn distance(&self, a: NodeId, b: NodeId) -> Time {
         let home = |node| self.distances.iter().position(|(nodes, _)| nodes.contains(&node));
         home(a).zip(home(b)).filter(|(a, b)| a != b).map_or(0, |(a, b)| self.distances[a].1[b])
     }
 
     /// The stack that holds a node.
-    pub(crate) fn stack_of(&self, node: NodeId) -> Option<&Stack> {
+    #[doc(hidden)]
+    pub fn stack_of(&self, node: NodeId) -> Option<&Stack> {
         self.stacks.iter().find(|stack| stack.nodes.contains(&node))
     }
 
     /// Returns true if a stack shows each of its replicas.
-    pub(crate) fn is_open(&self, stack: &Stack) -> bool {
+    #[doc(hidden)]
+    pub fn is_open(&self, stack: &Stack) -> bool {
         stack.nodes.len() > 1 && self.opened.contains(&stack.name)
     }
 
     /// Returns true if the stage shows messages between two nodes: they have different cards, and
     /// neither only manages the others.
-    pub(crate) fn carries(&self, from: NodeId, to: NodeId) -> bool {
+    #[doc(hidden)]
+    pub fn carries(&self, from: NodeId, to: NodeId) -> bool {
         match [from, to].map(|node| self.stack_of(node).filter(|stack| !stack.is_minor)) {
             [Some(one), Some(other)] => !one.nodes.contains(&to) || self.is_open(other),
             _ => self.stacks.is_empty(),
@@ -64,7 +73,8 @@ impl Board {
     }
 
     /// The stacks and arrows without anything that changes from moment to moment.
-    pub(crate) fn outline(&self) -> Board {
+    #[doc(hidden)]
+    pub fn outline(&self) -> Board {
         let blank = |stack: &Stack| {
             let mut card = Card::new(stack.card.icon, "", Tone::Neutral);
             card.pins.lines = stack.card.pins.lines;

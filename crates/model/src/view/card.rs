@@ -22,13 +22,16 @@ pub struct Card {
     /// Each topic with the index of its first line.
     topics: Vec<(usize, &'static str)>,
     /// Lines that are drawn only if an author asks for their topic.
-    pub(crate) extras: Vec<(&'static str, CardLine)>,
-    pub(crate) pins: Pins,
+    #[doc(hidden)]
+    pub extras: Vec<(&'static str, CardLine)>,
+    #[doc(hidden)]
+    pub pins: Pins,
 }
 
 /// The parts of a card that stay at every size.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Pins {
+#[doc(hidden)]
+pub struct Pins {
     /// The number of its first lines that stay.
     pub lines: usize,
     pub role: bool,
@@ -103,7 +106,8 @@ impl Card {
     }
 
     /// Removes all lines, and returns them with their topics.
-    pub(crate) fn take_lines(&mut self) -> Vec<(&'static str, CardLine)> {
+    #[doc(hidden)]
+    pub fn take_lines(&mut self) -> Vec<(&'static str, CardLine)> {
         let topics: Vec<&str> = (0..self.lines.len()).map(|line| self.topic(line)).collect();
         self.topics.clear();
         topics.into_iter().zip(std::mem::take(&mut self.lines)).collect()
@@ -343,7 +347,8 @@ pub struct Cast {
 impl Cast {
     /// The id of the first node in Maelstrom. Here it is the name of the last node with a program, so that
     /// all others have the same id in both.
-    pub(crate) const NODE_ZERO: &str = "n0";
+    #[doc(hidden)]
+    pub const NODE_ZERO: &str = "n0";
 
     /// Creates a cast. A node without a name is called by its id.
     pub fn new(ids: NodeNames, name: impl Fn(NodeId) -> Option<String>) -> Cast {
@@ -355,7 +360,8 @@ impl Cast {
     ///
     /// Sentences do not mark such texts, so an id is recognized by the signs that join it to the rest.
     /// Where it stands alone, it cannot be told from the node, and then both keep the id.
-    pub(crate) fn keep(&mut self, text: &str) {
+    #[doc(hidden)]
+    pub fn keep(&mut self, text: &str) {
         let joint = |sign| if matches!(sign, '/' | '-' | '@' | '`') { sign } else { ' ' };
         for (before, word, after) in words(text) {
             let mention = self.ids.find(word).map(|node| (joint(before), node, joint(after)));
@@ -369,7 +375,8 @@ impl Cast {
     }
 
     /// The id of a node for readers: [`Cast::NODE_ZERO`] if that is its name.
-    pub(crate) fn id(&self, node: NodeId) -> String {
+    #[doc(hidden)]
+    pub fn id(&self, node: NodeId) -> String {
         if self.name(node) == Cast::NODE_ZERO {
             Cast::NODE_ZERO.into()
         } else {
@@ -378,7 +385,8 @@ impl Cast {
     }
 
     /// The name of a message with that id of its sender.
-    pub(crate) fn message(&self, name: MessageName) -> String {
+    #[doc(hidden)]
+    pub fn message(&self, name: MessageName) -> String {
         name.text(self.ids).replacen(&self.ids.name(name.from), &self.id(name.from), 1)
     }
 

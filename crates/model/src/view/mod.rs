@@ -7,7 +7,8 @@
 mod board;
 mod card;
 mod panel;
-pub(crate) mod stack;
+#[doc(hidden)]
+pub mod stack;
 pub mod writing;
 
 use std::rc::Rc;
@@ -18,7 +19,8 @@ pub use crate::types::{
 pub use board::Board;
 pub use card::*;
 pub use panel::*;
-pub(crate) use stack::Stack;
+#[doc(hidden)]
+pub use stack::Stack;
 
 /// The meaning of an item, for the style sheet. Colour never carries a fact alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

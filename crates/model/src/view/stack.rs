@@ -5,7 +5,8 @@ use crate::types::NodeId;
 
 /// The replicas of a part. A part in several regions has a stack of the same name in each.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Stack {
+#[doc(hidden)]
+pub struct Stack {
     /// The name of the part.
     pub name: String,
     /// The replicas that exist now. The first one stands for the stack while that is closed.
@@ -19,7 +20,8 @@ pub(crate) struct Stack {
 }
 
 /// Opens the stacks of a name if they are closed, and else closes them.
-pub(crate) fn toggle(opened: &mut Vec<String>, name: &str) {
+#[doc(hidden)]
+pub fn toggle(opened: &mut Vec<String>, name: &str) {
     match opened.iter().position(|other| other == name) {
         Some(place) => _ = opened.remove(place),
         None => opened.push(name.to_string()),

@@ -9,13 +9,13 @@ use super::form::{FormCommand, Subject};
 use super::scene::{LinkPair, Scene, Selection, SharedNode};
 use super::stage::{self, PendingCommand};
 #[cfg(target_arch = "wasm32")]
-use crate::on_demand::{Part, part};
-use crate::service::{ServiceInfo, Shortcut, title};
-use crate::sim::action::{Action, Delay, Direction, LinkChange, MessageRef, Target};
-use crate::sim::load::Slowdown;
-use crate::sim::region::delay_between;
-use crate::sim::session::{Flight, LinkSnapshot, Session};
-use crate::types::{NodeId, Time};
+use interleave_model::on_demand::{Part, part};
+use interleave_model::spec::{ServiceInfo, Shortcut, title};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::action::{Action, Delay, Direction, LinkChange, MessageRef, Target};
+use interleave_sim::load::Slowdown;
+use interleave_sim::region::delay_between;
+use interleave_sim::session::{Flight, LinkSnapshot, Session};
 
 /// An action that the user can choose.
 #[derive(Clone, Debug)]

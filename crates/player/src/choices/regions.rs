@@ -1,10 +1,10 @@
 //! The actions on a region.
 
 use super::List;
-use crate::player::command::Command;
-use crate::player::scene::{LinkPair, Scene};
-use crate::sim::action::{Action, Direction, Target};
-use crate::sim::region::{Region, place_of};
+use crate::command::Command;
+use crate::scene::{LinkPair, Scene};
+use interleave_sim::action::{Action, Direction, Target};
+use interleave_sim::region::{Region, place_of};
 
 /// Adds the actions that apply to a region now.
 pub(super) fn for_region(list: &mut List, scene: &Scene, region: &Region) {

@@ -2,12 +2,12 @@
 
 use super::regions::for_region;
 use super::{Choice, KEPT, LOST, List, SLOW, isolated};
-use crate::player::command::Command;
-use crate::player::scene::{Scene, Selection, SharedNode};
-use crate::sim::action::{Action, Direction, Target};
-use crate::sim::load::Slowdown;
-use crate::types::NodeId;
-use crate::view::Stack;
+use crate::command::Command;
+use crate::scene::{Scene, Selection, SharedNode};
+use interleave_model::types::NodeId;
+use interleave_model::view::Stack;
+use interleave_sim::action::{Action, Direction, Target};
+use interleave_sim::load::Slowdown;
 
 /// Changes the usual actions on a node or a link into those on what its card or arrow stands for.
 /// With `is_main`, they are the few that a tap shows. A region gets all of its actions here.

@@ -6,7 +6,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::StagedCode;
-use crate::checksum::crc32;
+use interleave_model::checksum::crc32;
 
 /// The number of drafts that are kept, besides the current one of each task.
 const KEPT: usize = 12;

@@ -9,11 +9,11 @@ pub mod transcript;
 use std::rc::Rc;
 
 use super::run::Player;
-use crate::protocols::{self, Entry};
-use crate::scenario::lex::lex;
-use crate::scenario::{Document, LANES, parse_full};
-use crate::sim::trace::{Event, EventKind};
-use crate::types::MessageName;
+use interleave_catalog::{self as catalog, Entry};
+use interleave_model::types::MessageName;
+use interleave_scenario::lex::lex;
+use interleave_scenario::{Document, LANES, parse_full};
+use interleave_sim::trace::{Event, EventKind};
 
 /// The code that a run executes.
 #[derive(Clone)]
@@ -90,7 +90,7 @@ pub fn side_by_side(text: &str, versions: [&str; 2]) -> String {
 /// Turns the line that names a protocol into one that puts it beside another.
 fn as_beside(line: &str) -> Option<String> {
     let tokens = lex(line).tokens;
-    protocols::listing(&tokens.first()?.text)?;
+    catalog::listing(&tokens.first()?.text)?;
     let is_own = |word: &&str| !word.starts_with("nodes=") && !word.starts_with("clients=");
     let words = Vec::from_iter(tokens.iter().map(|token| &*token.text).filter(is_own));
     Some(format!("beside {}", words.join(" ")))

@@ -3,8 +3,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::scenario::parse_full;
-use crate::sim::session::Setup;
+use interleave_scenario::parse_full;
+use interleave_sim::session::Setup;
 
 /// The texts of two single runs.
 #[derive(Serialize, Deserialize)]

@@ -5,15 +5,15 @@
 
 use std::collections::VecDeque;
 
-use crate::gauntlet::{Mishap, Mishaps};
-use crate::player::seek::Slice;
-use crate::player::teller::Teller;
-use crate::scenario::parse_full;
-use crate::sim::memory;
-use crate::sim::session::{Session, Watch};
-use crate::sim::trace::Event;
-use crate::types::Time;
-use crate::view::Value;
+use crate::seek::Slice;
+use crate::teller::Teller;
+use interleave_analysis::fuzz::user_code::{Mishap, Mishaps};
+use interleave_model::types::Time;
+use interleave_model::view::Value;
+use interleave_scenario::parse_full;
+use interleave_sim::memory;
+use interleave_sim::session::{Session, Watch};
+use interleave_sim::trace::Event;
 
 /// The number of lines that are kept: the latest ones.
 const LINES_MAX: usize = 200;

@@ -1,11 +1,11 @@
 //! Actions of the user on the run.
 
 use super::Lab;
-use crate::player::effect::Effect;
-use crate::player::shell::Notice;
-use crate::player::source;
-use crate::scenario::action::ActionContext;
-use crate::sim::action::Action;
+use crate::effect::Effect;
+use crate::shell::Notice;
+use crate::source;
+use interleave_scenario::action::ActionContext;
+use interleave_sim::action::Action;
 
 impl Lab {
     /// Takes actions at the present moment, up to the first one that fails. Undo reverts them together.
@@ -58,7 +58,7 @@ impl Lab {
 
     /// Returns the protocol and the nodes that an action in the current run can refer to.
     pub(super) fn action_context(&self) -> Option<ActionContext> {
-        let entry = crate::protocols::find(self.player.session().info().id)?;
+        let entry = interleave_catalog::find(self.player.session().info().id)?;
         Some(ActionContext { entry, names: self.player.session().names() })
     }
 }
@@ -66,8 +66,8 @@ impl Lab {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::player::command::{Command, WATCH_ONLY};
-    use crate::player::lab::testing::{SILENT, STORY};
+    use crate::command::{Command, WATCH_ONLY};
+    use crate::lab::testing::{SILENT, STORY};
 
     #[test]
     fn a_locked_run_refuses_actions() {
@@ -119,7 +119,7 @@ mod tests {
 
     #[test]
     fn no_action_of_the_library_is_told_as_its_line() {
-        for entry in crate::scenario::library::all() {
+        for entry in interleave_scenario::library::all() {
             let lab = Lab::of(entry.text, "");
             for done in &lab.player.session().setup().script {
                 let told = lab.scene.teller.action(&done.action);

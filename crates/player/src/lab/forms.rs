@@ -7,27 +7,27 @@ use std::rc::Rc;
 use xxhash_rust::xxh64::xxh64;
 
 use super::Lab;
+use crate::choices::requests;
+use crate::command::Command;
+use crate::effect::Effect;
+use crate::form::{FormCommand, FormField, FormState, Kind, Subject};
+use crate::panes::Dialog;
+use crate::scene::{LinkPair, Scene};
+use interleave_catalog::{self as catalog, Entry};
 #[cfg(target_arch = "wasm32")]
-use crate::on_demand::{Part, part};
-use crate::player::choices::requests;
-use crate::player::command::Command;
-use crate::player::effect::Effect;
-use crate::player::form::{FormCommand, FormField, FormState, Kind, Subject};
-use crate::player::panes::Dialog;
-use crate::player::scene::{LinkPair, Scene};
-use crate::protocols::{self, Entry};
-use crate::scenario::action::parse_action_in;
-use crate::scenario::units::{
+use interleave_model::on_demand::{Part, part};
+use interleave_model::spec::{self, Shortcut};
+use interleave_model::types::{NodeId, Span};
+use interleave_scenario::action::parse_action_in;
+use interleave_scenario::units::{
     DELAY_FORM, SHARE_FORM, TIME_FORM, show_delay, show_share, show_signed,
 };
-use crate::scenario::{Document, LANES, parse_full};
-use crate::service::{self, Shortcut};
-use crate::sim::action::Direction;
-use crate::sim::command::example;
-use crate::sim::info::ParamKind;
-use crate::sim::load::MAX_RATE;
-use crate::sim::session::{LinkConditions, Setup};
-use crate::types::{NodeId, Span};
+use interleave_scenario::{Document, LANES, parse_full};
+use interleave_sim::action::Direction;
+use interleave_sim::command::example;
+use interleave_sim::info::ParamKind;
+use interleave_sim::load::MAX_RATE;
+use interleave_sim::session::{LinkConditions, Setup};
 
 const UNCHANGED: &str = "Nothing has changed yet.";
 /// A random seed is less than this.
@@ -294,7 +294,7 @@ fn open(lab: &Lab, subject: Subject) -> Option<FormState> {
                 fields.add("", arg.name, value, "", Kind::Text(&[]));
             }
             let words = format!("{} {}", name(node), command.id);
-            (format!("{}: {}", name(node), service::title(command.id)), command.doc, words)
+            (format!("{}: {}", name(node), spec::title(command.id)), command.doc, words)
         }
         Subject::Link(a, b, way) => {
             let both = way == Direction::BothWays;
@@ -348,7 +348,7 @@ fn open(lab: &Lab, subject: Subject) -> Option<FormState> {
                 lanes.reverse();
             }
             let lanes = lanes.into_iter().flatten();
-            let lanes = lanes.filter_map(|(id, setup)| Some((protocols::find(id)?, setup)));
+            let lanes = lanes.filter_map(|(id, setup)| Some((catalog::find(id)?, setup)));
             head(&mut fields, &lanes.collect::<Vec<_>>());
             let doc = "The settings of the run. After a change, the run starts again from the beginning. \
                        Your actions are repeated, and you return to this \
@@ -436,7 +436,7 @@ fn head(fields: &mut FormFields, lanes: &[(&'static Entry, Setup)]) {
     fields.group("Cluster", info.id);
     // A workload needs code, which this form cannot add.
     let has_code = entry.runs_code() || beside.iter().any(|(other, _)| other.runs_code());
-    let others = protocols::listings()
+    let others = catalog::listings()
         .filter(|other| other.service == entry.service.id && (has_code || !other.runs_code));
     let mut others: Vec<&str> = others.map(|other| other.id).collect();
     others.insert(0, "");

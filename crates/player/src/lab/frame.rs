@@ -1,9 +1,9 @@
 //! The passing of time: playback, and long work in slices.
 
 use super::Lab;
-use crate::player::scene::Scene;
-use crate::sim::info::MarkKind;
-use crate::sim::memory;
+use crate::scene::Scene;
+use interleave_sim::info::MarkKind;
+use interleave_sim::memory;
 
 /// The minimum time between two announcements of the live region while the run plays, in milliseconds.
 const ANNOUNCE_EVERY_MS: f64 = 2_000.0;
@@ -157,8 +157,8 @@ impl Lab {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::player::command::Command;
-    use crate::player::lab::testing::{SILENT, STORY};
+    use crate::command::Command;
+    use crate::lab::testing::{SILENT, STORY};
 
     #[test]
     fn a_fixed_speed_sets_the_virtual_time_and_the_end_stops_it() {

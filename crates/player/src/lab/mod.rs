@@ -1,7 +1,7 @@
 //! The whole state of the laboratory, and the only code that changes it.
 
 mod act;
-pub(crate) mod forms;
+pub mod forms;
 mod frame;
 mod open;
 mod perform;
@@ -11,7 +11,7 @@ mod script;
 mod stage;
 #[cfg(test)]
 mod testing;
-pub(crate) mod tune;
+pub mod tune;
 mod turns;
 mod undo;
 
@@ -152,7 +152,7 @@ impl Lab {
 
     /// The parts, for the released accessors of the page's store.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn parts(&mut self) -> (&mut Player, &mut Shell, &mut Analyzer) {
+    pub fn parts(&mut self) -> (&mut Player, &mut Shell, &mut Analyzer) {
         (&mut self.player, &mut self.shell, &mut self.analyzer)
     }
 

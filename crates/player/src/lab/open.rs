@@ -5,16 +5,16 @@ use std::rc::Rc;
 use super::Lab;
 use super::turns::Turns;
 use super::undo::OPEN;
-use crate::lesson::hand_in;
-use crate::player::analysis::{Analysis, Analyzer};
-use crate::player::command::Presentation;
-use crate::player::effect::Effect;
-use crate::player::panes::Dialog;
-use crate::player::passage::Sequel;
-use crate::player::scene::Selection;
-use crate::player::shell::{Notice, StageOnly};
-use crate::player::source::{self, OpenError, Opened};
-use crate::player::stage::StageState;
+use crate::analysis::{Analysis, Analyzer};
+use crate::command::Presentation;
+use crate::effect::Effect;
+use crate::panes::Dialog;
+use crate::passage::Sequel;
+use crate::scene::Selection;
+use crate::shell::{Notice, StageOnly};
+use crate::source::{self, OpenError, Opened};
+use crate::stage::StageState;
+use interleave_lesson::hand_in;
 
 impl Lab {
     /// Shows another run, or the dialog that says why it cannot be opened.

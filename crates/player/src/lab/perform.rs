@@ -3,20 +3,20 @@
 use std::rc::Rc;
 
 use super::{Lab, forms, stage};
-use crate::player::analysis::{self, Jump};
-use crate::player::command::Command;
-use crate::player::effect::Effect;
-use crate::player::form::{FormCommand, Subject};
-use crate::player::panes::{Context, Dialog, MenuStyle, Tab};
-use crate::player::run::Player;
-use crate::player::scene::{Scene, Selection};
-use crate::player::shell::{Notice, Retry};
-use crate::player::source;
-use crate::player::spacetime::LogText;
-use crate::player::stage::StageCommand;
-use crate::scenario::limits::MAX_TIME;
-use crate::types::NodeId;
-use crate::view::stack;
+use crate::analysis::{self, Jump};
+use crate::command::Command;
+use crate::effect::Effect;
+use crate::form::{FormCommand, Subject};
+use crate::panes::{Context, Dialog, MenuStyle, Tab};
+use crate::run::Player;
+use crate::scene::{Scene, Selection};
+use crate::shell::{Notice, Retry};
+use crate::source;
+use crate::spacetime::LogText;
+use crate::stage::StageCommand;
+use interleave_model::types::NodeId;
+use interleave_model::view::stack;
+use interleave_scenario::limits::MAX_TIME;
 
 impl Lab {
     /// Executes a command. Returns the announcement for screen readers, if there is one.
@@ -349,7 +349,7 @@ fn next_link(scene: &Scene, selection: Option<Selection>) -> Option<Selection> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::player::lab::testing::{SILENT, STORY};
+    use crate::lab::testing::{SILENT, STORY};
 
     #[test]
     fn seeking_back_and_forth_gives_the_same_run() {

@@ -4,22 +4,22 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use super::Lab;
-use crate::blueprint::Figures;
-use crate::diagram::trace::Trace;
-use crate::draw::Drawing;
-use crate::draw::spacetime::Staged;
-use crate::draw::still::Still;
-use crate::player::analysis::CheckedHistory;
-use crate::player::rules::{self, Occasion};
-use crate::player::run::Player;
-use crate::player::script::ParsedScript;
-use crate::player::source::Shared;
-use crate::scenario::action::parse_action_in;
-use crate::scenario::staging::Staging;
-use crate::sim::action::Action;
-use crate::sim::tally::Tally;
-use crate::sim::trace::Event;
-use crate::types::NodeId;
+use crate::analysis::CheckedHistory;
+use crate::rules::{self, Occasion};
+use crate::run::Player;
+use crate::script::ParsedScript;
+use crate::source::Shared;
+use interleave_design::Figures;
+use interleave_diagram::trace::Trace;
+use interleave_draw::Drawing;
+use interleave_draw::spacetime::Staged;
+use interleave_draw::still::Still;
+use interleave_model::types::NodeId;
+use interleave_scenario::action::parse_action_in;
+use interleave_scenario::staging::Staging;
+use interleave_sim::action::Action;
+use interleave_sim::tally::Tally;
+use interleave_sim::trace::Event;
 
 /// Access to a run that can change neither the run nor its position.
 pub struct Reader<'a>(pub(super) &'a mut Lab);
@@ -142,7 +142,7 @@ impl Reader<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::player::lab::testing::SILENT;
+    use crate::lab::testing::SILENT;
 
     #[test]
     fn the_rules_of_the_latest_event_are_lit_unless_they_are_off() {

@@ -2,13 +2,13 @@
 //! beyond its end.
 
 use super::Lab;
-use crate::player::effect::Effect;
-use crate::player::passage::{Passage, Sequel};
-use crate::player::shell::Notice;
-use crate::player::source;
-use crate::scenario::limits::MAX_TIME;
-use crate::scenario::parse_full;
-use crate::types::{SECOND, Time};
+use crate::effect::Effect;
+use crate::passage::{Passage, Sequel};
+use crate::shell::Notice;
+use crate::source;
+use interleave_model::types::{SECOND, Time};
+use interleave_scenario::limits::MAX_TIME;
+use interleave_scenario::parse_full;
 
 /// How long a design plays on after an action at its end.
 const AFTERMATH: Time = 5 * SECOND;
@@ -81,7 +81,7 @@ impl Lab {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::player::command::Command;
+    use crate::command::Command;
 
     const DESIGN: &str = "interleave 1\ndesign\nnetwork delay=1ms\nservice App\ncall Users > App\n\
                           at 0s load 10/s spacing=even\nuntil 3s\n";

@@ -4,12 +4,12 @@
 use std::rc::Rc;
 
 use super::Lab;
-use crate::player::command::Command;
-use crate::player::effect::Effect;
-use crate::player::panes::Tab;
-use crate::player::script::{Draft, Input, POPUP_LINES, ParsedScript, Popup, new_lines};
-use crate::player::shell::Notice;
-use crate::player::source;
+use crate::command::Command;
+use crate::effect::Effect;
+use crate::panes::Tab;
+use crate::script::{Draft, Input, POPUP_LINES, ParsedScript, Popup, new_lines};
+use crate::shell::Notice;
+use crate::source;
 
 /// The pause in typing after which a text runs.
 const PAUSE_MS: f64 = 300.0;

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use crate::draw::Point;
-use crate::player::scene::Selection;
-use crate::player::shell::Shell;
-use crate::player::stage::{Camera, Plan, StageCommand, StageState, Tool, WHOLE, hint};
-use crate::types::NodeNames;
+use crate::scene::Selection;
+use crate::shell::Shell;
+use crate::stage::{Camera, Plan, StageCommand, StageState, Tool, WHOLE, hint};
+use interleave_draw::Point;
+use interleave_model::types::NodeNames;
 
 /// Applies a change. Returns a message for the live region.
 pub fn arrange(

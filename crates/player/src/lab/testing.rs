@@ -1,11 +1,11 @@
 //! A laboratory for tests, with a clock that stands still, so that no work is divided into slices.
 
 use super::Lab;
-use crate::player::command::Command;
-use crate::player::effect::Effect;
-use crate::player::query::Query;
-use crate::player::shell::Shell;
-use crate::player::source;
+use crate::command::Command;
+use crate::effect::Effect;
+use crate::query::Query;
+use crate::shell::Shell;
+use crate::source;
 
 /// A question every 100 ms, whose answer takes 20 ms, and three captions.
 pub const STORY: &str = "interleave 1\nping nodes=3\nnetwork delay=10ms\n\

@@ -1,18 +1,18 @@
 //! Runs the scenario again with another parameter or flaw, up to the present moment.
 
 use super::Lab;
+use crate::describe;
+use crate::effect::Effect;
+use crate::passage::{Passage, Sequel};
+use crate::shell::Notice;
+use crate::source::{self, Opened};
+use crate::tuning::{self, Setting};
 #[cfg(target_arch = "wasm32")]
-use crate::on_demand::{Part, part};
-use crate::player::describe;
-use crate::player::effect::Effect;
-use crate::player::passage::{Passage, Sequel};
-use crate::player::shell::Notice;
-use crate::player::source::{self, Opened};
-use crate::player::tuning::{self, Setting};
-use crate::scenario::Document;
-use crate::scenario::limits::MAX_TIME;
-use crate::sim::info::{ParamValue, Params};
-use crate::sim::session::Session;
+use interleave_model::on_demand::{Part, part};
+use interleave_scenario::Document;
+use interleave_scenario::limits::MAX_TIME;
+use interleave_sim::info::{ParamValue, Params};
+use interleave_sim::session::Session;
 
 /// A text as its author wrote it. It returns, with its captions, when all settings are back.
 pub(super) struct Untuned {
@@ -107,8 +107,8 @@ fn settings(run: &dyn Session) -> Settings {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::player::command::Command;
-    use crate::player::lab::testing::{SILENT, STORY};
+    use crate::command::Command;
+    use crate::lab::testing::{SILENT, STORY};
 
     fn interval(value: &str) -> Command {
         Command::Tune(Setting::Param("interval", value.to_string()))
@@ -205,7 +205,7 @@ mod tests {
 
     #[test]
     fn every_stop_and_switch_of_the_library_works() {
-        for entry in crate::scenario::library::all() {
+        for entry in interleave_scenario::library::all() {
             let mut lab = Lab::of(entry.text, "");
             let mut all = Vec::new();
             for dial in tuning::dials(&lab.player) {

@@ -1,19 +1,19 @@
 //! Plays what a lesson asks for: up to an exact time, and the actions and waits of its buttons.
 //!
-//! The run arrives at the same positions as [`crate::lesson::attempt::Attempt::by_buttons`], however
+//! The run arrives at the same positions as [`interleave_lesson::attempt::Attempt::by_buttons`], however
 //! quickly the reader presses and however long a frame takes.
 
 use std::collections::VecDeque;
 
 use super::Lab;
-use crate::lesson::Suggestion;
-use crate::lesson::attempt::Move;
-use crate::player::command::Pressing;
-use crate::player::passage::Sequel;
-use crate::player::shell::Notice;
-use crate::player::source;
-use crate::scenario::limits::MAX_TIME;
-use crate::types::Time;
+use crate::command::Pressing;
+use crate::passage::Sequel;
+use crate::shell::Notice;
+use crate::source;
+use interleave_lesson::Suggestion;
+use interleave_lesson::attempt::Move;
+use interleave_model::types::Time;
+use interleave_scenario::limits::MAX_TIME;
 
 /// What is left to play, and what the reader has done.
 #[derive(Default)]
@@ -197,12 +197,12 @@ impl Lab {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::attempt::Attempt;
-    use crate::lesson::{Exercise, Step, Task, library};
-    use crate::player::command::{Command, Presentation};
-    use crate::player::lab::testing::{SILENT, STORY};
-    use crate::player::passage::Passage;
-    use crate::sim::session::Watch;
+    use crate::command::{Command, Presentation};
+    use crate::lab::testing::{SILENT, STORY};
+    use crate::passage::Passage;
+    use interleave_lesson::attempt::Attempt;
+    use interleave_lesson::{Exercise, Step, Task, library};
+    use interleave_sim::session::Watch;
 
     fn present(text: &str, play_to: Time, by_turns: bool) -> Lab {
         let mut lab = Lab::of(SILENT, "");
@@ -230,7 +230,7 @@ mod tests {
             for time in [0, 150_000, 200_500, 900_000] {
                 let mut lab = present(text, time, false);
                 lab.settle();
-                let scenario = crate::scenario::parse(text).scenario.expect("a scenario");
+                let scenario = interleave_scenario::parse(text).scenario.expect("a scenario");
                 let mut run = scenario.start(Watch::ALL).expect("a run");
                 run.run_to(time, u64::MAX);
                 assert_eq!(lab.here(), (time, run.step_count()), "{text}");
@@ -241,7 +241,7 @@ mod tests {
 
     fn exercises() -> Vec<(Step, Exercise)> {
         let steps = library::all().expect("lessons").into_iter().flat_map(|lesson| lesson.steps);
-        let small = crate::lesson::read::read("x", crate::lesson::testing::LESSON);
+        let small = interleave_lesson::read::read("x", interleave_lesson::testing::LESSON);
         let exercises = steps.chain(small.expect("a lesson").steps).map(|step| match &step.task {
             Task::Exercise(it) if !it.moves.is_empty() && !it.is_challenge() => {
                 Some((step.clone(), it.clone()))

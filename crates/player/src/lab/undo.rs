@@ -2,15 +2,15 @@
 //!
 //! An entry contains the whole run before a change, with its branches and position. Undo restores
 //! it and keeps the current run for redo, so that redo repeats no events and gives the same digest.
-//! Undo does not remove a new branch: see [`crate::sim::tree::Tree::restore`].
+//! Undo does not remove a new branch: see [`interleave_sim::tree::Tree::restore`].
 
 use std::rc::Rc;
 
 use super::Lab;
-use crate::player::effect::Effect;
-use crate::player::run::Checkpoint;
-use crate::player::script::ParsedScript;
-use crate::player::shell::{UndoLabel, UndoLabels};
+use crate::effect::Effect;
+use crate::run::Checkpoint;
+use crate::script::ParsedScript;
+use crate::shell::{UndoLabel, UndoLabels};
 
 /// The maximum number of changes that can be undone.
 const DEPTH: usize = 64;
@@ -150,9 +150,9 @@ impl Lab {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::player::command::Command;
-    use crate::player::lab::testing::SILENT;
-    use crate::player::script::Input;
+    use crate::command::Command;
+    use crate::lab::testing::SILENT;
+    use crate::script::Input;
 
     #[test]
     fn undo_and_redo_restore_text_and_digest() {

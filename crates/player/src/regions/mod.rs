@@ -3,13 +3,13 @@
 pub mod survey;
 
 use super::tuning::without_story;
-use crate::protocols;
-use crate::scenario::lex::lex;
-use crate::scenario::regions::{add, place, remove, rename, set_delay, without_captions};
-use crate::scenario::revise::HeadPlace;
-use crate::scenario::{Diagnostic, Document, FullScenario, Scenario, parse_full};
-use crate::sim::region::{MAX_REGIONS, Region, named, same_name};
-use crate::types::NodeId;
+use interleave_catalog as catalog;
+use interleave_model::types::NodeId;
+use interleave_scenario::lex::lex;
+use interleave_scenario::regions::{add, place, remove, rename, set_delay, without_captions};
+use interleave_scenario::revise::HeadPlace;
+use interleave_scenario::{Diagnostic, Document, FullScenario, Scenario, parse_full};
+use interleave_sim::region::{MAX_REGIONS, Region, named, same_name};
 
 /// The names that new regions get.
 const NAMES: [&str; 8] =
@@ -198,7 +198,7 @@ fn read(document: &Document) -> Result<FullScenario, String> {
             let first = lex(line).tokens.into_iter().next().map(|token| token.text.into_owned());
             first.is_some_and(|word| {
                 ["region", "between", "network"].contains(&&*word)
-                    || protocols::listing(&word).is_some()
+                    || catalog::listing(&word).is_some()
             })
         };
         match line.filter(|line| !is_own(line)) {

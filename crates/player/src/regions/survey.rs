@@ -4,12 +4,12 @@
 //! actions. A first write finds the server that answers, and the following ones are measured. They have
 //! different keys, because some systems keep each key on other servers.
 
-use crate::protocols::Entry;
-use crate::sim::action::{Action, Moment, Scheduled};
-use crate::sim::region::{self, Region};
-use crate::sim::session::{Outcome, Session, Setup, Watch};
-use crate::types::{MILLISECOND, NodeId, SECOND, Time};
-use crate::view::Tone;
+use interleave_catalog::Entry;
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_model::view::Tone;
+use interleave_sim::action::{Action, Moment, Scheduled};
+use interleave_sim::region::{self, Region};
+use interleave_sim::session::{Outcome, Session, Setup, Watch};
 
 /// The time of the first write.
 const WARM_UP_AT: Time = SECOND;

@@ -22,16 +22,16 @@ use super::script::ParsedScript;
 use super::seek::{BATCH_SIZE, Progress, Seek, Slice, Stage, prepare};
 use super::source::{Opened, Shared, Source};
 use super::teller::Teller;
-use crate::scenario::limits::MAX_TIME;
-use crate::scenario::link::Position;
-use crate::sim::action::Action;
-use crate::sim::memory;
-use crate::sim::navigate::Search;
-use crate::sim::session::{Mark, NodeSnapshot, Session};
-use crate::sim::tally::{DelayCache, Tally};
-use crate::sim::trace::Event;
-use crate::sim::tree::{BranchId, Tree};
-use crate::types::{MILLISECOND, Time};
+use interleave_model::types::{MILLISECOND, Time};
+use interleave_scenario::limits::MAX_TIME;
+use interleave_scenario::link::Position;
+use interleave_sim::action::Action;
+use interleave_sim::memory;
+use interleave_sim::navigate::Search;
+use interleave_sim::session::{Mark, NodeSnapshot, Session};
+use interleave_sim::tally::{DelayCache, Tally};
+use interleave_sim::trace::Event;
+use interleave_sim::tree::{BranchId, Tree};
 
 /// The maximum number of events that follow at once from an action in a run without a clock.
 const MAX_SETTLE_EVENTS: u64 = 4_000;
@@ -483,7 +483,7 @@ impl Player {
     }
 
     /// The number of events so far, in both runs together.
-    pub(in crate::player) fn event_count(&self) -> u64 {
+    pub(crate) fn event_count(&self) -> u64 {
         let beside = self.session().beside().map_or(0, |run| run.step_count());
         self.session().step_count() + beside
     }

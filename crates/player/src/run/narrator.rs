@@ -1,21 +1,21 @@
 //! Narrated playback: the run pauses at each caption until it is read.
 //!
-//! [`crate::narration::pacing`] chooses the pace. This file connects it to the player.
+//! [`interleave_analysis::narration::pacing`] chooses the pace. This file connects it to the player.
 
 use std::rc::Rc;
 
 use super::{MAX_RECOMPUTED, Player};
-use crate::narration::commentary::Commentary;
-use crate::narration::pacing::{self, Caption, Narrator, Progress};
-use crate::player::passage::Passage;
-use crate::player::scene::Captions;
-use crate::player::seek::{BATCH_SIZE, Slice, Stage};
-use crate::scenario::limits::MAX_TIME;
-use crate::scenario::staging::Staging;
-use crate::scenario::thing::Things;
-use crate::sim::navigate;
-use crate::sim::session::Session;
-use crate::types::Time;
+use crate::passage::Passage;
+use crate::scene::Captions;
+use crate::seek::{BATCH_SIZE, Slice, Stage};
+use interleave_analysis::narration::commentary::Commentary;
+use interleave_analysis::narration::pacing::{self, Caption, Narrator, Progress};
+use interleave_model::types::Time;
+use interleave_scenario::limits::MAX_TIME;
+use interleave_scenario::staging::Staging;
+use interleave_scenario::thing::Things;
+use interleave_sim::navigate;
+use interleave_sim::session::Session;
 
 /// The maximum time for looking ahead to choose a pace, in milliseconds.
 const LOOK_AHEAD_MS: f64 = 60.0;

@@ -1,12 +1,12 @@
 //! Playback: play, pause, single steps and the speed.
 
 use super::{Player, SPEEDS};
-use crate::draw::scene::FLIGHTS_MAX;
-use crate::player::seek::{BATCH_SIZE, SLICE_MS, Slice, Stage, out_of_memory};
-use crate::scenario::limits::MAX_TIME;
-use crate::sim::memory;
-use crate::sim::session::Flight;
-use crate::types::Time;
+use crate::seek::{BATCH_SIZE, SLICE_MS, Slice, Stage, out_of_memory};
+use interleave_draw::scene::FLIGHTS_MAX;
+use interleave_model::types::Time;
+use interleave_scenario::limits::MAX_TIME;
+use interleave_sim::memory;
+use interleave_sim::session::Flight;
 
 /// The duration of the animation after a step, in milliseconds.
 const TRANSITION_MS: f64 = 240.0;

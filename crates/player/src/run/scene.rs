@@ -3,24 +3,24 @@
 use std::rc::Rc;
 
 use super::{MAX_RECOMPUTED, Player, UPDATE_BACKOFF};
-use crate::draw::{self, scene::refresh};
-use crate::narration::commentary::Commentary;
-use crate::narration::pacing::is_under_load;
-use crate::player::passage::Sequel;
-use crate::player::scene::{BranchRow, Caption, Captions, Scene, SharedNode};
-use crate::player::seek::{BATCH_SIZE, Slice};
-use crate::player::teller::Teller;
-use crate::scenario::staging::Staging;
-use crate::service::ServiceInfo;
-use crate::sim::action::Action;
-use crate::sim::info::Importance;
-use crate::sim::session::{Mark, NodeSnapshot, Session};
-use crate::sim::tally::Tally;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::tree::BranchId;
-use crate::sim::{explain, memory};
-use crate::types::{SECOND, Time};
-use crate::view::Panel;
+use crate::passage::Sequel;
+use crate::scene::{BranchRow, Caption, Captions, Scene, SharedNode};
+use crate::seek::{BATCH_SIZE, Slice};
+use crate::teller::Teller;
+use interleave_analysis::narration::commentary::Commentary;
+use interleave_analysis::narration::pacing::is_under_load;
+use interleave_draw::{self as draw, scene::refresh};
+use interleave_model::spec::ServiceInfo;
+use interleave_model::types::{SECOND, Time};
+use interleave_model::view::Panel;
+use interleave_scenario::staging::Staging;
+use interleave_sim::action::Action;
+use interleave_sim::info::Importance;
+use interleave_sim::session::{Mark, NodeSnapshot, Session};
+use interleave_sim::tally::Tally;
+use interleave_sim::trace::{Event, EventKind};
+use interleave_sim::tree::BranchId;
+use interleave_sim::{explain, memory};
 
 /// The digest covers the whole state. For a longer run it would take longer than a frame.
 const MAX_DIGEST_EVENTS: u64 = 100_000;

@@ -1,9 +1,9 @@
 //! The steps of a talk: from caption to caption, or without captions from mark to mark.
 
 use super::Player;
-use crate::scenario::limits::MAX_TIME;
-use crate::sim::info::MarkKind;
-use crate::sim::session::Mark;
+use interleave_scenario::limits::MAX_TIME;
+use interleave_sim::info::MarkKind;
+use interleave_sim::session::Mark;
 
 /// The maximum number of events among which the next mark is searched.
 const MAX_AHEAD: u64 = 2_000;
@@ -22,7 +22,7 @@ impl Player {
     }
 
     /// Plays up to the next caption. If the run is on its way there, it arrives at once.
-    pub(in crate::player) fn turn_forward(&mut self) {
+    pub(crate) fn turn_forward(&mut self) {
         if self.says().is_empty() && !self.poster {
             return self.seek_next_mark();
         }
@@ -34,7 +34,7 @@ impl Player {
     }
 
     /// Goes to the previous caption or mark, or else to the start.
-    pub(in crate::player) fn turn_back(&mut self) {
+    pub(crate) fn turn_back(&mut self) {
         if self.says().is_empty() {
             let step = self.session().step_count();
             let mark =

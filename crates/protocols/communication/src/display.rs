@@ -2,10 +2,10 @@
 
 use std::collections::VecDeque;
 
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Importance, NoteInfo, RoleInfo};
-use crate::types::{MILLISECOND, Time};
-use crate::view::{Field, NodeView, Value};
+use interleave_model::types::{MILLISECOND, Time};
+use interleave_model::view::{Field, NodeView, Value};
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Importance, NoteInfo, RoleInfo};
 
 /// How long a message that no node holds counts as on its way, before it counts as missing.
 const TRANSIT: Time = 200 * MILLISECOND;

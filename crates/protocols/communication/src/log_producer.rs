@@ -10,13 +10,13 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use super::display::verbatim;
-use crate::protocols::blocks::deliveries::Numbers;
-use crate::protocols::blocks::warnings::unless_passing;
-use crate::sim::command::Command;
-use crate::sim::info::{ArgInfo, ArgKind, CommandInfo};
-use crate::sim::load::Arrival;
-use crate::types::Time;
-use crate::view::{Card, Field, Icon, Tone, Value};
+use interleave_blocks::deliveries::Numbers;
+use interleave_blocks::warnings::unless_passing;
+use interleave_model::types::Time;
+use interleave_model::view::{Card, Field, Icon, Tone, Value};
+use interleave_sim::command::Command;
+use interleave_sim::info::{ArgInfo, ArgKind, CommandInfo};
+use interleave_sim::load::Arrival;
 
 /// How many records of a partition are on their way at a time: Kafka's default.
 pub const IN_FLIGHT_MAX: usize = 5;

@@ -21,19 +21,19 @@
 //! ## Reference
 //! The form follows ICMP Echo, RFC 792, page 14.
 
-use crate::order::SortShort;
-use crate::service::Nothing;
-use crate::sim::command::Command;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::*;
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::sim::verdict::Verdicts;
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::{
+use interleave_model::sort::SortShort;
+use interleave_model::spec::Nothing;
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{
     Arrangement, Axis, Card, CardLine, ChainRow, Chip, Field, Form, Head, Icon, MessageView,
     NodeView, Panel, Pointer, Series, Spot, Tone, Unit, Value,
 };
+use interleave_sim::command::Command;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::*;
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
+use interleave_sim::verdict::Verdicts;
 
 /// The server that asks by itself.
 const ASKER: NodeId = NodeId(0);
@@ -111,7 +111,7 @@ pub struct Asked {
     most: u64,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between nodes.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -123,14 +123,14 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The next question is due.
         Interval = "interval",
     }
 }
 
-crate::params! {
+interleave_sim::params! {
     struct Param {
         /// How long n1 waits between two questions.
         INTERVAL: Duration = "interval" {
@@ -140,7 +140,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     enum Flaw {
         /// A node answers with the next number instead of the one it was asked.
         AnswerUnasked = "answer_unasked" {
@@ -150,7 +150,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     enum Property {
         /// Every answer carries the number of a question that was asked.
         NoAnswerUnasked = "no_answer_unasked" {
@@ -167,7 +167,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     enum Note {
         /// An answer came back.
         Answer = "answer" {

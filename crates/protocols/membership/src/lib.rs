@@ -1,6 +1,5 @@
 //! Failure and membership: failure detection, leader election, locks and split brain.
 
-// Each line adds a protocol to the catalog, in this order.
 pub mod detectors;
 pub mod gossip;
 pub mod swim;
@@ -8,3 +7,15 @@ pub mod election;
 pub mod locks;
 pub mod split_brain;
 pub mod coordination;
+
+// The order of the catalog.
+interleave_entry::family!(
+    Membership:
+    detectors::Detectors,
+    gossip::Gossip,
+    swim::Swim,
+    election::Election,
+    locks::Locks,
+    split_brain::SplitBrain,
+    coordination::Coordination,
+);

@@ -1,6 +1,13 @@
 //! Partitioning: which server stores which key.
 
-// Each line adds a protocol to the catalog, in this order.
 pub mod consistent_hashing;
 pub mod sharding;
 pub mod chord;
+
+// The order of the catalog.
+interleave_entry::family!(
+    Partitioning:
+    consistent_hashing::ConsistentHashing,
+    sharding::Sharding,
+    chord::Chord,
+);

@@ -1,7 +1,7 @@
 //! Clocks and timestamps on the cards of engines in which the last writer wins.
 
-use crate::types::MILLISECOND;
-use crate::view::{CardLine, Chip, Tone};
+use interleave_model::types::MILLISECOND;
+use interleave_model::view::{CardLine, Chip, Tone};
 
 /// A reading of a clock, cut to a tenth of a second: `5.1 s`.
 pub(super) fn seconds(clock: i64) -> String {

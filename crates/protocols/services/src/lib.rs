@@ -6,7 +6,6 @@ mod rpc;
 mod server;
 mod users;
 
-// Each line adds a protocol to the catalog, in this order.
 pub mod discovery;
 pub mod balancing;
 pub mod scaling;
@@ -14,3 +13,15 @@ pub mod overload;
 pub mod microservices;
 pub mod caching;
 pub mod design;
+
+// The order of the catalog.
+interleave_entry::family!(
+    Services:
+    discovery::Discovery,
+    balancing::Balancing,
+    scaling::Scaling,
+    overload::Overload,
+    microservices::Microservices,
+    caching::Caching,
+    design::Design,
+);

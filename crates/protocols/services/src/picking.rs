@@ -1,9 +1,9 @@
 //! The policies by which a balancer picks a server.
 
-use crate::protocols::blocks::placement::rendezvous::Rendezvous;
-use crate::protocols::blocks::placement::{Placement, Server, hash};
-use crate::sim::protocol::{Cx, Protocol};
-use crate::types::NodeId;
+use interleave_blocks::placement::rendezvous::Rendezvous;
+use interleave_blocks::placement::{Placement, Server, hash};
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::{Cx, Protocol};
 
 /// The highest weight of a server.
 pub const WEIGHT_MAX: u32 = 100;

@@ -2,12 +2,12 @@
 
 use std::collections::VecDeque;
 
-use crate::protocols::blocks::station::{Size, Station};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::{Cx, Protocol, TimerTag};
-use crate::sim::truth::Truth;
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::{Card, Field, Tone, Value};
+use interleave_blocks::station::{Size, Station};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Card, Field, Tone, Value};
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::{Cx, Protocol, TimerTag};
+use interleave_sim::truth::Truth;
 
 /// How far [`Usage`] looks back.
 const WINDOW: Time = SECOND;

@@ -7,14 +7,14 @@
 use std::collections::BTreeMap;
 
 use super::server::millis;
-use crate::sim::info::{FlawInfo, PropertyInfo};
-use crate::sim::load::Fate;
-use crate::sim::meter::Metric;
-use crate::sim::protocol::{Cx, Protocol, TimerTag};
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, Time};
-use crate::view::{Card, CardLine, Icon, Tone};
+use interleave_model::types::{NodeId, Time};
+use interleave_model::view::{Card, CardLine, Icon, Tone};
+use interleave_sim::info::{FlawInfo, PropertyInfo};
+use interleave_sim::load::Fate;
+use interleave_sim::meter::Metric;
+use interleave_sim::protocol::{Cx, Protocol, TimerTag};
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 /// The node that stands for the users.
 pub const USERS: NodeId = NodeId(0);

@@ -2,9 +2,9 @@
 
 use std::collections::VecDeque;
 
-use crate::sim::action::Action;
-use crate::types::{MILLISECOND, NodeId, SECOND, Span, Time};
-use crate::view::{Axis, Form, Panel, Series, Tone, Unit, Value};
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Span, Time};
+use interleave_model::view::{Axis, Form, Panel, Series, Tone, Unit, Value};
+use interleave_sim::action::Action;
 
 /// A reading of a clock, or the difference of two readings, in microseconds.
 pub type Reading = i64;

@@ -1,10 +1,10 @@
 //! What the stage calls the bank's servers, accounts and operations.
 
-use crate::protocols::blocks::accounts::{home, is_person};
-use crate::protocols::blocks::phrases::plural;
-use crate::service::{Account, BankOp};
-use crate::types::NodeId;
-use crate::view::{Card, Chip, Tone};
+use interleave_blocks::accounts::{home, is_person};
+use interleave_blocks::phrases::plural;
+use interleave_model::spec::{Account, BankOp};
+use interleave_model::types::NodeId;
+use interleave_model::view::{Card, Chip, Tone};
 
 /// From this many servers on, each step of an order has a server of its own.
 const SHOP_SERVERS: u32 = 4;

@@ -2,9 +2,18 @@
 
 mod bank_words;
 
-// Each line adds a protocol to the catalog, in this order.
 pub mod mvcc;
 pub mod atomic_commit;
 pub mod saga;
 pub mod write_ahead_log;
 pub mod idempotence;
+
+// The order of the catalog.
+interleave_entry::family!(
+    Transactions:
+    mvcc::Mvcc,
+    atomic_commit::AtomicCommit,
+    saga::Saga,
+    write_ahead_log::WriteAheadLog,
+    idempotence::Idempotence,
+);

@@ -4,8 +4,8 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use crate::guest::history::Step;
-use crate::guest::turn::{Clocks, Turn};
+use crate::history::Step;
+use crate::turn::{Clocks, Turn};
 
 /// The id of a program's only timer.
 pub const WAKE: u64 = 0;

@@ -2,9 +2,9 @@
 
 use std::mem;
 
-use crate::guest::limits::{MIB, TEXT_CHARS};
-use crate::guest::turn::{Effect, Turn};
-use crate::guest::wasm::THREADS;
+use crate::limits::{MIB, TEXT_CHARS};
+use crate::turn::{Effect, Turn};
+use crate::wasm::THREADS;
 
 /// The longest line.
 const LINE_BYTES: usize = 8 * MIB;

@@ -9,9 +9,9 @@ use std::sync::mpsc::Sender;
 
 use super::executable::{Executable, Launch, WAKE};
 use super::streams::Batch;
-use crate::guest::history::Step;
-use crate::guest::turn::{Clocks, Effect};
-use crate::types::Time;
+use crate::history::Step;
+use crate::turn::{Clocks, Effect};
+use interleave_model::types::Time;
 
 pub struct Tape {
     /// The batches of each node, in the order of their times.

@@ -1,6 +1,6 @@
 //! The functions of the interpreter that the host calls, and copies of its state.
 
-use crate::guest::wasm::{PAGE_BYTES, PAGES, STACK_POINTER, Sandbox, Trap};
+use crate::wasm::{PAGE_BYTES, PAGES, STACK_POINTER, Sandbox, Trap};
 
 /// The memory begins with the C code's stack, which grows down from here. Data and heap follow.
 const STACK_TOP: u32 = 1 << 20;

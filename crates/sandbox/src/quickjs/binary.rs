@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 
 use xxhash_rust::xxh64::xxh64;
 
-use crate::guest::wasm::{self, Module};
+use crate::wasm::{self, Module};
 
 const PACKAGE: &str = "quickjs-wasi@3.11.1";
 /// Tells versions apart. Safety does not rest on it: any module is metered and confined.

@@ -7,7 +7,7 @@
 use wasmparser::BinaryReader;
 
 use super::api::QuickJs;
-use crate::guest::wasm::{FUEL, Trap};
+use crate::wasm::{FUEL, Trap};
 
 // The offsets of fields in the structures of `quickjs.c`.
 const RUNTIME_CURRENT_FRAME: u32 = 660;

@@ -1,8 +1,8 @@
 //! Replaces the code or the program in a scenario's text.
 
-use crate::scenario::syntax::lex::{bare_or_quoted, code_line, lex};
-use crate::scenario::syntax::program;
-use crate::scenario::{Document, LANES};
+use crate::syntax::lex::{bare_or_quoted, code_line, lex};
+use crate::syntax::program;
+use crate::{Document, LANES};
 
 impl Document {
     /// Returns which line of the code a line of the text is, if it is one. Both count from 1.
@@ -13,7 +13,8 @@ impl Document {
     }
 
     /// Returns the text with a module in place of the one with the hash `old`.
-    pub(crate) fn with_program(&self, old: &str, file: &str, hash: &str) -> Document {
+    #[doc(hidden)]
+    pub fn with_program(&self, old: &str, file: &str, hash: &str) -> Document {
         let replaced = |line: &String| {
             let lexed = lex(line);
             let mut words = Vec::from_iter(lexed.tokens.iter().map(|token| &*token.text));

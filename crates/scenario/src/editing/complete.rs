@@ -4,14 +4,14 @@
 //! caret, and the parser's error lists the words that it knows there. So completion covers
 //! everything that the parser reads, and offers nothing that the parser rejects.
 
-use crate::blueprint::{self, Setting};
-use crate::check::isolation::Kind;
-use crate::protocols::{self, Entry};
-use crate::scenario::parse_full;
-use crate::scenario::syntax::diagnostic::Diagnostic;
-use crate::scenario::syntax::lex::lex;
-use crate::scenario::{Document, LANES};
-use crate::service::Consistency;
+use crate::parse_full;
+use crate::syntax::diagnostic::Diagnostic;
+use crate::syntax::lex::lex;
+use crate::{Document, LANES};
+use interleave_catalog::{self as catalog, Entry};
+use interleave_check::isolation::Kind;
+use interleave_design::{self as design, Setting};
+use interleave_model::spec::Consistency;
 
 /// A word that the parser always rejects.
 const STRANGER: &str = "¿";
@@ -69,7 +69,7 @@ pub fn complete(text: &str, line: u32, column: u32) -> Completion {
     let entry = document.lines().iter().find_map(|line| {
         let lexed = lex(line);
         let named = lexed.tokens.get(nth).filter(|_| nth == 0 || lexed.tokens[0].text == "beside");
-        protocols::find(&named?.text)
+        catalog::find(&named?.text)
     });
     let wanted = typed.to_ascii_lowercase();
     let mut candidates = Vec::new();
@@ -148,7 +148,7 @@ fn describe(word: &str, head: &str, entry: Option<&Entry>) -> &'static str {
     if let Some(what) = in_table(LINES).filter(|_| first) {
         return what;
     }
-    if let Some(listing) = protocols::listing(word).filter(|_| first || beside) {
+    if let Some(listing) = catalog::listing(word).filter(|_| first || beside) {
         return listing.title;
     }
     if let Some(setting) = design_setting(word, head) {
@@ -186,10 +186,10 @@ fn describe(word: &str, head: &str, entry: Option<&Entry>) -> &'static str {
 fn design_setting(word: &str, head: &str) -> Option<&'static Setting> {
     let tokens = lex(head).tokens;
     let first = &*tokens.iter().find(|token| !LANES.contains(&&*token.text))?.text;
-    let mut kinds = blueprint::Kind::ALL.into_iter();
+    let mut kinds = design::Kind::ALL.into_iter();
     let settings = match first {
-        "request" => blueprint::REQUEST_SETTINGS.to_vec(),
-        "call" => blueprint::call_settings(),
+        "request" => design::REQUEST_SETTINGS.to_vec(),
+        "call" => design::call_settings(),
         _ => kinds.find(|kind| kind.word() == first)?.settings(),
     };
     settings.into_iter().find(|setting| word.strip_suffix('=') == Some(setting.name))

@@ -1,14 +1,14 @@
 //! Edits the actions in a text. Everything else stays as the user wrote it.
 
-use crate::order::SortShort;
-use crate::scenario::limits::{AFTER_LAST, MAX_TIME};
-use crate::scenario::parse_full;
-use crate::scenario::syntax::action::{print_scheduled, print_untimed};
-use crate::scenario::syntax::lex::lex;
-use crate::scenario::syntax::parse::last_time;
-use crate::scenario::{Document, LANES, Scenario};
-use crate::sim::action::Scheduled;
-use crate::types::{MILLISECOND, NodeNames, Span};
+use crate::limits::{AFTER_LAST, MAX_TIME};
+use crate::parse_full;
+use crate::syntax::action::{print_scheduled, print_untimed};
+use crate::syntax::lex::lex;
+use crate::syntax::parse::last_time;
+use crate::{Document, LANES, Scenario};
+use interleave_model::sort::SortShort;
+use interleave_model::types::{MILLISECOND, NodeNames, Span};
+use interleave_sim::action::Scheduled;
 
 impl Document {
     /// Returns the document with one more action, which the user took during a run.

@@ -1,11 +1,11 @@
 //! A line of a text, whose words can be changed without touching its spaces and its comment.
 
-use crate::blueprint::{KEYWORDS, Kind};
-use crate::scenario::syntax::lex::{Token, as_written, lex};
-use crate::scenario::syntax::units::read_time;
-use crate::scenario::{Document, LANES};
-pub(super) use crate::sim::region::same_name as same;
-use crate::types::Time;
+use crate::syntax::lex::{Token, as_written, lex};
+use crate::syntax::units::read_time;
+use crate::{Document, LANES};
+use interleave_design::{KEYWORDS, Kind};
+use interleave_model::types::Time;
+pub(super) use interleave_sim::region::same_name as same;
 
 /// A line with its words. They keep their capitals, and do not include `first` or `second`.
 #[derive(Clone, Debug)]

@@ -3,11 +3,11 @@
 //! The parser checks new names and delays, when the caller reads the changed text.
 
 use super::line::{Line, document_of, lines_of, silence_captions};
-use crate::protocols::LISTINGS;
-use crate::scenario::syntax::cursor::looks_like_node;
-use crate::scenario::{Document, Scenario, parse_full};
-use crate::sim::region::same_name;
-use crate::types::{NodeId, Time};
+use crate::syntax::cursor::looks_like_node;
+use crate::{Document, Scenario, parse_full};
+use interleave_catalog::LISTINGS;
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::region::same_name;
 
 const REGION: &str = "region";
 const BETWEEN: &str = "between";
@@ -83,7 +83,8 @@ pub fn place(
 }
 
 /// Returns the document of a design with its captions and their claims as comments. Its goals stay.
-pub(crate) fn without_captions(document: &Document, end: Time) -> Document {
+#[doc(hidden)]
+pub fn without_captions(document: &Document, end: Time) -> Document {
     let mut lines = lines_of(document);
     silence_captions(&mut lines, end);
     document_of(&lines)

@@ -2,9 +2,9 @@
 //! it, including spaces and comments.
 
 use super::regions;
-use crate::protocols;
-use crate::scenario::syntax::lex::{Token, lex};
-use crate::scenario::{Document, LANES};
+use crate::syntax::lex::{Token, lex};
+use crate::{Document, LANES};
+use interleave_catalog as catalog;
 
 /// Identifies a setting in the head of a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -118,7 +118,7 @@ impl Document {
     /// If a change is one of `nodes` or `clients`, returns the letter of these nodes, and their
     /// number before and after it.
     fn recounted(&self, place: HeadPlace<'_>, value: Option<&str>) -> Option<(char, (u32, u32))> {
-        let listing = protocols::listing(place.line)?;
+        let listing = catalog::listing(place.line)?;
         let (letter, bounds) = match place.name {
             "nodes" => ('n', listing.servers),
             "clients" => ('c', listing.clients),
@@ -145,7 +145,7 @@ impl Document {
                 Some(of) if of == lane => lines.extend(behind(line, LANES[lane])),
                 Some(_) => {}
                 None if word == "beside" => {}
-                None if lane == 1 && protocols::listing(&word).is_some() => {
+                None if lane == 1 && catalog::listing(&word).is_some() => {
                     let counts = lex(line).tokens.into_iter().filter(|token| {
                         ["nodes=", "clients="].iter().any(|name| token.text.starts_with(name))
                     });
@@ -182,7 +182,7 @@ impl Document {
     pub fn beside_flawless(&self) -> Document {
         let lines = self.lines().iter().flat_map(|line| match &*first_word(line) {
             "flaw" | "expect" => vec![format!("first {}", from_word(line, 0))],
-            word if protocols::listing(word).is_some() => {
+            word if catalog::listing(word).is_some() => {
                 let tokens = lex(line).tokens;
                 let own =
                     |word: &&str| !word.starts_with("nodes=") && !word.starts_with("clients=");
@@ -287,7 +287,7 @@ fn add(lines: &mut Vec<String>, place: HeadPlace<'_>, word: &str) {
 fn rank(word: &str) -> usize {
     const ORDER: [&str; 8] =
         ["interleave", "title", "", "beside", "seed", "network", "clients", "flaw"];
-    match protocols::listing(word) {
+    match catalog::listing(word) {
         Some(_) => 3,
         None if word.is_empty() => 0,
         None => ORDER.iter().position(|known| *known == word).map_or(0, |at| at + 1),
@@ -297,7 +297,7 @@ fn rank(word: &str) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::parse;
+    use crate::parse;
 
     const TEXT: &str = "\
 # what it is about
@@ -362,7 +362,7 @@ flaw commit_old_term
         assert!(right.contains("\nfirst flaw commit_old_term\n"), "{right}");
         assert!(!right.contains("second flaw"), "{right}");
         let scenario = parse(&right).scenario.expect("it still reads");
-        let flaws = |lane: &crate::scenario::Scenario| lane.setup.params.flaws[0];
+        let flaws = |lane: &crate::Scenario| lane.setup.params.flaws[0];
         assert_eq!(scenario.lanes().map(flaws).collect::<Vec<_>>(), [true, false]);
         for (lane, heals) in [(0, "at 3s heal"), (1, "at 2s heal")] {
             let alone = slow.alone(lane);
@@ -403,7 +403,7 @@ flaw commit_old_term
 
     #[test]
     fn every_scenario_of_the_library_can_be_changed_and_keeps_its_actions() {
-        for known in crate::scenario::library::all() {
+        for known in crate::library::all() {
             let parsed = parse(known.text);
             let scenario = parsed.scenario.expect("the library is sound");
             let document =

@@ -4,8 +4,8 @@
 //! escaped for HTML, Markdown, quoted-printable mail or another address. Nothing here can make a
 //! damaged payload pass: its length and checksum are verified afterwards.
 
-use crate::scenario::syntax::lex::{is_zero_width, lex};
-use crate::scenario::syntax::spelling::ends_in_own_words;
+use crate::syntax::lex::{is_zero_width, lex};
+use crate::syntax::spelling::ends_in_own_words;
 
 /// Marks the place of a line break, where a link may or may not continue.
 pub const BREAK: char = '\n';

@@ -8,12 +8,12 @@
 use std::fmt;
 use std::hash::Hasher;
 
-use crate::checksum::crc32;
-use crate::scenario::FullScenario;
-use crate::sim::digest::Digest;
-use crate::sim::session::{LossReason, Outcome, Session, Watch};
-use crate::sim::trace::{Event, EventKind};
-use crate::types::{MessageName, Time};
+use crate::FullScenario;
+use interleave_model::checksum::crc32;
+use interleave_model::types::{MessageName, Time};
+use interleave_sim::digest::Digest;
+use interleave_sim::session::{LossReason, Outcome, Session, Watch};
+use interleave_sim::trace::{Event, EventKind};
 
 /// The name of the parameter.
 const NAME: &str = "run";

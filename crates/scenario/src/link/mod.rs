@@ -22,7 +22,8 @@
 
 mod extract;
 mod fingerprint;
-pub(crate) mod packed;
+#[doc(hidden)]
+pub mod packed;
 
 use std::fmt;
 
@@ -33,16 +34,16 @@ use miniz_oxide::deflate::core as deflate;
 use miniz_oxide::inflate::TINFLStatus;
 use miniz_oxide::inflate::core as inflate;
 
-use crate::protocols;
-use crate::scenario::limits::MAX_TEXT;
-use crate::scenario::syntax::diagnostic::{Diagnostic, nearest, quote, words_of};
-use crate::scenario::syntax::lex::{Token, lex};
-use crate::scenario::syntax::units;
-use crate::scenario::{Document, FullScenario, Scenario, library, parse_full};
-use crate::types::{Span, Time};
+use crate::limits::MAX_TEXT;
+use crate::syntax::diagnostic::{Diagnostic, nearest, quote, words_of};
+use crate::syntax::lex::{Token, lex};
+use crate::syntax::units;
+use crate::{Document, FullScenario, Scenario, library, parse_full};
 use extract::{BREAK, Kind, Route};
 pub use fingerprint::Comparison;
 use fingerprint::Fingerprint;
+use interleave_catalog as catalog;
+use interleave_model::types::{Span, Time};
 
 /// The maximum length of a link, in characters.
 pub const MAX_LINK: usize = 16 * 1024;
@@ -94,6 +95,7 @@ pub struct Position {
 }
 
 /// A link with its scenario, ready to run.
+#[doc(hidden)]
 pub struct Opened {
     /// The text.
     pub document: Document,
@@ -110,7 +112,8 @@ pub struct Opened {
 
 /// What a link says about the run that it was made from. It takes longer to get than the rest.
 #[derive(Clone, Copy)]
-pub(crate) struct Origin {
+#[doc(hidden)]
+pub struct Origin {
     revision: u32,
     fingerprint: Option<Fingerprint>,
 }
@@ -217,6 +220,7 @@ pub fn encode_full(scenario: &FullScenario, at: Option<Position>) -> Result<Stri
 }
 
 /// Writes a link to a text, without a fingerprint.
+#[doc(hidden)]
 pub fn encode(scenario: &Scenario, text: &str, at: Option<Position>) -> Result<String, LinkError> {
     encode_text(text, scenario.revision(), at)
 }
@@ -280,7 +284,7 @@ pub fn is_link(text: &str) -> bool {
         let is_setting = |word: &Token<'_>| word.text.contains('=') && !word.text.contains('/');
         let is_version = first.text == "interleave"
             && matches!(rest, [number] if number.text.parse::<u64>().is_ok());
-        is_version || (protocols::listing(&first.text).is_some() && rest.iter().all(is_setting))
+        is_version || (catalog::listing(&first.text).is_some() && rest.iter().all(is_setting))
     };
     // A `#/text/` link may itself contain lines of a scenario.
     let is_text_link = text.split_whitespace().next().is_some_and(|word| word.contains("#/text/"));
@@ -315,6 +319,7 @@ pub fn text_of(link: &str) -> Option<String> {
 }
 
 /// Like [`open_full`], for the part that a [`Scenario`] holds.
+#[doc(hidden)]
 pub fn open(link: &str) -> Result<Opened, LinkError> {
     let (full, position) = open_full(link)?;
     let (document, library, made_with) = (full.document.clone(), full.library, full.link_revision);
@@ -595,7 +600,7 @@ fn take_number(rest: &mut &[u8]) -> Result<u32, LinkError> {
 
 /// CRC-32 as in Ethernet and zip files, over the revision and the text.
 fn checksum(revision: u32, text: &str) -> u32 {
-    crate::checksum::crc32(&[&revision.to_le_bytes(), text.as_bytes()])
+    interleave_model::checksum::crc32(&[&revision.to_le_bytes(), text.as_bytes()])
 }
 
 /// Deflates a text that may refer back into [`DICTIONARY`].

@@ -3,18 +3,18 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use crate::protocols;
-use crate::scenario::syntax::action::print_target;
-use crate::scenario::syntax::expect::{
+use crate::syntax::action::print_target;
+use crate::syntax::expect::{
     CallState, Condition, Counted, Fact, FieldFact, LoadFact, Op, as_number,
 };
-use crate::scenario::syntax::units::show_share;
-use crate::sim::action::Target;
-use crate::sim::meter::{Metric, rounded};
-use crate::sim::region;
-use crate::sim::session::{Call, NodeSnapshot, Outcome, Session};
-use crate::types::{NodeId, Span, Time};
-use crate::view::{Panel, Value, show_generation};
+use crate::syntax::units::show_share;
+use interleave_catalog as catalog;
+use interleave_model::types::{NodeId, Span, Time};
+use interleave_model::view::{Panel, Value, show_generation};
+use interleave_sim::action::Target;
+use interleave_sim::meter::{Metric, rounded};
+use interleave_sim::region;
+use interleave_sim::session::{Call, NodeSnapshot, Outcome, Session};
 
 /// Passing over this many open requests costs about as much as reading a node.
 const REQUESTS_PER_LOOK: u64 = 500;
@@ -102,7 +102,7 @@ impl<'a> Scene<'a> {
         self.looks.set(self.looks.get() + 1);
         let mut snapshot = self.session.node(node);
         // The ids of a design's nodes are nowhere in its text.
-        if protocols::listing(self.session.info().id).is_some_and(|it| it.is_composed) {
+        if catalog::listing(self.session.info().id).is_some_and(|it| it.is_composed) {
             snapshot.name = self.session.setup().name_of(node).unwrap_or(snapshot.name);
         }
         let snapshot = Rc::new(snapshot);
@@ -118,7 +118,7 @@ impl<'a> Scene<'a> {
     }
 
     fn has_role(&self, node: &NodeSnapshot, role: usize) -> bool {
-        let role = protocols::roles(self.session.info()).nth(role);
+        let role = catalog::roles(self.session.info()).nth(role);
         node.up && role.is_some_and(|role| role.covers(&node.view))
     }
 
@@ -131,7 +131,7 @@ impl<'a> Scene<'a> {
             Target::Role(word) => word,
         };
         let is_group = || self.session.setup().groups().any(|(name, _)| name == word);
-        let role = protocols::roles(self.session.info()).find(|role| role.is_named(word));
+        let role = catalog::roles(self.session.info()).find(|role| role.is_named(word));
         let Some(role) = role.filter(|_| !is_group()) else {
             let (setup, regions) = (self.session.setup(), self.session.setup().regions());
             if let Some(place) = region::named(&regions, word) {
@@ -184,7 +184,8 @@ impl<'a> Scene<'a> {
     }
 
     /// The value that a fact compares. `None` for a latency if nothing was answered.
-    pub(crate) fn measure(&self, fact: &LoadFact, now: Time) -> Option<u64> {
+    #[doc(hidden)]
+    pub fn measure(&self, fact: &LoadFact, now: Time) -> Option<u64> {
         match self.session.truth().and_then(|truth| truth.meter()) {
             Some(meter) if fact.is_share => {
                 self.looks.set(self.looks.get() + meter.open() as u64 / REQUESTS_PER_LOOK);

@@ -4,16 +4,17 @@ use std::ops::Deref;
 
 use super::fact::{Judged, Scene};
 use super::trace::with_names;
-use crate::check::{Judgement, Limits};
-use crate::scenario::limits::MAX_EVENTS;
-use crate::scenario::syntax::expect::{Expectation, Fact, HistoryFact, When};
-use crate::scenario::{Expect, FullScenario, Scenario};
-use crate::sim::full_verdict::FullVerdict;
-use crate::sim::memory;
-use crate::sim::meter::SLICE;
-use crate::sim::session::{Recovery, Session, Watch};
-use crate::sim::verdict::Verdict;
-use crate::types::{SECOND, Span, Time};
+use crate::limits::MAX_EVENTS;
+use crate::syntax::expect::{Expectation, Fact, HistoryFact, When};
+use crate::{Expect, FullScenario, Scenario};
+use interleave_check::{Judgement, Limits, turns};
+use interleave_model::types::{SECOND, Span, Time};
+use interleave_sim::full_verdict::FullVerdict;
+use interleave_sim::memory;
+use interleave_sim::meter::SLICE;
+use interleave_sim::session::{Recovery, Session, Watch};
+use interleave_sim::verdict::Verdict;
+use interleave_sim::{HistoryChecker, RecoveryChecker};
 
 /// How many nodes may be read to evaluate the facts of one run. A run that needs more fails with a
 /// message.
@@ -32,6 +33,7 @@ pub struct Runner {
 }
 
 /// The result of a run.
+#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Report {
     /// One for each `expect` line, in their order.
@@ -54,13 +56,24 @@ pub struct Report {
     pub beside: Option<(&'static str, Box<Report>)>,
 }
 
-/// The [`Report`] of one run, with everything else that is known about its properties.
+/// The result of one run.
+///
+/// Besides the fields below, it has these by dereferencing:
+///
+/// | member | content |
+/// |---|---|
+/// | `passed()`, `failures()` | whether all is as expected; what is not, one line each |
+/// | `outcomes` | an [`Outcome`] for each `expect` line |
+/// | `violations` | the violated properties that no `expect` line mentions, with the reasons |
+/// | `stopped` | why the run ended early, if it did |
+/// | `steps`, `time`, `digest` | the number of events, the time at the end, and the digest of the run |
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct FullReport {
     /// The part that every release knows.
+    #[doc(hidden)]
     pub report: Report,
-    /// The companions of its verdicts.
+    /// Every property and its state at the end.
     pub full_verdicts: Vec<FullVerdict>,
     /// The lines that expect a property which is not promised, with the reasons. They pass, but show nothing.
     pub empty_expectations: Vec<(u32, String)>,
@@ -68,6 +81,7 @@ pub struct FullReport {
 
 impl FullReport {
     /// Returns the part that a [`Report`] holds.
+    #[doc(hidden)]
     pub fn into_released(self) -> Report {
         let FullReport { report, full_verdicts: _, empty_expectations: _ } = self;
         report
@@ -153,6 +167,7 @@ enum State {
 
 impl Runner {
     /// A run at its start.
+    #[doc(hidden)]
     pub fn new(scenario: &Scenario, watch: Watch) -> Result<Runner, String> {
         Ok(Runner::with(scenario, scenario.start_alone(watch)?))
     }
@@ -205,12 +220,13 @@ impl Runner {
         self.stopped.is_none()
     }
 
-    /// Runs to the end. `limits` bounds the work of each check of the clients' history.
+    /// Like [`Runner::finish_full`], for the part that a [`Report`] holds.
+    #[doc(hidden)]
     pub fn finish(self, limits: &Limits) -> Report {
         self.finish_full(limits).into_released()
     }
 
-    /// The same with everything else that is known about the properties.
+    /// Runs to the end. `limits` bounds the work of each check of the clients' history.
     pub fn finish_full(mut self, limits: &Limits) -> FullReport {
         while self.step() {}
         if self.stopped.is_none() {
@@ -352,8 +368,7 @@ impl Runner {
     }
 
     fn recovery(&self) -> Recovery {
-        crate::sim::recovery::link();
-        self.session.recovery()
+        self.session.recovery_with(RecoveryChecker::link())
     }
 
     /// Checks the clients' history against an expectation.
@@ -362,8 +377,7 @@ impl Runner {
             HistoryFact::Is(promise) | HistoryFact::IsNot(promise) => promise,
             HistoryFact::Shows(_) => self.session.promise(),
         };
-        crate::sim::link_checker();
-        self.session.judge(promise, limits)
+        turns::finish(self.session.judge_with(HistoryChecker::link(), promise, *limits))
     }
 
     /// The violated properties that are promised and that no `expect` line mentions.
@@ -455,6 +469,7 @@ pub fn advance(session: &mut dyn Session, until: Time) -> Result<(), &'static st
 
 /// Runs a scenario to its end and checks every property. Each of two runs side by side is evaluated
 /// on its own.
+#[doc(hidden)]
 pub fn run(scenario: &Scenario) -> Result<Report, String> {
     let mut report = Runner::new(scenario, Watch::PROPERTIES)?.finish(&Limits::default());
     if let Some(beside) = &scenario.beside {
@@ -464,11 +479,13 @@ pub fn run(scenario: &Scenario) -> Result<Report, String> {
 }
 
 /// Like [`run`], for everything that a text gives.
+#[doc(hidden)]
 pub fn run_full(scenario: &FullScenario) -> Result<Report, String> {
     Ok(joined(scenario, &run_lanes(scenario)?))
 }
 
-/// Returns the report of the run, and then that of the one beside it.
+/// Runs a scenario to its end, and checks every property and expectation. Returns the report of the
+/// run, and then that of the one beside it.
 pub fn run_lanes(scenario: &FullScenario) -> Result<Vec<FullReport>, String> {
     let runners =
         (0..scenario.lanes().count()).map(|it| Runner::of_lane(scenario, it, Watch::PROPERTIES));
@@ -476,7 +493,8 @@ pub fn run_lanes(scenario: &FullScenario) -> Result<Vec<FullReport>, String> {
 }
 
 /// Combines the result of [`run_lanes`] into one report.
-pub(crate) fn joined(scenario: &Scenario, lanes: &[FullReport]) -> Report {
+#[doc(hidden)]
+pub fn joined(scenario: &Scenario, lanes: &[FullReport]) -> Report {
     let beside = scenario.beside.as_ref().zip(lanes.get(1));
     let beside = beside.map(|(lane, it)| (lane.entry.info.id, Box::new(it.report.clone())));
     Report { beside, ..lanes[0].report.clone() }

@@ -2,13 +2,13 @@
 
 use std::fmt::Write;
 
-use crate::protocols;
-use crate::scenario::syntax::action::print_action;
-use crate::sim::info::Info;
-use crate::sim::kinds;
-use crate::sim::session::Session;
-use crate::sim::trace::{Event, EventKind, Sent};
-use crate::types::{NodeNames, SECOND};
+use crate::syntax::action::print_action;
+use interleave_catalog as catalog;
+use interleave_model::types::{NodeNames, SECOND};
+use interleave_sim::info::Info;
+use interleave_sim::kinds;
+use interleave_sim::session::Session;
+use interleave_sim::trace::{Event, EventKind, Sent};
 
 /// Returns an event in one line: its number, its time, what happened, what it sent and reported.
 pub fn line(event: &Event, names: NodeNames, info: &Info) -> String {
@@ -22,8 +22,9 @@ pub fn line(event: &Event, names: NodeNames, info: &Info) -> String {
 
 /// Puts the names of a design's nodes into a sentence, because its text has no ids. The sentences of
 /// other runs stay as they are.
-pub(crate) fn with_names(run: &dyn Session, sentence: &str) -> String {
-    let is_composed = protocols::listing(run.info().id).is_some_and(|it| it.is_composed);
+#[doc(hidden)]
+pub fn with_names(run: &dyn Session, sentence: &str) -> String {
+    let is_composed = catalog::listing(run.info().id).is_some_and(|it| it.is_composed);
     if !is_composed && run.setup().program().is_none() {
         return sentence.to_string();
     }

@@ -8,22 +8,22 @@ use super::lex::{Lexed, Token, bare_or_quoted, lex};
 use super::naming::with_id;
 pub use super::spelling::VERBS;
 use super::{load, units};
-use crate::protocols::Entry;
-use crate::scenario::limits::{MANUAL_STEP, MAX_DRIFT_PPM};
-use crate::service::{OpError, RANDOM};
-use crate::sim::action::{
+use crate::limits::{MANUAL_STEP, MAX_DRIFT_PPM};
+use interleave_catalog::Entry;
+use interleave_model::spec::{OpError, RANDOM};
+use interleave_model::types::{MessageName, NodeId, NodeNames, Span};
+use interleave_sim::action::{
     Action, Direction, LinkChange, MessageRef, Moment, Rule, RuleEffect, Scheduled, Target,
 };
-use crate::sim::command;
-use crate::sim::info::{ArgInfo, ArgKind, Info};
-use crate::sim::session::{LinkConditions, Setup};
-use crate::types::{MessageName, NodeId, NodeNames, Span};
+use interleave_sim::command;
+use interleave_sim::info::{ArgInfo, ArgKind, Info};
+use interleave_sim::session::{LinkConditions, Setup};
 
 /// The kinds of message that every protocol with clients has.
 pub const CLIENT_KINDS: &[&str] = &["Request", "Reply"];
 
 /// The timers of clients.
-pub const CLIENT_TIMERS: &[&str] = &crate::sim::core::CLIENT_TIMERS;
+pub const CLIENT_TIMERS: &[&str] = &interleave_sim::core::CLIENT_TIMERS;
 
 const LINK_SETTINGS: &str = "`delay=`, `loss=`, `duplicate=` or `order=`";
 
@@ -57,7 +57,8 @@ pub fn parse_action(text: &str, known: ActionContext) -> Read<Action> {
 }
 
 /// Like [`parse_action`], for a run: the action may use the names of its regions, groups and nodes.
-pub(crate) fn parse_action_in(text: &str, known: ActionContext, setup: &Setup) -> Read<Action> {
+#[doc(hidden)]
+pub fn parse_action_in(text: &str, known: ActionContext, setup: &Setup) -> Read<Action> {
     let regions = setup.regions().into_iter().map(|region| region.name);
     let mut groups: Vec<String> = regions.chain(setup.groups().map(|it| it.0.into())).collect();
     groups.dedup();

@@ -4,11 +4,11 @@ use std::fmt::Display;
 
 use super::diagnostic::{Diagnostic, Fault, one_of, quote};
 use super::lex::{Lexed, Token, is_quote};
-use crate::protocols;
-use crate::sim::action::Target;
-use crate::sim::info::Info;
-use crate::sim::region::same_name;
-use crate::types::{NodeId, NodeNames, Time};
+use interleave_catalog as catalog;
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_sim::action::Target;
+use interleave_sim::info::Info;
+use interleave_sim::region::same_name;
 
 use super::units;
 
@@ -349,13 +349,13 @@ impl<'a> From<&'a Token<'a>> for Part<'a> {
 }
 
 /// Returns the known word that differs from `word` at most in its capitals.
-pub(in crate::scenario) fn spelled(word: &str, known: &[&'static str]) -> Option<&'static str> {
+pub(crate) fn spelled(word: &str, known: &[&'static str]) -> Option<&'static str> {
     known.iter().copied().find(|known| known.eq_ignore_ascii_case(word))
 }
 
 /// Returns the index of the current or former role that a word names.
-pub(in crate::scenario) fn find_role(info: &Info, word: &str) -> Option<usize> {
-    protocols::roles(info).position(|role| role.is_named(word))
+pub(crate) fn find_role(info: &Info, word: &str) -> Option<usize> {
+    catalog::roles(info).position(|role| role.is_named(word))
 }
 
 /// The words for roles: singular and plural.

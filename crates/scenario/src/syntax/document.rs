@@ -16,7 +16,7 @@ pub struct Document {
 }
 
 impl Document {
-    /// Splits any text into lines. [`crate::scenario::parse`] checks whether it is a valid scenario.
+    /// Splits any text into lines. [`crate::parse`] checks whether it is a valid scenario.
     pub fn parse(text: &str) -> Document {
         let text = text.strip_prefix('\u{feff}').unwrap_or(text);
         let lines = text.split('\n').flat_map(|line| line.trim_end_matches('\r').split('\r'));
@@ -28,7 +28,7 @@ impl Document {
     }
 
     /// A document of these lines.
-    pub(in crate::scenario) fn from_lines(lines: Vec<String>) -> Document {
+    pub(crate) fn from_lines(lines: Vec<String>) -> Document {
         Document { lines }
     }
 

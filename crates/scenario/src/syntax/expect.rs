@@ -4,13 +4,13 @@ use super::action::ActionContext;
 use super::cursor::{Cursor, Part, Read, find_role, role_words};
 use super::diagnostic::{one_of, quote, words_of};
 use super::units;
-use crate::check::isolation::Kind;
-use crate::service::Consistency;
-use crate::sim::action::Target;
-use crate::sim::info::PropertyKind;
-use crate::sim::meter::Metric;
-use crate::types::{NodeId, Time};
-use crate::view::read_generation;
+use interleave_check::isolation::Kind;
+use interleave_model::spec::Consistency;
+use interleave_model::types::{NodeId, Time};
+use interleave_model::view::read_generation;
+use interleave_sim::action::Target;
+use interleave_sim::info::PropertyKind;
+use interleave_sim::meter::Metric;
 
 /// An `expect` line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -135,8 +135,16 @@ pub struct LoadFact {
     pub value: u64,
     /// True if the count is compared as a share of the requests; see [`Meter::share`].
     ///
-    /// [`Meter::share`]: crate::sim::meter::Meter::share
+    /// [`Meter::share`]: interleave_sim::meter::Meter::share
     pub is_share: bool,
+}
+
+impl LoadFact {
+    /// The fact that a metric is less than a value.
+    #[doc(hidden)]
+    pub const fn below(metric: Metric, recent: bool, value: u64, is_share: bool) -> LoadFact {
+        LoadFact { metric, recent, op: Op::Less, value, is_share }
+    }
 }
 
 /// `n3.commit_index >= 1`, or `leader.match_index.n2 >= 4`.
@@ -238,7 +246,8 @@ impl Op {
     }
 
     /// Returns its sign.
-    pub(crate) fn word(self) -> &'static str {
+    #[doc(hidden)]
+    pub fn word(self) -> &'static str {
         OPS.iter().find(|(_, op)| *op == self).map_or("", |(word, _)| word)
     }
 

@@ -5,18 +5,32 @@ use std::ops::Deref;
 use super::document::Document;
 use super::staging::{Cue, Staging};
 use super::unsupported::Unsupported;
-use crate::scenario::Scenario;
-use crate::sim::pair::Pair;
-use crate::sim::session::{Session, Watch};
-use crate::types::Time;
+use crate::Scenario;
+use interleave_model::types::Time;
+use interleave_sim::pair::Pair;
+use interleave_sim::session::{Session, Watch};
 
-/// A [`Scenario`] with everything else that its text gives.
+/// A scenario, as [`parse_full`](crate::parse_full) reads it from a text.
+/// [`run_lanes`](crate::run::run_lanes) runs it to its end, and [`start`](Self::start) event by event.
 ///
-/// A field about one of two runs is a list in the order of [`Scenario::lanes`].
+/// Besides the fields below, it has these by dereferencing:
+///
+/// | member | content |
+/// |---|---|
+/// | `title`, `entry`, `setup`, `until` | the title, the protocol, the inputs of the run and its end |
+/// | `says`, `expects` | the captions and the expectations |
+/// | `stage`, `poster` | the pictures on the stage, and the time of the preview |
+/// | `beside`, `lanes()`, `lane_titles()` | a second run on the same clock; both runs; their names |
+/// | `names()` | the names of the nodes |
+/// | `warnings()` | the settings that cannot work, one sentence each |
+///
+/// A function that takes a `&Scenario` accepts a reference to this type.
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct FullScenario {
-    /// The part that every release knows.
+    /// The part that every release knows. Other fields about one of two runs are lists in the order
+    /// of [`Scenario::lanes`].
+    #[doc(hidden)]
     pub scenario: Scenario,
     /// The text.
     pub document: Document,
@@ -26,11 +40,12 @@ pub struct FullScenario {
     /// then says whether the run differs from the one that was shared.
     pub link_revision: Option<u32>,
     /// The author's directions for the picture, in the order of their lines.
-    pub(in crate::scenario) cues: Vec<Cue>,
+    pub(crate) cues: Vec<Cue>,
 }
 
 impl FullScenario {
     /// Returns the part that a [`Scenario`] holds, unless that part would give another run.
+    #[doc(hidden)]
     pub fn into_released(self) -> Result<Scenario, Unsupported> {
         // Without `..`: a field that changes the run must give an error here whenever it is used.
         let FullScenario { scenario, document: _, library: _, link_revision: _, cues: _ } = self;
@@ -61,7 +76,7 @@ impl FullScenario {
         }
     }
 
-    pub(in crate::scenario) fn lane(&self, lane: usize) -> Result<&Scenario, String> {
+    pub(crate) fn lane(&self, lane: usize) -> Result<&Scenario, String> {
         self.lanes().nth(lane).ok_or_else(|| "the scenario has no such run".to_string())
     }
 
@@ -72,7 +87,8 @@ impl FullScenario {
     }
 
     /// The title or, if the text has none, that of the protocol.
-    pub(crate) fn heading(&self) -> &str {
+    #[doc(hidden)]
+    pub fn heading(&self) -> &str {
         if self.title.is_empty() { self.entry.info.title } else { &self.title }
     }
 }

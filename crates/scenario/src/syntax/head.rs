@@ -4,11 +4,11 @@ use super::action::{second_setting, unknown_setting};
 use super::cursor::{Cursor, Part, Read};
 use super::diagnostic::{one_of, quote, words_of};
 use super::units;
-use crate::protocols;
-use crate::scenario::limits::MAX_NODES;
-use crate::sim::info::{Info, ParamInfo, ParamKind, ParamValue, Params};
-use crate::sim::session::ClientRules;
-use crate::types::{NodeNames, Span, Time};
+use crate::limits::MAX_NODES;
+use interleave_catalog as catalog;
+use interleave_model::types::{NodeNames, Span, Time};
+use interleave_sim::info::{Info, ParamInfo, ParamKind, ParamValue, Params};
+use interleave_sim::session::ClientRules;
 
 /// Parses the settings of a protocol line. A second protocol uses the nodes of the first
 /// (`shared`).
@@ -25,7 +25,7 @@ pub fn read_params(
         (params.servers, params.clients) = (names.servers, names.clients);
         settings.clear();
     }
-    if protocols::listing(info.id).is_some_and(|listing| listing.is_composed)
+    if catalog::listing(info.id).is_some_and(|listing| listing.is_composed)
         && let Some(token) = cursor.peek()
     {
         let fault = cursor.at(token, "a design has no settings here, and its parts give its nodes");

@@ -12,9 +12,9 @@ use std::borrow::Cow;
 
 use super::spelling::{respell, respell_design};
 pub use super::token::Token;
-use crate::scenario::LANES;
-use crate::scenario::limits::MAX_STRING;
-pub use crate::view::writing::is_hidden;
+use crate::LANES;
+use crate::limits::MAX_STRING;
+pub use interleave_model::view::writing::is_hidden;
 
 /// A line split into words and a comment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,7 +69,8 @@ pub fn lex(line: &str) -> Lexed<'_> {
 }
 
 /// Like [`lex`] for a part, call or kind of request of a design, whose names keep their capitals.
-pub(crate) fn as_written(line: &str) -> Lexed<'_> {
+#[doc(hidden)]
+pub fn as_written(line: &str) -> Lexed<'_> {
     split(line, respell_design)
 }
 
@@ -133,13 +134,14 @@ pub fn bare_or_quoted(word: &str) -> Cow<'_, str> {
 }
 
 /// Returns true for straight and typographic double quotes.
-pub(in crate::scenario) fn is_quote(letter: char) -> bool {
+pub(crate) fn is_quote(letter: char) -> bool {
     matches!(letter, '"' | '“' | '”' | '„' | '‟' | '«' | '»' | '＂')
 }
 
 /// Returns true for characters that only guide the layout: the soft hyphen, the zero-width space,
 /// joiners and the byte order mark.
-pub(crate) fn is_zero_width(letter: char) -> bool {
+#[doc(hidden)]
+pub fn is_zero_width(letter: char) -> bool {
     matches!(letter, '\u{ad}' | '\u{180e}' | '\u{200b}'..='\u{200d}' | '\u{2060}' | '\u{feff}')
 }
 

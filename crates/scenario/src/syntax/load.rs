@@ -2,8 +2,8 @@
 
 use super::cursor::{Cursor, Read};
 use super::units::{self, read_scaled, with_decimal_point};
-use crate::sim::load::*;
-use crate::types::{Span, Time};
+use interleave_model::types::{Span, Time};
+use interleave_sim::load::*;
 
 const RATE_FORM: &str = "a rate such as `200/s`, or `off`";
 const FACTOR_FORM: &str = "a factor such as `4x`; `1x` is the usual speed";

@@ -13,7 +13,8 @@ mod load;
 mod naming;
 pub mod parse;
 pub mod print;
-pub(crate) mod program;
+#[doc(hidden)]
+pub mod program;
 pub(super) mod spelling;
 pub mod staging;
 pub mod thing;

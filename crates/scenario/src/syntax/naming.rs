@@ -4,9 +4,9 @@
 use super::cursor::{Cursor, Read, find_role, looks_like_node};
 use super::lex::{Lexed, Token};
 use super::spelling::VERBS;
-use crate::sim::info::Info;
-use crate::sim::session::Setup;
-use crate::types::{NodeId, NodeNames};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_sim::info::Info;
+use interleave_sim::session::Setup;
 
 /// The longest name, in letters. A card has no room for more.
 const NAME_MAX: usize = 16;
@@ -117,9 +117,9 @@ pub fn with_id<'l, 'g>(
 
 #[cfg(test)]
 mod tests {
-    use crate::scenario::parse;
-    use crate::sim::session::Watch;
-    use crate::types::NodeId;
+    use crate::parse;
+    use interleave_model::types::NodeId;
+    use interleave_sim::session::Watch;
 
     const HEAD: &str =
         "interleave 1\nraft nodes=3 clients=2\ngiven c1 name Zoë\ngiven n2 name Rome\n";

@@ -6,14 +6,14 @@ use super::action::{print_scheduled, print_untimed};
 use super::lex::{bare_or_quoted, code_line, quoted};
 use super::program::PROGRAM;
 use super::units::{show_change, show_delay};
-use crate::blueprint;
-use crate::scenario::{LANES, Scenario, VERSION};
-use crate::sim::action::LinkChange;
-use crate::sim::info::Params;
-use crate::sim::region;
-use crate::sim::session::{ClientRules, LinkConditions, Setup};
-use crate::types::Span;
-use crate::view::Cast;
+use crate::{LANES, Scenario, VERSION};
+use interleave_design as design;
+use interleave_model::types::Span;
+use interleave_model::view::Cast;
+use interleave_sim::action::LinkChange;
+use interleave_sim::info::Params;
+use interleave_sim::region;
+use interleave_sim::session::{ClientRules, LinkConditions, Setup};
 
 impl Scenario {
     /// The text that parses back to this scenario.
@@ -93,7 +93,7 @@ impl Scenario {
         let is_composed = self.entry.is_composed();
         // The names, groups and goals of a design follow from its lines.
         let given = setup.given.iter().filter(|(_, words)| match is_composed {
-            true => blueprint::is_line(words),
+            true => design::is_line(words),
             false if setup.program().is_some() && words[..] == [Setup::NAME, Cast::NODE_ZERO] => {
                 false
             }
@@ -123,7 +123,8 @@ impl Scenario {
 
     /// Returns the line of an action as this text should have it. The ids of a design move with its
     /// edits, so there it has the names of the nodes. With a program, it has `n0`.
-    pub(crate) fn with_names(&self, line: String) -> String {
+    #[doc(hidden)]
+    pub fn with_names(&self, line: String) -> String {
         let is_composed = self.entry.is_composed();
         if !is_composed && self.setup.program().is_none() {
             return line;

@@ -2,9 +2,9 @@
 
 use super::cursor::{Cursor, Read};
 use super::lex::Lexed;
-use crate::scenario::LANES;
-use crate::sim::session::NamedProgram;
-use crate::types::NodeId;
+use crate::LANES;
+use interleave_model::types::NodeId;
+use interleave_sim::session::NamedProgram;
 
 pub const PROGRAM: &str = "program";
 

@@ -148,7 +148,7 @@ fn after(now: Next, word: &str) -> Next {
 fn has_no_operation(word: &str) -> bool {
     const HEAD: [&str; 9] =
         ["beside", "group", "seed", "clients", "stage", "poster", "flaw", "say", "until"];
-    HEAD.contains(&word) || VERBS.contains(&word) || crate::protocols::listing(word).is_some()
+    HEAD.contains(&word) || VERBS.contains(&word) || interleave_catalog::listing(word).is_some()
 }
 
 /// Returns true if only a space separates two parts of one word: `500 ms`, `5ms .. 20ms`,

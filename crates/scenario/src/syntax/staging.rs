@@ -6,11 +6,12 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 
 use super::thing::{Part, Thing, Things};
-use crate::sim::info::StagePart;
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::info::StagePart;
 
 /// What the address of a Markdown link begins with if it marks a thing.
-pub(crate) const SEE: &str = "see:";
+#[doc(hidden)]
+pub const SEE: &str = "see:";
 
 /// The author's directions at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -34,7 +35,8 @@ pub struct Phrase {
 
 /// A mark as it is written: `[words](see:things "text")`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Marking {
+#[doc(hidden)]
+pub struct Marking {
     pub words: String,
     /// The words of things, with commas between them.
     pub things: String,
@@ -43,7 +45,8 @@ pub(crate) struct Marking {
 
 /// A direction of a scenario, and the time in which it holds.
 #[derive(Clone, Debug)]
-pub(crate) struct Cue {
+#[doc(hidden)]
+pub struct Cue {
     pub during: Range<Time>,
     pub staging: Staging,
 }
@@ -108,7 +111,8 @@ impl Staging {
     }
 
     /// Returns true if the author has named what the stage consists of.
-    pub(crate) fn insists(&self) -> bool {
+    #[doc(hidden)]
+    pub fn insists(&self) -> bool {
         self.shown().any(|thing| matches!(thing.part, Part::Picture(_)) || needs_network(thing))
     }
 

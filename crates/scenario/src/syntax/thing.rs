@@ -1,14 +1,15 @@
 //! Things of the picture, and the words by which authors name them: `n1`, `log`, `n1.timer`.
 
 use super::diagnostic::{nearest, quote};
-use crate::scenario::Scenario;
-use crate::sim::info::StagePart;
-use crate::sim::region::same_name;
-use crate::sim::session::Watch;
-use crate::types::NodeId;
+use crate::Scenario;
+use interleave_model::types::NodeId;
+use interleave_sim::info::StagePart;
+use interleave_sim::region::same_name;
+use interleave_sim::session::Watch;
 
 /// The name of the slider for the load.
-pub(crate) const LOAD: &str = "load";
+#[doc(hidden)]
+pub const LOAD: &str = "load";
 /// What precedes the name of a slider.
 const SLIDER: &str = "slider.";
 

@@ -1,12 +1,10 @@
 //! Parses and prints times, fractions and delays.
 
-use crate::scenario::limits::MAX_TIME;
-use crate::sim::action::{Delay, LinkChange, Moment};
-pub(in crate::scenario) use crate::sim::quantity::{
-    read_scaled, read_time_unbounded, with_decimal_point,
-};
-pub use crate::sim::quantity::{read_share, show_share};
-use crate::types::{Span, Time};
+use crate::limits::MAX_TIME;
+use interleave_model::types::{Span, Time};
+use interleave_sim::action::{Delay, LinkChange, Moment};
+pub(crate) use interleave_sim::quantity::{read_scaled, read_time_unbounded, with_decimal_point};
+pub use interleave_sim::quantity::{read_share, show_share};
 
 /// The syntax of a time, for error messages.
 pub const TIME_FORM: &str = "a time such as `150ms`, `0.5s` or `20us`";

@@ -3,6 +3,7 @@
 use super::diagnostic::Diagnostic;
 
 /// A place in a text that changes the run in a way that a released type cannot represent.
+#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Unsupported {
@@ -16,7 +17,8 @@ pub struct Unsupported {
 
 impl Unsupported {
     /// Returns the error of a released function. It names the `successor` that reads the text.
-    pub(crate) fn refusal(&self, successor: &str) -> Diagnostic {
+    #[doc(hidden)]
+    pub fn refusal(&self, successor: &str) -> Diagnostic {
         let Unsupported { line, column, cause } = *self;
         let message = format_args!("this function cannot represent {cause}; call `{successor}`");
         *Diagnostic::new(line, column, 0, message)

@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
-use crate::service::RANDOM;
-use crate::sim::contract::session::Session;
-use crate::sim::description::action::{
+use crate::contract::session::Session;
+use crate::description::action::{
     Action, Delay, Direction, LinkChange, MessageRef, Rule, RuleEffect, Target,
 };
-use crate::sim::description::info::{Importance, Info, MarkKind};
-use crate::sim::description::load::{Inbox, Load, Slowdown, show_bandwidth};
-use crate::sim::description::verdict::Verdict;
-use crate::sim::machine::trace::{Event, EventKind, Note};
-use crate::types::{MILLISECOND, NodeNames, Span, Time};
+use crate::description::info::{Importance, Info, MarkKind};
+use crate::description::load::{Inbox, Load, Slowdown, show_bandwidth};
+use crate::description::verdict::Verdict;
+use crate::machine::trace::{Event, EventKind, Note};
+use interleave_model::spec::RANDOM;
+use interleave_model::types::{MILLISECOND, NodeNames, Span, Time};
 
 /// Marked events closer together than this belong to one burst.
 const BURST: Time = 50 * MILLISECOND;
@@ -178,7 +178,8 @@ pub fn action(action: &Action, names: NodeNames) -> String {
 }
 
 /// Returns true for a word that no role could be, and that needs no article: `Frankfurt`, `us-east`.
-pub(crate) fn is_proper_name(word: &str) -> bool {
+#[doc(hidden)]
+pub fn is_proper_name(word: &str) -> bool {
     word.contains(|letter: char| !letter.is_ascii_lowercase() && letter != '_')
 }
 

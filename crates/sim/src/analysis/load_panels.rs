@@ -1,11 +1,11 @@
 //! The pictures of every run with load. A protocol or a scenario puts them on the stage by their titles.
 
-use crate::sim::description::info::StagePart;
-use crate::sim::machine::gauge::Usage;
-use crate::sim::machine::meter::{Meter, Metric, Sample, rounded};
-use crate::sim::machine::truth::Truth;
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Span, Time};
-use crate::view::{Axis, Count, Form, Panel, Series, Tone, Unit};
+use crate::description::info::StagePart;
+use crate::machine::gauge::Usage;
+use crate::machine::meter::{Meter, Metric, Sample, rounded};
+use crate::machine::truth::Truth;
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Span, Time};
+use interleave_model::view::{Axis, Count, Form, Panel, Series, Tone, Unit};
 
 /// The title of the plot of arrivals, throughput and errors.
 pub const THROUGHPUT: &str = "requests a second";
@@ -18,7 +18,8 @@ pub const OUTCOME: &str = "what users get";
 pub const BUSY: &str = "busy servers";
 
 /// The pictures as parts of a stage.
-pub(crate) const STAGE_PARTS: [StagePart; 4] = [
+#[doc(hidden)]
+pub const STAGE_PARTS: [StagePart; 4] = [
     StagePart::Picture(THROUGHPUT),
     StagePart::Picture(LATENCY),
     StagePart::Counts(OUTCOME),
@@ -50,7 +51,7 @@ pub fn panels(meter: &Meter, now: Time) -> [Panel; 3] {
 }
 
 /// Returns the table of the servers' queues, and of their busy shares in the last second.
-pub(in crate::sim) fn servers(truth: Truth<'_>, names: NodeNames) -> Panel {
+pub(crate) fn servers(truth: Truth<'_>, names: NodeNames) -> Panel {
     let row = |server: NodeId| {
         let Usage { queue, busy_permille, .. } = truth.recent_usage(server)?;
         Some((names.name(server), format!("{} % busy, {queue} waiting", busy_permille / 10)))

@@ -4,10 +4,10 @@
 use std::rc::Rc;
 use std::task::Poll;
 
-use crate::sim::contract::session::Session;
-use crate::sim::description::action::Action;
-use crate::sim::machine::trace::{Event, EventKind};
-use crate::types::Time;
+use crate::contract::session::Session;
+use crate::description::action::Action;
+use crate::machine::trace::{Event, EventKind};
+use interleave_model::types::Time;
 
 /// How many events may be computed again to follow a chain of causes.
 const CAUSES_WORK: u64 = 20_000;

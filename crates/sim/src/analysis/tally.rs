@@ -9,11 +9,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::order::SortShort;
-use crate::sim::contract::session::{Call, Outcome, Session};
-use crate::sim::machine::meter::{Meter, Metric, SLICE};
-use crate::sim::machine::trace::EventKind;
-use crate::types::{NodeNames, Time};
+use crate::contract::session::{Call, Outcome, Session};
+use crate::machine::meter::{Meter, Metric, SLICE};
+use crate::machine::trace::EventKind;
+use interleave_model::sort::SortShort;
+use interleave_model::types::{NodeNames, Time};
 
 /// The statistics of a run at its current position.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -75,7 +75,7 @@ impl<T> Chunks<T> {
 
 /// [`Rc::make_mut`] without a call if the value is not shared, which is so at nearly every event.
 #[inline(always)]
-pub(in crate::sim) fn unshared<T: Clone>(value: &mut Rc<T>) -> &mut T {
+pub(crate) fn unshared<T: Clone>(value: &mut Rc<T>) -> &mut T {
     if Rc::get_mut(value).is_none() {
         return Rc::make_mut(value);
     }
@@ -168,7 +168,7 @@ impl<T: fmt::Debug> fmt::Debug for Chunks<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::basics::digest::Digest;
+    use crate::basics::digest::Digest;
 
     fn numbers(to: u64) -> Chunks<u64> {
         (0..to).collect()

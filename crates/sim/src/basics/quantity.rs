@@ -1,6 +1,6 @@
 //! Times and shares as words: `150ms`, `0.5%`.
 
-use crate::types::{MICROSECOND, MILLISECOND, SECOND, Time};
+use interleave_model::types::{MICROSECOND, MILLISECOND, SECOND, Time};
 
 /// Reads a time that may be later than the end of any run.
 pub fn read_time_unbounded(word: &str) -> Result<Time, String> {

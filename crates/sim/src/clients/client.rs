@@ -1,7 +1,7 @@
 //! A client: a node that sends one request after another and records its calls.
 //!
 //! It handles operations and answers as text, so that it is compiled only once for all services.
-//! [`crate::sim::clients::group`] keeps them with their types.
+//! [`crate::clients::group`] keeps them with their types.
 //!
 //! A client asks the server that answered last, follows redirections, and after a timeout tries the
 //! next server. With an idempotency key, a retry repeats its serial number, so that servers can
@@ -10,13 +10,13 @@
 use std::hash::Hash;
 use std::rc::Rc;
 
-use crate::sim::basics::chunks::Chunks;
-use crate::sim::basics::digest::Digest;
-use crate::sim::contract::protocol::Answer;
-use crate::sim::contract::session::{Call, ClientRules, Outcome};
-use crate::sim::machine::core::{BACKOFF, TIMEOUT, TimerTag};
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Field, NodeView, Tone, Value};
+use crate::basics::chunks::Chunks;
+use crate::basics::digest::Digest;
+use crate::contract::protocol::Answer;
+use crate::contract::session::{Call, ClientRules, Outcome};
+use crate::machine::core::{BACKOFF, TIMEOUT, TimerTag};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Field, NodeView, Tone, Value};
 
 /// A client.
 #[derive(Clone, Debug)]
@@ -340,7 +340,7 @@ impl Client {
     }
 
     /// The index of the call that has used a serial number.
-    pub(in crate::sim) fn call_of(&self, number: u64) -> Option<u64> {
+    pub(crate) fn call_of(&self, number: u64) -> Option<u64> {
         self.first_numbers.partition_point(|first| *first <= number).checked_sub(1)
     }
 
@@ -355,12 +355,12 @@ impl Client {
     }
 
     /// Lets it wait for at least that long before it repeats a request or gives up.
-    pub(in crate::sim) fn extend_timeout(&mut self, timeout: Time) {
+    pub(crate) fn extend_timeout(&mut self, timeout: Time) {
         self.rules.timeout = self.rules.timeout.max(timeout);
     }
 
     /// The number of calls that have got their answer.
-    pub(in crate::sim) fn answered(&self) -> u64 {
+    pub(crate) fn answered(&self) -> u64 {
         self.answered
     }
 

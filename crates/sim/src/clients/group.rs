@@ -1,21 +1,22 @@
 //! All clients of a cluster, and what the kernel needs from them without knowing their service.
 //!
-//! [`crate::sim::clients::client`] is compiled once, this module once for each service, and the shell around it
+//! [`crate::clients::client`] is compiled once, this module once for each service, and the shell around it
 //! once for each protocol.
 
 use std::rc::Rc;
 
 use super::client::{Client, ClientEffect, ClientEvent, Ending, When};
 use super::judge::{self, Caller};
-use crate::check::turns::Work;
-use crate::check::{Judgement, Limits};
-use crate::service::{Consistency, Service, workload};
-use crate::sim::basics::chunks::Chunks;
-use crate::sim::basics::digest::Digest;
-use crate::sim::contract::protocol::{Answer, Complete, Phase, Request, TimerTag, Token};
-use crate::sim::contract::session::{Call, ClientRules};
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Field, MessageView, NodeView, Value};
+use crate::basics::chunks::Chunks;
+use crate::basics::digest::Digest;
+use crate::contract::linked::HistoryChecker;
+use crate::contract::protocol::{Answer, Complete, Phase, Request, TimerTag, Token};
+use crate::contract::session::{Call, ClientRules};
+use interleave_check::turns::Work;
+use interleave_check::{Judgement, Limits};
+use interleave_model::spec::{Consistency, Service, workload};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Field, MessageView, NodeView, Value};
 
 /// The clients without the types of their service.
 pub trait AnyClients {
@@ -46,6 +47,7 @@ pub trait AnyClients {
     /// Checks the calls against a consistency model.
     fn judge(
         &self,
+        checker: HistoryChecker,
         promise: Consistency,
         names: NodeNames,
         fault_free: Option<judge::FaultFree>,
@@ -95,7 +97,7 @@ impl<S: Service> Clients<S> {
     }
 
     /// The operation of a call that was sent, when it was sent, and what has become of it.
-    pub(in crate::sim) fn phase(&self, place: usize, call: u64) -> Option<SentCall<'_, S>> {
+    pub(crate) fn phase(&self, place: usize, call: u64) -> Option<SentCall<'_, S>> {
         let caller = &self.callers[place];
         let record = caller.client.calls().get(call)?;
         let phase = match record.ending {
@@ -111,11 +113,7 @@ impl<S: Service> Clients<S> {
     }
 
     /// Completes the operation that a client is about to send. Returns it if it has changed.
-    pub(in crate::sim) fn complete(
-        &mut self,
-        place: usize,
-        complete: Complete<S>,
-    ) -> Option<S::Op> {
+    pub(crate) fn complete(&mut self, place: usize, complete: Complete<S>) -> Option<S::Op> {
         let Caller { client, ops, outs, .. } = Rc::make_mut(&mut self.callers[place]);
         let call = client.pending_call()?;
         let was_sent = |call: &u64| client.calls().get(*call).is_some_and(|it| it.attempts > 0);
@@ -228,7 +226,7 @@ impl<S: Service> Clients<S> {
     }
 
     /// The index of the call that a request is an attempt of.
-    pub(in crate::sim) fn call_of(&self, request: &Request<S::Op>) -> Option<u64> {
+    pub(crate) fn call_of(&self, request: &Request<S::Op>) -> Option<u64> {
         let caller = self.callers.get(request.client.0.checked_sub(self.names.servers)? as usize)?;
         caller.client.call_of(request.number)
     }
@@ -301,12 +299,13 @@ impl<S: Service> AnyClients for Clients<S> {
 
     fn judge(
         &self,
+        checker: HistoryChecker,
         promise: Consistency,
         names: NodeNames,
         fault_free: Option<judge::FaultFree>,
         limits: Limits,
     ) -> Work<Judgement> {
-        judge::checker::<S>()(self.callers[..].into(), promise, names, fault_free, limits)
+        judge::checker::<S>(checker)(self.callers[..].into(), promise, names, fault_free, limits)
     }
 }
 

@@ -5,12 +5,15 @@ use std::rc::Rc;
 use std::sync::OnceLock;
 
 use super::client::{CallRecord, Client, Ending};
-use crate::check::turns::Work;
-use crate::check::{self, History, Judgement, Limits, Outcome, explain, isolation, registers};
-use crate::service::{Consistency, KeyValue, Service};
-use crate::sim::basics::chunks::Chunks;
-use crate::sim::contract::protocol::Token;
-use crate::types::{NodeNames, Span, Time};
+use crate::basics::chunks::Chunks;
+use crate::contract::linked::HistoryChecker;
+use crate::contract::protocol::Token;
+use interleave_check::turns::Work;
+use interleave_check::{
+    self as check, History, Judgement, Limits, Outcome, explain, isolation, registers,
+};
+use interleave_model::spec::{Consistency, KeyValue, Service};
+use interleave_model::types::{NodeNames, Span, Time};
 
 /// The end of the faults of a cluster that has none now.
 #[derive(Clone, Copy)]
@@ -40,21 +43,20 @@ type Checker<S> =
 
 static KEY_VALUE_CHECKER: OnceLock<Checker<KeyValue>> = OnceLock::new();
 
-/// Must be called before a session of the page is judged.
-///
-/// The first visit has an engine of the key-value store, but judges no history. So in a split build
-/// that service's checker belongs to the parts of the program that call this, not to the engine.
-pub fn link_checker() {
-    if cfg!(split) {
+impl HistoryChecker {
+    /// Links the checker of the key-value store, the only service with an engine in the first visit.
+    /// The checker of any other service comes with its engines.
+    pub fn link() -> HistoryChecker {
         KEY_VALUE_CHECKER.get_or_init(|| check::<KeyValue>);
+        HistoryChecker(())
     }
 }
 
 /// Returns the function that checks the calls of all clients, and gives the reason.
-pub fn checker<S: Service>() -> Checker<S> {
-    if const { cfg!(split) && matches!(S::INFO.id.as_bytes(), b"key_value") } {
+pub fn checker<S: Service>(_: HistoryChecker) -> Checker<S> {
+    if const { cfg!(page) && matches!(S::INFO.id.as_bytes(), b"key_value") } {
         let linked = KEY_VALUE_CHECKER.get().and_then(|it| (it as &dyn Any).downcast_ref());
-        *linked.expect("`link_checker` was called")
+        *linked.expect("only `link` makes a `HistoryChecker`")
     } else if const { !S::UNJUDGED.is_empty() && S::UNJUDGED.len() == S::INFO.ops.len() } {
         |_, promise, _, _, _| Box::pin(async move { left_to_properties(promise) })
     } else {

@@ -3,5 +3,6 @@
 pub mod declare;
 pub mod protocol;
 pub mod rules;
+pub mod linked;
 pub mod session;
 pub mod testing;

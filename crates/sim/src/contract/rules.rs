@@ -3,8 +3,8 @@
 //! Rules are data beside the handlers. They do not run: an event shows by its notes and messages
 //! which of them the handlers have applied.
 
-use crate::sim::description::action::Action;
-use crate::sim::machine::trace::{Event, EventKind};
+use crate::description::action::Action;
+use crate::machine::trace::{Event, EventKind};
 
 /// The rules that a node follows on one kind of occasion.
 #[derive(Debug)]

@@ -1,26 +1,28 @@
 //! The interface of a run for the rest of the program, without type parameters.
 //!
 //! The page, the command line, the scenario runner and the fuzzer use a `Box<dyn Session>`. Its
-//! implementations are [`crate::sim::timeline::run::Run`] for a single run and [`crate::sim::timeline::pair::Pair`] for two.
+//! implementations are [`crate::timeline::run::Run`] for a single run and [`crate::timeline::pair::Pair`] for two.
 
 use std::rc::Rc;
 
+use super::linked::{HistoryChecker, RecoveryChecker};
 use super::rules::RuleGroup;
-use crate::check::turns::{Work, finish};
-use crate::check::{Judgement, Limits};
-use crate::service::{Consistency, Shortcut};
-use crate::sim::description::action::{Action, MessageRef};
-use crate::sim::description::command::TextField;
-use crate::sim::description::full_verdict::FullVerdict;
-use crate::sim::description::info::{Info, MarkKind};
-pub(crate) use crate::sim::description::setup::NamedProgram;
-pub use crate::sim::description::setup::{ClientRules, LinkConditions, Setup, Watch};
-use crate::sim::description::verdict::Verdict;
-pub use crate::sim::machine::network::LossReason;
-use crate::sim::machine::trace::Event;
-use crate::sim::machine::truth::Truth;
-use crate::types::{MessageName, NodeId, NodeNames, Time};
-use crate::view::{Board, Cast, MessageView, NodeView, Panel};
+use crate::description::action::{Action, MessageRef};
+use crate::description::command::TextField;
+use crate::description::full_verdict::FullVerdict;
+use crate::description::info::{Info, MarkKind};
+#[doc(hidden)]
+pub use crate::description::setup::NamedProgram;
+pub use crate::description::setup::{ClientRules, LinkConditions, Setup, Watch};
+use crate::description::verdict::Verdict;
+pub use crate::machine::network::LossReason;
+use crate::machine::trace::Event;
+use crate::machine::truth::Truth;
+use interleave_check::turns::Work;
+use interleave_check::{Judgement, Limits};
+use interleave_model::spec::{Consistency, Shortcut};
+use interleave_model::types::{MessageName, NodeId, NodeNames, Time};
+use interleave_model::view::{Board, Cast, MessageView, NodeView, Panel};
 
 /// A run of some protocol.
 pub trait Session {
@@ -88,7 +90,7 @@ pub trait Session {
     }
 
     /// Takes an action at the current position, and discards the recorded future.
-    /// [`crate::sim::timeline::tree::Tree`] forks the run first to keep it. The error says what is wrong with the
+    /// [`crate::timeline::tree::Tree`] forks the run first to keep it. The error says what is wrong with the
     /// action.
     fn act(&mut self, action: Action) -> Result<(), String> {
         self.act_behind(action, 0)
@@ -110,7 +112,7 @@ pub trait Session {
     fn fork(&self) -> Box<dyn Session>;
 
     /// Returns a copy without a past, at a position before a request of the load arrives. It records what
-    /// the engine reports about that request, for a [`crate::sim::request::Tracer`], and nothing else.
+    /// the engine reports about that request, for a [`crate::request::Tracer`], and nothing else.
     fn following(&self, _request: u64) -> Option<Box<dyn Session>> {
         None
     }
@@ -168,7 +170,7 @@ pub trait Session {
         Vec::new()
     }
 
-    /// An example of each request of clients; see [`crate::service::Service::shortcuts`].
+    /// An example of each request of clients; see [`interleave_model::spec::Service::shortcuts`].
     fn requests(&self, _key: &str, _value: u64) -> Vec<Shortcut> {
         Vec::new()
     }
@@ -229,15 +231,42 @@ pub trait Session {
 
     /// Checks the calls against `promise`: that of this run, or another one about the same kind of
     /// calls, which are single operations or transactions.
+    #[cfg(not(page))]
     fn judge(&self, promise: Consistency, limits: &Limits) -> Judgement {
-        finish(self.judge_in_turns(promise, *limits))
+        interleave_check::turns::finish(self.judge_in_turns(promise, *limits))
     }
 
     /// The same as an async task. The run may continue meanwhile.
+    #[cfg(not(page))]
     fn judge_in_turns(&self, promise: Consistency, limits: Limits) -> Work<Judgement>;
 
     /// Whether the cluster has recovered from its faults.
+    #[cfg(not(page))]
     fn recovery(&self) -> Recovery;
+
+    // The same two for code that the page contains. See `linked`.
+    cfg_select! {
+        page => {
+            fn judge_with(&self, _: HistoryChecker, _: Consistency, _: Limits) -> Work<Judgement>;
+            fn recovery_with(&self, _: RecoveryChecker) -> Recovery;
+        }
+        _ => {
+            #[doc(hidden)]
+            fn judge_with(
+                &self,
+                _: HistoryChecker,
+                promise: Consistency,
+                limits: Limits,
+            ) -> Work<Judgement> {
+                self.judge_in_turns(promise, limits)
+            }
+
+            #[doc(hidden)]
+            fn recovery_with(&self, _: RecoveryChecker) -> Recovery {
+                self.recovery()
+            }
+        }
+    }
 
     /// Returns true if the algorithm does not claim to repair what has not recovered.
     fn is_beyond_repair(&self) -> bool {
@@ -276,7 +305,7 @@ pub trait Session {
     /// The approximate size of the trace and the keyframes, in bytes.
     fn memory(&self) -> usize;
 
-    /// The other of two runs side by side ([`crate::sim::timeline::pair`]). All other methods are about the
+    /// The other of two runs side by side ([`crate::timeline::pair`]). All other methods are about the
     /// selected run.
     fn beside(&self) -> Option<&dyn Session> {
         None
@@ -304,7 +333,8 @@ pub trait Session {
 
 impl dyn Session + '_ {
     /// The part of the [`Truth::effort`] that the user's code has taken, in both runs if there are two.
-    pub(crate) fn effort_of_code(&self) -> u64 {
+    #[doc(hidden)]
+    pub fn effort_of_code(&self) -> u64 {
         let truths = [self.truth(), self.beside().and_then(|beside| beside.truth())];
         truths.into_iter().flatten().map(|truth| truth.core().effort).sum()
     }
@@ -391,7 +421,8 @@ pub struct Flight {
 
 impl Flight {
     /// Returns true if it arrived before `now`, and waits for its receiver to handle it.
-    pub(crate) fn is_queued(&self, now: Time) -> bool {
+    #[doc(hidden)]
+    pub fn is_queued(&self, now: Time) -> bool {
         !self.held && self.due_at.is_some_and(|due| due < now)
     }
 }

@@ -1,11 +1,11 @@
 //! A harness for tests of handlers: one server, events in, effects out.
 
 use super::protocol::{Answer, Cx, Effect, KeyedEffect, Out, Protocol, Request, TimerTag};
-use crate::service::Service;
-use crate::sim::basics::rng::Rng;
-use crate::sim::description::command::Command;
-use crate::sim::description::info::{ParamValue, Params};
-use crate::types::{NodeId, NodeNames, Time};
+use crate::basics::rng::Rng;
+use crate::description::command::Command;
+use crate::description::info::{ParamValue, Params};
+use interleave_model::spec::Service;
+use interleave_model::types::{NodeId, NodeNames, Time};
 
 /// One server without a cluster. Its methods panic on a mistake in the test.
 pub struct Lab<P: Protocol> {

@@ -5,8 +5,8 @@
 //! action, so that a replay finds the same position. A text contains it only if it is not zero.
 
 use super::load::{Inbox, Load, Slowdown};
-use crate::order::Key;
-use crate::types::{MessageName, NodeId, Time};
+use interleave_model::sort::Key;
+use interleave_model::types::{MessageName, NodeId, Time};
 
 /// When an action happens: at a time, after that many events of the same microsecond.
 ///

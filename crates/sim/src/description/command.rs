@@ -7,9 +7,9 @@
 use std::rc::Rc;
 
 use super::info::{ArgKind, CommandInfo, Info};
-use crate::service::{OpError, Shortcut, title};
-use crate::sim::basics::rng::Rng;
-use crate::types::{NodeId, NodeNames};
+use crate::basics::rng::Rng;
+use interleave_model::spec::{OpError, Shortcut, title};
+use interleave_model::types::{NodeId, NodeNames};
 
 /// The command that stands for a request, in a protocol without clients and without an entrance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

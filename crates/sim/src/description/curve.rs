@@ -4,16 +4,18 @@ use std::rc::Rc;
 
 use super::action::{Action, Scheduled};
 use super::load::Load;
-use crate::types::{SECOND, Time};
+use interleave_model::types::{SECOND, Time};
 
 /// A time, and the rate at that time in requests a second.
-pub(crate) type Corner = (Time, u32);
+#[doc(hidden)]
+pub type Corner = (Time, u32);
 
 /// The rate from the latest `load` line on: straight lines between corners, and constant after the last.
 ///
 /// There is at least one corner. Two at the same time are a jump, and the later one holds at that time.
 #[derive(Clone, Debug)]
-pub(crate) struct Curve(Rc<[Corner]>);
+#[doc(hidden)]
+pub struct Curve(Rc<[Corner]>);
 
 impl Default for Curve {
     fn default() -> Curve {

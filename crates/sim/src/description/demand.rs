@@ -4,7 +4,7 @@ use super::action::{Action, Delay};
 use super::curve::Curve;
 use super::load::{Load, USUAL_KEYS};
 use super::setup::{LinkConditions, Setup};
-use crate::types::Time;
+use interleave_model::types::Time;
 
 /// A load, and the network that carries it.
 #[derive(Clone, Copy, Debug)]
@@ -28,7 +28,8 @@ impl Demand {
 
     /// The demand after each action that changes it, at the highest rate before the next such action.
     /// With `links`, one link stands for the network.
-    pub(crate) fn all(setup: &Setup, links: bool) -> Vec<Demand> {
+    #[doc(hidden)]
+    pub fn all(setup: &Setup, links: bool) -> Vec<Demand> {
         let (mut load, mut network) = (Load::default(), setup.network);
         let (mut link, mut curve) = (None, Curve::default());
         let mut demands = Vec::new();

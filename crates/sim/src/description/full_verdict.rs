@@ -9,11 +9,15 @@ use super::verdict::Verdict;
 /// Why a property that needs idempotency keys is not promised.
 pub(crate) const WITHOUT_KEYS: &str = "the clients repeat requests without an idempotency key";
 
-/// A [`Verdict`] with everything else that is known about its property.
+/// A property and its state.
+///
+/// Besides the fields below, it has these by dereferencing: the `property`; the `finding`, once the
+/// property is violated or reached; and `broken()`, which is true for a violated `always` property.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct FullVerdict {
     /// The part that every release knows.
+    #[doc(hidden)]
     pub verdict: Verdict,
     /// False if the run gives the property up. Its violation is then no failure of a check, and no
     /// finding of fuzzing.
@@ -21,7 +25,8 @@ pub struct FullVerdict {
     /// Why it is not promised, in words that follow "because".
     pub waiver: Option<&'static str>,
     /// True if it has failed while it was not promised, which leaves no finding.
-    pub(crate) has_used_waiver: bool,
+    #[doc(hidden)]
+    pub has_used_waiver: bool,
 }
 
 impl FullVerdict {
@@ -68,10 +73,7 @@ impl Deref for FullVerdict {
 }
 
 /// Returns false for a property that needs idempotency keys, if the clients send none.
-pub(crate) fn is_promised(
-    property: &PropertyInfo,
-    needs_keys: &[&str],
-    clients: ClientRules,
-) -> bool {
+#[doc(hidden)]
+pub fn is_promised(property: &PropertyInfo, needs_keys: &[&str], clients: ClientRules) -> bool {
     clients.key || !needs_keys.contains(&property.id)
 }

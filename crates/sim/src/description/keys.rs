@@ -1,9 +1,9 @@
 //! Typed keys into the tables of a protocol's description. The macros of
-//! [`declare`](crate::sim::declare) create them together with the tables, so that a misspelt name
+//! [`declare`](crate::declare) create them together with the tables, so that a misspelt name
 //! does not compile and a lookup is an index.
 
 use super::info::{ParamValue, Params};
-use crate::types::Time;
+use interleave_model::types::Time;
 
 /// An enum whose variants stand for the entries of a table of `T`, such as a protocol's notes.
 pub trait Key<T> {

@@ -5,7 +5,8 @@ use super::setup::Setup;
 
 impl Setup {
     /// Returns true if a `given` line has words for the protocol, which may refuse them.
-    pub(crate) fn gives_states(&self) -> bool {
+    #[doc(hidden)]
+    pub fn gives_states(&self) -> bool {
         self.given.iter().any(|(_, words)| !Setup::is_label(words) && words[..] != [Setup::ABSENT])
     }
 

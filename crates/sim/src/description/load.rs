@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::types::{MILLISECOND, SECOND, Time};
+use interleave_model::types::{MILLISECOND, SECOND, Time};
 
 /// The highest rate of arrivals, in requests a second.
 pub const MAX_RATE: u32 = 10_000;
@@ -19,7 +19,8 @@ pub const MAX_BANDWIDTH: u64 = 100_000_000_000;
 /// The size of a message whose protocol names none, in bytes.
 pub const USUAL_SIZE: u64 = 100;
 /// The number of keys until an action sets it.
-pub(crate) const USUAL_KEYS: u32 = 100;
+#[doc(hidden)]
+pub const USUAL_KEYS: u32 = 100;
 /// How many bytes each entry, record or row adds to a message.
 pub(crate) const ITEM_SIZE: u64 = 50;
 /// How long the users of clients wait at least, unless the scenario says it.
@@ -27,7 +28,8 @@ pub(crate) const USUAL_PATIENCE: Time = 2 * SECOND;
 /// The stops of the slider for a protocol that serves many users at once.
 pub const HIGH_RATES: &[u32] = &[0, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000];
 /// The longest patience.
-pub(crate) const MAX_PATIENCE: Time = 3_600 * SECOND;
+#[doc(hidden)]
+pub const MAX_PATIENCE: Time = 3_600 * SECOND;
 /// The longest ramp or spike.
 pub(crate) const MAX_PHASE: Time = 4 * 3_600 * SECOND;
 

@@ -10,7 +10,7 @@
 
 use super::action::{Delay, Target};
 use super::setup::{LinkConditions, Setup};
-use crate::types::{MILLISECOND, NodeId, Time};
+use interleave_model::types::{MILLISECOND, NodeId, Time};
 
 /// The most regions of a scenario.
 pub const MAX_REGIONS: usize = 8;
@@ -31,12 +31,14 @@ pub struct Region {
     pub nodes: Vec<NodeId>,
     /// The delays that the scenario states, by the name of the other region. Only one region of a
     /// pair has it.
-    pub(crate) delays: Vec<(String, Delay)>,
+    #[doc(hidden)]
+    pub delays: Vec<(String, Delay)>,
 }
 
 impl Region {
     /// Returns a region without nodes.
-    pub(crate) fn new(name: &str) -> Region {
+    #[doc(hidden)]
+    pub fn new(name: &str) -> Region {
         Region { name: name.to_string(), nodes: Vec::new(), delays: Vec::new() }
     }
 
@@ -51,7 +53,8 @@ impl Region {
     }
 
     /// The delay to another region, if the scenario states it.
-    pub(crate) fn stated_delay(&self, other: &Region) -> Option<Delay> {
+    #[doc(hidden)]
+    pub fn stated_delay(&self, other: &Region) -> Option<Delay> {
         let own = self.delays.iter().find(|(name, _)| *name == other.name);
         own.or_else(|| other.delays.iter().find(|(name, _)| *name == self.name)).map(|it| it.1)
     }
@@ -80,7 +83,8 @@ pub fn delay_between(regions: &[Region], a: NodeId, b: NodeId) -> Option<Delay> 
 }
 
 /// Returns true for the words of an entry of [`Setup::given`] that is about regions.
-pub(crate) fn is_entry(words: &[String]) -> bool {
+#[doc(hidden)]
+pub fn is_entry(words: &[String]) -> bool {
     match words {
         [first, _] => first == Setup::REGION || first == DECLARED,
         [first, _, _, _, _, _] => first == BETWEEN,
@@ -115,7 +119,8 @@ impl Setup {
     }
 
     /// Adds the entries for some regions.
-    pub(crate) fn add_regions(&mut self, regions: &[Region]) {
+    #[doc(hidden)]
+    pub fn add_regions(&mut self, regions: &[Region]) {
         let mut add = |node, words: &[&str]| {
             self.given.push((node, words.iter().map(|word| word.to_string()).collect()));
         };
@@ -143,14 +148,16 @@ impl Setup {
     }
 
     /// The conditions of the slowest link, on a network that has these conditions within a region.
-    pub(crate) fn slowest_link(&self, network: LinkConditions) -> LinkConditions {
+    #[doc(hidden)]
+    pub fn slowest_link(&self, network: LinkConditions) -> LinkConditions {
         let far = self.farthest().map(|delay| LinkConditions { delay, ..network });
         far.filter(|far| far.round_trip() > network.round_trip()).unwrap_or(network)
     }
 
     /// Returns how long something may take here that takes `time` if every link delivers `within`
     /// a delay. Links between regions can be slower than that without any fault.
-    pub(crate) fn stretched(&self, time: Time, within: Time) -> Time {
+    #[doc(hidden)]
+    pub fn stretched(&self, time: Time, within: Time) -> Time {
         let factor = self.farthest().map_or(1, |delay| delay.longest().div_ceil(within));
         time.saturating_mul(factor.max(1))
     }

@@ -1,7 +1,7 @@
 //! The words by which scenarios select nodes: the roles of a protocol, and those of earlier releases.
 
 use super::info::{Info, RoleInfo};
-use crate::view::NodeView;
+use interleave_model::view::NodeView;
 
 /// A role that an earlier release had. Scenarios may name it, and nothing offers or shows it.
 #[derive(Debug)]
@@ -16,7 +16,8 @@ pub struct FormerRole {
 
 /// A current or former role.
 #[derive(Clone, Copy)]
-pub(crate) enum Role {
+#[doc(hidden)]
+pub enum Role {
     Current(&'static RoleInfo),
     Former(&'static FormerRole),
 }

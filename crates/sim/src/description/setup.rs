@@ -2,9 +2,9 @@
 
 use super::action::{Action, Delay, LinkChange, Scheduled};
 use super::info::Params;
-use crate::service::Consistency;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::Cast;
+use interleave_model::spec::Consistency;
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::Cast;
 
 /// All inputs of a run. The same setup gives the same run on every machine.
 #[derive(Clone, Debug, PartialEq)]
@@ -21,7 +21,7 @@ pub struct Setup {
     pub manual: bool,
     /// The given initial states of nodes: the node and the words. The words `name Alice` name the
     /// node, and `group east` put it into a group; it may be a client. These and the word `absent`
-    /// do not reach the protocol, nor do the entries of [regions](crate::sim::region).
+    /// do not reach the protocol, nor do the entries of [regions](crate::region).
     pub given: Vec<(NodeId, Vec<String>)>,
     /// The actions, in order of time.
     pub script: Vec<Scheduled>,
@@ -29,7 +29,8 @@ pub struct Setup {
 
 /// What a scenario says about its program.
 #[derive(Clone, Copy)]
-pub(crate) struct NamedProgram<'a> {
+#[doc(hidden)]
+pub struct NamedProgram<'a> {
     /// The name of its file, without a folder.
     pub file: &'a str,
     pub hash: &'a str,
@@ -153,7 +154,8 @@ impl Setup {
     pub const ABSENT: &str = "absent";
 
     /// The first word of the entry whose second word is the user's code. No `given` line can spell it.
-    pub(crate) const CODE: &str = "code\n";
+    #[doc(hidden)]
+    pub const CODE: &str = "code\n";
 
     /// The code of the nodes, if they run the user's code. Each line ends with `\n`.
     pub fn code(&self) -> Option<&str> {
@@ -164,10 +166,12 @@ impl Setup {
     }
 
     /// The first word of the entry with the words of a `program` line.
-    pub(crate) const PROGRAM: &str = "program\n";
+    #[doc(hidden)]
+    pub const PROGRAM: &str = "program\n";
 
     /// The program that the nodes run in place of code.
-    pub(crate) fn program(&self) -> Option<NamedProgram<'_>> {
+    #[doc(hidden)]
+    pub fn program(&self) -> Option<NamedProgram<'_>> {
         self.given.iter().find_map(|(_, words)| match &words[..] {
             [first, file, hash, arguments @ ..] if first == Setup::PROGRAM => {
                 Some(NamedProgram { file, hash, arguments })
@@ -177,7 +181,8 @@ impl Setup {
     }
 
     /// Returns true if an action sets a load or one of its limits.
-    pub(crate) fn has_load(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_load(&self) -> bool {
         self.script.iter().any(|scheduled| {
             use Action::{Bandwidth, Load, Serve, Slow};
             matches!(scheduled.action, Load(_) | Serve(..) | Slow(..) | Bandwidth(..))
@@ -193,7 +198,7 @@ impl Setup {
     }
 
     /// Returns a word with a server's id in place of its name: `n3?` for `Orders?`.
-    pub(in crate::sim) fn with_id(&self, word: &str, names: NodeNames) -> String {
+    pub(crate) fn with_id(&self, word: &str, names: NodeNames) -> String {
         let is_sign = |letter: char| !letter.is_alphanumeric() && !matches!(letter, '-' | '.');
         let (name, rest) = word.split_at(word.find(is_sign).unwrap_or(word.len()));
         let named = self

@@ -3,7 +3,7 @@
 use super::action::Action;
 use super::info::{ArgKind, Info};
 use super::setup::Setup;
-use crate::view::Cast;
+use interleave_model::view::Cast;
 
 /// Tells a cast all texts of a setup. The words after one of `node_lists` are nodes, and no texts.
 pub(crate) fn keep_in(cast: &mut Cast, setup: &Setup, info: &Info, node_lists: &[&str]) {

@@ -11,7 +11,7 @@
 
 use super::info::{Info, PropertyInfo, PropertyKind};
 use super::keys::Key;
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
 
 /// The state of a run's properties up to now, one for each of [`Info::properties`].
 #[derive(Clone, Debug)]
@@ -48,6 +48,7 @@ pub struct Finding {
 }
 
 /// A property and its state.
+#[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct Verdict {
     /// The property.
@@ -85,13 +86,13 @@ impl Verdicts {
     }
 
     /// Why the property of that index is not promised, unless it was violated while it was.
-    pub(in crate::sim) fn waiver(&self, slot: usize) -> Option<&'static str> {
+    pub(crate) fn waiver(&self, slot: usize) -> Option<&'static str> {
         let Waiver { now, used } = self.waivers[slot];
         used.or(now).filter(|_| self.found[slot].is_none())
     }
 
     /// Returns true if the property of that index has failed while it was not promised.
-    pub(in crate::sim) fn has_used_waiver(&self, slot: usize) -> bool {
+    pub(crate) fn has_used_waiver(&self, slot: usize) -> bool {
         self.waivers[slot].used.is_some()
     }
 
@@ -160,12 +161,12 @@ impl Verdicts {
     }
 
     /// Lets later violations name a fault that no property tolerates.
-    pub(in crate::sim) fn excuse(&mut self, fault: String) {
+    pub(crate) fn excuse(&mut self, fault: String) {
         self.excuse.get_or_insert(fault);
     }
 
     /// Sets the step that is checked next.
-    pub(in crate::sim) fn begin(&mut self, step: u64, at: Time) {
+    pub(crate) fn begin(&mut self, step: u64, at: Time) {
         self.fresh &= self.step == step;
         self.step = step;
         self.at = at;
@@ -173,7 +174,7 @@ impl Verdicts {
 
     /// The properties of a kind that were first found at that step, which must be the last one, by
     /// their index in [`Info::properties`].
-    pub(in crate::sim) fn fresh(&self, kind: PropertyKind, step: u64) -> Vec<u32> {
+    pub(crate) fn fresh(&self, kind: PropertyKind, step: u64) -> Vec<u32> {
         let mut places = Vec::new();
         if self.fresh && self.step == step {
             for (place, (property, finding)) in self.properties.iter().zip(&self.found).enumerate()

@@ -1,20 +1,20 @@
 //! Connects the clients and users to the cluster. This needs a service's types but not a protocol's, so
 //! the protocols of one service share it.
 
-use crate::service::{Service, workload};
-use crate::sim::basics::digest::Digest;
-use crate::sim::basics::rng::Rng;
-use crate::sim::clients::client::{Client, ClientEffect, Ending};
-use crate::sim::clients::group::{AnyClients, Clients};
-use crate::sim::contract::protocol::{Answer, Request, Token};
-use crate::sim::description::info::MarkKind;
-use crate::sim::description::load::{Arrival, Fate};
-use crate::sim::description::setup::ClientRules;
-use crate::sim::machine::core::TimerTag;
-use crate::sim::machine::keyed::Pace;
-use crate::sim::machine::users::{self, FIRST_TIMER, PATIENCE};
-use crate::sim::machine::world::{Record, World};
-use crate::types::{NodeId, NodeNames, Span};
+use crate::basics::digest::Digest;
+use crate::basics::rng::Rng;
+use crate::clients::client::{Client, ClientEffect, Ending};
+use crate::clients::group::{AnyClients, Clients};
+use crate::contract::protocol::{Answer, Request, Token};
+use crate::description::info::MarkKind;
+use crate::description::load::{Arrival, Fate};
+use crate::description::setup::ClientRules;
+use crate::machine::core::TimerTag;
+use crate::machine::keyed::Pace;
+use crate::machine::users::{self, FIRST_TIMER, PATIENCE};
+use crate::machine::world::{Record, World};
+use interleave_model::spec::{Service, workload};
+use interleave_model::types::{NodeId, NodeNames, Span};
 
 /// An event at a client, or at the session of a user.
 pub enum Input<S: Service> {

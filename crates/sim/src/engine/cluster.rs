@@ -3,19 +3,19 @@
 //! Cloning it is what a keyframe costs: states are shared until they change.
 
 use super::shell::{Engine, Kind};
-use crate::sim::basics::digest::Digest;
-use crate::sim::basics::rng::mix;
-use crate::sim::contract::session::{LossReason, Setup, Watch};
-use crate::sim::description::command::Command;
-use crate::sim::description::load::Fate;
-use crate::sim::machine::core::{CLIENT_TIMERS, Core, Ready, TimerTag};
-use crate::sim::machine::gauge::Jobs;
-use crate::sim::machine::trace::{EventKind, LOST, Note};
-use crate::sim::machine::truth::Truth;
-use crate::sim::machine::users;
-use crate::sim::machine::world::{Record, World};
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Field, NodeView, Tone, Value};
+use crate::basics::digest::Digest;
+use crate::basics::rng::mix;
+use crate::contract::session::{LossReason, Setup, Watch};
+use crate::description::command::Command;
+use crate::description::load::Fate;
+use crate::machine::core::{CLIENT_TIMERS, Core, Ready, TimerTag};
+use crate::machine::gauge::Jobs;
+use crate::machine::trace::{EventKind, LOST, Note};
+use crate::machine::truth::Truth;
+use crate::machine::users;
+use crate::machine::world::{Record, World};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Field, NodeView, Tone, Value};
 
 /// The name of the timer that an arrival appears as.
 pub const ARRIVAL: &str = "arrival";

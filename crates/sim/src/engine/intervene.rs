@@ -5,22 +5,22 @@
 //! earlier line of a scenario must not break all later ones.
 
 use super::cluster::Cluster;
-use crate::sim::contract::session::LossReason;
-use crate::sim::description::action::{Action, Direction, MessageRef, Rule, Target};
-use crate::sim::description::command::{self, Command};
-use crate::sim::description::info::MarkKind;
-use crate::sim::description::load::{
+use crate::contract::session::LossReason;
+use crate::description::action::{Action, Direction, MessageRef, Rule, Target};
+use crate::description::command::{self, Command};
+use crate::description::info::MarkKind;
+use crate::description::load::{
     Load, MAX_KEYS, MAX_PATIENCE, MAX_PHASE, MAX_QUEUE, MAX_RATE, MAX_SKEW, Slowdown,
     USUAL_PATIENCE,
 };
-use crate::sim::description::region::{self, Region, same_name};
-use crate::sim::description::roles::Role;
-use crate::sim::machine::kinds;
-use crate::sim::machine::network::ActiveRule;
-use crate::sim::machine::stream::Flow;
-use crate::sim::machine::truth::Truth;
-use crate::sim::machine::world::Record;
-use crate::types::{NodeId, Span, Time};
+use crate::description::region::{self, Region, same_name};
+use crate::description::roles::Role;
+use crate::machine::kinds;
+use crate::machine::network::ActiveRule;
+use crate::machine::stream::Flow;
+use crate::machine::truth::Truth;
+use crate::machine::world::Record;
+use interleave_model::types::{NodeId, Span, Time};
 
 type ActionResult = Result<(), String>;
 

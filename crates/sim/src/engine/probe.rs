@@ -2,12 +2,12 @@
 
 use super::cluster::Cluster;
 use super::intervene;
-use crate::sim::description::action::{Action, Target};
-use crate::sim::description::command::FreshCommand;
-use crate::sim::machine::meter::Metric;
-use crate::sim::machine::truth::Truth;
-use crate::sim::machine::world::Record;
-use crate::types::{NodeId, Time};
+use crate::description::action::{Action, Target};
+use crate::description::command::FreshCommand;
+use crate::machine::meter::Metric;
+use crate::machine::truth::Truth;
+use crate::machine::world::Record;
+use interleave_model::types::{NodeId, Time};
 
 /// How many requests are sent, one after another. Some may meet a stale connection or an open
 /// circuit breaker, which the next one no longer does.

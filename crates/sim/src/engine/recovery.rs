@@ -4,18 +4,20 @@ use std::sync::OnceLock;
 
 use super::cluster::Cluster;
 use super::{probe, untimed};
-use crate::sim::contract::session::{Outcome, Recovery, Setup};
-use crate::sim::description::action::{Action, MessageRef, Target};
-use crate::sim::machine::meter::Metric;
-use crate::sim::machine::truth::Truth;
-use crate::sim::machine::world::Record;
-use crate::types::{MILLISECOND, Time};
+use crate::contract::linked::RecoveryChecker;
+use crate::contract::session::{Outcome, Recovery, Setup};
+use crate::description::action::{Action, MessageRef, Target};
+use crate::machine::meter::Metric;
+use crate::machine::truth::Truth;
+use crate::machine::world::Record;
+use interleave_model::types::{MILLISECOND, Time};
 
 /// The maximum delay of messages while a cluster recovers. Timeouts are made for such a network.
 pub const PROMPT: Time = 20 * MILLISECOND;
 
 /// What has not recovered if only the fresh request fails.
-pub(crate) const UNUSABLE: &str = "a fresh request would not complete";
+#[doc(hidden)]
+pub const UNUSABLE: &str = "a fresh request would not complete";
 
 /// The most events for which a cluster without a clock is followed.
 const EVENTS: usize = 20_000;
@@ -25,17 +27,17 @@ type Judge = fn(&Cluster, &Setup, Option<Time>) -> Recovery;
 
 static LINKED: OnceLock<Judge> = OnceLock::new();
 
-/// Must be called before the page asks a session whether it has recovered. The first visit never
-/// does, so in a split build these checks belong to the parts of the program that call this.
-pub(crate) fn link() {
-    if cfg!(split) {
+impl RecoveryChecker {
+    /// Links the checks of this file.
+    pub fn link() -> RecoveryChecker {
         LINKED.get_or_init(|| judge_any);
+        RecoveryChecker(())
     }
 }
 
 /// Returns the function that judges a cluster, with or without a clock.
-pub(in crate::sim) fn linked() -> Judge {
-    if cfg!(split) { *LINKED.get().expect("`recovery::link` was called") } else { judge_any }
+pub(crate) fn linked(_: RecoveryChecker) -> Judge {
+    *LINKED.get().expect("only `link` makes a `RecoveryChecker`")
 }
 
 fn judge_any(cluster: &Cluster, setup: &Setup, fault_free_since: Option<Time>) -> Recovery {

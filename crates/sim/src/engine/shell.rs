@@ -10,30 +10,30 @@ use std::hash::Hash;
 use std::rc::Rc;
 
 use super::callers::{self, Callers, Input};
-use crate::service::{Consistency, Service, Shortcut};
-use crate::sim::basics::chunks::{Chunks, unshared};
-use crate::sim::basics::digest::Digest;
-use crate::sim::basics::rng::Rng;
-use crate::sim::clients::group::{AnyClients, of_user, reply_view, request_view};
-use crate::sim::contract::protocol::{
+use crate::basics::chunks::{Chunks, unshared};
+use crate::basics::digest::Digest;
+use crate::basics::rng::Rng;
+use crate::clients::group::{AnyClients, of_user, reply_view, request_view};
+use crate::contract::protocol::{
     Answer, Cx, EffectSink, Hosting, INDEFINITE, ObservedCall, Op, Packet, Protocol, Request,
     Servers, Token, keep,
 };
-use crate::sim::contract::rules::RuleGroup;
-use crate::sim::description::command::{Command, FreshCommand, TextField};
-use crate::sim::description::info::{Info, Params};
-use crate::sim::description::load::Arrival;
-use crate::sim::description::roles::FormerRole;
-use crate::sim::description::setup::{ClientRules, Setup};
-use crate::sim::description::verdict::Verdicts;
-use crate::sim::machine::core::REQUEST;
-use crate::sim::machine::core::TIMEOUT;
-use crate::sim::machine::core::TimerTag;
-use crate::sim::machine::truth::Truth;
-use crate::sim::machine::users;
-use crate::sim::machine::world::{Record, World};
-use crate::types::{MessageName, NodeId, NodeNames, Time};
-use crate::view::{Board, Field, MessageView, NodeView, Panel};
+use crate::contract::rules::RuleGroup;
+use crate::description::command::{Command, FreshCommand, TextField};
+use crate::description::info::{Info, Params};
+use crate::description::load::Arrival;
+use crate::description::roles::FormerRole;
+use crate::description::setup::{ClientRules, Setup};
+use crate::description::verdict::Verdicts;
+use crate::machine::core::REQUEST;
+use crate::machine::core::TIMEOUT;
+use crate::machine::core::TimerTag;
+use crate::machine::truth::Truth;
+use crate::machine::users;
+use crate::machine::world::{Record, World};
+use interleave_model::spec::{Consistency, Service, Shortcut};
+use interleave_model::types::{MessageName, NodeId, NodeNames, Time};
+use interleave_model::view::{Board, Field, MessageView, NodeView, Panel};
 
 /// Nodes, clients and message contents of a protocol.
 pub trait Engine: Any {
@@ -257,6 +257,8 @@ enum Event<'a, P: Protocol> {
 
 impl<P: Protocol> Shell<P> {
     /// Creates an engine with nodes that have not started yet.
+    // Never inlined, so that the catalog, which copies this pointer, uses the code of the engine's crate.
+    #[inline(never)]
     pub fn make(setup: &Setup) -> Box<dyn Engine> {
         let protocol = P::of_setup(setup);
         let names = NodeNames { servers: setup.params.servers, clients: setup.params.clients };
@@ -617,11 +619,9 @@ impl<P: Protocol> Engine for Shell<P> {
         for node in names.servers() {
             cards.push(self.protocol.card(node, &servers));
         }
-        let mut board = Board {
-            arrangement: self.protocol.arrangement(names),
-            remark: self.protocol.remark(&servers),
-            ..Board::new(cards)
-        };
+        let mut board = Board::new(cards);
+        board.arrangement = self.protocol.arrangement(names);
+        board.remark = self.protocol.remark(&servers);
         self.protocol.true_board(&mut board, &servers, Truth::of(world));
         board
     }

@@ -5,12 +5,12 @@
 //! other calls, and that wait is part of its latency.
 
 use super::cluster::{ARRIVAL, Cluster};
-use crate::sim::description::load::{Fate, MAX_OPEN};
-use crate::sim::machine::stream::Flow;
-use crate::sim::machine::trace::EventKind;
-use crate::sim::machine::users;
-use crate::sim::machine::world::Record;
-use crate::types::NodeId;
+use crate::description::load::{Fate, MAX_OPEN};
+use crate::machine::stream::Flow;
+use crate::machine::trace::EventKind;
+use crate::machine::users;
+use crate::machine::world::Record;
+use interleave_model::types::NodeId;
 
 impl Cluster {
     /// Takes the arrival that is due, unless a user at the entrance gives up first.

@@ -1,16 +1,16 @@
 //! A cluster without a clock: identifies its states, and executes actions.
 //!
-//! The state-space search ([`crate::explore`]) uses it to drive the kernel. Each action has the
+//! The state-space search (`explore`) uses it to drive the kernel. Each action has the
 //! same effect as in a scenario with `clock off`.
 
 use std::hash::Hash;
 
 use super::cluster::Cluster;
 use super::intervene;
-use crate::sim::basics::digest::Digest;
-use crate::sim::description::action::{Action, MessageRef};
-use crate::sim::machine::world::Record;
-use crate::types::{NodeId, Time};
+use crate::basics::digest::Digest;
+use crate::description::action::{Action, MessageRef};
+use crate::machine::world::Record;
+use interleave_model::types::{NodeId, Time};
 
 /// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -8,11 +8,11 @@
 
 use std::rc::Rc;
 
-use crate::sim::basics::rng::{Rng, mix};
-use crate::sim::description::action::Delay;
-use crate::sim::description::curve::Curve;
-use crate::sim::description::load::{Arrival, Load, USUAL_KEYS};
-use crate::types::{SECOND, Time};
+use crate::basics::rng::{Rng, mix};
+use crate::description::action::Delay;
+use crate::description::curve::Curve;
+use crate::description::load::{Arrival, Load, USUAL_KEYS};
+use interleave_model::types::{SECOND, Time};
 
 /// Separates the stream from those of nodes and links. It is part of every run with load.
 const STREAM: u64 = 4 << 60;
@@ -76,7 +76,7 @@ impl Arrivals {
     }
 
     /// Returns an arrival outside of the load, on the first key.
-    pub(in crate::sim) fn extra(&mut self) -> Arrival {
+    pub(crate) fn extra(&mut self) -> Arrival {
         self.count += 1;
         Arrival::new(self.count, 1)
     }

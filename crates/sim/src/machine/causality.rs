@@ -5,7 +5,7 @@
 //! IR1 and IR2) and takes the received vector's maximum before its own entry grows by one
 //! (Mattern 1989). What it sends carries the time after the event. Clients count as nodes.
 
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
 
 /// The logical clocks of a run.
 #[derive(Clone, Debug)]

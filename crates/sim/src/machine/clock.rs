@@ -1,6 +1,6 @@
 //! A node's local clock, with an offset and a drift.
 
-use crate::types::Time;
+use interleave_model::types::Time;
 
 const MILLION: u64 = 1_000_000;
 
@@ -94,7 +94,7 @@ mod tests {
 
     #[test]
     fn two_short_divisions_are_the_long_one() {
-        let mut rng = crate::sim::basics::rng::Rng::new(11);
+        let mut rng = crate::basics::rng::Rng::new(11);
         for _ in 0..10_000 {
             let (span, drift) = (rng.below(u64::MAX) >> rng.below(64), rng.between(0, 9_900_000));
             let clock = Clock { drift_ppm: drift as i32 - 900_000, ..Clock::default() };

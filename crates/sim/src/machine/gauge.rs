@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::meter::SLICE;
-use crate::types::Time;
+use interleave_model::types::Time;
 
 /// Shares are counted in millionths.
 const WHOLE: u64 = 1_000_000;
@@ -50,7 +50,7 @@ pub struct Usage {
 
 impl Usage {
     /// The usage of a node whose messages pass this queue, and then become jobs in another.
-    pub(in crate::sim) fn then(self, other: Usage) -> Usage {
+    pub(crate) fn then(self, other: Usage) -> Usage {
         let sum = self.latency.unwrap_or(0) + other.latency.unwrap_or(0);
         Usage {
             queue: self.queue + other.queue,
@@ -156,7 +156,7 @@ impl Gauge {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::types::{MILLISECOND, SECOND};
+    use interleave_model::types::{MILLISECOND, SECOND};
 
     #[test]
     fn every_slice_of_a_long_run_keeps_its_queue() {

@@ -3,9 +3,9 @@
 //! Runs are deterministic, so nothing is recorded in advance: to show a request, a copy of the run goes
 //! back to before its arrival and plays on with a journal. The journal is no part of a state or a digest.
 
-use crate::sim::description::load::Fate;
-use crate::types::{NodeId, Time};
-use crate::view::Tone;
+use crate::description::load::Fate;
+use interleave_model::types::{NodeId, Time};
+use interleave_model::view::Tone;
 
 /// What a request is doing at a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,7 +33,8 @@ pub enum Wait {
 
 /// Names a row of a trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Visit {
+#[doc(hidden)]
+pub enum Visit {
     /// The request at its user.
     User,
     /// An attempt of a call or the backoff before it, by its caller and a number of that node.
@@ -44,7 +45,8 @@ pub(crate) enum Visit {
 
 /// A report of an engine. The kernel itself sees what becomes of messages, and which nodes crash.
 #[derive(Clone, Debug)]
-pub(crate) enum Waypoint {
+#[doc(hidden)]
+pub enum Waypoint {
     /// The users begin the request. The words say what it asks.
     Begin(String),
     /// The node has just sent an attempt of a call.
@@ -67,7 +69,7 @@ pub(crate) enum Waypoint {
 
 /// A waypoint with its circumstances.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Entry {
+pub(crate) struct Entry {
     pub node: NodeId,
     /// The number of the node's latest message.
     pub sent: u32,
@@ -76,7 +78,7 @@ pub(in crate::sim) struct Entry {
 
 /// The reports about one request, in their order.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Journal {
+pub(crate) struct Journal {
     pub request: u64,
     pub entries: Vec<Entry>,
     /// When and how the request has ended for its user.

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::types::Time;
+use interleave_model::types::Time;
 
 /// When a timer is due, and its order among those of the same time.
 type Rank = (Time, u64);

@@ -8,8 +8,8 @@ use std::collections::VecDeque;
 
 use super::gauge::{Gauge, Jobs};
 use super::queue::Entry;
-use crate::sim::description::load::Inbox;
-use crate::types::Time;
+use crate::description::load::Inbox;
+use interleave_model::types::Time;
 
 /// A node's queue of messages. It works on the first one.
 #[derive(Clone, Debug, Default)]

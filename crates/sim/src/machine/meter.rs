@@ -8,9 +8,9 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
-use crate::sim::basics::chunks::Chunks;
-use crate::sim::description::load::Fate;
-use crate::types::{SECOND, Time};
+use crate::basics::chunks::Chunks;
+use crate::description::load::Fate;
+use interleave_model::types::{SECOND, Time};
 
 /// The meter's unit of time.
 pub const SLICE: Time = SECOND / SLICES_PER_SECOND;
@@ -233,12 +233,12 @@ impl Meter {
     }
 
     /// The request whose latency is that percentile of the whole run.
-    pub(in crate::sim) fn example(&self, percent: u8) -> Option<u64> {
+    pub(crate) fn example(&self, percent: u8) -> Option<u64> {
         Some(self.total.group(percent)?.request)
     }
 
     /// The last request that was refused or timed out.
-    pub(in crate::sim) fn last_failed(&self) -> Option<u64> {
+    pub(crate) fn last_failed(&self) -> Option<u64> {
         self.last_failed
     }
 
@@ -269,7 +269,8 @@ impl Meter {
 
     /// A sample for each second up to the present. The last one includes its end, may be shorter, and is
     /// not scaled up: so the counts add up to the totals.
-    pub(crate) fn seconds(&self, now: Time) -> Vec<Sample> {
+    #[doc(hidden)]
+    pub fn seconds(&self, now: Time) -> Vec<Sample> {
         let whole = now.saturating_sub(1) / SECOND;
         let last =
             self.sum(whole * SLICES_PER_SECOND..u64::MAX, true).sample(now, SLICES_PER_SECOND);
@@ -277,7 +278,7 @@ impl Meter {
     }
 
     /// Counts a request that is refused as it arrives.
-    pub(in crate::sim) fn refuse(&mut self, now: Time) {
+    pub(crate) fn refuse(&mut self, now: Time) {
         self.count(now, &|counts| {
             counts.arrived += 1;
             counts.refused += 1;
@@ -285,21 +286,21 @@ impl Meter {
         self.last_failed = Some(self.total.arrived);
     }
 
-    pub(in crate::sim) fn arrive(&mut self, request: u64, now: Time) {
+    pub(crate) fn arrive(&mut self, request: u64, now: Time) {
         self.open.insert(request, now);
         self.count(now, &|counts| counts.arrived += 1);
     }
 
-    pub(in crate::sim) fn attempt(&mut self, now: Time) {
+    pub(crate) fn attempt(&mut self, now: Time) {
         self.count(now, &|counts| counts.attempts += 1);
     }
 
-    pub(in crate::sim) fn serve(&mut self, now: Time) {
+    pub(crate) fn serve(&mut self, now: Time) {
         self.count(now, &|counts| counts.served += 1);
     }
 
     /// Ends a request, unless it has ended before.
-    pub(in crate::sim) fn end(&mut self, request: u64, fate: Fate, now: Time) {
+    pub(crate) fn end(&mut self, request: u64, fate: Fate, now: Time) {
         let Some(arrived_at) = self.open.remove(&request) else { return };
         if fate != Fate::Answered {
             self.last_failed = Some(request);
@@ -316,7 +317,7 @@ impl Meter {
     }
 
     /// Ends all open requests.
-    pub(in crate::sim) fn end_all(&mut self, fate: Fate, now: Time) {
+    pub(crate) fn end_all(&mut self, fate: Fate, now: Time) {
         while let Some((&request, _)) = self.open.first_key_value() {
             self.end(request, fate, now);
         }
@@ -374,7 +375,7 @@ pub fn rounded(number: u64) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::types::MILLISECOND;
+    use interleave_model::types::MILLISECOND;
 
     /// The example of the nearest-rank method in Wikipedia's article "Percentile".
     #[test]
@@ -390,7 +391,7 @@ mod tests {
 
     #[test]
     fn a_percentile_is_never_too_low_and_at_most_a_64th_too_high() {
-        let mut rng = crate::sim::basics::rng::Rng::new(1);
+        let mut rng = crate::basics::rng::Rng::new(1);
         let mut latencies: Vec<Time> = (0..5_000).map(|_| rng.below(3_000).pow(2)).collect();
         let mut histogram = Histogram::default();
         latencies.iter().for_each(|&most| histogram.add(Group { most, request: 0, count: 1 }));

@@ -15,7 +15,8 @@ pub(super) mod queue;
 pub mod quiet;
 pub(super) mod repeats;
 pub mod status;
-pub(crate) mod stream;
+#[doc(hidden)]
+pub mod stream;
 pub mod trace;
 pub mod truth;
 pub(super) mod users;

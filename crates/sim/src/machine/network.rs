@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use crate::sim::basics::rng::{Rng, Stream, high_half, mix};
-use crate::sim::description::action::{Delay, LinkChange, RuleEffect};
-use crate::sim::description::region::{Region, delay_between};
-use crate::sim::description::setup::LinkConditions;
-use crate::types::{NodeId, NodeNames, Time};
+use crate::basics::rng::{Rng, Stream, high_half, mix};
+use crate::description::action::{Delay, LinkChange, RuleEffect};
+use crate::description::region::{Region, delay_between};
+use crate::description::setup::LinkConditions;
+use interleave_model::types::{NodeId, NodeNames, Time};
 
 /// All directed links, and the active rules.
 #[derive(Clone, Debug)]
@@ -114,19 +114,19 @@ impl Network {
     }
 
     /// Gives the links between regions their delays.
-    pub(in crate::sim) fn set_regions(&mut self, regions: Vec<Region>) {
+    pub(crate) fn set_regions(&mut self, regions: Vec<Region>) {
         self.regions = regions.into();
         self.restore_distances();
     }
 
     /// The regions of the scenario.
-    pub(in crate::sim) fn regions(&self) -> &[Region] {
+    pub(crate) fn regions(&self) -> &[Region] {
         &self.regions
     }
 
     /// Changes every link. A new delay is for the links within a region, and those between regions
     /// get the delay of their pair again.
-    pub(in crate::sim) fn change_all(&mut self, change: &LinkChange) {
+    pub(crate) fn change_all(&mut self, change: &LinkChange) {
         self.links_mut().for_each(|link| link.apply(change));
         if change.delay.is_some() {
             self.restore_distances();
@@ -258,7 +258,8 @@ impl Link {
 
 impl Delay {
     /// The mean of the delays.
-    pub(crate) fn mean(self) -> Time {
+    #[doc(hidden)]
+    pub fn mean(self) -> Time {
         match self {
             Delay::Uniform { lo, hi } => lo.midpoint(hi),
             Delay::Tail { base, mean } => base.saturating_add(mean),

@@ -7,7 +7,7 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use crate::types::Time;
+use interleave_model::types::Time;
 
 const DUE_BITS: u32 = 26;
 const PAYLOAD_BITS: u32 = DUE_BITS - 2;
@@ -132,7 +132,7 @@ mod tests {
 
     #[test]
     fn the_heap_agrees_with_sorting() {
-        let mut rng = crate::sim::basics::rng::Rng::new(5);
+        let mut rng = crate::basics::rng::Rng::new(5);
         let mut queue = Queue::default();
         let mut kept: Vec<(Time, u64)> = Vec::new();
         for order in 1..=20_000 {

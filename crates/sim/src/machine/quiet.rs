@@ -1,9 +1,9 @@
 //! Since when nothing has disturbed a cluster, and which of its nodes can talk to each other.
 
 use super::truth::Truth;
-use crate::sim::description::action::{Action, Rule, RuleEffect};
-use crate::sim::description::load::Slowdown;
-use crate::types::{NodeId, Time};
+use crate::description::action::{Action, Rule, RuleEffect};
+use crate::description::load::Slowdown;
+use interleave_model::types::{NodeId, Time};
 
 /// Returns the time until which an action disturbs a cluster, unless it only brings requests.
 pub fn disturbs_until(action: &Action, now: Time) -> Option<Time> {
@@ -21,12 +21,14 @@ pub fn disturbs_until(action: &Action, now: Time) -> Option<Time> {
 impl Truth<'_> {
     /// The time from which on no action so far changes the cluster; `None` if none has changed it. The
     /// faults of that time may last.
-    pub(crate) fn quiet_since(self) -> Option<Time> {
+    #[doc(hidden)]
+    pub fn quiet_since(self) -> Option<Time> {
         self.core().disturbed_until
     }
 
     /// Returns true if both nodes run, and all their messages to each other arrive `within` that time.
-    pub(crate) fn can_talk(self, one: NodeId, other: NodeId, within: Time) -> bool {
+    #[doc(hidden)]
+    pub fn can_talk(self, one: NodeId, other: NodeId, within: Time) -> bool {
         let delivers = |from, to| {
             let link = self.core().network.link(from, to);
             let is_sound =
@@ -37,7 +39,8 @@ impl Truth<'_> {
     }
 
     /// Returns true if a message from one node could reach the other.
-    pub(crate) fn is_open(self, from: NodeId, to: NodeId) -> bool {
+    #[doc(hidden)]
+    pub fn is_open(self, from: NodeId, to: NodeId) -> bool {
         let (core, link) = (self.core(), self.core().network.link(from, to));
         let runs = |node: NodeId| core.up[node.index()] && !core.nodes[node.index()].paused;
         runs(from) && runs(to) && !link.cut && !link.held

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::sim::basics::digest::Digest;
-use crate::types::NodeId;
+use crate::basics::digest::Digest;
+use interleave_model::types::NodeId;
 
 /// The messages of some kinds that have arrived so far.
 #[derive(Clone, Debug)]

@@ -6,7 +6,7 @@
 
 use super::core::Core;
 use super::network::LossReason;
-use crate::types::{MessageName, NodeId};
+use interleave_model::types::{MessageName, NodeId};
 
 /// The state of all nodes after an event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -5,12 +5,14 @@
 
 use std::collections::VecDeque;
 
-use crate::types::{MILLISECOND, NodeId, Time};
+use interleave_model::types::{MILLISECOND, NodeId, Time};
 
 /// From this many requests a second on, a reader cannot follow single messages.
-pub(crate) const LOAD_RATE: u32 = 20;
+#[doc(hidden)]
+pub const LOAD_RATE: u32 = 20;
 /// How long a message stays in the sample.
-pub(crate) const KEPT: Time = 700 * MILLISECOND;
+#[doc(hidden)]
+pub const KEPT: Time = 700 * MILLISECOND;
 /// About this many of the users' requests of a second are sampled.
 const SAMPLED: u32 = 12;
 /// The greatest size of the sample.
@@ -18,7 +20,8 @@ const MOST: usize = 400;
 
 /// A message of the sample.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Sampled {
+#[doc(hidden)]
+pub struct Sampled {
     pub at: Time,
     pub from: NodeId,
     pub to: NodeId,
@@ -30,7 +33,7 @@ pub(crate) struct Sampled {
 
 /// The sample. It is no part of a run's state or digest.
 #[derive(Clone, Debug)]
-pub(in crate::sim) struct Flow {
+pub(crate) struct Flow {
     stride: u32,
     /// The oldest first.
     sample: VecDeque<Sampled>,

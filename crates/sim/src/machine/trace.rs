@@ -2,9 +2,9 @@
 
 use super::network::LossReason;
 use super::status::ClusterStatus;
-use crate::sim::description::action::Action;
-pub use crate::sim::description::info::Note;
-use crate::types::{MessageName, NodeId, Time};
+use crate::description::action::Action;
+pub use crate::description::info::Note;
+use interleave_model::types::{MessageName, NodeId, Time};
 
 /// One event.
 #[derive(Clone, Debug, PartialEq)]
@@ -45,7 +45,8 @@ pub(crate) const LOST: &str = "lost";
 
 impl Event {
     /// Why the message of an [`EventKind::Missed`] was lost, unless the node is down.
-    pub(crate) fn loss(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn loss(&self) -> Option<&str> {
         self.notes.iter().find(|note| note.id == LOST).map(|note| note.text.as_str())
     }
 }

@@ -6,8 +6,8 @@ use super::journal::Journal;
 use super::meter::{Meter, Metric, SLICE, Sample};
 use super::stream::Sampled;
 use super::world::{Traffic, World};
-use crate::sim::description::load::Slowdown;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
+use crate::description::load::Slowdown;
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 
 /// The kernel's knowledge at one moment. Pictures and properties may read it, and handlers may not.
 #[derive(Clone, Copy)]
@@ -17,23 +17,24 @@ pub struct Truth<'a> {
 }
 
 impl<'a> Truth<'a> {
-    pub(in crate::sim) fn of(world: &'a World) -> Truth<'a> {
+    pub(crate) fn of(world: &'a World) -> Truth<'a> {
         Truth::new(&world.core, world.traffic.as_deref())
     }
 
-    pub(in crate::sim) fn new(core: &'a Core, traffic: Option<&'a Traffic>) -> Truth<'a> {
+    pub(crate) fn new(core: &'a Core, traffic: Option<&'a Traffic>) -> Truth<'a> {
         Truth { core, traffic }
     }
 
-    pub(in crate::sim) fn core(self) -> &'a Core {
+    pub(crate) fn core(self) -> &'a Core {
         self.core
     }
 
-    pub(in crate::sim) fn journal(self) -> Option<&'a Journal> {
+    pub(crate) fn journal(self) -> Option<&'a Journal> {
         self.traffic?.journal.as_deref()
     }
 
-    pub(crate) fn names(self) -> NodeNames {
+    #[doc(hidden)]
+    pub fn names(self) -> NodeNames {
         self.core.names
     }
 
@@ -69,12 +70,14 @@ impl<'a> Truth<'a> {
 
     /// The work of computing the run so far. An ordinary event counts 1, and one in the user's code up to
     /// thousands.
-    pub(crate) fn effort(self) -> u64 {
+    #[doc(hidden)]
+    pub fn effort(self) -> u64 {
         self.core.steps + self.core.effort
     }
 
     /// The number of messages that servers have sent to servers.
-    pub(crate) fn server_messages(self) -> u64 {
+    #[doc(hidden)]
+    pub fn server_messages(self) -> u64 {
         let names = self.core.names;
         let from = |from| names.servers().map(move |to| self.core.network.link(from, to).sent);
         names.servers().flat_map(from).sum()
@@ -91,7 +94,8 @@ impl<'a> Truth<'a> {
     }
 
     /// A sample of the messages that were sent lately under load, the oldest first.
-    pub(crate) fn stream(self) -> impl Iterator<Item = &'a Sampled> {
+    #[doc(hidden)]
+    pub fn stream(self) -> impl Iterator<Item = &'a Sampled> {
         self.core.stream.iter().flat_map(move |stream| stream.recent(self.now()))
     }
 
@@ -128,7 +132,8 @@ impl<'a> Truth<'a> {
     }
 
     /// The same for some periods. Each bound is the end of a [`SLICE`], or the present.
-    pub(crate) fn usages(self, server: NodeId, periods: &[(Time, Time)]) -> Option<Vec<Usage>> {
+    #[doc(hidden)]
+    pub fn usages(self, server: NodeId, periods: &[(Time, Time)]) -> Option<Vec<Usage>> {
         let messages = self.core.gauge(server).filter(Gauge::is_used);
         let jobs = self.traffic.and_then(|it| it.gauges.get(server.index()));
         let gauges = [messages.as_ref(), jobs.filter(|it| it.is_used())];

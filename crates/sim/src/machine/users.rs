@@ -8,7 +8,7 @@
 use std::collections::VecDeque;
 
 use super::core::TimerTag;
-use crate::types::{NodeId, NodeNames};
+use interleave_model::types::{NodeId, NodeNames};
 
 /// The timers of a host for its users: the two of a client, each with a session as its key, and
 /// [`PATIENCE`].

@@ -1,6 +1,6 @@
 //! The sending end of a link with a limited bandwidth: it sends one message after another.
 
-use crate::types::{SECOND, Time};
+use interleave_model::types::{SECOND, Time};
 
 /// The bandwidth of a directed link, and the messages that wait for it.
 #[derive(Clone, Copy, Debug, Default)]

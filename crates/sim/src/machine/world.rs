@@ -15,14 +15,14 @@ use super::meter::Meter;
 use super::repeats::Repeats;
 use super::trace::{EventKind, Note, Sent, Stamp};
 use super::users::{self, Pool};
-use crate::sim::basics::digest::Digest;
-use crate::sim::description::info::{Info, MarkKind, PropertyKind};
-use crate::sim::description::load::Fate;
-use crate::sim::description::load::USUAL_SIZE;
-use crate::sim::description::setup::Watch;
-use crate::sim::description::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::Value;
+use crate::basics::digest::Digest;
+use crate::description::info::{Info, MarkKind, PropertyKind};
+use crate::description::load::Fate;
+use crate::description::load::USUAL_SIZE;
+use crate::description::setup::Watch;
+use crate::description::verdict::Verdicts;
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::Value;
 
 /// A cluster without its protocol.
 #[derive(Clone)]
@@ -40,7 +40,7 @@ pub struct World {
     /// The notes that were reached, as a bit set of indices in `Info::notes`.
     pub notes_reached: u128,
     /// `None` unless fuzzing looks for repeated messages.
-    pub(in crate::sim) repeats: Option<Box<Repeats>>,
+    pub(crate) repeats: Option<Box<Repeats>>,
     /// What the run records and checks.
     pub watch: Watch,
     /// The digest of all that has happened.
@@ -48,24 +48,24 @@ pub struct World {
     /// The servers that crash after the current event because another one switched them off.
     pub switched_off: Vec<NodeId>,
     /// The servers whose handlers have read their clocks, a bit for each.
-    pub(in crate::sim) clock_readers: Cell<u64>,
+    pub(crate) clock_readers: Cell<u64>,
     /// True once a handler or a client has made a random choice. Lengths of timers do not count.
-    pub(in crate::sim) has_chosen: bool,
+    pub(crate) has_chosen: bool,
     /// The load, once there is any.
-    pub(in crate::sim) traffic: Option<Box<Traffic>>,
+    pub(crate) traffic: Option<Box<Traffic>>,
     /// True if the scenario has a load or one of its limits, perhaps only later.
-    pub(in crate::sim) expects_load: bool,
+    pub(crate) expects_load: bool,
     /// The seed of the run.
-    pub(in crate::sim) seed: u64,
+    pub(crate) seed: u64,
     /// The members of the scenario's groups, each with the name of its group.
-    pub(in crate::sim) groups: Rc<[(String, NodeId)]>,
+    pub(crate) groups: Rc<[(String, NodeId)]>,
     /// The types of messages in the user's code.
-    pub(in crate::sim) named_kinds: NamedKinds,
+    pub(crate) named_kinds: NamedKinds,
 }
 
 /// The arrivals of a run, and what becomes of them.
 #[derive(Clone)]
-pub(in crate::sim) struct Traffic {
+pub(crate) struct Traffic {
     pub arrivals: Arrivals,
     pub meter: Meter,
     /// The jobs of each server, as far as its protocol reports them.
@@ -125,7 +125,7 @@ pub struct Record {
 
 impl Record {
     /// Adds a note of the kernel, which no protocol declares. The text is a sentence without its stop.
-    pub(in crate::sim) fn note(&mut self, id: &'static str, text: String) {
+    pub(crate) fn note(&mut self, id: &'static str, text: String) {
         self.notes.push(Note { id, plain: format!("{text}."), text });
     }
 }
@@ -156,7 +156,7 @@ impl World {
     }
 
     /// The load. The first call starts its measurement.
-    pub(in crate::sim) fn traffic(&mut self) -> &mut Traffic {
+    pub(crate) fn traffic(&mut self) -> &mut Traffic {
         let idle = || Traffic {
             arrivals: Arrivals::new(self.seed),
             meter: Meter::default(),
@@ -174,13 +174,13 @@ impl World {
     }
 
     /// Schedules the next arrival or deadline, whichever comes first.
-    pub(in crate::sim) fn expect_user(&mut self) {
+    pub(crate) fn expect_user(&mut self) {
         let at = self.traffic().due_at().map(|at| at.max(self.core.now));
         self.core.expect_arrival(at);
     }
 
     /// Ends one request at the entrance, or all of them.
-    pub(in crate::sim) fn end_requests(&mut self, request: Option<u64>, fate: Fate) {
+    pub(crate) fn end_requests(&mut self, request: Option<u64>, fate: Fate) {
         let Some(traffic) = &mut self.traffic else { return };
         let due_at = traffic.due_at();
         if let Some(journal) = &mut traffic.journal
@@ -202,14 +202,14 @@ impl World {
     }
 
     /// Changes the meter at the current time, if there is one.
-    pub(in crate::sim) fn measure(&mut self, change: impl FnOnce(&mut Meter, Time)) {
+    pub(crate) fn measure(&mut self, change: impl FnOnce(&mut Meter, Time)) {
         if let Some(traffic) = &mut self.traffic {
             change(&mut traffic.meter, self.core.now);
         }
     }
 
     /// Changes the gauge of a server's jobs at the current time, if the run has load.
-    pub(in crate::sim) fn gauge(&mut self, server: NodeId, change: &dyn Fn(&mut Gauge, Time)) {
+    pub(crate) fn gauge(&mut self, server: NodeId, change: &dyn Fn(&mut Gauge, Time)) {
         if let Some(traffic) = &mut self.traffic {
             change(&mut traffic.gauges[server.index()], self.core.now);
         }
@@ -291,7 +291,7 @@ impl World {
     }
 
     /// Records the note of that index in `Info::notes`.
-    pub(in crate::sim) fn note_at(
+    pub(crate) fn note_at(
         &mut self,
         node: NodeId,
         place: usize,

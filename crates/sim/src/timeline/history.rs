@@ -13,10 +13,10 @@
 
 use std::rc::Rc;
 
-use crate::sim::contract::session::Mark;
-use crate::sim::description::info::MarkKind;
-use crate::sim::machine::trace::Event;
-use crate::types::Time;
+use crate::contract::session::Mark;
+use crate::description::info::MarkKind;
+use crate::machine::trace::Event;
+use interleave_model::types::Time;
 
 /// The number of events per segment. Segments are kept or discarded as a whole.
 pub const SEGMENT: u64 = 256;

@@ -9,8 +9,7 @@
 
 use std::sync::OnceLock;
 
-use crate::guest::programs;
-use crate::sim::contract::session::Session;
+use crate::contract::session::Session;
 
 /// How many bytes the program may have in use: 192 MiB on 32-bit targets such as Wasm, and twice as
 /// much on 64-bit ones. The browser uses more: its heap is fragmented, and it needs some 180 MB for
@@ -30,9 +29,9 @@ pub fn count_with(count: fn() -> usize) {
     let _ = COUNT.set(count);
 }
 
-/// Returns how many bytes are in use. The memories of WASI modules have limits of their own.
+/// Returns how many bytes are in use.
 pub fn used() -> usize {
-    COUNT.get().map_or(0, |count| count().saturating_sub(programs::memory_bytes()))
+    COUNT.get().map_or(0, |count| count())
 }
 
 /// Returns true if there is room for another copy of all states. A keyframe shares its states with

@@ -11,24 +11,25 @@
 
 use std::rc::Rc;
 
-use crate::check::turns::Work;
-use crate::check::{Judgement, Limits};
-use crate::service::{Consistency, Shortcut};
-use crate::sim::analysis::navigate;
-use crate::sim::basics::digest::Digest;
-use crate::sim::contract::rules::RuleGroup;
-use crate::sim::contract::session::{
+use crate::analysis::navigate;
+use crate::basics::digest::Digest;
+use crate::contract::linked::{HistoryChecker, RecoveryChecker};
+use crate::contract::rules::RuleGroup;
+use crate::contract::session::{
     Call, Flight, LinkSnapshot, Loss, Mark, NodeSnapshot, Recovery, Session, Setup,
 };
-use crate::sim::description::action::{Action, MessageRef};
-use crate::sim::description::command::TextField;
-use crate::sim::description::full_verdict::FullVerdict;
-use crate::sim::description::info::Info;
-use crate::sim::description::verdict::Verdict;
-use crate::sim::machine::trace::Event;
-use crate::sim::machine::truth::Truth;
-use crate::types::{MessageName, NodeId, NodeNames, Time};
-use crate::view::{Board, Cast, MessageView, Panel};
+use crate::description::action::{Action, MessageRef};
+use crate::description::command::TextField;
+use crate::description::full_verdict::FullVerdict;
+use crate::description::info::Info;
+use crate::description::verdict::Verdict;
+use crate::machine::trace::Event;
+use crate::machine::truth::Truth;
+use interleave_check::turns::Work;
+use interleave_check::{Judgement, Limits};
+use interleave_model::spec::{Consistency, Shortcut};
+use interleave_model::types::{MessageName, NodeId, NodeNames, Time};
+use interleave_model::view::{Board, Cast, MessageView, Panel};
 
 /// Two runs on one clock.
 pub struct Pair {
@@ -357,12 +358,27 @@ impl Session for Pair {
         self.here().promise()
     }
 
+    #[cfg(not(page))]
     fn judge_in_turns(&self, promise: Consistency, limits: Limits) -> Work<Judgement> {
-        self.here().judge_in_turns(promise, limits)
+        self.judge_with(HistoryChecker::link(), promise, limits)
     }
 
+    #[cfg(not(page))]
     fn recovery(&self) -> Recovery {
-        self.here().recovery()
+        self.recovery_with(RecoveryChecker::link())
+    }
+
+    fn judge_with(
+        &self,
+        checker: HistoryChecker,
+        promise: Consistency,
+        limits: Limits,
+    ) -> Work<Judgement> {
+        self.here().judge_with(checker, promise, limits)
+    }
+
+    fn recovery_with(&self, checker: RecoveryChecker) -> Recovery {
+        self.here().recovery_with(checker)
     }
 
     fn is_beyond_repair(&self) -> bool {

@@ -13,43 +13,44 @@ use std::rc::Rc;
 
 use super::history::{History, SEGMENT};
 use super::memory;
-use crate::check::turns::Work;
-use crate::check::{Judgement, Limits};
-use crate::order::SortShort;
-use crate::service::{Consistency, Shortcut};
-use crate::sim::analysis::{load_panels, navigate};
-use crate::sim::basics::digest::Digest;
-use crate::sim::clients::judge::FaultFree;
-use crate::sim::contract::protocol::Protocol;
-use crate::sim::contract::rules::RuleGroup;
-use crate::sim::contract::session::{
+use crate::analysis::{load_panels, navigate};
+use crate::basics::digest::Digest;
+use crate::clients::judge::FaultFree;
+use crate::contract::linked::{HistoryChecker, RecoveryChecker};
+use crate::contract::protocol::Protocol;
+use crate::contract::rules::RuleGroup;
+use crate::contract::session::{
     Call, Flight, LinkSnapshot, Loss, Mark, NodeSnapshot, Recovery, Session, Setup, TimerSnapshot,
     Watch,
 };
-use crate::sim::description::action::{Action, MessageRef, Moment, Scheduled};
-use crate::sim::description::command::TextField;
-use crate::sim::description::full_verdict::{FullVerdict, WITHOUT_KEYS, is_promised};
-use crate::sim::description::info::{Info, MarkKind, PropertyKind};
-use crate::sim::description::load::Slowdown;
-use crate::sim::description::texts;
-use crate::sim::description::verdict::Verdict;
-use crate::sim::engine::cluster::Cluster;
-use crate::sim::engine::intervene;
-use crate::sim::engine::recovery;
-pub use crate::sim::engine::shell::Kind;
-use crate::sim::engine::shell::Shell;
-use crate::sim::machine::core::{FlightCore, LostFlight, NEVER};
-use crate::sim::machine::journal::Journal;
-use crate::sim::machine::meter::{Meter, Metric};
-use crate::sim::machine::quiet;
-use crate::sim::machine::repeats::Repeats;
-use crate::sim::machine::status::ClusterStatus;
-use crate::sim::machine::trace::{Event, EventKind};
-use crate::sim::machine::truth::Truth;
-use crate::sim::machine::users;
-use crate::sim::machine::world::Record;
-use crate::types::{MILLISECOND, MessageName, NodeId, NodeNames, Time};
-use crate::view::{Board, Cast, MessageView, Panel};
+use crate::description::action::{Action, MessageRef, Moment, Scheduled};
+use crate::description::command::TextField;
+use crate::description::full_verdict::{FullVerdict, WITHOUT_KEYS, is_promised};
+use crate::description::info::{Info, MarkKind, PropertyKind};
+use crate::description::load::Slowdown;
+use crate::description::texts;
+use crate::description::verdict::Verdict;
+use crate::engine::cluster::Cluster;
+use crate::engine::intervene;
+use crate::engine::recovery;
+pub use crate::engine::shell::Kind;
+use crate::engine::shell::Shell;
+use crate::machine::core::{FlightCore, LostFlight, NEVER};
+use crate::machine::journal::Journal;
+use crate::machine::meter::{Meter, Metric};
+use crate::machine::quiet;
+use crate::machine::repeats::Repeats;
+use crate::machine::status::ClusterStatus;
+use crate::machine::trace::{Event, EventKind};
+use crate::machine::truth::Truth;
+use crate::machine::users;
+use crate::machine::world::Record;
+use interleave_check::turns::Work;
+use interleave_check::{Judgement, Limits};
+use interleave_model::sort::SortShort;
+use interleave_model::spec::{Consistency, Shortcut};
+use interleave_model::types::{MILLISECOND, MessageName, NodeId, NodeNames, Time};
+use interleave_model::view::{Board, Cast, MessageView, Panel};
 
 /// The maximum message delay for a network in which copies should become equal.
 const CALM: Time = 200 * MILLISECOND;
@@ -112,7 +113,8 @@ impl Run {
     }
 
     /// Names the properties that the run promises only if its clients repeat idempotency keys.
-    pub(crate) fn needing_keys(self, needs_keys: &'static [&'static str]) -> Run {
+    #[doc(hidden)]
+    pub fn needing_keys(self, needs_keys: &'static [&'static str]) -> Run {
         Run { needs_keys, ..self }
     }
 
@@ -125,17 +127,15 @@ impl Run {
     /// Sets a server's timer from outside, so that it fires now. The run then no longer follows from
     /// its setup, and must not go back.
     #[cfg(not(target_arch = "wasm32"))]
-    pub(crate) fn wake(
-        &mut self,
-        node: NodeId,
-        tag: impl Into<crate::sim::machine::core::TimerTag>,
-    ) {
+    #[doc(hidden)]
+    pub fn wake(&mut self, node: NodeId, tag: impl Into<crate::machine::core::TimerTag>) {
         self.live.world.core.set_timer(node, tag.into(), 0);
     }
 
     /// Executes the next event of a run without a trace, and returns it.
     #[cfg(not(target_arch = "wasm32"))]
-    pub(crate) fn next_event(&mut self, until: Time) -> Option<Event> {
+    #[doc(hidden)]
+    pub fn next_event(&mut self, until: Time) -> Option<Event> {
         let (at, next) = self.next().filter(|(at, _)| *at <= until)?;
         let mut record = Record { on: true, ..Record::default() };
         self.execute(at, next, &mut record);
@@ -235,7 +235,7 @@ impl Run {
     /// How much memory a keyframe of the present position takes, roughly.
     fn keyframe_bytes(&self) -> usize {
         let nodes = self.live.world.core.nodes.len();
-        let links = nodes * nodes * size_of::<crate::sim::machine::network::Link>();
+        let links = nodes * nodes * size_of::<crate::machine::network::Link>();
         // The message, its contents, its queue entry and its logical times.
         let flight = size_of::<FlightCore>() + 64 + 16 + 8 + nodes * size_of::<u32>();
         let flights = self.live.world.core.slots() * flight;
@@ -741,16 +741,31 @@ impl Session for Run {
         self.live.engine.promise()
     }
 
+    #[cfg(not(page))]
     fn judge_in_turns(&self, promise: Consistency, limits: Limits) -> Work<Judgement> {
+        self.judge_with(HistoryChecker::link(), promise, limits)
+    }
+
+    #[cfg(not(page))]
+    fn recovery(&self) -> Recovery {
+        self.recovery_with(RecoveryChecker::link())
+    }
+
+    fn judge_with(
+        &self,
+        checker: HistoryChecker,
+        promise: Consistency,
+        limits: Limits,
+    ) -> Work<Judgement> {
         let recovery_time = self.live.engine.recovery_time(&self.setup.params);
         let recovery_time = self.setup.stretched(recovery_time, recovery::PROMPT).max(QUIET);
         let fault_free =
             self.fault_free_since(CALM).map(|since| FaultFree { since, recovery_time });
-        self.live.engine.callers().judge(promise, self.names(), fault_free, limits)
+        self.live.engine.callers().judge(checker, promise, self.names(), fault_free, limits)
     }
 
-    fn recovery(&self) -> Recovery {
-        recovery::linked()(&self.live, &self.setup, self.fault_free_since(recovery::PROMPT))
+    fn recovery_with(&self, checker: RecoveryChecker) -> Recovery {
+        recovery::linked(checker)(&self.live, &self.setup, self.fault_free_since(recovery::PROMPT))
     }
 
     fn is_beyond_repair(&self) -> bool {

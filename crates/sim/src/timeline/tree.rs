@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::sim::contract::session::Session;
-use crate::sim::description::action::Action;
+use crate::contract::session::Session;
+use crate::description::action::Action;
 
 /// How many branches are kept. The oldest one without children that is not current is removed first.
 pub const MAX_BRANCHES: usize = 64;

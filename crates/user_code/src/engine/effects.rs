@@ -5,16 +5,16 @@ use std::rc::Rc;
 use serde_json::Value as Json;
 
 use super::Own;
-use crate::guest::{Boot, Clocks, Effect, Fault, Input, Process, Turn};
-use crate::protocols::own::body::{Body, definite, shortened};
-use crate::protocols::own::budget::{Expense, Limits};
-use crate::protocols::own::node::{Life, Msg, State};
-use crate::protocols::own::stores::Store;
-use crate::protocols::own::tables::{Note, Timer};
-use crate::protocols::own::workloads::Workload;
-use crate::sim::kinds;
-use crate::sim::protocol::{Answer, Cx};
-use crate::types::NodeId;
+use crate::body::{Body, definite, shortened};
+use crate::budget::{Expense, Limits};
+use crate::node::{Life, Msg, State};
+use crate::stores::Store;
+use crate::tables::{Note, Timer};
+use crate::workloads::Workload;
+use interleave_model::types::NodeId;
+use interleave_sandbox::{Boot, Clocks, Effect, Fault, Input, Process, Turn};
+use interleave_sim::kinds;
+use interleave_sim::protocol::{Answer, Cx};
 
 /// The sender of `init` and `topology`. It is no node.
 pub const SETUP: &str = "c0";

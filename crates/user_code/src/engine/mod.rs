@@ -12,20 +12,21 @@ use super::checks::{self, Monitor};
 use super::display;
 use super::node::{Disk, Msg, State};
 use super::stores::Stores;
-use super::tables::{Param, Terms, Timer};
+use super::tables::{Param, Timer};
 use super::workloads::Workload;
-use crate::guest::{Input, Program};
-use crate::service::Consistency;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Params, StagePart};
-use crate::sim::load::Arrival;
-use crate::sim::protocol::{Answer, Cx, Hosting, Protocol, Request, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::session::Setup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Card, Cast, MessageView, NodeView};
 use effects::Host;
+use interleave_entry::Terms;
+use interleave_model::spec::Consistency;
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Card, Cast, MessageView, NodeView};
+use interleave_sandbox::{Input, Program};
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Params, StagePart};
+use interleave_sim::load::Arrival;
+use interleave_sim::protocol::{Answer, Cx, Hosting, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::session::Setup;
+use interleave_sim::verdict::Verdicts;
 
 /// The code and the settings.
 #[derive(Clone)]

@@ -7,17 +7,17 @@ use serde_json::value::RawValue;
 use serde_json::{Value as Json, json};
 
 use super::effects::{CROSSING, Host, LOG_MAX, NAME_MAX, SETUP};
-use crate::guest::Effect;
-use crate::guest::programs::{Launch, Running};
-use crate::protocols::own::body::{Body, definite, shortened};
-use crate::protocols::own::budget::Expense;
-use crate::protocols::own::node::{Hosted, Life, Msg};
-use crate::protocols::own::stores::Store;
-use crate::protocols::own::tables::{Note, Timer};
-use crate::protocols::own::workloads::Workload;
-use crate::sim::protocol::{Answer, INDEFINITE};
-use crate::types::{NodeId, SECOND, Time};
-use crate::view::Cast;
+use crate::body::{Body, definite, shortened};
+use crate::budget::Expense;
+use crate::node::{Hosted, Life, Msg};
+use crate::stores::Store;
+use crate::tables::{Note, Timer};
+use crate::workloads::Workload;
+use interleave_model::types::{NodeId, SECOND, Time};
+use interleave_model::view::Cast;
+use interleave_sandbox::Effect;
+use interleave_sandbox::programs::{Launch, Running};
+use interleave_sim::protocol::{Answer, INDEFINITE};
 
 const INIT: &str = "init";
 const TOPOLOGY: &str = "topology";

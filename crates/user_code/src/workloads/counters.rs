@@ -3,11 +3,11 @@
 use serde_json::{Value as Json, json};
 
 use super::Workload;
-use crate::check::workloads::CounterChecker;
-use crate::protocols::own::body::Body;
-use crate::protocols::own::tables::{INFO, properties};
-use crate::service::workloads::{GrowOp, Sum};
-use crate::sim::info::{Info, Params};
+use crate::body::Body;
+use crate::tables::{INFO, properties};
+use interleave_check::workloads::CounterChecker;
+use interleave_model::spec::workloads::{GrowOp, Sum};
+use interleave_sim::info::{Info, Params};
 
 const GROWING: Info = Info {
     id: "own_counter",

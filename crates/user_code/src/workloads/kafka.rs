@@ -7,13 +7,13 @@ use serde_json::{Value as Json, json};
 
 use super::key_pool::KeyPool;
 use super::{SHARED, Workload, list, short};
-use crate::check::workloads::KafkaChecker;
-use crate::protocols::own::body::Body;
-use crate::protocols::own::tables::{INFO, params_with, properties};
-use crate::service::workloads::{Kafka, KafkaOp, KafkaOut, Offsets};
-use crate::sim::info::{Info, Params};
-use crate::sim::protocol::EarlierCalls;
-use crate::sim::rng::Rng;
+use crate::body::Body;
+use crate::tables::{INFO, params_with, properties};
+use interleave_check::workloads::KafkaChecker;
+use interleave_model::spec::workloads::{Kafka, KafkaOp, KafkaOut, Offsets};
+use interleave_sim::info::{Info, Params};
+use interleave_sim::protocol::EarlierCalls;
+use interleave_sim::rng::Rng;
 
 /// The number of recent keys in a poll.
 const POLLED_KEYS: usize = 3;

@@ -4,9 +4,9 @@
 //! its number, so the writes take the places in a fixed order, that of the marks on a ruler: 0 1 0 2 0 1 0 3.
 
 use super::SHARED;
-use crate::sim::info::{ParamInfo, Params};
-use crate::sim::keys::Count;
-use crate::sim::rng::Rng;
+use interleave_sim::info::{ParamInfo, Params};
+use interleave_sim::keys::Count;
+use interleave_sim::rng::Rng;
 
 const KEY_COUNT: Count = Count::new("key_count", SHARED);
 const WRITES_MAX: Count = Count::new("max_writes_per_key", SHARED + 1);

@@ -5,13 +5,14 @@ use std::rc::Rc;
 use serde_json::{Value as Json, json};
 
 use super::{SHARED, Workload, short};
-use crate::check::workloads::KeyValueChecker;
-use crate::protocols::own::body::{Body, FAILED_PRECONDITION, MISSING_KEY, plain};
-use crate::protocols::own::tables::{INFO, Terms, params_with, properties};
-use crate::service::{KeyValue, KeyValueOp, KeyValueOut};
-use crate::sim::info::{Info, ParamInfo, Params};
-use crate::sim::keys::{Choice, Flag};
-use crate::sim::rng::Rng;
+use crate::body::{Body, FAILED_PRECONDITION, MISSING_KEY, plain};
+use crate::tables::{INFO, params_with, properties};
+use interleave_check::workloads::KeyValueChecker;
+use interleave_entry::Terms;
+use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut};
+use interleave_sim::info::{Info, ParamInfo, Params};
+use interleave_sim::keys::{Choice, Flag};
+use interleave_sim::rng::Rng;
 
 const CAS: Flag = Flag::new("cas", SHARED);
 const HAS_NUMBERS: Choice<bool> =
@@ -116,7 +117,7 @@ impl Workload for KeyValue {
 
     /// The nodes may first have to elect a leader.
     fn terms(params: &Params) -> Terms {
-        let terms = Terms::new(params);
+        let terms = crate::tables::terms(params);
         Terms { ready_at: terms.settle, ..terms }
     }
 

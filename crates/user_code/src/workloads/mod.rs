@@ -13,13 +13,14 @@ use std::rc::Rc;
 use serde_json::Value as Json;
 
 use super::body::Body;
-use super::tables::{Param, Terms};
-use crate::check::workloads::Checker;
-use crate::service::Service;
-use crate::sim::info::{Info, Params};
-use crate::sim::protocol::EarlierCalls;
-use crate::sim::rng::Rng;
-use crate::view::writing::is_hidden;
+use super::tables::Param;
+use interleave_check::workloads::Checker;
+use interleave_entry::Terms;
+use interleave_model::spec::Service;
+use interleave_model::view::writing::is_hidden;
+use interleave_sim::info::{Info, Params};
+use interleave_sim::protocol::EarlierCalls;
+use interleave_sim::rng::Rng;
 #[cfg(not(target_arch = "wasm32"))]
 pub use transactions::consistency_of;
 
@@ -87,7 +88,7 @@ pub trait Workload: Service {
     }
 
     fn terms(params: &Params) -> Terms {
-        Terms::new(params)
+        crate::tables::terms(params)
     }
 }
 

@@ -5,14 +5,14 @@ use std::rc::Rc;
 use serde_json::{Value as Json, json};
 
 use super::{SHARED, Workload, list};
-use crate::check::workloads::SetChecker;
-use crate::protocols::own::body::Body;
-use crate::protocols::own::tables::{INFO, params_with, properties};
-use crate::protocols::own::topology::Topology;
-use crate::service::workloads::{Broadcast, GrowOp, GrowSet};
-use crate::sim::info::{Info, ParamInfo, Params};
-use crate::sim::keys::Choice;
-use crate::sim::rng::Rng;
+use crate::body::Body;
+use crate::tables::{INFO, params_with, properties};
+use crate::topology::Topology;
+use interleave_check::workloads::SetChecker;
+use interleave_model::spec::workloads::{Broadcast, GrowOp, GrowSet};
+use interleave_sim::info::{Info, ParamInfo, Params};
+use interleave_sim::keys::Choice;
+use interleave_sim::rng::Rng;
 
 const TOPOLOGY: Choice<Topology> = Choice::new("topology", SHARED, Topology::WORDS, &Topology::ALL);
 

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use serde_json::{Value as Json, json};
 
 use super::{Workload, short};
-use crate::check::workloads::{EchoChecker, UniqueIdsChecker};
-use crate::protocols::own::body::Body;
-use crate::protocols::own::tables::{INFO, properties};
-use crate::service::workloads::{Echo, UniqueIds};
-use crate::sim::info::{Info, Params};
+use crate::body::Body;
+use crate::tables::{INFO, properties};
+use interleave_check::workloads::{EchoChecker, UniqueIdsChecker};
+use interleave_model::spec::workloads::{Echo, UniqueIds};
+use interleave_sim::info::{Info, Params};
 
 impl Workload for Echo {
     const NAME: &'static str = "echo";

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::*;
-use crate::check::workloads::Call;
-use crate::service::KeyValue;
-use crate::service::workloads::*;
-use crate::sim::info::ParamValue;
+use interleave_check::workloads::Call;
+use interleave_model::spec::KeyValue;
+use interleave_model::spec::workloads::*;
+use interleave_sim::info::ParamValue;
 
 fn params<W: Workload>(settings: &[(&str, ParamValue)]) -> Params {
     let mut params = Params::defaults(W::PROTOCOL);

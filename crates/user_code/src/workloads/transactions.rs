@@ -6,14 +6,15 @@ use serde_json::{Value as Json, json};
 
 use super::key_pool::KeyPool;
 use super::{SHARED, Workload, list};
-use crate::check::workloads::TransactionChecker;
-use crate::protocols::own::body::{Body, CONFLICT};
-use crate::protocols::own::tables::{INFO, Terms, params_with, properties};
-use crate::service::Consistency;
-use crate::service::workloads::{Performed, Step, Table};
-use crate::sim::info::{Info, ParamInfo, Params};
-use crate::sim::keys::{Choice, Count};
-use crate::sim::rng::Rng;
+use crate::body::{Body, CONFLICT};
+use crate::tables::{INFO, params_with, properties};
+use interleave_check::workloads::TransactionChecker;
+use interleave_entry::Terms;
+use interleave_model::spec::Consistency;
+use interleave_model::spec::workloads::{Performed, Step, Table};
+use interleave_sim::info::{Info, ParamInfo, Params};
+use interleave_sim::keys::{Choice, Count};
+use interleave_sim::rng::Rng;
 
 const LENGTH_MAX: Count = Count::new("max_txn_length", SHARED + 2);
 const LEVEL: Choice<Consistency> = Choice::new(
@@ -142,7 +143,7 @@ impl<const HAS_LISTS: bool> Workload for Table<HAS_LISTS> {
 
     /// The nodes may first have to elect a leader.
     fn terms(params: &Params) -> Terms {
-        let terms = Terms::new(params);
+        let terms = crate::tables::terms(params);
         Terms { ready_at: terms.settle, ..terms }
     }
 }

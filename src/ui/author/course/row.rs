@@ -46,6 +46,7 @@ pub fn id(place: usize, control: &str) -> String {
 }
 
 /// What buttons and messages call an item.
+#[deny(clippy::wildcard_enum_match_arm)]
 pub fn name(item: &Item, texts: Texts) -> String {
     match item.kind {
         Kind::Chapter => format!("Chapter {}", item.text),
@@ -53,6 +54,7 @@ pub fn name(item: &Item, texts: Texts) -> String {
         Kind::Words => "Buttons and messages".to_string(),
         Kind::Own => title_of(&item.text).unwrap_or_else(|| "Untitled lesson".to_string()),
         Kind::Ours => original(item, texts).and_then(title_of).unwrap_or_else(|| item.text.clone()),
+        _ => String::new(),
     }
 }
 
@@ -69,6 +71,7 @@ pub fn Row(props: &RowProps) -> Html {
     let (name, field, first) = (name(item, texts), id(*place, "field"), item.line);
     let oninput = onedit.reform(|event: InputEvent| Edit::Text(browser::event_value(&event)));
     let onfocus = oncursor.reform(move |_| first);
+    #[deny(clippy::wildcard_enum_match_arm)]
     let content = match item.kind {
         Kind::Chapter => html! {
             <input type="text" id={field.clone()} class="chapter-title" dir="auto" autocomplete="off"
@@ -109,6 +112,7 @@ pub fn Row(props: &RowProps) -> Html {
                 </details>
             }
         }
+        _ => Html::default(),
     };
 
     let tool = |control: &str, sign: &str, label: &str, is_off: bool, edit: fn() -> Edit| {

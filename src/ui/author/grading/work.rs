@@ -86,7 +86,7 @@ async fn grade(mut book: Gradebook, sources: &[Source], mut slices: Slices) -> O
             }
             Err(why) => {
                 let file = source.name().to_string();
-                book.receive(Delivery { file, problems: vec![why], ..Delivery::default() });
+                book.receive(Delivery::unreadable(file, why));
             }
         }
     }

@@ -5,7 +5,7 @@ use rustc_hash::FxHashSet;
 use super::events::{Event, Events, Kind, NEMESIS};
 use super::operations::is_function;
 use super::syntax::{FENCE, Parser, TURN};
-use crate::check::turns::end_turn;
+use interleave_check::turns::end_turn;
 
 /// A line that has the columns of an event.
 struct Columns<'a> {

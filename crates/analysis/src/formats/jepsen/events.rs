@@ -5,7 +5,7 @@ use std::ops::Add;
 
 use super::syntax::{Sort, Value};
 use super::values::{Datum, Word, Words};
-use crate::scenario::diagnostic::quote;
+use interleave_scenario::diagnostic::quote;
 
 /// The process that injects faults and sends no requests.
 pub(super) const NEMESIS: &str = "nemesis";

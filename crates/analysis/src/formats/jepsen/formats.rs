@@ -3,7 +3,7 @@
 use super::events::{Event, Events, Kind, NEMESIS};
 use super::syntax::{FENCE, Parser, Sort, TURN, Value};
 use super::{columns, porcupine};
-use crate::check::turns::end_turn;
+use interleave_check::turns::end_turn;
 
 /// Reads the events of all histories of a text, each with its name if it has one.
 pub(super) async fn read(text: &str) -> Result<Vec<(Option<String>, Events)>, String> {

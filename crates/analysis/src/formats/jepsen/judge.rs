@@ -9,14 +9,14 @@ pub use super::keys::{KeyCheck, KeyVerdict, Runner};
 use super::operations::Function;
 use super::recording::{Counts, Operations, Recording};
 use super::workloads;
-use crate::check::isolation::{self, Kind, Report};
-use crate::check::turns::{Work, end_turn, turn};
-use crate::check::{
-    self, Decision, History, Judgement, Limits, UntypedHistory, Verdict, explain, headline, listed,
-    registers,
+use interleave_check::isolation::{self, Kind, Report};
+use interleave_check::turns::{Work, end_turn, turn};
+use interleave_check::{
+    self as check, Decision, History, Judgement, Limits, UntypedHistory, Verdict, explain,
+    headline, listed, registers,
 };
-use crate::scenario::diagnostic::words_of;
-use crate::service::{Consensus, Consistency, KeyValue, Service, ServiceInfo};
+use interleave_model::spec::{Consensus, Consistency, KeyValue, Service, ServiceInfo};
+use interleave_scenario::diagnostic::words_of;
 
 /// The most states for each of the models that were not promised, apart from those for each call.
 const OTHERS_STATES: u64 = 250_000;
@@ -120,11 +120,13 @@ pub fn decide(
 }
 
 /// The work for the explanation of a verdict, which returns the work for the other models.
-pub(crate) type Explaining = Work<(Promised, Work<Others>)>;
+#[doc(hidden)]
+pub type Explaining = Work<(Promised, Work<Others>)>;
 
 /// Like [`decide`], but the work ends as soon as the verdict is known. Its explanation may have only
 /// the first line then.
-pub(crate) fn decide_first(
+#[doc(hidden)]
+pub fn decide_first(
     recording: &Recording,
     question: &Question,
 ) -> Result<Work<(Promised, Explaining)>, String> {
@@ -395,7 +397,8 @@ pub fn strongest(report: &Report) -> String {
 }
 
 /// Returns true if a violation may only be due to a value that a key had before the test.
-pub(crate) fn may_lack_initial(recording: &Recording, promised: &Promised) -> bool {
+#[doc(hidden)]
+pub fn may_lack_initial(recording: &Recording, promised: &Promised) -> bool {
     let Promised { judgement, report, .. } = promised;
     let reading = recording.reading();
     if let Some(report) = report {
@@ -442,7 +445,7 @@ pub fn summary(counts: Counts) -> String {
 mod tests {
     use super::super::recording::read;
     use super::*;
-    use crate::check::turns::finish;
+    use interleave_check::turns::finish;
 
     #[test]
     fn a_violation_is_announced_before_it_is_explained() {

@@ -6,8 +6,8 @@ use std::pin::Pin;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
 use super::recording::Operations;
-use crate::check::turns::end_turn;
-use crate::check::{
+use interleave_check::turns::end_turn;
+use interleave_check::{
     Decision, Effect, Judgement, Limits, Refutation, Verdict, decide, explain, headline,
 };
 

@@ -11,7 +11,8 @@ mod values;
 mod columns;
 mod formats;
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) mod packed;
+#[doc(hidden)]
+pub mod packed;
 mod porcupine;
 
 mod events;

@@ -2,7 +2,7 @@
 
 use super::events::{Call, Calls, Kind};
 use super::values::{Datum, Word};
-use crate::scenario::diagnostic::quote;
+use interleave_scenario::diagnostic::quote;
 
 /// The key of a store with a single key.
 pub(super) const REGISTER: &str = "register";

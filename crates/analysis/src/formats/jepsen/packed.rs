@@ -3,7 +3,7 @@
 use miniz_oxide::inflate::stream::{InflateState, inflate};
 use miniz_oxide::{DataFormat, MZFlush, MZStatus};
 
-use crate::checksum::crc32;
+use interleave_model::checksum::crc32;
 
 const GZIP: &[u8] = b"\x1f\x8b\x08";
 const UNPACK: &str = "unpack it first";
@@ -29,7 +29,8 @@ const REFUSED: [(usize, &[u8], &str, &str); 14] = [
 ];
 
 /// Returns the text in a file, which may have at most `most` bytes after it is unpacked.
-pub(crate) fn unpack(mut bytes: Vec<u8>, most: usize) -> Result<Vec<u8>, String> {
+#[doc(hidden)]
+pub fn unpack(mut bytes: Vec<u8>, most: usize) -> Result<Vec<u8>, String> {
     if bytes.starts_with(GZIP) {
         let (mut text, mut rest) = (Vec::new(), &*bytes);
         // Files may be joined after they were compressed, and padded with zeros.

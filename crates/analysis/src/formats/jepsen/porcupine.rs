@@ -3,8 +3,8 @@
 
 use super::events::{Event, Events, Kind};
 use super::syntax::{Parser, Sort, Value};
-use crate::check::turns::end_turn;
-use crate::scenario::diagnostic::quote;
+use interleave_check::turns::end_turn;
+use interleave_scenario::diagnostic::quote;
 
 /// What precedes the JSON.
 const MARK: &str = "const data = ";

@@ -13,9 +13,9 @@ use super::service::Answers;
 use super::values::{Speller, Word};
 use super::workloads::Workload;
 use super::{formats, transactions};
-use crate::check::turns::finish;
-use crate::check::{History, Outcome, isolation};
-use crate::scenario::diagnostic::quote;
+use interleave_check::turns::finish;
+use interleave_check::{History, Outcome, isolation};
+use interleave_scenario::diagnostic::quote;
 
 /// A recorded history. Clones share the calls.
 #[derive(Clone, Debug)]
@@ -113,7 +113,8 @@ impl Recording {
 
     /// The name of that workload.
     #[cfg(not(target_arch = "wasm32"))]
-    pub(crate) fn workload_name(&self) -> Option<&'static str> {
+    #[doc(hidden)]
+    pub fn workload_name(&self) -> Option<&'static str> {
         self.workload().map(Workload::name)
     }
 

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::service::{Answers, is_mismatch};
-use crate::check::key::{Act, KeyCall};
-use crate::service::{
+use interleave_check::key::{Act, KeyCall};
+use interleave_model::spec::{
     Access, Found, KeyValue, KeyValueOp, KeyValueOut, OpError, Service, ServiceInfo, Statement,
 };
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::service::{Consensus, KeyValue, KeyValueOp, KeyValueOut, Propose, Service};
+use interleave_model::spec::{Consensus, KeyValue, KeyValueOp, KeyValueOut, Propose, Service};
 
 /// A service whose answers can be read from a recording.
 pub trait Answers: Service {

@@ -7,9 +7,9 @@ use rustc_hash::FxHashSet;
 use super::events::{Call, Calls, Kind};
 use super::register::Reading;
 use super::values::{Datum, Speller};
-use crate::check::isolation::{History, Status, Transaction};
-use crate::scenario::diagnostic::quote;
-use crate::service::{Access, Found};
+use interleave_check::isolation::{History, Status, Transaction};
+use interleave_model::spec::{Access, Found};
+use interleave_scenario::diagnostic::quote;
 
 /// The names of the steps of a transaction.
 const STEPS: [&str; 5] = ["r", "read", "w", "write", "append"];

@@ -2,11 +2,11 @@
 
 use super::trial::{Trial, WINDOW};
 use crate::fuzz::judge::first_violation;
-use crate::scenario::{Scenario, run};
-use crate::sim::action::Action;
-use crate::sim::meter::{Metric, SLICE};
-use crate::sim::session::{Call, Outcome, Session, Watch};
-use crate::types::{SECOND, Span, Time};
+use interleave_model::types::{SECOND, Span, Time};
+use interleave_scenario::{Scenario, run};
+use interleave_sim::action::Action;
+use interleave_sim::meter::{Metric, SLICE};
+use interleave_sim::session::{Call, Outcome, Session, Watch};
 
 /// So many requests may end in the window of one run, and outside of that of the other.
 const STRAGGLERS: u64 = 3;

@@ -14,8 +14,8 @@ pub use trial::Trial;
 
 #[cfg(test)]
 mod tests {
-    use crate::protocols::CATALOG;
-    use crate::sim::info::Params;
+    use interleave_catalog::CATALOG;
+    use interleave_sim::info::Params;
 
     #[test]
     fn protocols_name_only_messages_and_roles_that_they_have() {

@@ -1,7 +1,7 @@
 //! Shrinks a trial that fails. Its times stay, because they are what the cluster is entitled to.
 
 use super::{Stall, Trial};
-use crate::sim::info::Params;
+use interleave_sim::info::Params;
 
 impl Trial {
     /// Leaves out the faults, lines and settings without which the same check still fails.

@@ -2,16 +2,18 @@
 
 use crate::fuzz::designs::Range;
 use crate::fuzz::generator::{Generator, names};
-use crate::order::SortShort;
-use crate::protocols::Entry;
-use crate::scenario::{Scenario, run};
-use crate::sim::Demand;
-use crate::sim::action::{Action, Delay, LinkChange, Moment, Rule, RuleEffect, Scheduled, Target};
-use crate::sim::info::{Faults, Params};
-use crate::sim::load::Load;
-use crate::sim::rng::mix;
-use crate::sim::session::{ClientRules, LinkConditions, Watch};
-use crate::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_catalog::Entry;
+use interleave_model::sort::SortShort;
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_scenario::{Scenario, run};
+use interleave_sim::Demand;
+use interleave_sim::action::{
+    Action, Delay, LinkChange, Moment, Rule, RuleEffect, Scheduled, Target,
+};
+use interleave_sim::info::{Faults, Params};
+use interleave_sim::load::Load;
+use interleave_sim::rng::mix;
+use interleave_sim::session::{ClientRules, LinkConditions, Watch};
 
 /// The longest time that a cluster gets to start, before the first request.
 const WARM_UP_MAX: Time = 6 * SECOND;
@@ -26,16 +28,6 @@ pub(super) const WINDOW: Time = 3 * SECOND;
 const RATES: (u64, u64) = (1, 100);
 /// A request to a design takes several times as many events, so its rates are lower by this factor.
 const DESIGN_COST: u64 = 3;
-/// No load at all.
-const IDLE: Load = Load {
-    rate: 0,
-    keys: None,
-    skew: None,
-    even: Some(true),
-    patience: None,
-    ramp: None,
-    hold: None,
-};
 /// The fewest and the most keys.
 const KEYS: (u64, u64) = (2, 50);
 /// The highest share of its time that a server works, in tenths of a per cent.
@@ -126,7 +118,7 @@ impl Trial {
         for load in loads(&mut peak) {
             load.rate += if load.even == Some(true) { load.rate.div_ceil(4) } else { load.rate };
         }
-        let load = loads(&mut peak).next().map_or(IDLE, |load| *load);
+        let load = loads(&mut peak).next().map_or(idle(), |load| *load);
         let Scenario { entry, setup, .. } = &peak;
         !works(entry, &setup.params, load, self.slowest)
             || entry.bottleneck(setup).is_some()
@@ -148,9 +140,17 @@ impl Trial {
     }
 }
 
+/// No load at all.
+fn idle() -> Load {
+    let mut load = Load::at(0);
+    load.even = Some(true);
+    load
+}
+
 /// Returns true if the timeouts suit the network, and the protocol expects a calm run under that load.
 fn works(entry: &Entry, params: &Params, load: Load, network: LinkConditions) -> bool {
-    let demand = Demand { rate: load.rate, key_rate: 0, is_even: load.even == Some(true), network };
+    let mut demand = Demand::even(load.rate, network);
+    demand.is_even = load.even == Some(true);
     entry.warnings(params, network.round_trip()).is_empty()
         && (entry.fuzzing.allows_calm)(params, demand)
 }
@@ -170,7 +170,7 @@ impl Generator {
             delay: Delay::Uniform { lo, hi },
             ..LinkConditions::default()
         };
-        let suits = |ms: &Time| works(self.entry, params, IDLE, up_to(0, ms * MILLISECOND));
+        let suits = |ms: &Time| works(self.entry, params, idle(), up_to(0, ms * MILLISECOND));
         let limit = (1..=DELAY_MAX / MILLISECOND).rev().find(suits)?;
 
         let usual = LinkConditions::default();
@@ -215,9 +215,10 @@ impl Generator {
         if self.entry.takes_load(names) && self.entry.has_open_load() {
             let rate = self.log_uniform(RATES.0, RATES.1).max(self.rng.between(RATES.0, RATES.1));
             let rate = if self.entry.is_composed() { rate.div_ceil(DESIGN_COST) } else { rate };
-            let even = Some(self.rng.chance(500_000));
-            let keys = Some(self.log_uniform(KEYS.0, KEYS.1) as u32);
-            self.push(start, Action::Load(Load { even, keys, ..Load::at(rate as u32) }));
+            let mut load = Load::at(rate as u32);
+            load.even = Some(self.rng.chance(500_000));
+            load.keys = Some(self.log_uniform(KEYS.0, KEYS.1) as u32);
+            self.push(start, Action::Load(load));
         } else if let Some(fresh) = self.entry.fuzzing.fresh_command {
             for at in (start..until).step_by(COMMAND_GAP as usize) {
                 let words = fresh.words.iter().map(|word| word.to_string()).collect();

@@ -3,13 +3,13 @@
 //! These are facts of the trace. In a shrunk run, where each fault is needed, the cause is usually
 //! among them.
 
-use crate::order::SortShort;
-use crate::protocols::blocks::phrases::counted;
-use crate::sim::action::{Action, Rule, RuleEffect};
-use crate::sim::session::Session;
-use crate::sim::trace::{Event, EventKind};
-use crate::sim::{explain, kinds};
-use crate::types::{MILLISECOND, MessageName, NodeId};
+use interleave_blocks::phrases::counted;
+use interleave_model::sort::SortShort;
+use interleave_model::types::{MILLISECOND, MessageName, NodeId};
+use interleave_sim::action::{Action, Rule, RuleEffect};
+use interleave_sim::session::Session;
+use interleave_sim::trace::{Event, EventKind};
+use interleave_sim::{explain, kinds};
 
 /// The most mishaps that are told.
 const TOLD_MAX: usize = 3;
@@ -177,8 +177,8 @@ fn name(run: &dyn Session, node: Option<NodeId>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scenario::parse_full;
-    use crate::sim::session::Watch;
+    use interleave_scenario::parse_full;
+    use interleave_sim::session::Watch;
 
     const RUN: &str = "interleave 1
 own_broadcast nodes=3 clients=3

@@ -13,14 +13,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::fuzz::shrink::shrink_in_turns;
 use crate::fuzz::{Violation, play_code};
-use crate::protocols::blocks::phrases::counted;
-use crate::protocols::own::COST;
-use crate::scenario::Scenario;
-use crate::sim::action::Action;
-use crate::sim::session::{Session, Watch};
-use crate::view::Panel;
+use interleave_blocks::phrases::counted;
+use interleave_model::view::Panel;
+use interleave_scenario::Scenario;
+use interleave_sim::action::Action;
+use interleave_sim::session::{Session, Watch};
+use interleave_user_code::COST;
 pub use mishaps::Mishap;
-pub(crate) use mishaps::Mishaps;
+#[doc(hidden)]
+pub use mishaps::Mishaps;
 use runs::Runs;
 pub use stage::Stage;
 
@@ -215,7 +216,8 @@ fn size(scenario: &Scenario) -> String {
     }
 }
 
-pub(crate) fn cost_of(session: &dyn Session) -> Vec<(String, String)> {
+#[doc(hidden)]
+pub fn cost_of(session: &dyn Session) -> Vec<(String, String)> {
     let rows = session.picture().into_iter().find_map(|panel| match panel {
         Panel::Table { title: COST, rows, .. } => Some(rows),
         _ => None,

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::check::workloads::shared_map::SharedMap;
+use crate::workloads::shared_map::SharedMap;
 
 /// The distance between the ranks of new nodes. It leaves room for the nodes that are raised.
 const SPACING: u64 = 1 << 20;

@@ -1,6 +1,6 @@
 //! Transactions on lists or registers: no answer shows an anomaly that the isolation level forbids.
 //!
-//! [`crate::check::isolation`] judges a whole history at once, which is too slow to repeat after each of
+//! [`crate::isolation`] judges a whole history at once, which is too slow to repeat after each of
 //! thousands of answers. This checker adds only what an answer tells. Like Elle (Kingsbury & Alvaro,
 //! VLDB 2020), it infers the order of versions and searches for none. So it can miss an anomaly among
 //! writes whose order nothing shows.
@@ -13,8 +13,10 @@ use std::rc::Rc;
 
 use super::shared_map::SharedMap;
 use super::{Anomaly, Call, Checker};
-use crate::service::Consistency::{self, MonotonicAtomicView, ReadCommitted, StrictSerializable};
-use crate::service::workloads::{Performed, Step};
+use interleave_model::spec::Consistency::{
+    self, MonotonicAtomicView, ReadCommitted, StrictSerializable,
+};
+use interleave_model::spec::workloads::{Performed, Step};
 use order::{Id, Order, Reason, Version};
 
 const AMBIGUOUS: &str =

@@ -8,8 +8,8 @@ use std::fmt;
 use std::rc::Rc;
 
 use super::graph::Graph;
-use crate::check::workloads::shared_map::SharedMap;
-use crate::service::Consistency;
+use crate::workloads::shared_map::SharedMap;
+use interleave_model::spec::Consistency;
 
 /// The most dependencies that a finding spells out.
 const TOLD_MAX: usize = 4;

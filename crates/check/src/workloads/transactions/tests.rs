@@ -1,10 +1,10 @@
 //! Compares the verdicts with those of the checker of whole histories, on stores that go wrong at random.
 
 use super::*;
-use crate::check::rng::Rng;
-use crate::check::{Limits, isolation};
-use crate::service::workloads::Table;
-use crate::service::{Access, Found, Service};
+use crate::rng::Rng;
+use crate::{Limits, isolation};
+use interleave_model::spec::workloads::Table;
+use interleave_model::spec::{Access, Found, Service};
 
 const CASES: u64 = 1_500;
 const TRANSACTIONS: usize = 5;

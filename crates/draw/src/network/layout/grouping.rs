@@ -4,16 +4,17 @@ use std::fmt::Debug;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use super::Places;
-use crate::draw::network::card::Face;
-use crate::draw::network::space::Space;
-use crate::draw::scene::{LinkPair, Scene};
-use crate::draw::{Element, Point};
-use crate::types::NodeId;
+use crate::network::card::Face;
+use crate::network::space::Space;
+use crate::scene::{LinkPair, Scene};
+use crate::{Element, Point};
+use interleave_model::types::NodeId;
 
 /// The stacks, arrows and frames of a layout. The page loads their code only for a run that has any.
 ///
 /// The bounds are those that the released [`Places`] has.
-pub(crate) trait Grouping: Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
+#[doc(hidden)]
+pub trait Grouping: Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
     /// Like [`Places::leg`], if a route joins the cards of two nodes.
     fn leg(&self, from: NodeId, to: NodeId, part: f64) -> Option<([Point; 3], f64)>;
 
@@ -45,11 +46,12 @@ pub(crate) trait Grouping: Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
 
 /// The upper edge of the frame of a region.
 #[cfg(target_arch = "wasm32")]
-pub(crate) struct Head {
+#[doc(hidden)]
+pub struct Head {
     /// The place of its name.
-    pub area: crate::draw::Area,
+    pub area: crate::Area,
     /// The region in words.
     pub label: String,
     /// The place for the switches of its faults, if there is one.
-    pub switches: Option<crate::draw::Area>,
+    pub switches: Option<crate::Area>,
 }

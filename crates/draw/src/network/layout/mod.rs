@@ -10,16 +10,17 @@ use std::rc::Rc;
 
 pub(crate) use self::grouping::Grouping;
 #[cfg(target_arch = "wasm32")]
-pub(crate) use self::grouping::Head;
+#[doc(hidden)]
+pub use self::grouping::Head;
 use super::card::CardSize;
 use super::cluster::Cluster;
 use super::space::Space;
 pub use super::way::point_on;
-use crate::draw::{Area, Point};
-use crate::sim::info::StagePart;
-use crate::sim::session::Session;
-use crate::types::{NodeId, NodeNames};
-use crate::view;
+use crate::{Area, Point};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view;
+use interleave_sim::info::StagePart;
+use interleave_sim::session::Session;
 
 /// A way to lay out a cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -226,22 +227,23 @@ pub struct Places {
     pub islands: Vec<Area>,
     /// The area that the servers of [`Plan::Around`] stand around.
     middle: Option<Area>,
-    pub(in crate::draw) nodes: Vec<Point>,
+    pub(crate) nodes: Vec<Point>,
     /// For each node, the one whose card stands for it; empty if each has its own.
-    pub(in crate::draw) shown: Vec<Option<NodeId>>,
+    pub(crate) shown: Vec<Option<NodeId>>,
     /// The node that only manages the others, with the size of its card.
-    pub(in crate::draw) minor: Option<(NodeId, CardSize)>,
+    pub(crate) minor: Option<(NodeId, CardSize)>,
     /// The stacks and regions.
-    pub(crate) grouping: Option<Box<dyn Grouping>>,
+    #[doc(hidden)]
+    pub grouping: Option<Box<dyn Grouping>>,
     /// The sizes of the cards of servers and of clients.
     cards: Option<[CardSize; 2]>,
     shape: view::Arrangement,
     /// The room for the arcs of messages, beside rows or above columns.
-    pub(in crate::draw) arcs: f64,
+    pub(crate) arcs: f64,
     /// The pairs of nodes whose path is not straight, and how far it bends.
-    pub(in crate::draw) bends: Vec<((NodeId, NodeId), f64)>,
+    pub(crate) bends: Vec<((NodeId, NodeId), f64)>,
     /// True if the pictures have narrow margins, as those do that an author has named.
-    pub(in crate::draw) insists: bool,
+    pub(crate) insists: bool,
 }
 
 /// Below this width a network is laid out for a phone.
@@ -254,7 +256,7 @@ pub const REACH: f64 = 11.0;
 pub const EDGE: f64 = 0.04;
 
 impl Places {
-    pub(in crate::draw) fn empty(cluster: &Cluster, frame: Frame) -> Places {
+    pub(crate) fn empty(cluster: &Cluster, frame: Frame) -> Places {
         let Frame { size: (width, height), scale, area, pictures, foot } = frame;
         Places {
             width,
@@ -285,28 +287,31 @@ impl Places {
     }
 
     /// Gives servers and clients cards of these sizes.
-    pub(in crate::draw) fn set_cards(&mut self, sizes: [CardSize; 2]) {
+    pub(crate) fn set_cards(&mut self, sizes: [CardSize; 2]) {
         self.cards = Some(sizes);
         (self.radius, self.brief) = (sizes[0].height() / 2.0, sizes[0].lines == 0);
     }
 
     /// Returns the layout of these places in their groups.
-    pub(in crate::draw) fn grouped(self, grouping: impl Grouping + 'static) -> Layout {
+    pub(crate) fn grouped(self, grouping: impl Grouping + 'static) -> Layout {
         Layout(Rc::new(Places { grouping: Some(Box::new(grouping)), ..self }))
     }
 
     /// The node whose card stands for a node: itself, or the first of its closed stack.
-    pub(crate) fn shown(&self, node: NodeId) -> Option<NodeId> {
+    #[doc(hidden)]
+    pub fn shown(&self, node: NodeId) -> Option<NodeId> {
         self.shown.get(node.index()).copied().unwrap_or(Some(node))
     }
 
     /// The nodes that have a card or a dot.
-    pub(crate) fn drawn(&self) -> impl Iterator<Item = NodeId> {
+    #[doc(hidden)]
+    pub fn drawn(&self) -> impl Iterator<Item = NodeId> {
         self.names.all().filter(|node| self.shown(*node) == Some(*node))
     }
 
     /// Whether the cards are those of a composed system.
-    pub(crate) fn has_stacks(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_stacks(&self) -> bool {
         !self.shown.is_empty()
     }
 
@@ -389,6 +394,7 @@ impl Places {
 
     /// Whether the picture shows the link between two nodes while nothing is wrong with it: links
     /// of the system's shape, and the straight ones that a client has `used`.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub fn joins(&self, a: NodeId, b: NodeId, used: bool) -> bool {
         match &self.shape {
             _ if !self.shows_links() => false,
@@ -399,6 +405,7 @@ impl Places {
                 let tier = |node| tiers.iter().position(|tier| tier.contains(&node)).unwrap_or(0);
                 tiers.len() == 1 || tier(a).abs_diff(tier(b)) == 1
             }
+            _ => true,
         }
     }
 

@@ -1,9 +1,9 @@
 //! The paths of links and messages: quadratic curves from edge to edge that avoid other cards.
 
 use super::Places;
-use crate::draw::network::way::{beside, exit, path, point_on};
-use crate::draw::{Area, Point};
-use crate::types::NodeId;
+use crate::network::way::{beside, exit, path, point_on};
+use crate::{Area, Point};
+use interleave_model::types::NodeId;
 
 /// The distance of each direction of a link from its middle line.
 const LANE: f64 = 5.0;
@@ -33,17 +33,13 @@ impl Places {
         self.routed(from, to, part).unwrap_or_else(|| (self.way(from, to), part))
     }
 
-    pub(in crate::draw) fn routed(
-        &self,
-        from: NodeId,
-        to: NodeId,
-        part: f64,
-    ) -> Option<([Point; 3], f64)> {
+    pub(crate) fn routed(&self, from: NodeId, to: NodeId, part: f64) -> Option<([Point; 3], f64)> {
         self.grouping.as_ref()?.leg(from, to, part)
     }
 
     /// The whole line of a link in SVG syntax.
-    pub(crate) fn track(&self, a: NodeId, b: NodeId) -> String {
+    #[doc(hidden)]
+    pub fn track(&self, a: NodeId, b: NodeId) -> String {
         let route = self.grouping.as_ref().and_then(|grouping| grouping.track(a, b));
         route.map_or_else(|| path(&self.line(a, b)), str::to_string)
     }
@@ -100,7 +96,7 @@ impl Places {
     }
 
     /// The pairs of cards with another card between them, and how far their path bends to the right.
-    pub(in crate::draw) fn detours(&self) -> Vec<((NodeId, NodeId), f64)> {
+    pub(crate) fn detours(&self) -> Vec<((NodeId, NodeId), f64)> {
         let cards: Vec<Area> =
             self.names.all().map(|node| self.rect(node).grown(LANE + 3.0)).collect();
         let pairs = self

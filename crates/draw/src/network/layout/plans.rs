@@ -1,13 +1,13 @@
 //! The places of the nodes in each [`Plan`].
 
 use super::{Arrangement, Columns, NARROW, Places, Plan, Rows};
-use crate::draw::network::arrange::{self, client_size, full_width};
-use crate::draw::network::card::CardSize;
-use crate::draw::network::cluster::{CARDS_MAX, Cluster, Needs};
-use crate::draw::network::lines::Fit;
-use crate::draw::{Area, Point, between};
-use crate::types::{NodeId, NodeNames};
-use crate::view;
+use crate::network::arrange::{self, client_size, full_width};
+use crate::network::card::CardSize;
+use crate::network::cluster::{CARDS_MAX, Cluster, Needs};
+use crate::network::lines::Fit;
+use crate::{Area, Point, between};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view;
 
 /// The distance of cards from the edge of the network.
 const MARGIN: f64 = 12.0;
@@ -28,7 +28,7 @@ const MIDDLE: f64 = 340.0;
 
 impl Places {
     /// Places the nodes by a plan, or by the next best if it does not fit.
-    pub(in crate::draw) fn follow(&mut self, cluster: &Cluster, arrangement: &Arrangement) {
+    pub(crate) fn follow(&mut self, cluster: &Cluster, arrangement: &Arrangement) {
         let (names, needs) = (self.names, &cluster.needs);
         match arrangement.plan {
             _ if names.servers == 0 => return,

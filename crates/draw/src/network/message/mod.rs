@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 use self::pill::Look;
 use super::layout::{Layout, Places};
 use super::space::Space;
-use crate::draw::scene::{Scene, WORDED_MAX};
-use crate::draw::{Area, Colour, Element, Point, between, fixed, text};
-use crate::sim::info::Info;
-use crate::sim::session::{Flight, Loss};
-use crate::types::NodeId;
+use crate::scene::{Scene, WORDED_MAX};
+use crate::{Area, Colour, Element, Point, between, fixed, text};
+use interleave_model::types::NodeId;
+use interleave_sim::info::Info;
+use interleave_sim::session::{Flight, Loss};
 
 /// One letter for each kind of message of a protocol, unlike the others of the same form.
 #[derive(Clone, Debug, PartialEq)]

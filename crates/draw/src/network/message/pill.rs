@@ -1,15 +1,15 @@
 //! Messages as pills with their words. A pill has a solid line behind it and a dashed arrow ahead,
 //! so that a still picture shows its direction. A request is filled, and a reply is outlined.
 
-use crate::draw::network::layout::Places;
-use crate::draw::network::message::{self, Waiting};
-use crate::draw::network::space::Space;
-use crate::draw::network::way::{self, point_on};
-use crate::draw::scale::SMALLEST;
-use crate::draw::scene::{Scene, WORDED_MAX};
-use crate::draw::{Area, Colour, Element, Point, text};
-use crate::sim::session::{Flight, Loss};
-use crate::view::Tone;
+use crate::network::layout::Places;
+use crate::network::message::{self, Waiting};
+use crate::network::space::Space;
+use crate::network::way::{self, point_on};
+use crate::scale::SMALLEST;
+use crate::scene::{Scene, WORDED_MAX};
+use crate::{Area, Colour, Element, Point, text};
+use interleave_model::view::Tone;
+use interleave_sim::session::{Flight, Loss};
 
 /// The height of a row of text.
 const ROW: f64 = 14.0;

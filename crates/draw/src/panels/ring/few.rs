@@ -5,11 +5,11 @@
 use std::f64::consts::TAU;
 
 use super::{Circle, arcs, member, owner_name, path};
-use crate::draw::panels::notes::Notes;
-use crate::draw::panels::{Room, count, covered};
-use crate::draw::{Area, Colour, Drawing, Element, Point, text};
-use crate::order::SortShort;
-use crate::view::{RingOwner, RingPlace, Spot, Tone};
+use crate::panels::notes::Notes;
+use crate::panels::{Room, count, covered};
+use crate::{Area, Colour, Drawing, Element, Point, text};
+use interleave_model::sort::SortShort;
+use interleave_model::view::{RingOwner, RingPlace, Spot, Tone};
 
 /// The most keys that are drawn as boxes.
 const KEYS_MAX: usize = 24;

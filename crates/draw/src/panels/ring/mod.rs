@@ -13,9 +13,9 @@ use std::fmt::Write;
 
 use super::notes::Notes;
 use super::{Room, boxes, chords, count, covered};
-use crate::draw::{Area, Colour, Drawing, Element, Point, between, fixed, text};
-use crate::order::SortShort;
-use crate::view::{RingArrow, RingOwner, RingPlace, Spot, Tone, ring_owners};
+use crate::{Area, Colour, Drawing, Element, Point, between, fixed, text};
+use interleave_model::sort::SortShort;
+use interleave_model::view::{RingArrow, RingOwner, RingPlace, Spot, Tone, ring_owners};
 
 /// Up to this many tokens get their own circles.
 const NAMED_MAX: usize = 24;
@@ -164,7 +164,7 @@ fn notes(
 /// Returns the name of an owner: that of its node, or else of its tokens.
 fn owner_name(owner: &RingOwner<'_>, room: &Room) -> String {
     match owner.of {
-        Some(crate::view::Pointer::Node(node)) => room.names.name(node),
+        Some(interleave_model::view::Pointer::Node(node)) => room.names.name(node),
         _ => owner.name.to_string(),
     }
 }

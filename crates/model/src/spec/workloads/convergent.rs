@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use super::{LISTED, NUMBERS, joined, number};
-use crate::service::{Consistency, OpError, OpInfo, Service, ServiceInfo, Shortcut, fill};
+use crate::spec::{Consistency, OpError, OpInfo, Service, ServiceInfo, Shortcut, fill};
 
 /// A set of numbers that only grows.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

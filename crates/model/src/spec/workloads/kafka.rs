@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::{LISTED, NUMBERS, RANDOM_VALUES, joined, number};
-use crate::service::{Consistency, OpError, OpInfo, Service, ServiceInfo, Shortcut, fill};
+use crate::spec::{Consistency, OpError, OpInfo, Service, ServiceInfo, Shortcut, fill};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Kafka {

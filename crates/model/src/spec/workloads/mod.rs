@@ -1,6 +1,6 @@
 //! The services of Maelstrom's workloads, apart from the key-value store.
 //!
-//! None of them promises one order of all calls. [`crate::check::workloads`] judges their answers.
+//! None of them promises one order of all calls. `check::workloads` judges their answers.
 
 mod convergent;
 mod kafka;

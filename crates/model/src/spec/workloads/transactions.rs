@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::{NUMBERS, RANDOM_VALUES, joined, number};
-use crate::service::{Consistency, OpError, OpInfo, Service, ServiceInfo, Shortcut, fill};
+use crate::spec::{Consistency, OpError, OpInfo, Service, ServiceInfo, Shortcut, fill};
 
 /// Commas or spaces separate the steps. This many always fit into a word of a scenario.
 const STEPS_PER_WORD: usize = 6;

@@ -1,6 +1,6 @@
 //! Panels: the tables, logs, rings and graphs that protocols compose, as plain data.
 //!
-//! A panel contains data and its meaning. [`crate::draw::panels`] draws it in the same way for all
+//! A panel contains data and its meaning. `draw::panels` draws it in the same way for all
 //! protocols, and [`Panel::text`] describes it in words.
 
 mod retell;

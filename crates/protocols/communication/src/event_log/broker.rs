@@ -7,11 +7,11 @@ use super::super::log_producer::{Attempt, Fit, Order, Overtakers, Producer, Reco
 use super::info::Note;
 use super::message::{Msg, Timer};
 use super::{EventLog, node_of, partition_at};
-use crate::protocols::blocks::murmur::partition_of;
-use crate::sim::chunks::Chunks;
-use crate::sim::load::Fate;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::murmur::partition_of;
+use interleave_model::types::NodeId;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::load::Fate;
+use interleave_sim::protocol::Cx;
 
 /// A partition. It does not know which consumer owns it, or how far a group has come.
 #[derive(Clone, Debug, Default, Hash)]

@@ -6,14 +6,14 @@ use super::super::log_producer::Record;
 use super::info::Note;
 use super::message::{Commit, Membership, Msg, Timer};
 use super::{COORDINATOR, EventLog, node_of, partition_at};
-use crate::protocols::blocks::deliveries::Consumed;
-use crate::sim::Jobs;
-use crate::sim::chunks::Chunks;
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Cx;
-use crate::sim::rng::mix;
-use crate::types::{NodeId, Time};
-use crate::view::Value;
+use interleave_blocks::deliveries::Consumed;
+use interleave_model::types::{NodeId, Time};
+use interleave_model::view::Value;
+use interleave_sim::Jobs;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Cx;
+use interleave_sim::rng::mix;
 
 /// A consumer. It has no stable storage.
 #[derive(Clone, Debug, Default, Hash)]

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use super::info::Note;
 use super::message::{Commit, Membership, Msg, Timer};
 use super::{EventLog, node_of};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
-use crate::view::Value;
+use interleave_model::types::{NodeId, Time};
+use interleave_model::view::Value;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Cx;
 
 /// A consumer group. All of it is on stable storage.
 #[derive(Clone, Debug, Hash)]

@@ -4,10 +4,10 @@ use super::super::display::WRONG_NODE;
 use super::super::log_producer::SEND;
 use super::assignor::Assignor;
 use super::message::{Msg, Timer};
-use crate::sim::info::*;
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 /// The title of the panel with the lag of each group.
 pub const LAG: &str = "lag";
@@ -55,7 +55,7 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// The coordinator saves the offset of a consumer whose generation is over.
         OldGenerationCommits = "old_generation_commits" {
@@ -75,7 +75,7 @@ crate::flaws! {
     }
 }
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// The partitions of a topic. They are the nodes from n3 on; all later nodes are consumers.
         PARTITIONS: Count = "partitions" { default: 2, bounds: 1..=6 },
@@ -118,7 +118,7 @@ crate::params! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// With `commit=after`, a group skips no record.
         AtLeastOnce = "at_least_once" {
@@ -165,7 +165,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// The producer chose the partition of a record.
         Routed = "routed" {

@@ -3,10 +3,10 @@
 use super::super::display::verbatim;
 use super::super::log_producer::{Attempt, Record, field};
 use super::node_of;
-use crate::protocols::blocks::phrases::counted;
-use crate::view::{MessageView, Value};
+use interleave_blocks::phrases::counted;
+use interleave_model::view::{MessageView, Value};
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between nodes.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -38,7 +38,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     pub enum Timer {
         /// A record has no acknowledgement, so the producer sends it again.
         Resend = "resend",

@@ -5,13 +5,13 @@ use super::consumer::{Consumer, Handled};
 use super::coordinator::{Group, Phase};
 use super::info::{Param, Property};
 use super::{COORDINATOR, EventLog, FIRST_PARTITION, State, node_of};
-use crate::protocols::blocks::deliveries::{Consumed, Delivery, Promise};
-use crate::protocols::blocks::numbered::Numbered;
-use crate::sim::info::Params;
-use crate::sim::protocol::Servers;
-use crate::sim::rng::Rng;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_blocks::deliveries::{Consumed, Delivery, Promise};
+use interleave_blocks::numbered::Numbered;
+use interleave_model::types::NodeId;
+use interleave_sim::info::Params;
+use interleave_sim::protocol::Servers;
+use interleave_sim::rng::Rng;
+use interleave_sim::verdict::Verdicts;
 
 type Cluster<'a> = Servers<'a, EventLog>;
 

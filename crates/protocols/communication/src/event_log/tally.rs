@@ -11,10 +11,10 @@ use std::collections::BTreeSet;
 use super::EventLog;
 use super::consumer::{Consumer, Handled};
 use super::properties::{groups, partition};
-use crate::order::SortShort;
-use crate::protocols::blocks::deliveries::{Consumed, Tally};
-use crate::sim::protocol::Servers;
-use crate::types::Time;
+use interleave_blocks::deliveries::{Consumed, Tally};
+use interleave_model::sort::SortShort;
+use interleave_model::types::Time;
+use interleave_sim::protocol::Servers;
 
 /// The latest merge of each group.
 #[derive(Clone, Debug, Default)]

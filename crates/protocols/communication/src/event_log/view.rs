@@ -7,10 +7,12 @@ use super::coordinator::{Group, Phase};
 use super::info::LAG;
 use super::properties::{groups, partition};
 use super::{COORDINATOR, EventLog, PRODUCER, State, node_of, partition_at};
-use crate::protocols::blocks::phrases::counted;
-use crate::sim::protocol::Servers;
-use crate::types::NodeId;
-use crate::view::{Card, CardLine, Cell, Chip, Count, Field, Icon, NodeView, Panel, Tone, Value};
+use interleave_blocks::phrases::counted;
+use interleave_model::types::NodeId;
+use interleave_model::view::{
+    Card, CardLine, Cell, Chip, Count, Field, Icon, NodeView, Panel, Tone, Value,
+};
+use interleave_sim::protocol::Servers;
 
 const TOPICS: [&str; 2] = ["orders", "returns"];
 /// How many records a partition's card shows.

@@ -7,8 +7,8 @@ use super::leadership::Leader;
 use super::log::{End, Log};
 use super::message::{Fetch, Metadata, Msg, Timer};
 use super::{CONTROLLER, InSyncReplicas};
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 /// A broker with one replica of the partition.
 #[derive(Clone, Debug, Default, Hash)]

@@ -5,10 +5,10 @@ use super::info::Note;
 use super::log::Log;
 use super::message::{Fetch, Metadata, Msg, Timer};
 use super::{Acks, CONTROLLER, FIRST_BROKER, InSyncReplicas};
-use crate::protocols::blocks::deliveries::{Consumed, Delivery};
-use crate::sim::load::Fate;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::deliveries::{Consumed, Delivery};
+use interleave_model::types::NodeId;
+use interleave_sim::load::Fate;
+use interleave_sim::protocol::Cx;
 
 /// The number of the only topic and of its only partition.
 const ONLY: u32 = 0;

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use super::info::Note;
 use super::message::{Brokers, Metadata, Msg, Timer, listed};
 use super::{CONSUMER, FIRST_BROKER, InSyncReplicas, PRODUCER};
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 /// The controller. All of it is on stable storage.
 #[derive(Clone, Debug, Hash)]

@@ -4,10 +4,10 @@ use super::super::display::WRONG_NODE;
 use super::super::log_producer::SEND;
 use super::Acks;
 use super::message::{Msg, Timer};
-use crate::sim::info::*;
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 /// The title of the panel with all logs.
 pub const LOGS: &str = "logs";
@@ -47,7 +47,7 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Whether the producer waits for all in-sync replicas, for the leader alone, or not at
         /// all.
@@ -85,7 +85,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A new follower cuts its log at its own high watermark, and compares no epochs.
         TruncateToWatermark = "truncate_to_watermark" {
@@ -121,7 +121,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// With `acks=all` and clean elections, every later leader has each acknowledged record, as
         /// long as fewer than `min_in_sync` brokers at a time have lost data.
@@ -166,7 +166,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// The leader appended a record.
         Appended = "appended" {

@@ -7,9 +7,9 @@ use super::leadership::{Follower, Leader};
 use super::log::Entry;
 use super::message::{Fetch, Metadata, Msg};
 use super::{Acks, CONSUMER, InSyncReplicas, PRODUCER};
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
-use crate::view::Value;
+use interleave_model::types::NodeId;
+use interleave_model::view::Value;
+use interleave_sim::protocol::Cx;
 
 /// The most records in the answer to a fetch.
 const FETCH_MAX: u64 = 32;

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use super::super::log_producer::{Attempt, Overtakers};
 use super::message::{Brokers, Fetch, Metadata, Msg, Timer};
 use super::{CONTROLLER, InSyncReplicas};
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::protocol::Cx;
 
 /// What a broker knows while it leads. A crash erases it.
 #[derive(Clone, Debug, Hash)]

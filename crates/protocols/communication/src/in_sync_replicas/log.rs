@@ -1,9 +1,9 @@
 //! A log whose records carry leader epochs, and the search for the place where two logs differ.
 
 use super::super::log_producer::{Record, Stamp};
-use crate::protocols::blocks::deliveries::Numbers;
-use crate::sim::chunks::Chunks;
-use crate::sim::rng::mix;
+use interleave_blocks::deliveries::Numbers;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::rng::mix;
 
 /// A record in a log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -6,12 +6,12 @@ use std::rc::Rc;
 use super::super::log_producer::{Attempt, field};
 use super::FIRST_BROKER;
 use super::log::{End, Entry};
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Field, MessageView, Value};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{Field, MessageView, Value};
 
 pub type Brokers = BTreeSet<NodeId>;
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between nodes.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -41,7 +41,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     pub enum Timer {
         /// A record has no acknowledgement, so the producer sends it again.
         Resend = "resend",

@@ -7,11 +7,11 @@ use super::controller::Controller;
 use super::info::Property;
 use super::message::Metadata;
 use super::{Acks, CONSUMER, CONTROLLER, InSyncReplicas, PRODUCER, State};
-use crate::protocols::blocks::deliveries::{Delivery, Numbers, Promise, Tally};
-use crate::sim::protocol::Servers;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_blocks::deliveries::{Delivery, Numbers, Promise, Tally};
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 type Cluster<'a> = Servers<'a, InSyncReplicas>;
 

@@ -2,9 +2,9 @@
 
 use super::info::{Flaw, Param};
 use super::{Acks, FIRST_BROKER, InSyncReplicas};
-use crate::sim::info::Params;
-use crate::sim::rng::Rng;
-use crate::types::MILLISECOND;
+use interleave_model::types::MILLISECOND;
+use interleave_sim::info::Params;
+use interleave_sim::rng::Rng;
 
 /// Prefers three brokers and `acks=all`, which promises most. Some runs get a slow disk.
 pub(super) fn focus(params: &mut Params, rng: &mut Rng) {

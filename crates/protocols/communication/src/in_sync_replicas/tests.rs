@@ -6,10 +6,10 @@ use super::log::Entry;
 use super::log_producer::{Attempt, Order, Producer};
 use super::message::{Fetch, Metadata};
 use super::*;
-use crate::sim::info::ParamValue;
-use crate::sim::session::LinkConditions;
-use crate::sim::testing::{self, Lab};
-use crate::types::MILLISECOND;
+use interleave_model::types::MILLISECOND;
+use interleave_sim::info::ParamValue;
+use interleave_sim::session::LinkConditions;
+use interleave_sim::testing::{self, Lab};
 
 const FOLLOWER: NodeId = NodeId(4);
 
@@ -83,7 +83,8 @@ fn each_timeout_must_outlast_what_it_waits_for() {
 /// Five records are on their way at a time. With `acks=all`, each takes two round trips of 50 ms.
 #[test]
 fn the_producer_limits_the_rate() {
-    let delay = crate::sim::action::Delay::Uniform { lo: 25 * MILLISECOND, hi: 25 * MILLISECOND };
+    let delay =
+        interleave_sim::action::Delay::Uniform { lo: 25 * MILLISECOND, hi: 25 * MILLISECOND };
     let network = LinkConditions { delay, ..LinkConditions::default() };
     let warns = |rate| InSyncReplicas::bottleneck(&params(&[]), Demand::even(rate, network));
     assert_eq!(warns(50), None);

@@ -7,12 +7,12 @@ use super::log::Entry;
 use super::message::{Metadata, listed};
 use super::properties::{broker, metadata};
 use super::{Acks, CONSUMER, CONTROLLER, FIRST_BROKER, InSyncReplicas, PRODUCER, State};
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
     Card, CardLine, Cell, Chip, Field, Head, Icon, MatrixRow, NodeView, Panel, PanelMark, Spot,
     Tone, Value,
 };
+use interleave_sim::protocol::Servers;
 
 const WATERMARK: &str = "watermark";
 /// How many records a card shows.

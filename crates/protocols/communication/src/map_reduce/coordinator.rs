@@ -7,9 +7,9 @@ use super::MapReduce;
 use super::info::Note;
 use super::message::{Attempt, Input, Msg, Stage, Status, Task, Timer};
 use super::text::{Text, Word};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Cx;
 
 /// The coordinator. A crash loses the progress of the job, and keeps the text and the counters.
 #[derive(Clone, Debug, Hash)]

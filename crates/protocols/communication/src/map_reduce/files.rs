@@ -8,8 +8,8 @@ use super::coordinator::Job;
 use super::info::Note;
 use super::message::{Attempt, Msg, Pair, Task};
 use super::text::Word;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 /// The files of the latest job that has written any. All of them are on stable storage.
 #[derive(Clone, Debug, Default, Hash)]

@@ -3,10 +3,10 @@
 use super::super::display::WRONG_NODE;
 use super::message::{Msg, Timer};
 use super::text::LETTERS_MAX;
-use crate::sim::info::*;
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 /// The titles of the panels with the words of each map task, and with the pairs between the tasks.
 pub const INPUT: &str = "input";
@@ -41,7 +41,7 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A reduce task appends its lines directly to the output.
         WriteInPlace = "write_in_place" {
@@ -57,7 +57,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// From the end of a job on, the output has one line for each word, with the count that a
         /// sequential program finds.
@@ -95,7 +95,7 @@ const COMMANDS: &[CommandInfo] = &[
     },
 ];
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// The number of map tasks, the paper's M.
         MAPS: Count = "maps" { default: 3, bounds: 1..=12 },
@@ -125,7 +125,7 @@ crate::params! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// The coordinator handed out a task.
         Assigned = "assigned" {

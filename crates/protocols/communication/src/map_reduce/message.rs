@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use super::super::display::{field, verbatim};
 use super::text::Word;
-use crate::protocols::blocks::phrases::counted;
-use crate::types::NodeId;
-use crate::view::{MessageView, Value};
+use interleave_blocks::phrases::counted;
+use interleave_model::types::NodeId;
+use interleave_model::view::{MessageView, Value};
 
 /// The sizes in bytes of a message without its words, and of a count.
 const HEADER_BYTES: u64 = 16;
@@ -16,7 +16,7 @@ const COUNT_BYTES: u64 = 4;
 /// A word with a count.
 pub type Pair = (Word, u64);
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between nodes.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -40,7 +40,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     pub enum Timer {
         /// A worker reports to the coordinator.
         Heartbeat = "heartbeat",

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use unicode_properties::{GeneralCategoryGroup, UnicodeGeneralCategory};
 
-use crate::sim::command::TextField;
-use crate::view::writing::is_wide;
+use interleave_model::view::writing::is_wide;
+use interleave_sim::command::TextField;
 
 /// The most letters of a text, with spaces.
 pub const LETTERS_MAX: usize = 400;

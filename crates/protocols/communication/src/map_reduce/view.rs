@@ -10,11 +10,11 @@ use super::info::{INPUT, SHUFFLE};
 use super::message::{Pair, Task, show};
 use super::worker::{Activity, Worker};
 use super::{MapReduce, State};
-use crate::order::SortShort;
-use crate::protocols::blocks::murmur::partition_of;
-use crate::protocols::blocks::phrases::counted;
-use crate::types::MILLISECOND;
-use crate::view::{
+use interleave_blocks::murmur::partition_of;
+use interleave_blocks::phrases::counted;
+use interleave_model::sort::SortShort;
+use interleave_model::types::MILLISECOND;
+use interleave_model::view::{
     Card, CardLine, Chip, Head, Icon, MatrixRow, NodeView, Panel, Spot, Tone, Unit, Value,
 };
 

@@ -7,9 +7,9 @@ use super::info::Note;
 use super::message::{Attempt, Input, Msg, Pair, Route, Stage, Status, Task, Timer};
 use super::text::Word;
 use super::{COORDINATOR, FILES, MapReduce};
-use crate::protocols::blocks::murmur::partition_of;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::murmur::partition_of;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 /// A worker. A crash loses its task and its map output.
 #[derive(Clone, Debug, Default, Hash)]

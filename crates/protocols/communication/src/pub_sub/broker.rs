@@ -6,9 +6,9 @@ use super::info::Note;
 use super::publication::Publication;
 use super::topics::matches;
 use super::{FIRST_SUBSCRIBER, Msg, PUBLISHER, Packet, PubSub, Subscription, Timer};
-use crate::protocols::blocks::deliveries::Numbers;
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
+use interleave_blocks::deliveries::Numbers;
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::protocol::Cx;
 
 #[derive(Clone, Debug, Hash)]
 #[doc(hidden)]

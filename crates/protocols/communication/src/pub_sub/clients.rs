@@ -8,10 +8,10 @@ use super::info::Note;
 use super::publication::Publication;
 use super::topics::{USUAL_TOPICS, is_filter, is_topic};
 use super::{BROKER, Msg, Packet, PubSub, Subscription, Timer};
-use crate::protocols::blocks::deliveries::{Consumed, Numbers};
-use crate::sim::load::Fate;
-use crate::sim::protocol::Cx;
-use crate::types::Time;
+use interleave_blocks::deliveries::{Consumed, Numbers};
+use interleave_model::types::Time;
+use interleave_sim::load::Fate;
+use interleave_sim::protocol::Cx;
 
 /// How many unacknowledged messages the publisher holds. It refuses further ones.
 pub const BUFFER_MAX: u64 = 100;

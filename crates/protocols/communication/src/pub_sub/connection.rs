@@ -7,8 +7,8 @@
 use super::inbox::Inbox;
 use super::info::Note;
 use super::{BROKER, Msg, Packet, PubSub, Timer};
-use crate::sim::protocol::Cx;
-use crate::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_sim::protocol::Cx;
 
 /// How long a node waits for an answer before the first probe of a connection.
 pub const FIRST_WAIT: Time = 200 * MILLISECOND;

@@ -6,10 +6,10 @@ use super::connection::{Connection, Phase, Request};
 use super::info::Note;
 use super::publication::{Level, Publication};
 use super::{Packet, PubSub};
-use crate::protocols::communication::display::InTransit;
-use crate::sim::load::Fate;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use crate::display::InTransit;
+use interleave_model::types::NodeId;
+use interleave_sim::load::Fate;
+use interleave_sim::protocol::Cx;
 
 /// What a node knows of its exchange with one peer.
 #[derive(Clone, Debug, Hash)]

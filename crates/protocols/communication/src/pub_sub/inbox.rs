@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 use super::info::Note;
 use super::publication::Publication;
 use super::{Msg, Packet, PubSub, Timer};
-use crate::sim::protocol::Cx;
-use crate::types::{MILLISECOND, NodeId, Time};
+use interleave_model::types::{MILLISECOND, NodeId, Time};
+use interleave_sim::protocol::Cx;
 
 /// A packet waits between one and two such periods for a gap to close.
 const GAP_WAIT: Time = 300 * MILLISECOND;

@@ -1,13 +1,13 @@
 //! The static description: parameters, flaws, properties, notes, rules and knobs.
 
 use super::{Packet, Timer};
-use crate::protocols::blocks::deliveries::DELIVERIES;
-use crate::protocols::communication::display::WRONG_NODE;
-use crate::sim::info::*;
-use crate::sim::load_panels::THROUGHPUT;
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use crate::display::WRONG_NODE;
+use interleave_blocks::deliveries::DELIVERIES;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::load_panels::THROUGHPUT;
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 const FILTER: &[ArgInfo] = &[ArgInfo { name: "filter", kind: ArgKind::Word }];
 
@@ -49,7 +49,7 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// The publisher's level: 0 is at most once, 1 at least once, and 2 exactly once.
         QOS: Count = "qos" { default: 1, bounds: 0..=2 },
@@ -68,7 +68,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// At level 2, a receiver does not store the identifier of a message.
         IdForgotten = "id_forgotten" {
@@ -93,7 +93,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// At levels 1 and 2, a message is kept for each of its subscribers until it is delivered,
         /// unless the queue is full or the session is clean.
@@ -130,7 +130,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// The broker looked for the subscribers of a message.
         Routed = "routed" {

@@ -60,26 +60,24 @@ mod view;
 use std::rc::Rc;
 
 use super::display::undelivered;
-use crate::protocols::blocks::warnings::{
-    ROOM_FOR_BURSTS, ROUND_TRIP, unless_longer, unless_passing,
-};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::Arrival;
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::recovery::PROMPT;
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Arrangement, Board, Card, MessageView, NodeView, Panel, Tone};
 use broker::Broker;
 use clients::{BUFFER_MAX, Client, Publisher, Subscriber};
 use info::{Flaw, Note, Param};
+use interleave_blocks::warnings::{ROOM_FOR_BURSTS, ROUND_TRIP, unless_longer, unless_passing};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Arrangement, Board, Card, MessageView, NodeView, Panel, Tone};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::Arrival;
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 use properties::Checked;
 use publication::{Level, Publication};
 use topics::USUAL_TOPICS;
@@ -133,7 +131,7 @@ pub(super) struct Subscription {
     filters: Vec<Rc<str>>,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     #[derive(Clone, Debug, Hash)]
     pub(super) enum Packet {
         /// Send me the messages whose topics match these filters.
@@ -170,7 +168,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// An answer is missing. The node probes the connection, or ends it if a packet is lost.
         Resend = "resend",

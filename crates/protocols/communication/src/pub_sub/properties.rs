@@ -5,11 +5,11 @@ use super::info::Property;
 use super::publication::{Level, Publication};
 use super::topics::matches;
 use super::{BROKER, PUBLISHER, PubSub};
-use crate::protocols::blocks::deliveries::{Consumed, Promise, Tally};
-use crate::protocols::blocks::phrases::counted;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_blocks::deliveries::{Consumed, Promise, Tally};
+use interleave_blocks::phrases::counted;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// What has been checked already.
 #[derive(Clone, Default, Hash)]

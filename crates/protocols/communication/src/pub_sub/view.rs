@@ -8,13 +8,13 @@ use super::info::INFO;
 use super::publication::Publication;
 use super::topics::USUAL_TOPICS;
 use super::{BROKER, PUBLISHER, Packet, PubSub, State, Subscription, Timer, properties};
-use crate::protocols::blocks::deliveries::{Numbers, Promise, Tally};
-use crate::protocols::blocks::phrases::counted;
-use crate::protocols::communication::display::{durable, field, node_view};
-use crate::service::Shortcut;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeNames, Time};
-use crate::view::{Card, CardLine, Field, Icon, MessageView, NodeView, Tone, Value};
+use crate::display::{durable, field, node_view};
+use interleave_blocks::deliveries::{Numbers, Promise, Tally};
+use interleave_blocks::phrases::counted;
+use interleave_model::spec::Shortcut;
+use interleave_model::types::{NodeNames, Time};
+use interleave_model::view::{Card, CardLine, Field, Icon, MessageView, NodeView, Tone, Value};
+use interleave_sim::protocol::Servers;
 
 pub fn node(state: &State) -> NodeView {
     let State { publisher, broker, subscriber, .. } = state;

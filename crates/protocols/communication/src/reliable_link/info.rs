@@ -1,13 +1,13 @@
 //! The static description: parameters, flaws, properties, notes, rules and knobs.
 
 use super::{Msg, Timer};
-use crate::protocols::blocks::deliveries::DELIVERIES;
-use crate::protocols::communication::display::WRONG_NODE;
-use crate::sim::info::*;
-use crate::sim::load_panels::THROUGHPUT;
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use crate::display::WRONG_NODE;
+use interleave_blocks::deliveries::DELIVERIES;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::load_panels::THROUGHPUT;
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 /// The title of the plot of round trips and timeouts.
 pub const TIMEOUTS: &str = "timeout";
@@ -56,7 +56,7 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Off: each message is sent once and forgotten, as in UDP.
         ACKS: Flag = "acks" { default: true },
@@ -71,7 +71,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// The receiver delivers a message whose number it has seen before.
         DuplicatesDelivered = "duplicates_delivered" {
@@ -91,7 +91,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// With acknowledgements, each message is delivered at most once.
         DeliveredOnce = "delivered_once" {
@@ -120,7 +120,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// The receiver handed a message to its program.
         MessageDelivered = "message_delivered" {

@@ -39,23 +39,23 @@ mod timeout;
 mod view;
 
 use super::display::undelivered;
-use crate::protocols::blocks::deliveries::Delivery;
-use crate::protocols::blocks::warnings::unless_passing;
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::Arrival;
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Board, Card, MessageView, NodeView, Panel, Tone};
 use info::{Flaw, Note, Param, Property};
+use interleave_blocks::deliveries::Delivery;
+use interleave_blocks::warnings::unless_passing;
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Board, Card, MessageView, NodeView, Panel, Tone};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::Arrival;
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 use receiver::Receiver;
 use sender::Sender;
 use timeout::{Estimator, TIMEOUT_MAX};
@@ -85,7 +85,7 @@ pub struct State {
     receiver: Receiver,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The packets of the link.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -112,7 +112,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The oldest unacknowledged message is sent again.
         Retransmit = "retransmit",

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use super::info::Note;
 use super::{Msg, ReliableLink, SENDER};
-use crate::protocols::blocks::deliveries::Consumed;
-use crate::sim::protocol::Cx;
+use interleave_blocks::deliveries::Consumed;
+use interleave_sim::protocol::Cx;
 
 #[derive(Clone, Debug, Default, Hash)]
 #[doc(hidden)]

@@ -6,13 +6,13 @@ use std::ops::Range;
 use super::info::Note;
 use super::timeout::Estimator;
 use super::{Msg, RECEIVER, ReliableLink, Timer};
-use crate::protocols::blocks::deliveries::Numbers;
-use crate::protocols::communication::display::InTransit;
-use crate::sim::declare::Unhashed;
-use crate::sim::load::Fate;
-use crate::sim::protocol::Cx;
-use crate::types::Time;
-use crate::view::Value;
+use crate::display::InTransit;
+use interleave_blocks::deliveries::Numbers;
+use interleave_model::types::Time;
+use interleave_model::view::Value;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::load::Fate;
+use interleave_sim::protocol::Cx;
 
 /// How many messages the buffer holds. Further ones are refused.
 const BUFFER_MAX: usize = 256;

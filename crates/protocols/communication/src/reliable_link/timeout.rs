@@ -1,6 +1,6 @@
 //! The retransmission timeout of RFC 6298.
 
-use crate::types::{MILLISECOND, SECOND, Time};
+use interleave_model::types::{MILLISECOND, SECOND, Time};
 
 /// The longest timeout (§2.5).
 pub const TIMEOUT_MAX: Time = 60 * SECOND;

@@ -4,13 +4,13 @@ use super::info::{INFO, TIMEOUTS};
 use super::receiver::Receiver;
 use super::sender::{Change, Sender};
 use super::{Msg, ReliableLink, SENDER, State, Timer, ends};
-use crate::protocols::blocks::deliveries::{Promise, Tally};
-use crate::protocols::communication::display::{durable, field, node_view};
-use crate::sim::protocol::Servers;
-use crate::types::{MILLISECOND, SECOND, Span, Time};
-use crate::view::{
+use crate::display::{durable, field, node_view};
+use interleave_blocks::deliveries::{Promise, Tally};
+use interleave_model::types::{MILLISECOND, SECOND, Span, Time};
+use interleave_model::view::{
     Axis, Card, Chip, Field, Form, Icon, MessageView, NodeView, Panel, Series, Tone, Unit, Value,
 };
+use interleave_sim::protocol::Servers;
 
 /// How many chips a line of a card gets.
 const CHIPS_MAX: usize = 8;

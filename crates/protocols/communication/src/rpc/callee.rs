@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use super::info::Note;
 use super::{CallId, Msg, Rpc, Timer};
-use crate::protocols::blocks::deliveries::{Consumed, Numbers};
-use crate::sim::Jobs;
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
+use interleave_blocks::deliveries::{Consumed, Numbers};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::Jobs;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Cx;
 
 #[derive(Clone, Debug, Default, Hash)]
 #[doc(hidden)]

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use super::info::Note;
 use super::{CALLER, CallId, Msg, Rpc, Timer};
-use crate::protocols::blocks::deliveries::Numbers;
-use crate::sim::load::Fate;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::deliveries::Numbers;
+use interleave_model::types::NodeId;
+use interleave_sim::load::Fate;
+use interleave_sim::protocol::Cx;
 
 #[derive(Clone, Debug, Default, Hash)]
 #[doc(hidden)]

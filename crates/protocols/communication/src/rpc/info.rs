@@ -1,12 +1,12 @@
 //! The static description: parameters, flaws, properties, notes, rules and knobs.
 
 use super::{Msg, Timer};
-use crate::protocols::communication::display::WRONG_NODE;
-use crate::sim::info::*;
-use crate::sim::load_panels::{OUTCOME, THROUGHPUT};
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use crate::display::WRONG_NODE;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::load_panels::{OUTCOME, THROUGHPUT};
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 /// The title of the counts of failed and repeated calls.
 pub const CALLS: &str = "calls";
@@ -41,7 +41,7 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Whether a server runs every request, or recognizes repeated ones.
         AT_MOST_ONCE: Choice<bool> = "semantics" {
@@ -60,7 +60,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// The caller takes any reply as the reply to its oldest open call.
         ReplyUnmatched = "reply_unmatched" {
@@ -80,7 +80,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// If a call returns, every server has run it at least once.
         ReturnedRan = "returned_ran" {
@@ -103,7 +103,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A server ran the procedure.
         Ran = "ran" {

@@ -39,22 +39,22 @@ mod caller;
 mod info;
 mod view;
 
-use crate::protocols::blocks::deliveries::Delivery;
-use crate::protocols::blocks::warnings::unless_longer;
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Need;
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::{Arrival, Fate};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
 use callee::Callee;
 use caller::{Caller, Ended, Origin};
 use info::{Flaw, Note, Param, Property};
+use interleave_blocks::deliveries::Delivery;
+use interleave_blocks::warnings::unless_longer;
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Need;
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::{Arrival, Fate};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// The node at which all calls begin.
 const CALLER: NodeId = NodeId(0);
@@ -90,7 +90,7 @@ pub struct CallId {
     serial: u64,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The packets of a call.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -122,7 +122,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The caller repeats a call, or gives up.
         Timeout = "timeout",

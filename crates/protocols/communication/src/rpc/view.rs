@@ -3,12 +3,14 @@
 use super::caller::{Caller, OpenCall};
 use super::info::{CALLS, INFO};
 use super::{CALLER, Msg, Rpc, State, Timer};
-use crate::protocols::blocks::deliveries::{Consumed, Numbers, Tally};
-use crate::protocols::blocks::phrases::counted;
-use crate::protocols::communication::display::{durable, field, node_view};
-use crate::sim::load::Fate;
-use crate::sim::protocol::Servers;
-use crate::view::{Card, CardLine, Chip, Count, Icon, MessageView, NodeView, Panel, Remark, Tone};
+use crate::display::{durable, field, node_view};
+use interleave_blocks::deliveries::{Consumed, Numbers, Tally};
+use interleave_blocks::phrases::counted;
+use interleave_model::view::{
+    Card, CardLine, Chip, Count, Icon, MessageView, NodeView, Panel, Remark, Tone,
+};
+use interleave_sim::load::Fate;
+use interleave_sim::protocol::Servers;
 
 pub fn node(state: &State) -> NodeView {
     let State { caller, callee, .. } = state;

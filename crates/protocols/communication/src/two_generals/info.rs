@@ -1,10 +1,10 @@
 //! The static description: parameters, the flaw, properties, notes and rules.
 
 use super::{Msg, Timer};
-use crate::protocols::communication::display::WRONG_NODE;
-use crate::sim::info::*;
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::view::Tone;
+use crate::display::WRONG_NODE;
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 const SOURCE: &str = "Gray 1978, the generals paradox";
 
@@ -30,7 +30,7 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// The order and all acknowledgements of the plan.
         MESSAGES: Count = "messages" { default: 3, bounds: 1..=20 },
@@ -39,7 +39,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A general that knows the order attacks without waiting for acknowledgements.
         AttackUnconfirmed = "attack_unconfirmed" {
@@ -49,7 +49,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// A general attacks only if the other attacks too. No protocol keeps this if any message
         /// can be lost.
@@ -67,7 +67,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A message of the plan arrived.
         Heard = "heard" {

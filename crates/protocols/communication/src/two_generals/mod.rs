@@ -32,18 +32,18 @@
 mod info;
 
 use super::display::{durable, field, node_view};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::action::{Action, Direction, RuleEffect, Target};
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::session::LinkConditions;
-use crate::sim::verdict::Verdicts;
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::{Card, Chip, Icon, MessageView, NodeView, Remark, Tone, Value};
 use info::{Flaw, INFO, Note, Param, Property, RULES};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Card, Chip, Icon, MessageView, NodeView, Remark, Tone, Value};
+use interleave_sim::action::{Action, Direction, RuleEffect, Target};
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::session::LinkConditions;
+use interleave_sim::verdict::Verdicts;
 
 /// The general that gives the order, and the other one.
 const NORTH: NodeId = NodeId(0);
@@ -84,7 +84,7 @@ struct Plan {
     since: Time,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// What the messengers carry.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -104,7 +104,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The general attacks or stays.
         Dawn = "dawn",

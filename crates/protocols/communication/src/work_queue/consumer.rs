@@ -4,11 +4,11 @@ use std::collections::VecDeque;
 
 use super::info::Note;
 use super::{Job, Msg, QUEUE, Timer, WorkQueue};
-use crate::protocols::blocks::deliveries::{Consumed, Numbers};
-use crate::sim::Jobs;
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Cx;
-use crate::types::{SECOND, Time};
+use interleave_blocks::deliveries::{Consumed, Numbers};
+use interleave_model::types::{SECOND, Time};
+use interleave_sim::Jobs;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Cx;
 
 /// How long an idle consumer waits before it asks again.
 pub const POLL: Time = SECOND;

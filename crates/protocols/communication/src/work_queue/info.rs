@@ -1,13 +1,13 @@
 //! The static description: parameters, flaws, properties, notes, rules and knobs.
 
 use super::{Msg, Timer};
-use crate::protocols::blocks::deliveries::DELIVERIES;
-use crate::protocols::communication::display::WRONG_NODE;
-use crate::sim::info::*;
-use crate::sim::load_panels::{OUTCOME, THROUGHPUT};
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use crate::display::WRONG_NODE;
+use interleave_blocks::deliveries::DELIVERIES;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::load_panels::{OUTCOME, THROUGHPUT};
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 pub const INFO: Info = Info {
     id: "work_queue",
@@ -56,7 +56,7 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Whether a job is deleted after the work, or as it is handed out.
         ACK_AFTER_WORK: Choice<bool> = "ack" { "after" => true, "before" => false },
@@ -74,7 +74,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// The queue confirms jobs that it keeps only in memory.
         JobsInMemory = "jobs_in_memory" {
@@ -99,7 +99,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// If jobs are deleted after the work, every confirmed job is done, queued or a dead
         /// letter.
@@ -129,7 +129,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// The queue stored a job.
         Stored = "stored" {

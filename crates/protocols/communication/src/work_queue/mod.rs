@@ -44,24 +44,24 @@ mod queue;
 mod view;
 
 use super::display::undelivered;
-use crate::protocols::blocks::phrases::counted;
-use crate::protocols::blocks::warnings::{ROOM_FOR_BURSTS, unless_longer, unless_passing};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::Arrival;
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::recovery::PROMPT;
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Arrangement, Board, Card, MessageView, NodeView, Panel};
 use consumer::Consumer;
 use info::{Flaw, Note, Param};
+use interleave_blocks::phrases::counted;
+use interleave_blocks::warnings::{ROOM_FOR_BURSTS, unless_longer, unless_passing};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Arrangement, Board, Card, MessageView, NodeView, Panel};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::Arrival;
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 use producer::Producer;
 use properties::Checked;
 use queue::Queue;
@@ -105,7 +105,7 @@ pub struct Job {
     is_poison: bool,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages to and from the queue.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -144,7 +144,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The producer sends an unconfirmed job again, or gives up.
         Resend = "resend",

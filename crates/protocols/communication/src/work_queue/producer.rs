@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use super::info::Note;
 use super::{Job, Msg, QUEUE, Timer, WorkQueue};
-use crate::protocols::blocks::deliveries::Numbers;
-use crate::sim::load::Fate;
-use crate::sim::protocol::Cx;
-use crate::types::{MILLISECOND, Time};
+use interleave_blocks::deliveries::Numbers;
+use interleave_model::types::{MILLISECOND, Time};
+use interleave_sim::load::Fate;
+use interleave_sim::protocol::Cx;
 
 /// How often a job is sent, and how long the producer waits each time.
 const ATTEMPTS: u64 = 3;

@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, VecDeque};
 use super::consumer::POLL;
 use super::info::Note;
 use super::{Job, Msg, PRODUCER, QUEUE, Timer, WorkQueue};
-use crate::protocols::blocks::deliveries::Numbers;
-use crate::protocols::communication::display::InTransit;
-use crate::sim::Jobs;
-use crate::sim::chunks::Chunks;
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
+use crate::display::InTransit;
+use interleave_blocks::deliveries::Numbers;
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::Jobs;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::protocol::Cx;
 
 /// How long a request for a job stands. It outlasts one lost repetition.
 const LONG_POLL: Time = 5 * POLL / 2;

@@ -5,12 +5,14 @@ use super::info::INFO;
 use super::producer::Producer;
 use super::queue::Queue;
 use super::{Job, Msg, PRODUCER, QUEUE, State, Timer, WorkQueue, properties};
-use crate::protocols::blocks::deliveries::{Promise, Tally};
-use crate::protocols::blocks::phrases::counted;
-use crate::protocols::communication::display::{durable, field, node_view};
-use crate::sim::protocol::Servers;
-use crate::types::Time;
-use crate::view::{Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Tone, Value};
+use crate::display::{durable, field, node_view};
+use interleave_blocks::deliveries::{Promise, Tally};
+use interleave_blocks::phrases::counted;
+use interleave_model::types::Time;
+use interleave_model::view::{
+    Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Tone, Value,
+};
+use interleave_sim::protocol::Servers;
 
 /// How many hidden jobs the queue's card can show.
 const CHIPS_MAX: usize = 6;

@@ -3,10 +3,10 @@
 use super::round::{Conclusion, Fallback, Tally, Vote, sign};
 use super::state::{Body, Phase, Process, Scheduler, Stage};
 use super::{BenOr, Order};
-use crate::protocols::blocks::reliable::Wire;
-use crate::service::Shortcut;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, Chip, Icon, Tone};
+use interleave_blocks::reliable::Wire;
+use interleave_model::spec::Shortcut;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{Card, Chip, Icon, Tone};
 
 /// Writes votes in their order: `0 1 ?`.
 pub(super) fn signs(votes: impl Iterator<Item = Vote>) -> String {

@@ -3,9 +3,9 @@
 use super::round::Fallback;
 use super::state::{Kind, Timer};
 use super::{Order, view};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -47,7 +47,7 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob { param: Param::SCHEDULER.name, label: "Scheduler", stops: &[] },
 ];
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// What a process does that hears no proposal of a value: it tosses a coin, keeps its
         /// estimate, takes 0, or takes 0 and 1 in alternate rounds.
@@ -77,7 +77,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A process proposes a value that is the majority of the reports that it has heard.
         MajorityOfHeard = "majority_of_heard" {
@@ -102,7 +102,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// No two processes decide different values.
         Agreement = "agreement" {
@@ -125,7 +125,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A process has heard a majority report one value.
         Proposed = "proposed" {

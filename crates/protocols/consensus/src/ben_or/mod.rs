@@ -66,17 +66,17 @@ use properties::FirstDecision;
 use round::{Bit, Fallback, Round};
 use state::{Body, Job, Kind, Process, Scheduler, State, Timer};
 
-use crate::protocols::blocks::reliable::{self, Reliable, Timers, Wire};
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{MILLISECOND, NodeId, NodeNames, Time};
-use crate::view::{Arrangement, Card, MessageView, NodeView, Panel};
+use interleave_blocks::reliable::{self, Reliable, Timers, Wire};
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
+use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// The longest round on the network on which clusters recover: four hops.
 const ROUND_TIME: Time = 80 * MILLISECOND;

@@ -5,9 +5,9 @@ use super::info::Note;
 use super::round::{Bit, Conclusion, Tally, Vote, sign};
 use super::state::{Body, Phase, Process, Stage, tally};
 use super::view::ROUNDS_SHOWN;
-use crate::protocols::blocks::reliable::Reliable;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::reliable::Reliable;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl BenOr {
     /// Reports the input, unless the process has done so before a crash.

@@ -3,9 +3,9 @@
 use super::BenOr;
 use super::info::Property;
 use super::round::{Bit, sign};
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The first decision of a run, and its process.
 #[derive(Clone, Default, Hash)]

@@ -5,9 +5,9 @@ use super::lookahead::Plan;
 use super::round::{Bit, Tally};
 use super::state::{Body, Phase, Scheduler, Timer, Votes, tally};
 use super::{BenOr, Order};
-use crate::protocols::blocks::reliable::Reliable;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::reliable::Reliable;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl BenOr {
     /// Takes a message that a process has sent to all.

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use super::round::{Bit, Conclusion, Tally, Vote};
-use crate::protocols::blocks::reliable::{Reliable, Wire};
-use crate::sim::declare::Unhashed;
-use crate::types::NodeId;
+use interleave_blocks::reliable::{Reliable, Wire};
+use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
 
 /// The halves of a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -38,7 +38,7 @@ pub enum Body {
     Decision(Bit),
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The kinds of message, as users know them.
     pub(super) enum Kind {
         /// Its sender's estimate in a round.
@@ -66,7 +66,7 @@ impl Kind {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     pub(super) enum Timer {
         /// The scheduler stops waiting for the remaining messages of a phase.
         Patience = "patience",

@@ -4,10 +4,12 @@ use super::BenOr;
 use super::card::{message_words, signs};
 use super::round::{Bit, Conclusion, sign};
 use super::state::{Body, Kind, Phase, Process, Scheduler, Stage};
-use crate::protocols::blocks::channel::Packet;
-use crate::protocols::blocks::reliable::Wire;
-use crate::sim::protocol::Servers;
-use crate::view::{Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value};
+use interleave_blocks::channel::Packet;
+use interleave_blocks::reliable::Wire;
+use interleave_model::view::{
+    Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value,
+};
+use interleave_sim::protocol::Servers;
 
 pub(super) const ESTIMATES: &str = "estimates";
 /// How many rounds the table shows.

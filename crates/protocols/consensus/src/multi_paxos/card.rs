@@ -4,9 +4,9 @@ use super::ledger::Slot;
 use super::state::{Role, State};
 use super::view::{content, last_slot};
 use super::{Msg, MultiPaxos, Timer};
-use crate::protocols::blocks::logs::{rivals, with_tail};
-use crate::sim::protocol::Servers;
-use crate::view::{Card, Icon, Remark, Tone};
+use interleave_blocks::logs::{rivals, with_tail};
+use interleave_model::view::{Card, Icon, Remark, Tone};
+use interleave_sim::protocol::Servers;
 
 /// A server's role, ballot and log.
 pub(super) fn card(state: &State) -> Card {

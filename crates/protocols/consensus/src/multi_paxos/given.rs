@@ -2,8 +2,8 @@
 
 use super::ledger::{Ledger, Proposal};
 use super::state::State;
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::blocks::sessions::Command;
+use interleave_blocks::ballot::Ballot;
+use interleave_blocks::sessions::Command;
 
 /// The maximum number of slots that can be given.
 const SLOTS_MAX: usize = 200;

@@ -1,13 +1,13 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
 use super::{Msg, Timer};
-use crate::protocols::blocks::flexible::{PHASE_1, PHASE_2};
-use crate::protocols::blocks::sessions::machine::{
+use interleave_blocks::flexible::{PHASE_1, PHASE_2};
+use interleave_blocks::sessions::machine::{
     DUPLICATE_REQUEST_SUPPRESSED, REQUEST_PENDING, REQUEST_REDIRECTED, WAITING_REDIRECTED,
 };
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -16,11 +16,7 @@ pub(super) static INFO: Info = Info {
     summary: "Servers agree on one command for each slot of a log, usually with the help of a leader.",
     reference: "Lamport, Paxos Made Simple, ACM SIGACT News 32(4), 2001, §3",
     revision: 1,
-    servers: Count {
-        default: 5,
-        min: 1,
-        max: crate::protocols::blocks::quorum::SERVERS_MAX as u32,
-    },
+    servers: Count { default: 5, min: 1, max: interleave_blocks::quorum::SERVERS_MAX as u32 },
     clients: Count { default: 1, min: 0, max: 8 },
     params: Param::INFOS,
     flaws: Flaw::INFOS,
@@ -38,7 +34,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How long a server waits for a leader: each time a random time in this range.
         ELECTION: Range = "election" {
@@ -61,7 +57,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A new leader skips phase 1: it proposes without asking what was accepted.
         SkipPhase1 = "skip_phase_1" {
@@ -142,7 +138,7 @@ const ROLES: &[RoleInfo] = &[
     ),
 ];
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// At most one command is chosen in each slot.
         Agreement = "agreement" {
@@ -232,7 +228,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A server starts with what is on its stable storage.
         Restored = "restored" {

@@ -6,9 +6,9 @@ use super::info::Note;
 use super::ledger::{Proposal, Slot};
 use super::state::State;
 use super::{Chosen, Heartbeat, Learn, Msg, MultiPaxos};
-use crate::protocols::blocks::sessions::Command;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::sessions::Command;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl MultiPaxos {
     /// The leader sends a heartbeat with the last slot up to which everything is chosen.

@@ -2,9 +2,9 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::blocks::sessions::Command;
-use crate::sim::chunks::Chunks;
+use interleave_blocks::ballot::Ballot;
+use interleave_blocks::sessions::Command;
+use interleave_sim::chunks::Chunks;
 
 /// An instance of the consensus algorithm: the place of a command in the sequence. The first is 1.
 #[doc(hidden)]

@@ -65,21 +65,21 @@
 
 use std::rc::Rc;
 
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::blocks::flexible::Quorums;
-use crate::protocols::blocks::sessions::Command;
-use crate::protocols::blocks::warnings;
-use crate::service::{KeyValue, KeyValueOp};
-use crate::sim::Demand;
-use crate::sim::action::Action;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_blocks::ballot::Ballot;
+use interleave_blocks::flexible::Quorums;
+use interleave_blocks::sessions::Command;
+use interleave_blocks::warnings;
+use interleave_model::spec::{KeyValue, KeyValueOp};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Demand;
+use interleave_sim::action::Action;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 pub mod ledger;
 pub mod state;
@@ -126,7 +126,7 @@ struct Flaws {
     proposal_changed: bool,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     #[doc(hidden)]
@@ -150,7 +150,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The server has not heard from a leader for too long: it starts phase 1 of a new ballot.
         Election = "election",
@@ -266,7 +266,7 @@ impl Protocol for MultiPaxos {
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TOPICS: &'static [&'static str] = &["log", "waiting"];
     const TAKES_USERS: bool = true;
-    const RATES: &'static [u32] = crate::sim::load::HIGH_RATES;
+    const RATES: &'static [u32] = interleave_sim::load::HIGH_RATES;
     const ALARMS: &'static [&'static str] = &[Note::BecameCandidate.id()];
     const SENT_ONCE: &'static [&'static str] = &["Prepare", "Accept"];
     type State = State;

@@ -7,11 +7,11 @@ use super::info::Note;
 use super::ledger::Slot;
 use super::state::{Role, State};
 use super::{Msg, MultiPaxos, Nack, Prepare, Promise, Timer};
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::blocks::sessions::Command;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::ballot::Ballot;
+use interleave_blocks::quorum::bit;
+use interleave_blocks::sessions::Command;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl MultiPaxos {
     /// Resets the election timeout to a random length, so that candidates rarely compete.

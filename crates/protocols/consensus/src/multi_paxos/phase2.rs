@@ -7,11 +7,11 @@ use super::info::Note;
 use super::ledger::{Proposal, Slot};
 use super::state::{Open, State};
 use super::{Accept, Accepted, Msg, MultiPaxos, Timer};
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::blocks::sessions::{Command, redirect};
-use crate::service::KeyValueOp;
-use crate::sim::protocol::{Cx, Request};
-use crate::types::NodeId;
+use interleave_blocks::quorum::bit;
+use interleave_blocks::sessions::{Command, redirect};
+use interleave_model::spec::KeyValueOp;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::{Cx, Request};
 
 impl MultiPaxos {
     /// Handles a client's request. The leader proposes the command in the next slot; other servers

@@ -12,15 +12,15 @@ use super::MultiPaxos;
 use super::info::Property;
 use super::ledger::{Ledger, Proposal, Slot};
 use super::state::State;
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::blocks::flexible::Quorums;
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::blocks::sessions::Command;
-use crate::service::KeyValueOp;
-use crate::sim::chunks::Chunks;
-use crate::sim::protocol::{Request, Servers};
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames};
+use interleave_blocks::ballot::Ballot;
+use interleave_blocks::flexible::Quorums;
+use interleave_blocks::quorum::bit;
+use interleave_blocks::sessions::Command;
+use interleave_model::spec::KeyValueOp;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_sim::chunks::Chunks;
+use interleave_sim::protocol::{Request, Servers};
+use interleave_sim::verdict::Verdicts;
 
 /// The history variables of the properties. Copies share their common parts.
 #[derive(Clone, Debug, Default, Hash)]

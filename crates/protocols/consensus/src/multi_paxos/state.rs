@@ -4,11 +4,11 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::ledger::{Ledger, Proposal, Slot};
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::blocks::sessions::{Command, Journal, Machine, Requests};
-use crate::service::KeyValueOp;
-use crate::sim::protocol::Request;
-use crate::types::NodeId;
+use interleave_blocks::ballot::Ballot;
+use interleave_blocks::sessions::{Command, Journal, Machine, Requests};
+use interleave_model::spec::KeyValueOp;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Request;
 
 /// The role of a server. Every server is also an acceptor and a learner.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

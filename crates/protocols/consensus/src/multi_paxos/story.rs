@@ -1,7 +1,7 @@
 //! Random scenarios that aim at a gap in the log, which independent faults seldom leave.
 
-use crate::sim::info::Params;
-use crate::sim::rng::Rng;
+use interleave_sim::info::Params;
+use interleave_sim::rng::Rng;
 
 /// The share of the fuzzed runs that get a story, in millionths.
 const SHARE_PPM: u32 = 100_000;

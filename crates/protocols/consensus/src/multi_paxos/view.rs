@@ -5,16 +5,16 @@ use std::rc::Rc;
 use super::ledger::{Proposal, Slot};
 use super::state::{Open, Role, State};
 use super::{Msg, MultiPaxos};
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::blocks::logs::{LogRow, aligned};
-use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::service::Service;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{
+use interleave_blocks::ballot::Ballot;
+use interleave_blocks::logs::{LogRow, aligned};
+use interleave_blocks::quorum::{bit, nodes};
+use interleave_model::spec::Service;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
     Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, PanelMark, Quorum, Spot, Tone,
     Value,
 };
+use interleave_sim::protocol::Servers;
 
 /// The maximum number of cells that are shown of a log: its last ones.
 const CELLS_MAX: u64 = 200;

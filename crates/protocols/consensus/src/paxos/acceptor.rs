@@ -3,9 +3,9 @@
 use super::info::Note;
 use super::state::{Phase, Proposal, State, ballot_of};
 use super::{Msg, Paxos, Timer};
-use crate::protocols::blocks::ballot::Ballot;
-use crate::sim::protocol::{Answer, Cx};
-use crate::types::NodeId;
+use interleave_blocks::ballot::Ballot;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::{Answer, Cx};
 
 impl Paxos {
     /// Phase 1 (b): if the ballot is higher than that of any prepare request to which the acceptor

@@ -2,8 +2,8 @@
 
 use super::state::{Phase, Proposal, State};
 use super::{Msg, Paxos, Timer};
-use crate::sim::protocol::Servers;
-use crate::view::{Card, Chip, Icon, Remark, Tone};
+use interleave_model::view::{Card, Chip, Icon, Remark, Tone};
+use interleave_sim::protocol::Servers;
 
 /// An acceptor's promise and accepted value, and then what the node has learned or wants.
 pub(super) fn card(paxos: &Paxos, state: &State) -> Card {

@@ -1,7 +1,7 @@
 //! The roles of release 62808117, which told idle nodes apart by whether they had learned the value.
 
-use crate::sim::roles::FormerRole;
-use crate::view::{NodeView, Value};
+use interleave_model::view::{NodeView, Value};
+use interleave_sim::roles::FormerRole;
 
 pub(super) const FORMER_ROLES: &[FormerRole] = &[
     FormerRole {

@@ -1,11 +1,11 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
 use super::{Msg, Timer};
-use crate::protocols::blocks::flexible::{PHASE_1, PHASE_2};
-use crate::protocols::blocks::quorum::SERVERS_MAX;
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_blocks::flexible::{PHASE_1, PHASE_2};
+use interleave_blocks::quorum::SERVERS_MAX;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -29,7 +29,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How many servers propose values: n1 and the next ones.
         PROPOSERS: Count = "proposers" { default: 2, bounds: 1..=SERVERS_MAX as u64 },
@@ -54,7 +54,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// An acceptor forgets its promise in a crash.
         PromiseForgotten = "promise_forgotten" {
@@ -104,7 +104,7 @@ const ROLES: &[RoleInfo] = &[
     RoleInfo::new("spare", "spares", Tone::Neutral, "Has no part in the protocol."),
 ];
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// At most one value is chosen, and no two servers learn different values.
         Agreement = "agreement" {
@@ -164,7 +164,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A node starts with what is on its stable storage.
         Restored = "restored" {

@@ -47,20 +47,20 @@
 //! Leslie Lamport, *Paxos Made Simple*, 2001: §2.1 the problem, §2.2 choosing, §2.3 learning, §2.4
 //! progress, §2.5 implementation.
 
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::blocks::flexible::Quorums;
-use crate::protocols::blocks::warnings;
-use crate::service::{Consensus, Propose};
-use crate::sim::action::Action;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::keys;
-use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::roles::FormerRole;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_blocks::ballot::Ballot;
+use interleave_blocks::flexible::Quorums;
+use interleave_blocks::warnings;
+use interleave_model::spec::{Consensus, Propose};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::action::Action;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::keys;
+use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::roles::FormerRole;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 pub mod state;
 
@@ -103,7 +103,7 @@ struct Flaws {
     value_invented: bool,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between nodes.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     #[doc(hidden)]
@@ -133,7 +133,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// Too few acceptors have answered, or one has refused: the proposer tries a new ballot.
         Retry = "retry",

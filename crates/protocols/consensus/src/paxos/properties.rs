@@ -6,13 +6,13 @@
 use super::Paxos;
 use super::info::Property;
 use super::state::{Proposal, Text, ballot_of};
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::blocks::flexible::Quorums;
-use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::sim::chunks::Chunks;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_blocks::ballot::Ballot;
+use interleave_blocks::flexible::Quorums;
+use interleave_blocks::quorum::{bit, nodes};
+use interleave_model::types::NodeId;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The history variables of the properties.
 #[derive(Clone, Debug, Default, Hash)]

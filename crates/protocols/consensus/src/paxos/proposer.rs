@@ -3,11 +3,11 @@
 use super::info::Note;
 use super::state::{Phase, Proposal, State, ballot_of};
 use super::{Msg, Paxos, Timer};
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::blocks::quorum::bit;
-use crate::service::Propose;
-use crate::sim::protocol::{Answer, Cx, Request};
-use crate::types::NodeId;
+use interleave_blocks::ballot::Ballot;
+use interleave_blocks::quorum::bit;
+use interleave_model::spec::Propose;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::{Answer, Cx, Request};
 
 /// The value that the flaw `value_invented` proposes.
 const PLACEHOLDER: &str = "empty";

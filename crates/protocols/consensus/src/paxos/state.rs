@@ -3,8 +3,8 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use crate::protocols::blocks::ballot::Ballot;
-use crate::types::NodeId;
+use interleave_blocks::ballot::Ballot;
+use interleave_model::types::NodeId;
 
 /// A proposed value.
 #[doc(hidden)]

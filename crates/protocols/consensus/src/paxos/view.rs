@@ -2,13 +2,13 @@
 
 use super::state::{Phase, Proposal, State, Text, ballot_of};
 use super::{Msg, Paxos};
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::blocks::quorum::nodes;
-use crate::sim::protocol::Servers;
-use crate::types::NodeId;
-use crate::view::{
+use interleave_blocks::ballot::Ballot;
+use interleave_blocks::quorum::nodes;
+use interleave_model::types::NodeId;
+use interleave_model::view::{
     Field, Head, MatrixRow, MessageView, NodeView, Panel, Pointer, Quorum, Spot, Tone, Value,
 };
+use interleave_sim::protocol::Servers;
 
 /// The maximum number of rungs that are shown: the newest ones.
 const RUNGS_MAX: usize = 12;

@@ -3,11 +3,11 @@
 use super::proxy::Proxy;
 use super::state::{Replica, State};
 use super::{Msg, Pbft, Timer, view};
-use crate::protocols::blocks::logs::with_tail;
-use crate::protocols::blocks::sessions::Command;
-use crate::service::{KeyValue, Service};
-use crate::sim::protocol::Servers;
-use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_blocks::logs::with_tail;
+use interleave_blocks::sessions::Command;
+use interleave_model::spec::{KeyValue, Service};
+use interleave_model::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_sim::protocol::Servers;
 
 pub(super) fn card(pbft: &Pbft, state: &State, servers: &Servers<'_, Pbft>) -> Card {
     match state {

@@ -1,6 +1,6 @@
 //! Whether a replica lies and how, and the commands that choose this.
 
-use crate::service::Shortcut;
+use interleave_model::spec::Shortcut;
 
 /// How a replica behaves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,11 +1,11 @@
 //! What fuzzing needs to know: which replicas may lie, and how to reach a risky view change.
 
 use super::Pbft;
-use crate::sim::action::{Action, Target};
-use crate::sim::info::Params;
-use crate::sim::protocol::Protocol;
-use crate::sim::rng::Rng;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::action::{Action, Target};
+use interleave_sim::info::Params;
+use interleave_sim::protocol::Protocol;
+use interleave_sim::rng::Rng;
 
 /// The shares of the fuzzed runs, in millionths: with two liars, with a lie for each liar, and with a
 /// view change in the middle of a request.

@@ -1,10 +1,10 @@
 //! The static description of the protocol: parameters, commands, flaws, roles, properties and notes.
 
 use super::{Msg, Timer};
-use crate::protocols::blocks::sessions::machine::REQUEST_REDIRECTED;
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_blocks::sessions::machine::REQUEST_REDIRECTED;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 pub(super) static INFO: Info = Info {
     id: "pbft",
@@ -28,7 +28,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How long a backup waits for a request to be executed before it asks for a new view.
         TIMEOUT: Duration = "timeout" {
@@ -87,7 +87,7 @@ const COMMANDS: &[CommandInfo] = &[
     },
 ];
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A quorum is f + 1 replicas, so two quorums may share only liars.
         QuorumTooSmall = "quorum_too_small" {
@@ -144,7 +144,7 @@ const ROLES: &[RoleInfo] = &[
     ),
 ];
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// All honest replicas execute the same requests in the same order, if at most f lie.
         Agreement = "agreement" {
@@ -179,7 +179,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A client asks a replica, and not its proxy.
         RequestRedirected = REQUEST_REDIRECTED {

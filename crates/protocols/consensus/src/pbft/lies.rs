@@ -4,10 +4,10 @@ use super::conduct::Conduct;
 use super::info::Note;
 use super::state::{Proposal, Replica};
 use super::{Msg, Pbft};
-use crate::protocols::blocks::sessions::Command;
-use crate::service::{KeyValueOp, KeyValueOut};
-use crate::sim::protocol::{Cx, Request};
-use crate::types::NodeId;
+use interleave_blocks::sessions::Command;
+use interleave_model::spec::{KeyValueOp, KeyValueOut};
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::{Cx, Request};
 
 /// The value that liars report for every key. They agree on it, so their replies match.
 const FALSE_VALUE: &str = "666";

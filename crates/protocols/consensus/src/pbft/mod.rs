@@ -53,20 +53,20 @@
 
 use std::rc::Rc;
 
-use crate::protocols::blocks::sessions::redirect;
-use crate::protocols::blocks::warnings;
-use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Shortcut};
-use crate::sim::Demand;
-use crate::sim::action::Action;
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_blocks::sessions::redirect;
+use interleave_blocks::warnings;
+use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Demand;
+use interleave_sim::action::Action;
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 mod card;
 mod conduct;
@@ -107,7 +107,7 @@ struct Flaws {
     new_view_unchecked: bool,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -149,7 +149,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// A request was not executed in time, or a view did not begin: the replica asks for the next view.
         View = "view",

@@ -5,10 +5,10 @@ use std::rc::Rc;
 use super::info::Note;
 use super::state::{Proposal, Replica};
 use super::{Msg, Pbft};
-use crate::protocols::blocks::sessions::{Command, Session};
-use crate::service::KeyValueOp;
-use crate::sim::protocol::{Cx, Request};
-use crate::types::NodeId;
+use interleave_blocks::sessions::{Command, Session};
+use interleave_model::spec::KeyValueOp;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::{Cx, Request};
 
 impl Pbft {
     /// Answers an executed request again. A new one is for the primary to number.

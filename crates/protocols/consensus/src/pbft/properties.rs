@@ -6,12 +6,12 @@ use super::Pbft;
 use super::info::Property;
 use super::proxy::Proxy;
 use super::state::{Replica, State};
-use crate::protocols::blocks::sessions::{Command, Machine};
-use crate::service::{KeyValue, KeyValueOut, Service};
-use crate::sim::chunks::Chunks;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames};
+use interleave_blocks::sessions::{Command, Machine};
+use interleave_model::spec::{KeyValue, KeyValueOut, Service};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_sim::chunks::Chunks;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The history variables of the properties. Copies share their common parts.
 #[derive(Clone, Debug, Default, Hash)]

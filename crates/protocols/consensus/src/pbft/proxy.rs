@@ -6,11 +6,11 @@ use std::rc::Rc;
 
 use super::info::Note;
 use super::{Msg, Pbft, Timer};
-use crate::protocols::blocks::sessions::Status;
-use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::{Answer, Cx, Request};
-use crate::types::NodeId;
+use interleave_blocks::sessions::Status;
+use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
+use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::{Answer, Cx, Request};
 
 /// The libraries of all clients.
 #[derive(Clone, Debug, Default, Hash)]

@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 use super::conduct::Conduct;
 use super::proxy::Proxy;
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::blocks::sessions::{Command, Machine};
-use crate::service::KeyValueOp;
-use crate::sim::chunks::Chunks;
-use crate::sim::protocol::Request;
-use crate::types::NodeId;
+use interleave_blocks::quorum::bit;
+use interleave_blocks::sessions::{Command, Machine};
+use interleave_model::spec::KeyValueOp;
+use interleave_model::types::NodeId;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::protocol::Request;
 
 /// The executed requests, from sequence number 1 on. Copies share their common parts.
 pub type Log = Chunks<Command>;

@@ -3,9 +3,9 @@
 use super::info::Note;
 use super::state::{Log, Replica};
 use super::{Msg, Pbft, Timer};
-use crate::protocols::blocks::sessions::Command;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::sessions::Command;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl Pbft {
     pub(super) fn send_status(&self, replica: &Replica, cx: &mut Cx<'_, Pbft>) {

@@ -3,10 +3,10 @@
 use super::conduct::Conduct;
 use super::state::Replica;
 use super::*;
-use crate::protocols::blocks::sessions::Command;
-use crate::service::Service;
-use crate::sim::testing::{self, Lab, Seen};
-use crate::types::MILLISECOND;
+use interleave_blocks::sessions::Command;
+use interleave_model::spec::Service;
+use interleave_model::types::MILLISECOND;
+use interleave_sim::testing::{self, Lab, Seen};
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);

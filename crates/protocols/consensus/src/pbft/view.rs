@@ -3,13 +3,15 @@
 use super::proxy::Proxy;
 use super::state::{Proposal, Replica, State};
 use super::{Msg, Pbft};
-use crate::protocols::blocks::logs::{LogRow, aligned};
-use crate::protocols::blocks::quorum::nodes;
-use crate::protocols::blocks::sessions::Command;
-use crate::service::{KeyValue, Service};
-use crate::sim::protocol::Servers;
-use crate::types::NodeNames;
-use crate::view::{Cell, Field, MessageView, NodeView, Panel, PanelMark, Quorum, Tone, Value};
+use interleave_blocks::logs::{LogRow, aligned};
+use interleave_blocks::quorum::nodes;
+use interleave_blocks::sessions::Command;
+use interleave_model::spec::{KeyValue, Service};
+use interleave_model::types::NodeNames;
+use interleave_model::view::{
+    Cell, Field, MessageView, NodeView, Panel, PanelMark, Quorum, Tone, Value,
+};
+use interleave_sim::protocol::Servers;
 
 /// The maximum number of cells that are shown of a log: its last ones.
 const CELLS_MAX: u64 = 200;

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use super::info::Note;
 use super::state::{NewView, Proposal, Replica, ViewChange};
 use super::{Msg, Pbft, Timer, lies};
-use crate::protocols::blocks::sessions::Command;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::sessions::Command;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 /// How often the timeout doubles while views fail.
 pub(super) const DOUBLINGS_MAX: u32 = 3;

@@ -5,13 +5,13 @@ use super::membership::Changes;
 use super::read_index::ReadPath;
 use super::state::{Role, State};
 use super::{AppendEntries, AppendOutcome, Msg, Raft, Timer};
-use crate::protocols::blocks::logs::{rivals, with_tail};
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::blocks::sessions::Machine;
-use crate::service::Service;
-use crate::sim::protocol::Servers;
-use crate::types::{MILLISECOND, NodeNames, Time};
-use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_blocks::logs::{rivals, with_tail};
+use interleave_blocks::quorum::bit;
+use interleave_blocks::sessions::Machine;
+use interleave_model::spec::Service;
+use interleave_model::types::{MILLISECOND, NodeNames, Time};
+use interleave_model::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_sim::protocol::Servers;
 
 /// A server's role, term and log. Until a voter hears from a leader, its vote stands for its role.
 pub(super) fn card(raft: &Raft, state: &State, names: NodeNames) -> Card {

@@ -6,9 +6,9 @@
 use super::notes::Note;
 use super::state::State;
 use super::{Raft, Timer};
-use crate::protocols::blocks::quorum::bit;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::quorum::bit;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl Raft {
     /// Leaders: begins a period, as long as the longest election timeout, in which a quorum must

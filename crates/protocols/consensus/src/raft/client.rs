@@ -6,10 +6,10 @@ use super::Raft;
 use super::log::{Command, Entry};
 use super::notes::Note;
 use super::state::State;
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::blocks::sessions::redirect;
-use crate::service::{KeyValue, KeyValueOp, Service};
-use crate::sim::protocol::{Cx, Request};
+use interleave_blocks::quorum::bit;
+use interleave_blocks::sessions::redirect;
+use interleave_model::spec::{KeyValue, KeyValueOp, Service};
+use interleave_sim::protocol::{Cx, Request};
 
 impl Raft {
     /// If command received from client: append entry to local log, respond after entry applied

@@ -4,12 +4,12 @@ use super::Raft;
 use super::configuration::Configuration;
 use super::membership::Changes;
 use super::state::State;
-use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::service::Shortcut;
-use crate::sim::command::Command;
-use crate::sim::info::{ArgInfo, ArgKind, CommandInfo};
-use crate::sim::protocol::Cx;
-use crate::types::NodeNames;
+use interleave_blocks::quorum::{bit, nodes};
+use interleave_model::spec::Shortcut;
+use interleave_model::types::NodeNames;
+use interleave_sim::command::Command;
+use interleave_sim::info::{ArgInfo, ArgKind, CommandInfo};
+use interleave_sim::protocol::Cx;
 
 const SERVER: ArgInfo = ArgInfo { name: "server", kind: ArgKind::Node };
 

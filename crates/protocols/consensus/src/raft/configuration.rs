@@ -2,8 +2,8 @@
 
 use std::num::NonZero;
 
-use crate::protocols::blocks::quorum::{Tally, bit, nodes, replicated_index, tally};
-use crate::types::{NodeId, NodeNames};
+use interleave_blocks::quorum::{Tally, bit, nodes, replicated_index, tally};
+use interleave_model::types::{NodeId, NodeNames};
 
 /// The size of a quorum among so many voters: `quorum::majority`, unless a flaw changes it.
 pub type QuorumSize = fn(u32) -> u32;

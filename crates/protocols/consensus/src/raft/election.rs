@@ -5,9 +5,9 @@ use super::notes::Note;
 use super::read_index::redirect_reads;
 use super::state::{Extras, Peer, Role, State};
 use super::{Msg, Raft, RequestVote, RequestVoteReply, Timer};
-use crate::protocols::blocks::quorum::{Tally, bit};
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::quorum::{Tally, bit};
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl Raft {
     /// Resets the election timeout to a random length, so that votes rarely split.

@@ -5,11 +5,11 @@ use super::Raft;
 use super::info::Param;
 use super::membership::Changes;
 use super::read_index::ReadPath;
-use crate::sim::action::Action;
-use crate::sim::info::Params;
-use crate::sim::protocol::Protocol;
-use crate::sim::rng::Rng;
-use crate::types::{MILLISECOND, Time};
+use interleave_model::types::{MILLISECOND, Time};
+use interleave_sim::action::Action;
+use interleave_sim::info::Params;
+use interleave_sim::protocol::Protocol;
+use interleave_sim::rng::Rng;
 
 const PPM_PER_PERCENT: u64 = 10_000;
 

@@ -2,7 +2,7 @@
 
 use super::log::{Entry, Term};
 use super::state::State;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
 
 /// The longest log that can be given.
 const ENTRIES_MAX: usize = 200;
@@ -77,6 +77,6 @@ fn number(word: &str, max: u64, expected: &str) -> Result<u64, String> {
 }
 
 fn server(servers: u32, name: &str) -> Result<NodeId, String> {
-    let names = crate::types::NodeNames { servers, clients: 0 };
+    let names = interleave_model::types::NodeNames { servers, clients: 0 };
     names.find(name).ok_or_else(|| format!("`{name}` is not a server: expected n1 to n{servers}"))
 }

@@ -5,9 +5,9 @@ use super::membership::Changes;
 use super::notes::Note;
 use super::read_index::ReadPath;
 use super::{Msg, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -17,11 +17,7 @@ pub(super) static INFO: Info = Info {
     reference: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, \
                 USENIX ATC 2014 (extended version)",
     revision: 2,
-    servers: Count {
-        default: 5,
-        min: 1,
-        max: crate::protocols::blocks::quorum::SERVERS_MAX as u32,
-    },
+    servers: Count { default: 5, min: 1, max: interleave_blocks::quorum::SERVERS_MAX as u32 },
     clients: Count { default: 1, min: 0, max: 8 },
     params: Param::INFOS,
     flaws: Flaw::INFOS,
@@ -39,7 +35,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How long a server waits for a leader: each time a random time in this range.
         ELECTION: Range = "election" {
@@ -85,7 +81,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A leader counts entries of earlier terms as committed once a majority has them, and
         /// therefore starts its term without a no-op.
@@ -225,7 +221,7 @@ const ROLES: &[RoleInfo] = &[
     ),
 ];
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// At most one leader can be elected in a given term.
         ElectionSafety = "election_safety" {

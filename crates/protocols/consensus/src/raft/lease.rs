@@ -8,8 +8,8 @@
 use super::Raft;
 use super::read_index::ReadPath;
 use super::state::State;
-use crate::sim::protocol::Cx;
-use crate::types::Time;
+use interleave_model::types::Time;
+use interleave_sim::protocol::Cx;
 
 impl Raft {
     /// The end of a lease that begins now; 0 without leases. It allows for a leader's clock that is

@@ -4,9 +4,9 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::configuration::Configuration;
-pub use crate::protocols::blocks::sessions::Command;
-use crate::protocols::blocks::sessions::Machine;
-use crate::sim::chunks::Chunks;
+pub use interleave_blocks::sessions::Command;
+use interleave_blocks::sessions::Machine;
+use interleave_sim::chunks::Chunks;
 
 /// A term: the logical clock of Raft (§5.1). The first leader's is 1.
 #[doc(hidden)]

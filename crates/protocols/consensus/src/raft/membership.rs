@@ -10,8 +10,8 @@ use super::configuration::Configuration;
 use super::log::{Entry, Index};
 use super::notes::Note;
 use super::state::{Peer, State};
-use crate::protocols::blocks::quorum::nodes;
-use crate::sim::protocol::Cx;
+use interleave_blocks::quorum::nodes;
+use interleave_sim::protocol::Cx;
 
 /// How the set of voters may change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,9 +4,9 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::log::{Entries, Index, Snapshot, Term};
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     #[doc(hidden)]

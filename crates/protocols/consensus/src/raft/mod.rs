@@ -70,22 +70,22 @@
 //! §5.5 crashes, §5.6 timing, §8 clients; Figure 2 is the protocol, Figure 3 its properties. The
 //! history variables of the checks follow the proof in Ongaro's dissertation (2014), appendix B.
 
-use crate::protocols::blocks::quorum::{Tally, bit, majority};
-use crate::protocols::blocks::warnings;
-use crate::service::{KeyValue, KeyValueOp, Shortcut};
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::action::Action;
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Board, Card, MessageView, NodeView, Panel, Remark};
+use interleave_blocks::quorum::{Tally, bit, majority};
+use interleave_blocks::warnings;
+use interleave_model::spec::{KeyValue, KeyValueOp, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Board, Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::action::Action;
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 pub mod configuration;
 pub mod log;
@@ -163,7 +163,7 @@ struct Flaws {
     snapshot_without_sessions: bool,
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The server has not heard from a leader for too long: it starts an election.
         Election = "election",
@@ -197,7 +197,7 @@ impl Protocol for Raft {
         "promise",
     ];
     const TAKES_USERS: bool = true;
-    const RATES: &'static [u32] = crate::sim::load::HIGH_RATES;
+    const RATES: &'static [u32] = interleave_sim::load::HIGH_RATES;
     const ALARMS: &'static [&'static str] =
         &[Note::BecameCandidate.id(), Note::PollStarted.id(), Note::QuorumLost.id()];
     const NEEDS: &'static [Need] = &[

@@ -1,10 +1,10 @@
 //! The notes with which handlers report what they do.
 
-use crate::protocols::blocks::sessions::machine::{
+use interleave_blocks::sessions::machine::{
     DUPLICATE_REQUEST_SUPPRESSED, REQUEST_PENDING, REQUEST_REDIRECTED, WAITING_REDIRECTED,
 };
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A server starts with what is on its stable storage.
         Restored = "restored" {

@@ -6,9 +6,9 @@ use super::log::Term;
 use super::notes::Note;
 use super::state::State;
 use super::{Msg, Raft, RequestVote};
-use crate::protocols::blocks::quorum::bit;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::quorum::bit;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl Raft {
     /// Asks the voters whether they would vote for this server in the next term.

@@ -9,9 +9,9 @@ use std::rc::Rc;
 use super::notes::Note;
 use super::state::{Reads, State};
 use super::{Raft, Round};
-use crate::service::{KeyValueOp, KeyValueOut};
-use crate::sim::protocol::{Answer, Cx, Request};
-use crate::types::NodeId;
+use interleave_model::spec::{KeyValueOp, KeyValueOut};
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::{Answer, Cx, Request};
 
 /// How a leader serves `get`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,9 +4,9 @@ use super::log::{Entries, Index, Term};
 use super::notes::Note;
 use super::state::{Denial, Role, State};
 use super::{AppendEntries, AppendEntriesReply, AppendOutcome, Msg, Raft, Timer};
-use crate::protocols::blocks::quorum::bit;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::quorum::bit;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl Raft {
     /// Leaders: sends a heartbeat.

@@ -3,7 +3,7 @@
 use super::Timer;
 use super::info::Flaw;
 use super::notes::Note;
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 pub(super) const RULES: &[RuleGroup] = &[
     RuleGroup {

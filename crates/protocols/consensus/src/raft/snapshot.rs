@@ -6,8 +6,8 @@ use super::log::{Index, Snapshot, Term};
 use super::notes::Note;
 use super::state::State;
 use super::{Msg, Raft, Timer};
-use crate::sim::protocol::Cx;
-use crate::types::{MILLISECOND, NodeId, Time};
+use interleave_model::types::{MILLISECOND, NodeId, Time};
+use interleave_sim::protocol::Cx;
 
 /// A server writes its snapshot in the background, so much later than it applies the entry.
 const WRITING_TIME: Time = MILLISECOND;

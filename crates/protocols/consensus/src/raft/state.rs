@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use super::log::{Entry, Index, Log, Term};
 use super::messages::{RequestVote, Round};
-use crate::protocols::blocks::sessions::{Journal, Machine, Requests};
-use crate::service::KeyValueOp;
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Request;
-use crate::types::{NodeId, Time};
+use interleave_blocks::sessions::{Journal, Machine, Requests};
+use interleave_model::spec::KeyValueOp;
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Request;
 
 /// The role of a server (§5.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -9,7 +9,7 @@ use super::membership::Changes;
 use super::read_index::ReadPath;
 use super::state::State;
 use super::{Raft, RequestVote};
-use crate::sim::protocol::Cx;
+use interleave_sim::protocol::Cx;
 
 impl Raft {
     /// Records that the server has just heard from its leader.

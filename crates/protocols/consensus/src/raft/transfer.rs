@@ -5,9 +5,9 @@ use super::log::Term;
 use super::notes::Note;
 use super::state::State;
 use super::{Msg, Raft, Timer};
-use crate::protocols::blocks::quorum::bit;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::quorum::bit;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl Raft {
     /// Leaders: begins a transfer. The error says why it cannot.

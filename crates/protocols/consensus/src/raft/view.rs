@@ -11,15 +11,15 @@ use super::state::{Role, State};
 use super::{
     AppendEntries, AppendEntriesReply, AppendOutcome, Msg, Raft, RequestVote, RequestVoteReply,
 };
-use crate::protocols::blocks::logs::{LogRow, aligned};
-use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::service::{KeyValue, Service};
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{
+use interleave_blocks::logs::{LogRow, aligned};
+use interleave_blocks::quorum::{bit, nodes};
+use interleave_model::spec::{KeyValue, Service};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
     Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, PanelMark, Quorum, Spot, Tone,
     Value,
 };
+use interleave_sim::protocol::Servers;
 
 /// The maximum number of cells that are shown of a log: its last ones.
 const CELLS_MAX: u64 = 200;

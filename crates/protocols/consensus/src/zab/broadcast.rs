@@ -7,11 +7,11 @@ use super::history::{Transaction, Zxid};
 use super::info::Note;
 use super::state::{Leader, Phase, Role, State, Step};
 use super::{Msg, Zab};
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::blocks::sessions::redirect;
-use crate::service::KeyValueOp;
-use crate::sim::protocol::{Cx, Request};
-use crate::types::NodeId;
+use interleave_blocks::quorum::bit;
+use interleave_blocks::sessions::redirect;
+use interleave_model::spec::KeyValueOp;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::{Cx, Request};
 
 /// The maximum number of proposals that a heartbeat repeats to one follower.
 const REPEATED_MAX: usize = 32;

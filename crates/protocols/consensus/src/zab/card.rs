@@ -3,10 +3,10 @@
 use super::history::History;
 use super::state::{Follower, Phase, Role, Stance, State, Step};
 use super::{AckEpoch, Msg, Timer, Vote, Zab};
-use crate::protocols::blocks::logs::{rivals, with_tail};
-use crate::sim::protocol::Servers;
-use crate::types::NodeNames;
-use crate::view::{Card, CardLine, Icon, Remark, Tone};
+use interleave_blocks::logs::{rivals, with_tail};
+use interleave_model::types::NodeNames;
+use interleave_model::view::{Card, CardLine, Icon, Remark, Tone};
+use interleave_sim::protocol::Servers;
 
 /// A server's role, epoch and history, and what it does until broadcast begins.
 pub(super) fn card(state: &State, is_up: bool, names: NodeNames) -> Card {

@@ -9,9 +9,9 @@ use super::history::{History, Zxid};
 use super::info::Note;
 use super::state::{Candidate, Election, Follower, Phase, Role, Stance, State, Step};
 use super::{Msg, Timer, Vote, Zab};
-use crate::protocols::blocks::quorum::bit;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::quorum::bit;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl Zab {
     /// Ranks a server by its current epoch, then by its last zxid, then by its id.

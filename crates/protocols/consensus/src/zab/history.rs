@@ -3,11 +3,11 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::protocols::blocks::sessions::{Machine, Session};
-use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
-use crate::sim::chunks::Chunks;
-use crate::sim::protocol::Request;
-use crate::view::Value;
+use interleave_blocks::sessions::{Machine, Session};
+use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
+use interleave_model::view::Value;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::protocol::Request;
 
 /// The number of a transaction. Counter 0 stands for the history with which an epoch begins.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

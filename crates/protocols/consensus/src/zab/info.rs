@@ -1,13 +1,13 @@
 //! The static description of the protocol: parameters, flaws, roles, properties and notes.
 
 use super::{Msg, Timer};
-use crate::protocols::blocks::quorum::SERVERS_MAX;
-use crate::protocols::blocks::sessions::machine::{
+use interleave_blocks::quorum::SERVERS_MAX;
+use interleave_blocks::sessions::machine::{
     DUPLICATE_REQUEST_SUPPRESSED, REQUEST_PENDING, REQUEST_REDIRECTED, WAITING_REDIRECTED,
 };
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 pub(super) static INFO: Info = Info {
     id: "zab",
@@ -33,7 +33,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How long a follower waits for its leader, and a leader for a majority.
         TIMEOUT: Duration = "timeout" {
@@ -64,7 +64,7 @@ pub(super) const KNOBS: &[Knob] = &[
     },
 ];
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A follower acknowledges a new leader's history before it is on disk.
         AckBeforeDisk = "ack_before_disk" {
@@ -120,7 +120,7 @@ const ROLES: &[RoleInfo] = &[
     RoleInfo::new("looking", "looking_servers", Tone::Neutral, "Has no leader, and votes."),
 ];
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// All servers deliver the same transactions in the same order.
         TotalOrder = "total_order" {
@@ -174,7 +174,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A server without a leader begins a round of the election.
         ElectionStarted = "election_started" {

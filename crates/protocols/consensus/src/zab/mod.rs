@@ -49,17 +49,17 @@
 
 use std::rc::Rc;
 
-use crate::protocols::blocks::quorum::majority;
-use crate::protocols::blocks::warnings;
-use crate::service::{KeyValue, KeyValueOp};
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_blocks::quorum::majority;
+use interleave_blocks::warnings;
+use interleave_model::spec::{KeyValue, KeyValueOp};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 mod broadcast;
 mod card;
@@ -100,7 +100,7 @@ struct Flaws {
     epoch_forgotten: bool,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -185,7 +185,7 @@ pub struct AckEpoch {
     pub history: History,
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// A follower has not heard from its leader, or a leader checks that a majority still answers.
         Election = "election",
@@ -204,7 +204,7 @@ impl Protocol for Zab {
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TOPICS: &'static [&'static str] = &["log", "activity", "zxid", "held"];
     const TAKES_USERS: bool = true;
-    const RATES: &'static [u32] = crate::sim::load::HIGH_RATES;
+    const RATES: &'static [u32] = interleave_sim::load::HIGH_RATES;
     const ALARMS: &'static [&'static str] = &[info::Note::ElectionStarted.id()];
     type State = State;
     type Msg = Msg;

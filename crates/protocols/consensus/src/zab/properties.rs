@@ -6,10 +6,10 @@ use super::Zab;
 use super::history::{Transaction, Zxid};
 use super::info::Property;
 use super::state::State;
-use crate::sim::chunks::Chunks;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_sim::chunks::Chunks;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The history variables of the properties. Copies share their common parts.
 #[derive(Clone, Debug, Default, Hash)]

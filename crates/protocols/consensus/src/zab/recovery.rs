@@ -11,10 +11,10 @@ use super::history::{History, Zxid};
 use super::info::Note;
 use super::state::{Leader, Link, Phase, Role, State, Step};
 use super::{AckEpoch, Msg, Timer, Zab};
-use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::protocols::blocks::sessions::Requests;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::quorum::{bit, nodes};
+use interleave_blocks::sessions::Requests;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 /// The leader's steps.
 impl Zab {

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::history::{History, Transaction, Zxid};
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::blocks::sessions::{Machine, Requests};
-use crate::service::KeyValue;
-use crate::sim::declare::Unhashed;
-use crate::types::NodeId;
+use interleave_blocks::quorum::bit;
+use interleave_blocks::sessions::{Machine, Requests};
+use interleave_model::spec::KeyValue;
+use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
 
 /// The state of one server.
 #[derive(Clone, Debug, Hash)]

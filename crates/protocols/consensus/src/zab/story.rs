@@ -1,7 +1,7 @@
 //! Random scenarios that aim at crashes during synchronization, which lasts only a few messages.
 
-use crate::sim::info::Params;
-use crate::sim::rng::Rng;
+use interleave_sim::info::Params;
+use interleave_sim::rng::Rng;
 
 /// The share of the fuzzed runs that get a story, in millionths.
 const SHARE_PPM: u32 = 300_000;

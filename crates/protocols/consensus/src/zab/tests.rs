@@ -1,9 +1,9 @@
 //! Handlers without a cluster, for the messages that random runs seldom produce.
 
 use super::*;
-use crate::service::Service;
-use crate::sim::testing::{self, Lab, Seen};
-use crate::types::MILLISECOND;
+use interleave_model::spec::Service;
+use interleave_model::types::MILLISECOND;
+use interleave_sim::testing::{self, Lab, Seen};
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);

@@ -5,12 +5,14 @@ use std::rc::Rc;
 use super::history::History;
 use super::state::{Phase, Role, State};
 use super::{AckEpoch, Msg, Vote, Zab};
-use crate::protocols::blocks::logs::{LogRow, aligned};
-use crate::protocols::blocks::quorum::{majority, nodes};
-use crate::service::{KeyValue, Service};
-use crate::sim::protocol::Servers;
-use crate::types::NodeNames;
-use crate::view::{Cell, Field, MessageView, NodeView, Panel, PanelMark, Quorum, Tone, Value};
+use interleave_blocks::logs::{LogRow, aligned};
+use interleave_blocks::quorum::{majority, nodes};
+use interleave_model::spec::{KeyValue, Service};
+use interleave_model::types::NodeNames;
+use interleave_model::view::{
+    Cell, Field, MessageView, NodeView, Panel, PanelMark, Quorum, Tone, Value,
+};
+use interleave_sim::protocol::Servers;
 
 /// The maximum number of transactions that are shown of a history: its last ones.
 const CELLS_MAX: u64 = 200;

@@ -3,11 +3,11 @@
 use super::client::{Client, Step};
 use super::service::ServiceState;
 use super::{Coordination, Ephemeral, Msg, SERVICE, State, view};
-use crate::protocols::blocks::phrases::counted;
-use crate::service::Shortcut;
-use crate::sim::protocol::Servers;
-use crate::types::NodeId;
-use crate::view::{Card, CardLine, Chip, Icon, Tone};
+use interleave_blocks::phrases::counted;
+use interleave_model::spec::Shortcut;
+use interleave_model::types::NodeId;
+use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
+use interleave_sim::protocol::Servers;
 
 /// Clients have letters, so that `n2` is not mistaken for node 2.
 pub(super) fn name(node: NodeId) -> Option<String> {

@@ -2,8 +2,8 @@
 
 use super::info::Note;
 use super::{Call, Coordination, Ephemeral, Msg, SERVICE, Timer};
-use crate::sim::protocol::Cx;
-use crate::view::Value;
+use interleave_model::view::Value;
+use interleave_sim::protocol::Cx;
 
 /// The state of a client.
 #[derive(Clone, Debug, Default, Hash)]

@@ -3,9 +3,9 @@
 use std::ops::RangeInclusive;
 
 use super::{Msg, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND, Time};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND, Time};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The bounds of the times among the parameters.
 const TIMES: RangeInclusive<Time> = 4 * MILLISECOND..=600 * SECOND;
@@ -63,7 +63,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Whether a client watches the node before its own, or the first one.
         WATCH_FIRST: Choice<bool> = "watch" { "predecessor" => false, "first" => true },
@@ -74,7 +74,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A client does not check whether the node that it wants to watch still exists.
         ExistsIgnored = "exists_ignored" {
@@ -100,7 +100,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// Among clients with an open session, at most one leads.
         OneLeader = "one_leader" {
@@ -142,7 +142,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A client has the first node.
         Leads = "leads" {

@@ -50,16 +50,16 @@ use info::{Flaw, Note, Param};
 pub use properties::Leaders;
 use service::ServiceState;
 
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Arrangement, Card, MessageView, NodeView, Panel};
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// The coordination service. All others are its clients.
 const SERVICE: NodeId = NodeId(0);
@@ -109,7 +109,7 @@ type SessionId = u64;
 /// The number of an ephemeral node.
 type NodeNumber = u64;
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages. `Delete` also removes any other node that a late `Create` has left.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -145,7 +145,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// A client has been silent for too long, so its session ends.
         Session = "session",

@@ -4,9 +4,9 @@ use super::client::{Client, Step};
 use super::info::Property;
 use super::service::Watch;
 use super::{Coordination, SERVICE, State};
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The history of leaders.
 #[derive(Clone, Default, Hash)]

@@ -2,10 +2,10 @@
 
 use super::info::Note;
 use super::{Call, Coordination, Ephemeral, Msg, Timer};
-use crate::protocols::blocks::sessions::{Sessions, Status};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
+use interleave_blocks::sessions::{Sessions, Status};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Cx;
 
 /// The state of the service, all of it on stable storage.
 #[derive(Clone, Debug, Default, Hash)]

@@ -3,11 +3,11 @@
 use super::client::{Client, Step};
 use super::service::ServiceState;
 use super::{Coordination, Msg, SERVICE, State};
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
     Count, Field, GraphEdge, MessageView, NodeView, Panel, Pointer, Spot, Tone, Value,
 };
+use interleave_sim::protocol::Servers;
 
 fn field(name: &'static str, value: Value, durable: bool) -> Field {
     Field { name, paper: "", value, durable }

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use crate::types::Time;
+use interleave_model::types::Time;
 
 /// Longer gaps count as this long, so that sums stay within 64 bits: twice the longest interval.
 const GAP_MAX: Time = 120_000_000;

@@ -1,10 +1,10 @@
 //! What the stage shows: the cards of the monitor and of the servers that it watches.
 
 use super::{Detectors, MONITOR, State, Timer};
-use crate::protocols::blocks::phrases::{counted, listed};
-use crate::sim::protocol::Servers;
-use crate::types::{MILLISECOND, NodeId, NodeNames, Span, Time};
-use crate::view::{Board, Card, CardLine, Chip, Icon, Tone};
+use interleave_blocks::phrases::{counted, listed};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Span, Time};
+use interleave_model::view::{Board, Card, CardLine, Chip, Icon, Tone};
+use interleave_sim::protocol::Servers;
 
 pub(super) fn name(node: NodeId) -> Option<String> {
     (node == MONITOR).then(|| "Monitor".to_string())

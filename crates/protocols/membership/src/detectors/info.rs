@@ -3,9 +3,9 @@
 use std::ops::RangeInclusive;
 
 use super::{Kind, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND, Time};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND, Time};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The bounds of the times among the parameters.
 const TIMES: RangeInclusive<Time> = MILLISECOND..=60 * SECOND;
@@ -45,7 +45,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Suspects a server after a fixed timeout, or when φ reaches a threshold.
         ACCRUAL: Choice<bool> = "detector" { "timeout" => false, "phi" => true },
@@ -62,7 +62,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A server that was suspected once stays suspected, even if it sends heartbeats.
         NeverForgiven = "never_forgiven" {
@@ -82,7 +82,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// A server that has been silent for as long as the detector allows is suspected.
         SilenceNoticed = "silence_noticed" {
@@ -118,7 +118,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A server has been silent for too long.
         Suspected = "suspected" {

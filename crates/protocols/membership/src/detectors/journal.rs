@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 
 use super::arrivals::Spread;
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
 
 /// How many heartbeats of each server are kept.
 const TRAIL_MAX: usize = 32;

@@ -45,18 +45,18 @@ use info::{Flaw, Note, Param};
 use journal::{Journal, News};
 pub use properties::Suspicions;
 
-use crate::protocols::blocks::warnings::unless_longer;
-use crate::service::Nothing;
-use crate::sim::Demand;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::recovery::PROMPT;
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Arrangement, Board, Card, MessageView, NodeView, Panel, Value};
+use interleave_blocks::warnings::unless_longer;
+use interleave_model::spec::Nothing;
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Arrangement, Board, Card, MessageView, NodeView, Panel, Value};
+use interleave_sim::Demand;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 /// The server that watches the others.
 const MONITOR: NodeId = NodeId(0);
@@ -114,7 +114,7 @@ pub struct Heartbeat {
     sent_at: Time,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The kinds of message, as users know them.
     enum Kind {
         /// Its sender is running.
@@ -122,7 +122,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The next heartbeat is due.
         Beat = "beat",

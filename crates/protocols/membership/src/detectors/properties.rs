@@ -2,9 +2,9 @@
 
 use super::info::Property;
 use super::{Detectors, MONITOR};
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, Span};
+use interleave_model::types::{NodeId, Span};
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The monitor's suspicions after its latest event.
 #[derive(Clone, Default, Hash)]

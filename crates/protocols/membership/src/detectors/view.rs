@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use super::arrivals::{PHI, phi};
 use super::journal::News;
 use super::{Detectors, Heartbeat, Kind, MONITOR, State};
-use crate::order::SortShort;
-use crate::sim::protocol::Servers;
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::{
+use interleave_model::sort::SortShort;
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{
     Axis, Field, Form, Level, MessageView, NodeView, Panel, Series, Tone, Unit, Value,
 };
+use interleave_sim::protocol::Servers;
 
 /// The time that the plot of suspicions covers.
 const SHOWN: Time = 3 * SECOND / 2;

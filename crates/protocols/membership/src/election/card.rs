@@ -1,11 +1,11 @@
 //! What the stage shows: the cards of the servers, and the words on their messages.
 
 use super::{Election, Msg, Phase, State, Timer, view};
-use crate::protocols::blocks::phrases::listed;
-use crate::service::Shortcut;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_blocks::phrases::listed;
+use interleave_model::spec::Shortcut;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_sim::protocol::Servers;
 
 pub(super) fn card(protocol: &Election, node: NodeId, servers: &Servers<'_, Election>) -> Card {
     let (state, names) = (&servers.states[node.index()], servers.names);

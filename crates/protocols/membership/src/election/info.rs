@@ -3,9 +3,9 @@
 use std::ops::RangeInclusive;
 
 use super::{Msg, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND, Time};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND, Time};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The bounds of the times among the parameters.
 const TIMES: RangeInclusive<Time> = MILLISECOND..=60 * SECOND;
@@ -61,7 +61,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Whether servers ask all higher numbers (bully), or only the next server in a ring.
         RING: Choice<bool> = "algorithm" { "bully" => false, "ring" => true },
@@ -76,7 +76,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// Bully: a server leads even if a higher number has answered.
         AnswerIgnored = "answer_ignored" {
@@ -101,7 +101,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// A server follows only a leader with a higher number than its own.
         HigherLeads = "higher_leads" {
@@ -142,7 +142,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A server has won an election.
         Leads = "leads" {

@@ -42,21 +42,21 @@ mod properties;
 mod rules;
 mod view;
 
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Need;
-use crate::sim::command::Command;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::keys;
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::recovery::PROMPT;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
 use info::{Flaw, Note, Param};
+use interleave_blocks::quorum::bit;
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Need;
+use interleave_sim::command::Command;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::keys;
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -127,7 +127,7 @@ struct Journal {
 /// The servers that a message has passed in the ring, a bit for each.
 type Passed = u64;
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers: three of the bully algorithm, two of the ring, one of both.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -147,7 +147,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The server has not heard from a leader for too long.
         Leader = "leader",

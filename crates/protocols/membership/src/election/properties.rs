@@ -2,9 +2,9 @@
 
 use super::info::Property;
 use super::{Election, Phase};
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 pub(super) fn observe(servers: &Servers<'_, Election>, node: NodeId, verdicts: &mut Verdicts) {
     let state = &servers.states[node.index()];

@@ -1,12 +1,12 @@
 //! Converts servers, messages and the cost of elections for display.
 
 use super::{Election, Msg, Phase, State};
-use crate::protocols::blocks::quorum::nodes;
-use crate::sim::protocol::Servers;
-use crate::types::NodeNames;
-use crate::view::{
+use interleave_blocks::quorum::nodes;
+use interleave_model::types::NodeNames;
+use interleave_model::view::{
     Count, Field, GraphEdge, MessageView, NodeView, Panel, Pointer, Spot, Tone, Value,
 };
+use interleave_sim::protocol::Servers;
 
 /// The role of a server, with its letter and tone.
 pub(super) fn role(state: &State) -> (&'static str, char, Tone) {

@@ -1,10 +1,10 @@
 //! What the stage shows: the cards of the servers, and the words on their messages.
 
 use super::{Gossip, Msg, News, State, view};
-use crate::service::Shortcut;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, Chip, Icon, Tone};
+use interleave_model::spec::Shortcut;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{Card, Chip, Icon, Tone};
+use interleave_sim::protocol::Servers;
 
 /// A card names the news of this many servers.
 const NEWS_MAX: usize = 4;

@@ -1,9 +1,9 @@
 //! The static description of the protocol: parameters, flaws, roles, properties and notes.
 
 use super::{Msg, Style, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -43,7 +43,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// What a server does in each round: tell others, ask others, do both, or spread rumours.
         STYLE: Choice<Style> = "style" {
@@ -62,7 +62,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A server keeps the version that arrives last, even if it is older than its own.
         VersionsIgnored = "versions_ignored" {
@@ -77,7 +77,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// A server never replaces a piece of news with an older version.
         NeverOlder = "never_older" {
@@ -106,7 +106,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A server publishes a piece of news.
         Published = "published" {

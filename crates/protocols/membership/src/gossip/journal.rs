@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::News;
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
 
 /// The history of a server.
 #[derive(Clone, Debug, Default)]

@@ -46,18 +46,18 @@ use info::{Flaw, Note, Param};
 use journal::{Heard, Journal};
 pub use properties::Seen;
 
-use crate::service::{Nothing, Shortcut};
-use crate::sim::command::Command;
-use crate::sim::command::FreshCommand;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::recovery::PROMPT;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Card, MessageView, NodeView, Panel};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel};
+use interleave_sim::command::Command;
+use interleave_sim::command::FreshCommand;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -114,7 +114,7 @@ pub struct News {
 /// News with the servers that published it.
 type Digest = Vec<(NodeId, News)>;
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -134,7 +134,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The next round begins.
         Round = "round",

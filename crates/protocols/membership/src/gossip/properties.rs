@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use super::info::Property;
 use super::{Gossip, News, Style};
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The news that each server has known.
 #[derive(Clone, Default, Hash)]

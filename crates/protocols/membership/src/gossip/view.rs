@@ -1,11 +1,11 @@
 //! Converts servers, messages and the spread of news for display.
 
 use super::{Gossip, Msg, News, State, Style};
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{
     Axis, Count, Field, Form, Level, MessageView, NodeView, Panel, Series, Tone, Unit, Value,
 };
+use interleave_sim::protocol::Servers;
 
 /// The role of a server, with its letter and tone.
 pub(super) fn role(protocol: &Gossip, state: &State) -> (&'static str, char, Tone) {

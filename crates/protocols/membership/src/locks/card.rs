@@ -4,11 +4,11 @@ use super::service::LockService;
 use super::storage::Storage;
 use super::worker::{Task, Worker};
 use super::{Locks, Msg, SERVICE, STORAGE, State, Timer};
-use crate::protocols::blocks::phrases::counted;
-use crate::service::Shortcut;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames, Span};
-use crate::view::{Card, CardLine, Chip, Icon, Tone};
+use interleave_blocks::phrases::counted;
+use interleave_model::spec::Shortcut;
+use interleave_model::types::{NodeId, NodeNames, Span};
+use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
+use interleave_sim::protocol::Servers;
 
 /// Workers have letters, because numbers stand for tokens and for the content of the file.
 pub(super) fn name(node: NodeId) -> Option<String> {

@@ -3,9 +3,9 @@
 use std::ops::RangeInclusive;
 
 use super::{Msg, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND, Time};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND, Time};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The bounds of the times among the parameters.
 const TIMES: RangeInclusive<Time> = MILLISECOND..=600 * SECOND;
@@ -56,7 +56,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How long a worker may keep the lock.
         LEASE: Duration = "lease" { default: 300 * MILLISECOND, bounds: TIMES },
@@ -74,7 +74,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// The storage accepts every write and ignores its token.
         TokensIgnored = "tokens_ignored" {
@@ -100,7 +100,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// Every update is based on the one before it.
         NoLostUpdate = "no_lost_update" {
@@ -135,7 +135,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// The lock service grants the lock.
         Granted = "granted" {

@@ -50,18 +50,18 @@ use service::LockService;
 use storage::Storage;
 use worker::Worker;
 
-use crate::protocols::blocks::warnings::unless_longer;
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Demand;
-use crate::sim::command::Command;
-use crate::sim::command::FreshCommand;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::recovery::PROMPT;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Arrangement, Card, MessageView, NodeView, Panel};
+use interleave_blocks::warnings::unless_longer;
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
+use interleave_sim::Demand;
+use interleave_sim::command::Command;
+use interleave_sim::command::FreshCommand;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// The server that grants the lock.
 const SERVICE: NodeId = NodeId(0);
@@ -105,7 +105,7 @@ type UpdateNumber = u64;
 /// The content of the file.
 type FileValue = u64;
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers. `Refused` has the refused token, then the highest one.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -129,7 +129,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The lease has expired.
         Lease = "lease",

@@ -3,9 +3,9 @@
 use super::info::Property;
 use super::service::Lease;
 use super::{Locks, State};
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The history of the lock service.
 #[derive(Clone, Default, Hash)]

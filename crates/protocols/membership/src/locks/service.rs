@@ -4,10 +4,10 @@ use std::collections::VecDeque;
 
 use super::info::Note;
 use super::{Locks, Msg, Timer};
-use crate::protocols::blocks::sessions::{Sessions, Status};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
+use interleave_blocks::sessions::{Sessions, Status};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Cx;
 
 /// The state of the lock service.
 #[derive(Clone, Debug, Default, Hash)]

@@ -2,10 +2,10 @@
 
 use super::info::Note;
 use super::{Locks, Msg};
-use crate::protocols::blocks::sessions::{Sessions, Status};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::sessions::{Sessions, Status};
+use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Cx;
 
 /// How many requests are kept for display.
 const SHOWN_MAX: usize = 64;

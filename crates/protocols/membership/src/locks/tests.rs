@@ -1,9 +1,9 @@
 //! What scenarios cannot expect: errors, warnings and the journal.
 
 use super::*;
-use crate::sim::info::ParamValue;
-use crate::sim::testing::{self, Lab};
-use crate::types::MILLISECOND;
+use interleave_model::types::MILLISECOND;
+use interleave_sim::info::ParamValue;
+use interleave_sim::testing::{self, Lab};
 
 const ROUND_TRIP_US: Time = 2 * PROMPT;
 

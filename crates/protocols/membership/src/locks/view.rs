@@ -4,11 +4,11 @@ use super::service::LockService;
 use super::storage::{Entry, Storage};
 use super::worker::{Task, Worker};
 use super::{Locks, Msg, STORAGE, State};
-use crate::sim::protocol::Servers;
-use crate::types::NodeNames;
-use crate::view::{
+use interleave_model::types::NodeNames;
+use interleave_model::view::{
     Cell, ChainRow, Field, Head, MessageView, NodeView, Panel, Pointer, Spot, Tone, Value,
 };
+use interleave_sim::protocol::Servers;
 
 /// How many writes are shown on the stage.
 const WRITES_MAX: usize = 8;

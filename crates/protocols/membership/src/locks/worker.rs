@@ -2,9 +2,9 @@
 
 use super::info::Note;
 use super::{Locks, Msg, SERVICE, STORAGE, Timer};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Cx;
-use crate::types::Time;
+use interleave_model::types::Time;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Cx;
 
 /// The state of a worker.
 #[derive(Clone, Debug, Default, Hash)]

@@ -3,8 +3,8 @@
 
 use super::info::Note;
 use super::{Msg, SplitBrain};
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 /// The configuration: which servers must store a write. The witness keeps it on stable storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

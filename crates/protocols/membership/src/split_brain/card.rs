@@ -3,10 +3,10 @@
 use super::arbiter::{Change, Config};
 use super::server::{Role, Server};
 use super::{ARBITER, Arbiter, Msg, SplitBrain, State, Timer, view};
-use crate::protocols::blocks::phrases::counted;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_blocks::phrases::counted;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_sim::protocol::Servers;
 
 pub(super) fn name(protocol: &SplitBrain, node: NodeId) -> Option<String> {
     match protocol.arbiter {

@@ -3,9 +3,9 @@
 use std::ops::RangeInclusive;
 
 use super::{Arbiter, Msg, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND, Time};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND, Time};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The bounds of the times among the parameters.
 const TIMES: RangeInclusive<Time> = 5 * MILLISECOND..=60 * SECOND;
@@ -65,7 +65,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// What decides which server may continue alone: a witness or a power switch. With
         /// `quorum`, neither may.
@@ -83,7 +83,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A server that does not hear from the other one continues alone without asking.
         NoArbiter = "no_arbiter" {
@@ -104,7 +104,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// No two servers finish different writes at the same place.
         OneHistory = "one_history" {
@@ -133,7 +133,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A server has not heard from the other one for too long.
         Silent = "silent" {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
 
 /// A write: its epoch and the server that made it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -49,17 +49,17 @@ use log::Log;
 pub use properties::History;
 use server::{Role, Server};
 
-use crate::protocols::blocks::warnings::unless_longer;
-use crate::service::Nothing;
-use crate::sim::Need;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::recovery::PROMPT;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_blocks::warnings::unless_longer;
+use interleave_model::spec::Nothing;
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Need;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// The third server: witness or power switch.
 const ARBITER: NodeId = NodeId(2);
@@ -104,7 +104,7 @@ type WriteCount = u64;
 /// The number of an order to the power switch.
 type OrderNumber = u64;
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages. `Ask` without a change asks only for the configuration.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -154,7 +154,7 @@ pub struct Hello {
     seen: u32,
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The active server makes its next write.
         Write = "write",

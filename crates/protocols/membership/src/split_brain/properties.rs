@@ -4,9 +4,9 @@ use super::info::Property;
 use super::log::Log;
 use super::server::Role;
 use super::{SplitBrain, State};
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The writes that some server has finished.
 #[derive(Clone, Default, Hash)]

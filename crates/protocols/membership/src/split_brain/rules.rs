@@ -2,7 +2,7 @@
 
 use super::Timer;
 use super::info::{FENCING, Flaw, Note};
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 pub(super) const RULES: &[RuleGroup] = &[
     RuleGroup {

@@ -4,8 +4,8 @@ use super::arbiter::{Change, Config};
 use super::info::Note;
 use super::log::{Log, Write};
 use super::{ARBITER, Arbiter, Copy, Hello, Msg, SplitBrain, Timer};
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 /// One of the two servers.
 #[derive(Clone, Debug, Hash)]

@@ -4,9 +4,11 @@ use super::arbiter::{Change, Config};
 use super::log::{Log, Write};
 use super::server::{Role, Server};
 use super::{Arbiter, Copy, Hello, Msg, SplitBrain, State};
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
+    Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value,
+};
+use interleave_sim::protocol::Servers;
 
 /// The number of writes that are compared.
 const WRITES_MAX: u64 = 5;

@@ -1,10 +1,10 @@
 //! What the stage shows: the cards of the members, and the words on their messages.
 
 use super::{Msg, Probe, Status, Swim, Timer, view};
-use crate::protocols::blocks::phrases::listed;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, CardLine, Chip, Icon, Tone};
+use interleave_blocks::phrases::listed;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
+use interleave_sim::protocol::Servers;
 
 /// A member's opinion of the others, and its present probe.
 pub(super) fn card(node: NodeId, servers: &Servers<'_, Swim>) -> Card {

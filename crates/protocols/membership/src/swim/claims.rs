@@ -1,7 +1,7 @@
 //! Claims about the state of members, and which of two claims is newer.
 
 use super::timeouts::Suspicion;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
 
 /// The state of a member as others know it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -3,9 +3,9 @@
 use std::ops::RangeInclusive;
 
 use super::{Msg, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND, Time};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND, Time};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The bounds of the times among the parameters.
 const TIMES: RangeInclusive<Time> = 2 * MILLISECOND..=60 * SECOND;
@@ -46,7 +46,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// The time from one probe of a member to its next one.
         PERIOD: Duration = "period" { default: 300 * MILLISECOND, bounds: TIMES },
@@ -62,7 +62,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A member does not ask others to probe, and relies on its own link.
         NoIndirectProbes = "no_indirect_probes" {
@@ -87,7 +87,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// A member is not suspected because of a single link, if other members can probe it.
         OthersAsked = "others_asked" {
@@ -135,7 +135,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A probe is not answered in time.
         NoAnswer = "no_answer" {

@@ -52,19 +52,19 @@ pub use properties::Opinions;
 use properties::{are_estranged, false_alarms};
 use timeouts::{Suspicion, Timeouts};
 
-use crate::order::SortShort;
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::service::Nothing;
-use crate::sim::Demand;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Card, MessageView, NodeView, Panel};
+use interleave_blocks::quorum::bit;
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
+use interleave_model::sort::SortShort;
+use interleave_model::spec::Nothing;
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel};
+use interleave_sim::Demand;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// The timer of the protocol period.
 pub const PERIOD: TimerTag = TimerTag(Timer::Period as u8);
@@ -150,7 +150,7 @@ struct Relay {
 /// The number of a probe, which its answer repeats.
 type ProbeNumber = u64;
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between members. Each carries some claims about members.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -164,7 +164,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The next probe is due.
         Period = "period",

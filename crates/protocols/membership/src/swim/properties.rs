@@ -2,9 +2,9 @@
 
 use super::info::Property;
 use super::{Probe, Status, Swim};
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// Each member's opinions after its latest event.
 #[derive(Clone, Default, Hash)]

@@ -1,8 +1,8 @@
 //! How long a suspicion lasts, and how often a claim is sent. Both grow with the logarithm of the
 //! group's size, as in Memberlist.
 
-use crate::protocols::blocks::quorum::bit;
-use crate::types::{MILLISECOND, NodeId, Time};
+use interleave_blocks::quorum::bit;
+use interleave_model::types::{MILLISECOND, NodeId, Time};
 
 /// The ratio of the longest suspicion timeout to the shortest.
 const LONGEST: u64 = 6;

@@ -1,9 +1,11 @@
 //! Converts members, messages and opinions for display.
 
 use super::{Claim, Msg, State, Status, Swim};
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Count, Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
+    Count, Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value,
+};
+use interleave_sim::protocol::Servers;
 
 /// The largest group of which each opinion is shown.
 const MEMBERS_MAX: u32 = 12;

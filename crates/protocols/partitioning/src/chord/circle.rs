@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use crate::order::SortShort;
-use crate::protocols::blocks::placement::hash;
-use crate::protocols::blocks::quorum::bit;
-use crate::types::NodeId;
+use interleave_blocks::placement::hash;
+use interleave_blocks::quorum::bit;
+use interleave_model::sort::SortShort;
+use interleave_model::types::NodeId;
 
 /// The peers of Figure 3 in the paper of 2001, and the one that joins them in Figure 5.
 const THREE_BITS: [u32; 4] = [0, 1, 3, 6];

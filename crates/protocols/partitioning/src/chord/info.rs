@@ -1,9 +1,9 @@
 //! The static description of Chord.
 
 use super::state::{Msg, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 const BITS_MAX: u64 = 16;
 
@@ -65,7 +65,7 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Whether lookups follow fingers, or ask the first peer as a central index.
         CENTRAL_ROUTING: Choice<bool> = "routing" { "fingers" => false, "central" => true },
@@ -90,7 +90,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A peer knows only one successor, and falls back on a finger when that one fails.
         NoSuccessorList = "no_successor_list" {
@@ -110,7 +110,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// A lookup names the key's successor, if the members stay the same while it runs and each
         /// knows the next one, or the central index knows them all.
@@ -136,7 +136,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A lookup goes on to a peer that is closer to its key.
         Hop = "hop" {

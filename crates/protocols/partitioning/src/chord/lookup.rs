@@ -3,10 +3,10 @@
 use super::info::Note;
 use super::state::{Hop, Lookup, Msg, Purpose, State, Timer};
 use super::{Chord, Cx, INDEX};
-use crate::protocols::blocks::phrases::counted;
-use crate::protocols::blocks::quorum::bit;
-use crate::sim::declare::Unhashed;
-use crate::types::NodeId;
+use interleave_blocks::phrases::counted;
+use interleave_blocks::quorum::bit;
+use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
 
 impl Chord {
     pub(super) fn look_up(&self, state: &mut State, key: u32, purpose: Purpose, cx: &mut Cx<'_>) {

@@ -70,22 +70,22 @@ use properties::Past;
 use state::{Msg, Purpose, Record, Standing, State, Timer};
 use upkeep::SILENT_ROUNDS;
 
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Need;
-use crate::sim::command::Command;
-use crate::sim::command::FreshCommand;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::keys;
-use crate::sim::load::size_with;
-use crate::sim::protocol::{self, Protocol, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Board, Card, MessageView, NodeView, Panel};
+use interleave_blocks::quorum::bit;
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Board, Card, MessageView, NodeView, Panel};
+use interleave_sim::Need;
+use interleave_sim::command::Command;
+use interleave_sim::command::FreshCommand;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::keys;
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{self, Protocol, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 type Cx<'a> = protocol::Cx<'a, Chord>;
 

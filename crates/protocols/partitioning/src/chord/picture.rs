@@ -3,10 +3,10 @@
 use super::Chord;
 use super::properties::members;
 use super::state::{Lookup, Standing, State};
-use crate::order::SortShort;
-use crate::sim::protocol::Servers;
-use crate::types::NodeId;
-use crate::view::{Panel, Pointer, RingArrow, RingPlace, Spot, Tone};
+use interleave_model::sort::SortShort;
+use interleave_model::types::NodeId;
+use interleave_model::view::{Panel, Pointer, RingArrow, RingPlace, Spot, Tone};
+use interleave_sim::protocol::Servers;
 
 /// The peer whose fingers are shown before any lookup: peer 8 of the paper's example.
 const EXAMPLE: NodeId = NodeId(1);

@@ -3,10 +3,10 @@
 use super::info::Property;
 use super::state::{Standing, State};
 use super::{Chord, INDEX};
-use crate::protocols::blocks::quorum::bit;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_blocks::quorum::bit;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The history for the properties. Sets of peers have a bit for each.
 #[derive(Clone, Default, Hash)]

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::sim::declare::Unhashed;
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::declare::Unhashed;
 
 /// One peer.
 #[derive(Clone, Debug, Hash)]
@@ -94,7 +94,7 @@ pub enum Hop {
     Stuck,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between peers.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -114,7 +114,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     pub enum Timer {
         /// The peer checks its successor and refreshes a finger.
         Stabilize = "stabilize",

@@ -3,8 +3,8 @@
 use super::info::Note;
 use super::state::{Msg, Purpose, Standing, State, Timer};
 use super::{Chord, Cx, INDEX};
-use crate::protocols::blocks::quorum::bit;
-use crate::types::{NodeId, Time};
+use interleave_blocks::quorum::bit;
+use interleave_model::types::{NodeId, Time};
 
 /// A predecessor, or a peer of the central index, is forgotten after this many silent rounds.
 pub const SILENT_ROUNDS: u32 = 3;

@@ -3,11 +3,13 @@
 use super::properties::members;
 use super::state::{Hop, Msg, Standing, State};
 use super::{Chord, INDEX};
-use crate::protocols::blocks::phrases::counted;
-use crate::service::Shortcut;
-use crate::sim::protocol::Servers;
-use crate::types::NodeId;
-use crate::view::{Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Panel, Tone, Value};
+use interleave_blocks::phrases::counted;
+use interleave_model::spec::Shortcut;
+use interleave_model::types::NodeId;
+use interleave_model::view::{
+    Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Panel, Tone, Value,
+};
+use interleave_sim::protocol::Servers;
 
 impl Chord {
     /// A peer is named after its identifier: `P8`.

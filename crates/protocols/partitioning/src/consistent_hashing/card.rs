@@ -3,8 +3,8 @@
 use super::MANAGER;
 use super::state::State;
 use super::view::standing;
-use crate::protocols::blocks::phrases::counted;
-use crate::view::{Card, Chip, Icon, Tone};
+use interleave_blocks::phrases::counted;
+use interleave_model::view::{Card, Chip, Icon, Tone};
 
 /// The topics of the lines.
 pub(super) const TOPICS: &[&str] = &["keys", "old_ring", "sending"];

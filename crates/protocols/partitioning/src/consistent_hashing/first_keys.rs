@@ -4,7 +4,8 @@ use super::keys::Key;
 
 /// The keys `k1`, `k2` and so on, in their order on the circle.
 #[derive(Debug)]
-pub(crate) struct FirstKeys {
+#[doc(hidden)]
+pub struct FirstKeys {
     keys: Vec<Key>,
     /// The circle has as many equal parts as there are keys. This is the place at which each begins.
     starts: Vec<u32>,

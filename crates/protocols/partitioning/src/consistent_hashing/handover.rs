@@ -7,8 +7,8 @@ use super::keys::{Entry, Key};
 use super::membership::Membership;
 use super::state::{Msg, Outbox, State};
 use super::{ConsistentHashing, Cx};
-use crate::protocols::blocks::quorum::bit;
-use crate::types::NodeId;
+use interleave_blocks::quorum::bit;
+use interleave_model::types::NodeId;
 
 impl ConsistentHashing {
     /// A membership arrives. The server adopts it if its number is higher than that of its own.

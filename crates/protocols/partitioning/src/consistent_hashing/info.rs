@@ -2,10 +2,10 @@
 
 use super::Timer;
 use super::state::Msg;
-use crate::protocols::blocks::placement::Scheme;
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_blocks::placement::Scheme;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 pub(super) const INFO: Info = Info {
     id: "consistent_hashing",
@@ -80,7 +80,7 @@ pub(super) const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Which rule assigns keys to servers: the ring, or an alternative.
         PLACEMENT: Choice<Scheme> = "placement" { words: Scheme::WORDS, values: &Scheme::ALL },
@@ -104,7 +104,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// When a server joins, the old owners delete its keys before it has received them.
         DropEarly = "drop_early" {
@@ -137,7 +137,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// The owners of a key have every write to it that was acknowledged under their membership
         /// or an earlier one.
@@ -180,7 +180,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// The manager announces a new membership.
         Membership = "membership" {

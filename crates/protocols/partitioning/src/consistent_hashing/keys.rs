@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use crate::protocols::blocks::placement::hash;
-use crate::protocols::blocks::sessions::Session;
-use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
-use crate::sim::protocol::Request;
+use interleave_blocks::placement::hash;
+use interleave_blocks::sessions::Session;
+use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
+use interleave_sim::protocol::Request;
 
 /// The number of parts of the circle, called buckets. A write copies only the bucket of its key.
 const BUCKETS: usize = 64;

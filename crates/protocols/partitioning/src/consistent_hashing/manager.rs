@@ -6,9 +6,9 @@ use super::info::Note;
 use super::membership::{Membership, has};
 use super::state::{Msg, Peer, Report, State};
 use super::{ConsistentHashing, Cx, MANAGER};
-use crate::protocols::blocks::placement::Server;
-use crate::types::NodeId;
-use crate::view::Value;
+use interleave_blocks::placement::Server;
+use interleave_model::types::NodeId;
+use interleave_model::view::Value;
 
 impl ConsistentHashing {
     /// Reports the state of this server to the manager.

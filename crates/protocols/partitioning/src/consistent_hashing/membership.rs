@@ -5,9 +5,9 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::table::Table;
-use crate::protocols::blocks::placement::Server;
-use crate::protocols::blocks::quorum::bit;
-use crate::types::NodeId;
+use interleave_blocks::placement::Server;
+use interleave_blocks::quorum::bit;
+use interleave_model::types::NodeId;
 
 /// The membership as the manager decided it. Each has a number, and a higher one replaces a lower.
 ///

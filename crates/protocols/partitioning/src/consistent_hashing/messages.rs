@@ -2,11 +2,11 @@
 
 use super::membership::Membership;
 use super::state::Msg;
-use crate::protocols::blocks::phrases::counted;
-use crate::protocols::blocks::placement::Server;
-use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Field, MessageView, Value};
+use interleave_blocks::phrases::counted;
+use interleave_blocks::placement::Server;
+use interleave_blocks::quorum::{bit, nodes};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{Field, MessageView, Value};
 
 /// What a message says on the stage.
 pub(super) fn words(msg: &Msg) -> String {

@@ -95,25 +95,25 @@ use state::{Intent, Msg, Peer, State};
 use table::Table;
 use tables::Tables;
 
-use crate::protocols::blocks::placement::ring::{Ring, Token, place};
-use crate::protocols::blocks::placement::{Placement, Scheme, Server};
-use crate::service::{KeyValue, KeyValueOp, Shortcut};
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::recovery::PROMPT;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Span, Time};
-use crate::view::{Card, MessageView, NodeView, Panel};
+use interleave_blocks::placement::ring::{Ring, Token, place};
+use interleave_blocks::placement::{Placement, Scheme, Server};
+use interleave_model::spec::{KeyValue, KeyValueOp, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, Span, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// The server that decides on the membership.
 const MANAGER: NodeId = NodeId(0);
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The next report is due, and messages without an answer are repeated.
         Report = "report",

@@ -8,10 +8,10 @@ use super::keys::{Key, Version};
 use super::membership::{has, members};
 use super::state::State;
 use super::{ConsistentHashing, MANAGER};
-use crate::protocols::blocks::quorum::bit;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_blocks::quorum::bit;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// What the properties remember.
 #[derive(Clone, Default, Hash)]

@@ -5,11 +5,11 @@ use super::info::Note;
 use super::keys::Key;
 use super::state::{Msg, Pending, State};
 use super::{ConsistentHashing, Cx, Request};
-use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::service::{KeyValue, KeyValueOp, Service};
-use crate::sim::protocol::Answer;
-use crate::types::NodeId;
-use crate::view::Value;
+use interleave_blocks::quorum::{bit, nodes};
+use interleave_model::spec::{KeyValue, KeyValueOp, Service};
+use interleave_model::types::NodeId;
+use interleave_model::view::Value;
+use interleave_sim::protocol::Answer;
 
 use super::keys::{Entry, Version};
 use super::state::Lookup;

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use super::keys::{Entry, Key, Keys, Version};
 use super::membership::{Layout, Membership};
-use crate::service::{KeyValueOp, KeyValueOut};
-use crate::sim::chunks::Chunks;
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Request;
-use crate::types::{NodeId, Time};
+use interleave_model::spec::{KeyValueOp, KeyValueOut};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::chunks::Chunks;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Request;
 
 /// The state of a server.
 #[derive(Clone, Debug, Hash)]
@@ -96,7 +96,7 @@ pub struct Report {
     pub intent: Intent,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]

@@ -7,12 +7,13 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use super::first_keys::FirstKeys;
-use crate::protocols::blocks::placement::Placement;
-use crate::protocols::blocks::quorum::bit;
-use crate::types::NodeId;
+use interleave_blocks::placement::Placement;
+use interleave_blocks::quorum::bit;
+use interleave_model::types::NodeId;
 
 /// A placement of all copies of keys.
-pub(crate) struct Table {
+#[doc(hidden)]
+pub struct Table {
     placement: Rc<dyn Placement>,
     copies: u32,
     /// The flaw `copies_on_one_server`.

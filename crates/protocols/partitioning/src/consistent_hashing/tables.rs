@@ -7,7 +7,7 @@ use std::fmt;
 use std::rc::Rc;
 
 use super::table::Table;
-use crate::protocols::blocks::placement::Server;
+use interleave_blocks::placement::Server;
 
 /// How many tables are kept. An older one is computed again if a server needs it.
 const KEPT: usize = 8;

@@ -7,10 +7,10 @@ use super::keys::{Entry, Key};
 use super::membership::{Membership, has};
 use super::state::{Lookup, State};
 use super::{ConsistentHashing, MANAGER, Servers};
-use crate::protocols::blocks::placement::ring::{Ring, position};
-use crate::protocols::blocks::placement::{Scheme, Server};
-use crate::protocols::blocks::quorum::bit;
-use crate::view::*;
+use interleave_blocks::placement::ring::{Ring, position};
+use interleave_blocks::placement::{Scheme, Server};
+use interleave_blocks::quorum::bit;
+use interleave_model::view::*;
 
 /// If there are more keys, they have no descriptions.
 const DESCRIBED_MAX: usize = 400;

@@ -5,12 +5,12 @@ use super::map::{Map, Scheme};
 use super::state::{Directory, Phase, Router, Shard, State, shards};
 use super::words::letter;
 use super::{DIRECTORY, Sharding};
-use crate::order::SortShort;
-use crate::protocols::blocks::phrases::counted;
-use crate::service::{Records, Service, Shortcut};
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, CardLine, Chip, Icon, Tone};
+use interleave_blocks::phrases::counted;
+use interleave_model::sort::SortShort;
+use interleave_model::spec::{Records, Service, Shortcut};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
+use interleave_sim::protocol::Servers;
 
 /// A card names the keys of a shard up to this number, and counts them beyond it.
 const NAMED_MAX: usize = 6;

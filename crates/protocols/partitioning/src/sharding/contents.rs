@@ -4,10 +4,10 @@ use super::Sharding;
 use super::map::{Map, Place, Span};
 use super::state::{Shard, shards};
 use super::words::letter;
-use crate::protocols::blocks::phrases::counted;
-use crate::sim::protocol::Servers;
-use crate::types::NodeId;
-use crate::view::{Head, MatrixRow, Panel, Pointer, Spot, Tone};
+use interleave_blocks::phrases::counted;
+use interleave_model::types::NodeId;
+use interleave_model::view::{Head, MatrixRow, Panel, Pointer, Spot, Tone};
+use interleave_sim::protocol::Servers;
 
 /// The title of the picture of the keys.
 pub(super) const KEYS: &str = "keys of each range";

@@ -5,8 +5,8 @@ use super::map::{Place, Scheme, Span};
 use super::messages::{Move, Msg, Timer};
 use super::state::Directory;
 use super::{Cx, FIRST_SHARD, Sharding};
-use crate::sim::command::Command;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::command::Command;
 
 impl Sharding {
     pub(super) fn directory_message(

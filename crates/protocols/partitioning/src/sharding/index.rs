@@ -12,7 +12,7 @@ use super::messages::{Change, Msg, Row, Timer};
 use super::slots::{SLOTS, slot};
 use super::state::Shard;
 use super::{Cx, FIRST_SHARD, Sharding};
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
 
 /// The most changes that a shard repeats to another at a time.
 pub const REPEATED_MAX: u64 = 32;

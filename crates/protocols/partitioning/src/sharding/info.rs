@@ -2,9 +2,9 @@
 
 use super::map::Scheme;
 use super::messages::{Msg, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The requests of the action `load`.
 #[derive(Clone, Copy, Debug)]
@@ -81,7 +81,7 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// What decides the shard of a key: its range, its hash slot, or an entry in the directory.
         BY: Choice<Scheme> = "by" {
@@ -108,7 +108,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// The old owner goes on serving a range until the new owner has confirmed.
         TwoOwners = "two_owners" {
@@ -129,7 +129,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// No two shards serve the same key at the same time.
         OneOwner = "one_owner" {
@@ -165,7 +165,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// The router has chosen the shard for a key.
         Routed = "routed" {

@@ -6,7 +6,7 @@
 use std::rc::Rc;
 
 use super::slots::{SLOTS, slot};
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
 
 /// The first ranges divide the alphabet.
 const LETTERS: u32 = 26;
@@ -231,7 +231,7 @@ impl Map {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::rng::Rng;
+    use interleave_sim::rng::Rng;
 
     #[test]
     fn spans_behave_like_a_set_of_places() {

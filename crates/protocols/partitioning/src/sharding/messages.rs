@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use super::map::{Map, Place, Span, Spans};
-use crate::protocols::blocks::sessions::Sessions;
-use crate::service::{KeyValueOp, KeyValueOut, Query};
-use crate::types::NodeId;
+use interleave_blocks::sessions::Sessions;
+use interleave_model::spec::{KeyValueOp, KeyValueOut, Query};
+use interleave_model::types::NodeId;
 
 /// A client's request, by its serial number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -55,7 +55,7 @@ pub type Batch = Rc<[(Place, Row)]>;
 /// The rows of a batch, each by its place and version.
 pub type Receipt = Vec<(Place, u64)>;
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -99,7 +99,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     pub enum Timer {
         /// The router repeats what it has sent for a client's request.
         Request = "request",

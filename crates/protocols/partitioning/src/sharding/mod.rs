@@ -91,21 +91,21 @@ use properties::Past;
 use state::{Directory, Outgoing, Router, Shard, State};
 use table::Table;
 
-use crate::service::{Records, RecordsOp, Service, Shortcut};
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::command::Command;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params, StagePart};
-use crate::sim::load::Arrival;
-use crate::sim::load::size_with;
-use crate::sim::protocol::{self, Answer, Protocol, Request, Servers, TimerTag};
-use crate::sim::recovery::PROMPT;
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Arrangement, Card, MessageView, NodeView, Panel};
+use interleave_model::spec::{Records, RecordsOp, Service, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::command::Command;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Knob, Params, StagePart};
+use interleave_sim::load::Arrival;
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{self, Answer, Protocol, Request, Servers, TimerTag};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 type Cx<'a> = protocol::Cx<'a, Sharding>;
 

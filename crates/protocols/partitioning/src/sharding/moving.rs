@@ -11,7 +11,7 @@ use super::map::Place;
 use super::messages::{Batch, Move, Msg, Receipt, Timer};
 use super::state::{Outgoing, Phase, Shard, receipt};
 use super::{Cx, DIRECTORY, Sharding};
-use crate::protocols::blocks::phrases::counted;
+use interleave_blocks::phrases::counted;
 
 /// The source.
 impl Sharding {

@@ -9,11 +9,11 @@ use super::messages::Ticket;
 use super::state::{Performed, Router, Shard, State, shards};
 use super::table::Table;
 use super::{DIRECTORY, ROUTER, Sharding};
-use crate::service::{Listing, Query, Records, RecordsOp, Service};
-use crate::sim::chunks::Chunks;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_model::spec::{Listing, Query, Records, RecordsOp, Service};
+use interleave_model::types::NodeId;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The value of a key; `None` if it is absent.
 type Value = Option<Rc<str>>;

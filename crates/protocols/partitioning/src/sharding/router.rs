@@ -8,12 +8,14 @@ use super::map::{Map, Place, Scheme, Span, Spans};
 use super::messages::{Msg, Ticket, Timer};
 use super::state::{Cost, Pending, Router};
 use super::{Cx, DIRECTORY, Sharding};
-use crate::protocols::blocks::phrases::counted;
-use crate::protocols::blocks::quorum::bit;
-use crate::service::{KeyValue, KeyValueOp, Listing, Query, RecordsOp, RecordsOut, Service};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::{Answer, Request};
-use crate::types::NodeId;
+use interleave_blocks::phrases::counted;
+use interleave_blocks::quorum::bit;
+use interleave_model::spec::{
+    KeyValue, KeyValueOp, Listing, Query, RecordsOp, RecordsOut, Service,
+};
+use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::{Answer, Request};
 
 impl Sharding {
     pub(super) fn router_message(&self, router: &mut Router, msg: Msg, cx: &mut Cx<'_>) {

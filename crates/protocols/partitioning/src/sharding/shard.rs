@@ -7,9 +7,9 @@ use super::map::{Place, Spans};
 use super::messages::{Msg, Row, Ticket};
 use super::state::{Performed, Shard};
 use super::{Cx, ROUTER, Sharding};
-use crate::protocols::blocks::sessions::Status;
-use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Query, Service};
-use crate::types::NodeId;
+use interleave_blocks::sessions::Status;
+use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Query, Service};
+use interleave_model::types::NodeId;
 
 impl Sharding {
     pub(super) fn shard_message(&self, shard: &mut Shard, from: NodeId, msg: Msg, cx: &mut Cx<'_>) {

@@ -6,9 +6,9 @@ use std::rc::Rc;
 use super::map::{Map, Place, Span, Spans};
 use super::messages::{Batch, Move, Receipt, Row, Ticket};
 use super::table::Table;
-use crate::service::{Listing, Query, RecordsOp};
-use crate::sim::declare::Unhashed;
-use crate::types::{NodeId, Time};
+use interleave_model::spec::{Listing, Query, RecordsOp};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::declare::Unhashed;
 
 /// One server.
 #[derive(Clone, Debug, Hash)]

@@ -86,7 +86,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
-    use crate::sim::rng::Rng;
+    use interleave_sim::rng::Rng;
 
     #[test]
     fn behaves_like_a_btree_map_and_leaves_its_copies_alone() {

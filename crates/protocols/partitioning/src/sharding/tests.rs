@@ -4,7 +4,7 @@ use super::map::{Place, Scheme, Span, Spans};
 use super::messages::{Batch, Change, Move, Row, Ticket};
 use super::state::receipt;
 use super::*;
-use crate::sim::testing::{self, Lab};
+use interleave_sim::testing::{self, Lab};
 
 const A: NodeId = FIRST_SHARD;
 const B: NodeId = NodeId(3);
@@ -83,7 +83,8 @@ fn five_shards_begin_at_the_nearest_slots() {
 #[test]
 fn a_range_can_move_to_the_first_shard_and_the_last_one_leaves_no_empty_range() {
     let mut lab = started(DIRECTORY);
-    let command = crate::sim::command::read(Sharding::INFO, lab.names, None, &["move", "z", "n3"]);
+    let command =
+        interleave_sim::command::read(Sharding::INFO, lab.names, None, &["move", "z", "n3"]);
     let sent = lab.command(&command.expect("a command")).sent;
     let [(_, Msg::Migrate { job })] = &sent[..] else { panic!("{sent:?}") };
     let mut map = lab.protocol.first_map();
@@ -154,7 +155,10 @@ fn a_router_without_a_map_asks_once_for_each_attempt_and_counts_the_messages() {
 fn what_is_only_counted_for_the_reader_outlives_a_crash_and_a_lost_disk() {
     let mut lab = started(ROUTER);
     lab.request(TICKET.client, 1, "put a 1");
-    lab.receive(A, Msg::Executed { ticket: TICKET, out: crate::service::KeyValueOut::Mismatch });
+    lab.receive(
+        A,
+        Msg::Executed { ticket: TICKET, out: interleave_model::spec::KeyValueOut::Mismatch },
+    );
     lab.crash();
     assert_eq!(router(&lab).costs.writes.count, 1);
 

@@ -5,13 +5,13 @@ use super::map::{Map, Place, Scheme};
 use super::state::{Directory, Router, Shard, State, Total, shards};
 use super::words::letter;
 use super::{DIRECTORY, ROUTER, Sharding};
-use crate::protocols::blocks::phrases::counted;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, Span};
-use crate::view::{
+use interleave_blocks::phrases::counted;
+use interleave_model::types::{NodeId, Span};
+use interleave_model::view::{
     Axis, ChainRow, Count, Field, Form, Head, NodeView, Panel, Pointer, Series, Spot, Tone, Unit,
     Value,
 };
+use interleave_sim::protocol::Servers;
 
 /// The most keys that the picture of the map shows, if the directory lists single keys.
 const LISTED_MAX: usize = 12;

@@ -3,10 +3,10 @@
 use super::map::{Place, Scheme, Span};
 use super::messages::{Change, Move, Msg, Ticket};
 use super::{FIRST_SHARD, Sharding};
-use crate::protocols::blocks::phrases::counted;
-use crate::service::{KeyValue, Records, RecordsOp, Service};
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Field, MessageView, Value};
+use interleave_blocks::phrases::counted;
+use interleave_model::spec::{KeyValue, Records, RecordsOp, Service};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{Field, MessageView, Value};
 
 /// The lowest text that sorts after all words that begin with `z`.
 const AFTER_Z: &str = "{";

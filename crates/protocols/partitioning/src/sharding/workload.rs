@@ -2,10 +2,10 @@
 
 use super::info::{Flaw, Param, Traffic};
 use super::{DIRECTORY, FIRST_SHARD};
-use crate::service::{KeyValueOp, Query, RecordsOp};
-use crate::sim::info::Params;
-use crate::sim::load::Arrival;
-use crate::sim::rng::Rng;
+use interleave_model::spec::{KeyValueOp, Query, RecordsOp};
+use interleave_sim::info::Params;
+use interleave_sim::load::Arrival;
+use interleave_sim::rng::Rng;
 
 /// The values of the load. Its queries ask for one of them.
 const COLOURS: [&str; 6] = ["red", "green", "yellow", "blue", "purple", "orange"];

@@ -1,11 +1,11 @@
 //! What the stage shows: a card for each server, the overlap of majorities, and the words on messages.
 
 use super::{AtomicRegister, Copy, Msg, Operation, show};
-use crate::protocols::blocks::copies::{Overlap, chip, first_keys};
-use crate::protocols::blocks::quorum::majority;
-use crate::sim::protocol::Servers;
-use crate::types::NodeId;
-use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_blocks::copies::{Overlap, chip, first_keys};
+use interleave_blocks::quorum::majority;
+use interleave_model::types::NodeId;
+use interleave_model::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_sim::protocol::Servers;
 
 fn overlap<'a>(servers: &Servers<'a, AtomicRegister>) -> Overlap<'a> {
     Overlap::of(servers.states.iter().map(|state| &*state.recent))

@@ -1,9 +1,9 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
 use super::{Msg, Timer};
-use crate::protocols::blocks::quorum::SERVERS_MAX;
-use crate::sim::info::*;
-use crate::view::Tone;
+use interleave_blocks::quorum::SERVERS_MAX;
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -32,7 +32,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A read returns a value without storing it on a majority first.
         NoWriteBack = "no_write_back" {
@@ -47,7 +47,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// Every operation sees the version of each operation on the key that ended before it
         /// began, or a later one. A write creates a later one.
@@ -77,7 +77,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A write has found out the latest version and gets the next one.
         VersionTaken = "version_taken" {

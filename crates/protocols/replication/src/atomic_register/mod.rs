@@ -49,21 +49,21 @@ use std::rc::Rc;
 use info::{Flaw, Note};
 pub use properties::Monitor;
 
-use crate::protocols::blocks::answers::answers;
-use crate::protocols::blocks::copies::Recent;
-use crate::protocols::blocks::quorum::{bit, majority};
-use crate::protocols::blocks::sessions::{Sessions, Status};
-use crate::service::{MultiValue, MultiValueOp, MultiValueOut};
-use crate::sim::Demand;
-use crate::sim::chunks::Chunks;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Params};
-use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::rules::RuleGroup;
-use crate::sim::session::Call;
-use crate::sim::verdict::Verdicts;
-use crate::types::{MILLISECOND, NodeId, NodeNames, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_blocks::answers::answers;
+use interleave_blocks::copies::Recent;
+use interleave_blocks::quorum::{bit, majority};
+use interleave_blocks::sessions::{Sessions, Status};
+use interleave_model::spec::{MultiValue, MultiValueOp, MultiValueOut};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Demand;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Params};
+use interleave_sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::session::Call;
+use interleave_sim::verdict::Verdicts;
 
 /// After this time, a server repeats its messages to those that have not answered.
 const AGAIN_US: Time = 100 * MILLISECOND;
@@ -132,7 +132,7 @@ pub struct Operation {
 #[doc(hidden)]
 pub struct Ended(Unhashed<Chunks<(u64, Rc<str>, Version)>>);
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers. The number identifies the operation.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     #[doc(hidden)]
@@ -148,7 +148,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// Servers that have not answered are asked again.
         Again = "again",

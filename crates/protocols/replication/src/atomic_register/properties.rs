@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use super::info::Property;
 use super::{AtomicRegister, State, Version, show};
-use crate::protocols::blocks::quorum::majority;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_blocks::quorum::majority;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The history of operations.
 #[derive(Clone, Default, Hash)]

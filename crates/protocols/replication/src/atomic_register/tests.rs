@@ -1,12 +1,12 @@
 //! Tests whole clusters.
 
 use super::AtomicRegister;
-use crate::protocols::blocks::faults::{at, broken, request, setup};
-use crate::sim::action::{Action, Target};
-use crate::sim::protocol::Protocol;
-use crate::sim::run::Run;
-use crate::sim::session::{Outcome, Session, Setup, Watch};
-use crate::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_blocks::faults::{at, broken, request, setup};
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_sim::action::{Action, Target};
+use interleave_sim::protocol::Protocol;
+use interleave_sim::run::Run;
+use interleave_sim::session::{Outcome, Session, Setup, Watch};
 
 fn answers(setup: Setup, until: Time) -> Vec<Option<String>> {
     let mut run = Run::new::<AtomicRegister>(setup, Watch::PROPERTIES).expect("a good setup");

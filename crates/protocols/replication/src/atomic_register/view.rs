@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use super::{AtomicRegister, Copy, Msg, State, Version, show};
-use crate::protocols::blocks::quorum::{majority, nodes};
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{
+use interleave_blocks::quorum::{majority, nodes};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
     Field, Head, MatrixRow, MessageView, NodeView, Panel, Pointer, Quorum, Spot, Tone, Value,
     dotted,
 };
+use interleave_sim::protocol::Servers;
 
 /// The maximum number of keys in the picture of all copies.
 const KEYS_MAX: usize = 6;

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use super::{Change, Crdt, Document, Letter, Msg, State, Update};
-use crate::protocols::blocks::siblings::Seen;
-use crate::service::Shortcut;
-use crate::sim::command::TextField;
-use crate::sim::protocol::Servers;
-use crate::types::NodeId;
-use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_blocks::siblings::Seen;
+use interleave_model::spec::Shortcut;
+use interleave_model::types::NodeId;
+use interleave_model::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_sim::command::TextField;
+use interleave_sim::protocol::Servers;
 
 /// A card has the end of a text, up to this many letters.
 const LETTERS_SHOWN: usize = 24;

@@ -2,9 +2,9 @@
 
 use super::types::LETTERS_MAX;
 use super::{Msg, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -34,7 +34,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Whether replicas regularly send their whole state, or each single update.
         SYNC_OPERATIONS: Choice<bool> = "sync" { "state" => false, "operations" => true },
@@ -46,7 +46,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// Merging adds up the counters, so a copy that arrives twice counts twice.
         MergedTwice = "merged_twice" {
@@ -61,7 +61,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// Replicas that have received the same updates are equal.
         Converged = "converged" {
@@ -85,7 +85,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A user edits the document on this replica.
         Edited = "edited" {

@@ -54,23 +54,23 @@ use info::{Flaw, Note, Param};
 pub use properties::Monitor;
 pub use types::{Document, Letter, Stamp, Update};
 
-use crate::protocols::blocks::channel::{Channels, Packet};
-use crate::protocols::blocks::holdback::HoldBack;
-use crate::protocols::blocks::siblings::Seen;
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::chunks::Chunks;
-use crate::sim::command::FreshCommand;
-use crate::sim::command::{Command, TextField};
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Remark, Value};
+use interleave_blocks::channel::{Channels, Packet};
+use interleave_blocks::holdback::HoldBack;
+use interleave_blocks::siblings::Seen;
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark, Value};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::command::FreshCommand;
+use interleave_sim::command::{Command, TextField};
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// After this time, an update without an acknowledgement is resent.
 const AGAIN_US: Time = 200 * MILLISECOND;
@@ -116,7 +116,7 @@ pub struct Change {
 #[doc(hidden)]
 pub struct Journal(Unhashed<Chunks<Update>>);
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between replicas.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -130,7 +130,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The document is sent to another replica.
         Sync = "sync",

@@ -5,12 +5,12 @@ use std::rc::{Rc, Weak};
 
 use super::info::Property;
 use super::{Crdt, Document, Update};
-use crate::protocols::blocks::siblings::Dot;
-use crate::sim::chunks::Chunks;
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_blocks::siblings::Dot;
+use interleave_model::types::NodeId;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The history of updates.
 #[derive(Clone, Default, Hash)]

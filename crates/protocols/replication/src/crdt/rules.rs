@@ -2,8 +2,8 @@
 
 use super::Timer;
 use super::info::{Flaw, Note};
-use crate::sim::rules::Trigger::{self, Command, Message};
-use crate::sim::rules::{Rule, RuleGroup};
+use interleave_sim::rules::Trigger::{self, Command, Message};
+use interleave_sim::rules::{Rule, RuleGroup};
 
 const EDITED: &[&str] = &[Note::Edited.id()];
 

@@ -1,8 +1,8 @@
 //! Tests the data types without a cluster, with loss, duplicates and reordering.
 
 use super::types::{Document, Letter, Update};
-use crate::sim::rng::Rng;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::rng::Rng;
 
 const REPLICAS: u32 = 3;
 

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::protocols::blocks::siblings::{Dot, Seen, Siblings};
-use crate::types::NodeId;
+use interleave_blocks::siblings::{Dot, Seen, Siblings};
+use interleave_model::types::NodeId;
 
 /// The name of a letter, and the timestamp of a title: a number above all that the replica has seen, then
 /// the replica.

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use super::{Crdt, Document, Msg, State, Update};
-use crate::protocols::blocks::siblings::Seen;
-use crate::sim::protocol::Servers;
-use crate::view::{
+use interleave_blocks::siblings::Seen;
+use interleave_model::view::{
     ChainRow, Field, Head, MatrixRow, MessageView, NodeView, Panel, Pointer, Spot, Tone, Value,
     dotted,
 };
+use interleave_sim::protocol::Servers;
 
 /// Longer texts are not drawn letter by letter.
 const LETTERS_MAX: usize = 16;

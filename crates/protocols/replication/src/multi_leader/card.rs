@@ -4,9 +4,9 @@
 
 use super::view::text;
 use super::{Edit, Msg, ORDERS, State, union};
-use crate::protocols::replication::stamps::seconds;
-use crate::service::Shortcut;
-use crate::view::{Card, CardLine, Chip, Icon, Tone};
+use crate::stamps::seconds;
+use interleave_model::spec::Shortcut;
+use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
 
 /// The items that a tap offers to add.
 const GROCERIES: [&str; 6] = ["milk", "bread", "eggs", "tea", "rice", "jam"];

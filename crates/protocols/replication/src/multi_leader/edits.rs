@@ -105,7 +105,7 @@ pub fn shorten(edits: &[Edit], length: usize) -> Vec<Edit> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::rng::Rng;
+    use interleave_sim::rng::Rng;
 
     fn random(rng: &mut Rng, items: &Items, name: &str) -> Edit {
         let place = rng.below(items.len() as u64 + 1) as usize;

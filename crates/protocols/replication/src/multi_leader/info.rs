@@ -1,9 +1,9 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
 use super::{Msg, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 const fn item() -> ArgInfo {
     ArgInfo { name: "item", kind: ArgKind::Word }
@@ -44,7 +44,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How often a site sends its lists to one of the others.
         EVERY: Duration = "every" {
@@ -54,7 +54,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A site applies edits as they arrive, and not in the order of their numbers.
         OrderNotAwaited = "order_not_awaited" {
@@ -64,7 +64,7 @@ crate::flaws! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// Last writer wins: the list has a later timestamp than an edit, so the edit is dropped.
         OwnEditDropped = "own_edit_dropped" {
@@ -109,7 +109,7 @@ crate::notes! {
 
 const SOURCE: &str = "Kleppmann 2017, chapter 5";
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// Sites that know the same edits have the same lists.
         Converged = "converged" {

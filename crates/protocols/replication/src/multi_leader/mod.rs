@@ -52,23 +52,23 @@ pub use edits::{Edit, Items};
 use info::{Flaw, Note, Param};
 pub use properties::Monitor;
 
-use crate::protocols::blocks::channel::{Channels, Packet};
-use crate::protocols::blocks::siblings::{Dot, Siblings};
-use crate::protocols::replication::stamps::clock_line;
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Demand;
-use crate::sim::chunks::Chunks;
-use crate::sim::command::Command;
-use crate::sim::command::FreshCommand;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::{Board, Card, MessageView, NodeView, Panel, Value};
+use crate::stamps::clock_line;
+use interleave_blocks::channel::{Channels, Packet};
+use interleave_blocks::siblings::{Dot, Siblings};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Board, Card, MessageView, NodeView, Panel, Value};
+use interleave_sim::Demand;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::command::Command;
+use interleave_sim::command::FreshCommand;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 /// After this time, an edit without an acknowledgement is resent.
 const AGAIN_US: Time = 200 * MILLISECOND;
@@ -156,7 +156,7 @@ pub struct Journal {
     removed: Unhashed<Chunks<(Dot, Rc<str>)>>,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between sites.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -170,7 +170,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The lists are sent to another site.
         Sync = "sync",

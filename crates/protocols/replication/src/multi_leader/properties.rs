@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use super::info::Property;
 use super::{Items, MultiLeader, Stamp};
-use crate::protocols::blocks::siblings::{Dot, Siblings};
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_blocks::siblings::{Dot, Siblings};
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The history of edits.
 #[derive(Clone, Default, Hash)]

@@ -1,13 +1,13 @@
 //! The four strategies on the same edits.
 
 use super::MultiLeader;
-use crate::protocols::blocks::faults::{at, broken, setup};
-use crate::sim::action::{Action, Scheduled, Target};
-use crate::sim::protocol::Protocol;
-use crate::sim::run::Run;
-use crate::sim::session::{Session, Watch};
-use crate::types::{MILLISECOND, NodeId, SECOND, Time};
-use crate::view::Panel;
+use interleave_blocks::faults::{at, broken, setup};
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_model::view::Panel;
+use interleave_sim::action::{Action, Scheduled, Target};
+use interleave_sim::protocol::Protocol;
+use interleave_sim::run::Run;
+use interleave_sim::session::{Session, Watch};
 
 fn edit(time: Time, site: u32, words: &str) -> Scheduled {
     let words = words.split(' ').map(str::to_string).collect();

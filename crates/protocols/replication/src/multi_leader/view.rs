@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::{Items, Msg, MultiLeader, State, union};
-use crate::protocols::blocks::siblings::Siblings;
-use crate::sim::protocol::Servers;
-use crate::types::NodeNames;
-use crate::view::{
+use interleave_blocks::siblings::Siblings;
+use interleave_model::types::NodeNames;
+use interleave_model::view::{
     Field, Head, MatrixRow, MessageView, NodeView, Panel, Pointer, Spot, Tone, Value,
 };
+use interleave_sim::protocol::Servers;
 
 /// The strategies, as rows of the picture.
 const STRATEGIES: [&str; 4] = ["last writer wins", "siblings", "merge function", "transformation"];

@@ -3,14 +3,14 @@
 use super::log::Log;
 use super::state::{Role, State};
 use super::{Msg, PrimaryReplica, Ship, Timer};
-use crate::order::SortShort;
-use crate::protocols::blocks::copies::{chip, first_keys};
-use crate::protocols::blocks::logs::rivals;
-use crate::protocols::blocks::sessions::Command;
-use crate::service::{KeyValueOp, Shortcut};
-use crate::sim::protocol::Servers;
-use crate::types::NodeId;
-use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_blocks::copies::{chip, first_keys};
+use interleave_blocks::logs::rivals;
+use interleave_blocks::sessions::Command;
+use interleave_model::sort::SortShort;
+use interleave_model::spec::{KeyValueOp, Shortcut};
+use interleave_model::types::NodeId;
+use interleave_model::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_sim::protocol::Servers;
 
 /// The number of entries at the end of a log that a card considers.
 const TAIL: u64 = 8;

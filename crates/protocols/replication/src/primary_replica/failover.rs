@@ -4,9 +4,9 @@ use super::info::Note;
 use super::log::{Log, Position};
 use super::state::{Role, State};
 use super::{Msg, PrimaryReplica, Timer};
-use crate::protocols::blocks::quorum::{bit, majority};
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::quorum::{bit, majority};
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl PrimaryReplica {
     /// Starts the timeout after which a replica takes over. With manual failover there is none.

@@ -1,12 +1,12 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
 use super::{Msg, Reads, Replication, Timer};
-use crate::protocols::blocks::sessions::machine::{
+use interleave_blocks::sessions::machine::{
     DUPLICATE_REQUEST_SUPPRESSED, REQUEST_PENDING, REQUEST_REDIRECTED, WAITING_REDIRECTED,
 };
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -52,7 +52,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// When a write is acknowledged: at once, when some replicas have it, or all.
         REPLICATION: Choice<Replication> = "replication" {
@@ -87,7 +87,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A replica that follows a new primary still accepts writes from the old one.
         NoFencing = "no_fencing" {
@@ -116,7 +116,7 @@ crate::flaws! {
 
 const SOURCE: &str = "Kleppmann 2017, chapter 5";
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// An epoch has at most one primary.
         OnePrimary = "one_primary" {
@@ -164,7 +164,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// The primary adds a client's write to its log.
         WriteTaken = "write_taken" {

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use crate::protocols::blocks::sessions::Command;
-use crate::sim::chunks::Chunks;
+use interleave_blocks::sessions::Command;
+use interleave_sim::chunks::Chunks;
 
 /// The maximum number of entries in a message to a replica that may not be listening.
 const BATCH: u64 = 64;

@@ -67,19 +67,19 @@ pub use log::{Entry, Log, Position};
 pub use properties::Monitor;
 pub use state::State;
 
-use crate::protocols::blocks::quorum::majority;
-use crate::protocols::blocks::warnings::{self, ROUND_TRIP};
-use crate::service::{Consistency, KeyValue, KeyValueOp, Shortcut};
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::recovery::PROMPT;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Span, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Remark};
 use info::{Flaw, Param};
+use interleave_blocks::quorum::majority;
+use interleave_blocks::warnings::{self, ROUND_TRIP};
+use interleave_model::spec::{Consistency, KeyValue, KeyValueOp, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, Span, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 use state::Role;
 
 /// How many replicas confirm a write before it is acknowledged: none, some or all.
@@ -119,7 +119,7 @@ pub struct PrimaryReplica {
     agreed_twice: bool,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers. Each carries the epoch of its sender, or of the message that it
     /// answers.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -176,7 +176,7 @@ pub struct Ship {
     pub applied: u64,
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The primary's next heartbeat is due.
         Heartbeat = "heartbeat",

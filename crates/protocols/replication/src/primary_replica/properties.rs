@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use super::info::Property;
 use super::{PrimaryReplica, State};
-use crate::protocols::blocks::sessions::Command;
-use crate::sim::chunks::Chunks;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_blocks::sessions::Command;
+use interleave_model::types::NodeId;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The history of the logs.
 #[derive(Clone, Default, Hash)]

@@ -6,10 +6,10 @@ use super::info::Note;
 use super::log::Entry;
 use super::state::{Read, State};
 use super::{PrimaryReplica, Reads};
-use crate::protocols::blocks::sessions::{Command, redirect};
-use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
-use crate::sim::protocol::{Answer, Cx, Request};
-use crate::types::NodeId;
+use interleave_blocks::sessions::{Command, redirect};
+use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::{Answer, Cx, Request};
 
 impl PrimaryReplica {
     /// The server to which a client sends an operation first: for a read, one that the parameter

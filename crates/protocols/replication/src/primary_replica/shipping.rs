@@ -6,10 +6,10 @@ use super::info::Note;
 use super::log::{Entry, Position};
 use super::state::{Peer, Role, State};
 use super::{Msg, PrimaryReplica, Ship, Timer};
-use crate::protocols::blocks::quorum::replicated_index;
-use crate::protocols::blocks::sessions::Command;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::quorum::replicated_index;
+use interleave_blocks::sessions::Command;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl PrimaryReplica {
     /// Starts the epoch of a new primary with a no-op.

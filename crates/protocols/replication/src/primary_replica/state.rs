@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use super::log::{Log, Position};
-use crate::protocols::blocks::sessions::{Machine, Requests};
-use crate::types::NodeId;
+use interleave_blocks::sessions::{Machine, Requests};
+use interleave_model::types::NodeId;
 
 /// The role of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

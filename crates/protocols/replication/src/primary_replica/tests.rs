@@ -1,18 +1,16 @@
 //! Tests of crashes, and of whole clusters under faults.
 
 use super::{Msg, PrimaryReplica, Ship};
-use crate::protocols::blocks::faults::{
-    FAULTS, at, broken, random_faults, reached, request, setup,
-};
-use crate::sim::action::{Action, Target};
-use crate::sim::info::{ParamValue, Params};
-use crate::sim::protocol::{Protocol, Servers};
-use crate::sim::run::Run;
-use crate::sim::session::{Outcome, Session, Setup, Watch};
-use crate::sim::testing::Lab;
-use crate::sim::verdict::Verdicts;
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::CardLine;
+use interleave_blocks::faults::{FAULTS, at, broken, random_faults, reached, request, setup};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::CardLine;
+use interleave_sim::action::{Action, Target};
+use interleave_sim::info::{ParamValue, Params};
+use interleave_sim::protocol::{Protocol, Servers};
+use interleave_sim::run::Run;
+use interleave_sim::session::{Outcome, Session, Setup, Watch};
+use interleave_sim::testing::Lab;
+use interleave_sim::verdict::Verdicts;
 
 const NAMES: NodeNames = NodeNames { servers: 3, clients: 1 };
 const N1: NodeId = NodeId(0);

@@ -5,15 +5,15 @@ use std::rc::Rc;
 use super::log::Entry;
 use super::state::{Role, State};
 use super::{Msg, PrimaryReplica, Ship};
-use crate::protocols::blocks::logs::{LogRow, aligned};
-use crate::protocols::blocks::quorum::{majority, nodes};
-use crate::service::Service;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{
+use interleave_blocks::logs::{LogRow, aligned};
+use interleave_blocks::quorum::{majority, nodes};
+use interleave_model::spec::Service;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
     Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, PanelMark, Pointer, Quorum, Spot,
     Tone, Value,
 };
+use interleave_sim::protocol::Servers;
 
 /// The maximum number of cells that are shown of a log: its last ones.
 const CELLS_MAX: u64 = 200;

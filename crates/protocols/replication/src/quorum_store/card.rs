@@ -2,11 +2,11 @@
 
 use super::view::{newest, text};
 use super::{Copy, Msg, QuorumStore, State, Written};
-use crate::protocols::blocks::copies::{Overlap, chip, first_keys};
-use crate::protocols::replication::stamps::seconds;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use crate::stamps::seconds;
+use interleave_blocks::copies::{Overlap, chip, first_keys};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_sim::protocol::Servers;
 
 fn overlap<'a>(servers: &Servers<'a, QuorumStore>) -> Overlap<'a> {
     Overlap::of(servers.states.iter().map(|state| &*state.journal.recent))

@@ -3,8 +3,8 @@
 //! They travel in the client's token. Its first number is that of the request whose answer brought
 //! the token. Then comes, for each key, the key's hash, the length of its context, and the context.
 
-use crate::protocols::blocks::placement::hash;
-use crate::protocols::blocks::siblings::Seen;
+use interleave_blocks::placement::hash;
+use interleave_blocks::siblings::Seen;
 
 /// The hash of each key in a token, with the words of its context.
 fn entries(token: &[u64]) -> impl Iterator<Item = (u64, &[u64])> {

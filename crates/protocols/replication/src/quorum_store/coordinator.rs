@@ -4,15 +4,15 @@ use std::rc::Rc;
 
 use super::info::Note;
 use super::{AGAIN_US, Copy, Event, Msg, QuorumStore, State, Timer, Written, context};
-use crate::protocols::blocks::copies::Recent;
-use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::protocols::blocks::sessions::Status;
-use crate::protocols::blocks::siblings::{Dot, Seen};
-use crate::service::{MultiValueOp, MultiValueOut};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::{Answer, Cx, Request, Token};
-use crate::types::{NodeId, Time};
-use crate::view::Value;
+use interleave_blocks::copies::Recent;
+use interleave_blocks::quorum::{bit, nodes};
+use interleave_blocks::sessions::Status;
+use interleave_blocks::siblings::{Dot, Seen};
+use interleave_model::spec::{MultiValueOp, MultiValueOut};
+use interleave_model::types::{NodeId, Time};
+use interleave_model::view::Value;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::{Answer, Cx, Request, Token};
 
 /// A server repeats its requests this often. Then it leaves missing copies to anti-entropy.
 const ATTEMPTS: u32 = 8;

@@ -1,10 +1,10 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
 use super::{Msg, Timer};
-use crate::protocols::blocks::quorum::SERVERS_MAX;
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_blocks::quorum::SERVERS_MAX;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -38,7 +38,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A write replaces all values that its server has seen, even if its client has not read
         /// them.
@@ -82,7 +82,7 @@ crate::flaws! {
     }
 }
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// N: how many servers store each key. If there are fewer servers, all of them do.
         COPIES: Count = "copies" { default: 3, bounds: 1..=SERVERS_MAX as u64 },
@@ -112,7 +112,7 @@ crate::params! {
 
 const SOURCE: &str = "DeCandia et al. 2007";
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// If siblings are kept, only a write whose client has read or written a value can replace
         /// it.
@@ -170,7 +170,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A server learns something new about a key.
         CopyUpdated = "copy_updated" {

@@ -66,30 +66,30 @@ use std::rc::Rc;
 
 pub use properties::Monitor;
 
-use crate::protocols::blocks::answers::answers;
-use crate::protocols::blocks::copies::Recent;
-use crate::protocols::blocks::placement::ring::Ring;
-use crate::protocols::blocks::placement::{Placement, Server, hash};
-use crate::protocols::blocks::sessions::Sessions;
-use crate::protocols::blocks::siblings::{Dot, Seen, Siblings};
-use crate::protocols::replication::stamps::clock_line;
-use crate::service::{Consistency, MultiValue, MultiValueOp};
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::chunks::Chunks;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::keys;
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::rules::RuleGroup;
-use crate::sim::session::Call;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Span, Time};
-use crate::view::{Board, Card, MessageView, NodeView, Panel, Remark};
+use crate::stamps::clock_line;
 use coordinator::Operation;
 use info::{Flaw, Note, Param};
+use interleave_blocks::answers::answers;
+use interleave_blocks::copies::Recent;
+use interleave_blocks::placement::ring::Ring;
+use interleave_blocks::placement::{Placement, Server, hash};
+use interleave_blocks::sessions::Sessions;
+use interleave_blocks::siblings::{Dot, Seen, Siblings};
+use interleave_model::spec::{Consistency, MultiValue, MultiValueOp};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Span, Time};
+use interleave_model::view::{Board, Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::keys;
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::session::Call;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 /// After this time, a server repeats its requests or asks other servers.
 const AGAIN_US: Time = 100 * MILLISECOND;
@@ -190,7 +190,7 @@ enum Event {
 #[doc(hidden)]
 pub type Hashes = Rc<[(u32, u64)]>;
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers. The number identifies the request.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     #[doc(hidden)]
@@ -210,7 +210,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// Servers that have not answered are asked again or replaced.
         Again = "again",
@@ -225,7 +225,7 @@ impl Protocol for QuorumStore {
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
     const TAKES_USERS: bool = true;
-    const RATES: &'static [u32] = crate::sim::load::HIGH_RATES;
+    const RATES: &'static [u32] = interleave_sim::load::HIGH_RATES;
     const ALARMS: &'static [&'static str] = &[Note::QuorumMissing.id(), Note::StandInAsked.id()];
     const SENT_ONCE: &'static [&'static str] = &["Store", "Fetch"];
     const NEEDS: &'static [Need] = &[

@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use super::info::Property;
 use super::{Copy, Event, QuorumStore, State};
-use crate::protocols::blocks::clocks::vector::Vector;
-use crate::protocols::blocks::siblings::{Dot, Seen};
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_blocks::clocks::vector::Vector;
+use interleave_blocks::siblings::{Dot, Seen};
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The history of requests.
 #[derive(Clone, Default, Hash)]

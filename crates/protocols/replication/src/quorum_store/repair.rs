@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use super::info::Note;
 use super::{Copy, Hashes, Msg, QuorumStore, State, Timer};
-use crate::protocols::blocks::merkle::{Tree, leaf};
-use crate::protocols::blocks::placement::hash;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::merkle::{Tree, leaf};
+use interleave_blocks::placement::hash;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 /// The levels of the hash trees below their root.
 pub const DEPTH: u32 = 4;

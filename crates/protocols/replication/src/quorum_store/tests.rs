@@ -1,15 +1,15 @@
 //! Tests of quorums with and without overlap.
 
 use super::{Copy, Msg, QuorumStore, Timer, Written};
-use crate::protocols::blocks::faults::{at, broken, request, setup};
-use crate::protocols::blocks::siblings::Seen;
-use crate::sim::action::{Action, Target};
-use crate::sim::info::{ParamValue, Params};
-use crate::sim::protocol::Protocol;
-use crate::sim::run::Run;
-use crate::sim::session::{Outcome, Session, Setup, Watch};
-use crate::sim::testing::Lab;
-use crate::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_blocks::faults::{at, broken, request, setup};
+use interleave_blocks::siblings::Seen;
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_sim::action::{Action, Target};
+use interleave_sim::info::{ParamValue, Params};
+use interleave_sim::protocol::Protocol;
+use interleave_sim::run::Run;
+use interleave_sim::session::{Outcome, Session, Setup, Watch};
+use interleave_sim::testing::Lab;
 
 fn set(params: &mut Params, name: &str, value: ParamValue) {
     let place = QuorumStore::INFO.params.iter().position(|param| param.name == name);

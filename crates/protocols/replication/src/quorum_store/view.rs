@@ -4,15 +4,15 @@ use std::rc::Rc;
 
 use super::repair::DEPTH;
 use super::{Copy, Msg, QuorumStore, State};
-use crate::protocols::blocks::merkle::leaf;
-use crate::protocols::blocks::placement::hash;
-use crate::protocols::blocks::siblings::Dot;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{
+use interleave_blocks::merkle::leaf;
+use interleave_blocks::placement::hash;
+use interleave_blocks::siblings::Dot;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
     Field, Head, MatrixRow, MessageView, NodeView, Panel, Pointer, Quorum, Spot, Tone, TreeNode,
     Value, dotted,
 };
+use interleave_sim::protocol::Servers;
 
 /// The maximum number of keys in the picture of all copies.
 const KEYS_MAX: usize = 6;

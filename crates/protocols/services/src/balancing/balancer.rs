@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use super::super::picking::{Backend, Picker, Policy};
 use super::info::Note;
 use super::{Balancing, Call, FIRST_SERVER, Msg, Timer, USERS};
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 /// A change that the properties follow. Servers are indices of [`Balancer::backends`].
 #[derive(Clone, Copy, Debug, Hash)]

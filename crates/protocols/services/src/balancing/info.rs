@@ -2,13 +2,13 @@
 
 use super::super::picking::{Policy, WEIGHT_MAX};
 use super::{Msg, Timer};
-use crate::protocols::services::users::{ANSWERED, ERROR_SWALLOWED, NO_REQUEST_VANISHES};
-use crate::sim::info::*;
-use crate::sim::load::MAX_QUEUE;
-use crate::sim::load_panels::{LATENCY, OUTCOME, THROUGHPUT};
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use crate::users::{ANSWERED, ERROR_SWALLOWED, NO_REQUEST_VANISHES};
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::load::MAX_QUEUE;
+use interleave_sim::load_panels::{LATENCY, OUTCOME, THROUGHPUT};
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 const SMOOTH: &str = "nginx, smooth weighted round robin (commit 52327e062)";
 const TWO_CHOICES: &str =
@@ -65,7 +65,7 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How the balancer picks a server.
         POLICY: Choice<Policy> = "policy" { words: Policy::WORDS, values: &Policy::ALL },
@@ -80,7 +80,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         ErrorSwallowed = ERROR_SWALLOWED,
         /// The picked server's credit drops to 0, instead of by the sum of all weights.
@@ -101,7 +101,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         NoRequestVanishes = NO_REQUEST_VANISHES,
         /// In each round, round robin gives every server one request, and `weighted` as many as its
@@ -128,7 +128,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A server refused a request.
         QueueFull = "queue_full" {

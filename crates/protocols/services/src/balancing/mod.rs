@@ -38,23 +38,23 @@ use self::balancer::Balancer;
 use super::picking::{Policy, WEIGHT_MAX};
 use super::server::{Server, letter};
 use super::users::{USERS, Users};
-use crate::protocols::blocks::warnings::{ROOM_FOR_BURSTS, unless_longer};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::action::Delay;
-use crate::sim::command::Command;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::{Arrival, Fate};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Arrangement, Board, Card, Field, MessageView, NodeView};
 use info::{Flaw, Note, Param};
+use interleave_blocks::warnings::{ROOM_FOR_BURSTS, unless_longer};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Arrangement, Board, Card, Field, MessageView, NodeView};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::action::Delay;
+use interleave_sim::command::Command;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::{Arrival, Fate};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 const BALANCER: NodeId = NodeId(1);
 const FIRST_SERVER: NodeId = NodeId(2);
@@ -96,7 +96,7 @@ pub struct Call {
     wanted_until: Unhashed<Time>,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between nodes.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -116,7 +116,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// A user stops waiting.
         Patience = "patience",

@@ -6,9 +6,9 @@ use super::super::picking::Policy;
 use super::BALANCER;
 use super::balancer::{Balancer, Change};
 use super::info::Property;
-use crate::protocols::blocks::phrases::counted;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeNames;
+use interleave_blocks::phrases::counted;
+use interleave_model::types::NodeNames;
+use interleave_sim::verdict::Verdicts;
 
 /// What the balancer has picked so far.
 #[derive(Clone, Default, Hash)]

@@ -4,17 +4,17 @@ use super::super::picking::Backend;
 use super::super::picking::Policy;
 use super::balancer::Balancer;
 use super::{BALANCER, Balancing, Call, FIRST_SERVER, Msg, Node};
-use crate::order::SortShort;
-use crate::protocols::services::server::{Server, field, letter, millis};
-use crate::protocols::services::users;
-use crate::service::Shortcut;
-use crate::sim::load::Slowdown;
-use crate::sim::protocol::Servers;
-use crate::sim::truth::Truth;
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::{
+use crate::server::{Server, field, letter, millis};
+use crate::users;
+use interleave_model::sort::SortShort;
+use interleave_model::spec::Shortcut;
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{
     Board, Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Remark, Tone, Value,
 };
+use interleave_sim::load::Slowdown;
+use interleave_sim::protocol::Servers;
+use interleave_sim::truth::Truth;
 
 /// From this wait for bandwidth on, a link counts as full.
 const NOTABLE_WAIT: Time = 100 * MILLISECOND;

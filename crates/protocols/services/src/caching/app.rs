@@ -6,7 +6,7 @@ use super::super::users::USERS;
 use super::info::Note;
 use super::messages::{Key, Msg, Timer, Version};
 use super::{CACHE, Caching, DATABASE};
-use crate::sim::protocol::Cx;
+use interleave_sim::protocol::Cx;
 
 /// A reader that must wait retries this many times within one timeout.
 const POLLS_PER_TIMEOUT: u64 = 10;

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use super::Caching;
 use super::info::Note;
 use super::messages::{Key, Msg, Timer, Version};
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::protocol::Cx;
 
 /// The cache. All of it is in memory.
 #[derive(Clone, Debug, Default, Hash)]

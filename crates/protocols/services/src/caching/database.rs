@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use super::Caching;
 use super::info::Note;
 use super::messages::{Key, Msg, Timer, Version};
-use crate::protocols::blocks::station::{Size, Station};
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::station::{Size, Station};
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 /// How many queries can wait. Further ones get no answer.
 pub const QUEUE: u32 = 200;

@@ -2,12 +2,12 @@
 
 use super::super::users::{ANSWERED, ERROR_SWALLOWED, NO_REQUEST_VANISHES};
 use super::messages::{Msg, Timer};
-use crate::sim::info::*;
-use crate::sim::load::MAX_KEYS;
-use crate::sim::load_panels::{LATENCY, OUTCOME, THROUGHPUT};
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::load::MAX_KEYS;
+use interleave_sim::load_panels::{LATENCY, OUTCOME, THROUGHPUT};
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 const KEY: &[ArgInfo] =
     &[ArgInfo { name: "key", kind: ArgKind::Number { min: 1, max: MAX_KEYS as u64 } }];
@@ -65,7 +65,7 @@ pub const INFO: &Info = &Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// After a write, the app deletes the copy (cache-aside) or replaces it (write-through).
         WRITE_THROUGH: Choice<bool> = "policy" { "aside" => false, "through" => true },
@@ -91,7 +91,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A writer deletes the copy before it writes to the database.
         DeleteFirst = "delete_first" {
@@ -117,7 +117,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         NoRequestVanishes = NO_REQUEST_VANISHES,
         /// With leases, a read returns no older value than a write that was acknowledged before the
@@ -149,7 +149,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// The cache has stored a copy.
         Stored = "stored" {

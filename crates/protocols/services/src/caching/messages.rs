@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::super::server::field;
-use crate::view::{MessageView, Value};
+use interleave_model::view::{MessageView, Value};
 
 /// The key of a row: `k1`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -44,7 +44,7 @@ impl From<Version> for Value {
     }
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages. `task` is the number under which an app works on a read or a write.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -82,7 +82,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     pub enum Timer {
         /// A user stops waiting.
         Patience = "patience",

@@ -51,24 +51,24 @@ mod stories;
 mod view;
 
 use super::users::{USERS, Users};
-use crate::protocols::blocks::warnings::unless_longer;
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::{Arrival, Fate};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Board, MessageView, NodeView};
 use app::App;
 use cache::Cache;
 use database::Database;
 use info::{Flaw, Note, Param};
+use interleave_blocks::warnings::unless_longer;
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Board, MessageView, NodeView};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::{Arrival, Fate};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 use messages::{Key, Msg, Timer};
 use properties::Monitor;
 
@@ -316,7 +316,7 @@ impl Protocol for Caching {
     /// The database alone must keep up, because the cache begins empty.
     fn allows_calm(params: &Params, demand: Demand) -> bool {
         3 * u64::from(demand.rate) * Param::QUERY.get(params)
-            <= 2 * Param::WORKERS.get(params) * crate::types::SECOND
+            <= 2 * Param::WORKERS.get(params) * interleave_model::types::SECOND
     }
 
     fn waive(&self, verdicts: &mut Verdicts) {

@@ -7,8 +7,8 @@ use super::cache::Cache;
 use super::info::Property;
 use super::messages::{Key, Version};
 use super::{CACHE, Caching};
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Span};
+use interleave_model::types::{NodeId, NodeNames, Span};
+use interleave_sim::verdict::Verdicts;
 
 /// The acknowledged writes.
 #[derive(Clone, Default, Hash)]

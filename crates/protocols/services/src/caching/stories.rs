@@ -2,9 +2,9 @@
 
 use super::info::{Flaw, Param};
 use super::{CACHE, DATABASE, FIRST_APP};
-use crate::sim::info::Params;
-use crate::sim::rng::Rng;
-use crate::types::MILLISECOND;
+use interleave_model::types::MILLISECOND;
+use interleave_sim::info::Params;
+use interleave_sim::rng::Rng;
 
 /// Switches on the cures that a flaw belongs to, and now and then the others.
 pub fn focus(params: &mut Params, rng: &mut Rng) {

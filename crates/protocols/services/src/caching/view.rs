@@ -9,14 +9,16 @@ use super::cache::Cache;
 use super::database::Database;
 use super::messages::{Key, Version};
 use super::{CACHE, Caching, DATABASE, FIRST_APP, State, info, stores};
-use crate::protocols::blocks::phrases::counted;
-use crate::sim::info::RoleInfo;
-use crate::sim::load::Slowdown;
-use crate::sim::meter::Metric;
-use crate::sim::protocol::Servers;
-use crate::sim::truth::Truth;
-use crate::types::Time;
-use crate::view::{Arrangement, Board, Card, CardLine, Chip, Icon, NodeView, Panel, Tone, Value};
+use interleave_blocks::phrases::counted;
+use interleave_model::types::Time;
+use interleave_model::view::{
+    Arrangement, Board, Card, CardLine, Chip, Icon, NodeView, Panel, Tone, Value,
+};
+use interleave_sim::info::RoleInfo;
+use interleave_sim::load::Slowdown;
+use interleave_sim::meter::Metric;
+use interleave_sim::protocol::Servers;
+use interleave_sim::truth::Truth;
 
 /// A card shows at most so many keys: the lowest, which are the most popular.
 const KEYS_SHOWN: usize = 4;

@@ -1,7 +1,7 @@
 //! Exponential backoff, after Brooker, "Exponential Backoff And Jitter" (AWS, 2015).
 
-use crate::sim::action::Delay;
-use crate::types::Time;
+use interleave_model::types::Time;
+use interleave_sim::action::Delay;
 
 /// How long a caller waits before a retry.
 #[derive(Clone, Copy, Debug, Hash)]
@@ -25,7 +25,7 @@ impl Backoff {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::rng::Rng;
+    use interleave_sim::rng::Rng;
 
     /// Brooker's formulas with the base and cap of his simulator: min(cap, base · 2ⁿ), and a
     /// uniform draw below it.

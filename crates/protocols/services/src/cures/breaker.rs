@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use crate::types::Time;
+use interleave_model::types::Time;
 
 /// The settings of a breaker. It opens when at least half of the attempts have failed.
 #[derive(Clone, Copy, Debug, Hash)]
@@ -104,7 +104,7 @@ impl Breaker {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::types::SECOND;
+    use interleave_model::types::SECOND;
 
     /// The defaults of Resilience4j's `CircuitBreakerConfig`.
     const RULE: BreakerRule = BreakerRule { window: 100, cooldown: 60 * SECOND, trials: 10 };

@@ -1,6 +1,6 @@
 //! A token bucket that holds the tokens of half a second, and at least one.
 
-use crate::types::{SECOND, Time};
+use interleave_model::types::{SECOND, Time};
 
 /// A token, in the unit that a rate of one a second earns in a microsecond.
 const TOKEN: i64 = SECOND as i64;
@@ -34,7 +34,7 @@ impl RateLimit {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::types::MILLISECOND;
+    use interleave_model::types::MILLISECOND;
 
     /// A token bucket admits at most rate · time + size (RFC 2212), however long it was idle.
     #[test]

@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 
 use super::directory::REPORT_PERIOD;
-use crate::blueprint::Scaling;
-use crate::types::Time;
+use interleave_design::Scaling;
+use interleave_model::types::Time;
 
 /// The autoscaler of one service. Its time is the number of the control's ticks.
 #[derive(Clone, Debug, Hash)]

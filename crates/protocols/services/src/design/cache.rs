@@ -14,11 +14,11 @@ use super::jobs::Jobs;
 use super::lru::Lru;
 use super::messages::{Ask, Failure, Msg, Outcome, Receipt, Timer};
 use super::trace;
-use crate::blueprint::{Access, CacheRules};
-use crate::sim::declare::Unhashed;
-use crate::sim::load::MAX_KEYS;
-use crate::sim::request::{Wait, Waypoint};
-use crate::types::{SECOND, Time};
+use interleave_design::{Access, CacheRules};
+use interleave_model::types::{SECOND, Time};
+use interleave_sim::declare::Unhashed;
+use interleave_sim::load::MAX_KEYS;
+use interleave_sim::request::{Wait, Waypoint};
 
 /// A node of a cache. A crash empties it.
 #[derive(Clone, Debug, Hash)]

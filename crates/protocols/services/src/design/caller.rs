@@ -10,11 +10,11 @@ use super::nodes::Nodes;
 use super::plan::Plan;
 use super::routes::Routes;
 use super::trace;
-use crate::blueprint::{Access, Call, Details, Guards, Kind, Part};
-use crate::sim::declare::Unhashed;
-use crate::sim::request::{Visit, Wait, Waypoint};
-use crate::types::{MILLISECOND, NodeId, SECOND, Time};
-use crate::view::Value;
+use interleave_design::{Access, Call, Details, Guards, Kind, Part};
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_model::view::Value;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::request::{Visit, Wait, Waypoint};
 
 /// How long a caller waits for a cache beside the callee, unless that coalesces.
 const CACHE_TIMEOUT: Time = 100 * MILLISECOND;

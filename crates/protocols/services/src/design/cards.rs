@@ -8,12 +8,12 @@ use super::machine::{Machine, Own};
 use super::node::{Node, authority, lost_writes};
 use super::nodes::Nodes;
 use super::plan::Plan;
-use crate::blueprint::{CONTROL, Details, Gap, Kind};
-use crate::protocols::blocks::phrases::counted;
-use crate::sim::meter::Metric;
-use crate::sim::truth::Truth;
-use crate::types::{NodeId, SECOND};
-use crate::view::{Board, Card, CardLine, Icon, Stack, Tone};
+use interleave_blocks::phrases::counted;
+use interleave_design::{CONTROL, Details, Gap, Kind};
+use interleave_model::types::{NodeId, SECOND};
+use interleave_model::view::{Board, Card, CardLine, Icon, Stack, Tone};
+use interleave_sim::meter::Metric;
+use interleave_sim::truth::Truth;
 
 pub const TOPICS: &[&str] = &[
     "rate",

@@ -14,10 +14,10 @@ use super::info::{Flaws, Note};
 use super::messages::{Msg, Timer};
 use super::nodes::Nodes;
 use super::plan::Plan;
-use crate::blueprint::{DatabaseRules, Details};
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, SECOND, Time};
-use crate::view::Value;
+use interleave_design::{DatabaseRules, Details};
+use interleave_model::types::{NodeId, SECOND, Time};
+use interleave_model::view::Value;
+use interleave_sim::protocol::Cx;
 
 /// After this long without a report, autoscaling replaces a replica.
 const REPLACE_AFTER: Time = 2 * SECOND;

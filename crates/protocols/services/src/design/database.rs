@@ -14,10 +14,10 @@ use super::messages::{Ask, Failure, Msg, Receipt, Timer};
 use super::nodes::Nodes;
 use super::store::{Batch, Store};
 use super::trace;
-use crate::blueprint::{Access, DatabaseRules, Reads};
-use crate::sim::declare::Unhashed;
-use crate::sim::request::{Wait, Waypoint};
-use crate::types::{MILLISECOND, NodeId, Time};
+use interleave_design::{Access, DatabaseRules, Reads};
+use interleave_model::types::{MILLISECOND, NodeId, Time};
+use interleave_sim::declare::Unhashed;
+use interleave_sim::request::{Wait, Waypoint};
 
 /// The time between two looks at the replicas' progress.
 pub const REPAIR_PERIOD: Time = 500 * MILLISECOND;

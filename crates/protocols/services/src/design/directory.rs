@@ -2,7 +2,7 @@
 
 use super::nodes::Nodes;
 use super::plan::{Plan, Shard};
-use crate::types::{MILLISECOND, NodeId, Time};
+use interleave_model::types::{MILLISECOND, NodeId, Time};
 
 /// The time between two reports of a node.
 pub const REPORT_PERIOD: Time = 250 * MILLISECOND;

@@ -3,8 +3,8 @@
 use super::directory::Directory;
 use super::info::Flaws;
 use super::plan::Plan;
-use crate::blueprint::Part;
-use crate::sim::protocol::{Cx, Protocol};
+use interleave_design::Part;
+use interleave_sim::protocol::{Cx, Protocol};
 
 /// The design, what the node knows of the others, and the way to the kernel.
 pub struct Env<'a, 'c, P: Protocol> {

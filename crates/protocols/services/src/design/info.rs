@@ -6,10 +6,10 @@ use super::super::rpc::notes::{
 };
 use super::super::users::{ANSWERED, ERROR_SWALLOWED, NO_REQUEST_VANISHES};
 use super::messages::{Msg, Timer};
-use crate::blueprint::NODES_MAX;
-use crate::sim::info::*;
-use crate::sim::load_panels::{LATENCY, THROUGHPUT};
-use crate::view::Tone;
+use interleave_design::NODES_MAX;
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::load_panels::{LATENCY, THROUGHPUT};
 
 pub const INFO: &Info = &Info {
     id: "design",
@@ -116,7 +116,7 @@ const ROLES: &[RoleInfo] = &[
     ),
 ];
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         ErrorSwallowed = ERROR_SWALLOWED,
         /// A synchronous primary answers a write without waiting for its replicas.
@@ -164,7 +164,7 @@ impl Flaws {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// A read returns at least the version of its user's last acknowledged write.
         ReadYourWrites = "read_your_writes" {
@@ -195,7 +195,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A node has had no room for a request.
         Full = "full" {

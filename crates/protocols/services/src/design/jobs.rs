@@ -7,13 +7,13 @@ use super::env::{Engine, Env};
 use super::info::Note;
 use super::messages::{Ask, Failure, Msg, Outcome, Receipt, Timer};
 use super::trace;
-use crate::blueprint::{Kind, Mode, Part, WHOLE, Work};
-use crate::protocols::blocks::station::{Size, Station};
-use crate::sim::action::Delay;
-use crate::sim::protocol::{Cx, Protocol};
-use crate::sim::request::{Visit, Wait, Waypoint};
-use crate::types::{NodeId, SECOND, Time};
-use crate::view::Value;
+use interleave_blocks::station::{Size, Station};
+use interleave_design::{Kind, Mode, Part, WHOLE, Work};
+use interleave_model::types::{NodeId, SECOND, Time};
+use interleave_model::view::Value;
+use interleave_sim::action::Delay;
+use interleave_sim::protocol::{Cx, Protocol};
+use interleave_sim::request::{Visit, Wait, Waypoint};
 
 /// The longest work, which outlasts every run. The tail of a wide distribution would overflow a time.
 const WORK_MAX: Time = 24 * 3_600 * SECOND;

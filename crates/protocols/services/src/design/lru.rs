@@ -1,7 +1,7 @@
 //! A map of limited size that evicts the least recently used key.
 
 use super::table::Table;
-use crate::sim::chunks::Chunks;
+use interleave_sim::chunks::Chunks;
 
 /// The slot that closes the ring of all others. It holds no key.
 const HEAD: u32 = 0;
@@ -91,7 +91,7 @@ impl<T: Clone> Lru<T> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::rng::Rng;
+    use interleave_sim::rng::Rng;
 
     #[test]
     fn behaves_as_a_list_in_the_order_of_use() {

@@ -15,9 +15,9 @@ use super::plan::Plan;
 use super::queue::Queue;
 use super::service::{Duty, Replica};
 use super::users::Users;
-use crate::blueprint::{Details, Kind};
-use crate::sim::load::Arrival;
-use crate::types::NodeId;
+use interleave_design::{Details, Kind};
+use interleave_model::types::NodeId;
+use interleave_sim::load::Arrival;
 
 /// A node of a part.
 #[derive(Clone, Debug, Hash)]

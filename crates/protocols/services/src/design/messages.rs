@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use super::directory::{Directory, Report};
 use super::store::{Batch, Store};
-use crate::blueprint::Access;
+use interleave_design::Access;
 
-crate::messages! {
+interleave_sim::messages! {
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
     pub enum Msg {
@@ -37,7 +37,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     pub enum Timer {
         /// A worker has done its own work on a request.
         Work = "work",

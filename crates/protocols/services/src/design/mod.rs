@@ -80,19 +80,19 @@ use self::messages::{Msg, Timer};
 use self::node::Node;
 use self::plan::Plan;
 use super::users::USERS;
-use crate::blueprint::{self, Blueprint};
-use crate::service::Nothing;
-use crate::sim::Demand;
-use crate::sim::info::{Info, Params};
-use crate::sim::load::{Arrival, USUAL_SIZE, size_with};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::session::{LinkConditions, Setup};
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Board, Card, Field, Icon, MessageView, NodeView, Tone};
+use interleave_design::{self as design, Blueprint};
+use interleave_model::spec::Nothing;
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Board, Card, Field, Icon, MessageView, NodeView, Tone};
+use interleave_sim::Demand;
+use interleave_sim::info::{Info, Params};
+use interleave_sim::load::{Arrival, USUAL_SIZE, size_with};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::session::{LinkConditions, Setup};
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 /// A design.
 #[derive(Clone, Debug)]
@@ -176,7 +176,7 @@ impl Protocol for Design {
         let round_trip = setup.slowest_link(LinkConditions::default()).round_trip();
         let empty = Design { seed: setup.seed, round_trip, ..Design::new(&setup.params) };
         let is_goal =
-            |id: &&str| setup.given.iter().any(|(_, it)| it[..] == [blueprint::PROMISE, *id]);
+            |id: &&str| setup.given.iter().any(|(_, it)| it[..] == [design::PROMISE, *id]);
         let goals = Property::INFOS.iter().map(|property| property.id).filter(is_goal).collect();
         match Blueprint::of(setup) {
             Ok(blueprint) => {
@@ -199,7 +199,7 @@ impl Protocol for Design {
 
     fn given(&self, _node: &mut Node, words: &[&str]) -> Result<(), String> {
         match words.first() {
-            Some(first) if blueprint::KEYWORDS.contains(first) || *first == blueprint::PROMISE => {
+            Some(first) if design::KEYWORDS.contains(first) || *first == design::PROMISE => {
                 self.problem.clone().map_or(Ok(()), Err)
             }
             _ => Err("a design takes no given states".to_string()),

@@ -7,7 +7,7 @@ use super::database::Database;
 use super::machine::{Machine, Own};
 use super::plan::Plan;
 use super::users::Users;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
 
 /// The state of a node.
 #[derive(Clone, Debug, Hash)]

@@ -2,7 +2,7 @@
 
 use std::ops::{BitAnd, BitOr, Sub};
 
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
 
 /// A set of the at most 64 nodes of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::nodes::Nodes;
-use crate::blueprint::{Access, Blueprint, Call, Gap, Kind, Part, WHOLE};
-use crate::protocols::blocks::placement::hash;
-use crate::sim::region::same_name;
-use crate::types::NodeId;
+use interleave_blocks::placement::hash;
+use interleave_design::{Access, Blueprint, Call, Gap, Kind, Part, WHOLE};
+use interleave_model::types::NodeId;
+use interleave_sim::region::same_name;
 
 /// A design with the tables that handlers need.
 #[derive(Debug)]

@@ -8,11 +8,11 @@ use super::machine::Own;
 use super::node::{Node, authority};
 use super::plan::Plan;
 use super::users::{StaleRead, Users};
-use crate::blueprint::{Access, Details, Kind, Reads};
-use crate::protocols::blocks::phrases::counted;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Span};
+use interleave_blocks::phrases::counted;
+use interleave_design::{Access, Details, Kind, Reads};
+use interleave_model::types::{NodeId, NodeNames, Span};
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 /// What the properties have already looked at.
 #[derive(Clone, Debug, Default, Hash)]

@@ -8,10 +8,10 @@ use super::info::Note;
 use super::jobs::Jobs;
 use super::messages::{Ask, Failure, Receipt};
 use super::trace;
-use crate::blueprint::QueueRules;
-use crate::sim::declare::Unhashed;
-use crate::sim::request::{Visit, Wait, Waypoint};
-use crate::types::Time;
+use interleave_design::QueueRules;
+use interleave_model::types::Time;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::request::{Visit, Wait, Waypoint};
 
 /// A node of a queue. All of it is on stable storage.
 #[derive(Clone, Debug, Hash)]
@@ -144,7 +144,7 @@ impl Queue {
             workers += each * env.directory.ready(env.plan.nodes(call.callee)).len();
             out += backlog.out.len() as u32;
         }
-        env.cx.count_jobs(crate::sim::Jobs::new(self.waiting(), out, workers.max(out).max(1)));
+        env.cx.count_jobs(interleave_sim::Jobs::new(self.waiting(), out, workers.max(out).max(1)));
     }
 
     /// Handles the end of a delivery.

@@ -7,9 +7,9 @@ use super::caller::longest_call;
 use super::machine::{Machine, Own};
 use super::node::{Node, authority};
 use super::plan::Plan;
-use crate::blueprint::{Call, Details, Gap, Kind, Part, Work};
-use crate::protocols::blocks::phrases::counted;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_blocks::phrases::counted;
+use interleave_design::{Call, Details, Gap, Kind, Part, Work};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 
 /// The time for the probes, reports and snapshots that every design needs.
 const REPAIRS: Time = 3 * SECOND;

@@ -6,8 +6,8 @@ use super::info::Note;
 use super::messages::{Ask, Msg, Timer};
 use super::nodes::Nodes;
 use super::plan::Plan;
-use crate::blueprint::{Access, Call, Details, Kind, Part, Reads, Workers};
-use crate::types::{NodeId, SECOND, Time};
+use interleave_design::{Access, Call, Details, Kind, Part, Reads, Workers};
+use interleave_model::types::{NodeId, SECOND, Time};
 
 /// After so many health checks without an answer, a server is down.
 const CHECKS_MISSED_MAX: u8 = 2;

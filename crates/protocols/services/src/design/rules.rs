@@ -2,7 +2,7 @@
 
 use super::info::{Flaw, Note};
 use super::messages::Timer;
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 pub const RULES: &[RuleGroup] = &[
     RuleGroup {

@@ -4,8 +4,8 @@ use super::directory::Report;
 use super::env::{Engine, Env};
 use super::info::Note;
 use super::messages::Timer;
-use crate::blueprint::WHOLE;
-use crate::types::Time;
+use interleave_design::WHOLE;
+use interleave_model::types::Time;
 
 /// Whether a replica takes requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -2,8 +2,8 @@
 //! within its time for failover.
 
 use super::info::Flaws;
-use crate::blueprint::CONTROL;
-use crate::sim::rng::Rng;
+use interleave_design::CONTROL;
+use interleave_sim::rng::Rng;
 
 /// The messages whose loss or late arrival can confuse a shard.
 const KINDS: [&str; 5] = ["Replicate", "Replicated", "Snapshot", "Report", "Orders"];

@@ -1,6 +1,6 @@
 //! A value for each key, in a form that keyframes can share.
 
-use crate::sim::chunks::Chunks;
+use interleave_sim::chunks::Chunks;
 
 /// A value for each small number. One that was never set is the default.
 #[derive(Clone, Debug, Default, Hash)]

@@ -1,9 +1,9 @@
 //! The words in the trace of a request.
 
 use super::messages::{Ask, Failure, Receipt};
-use crate::blueprint::{Access, Kind};
-use crate::sim::request::{Visit, Waypoint};
-use crate::view::Tone;
+use interleave_design::{Access, Kind};
+use interleave_model::view::Tone;
+use interleave_sim::request::{Visit, Waypoint};
 
 pub fn plain(visit: Visit, text: impl Into<String>) -> Waypoint {
     Waypoint::Remark(visit, Tone::Neutral, text.into())

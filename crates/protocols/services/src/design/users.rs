@@ -9,11 +9,11 @@ use super::plan::Plan;
 use super::store::Store;
 use super::table::Table;
 use super::trace;
-use crate::blueprint::WHOLE;
-use crate::sim::load::{Arrival, Fate};
-use crate::sim::request::{Visit, Waypoint};
-use crate::sim::rng::mix;
-use crate::types::Time;
+use interleave_design::WHOLE;
+use interleave_model::types::Time;
+use interleave_sim::load::{Arrival, Fate};
+use interleave_sim::request::{Visit, Waypoint};
+use interleave_sim::rng::mix;
 
 /// The users' memory. No crash erases it, since they are people and not a machine.
 #[derive(Clone, Debug, Default, Hash)]

@@ -7,9 +7,9 @@ use super::messages::{Ask, Msg, Receipt};
 use super::node::Node;
 use super::plan::Plan;
 use super::service::Duty;
-use crate::blueprint::{Access, Kind};
-use crate::sim::truth::Truth;
-use crate::view::{Field, MessageView, NodeView, Value};
+use interleave_design::{Access, Kind};
+use interleave_model::view::{Field, MessageView, NodeView, Value};
+use interleave_sim::truth::Truth;
 
 pub fn role(node: &Node) -> Role {
     match (node, node.own()) {

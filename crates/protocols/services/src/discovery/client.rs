@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use super::info::Note;
 use super::{Discovery, Msg, REGISTRY, Timer};
-use crate::protocols::services::users::Users;
-use crate::sim::load::Fate;
-use crate::sim::protocol::Cx;
-use crate::types::{MILLISECOND, NodeId, Time};
-use crate::view::Value;
+use crate::users::Users;
+use interleave_model::types::{MILLISECOND, NodeId, Time};
+use interleave_model::view::Value;
+use interleave_sim::load::Fate;
+use interleave_sim::protocol::Cx;
 
 /// The longest ejection, as a multiple of the first. Envoy has 30 s and 300 s.
 const EJECTIONS_MAX: u32 = 10;

@@ -1,12 +1,12 @@
 //! The static description: parameters, flaws, properties and notes.
 
 use super::{Depth, Msg, Timer};
-use crate::protocols::services::users::{ANSWERED, ERROR_SWALLOWED, NO_REQUEST_VANISHES};
-use crate::sim::info::*;
-use crate::sim::load::MAX_QUEUE;
-use crate::sim::load_panels::{LATENCY, OUTCOME, THROUGHPUT};
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use crate::users::{ANSWERED, ERROR_SWALLOWED, NO_REQUEST_VANISHES};
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::load::MAX_QUEUE;
+use interleave_sim::load_panels::{LATENCY, OUTCOME, THROUGHPUT};
 
 pub const LEASES: &str = "Eureka: registering, renewing and cancelling a lease";
 pub const WARM_UP: &str = "Eureka: a registry that starts empty waits before it answers";
@@ -56,7 +56,7 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How long a registration lasts. An instance renews it after a third of this time.
         LEASE: Duration = "lease" {
@@ -98,7 +98,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         ErrorSwallowed = ERROR_SWALLOWED,
         /// The registry keeps an instance until it deregisters.
@@ -120,7 +120,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         NoRequestVanishes = NO_REQUEST_VANISHES,
         /// Every instance in a list that the registry gives out has a lease at that moment.
@@ -145,7 +145,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// An instance got a lease.
         Registered = "registered" {

@@ -2,9 +2,9 @@
 
 use super::info::Note;
 use super::{CLIENT, Depth, Discovery, Msg, REGISTRY, RENEWALS, Timer};
-use crate::protocols::services::server::Server;
-use crate::sim::protocol::Cx;
-use crate::types::Time;
+use crate::server::Server;
+use interleave_model::types::Time;
+use interleave_sim::protocol::Cx;
 
 #[derive(Clone, Debug, Hash)]
 #[doc(hidden)]

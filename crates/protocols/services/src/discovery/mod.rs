@@ -47,22 +47,22 @@ use self::instance::Instance;
 use self::registry::Registry;
 use super::server::letter;
 use super::users::USERS;
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::Arrival;
-use crate::sim::load::size_with;
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Arrangement, Board, Card, Field, MessageView, NodeView};
 use info::{Flaw, Note, Param};
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Arrangement, Board, Card, Field, MessageView, NodeView};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::Arrival;
+use interleave_sim::load::size_with;
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 /// The client takes the users' requests.
 const CLIENT: NodeId = USERS;
@@ -115,7 +115,7 @@ enum Node {
     Instance(Instance),
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between nodes.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -166,7 +166,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// A user stops waiting.
         Patience = "patience",

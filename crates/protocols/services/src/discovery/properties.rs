@@ -6,11 +6,11 @@ use super::client::Client;
 use super::info::Property;
 use super::registry::{Act, Registry};
 use super::{CLIENT, Discovery, Node, REGISTRY};
-use crate::protocols::blocks::phrases::counted;
-use crate::sim::protocol::Servers;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
+use interleave_blocks::phrases::counted;
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_sim::protocol::Servers;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 /// The leases that the registry has granted.
 #[derive(Clone, Default, Hash)]

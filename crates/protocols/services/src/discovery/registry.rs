@@ -5,9 +5,9 @@ use std::hash::{Hash, Hasher};
 
 use super::info::Note;
 use super::{CLIENT, Discovery, Msg, Timer};
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
-use crate::view::Value;
+use interleave_model::types::{NodeId, Time};
+use interleave_model::view::Value;
+use interleave_sim::protocol::Cx;
 
 #[derive(Clone, Debug, Default, Hash)]
 #[doc(hidden)]

@@ -2,7 +2,7 @@
 
 use super::Timer;
 use super::info::{Flaw, LEASES, Note, WARM_UP};
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 pub const RULES: &[RuleGroup] = &[
     RuleGroup {

@@ -3,15 +3,17 @@
 use super::client::Client;
 use super::registry::{Entry, Registry};
 use super::{CLIENT, Discovery, FIRST_INSTANCE, Msg, Node, REGISTRY};
-use crate::order::SortShort;
-use crate::protocols::blocks::phrases::counted;
-use crate::protocols::services::server::{field, millis};
-use crate::protocols::services::users;
-use crate::sim::meter::Metric;
-use crate::sim::protocol::Servers;
-use crate::sim::truth::Truth;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Board, Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Tone, Value};
+use crate::server::{field, millis};
+use crate::users;
+use interleave_blocks::phrases::counted;
+use interleave_model::sort::SortShort;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
+    Board, Card, CardLine, Chip, Field, Icon, MessageView, NodeView, Tone, Value,
+};
+use interleave_sim::meter::Metric;
+use interleave_sim::protocol::Servers;
+use interleave_sim::truth::Truth;
 
 pub fn node(protocol: &Discovery, node: &Node) -> NodeView {
     let (role, letter, tone, fields) = match node {

@@ -5,8 +5,8 @@ use std::ops::RangeInclusive;
 use super::super::rpc::{Service, Stage, Target};
 use super::super::users::USERS;
 use super::info::{LONGEST, RETRIES_MAX, WORKERS_MAX};
-use crate::sim::load::MAX_QUEUE;
-use crate::types::{MICROSECOND, MILLISECOND, NodeId, NodeNames, SECOND, Span, Time};
+use interleave_model::types::{MICROSECOND, MILLISECOND, NodeId, NodeNames, SECOND, Span, Time};
+use interleave_sim::load::MAX_QUEUE;
 
 /// The most calls that the line of a service can name.
 const CALLS_MAX: u32 = 200;

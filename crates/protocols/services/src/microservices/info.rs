@@ -2,15 +2,15 @@
 
 use super::super::rpc::{Msg, Timer, view};
 use super::super::users::{ANSWERED, ERROR_SWALLOWED, NO_REQUEST_VANISHES};
-use crate::protocols::services::rpc::notes::{
+use crate::rpc::notes::{
     BREAKER_CLOSED, BREAKER_OPENED, BUDGET_SPENT, BULKHEAD_FULL, DROPPED, FAILED_FAST, FALLBACK,
     HEDGED, LOOP_DETECTED, TRIAL,
 };
-use crate::sim::info::*;
-use crate::sim::load::MAX_QUEUE;
-use crate::sim::load_panels::{LATENCY, OUTCOME, THROUGHPUT};
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::types::{MILLISECOND, SECOND, Time};
+use interleave_model::types::{MILLISECOND, SECOND, Time};
+use interleave_sim::info::*;
+use interleave_sim::load::MAX_QUEUE;
+use interleave_sim::load_panels::{LATENCY, OUTCOME, THROUGHPUT};
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 /// The longest service time or timeout.
 pub const LONGEST: Time = 60 * SECOND;
@@ -45,7 +45,7 @@ pub const INFO: &Info = &Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How long a service works on a call before it calls others. For one service: `given n3
         /// time=5ms calls n4 and n5 then n6`.
@@ -82,7 +82,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         ErrorSwallowed = ERROR_SWALLOWED,
         /// A call that times out does not return its permit to the bulkhead.
@@ -103,7 +103,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         NoRequestVanishes = NO_REQUEST_VANISHES,
         /// A service answers only when each of its calls that is not optional has been answered.
@@ -130,7 +130,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         BulkheadFull = BULKHEAD_FULL,
         Hedged = HEDGED,

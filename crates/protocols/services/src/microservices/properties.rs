@@ -2,8 +2,8 @@
 
 use super::super::rpc::{Deed, Node};
 use super::info::Property;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeNames, Span, Time};
+use interleave_model::types::{NodeNames, Span, Time};
+use interleave_sim::verdict::Verdicts;
 
 /// Checks the latest event of a service.
 pub fn check(node: &Node, patience: Time, names: NodeNames, verdicts: &mut Verdicts) {

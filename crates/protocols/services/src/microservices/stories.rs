@@ -1,8 +1,8 @@
 //! Random call graphs for fuzzing.
 
 use super::info::{Flaw, Param};
-use crate::sim::info::Params;
-use crate::sim::rng::Rng;
+use interleave_sim::info::Params;
+use interleave_sim::rng::Rng;
 
 /// Only so many services make calls, because calls and retries multiply with each tier.
 const CALLERS: u32 = 3;

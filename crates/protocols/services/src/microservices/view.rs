@@ -5,11 +5,11 @@ use std::rc::Rc;
 use super::super::rpc::{Node, Stage, view};
 use super::super::users::USERS;
 use super::{GATEWAY, Microservices};
-use crate::sim::load::Slowdown;
-use crate::sim::protocol::Servers;
-use crate::sim::truth::Truth;
-use crate::types::{NodeId, NodeNames, Span};
-use crate::view::{Arrangement, Board, Card, CardLine, Chip, Icon, Tone};
+use interleave_model::types::{NodeId, NodeNames, Span};
+use interleave_model::view::{Arrangement, Board, Card, CardLine, Chip, Icon, Tone};
+use interleave_sim::load::Slowdown;
+use interleave_sim::protocol::Servers;
+use interleave_sim::truth::Truth;
 
 /// Puts the cards on the board.
 pub fn fill(board: &mut Board, servers: &Servers<'_, Microservices>, truth: Truth<'_>) {

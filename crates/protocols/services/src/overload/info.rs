@@ -3,15 +3,15 @@
 use super::super::rpc::{Msg, Timer, view};
 use super::super::users::{ANSWERED, ERROR_SWALLOWED, NO_REQUEST_VANISHES};
 use super::Spacing;
-use crate::protocols::services::rpc::notes::{
+use crate::rpc::notes::{
     BACKOFF, BREAKER_CLOSED, BREAKER_OPENED, BUDGET_SPENT, DROPPED, FAILED_FAST, RATE_LIMITED,
     SHED, TRIAL,
 };
-use crate::sim::info::*;
-use crate::sim::load::{MAX_QUEUE, MAX_RATE};
-use crate::sim::load_panels::{LATENCY, THROUGHPUT};
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::types::{MILLISECOND, SECOND};
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_sim::info::*;
+use interleave_sim::load::{MAX_QUEUE, MAX_RATE};
+use interleave_sim::load_panels::{LATENCY, THROUGHPUT};
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 pub const INFO: &Info = &Info {
     id: "overload",
@@ -34,7 +34,7 @@ pub const INFO: &Info = &Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How long a worker needs for a call.
         SERVICE: Duration = "service" { default: 100 * MILLISECOND, bounds: 100..=10 * SECOND },
@@ -80,7 +80,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         ErrorSwallowed = ERROR_SWALLOWED,
         /// Each request gets a new client, and with it a full retry budget.
@@ -111,7 +111,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         NoRequestVanishes = NO_REQUEST_VANISHES,
         /// With a retry budget, the users send at most 5 retries, plus 1 for every 10 successes.
@@ -158,7 +158,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         Backoff = BACKOFF,
         BudgetSpent = BUDGET_SPENT,

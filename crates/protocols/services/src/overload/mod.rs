@@ -51,21 +51,21 @@ mod view;
 use super::cures::{Backoff, BreakerRule};
 use super::rpc::{self, Flaws, Msg, Node, Policy, Service};
 use super::users::{self, USERS};
-use crate::protocols::blocks::warnings::{ROOM_FOR_BURSTS, unless_longer};
-use crate::service::Nothing;
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::load::Arrival;
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Arrangement, Board, MessageView, NodeView};
 use info::{Flaw, Param};
+use interleave_blocks::warnings::{ROOM_FOR_BURSTS, unless_longer};
+use interleave_model::spec::Nothing;
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Arrangement, Board, MessageView, NodeView};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::load::Arrival;
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 use properties::{Admissions, Attempts, Monitor};
 
 const SERVER: NodeId = NodeId(1);
@@ -297,7 +297,7 @@ impl Protocol for Overload {
             && longest < Param::TIMEOUT.get(params)
             && Param::QUEUE.get(params) >= ROOM_FOR_BURSTS
             && (!Param::RATE_LIMIT.get(params) || 4 * rate <= Param::LIMIT.get(params))
-            && 2 * rate * Param::SERVICE.get(params) <= workers * crate::types::SECOND
+            && 2 * rate * Param::SERVICE.get(params) <= workers * interleave_model::types::SECOND
     }
 
     fn waive(&self, verdicts: &mut Verdicts) {

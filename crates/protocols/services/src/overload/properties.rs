@@ -7,8 +7,8 @@ use super::super::rpc::{Deed, Node};
 use super::super::users::USERS;
 use super::SERVER;
 use super::info::Property;
-use crate::sim::verdict::Verdicts;
-use crate::types::{SECOND, Span, Time};
+use interleave_model::types::{SECOND, Span, Time};
+use interleave_sim::verdict::Verdicts;
 
 /// The retries that a full budget allows: half of its tokens.
 const FIRST_RETRIES: u64 = 5;

@@ -3,10 +3,10 @@
 use super::super::rpc::{Node, view};
 
 use super::SERVER;
-use crate::sim::load::{Slowdown, decimal};
-use crate::sim::truth::Truth;
-use crate::types::SECOND;
-use crate::view::{Card, CardLine, Chip, Icon, Tone};
+use interleave_model::types::SECOND;
+use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
+use interleave_sim::load::{Slowdown, decimal};
+use interleave_sim::truth::Truth;
 
 /// The users: their load, their failures, and what they do about those.
 pub fn users(node: &Node, truth: Truth<'_>) -> Card {

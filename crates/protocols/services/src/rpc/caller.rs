@@ -7,9 +7,9 @@ use super::config::{Policy, Stage, Target};
 use super::job::{Attempt, AttemptId, Call, Deed, Failure, Job};
 use super::travel::Travel;
 use super::{Msg, Rpc, Timer, notes};
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
-use crate::view::Value;
+use interleave_model::types::{NodeId, Time};
+use interleave_model::view::Value;
+use interleave_sim::protocol::Cx;
 
 /// What a node remembers about a server that it calls.
 #[derive(Clone, Debug, Default, Hash)]

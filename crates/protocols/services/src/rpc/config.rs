@@ -1,8 +1,8 @@
 //! What a node does with a job, and which cures it uses.
 
 use super::super::cures::{Backoff, BreakerRule};
-use crate::sim::declare::Unhashed;
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::declare::Unhashed;
 
 /// The work of a node.
 #[derive(Clone, Debug, Default, Hash)]

@@ -1,8 +1,8 @@
 //! Jobs, their calls and attempts, and what the properties learn about them.
 
 use super::config::Target;
-use crate::sim::declare::Unhashed;
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::declare::Unhashed;
 
 /// Names an attempt at the node that makes it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -21,15 +21,15 @@ pub use config::{Flaws, Policy, Service, Stage, Target};
 pub use job::{AttemptId, Deed, Failure};
 pub use node::Node;
 
-use crate::sim::protocol::Protocol;
-use crate::types::Time;
+use interleave_model::types::Time;
+use interleave_sim::protocol::Protocol;
 
 /// A protocol that consists of such nodes.
 pub trait Rpc: Protocol<Msg = Msg> {}
 
 impl<P: Protocol<Msg = Msg>> Rpc for P {}
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between callers and servers.
     #[derive(Clone, Debug, Hash)]
     pub enum Msg {
@@ -61,7 +61,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     pub enum Timer {
         /// A worker has done its own part of a job.
         Work = "work",

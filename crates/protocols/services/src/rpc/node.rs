@@ -9,12 +9,12 @@ use super::config::{Service, Stage};
 use super::job::{AttemptId, Call, Deed, Failure, Job, Order, Origin};
 use super::pace::Pace;
 use super::{Msg, Rpc, Timer, notes};
-use crate::sim::Jobs;
-use crate::sim::action::Delay;
-use crate::sim::declare::Unhashed;
-use crate::sim::load::Fate;
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::Jobs;
+use interleave_sim::action::Delay;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::load::Fate;
+use interleave_sim::protocol::Cx;
 
 /// The users, or a server.
 #[derive(Clone, Debug, Hash)]

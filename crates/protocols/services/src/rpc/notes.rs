@@ -1,7 +1,7 @@
 //! The notes of callers and servers. An engine lists those of the cures that it offers.
 
-use crate::sim::info::Importance::{Detail, Step, Turn};
-use crate::sim::info::{MarkKind, NoteInfo};
+use interleave_sim::info::Importance::{Detail, Step, Turn};
+use interleave_sim::info::{MarkKind, NoteInfo};
 
 pub const BACKOFF: NoteInfo = NoteInfo::new(
     "backoff",

@@ -1,6 +1,6 @@
 //! How long a server's jobs have taken lately.
 
-use crate::types::Time;
+use interleave_model::types::Time;
 
 /// The service times of the last two jobs, by the server's own clock.
 #[derive(Clone, Copy, Debug, Default, Hash)]

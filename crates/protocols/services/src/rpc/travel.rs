@@ -1,6 +1,6 @@
 //! How long calls and their answers travel, as a caller has measured it.
 
-use crate::types::Time;
+use interleave_model::types::Time;
 
 /// The smoothed time and its variation, by the rules that RFC 6298, §2 has for a round trip. Only the
 /// variation begins at 0.

@@ -4,12 +4,12 @@ use super::super::cures::Phase;
 use super::super::server::field;
 use super::super::users::{self, USERS};
 use super::{Failure, Msg, Node};
-use crate::sim::info::RoleInfo;
-use crate::sim::load::{Slowdown, decimal};
-use crate::sim::meter::Metric;
-use crate::sim::truth::Truth;
-use crate::types::{NodeId, Span};
-use crate::view::{Card, Chip, Field, MessageView, NodeView, Tone, Value};
+use interleave_model::types::{NodeId, Span};
+use interleave_model::view::{Card, Chip, Field, MessageView, NodeView, Tone, Value};
+use interleave_sim::info::RoleInfo;
+use interleave_sim::load::{Slowdown, decimal};
+use interleave_sim::meter::Metric;
+use interleave_sim::truth::Truth;
 
 /// The roles of the nodes.
 pub const ROLES: &[RoleInfo] = &[

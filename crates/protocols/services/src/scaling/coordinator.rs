@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::info::Note;
 use super::{Job, Msg, Scaling, Timer, USERS};
-use crate::sim::Jobs;
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, SECOND, Time};
+use interleave_model::types::{NodeId, SECOND, Time};
+use interleave_sim::Jobs;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Cx;
 
 /// Throughputs are whole numbers of this many parts of a request a second.
 pub const THOUSANDTHS: u64 = 1_000;

@@ -1,12 +1,12 @@
 //! The static description: parameters, flaws, properties, notes and rules.
 
 use super::{Msg, Timer};
-use crate::protocols::services::users::{ANSWERED, ERROR_SWALLOWED, NO_REQUEST_VANISHES};
-use crate::sim::info::*;
-use crate::sim::load_panels::{LATENCY, THROUGHPUT};
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use crate::users::{ANSWERED, ERROR_SWALLOWED, NO_REQUEST_VANISHES};
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::load_panels::{LATENCY, THROUGHPUT};
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 /// The title of the plot of the throughput over the number of servers.
 pub const CURVE: &str = "throughput by number of servers";
@@ -60,7 +60,7 @@ pub const INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// The work of a request that only the coordinator can do.
         SERIAL: Duration = "serial" { default: 20 * MILLISECOND, bounds: 0..=10 * SECOND },
@@ -83,7 +83,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         ErrorSwallowed = ERROR_SWALLOWED,
         /// The coordinator counts the results that arrive, instead of the servers that have sent
@@ -96,7 +96,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         NoRequestVanishes = NO_REQUEST_VANISHES,
         /// Every answer equals the sum that a single server would compute.
@@ -109,7 +109,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// The number of servers in use has changed.
         Scaled = "scaled" {

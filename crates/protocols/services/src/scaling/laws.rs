@@ -2,7 +2,7 @@
 
 use super::Scaling;
 use super::coordinator::THOUSANDTHS;
-use crate::types::SECOND;
+use interleave_model::types::SECOND;
 
 /// The Universal Scalability Law, γN / (1 + α(N − 1) + βN(N − 1)), in [`THOUSANDTHS`].
 ///
@@ -23,8 +23,8 @@ pub fn amdahl(protocol: &Scaling, workers: u32) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::info::Params;
-    use crate::sim::protocol::Protocol;
+    use interleave_sim::info::Params;
+    use interleave_sim::protocol::Protocol;
 
     /// The R package `usl` fits α = 0.0277285, β = 0.0001044 and γ = 89.995 to its SPEC SDM91 data.
     /// It reports a peak of 1,884 at 96.5 processors, and Amdahl's limit of 3,246.

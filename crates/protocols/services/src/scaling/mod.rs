@@ -41,21 +41,21 @@ use self::coordinator::Coordinator;
 use self::worker::Worker;
 use super::server::letter;
 use super::users::{USERS, Users};
-use crate::protocols::blocks::warnings::{ROOM_FOR_BURSTS, unless_longer};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Demand;
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params, StagePart};
-use crate::sim::load::{Arrival, Fate};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::recovery::PROMPT;
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Arrangement, Board, Card, MessageView, NodeView, Panel};
 use info::{Flaw, Note, Param, Property};
+use interleave_blocks::warnings::{ROOM_FOR_BURSTS, unless_longer};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Arrangement, Board, Card, MessageView, NodeView, Panel};
+use interleave_sim::Demand;
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params, StagePart};
+use interleave_sim::load::{Arrival, Fate};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 const COORDINATOR: NodeId = NodeId(1);
 const FIRST_WORKER: NodeId = NodeId(2);
@@ -107,7 +107,7 @@ impl Job {
     }
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between nodes.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -148,7 +148,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// A user stops waiting.
         Patience = "patience",

@@ -6,18 +6,18 @@ use super::coordinator::{Coordinator, Progress, THOUSANDTHS};
 use super::info::{CAPACITY, CURVE, TIMES};
 use super::worker::Task;
 use super::{COORDINATOR, FIRST_WORKER, Msg, Node, Scaling, laws};
-use crate::protocols::blocks::phrases::counted;
-use crate::protocols::services::server::{field, millis};
-use crate::protocols::services::users;
-use crate::service::Shortcut;
-use crate::sim::load::Slowdown;
-use crate::sim::protocol::Servers;
-use crate::sim::truth::Truth;
-use crate::types::{MILLISECOND, NodeId, SECOND, Time};
-use crate::view::{
+use crate::server::{field, millis};
+use crate::users;
+use interleave_blocks::phrases::counted;
+use interleave_model::spec::Shortcut;
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_model::view::{
     Axis, Board, Card, CardLine, Count, Field, Form, Icon, Level, MessageView, NodeView, Panel,
     Series, Tone, Unit, Value,
 };
+use interleave_sim::load::Slowdown;
+use interleave_sim::protocol::Servers;
+use interleave_sim::truth::Truth;
 
 /// A ceiling is drawn only up to so many times the curve's height, or it would flatten the curve.
 const HEADROOM: u64 = 4;

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::{COORDINATOR, FIRST_WORKER, Job, Msg, Scaling, TERMS, Timer};
-use crate::protocols::services::server::Server;
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
+use crate::server::Server;
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::protocol::Cx;
 
 #[derive(Clone, Debug, Hash)]
 #[doc(hidden)]

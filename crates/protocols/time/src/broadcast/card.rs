@@ -1,10 +1,10 @@
 //! What the stage shows: the cards of the processes, and the words on their messages.
 
 use super::{Broadcast, Msg, Order, Payload, State, TOKEN_HOLDER};
-use crate::service::Shortcut;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Card, Chip, Icon, Tone};
+use interleave_model::spec::Shortcut;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{Card, Chip, Icon, Tone};
+use interleave_sim::protocol::Servers;
 
 /// A card shows this many deliveries: the last ones.
 const DELIVERED_MAX: u64 = 4;

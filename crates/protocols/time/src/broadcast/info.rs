@@ -1,9 +1,9 @@
 //! The static description of the protocol: parameters, flaws, roles, properties and notes.
 
 use super::{Kind, Order, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -44,7 +44,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A process delivers a message.
         Delivered = "delivered" {
@@ -85,7 +85,7 @@ crate::notes! {
     }
 }
 
-crate::clocks! {
+interleave_sim::clocks! {
     pub(super) enum Clock {
         /// Vector time of broadcasts
         // It counts only delivered messages, not received ones that still wait.
@@ -93,7 +93,7 @@ crate::clocks! {
     }
 }
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Which order the processes keep when they deliver messages.
         ORDER: Choice<Order> = "order" {
@@ -117,7 +117,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A message waits for earlier messages of its sender, but not for messages that its sender
         /// had received.
@@ -140,7 +140,7 @@ crate::flaws! {
 
 const ORDERS: &str = "Hadzilacos and Toueg 1994";
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// Every process delivers each message at most once, and only if it was broadcast.
         Integrity = "integrity" {

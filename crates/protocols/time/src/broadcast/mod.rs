@@ -54,22 +54,22 @@ use std::rc::Rc;
 use info::{Clock, Flaw, Note, Param};
 pub use properties::Record;
 
-use crate::protocols::blocks::channel::{Channels, Packet};
-use crate::protocols::blocks::clocks::vector::Vector;
-use crate::protocols::blocks::holdback::HoldBack;
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Need;
-use crate::sim::chunks::Chunks;
-use crate::sim::command::Command;
-use crate::sim::command::FreshCommand;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::recovery::PROMPT;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Card, MessageView, NodeView, Panel};
+use interleave_blocks::channel::{Channels, Packet};
+use interleave_blocks::clocks::vector::Vector;
+use interleave_blocks::holdback::HoldBack;
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel};
+use interleave_sim::Need;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::command::Command;
+use interleave_sim::command::FreshCommand;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// After a recovery, a message is delivered within this time, with its causes and its position.
 const DELIVERY_US: Time = 10 * PROMPT;
@@ -171,7 +171,7 @@ pub enum Msg {
     Receipt(u64),
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The kinds of message, as users know them.
     enum Kind {
         /// A message to all processes, with the vector time of its sender.
@@ -195,7 +195,7 @@ impl Kind {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The process broadcasts something by itself.
         Say = "say",

@@ -7,11 +7,11 @@ use std::collections::BTreeSet;
 
 use super::info::Property;
 use super::{Broadcast, Done, Name, Order};
-use crate::protocols::blocks::clocks::vector::Vector;
-use crate::sim::chunks::Chunks;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames};
+use interleave_blocks::clocks::vector::Vector;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_sim::chunks::Chunks;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The history of broadcasts and deliveries.
 #[derive(Clone, Default, Hash)]

@@ -1,11 +1,11 @@
 //! Converts processes, messages and deliveries for display.
 
 use super::{Broadcast, Kind, Msg, Name, Order, Payload, State, TOKEN_HOLDER};
-use crate::sim::protocol::Servers;
-use crate::types::NodeNames;
-use crate::view::{
+use interleave_model::types::NodeNames;
+use interleave_model::view::{
     Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value, dotted,
 };
+use interleave_sim::protocol::Servers;
 
 /// The maximum number of deliveries that are shown for a process: the last ones.
 const CELLS_MAX: u64 = 200;
@@ -167,8 +167,8 @@ fn matrix(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::types::NodeId;
-    use crate::view::show_generation;
+    use interleave_model::types::NodeId;
+    use interleave_model::view::show_generation;
 
     #[test]
     fn a_message_is_named_by_its_number_and_its_sender() {

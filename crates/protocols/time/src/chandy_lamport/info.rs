@@ -1,11 +1,11 @@
 //! The static description of the protocol, and its rules in plain steps.
 
 use super::state::{Kind, Timer};
-use crate::sim::info::*;
-use crate::sim::rules::Trigger::{Command, Message};
-use crate::sim::rules::{Rule, RuleGroup};
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
+use interleave_sim::rules::Trigger::{Command, Message};
+use interleave_sim::rules::{Rule, RuleGroup};
 
 pub(super) const SNAPSHOT: &str = "last snapshot";
 
@@ -46,7 +46,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Whether branches send money by themselves, or only when they are told to.
         SPONTANEOUS: Flag = "spontaneous" { default: true },
@@ -111,7 +111,7 @@ pub(super) const RULES: &[RuleGroup] = &[
     },
 ];
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// Branches record their balances, but not the transfers in flight.
         ChannelsNotRecorded = "channels_not_recorded" {
@@ -127,7 +127,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// A transfer that arrived before its receiver recorded was sent before its sender
         /// recorded.
@@ -151,7 +151,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A branch has recorded its balance.
         Recorded = "recorded" {

@@ -44,16 +44,16 @@ use info::{Flaw, Note, Param};
 use properties::Judged;
 use state::{Body, Kind, Recording, State, Timer, Transfer};
 
-use crate::protocols::blocks::reliable::{self, Reliable, Timers, Wire};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::command::Command;
-use crate::sim::command::FreshCommand;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_blocks::reliable::{self, Reliable, Timers, Wire};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::command::Command;
+use interleave_sim::command::FreshCommand;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// The balance with which a branch opens, unless the scenario gives another.
 const OPENING: u64 = 100;

@@ -2,9 +2,9 @@
 
 use super::ChandyLamport;
 use super::info::Property;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The number of the last complete snapshot that has been checked.
 #[derive(Clone, Default, Hash)]

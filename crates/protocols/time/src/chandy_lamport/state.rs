@@ -1,10 +1,10 @@
 //! The state of a branch, and the messages.
 
 use super::OPENING;
-use crate::protocols::blocks::channel::Packet;
-use crate::protocols::blocks::reliable::{Reliable, Wire};
-use crate::sim::chunks::Chunks;
-use crate::types::NodeId;
+use interleave_blocks::channel::Packet;
+use interleave_blocks::reliable::{Reliable, Wire};
+use interleave_model::types::NodeId;
+use interleave_sim::chunks::Chunks;
 
 /// A message of the algorithm.
 #[derive(Clone, Debug, Hash)]
@@ -25,7 +25,7 @@ pub struct Transfer {
     pub(super) sent_after: u64,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The kinds of message, as users know them.
     pub(super) enum Kind {
         /// Money that has left one branch for another.
@@ -47,7 +47,7 @@ impl Kind {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     pub(super) enum Timer {
         /// A customer sends money to another branch.
         Customer = "customer",

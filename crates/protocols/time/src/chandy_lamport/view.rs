@@ -4,15 +4,15 @@ use super::ChandyLamport;
 use super::info::SNAPSHOT;
 use super::properties::Audit;
 use super::state::{Body, Kind, State, Transfer};
-use crate::protocols::blocks::channel::Packet;
-use crate::protocols::blocks::phrases::listed;
-use crate::protocols::blocks::reliable::Wire;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{
+use interleave_blocks::channel::Packet;
+use interleave_blocks::phrases::listed;
+use interleave_blocks::reliable::Wire;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
     Card, Chip, Field, Head, Icon, MatrixRow, MessageView, NodeView, Panel, Remark, Spot, Tone,
     Value,
 };
+use interleave_sim::protocol::Servers;
 
 pub(super) fn card(state: &State, names: NodeNames) -> Card {
     let card = match state.is_recording() {

@@ -1,9 +1,9 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
 use super::{Kind, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -48,7 +48,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Whether processes act by themselves, or only when they are told to.
         SPONTANEOUS: Flag = "spontaneous" { default: true },
@@ -60,7 +60,7 @@ crate::params! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A message has a later Lamport time than the receiver's clock, which is set forward.
         SetForward = "set_forward" {
@@ -78,7 +78,7 @@ crate::notes! {
     }
 }
 
-crate::clocks! {
+interleave_sim::clocks! {
     pub(super) enum Clock {
         /// Lamport clock
         Lamport = "lamport" { form: Counter, complete: true },
@@ -98,7 +98,7 @@ pub(super) const KNOBS: &[Knob] = &[
     },
 ];
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A receiver adds 1 to its Lamport clock but ignores the message's time.
         ReceiveWithoutMax = "receive_without_max" {
@@ -141,7 +141,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// If a happened before b, the Lamport time of a is less than that of b.
         ClockCondition = "clock_condition" {

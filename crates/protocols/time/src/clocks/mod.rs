@@ -50,18 +50,18 @@ mod view;
 use info::{Clock, Flaw, Note, Param};
 pub use properties::History;
 
-use crate::protocols::blocks::clocks::hybrid::Hybrid;
-use crate::protocols::blocks::clocks::lamport::Lamport;
-use crate::protocols::blocks::clocks::vector::Vector;
-use crate::service::{Nothing, Shortcut};
-use crate::sim::command::Command;
-use crate::sim::declare::Unhashed;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Remark, Value};
+use interleave_blocks::clocks::hybrid::Hybrid;
+use interleave_blocks::clocks::lamport::Lamport;
+use interleave_blocks::clocks::vector::Vector;
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark, Value};
+use interleave_sim::command::Command;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// How many events a process keeps for display.
 const SHOWN_MAX: usize = 48;
@@ -137,14 +137,14 @@ pub struct Message {
     event: u64,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     enum Kind {
         /// A message with the timestamps of its sender.
         Message,
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The process does something by itself.
         Act = "act",

@@ -6,12 +6,12 @@
 
 use super::info::Property;
 use super::{Clocks, EventKind, StampedEvent};
-use crate::protocols::blocks::clocks::hybrid::Hybrid;
-use crate::protocols::blocks::clocks::vector::Vector;
-use crate::sim::chunks::Chunks;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Span, Time};
+use interleave_blocks::clocks::hybrid::Hybrid;
+use interleave_blocks::clocks::vector::Vector;
+use interleave_model::types::{NodeId, NodeNames, Span, Time};
+use interleave_sim::chunks::Chunks;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// Every event so far, by process.
 #[derive(Clone, Default, Hash)]

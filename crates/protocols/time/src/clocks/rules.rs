@@ -2,8 +2,8 @@
 
 use super::Timer;
 use super::info::{Flaw, Note};
-use crate::sim::rules::Trigger::{self, Command};
-use crate::sim::rules::{Rule, RuleGroup};
+use interleave_sim::rules::Trigger::{self, Command};
+use interleave_sim::rules::{Rule, RuleGroup};
 
 pub(super) const RULES: &[RuleGroup] = &[
     RuleGroup {

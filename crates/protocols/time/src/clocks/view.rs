@@ -3,14 +3,14 @@
 use std::cmp::Ordering;
 
 use super::{Clocks, Kind, Message, StampedEvent, Stamps, State};
-use crate::order::SortShort;
-use crate::protocols::blocks::clocks::lamport::Timestamp;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{
+use interleave_blocks::clocks::lamport::Timestamp;
+use interleave_model::sort::SortShort;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
     Card, Cell, Chip, Field, Head, Icon, MatrixRow, MessageView, NodeView, Panel, Remark, Spot,
     Tone, Value,
 };
+use interleave_sim::protocol::Servers;
 
 /// The length of the list of the last events.
 const LISTED: usize = 12;

@@ -1,11 +1,11 @@
 //! What the stage shows: the cards of the processes, and the words on their messages.
 
 use super::{MessageKind, Msg, MutualExclusion, State, Timer, view};
-use crate::protocols::blocks::phrases::listed;
-use crate::service::Shortcut;
-use crate::sim::protocol::Servers;
-use crate::types::NodeId;
-use crate::view::{Card, CardLine, Chip, Icon, Tone};
+use interleave_blocks::phrases::listed;
+use interleave_model::spec::Shortcut;
+use interleave_model::types::NodeId;
+use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
+use interleave_sim::protocol::Servers;
 
 /// What a process has or waits for, and its queue.
 pub(super) fn card(node: NodeId, servers: &Servers<'_, MutualExclusion>) -> Card {

@@ -3,9 +3,9 @@
 use std::ops::RangeInclusive;
 
 use super::{Kind, Timer};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND, Time};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND, Time};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The bounds of the times among the parameters.
 const TIMES: RangeInclusive<Time> = MILLISECOND..=600 * SECOND;
@@ -50,7 +50,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A process takes the resource.
         Taken = "taken" {
@@ -98,14 +98,14 @@ crate::notes! {
     }
 }
 
-crate::clocks! {
+interleave_sim::clocks! {
     pub(super) enum Clock {
         /// Total order
         Total = "total" { form: Timestamp, complete: false },
     }
 }
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Whether processes ask for the resource by themselves, or only when they are told to.
         SPONTANEOUS: Flag = "spontaneous" { default: true },
@@ -121,7 +121,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A process takes the resource as soon as its own queue says that it is first.
         AnswersNotAwaited = "answers_not_awaited" {
@@ -147,7 +147,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// At most one process has the resource at any time.
         MutualExclusion = "mutual_exclusion" {

@@ -45,18 +45,18 @@ use std::rc::Rc;
 use info::{Clock, Flaw, Note, Param};
 pub use properties::Grants;
 
-use crate::protocols::blocks::channel::{Channels, Packet};
-use crate::protocols::blocks::clocks::lamport::{Lamport, Timestamp};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Demand;
-use crate::sim::command::Command;
-use crate::sim::command::FreshCommand;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Card, MessageView, NodeView, Panel, Value};
+use interleave_blocks::channel::{Channels, Packet};
+use interleave_blocks::clocks::lamport::{Lamport, Timestamp};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel, Value};
+use interleave_sim::Demand;
+use interleave_sim::command::Command;
+use interleave_sim::command::FreshCommand;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// The parameters.
 #[derive(Clone, Debug)]
@@ -112,7 +112,7 @@ pub enum Msg {
     Receipt(u64),
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The kinds of message, as users know them.
     enum Kind {
         /// Its sender wants the resource; the timestamp says when it asked.
@@ -139,7 +139,7 @@ impl Kind {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// The process asks for the resource by itself.
         Want = "want",

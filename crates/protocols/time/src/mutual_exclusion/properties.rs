@@ -7,11 +7,11 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::info::Property;
 use super::{MutualExclusion, State};
-use crate::protocols::blocks::clocks::lamport::Timestamp;
-use crate::protocols::blocks::clocks::vector::Vector;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames};
+use interleave_blocks::clocks::lamport::Timestamp;
+use interleave_blocks::clocks::vector::Vector;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The history of requests and grants.
 #[derive(Clone, Default, Hash)]

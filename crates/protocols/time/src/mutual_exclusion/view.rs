@@ -1,12 +1,12 @@
 //! Converts processes, messages and queues for display.
 
 use super::{Kind, Msg, MutualExclusion, State};
-use crate::protocols::blocks::clocks::lamport::Timestamp;
-use crate::sim::protocol::Servers;
-use crate::types::NodeNames;
-use crate::view::{
+use interleave_blocks::clocks::lamport::Timestamp;
+use interleave_model::types::NodeNames;
+use interleave_model::view::{
     Cell, Field, Head, MatrixRow, MessageView, NodeView, Panel, Quorum, Spot, Tone, Value, dotted,
 };
+use interleave_sim::protocol::Servers;
 
 /// The role of a process, with its letter and tone.
 pub(super) fn role(state: &State) -> (&'static str, char, Tone) {
@@ -130,8 +130,8 @@ pub(super) fn picture(servers: &Servers<'_, MutualExclusion>) -> Vec<Panel> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::types::NodeId;
-    use crate::view::show_generation;
+    use interleave_model::types::NodeId;
+    use interleave_model::view::show_generation;
 
     #[test]
     fn a_request_is_named_by_its_place_in_the_total_order() {

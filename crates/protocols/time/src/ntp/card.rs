@@ -2,11 +2,11 @@
 
 use super::Ntp;
 use super::state::{Msg, Outcome, Selection, State, Timer};
-use crate::protocols::time::physical::{Reading, lead, written};
-use crate::sim::protocol::Servers;
-use crate::sim::truth::Truth;
-use crate::types::NodeId;
-use crate::view::{Board, Card, CardLine, Chip, Icon, Remark, Tone};
+use crate::physical::{Reading, lead, written};
+use interleave_model::types::NodeId;
+use interleave_model::view::{Board, Card, CardLine, Chip, Icon, Remark, Tone};
+use interleave_sim::protocol::Servers;
+use interleave_sim::truth::Truth;
 
 /// What the nodes themselves know. [`add_truth`] puts the error of the clock above it.
 pub(super) fn card(ntp: &Ntp, node: NodeId, servers: &Servers<'_, Ntp>) -> Card {

@@ -7,10 +7,10 @@ use super::state::{
     Answer, Exchange, Msg, Outcome, Poll, Readings, Round, Sample, Selection, State, Timer,
 };
 use super::{Correction, Ntp, marzullo};
-use crate::protocols::blocks::quorum::majority;
-use crate::protocols::time::physical::{Interval, Reading, lead, size, worst_drift, written};
-use crate::sim::protocol::Cx;
-use crate::types::{MILLISECOND, NodeId, SECOND};
+use crate::physical::{Interval, Reading, lead, size, worst_drift, written};
+use interleave_blocks::quorum::majority;
+use interleave_model::types::{MILLISECOND, NodeId, SECOND};
+use interleave_sim::protocol::Cx;
 
 /// Larger offsets are stepped: the default of ntpd.
 const STEP_THRESHOLD: u64 = 128 * MILLISECOND;

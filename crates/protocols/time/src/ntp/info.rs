@@ -2,9 +2,9 @@
 
 use super::state::{Msg, Timer};
 use super::{Correction, view};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -49,7 +49,7 @@ pub(super) const KNOBS: &[Knob] = &[
     Knob { param: Param::CORRECTION.name, label: "Correction", stops: &[] },
 ];
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How many of the servers are time sources. At least the last server is a host.
         SOURCES: Count = "sources" { default: 3, bounds: 1..=7 },
@@ -71,7 +71,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A host takes the time in an answer as the present time, although the answer has
         /// travelled.
@@ -97,7 +97,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// A measured offset differs from the true offset between the two clocks by at most half
         /// the round trip.
@@ -129,7 +129,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A host has computed offset and round trip from the four timestamps.
         Measured = "measured" {

@@ -1,6 +1,6 @@
 //! Marzullo's algorithm: the times on which most intervals agree.
 
-use crate::protocols::time::physical::Interval;
+use crate::physical::Interval;
 
 /// The ends of an interval. At equal times starts come first, so intervals that touch overlap.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -46,7 +46,7 @@ pub(super) fn hull(intervals: &[Interval], needed: u32) -> Option<Interval> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::rng::Rng;
+    use interleave_sim::rng::Rng;
 
     fn interval((earliest, latest): (i64, i64)) -> Interval {
         Interval { earliest, latest }

@@ -54,19 +54,19 @@ use info::{Flaw, Note, Param};
 use state::{Answer, Msg, Poll, State, Timer};
 
 use super::physical::{Reading, exceeds_drift};
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::service::{Nothing, Shortcut};
-use crate::sim::Need;
-use crate::sim::action::{Action, Target};
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::protocol::{Cx, Protocol, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Arrangement, Board, Card, Field, MessageView, NodeView, Panel};
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
+use interleave_model::spec::{Nothing, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Arrangement, Board, Card, Field, MessageView, NodeView, Panel};
+use interleave_sim::Need;
+use interleave_sim::action::{Action, Target};
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 /// The parameters.
 #[derive(Clone, Debug)]

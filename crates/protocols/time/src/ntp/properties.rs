@@ -3,9 +3,9 @@
 use super::Ntp;
 use super::info::Property;
 use super::state::{Exchange, Outcome, Selection, State};
-use crate::protocols::time::physical::{Reading, told_apart, worst_drift, written};
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeNames;
+use crate::physical::{Reading, told_apart, worst_drift, written};
+use interleave_model::types::NodeNames;
+use interleave_sim::verdict::Verdicts;
 
 pub(super) fn observe(ntp: &Ntp, state: &State, names: NodeNames, verdicts: &mut Verdicts) {
     let (me, host) = (state.me, || names.name(state.me));

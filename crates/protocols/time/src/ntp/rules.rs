@@ -2,8 +2,8 @@
 
 use super::info::{Flaw, Note};
 use super::state::Timer;
-use crate::sim::rules::Trigger::{self, Command, Message};
-use crate::sim::rules::{Rule, RuleGroup};
+use interleave_sim::rules::Trigger::{self, Command, Message};
+use interleave_sim::rules::{Rule, RuleGroup};
 
 pub(super) const RULES: &[RuleGroup] = &[
     RuleGroup {

@@ -5,15 +5,15 @@
 use std::collections::BTreeMap;
 
 use super::Ntp;
-use crate::protocols::time::physical::{Curve, Interval, Reading};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Cx;
-use crate::sim::truth::Truth;
-use crate::types::{NodeId, Time};
+use crate::physical::{Curve, Interval, Reading};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Cx;
+use interleave_sim::truth::Truth;
 
 const MILLION: Reading = 1_000_000;
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between hosts and sources.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -25,7 +25,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     pub(super) enum Timer {
         /// The host asks its sources again.
         Poll = "poll",

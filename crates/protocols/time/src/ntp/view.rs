@@ -3,11 +3,11 @@
 use super::Ntp;
 use super::card::outvotes;
 use super::state::{Exchange, Msg, Outcome, Round, State};
-use crate::protocols::time::physical::{Bar, Reading, bars, milliseconds, size, written};
-use crate::sim::protocol::Servers;
-use crate::sim::truth::Truth;
-use crate::types::{MILLISECOND, NodeId};
-use crate::view::{Axis, Field, Level, MessageView, NodeView, Panel, Tone, Unit, Value};
+use crate::physical::{Bar, Reading, bars, milliseconds, size, written};
+use interleave_model::types::{MILLISECOND, NodeId};
+use interleave_model::view::{Axis, Field, Level, MessageView, NodeView, Panel, Tone, Unit, Value};
+use interleave_sim::protocol::Servers;
+use interleave_sim::truth::Truth;
 
 pub(super) const ERRORS: &str = "error of the clock";
 pub(super) const ANSWERS: &str = "what the sources say";

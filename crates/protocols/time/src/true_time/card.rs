@@ -2,10 +2,10 @@
 
 use super::state::{Msg, State, Timer};
 use super::{MASTER, TrueTime};
-use crate::protocols::time::physical::{Reading, lead, written};
-use crate::sim::protocol::Servers;
-use crate::sim::truth::Truth;
-use crate::view::{Board, Card, CardLine, Chip, Icon, Tone};
+use crate::physical::{Reading, lead, written};
+use interleave_model::view::{Board, Card, CardLine, Chip, Icon, Tone};
+use interleave_sim::protocol::Servers;
+use interleave_sim::truth::Truth;
 
 /// The data of a shard. [`add_truth`] adds its clock.
 pub(super) fn card(state: &State) -> Card {

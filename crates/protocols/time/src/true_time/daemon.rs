@@ -3,9 +3,9 @@
 use super::info::Note;
 use super::state::{Anchor, Msg, State, Timer};
 use super::{MASTER, TrueTime};
-use crate::protocols::time::physical::{Interval, Reading, size, worst_drift};
-use crate::sim::protocol::Cx;
-use crate::types::Time;
+use crate::physical::{Interval, Reading, size, worst_drift};
+use interleave_model::types::Time;
+use interleave_sim::protocol::Cx;
 
 impl TrueTime {
     /// `TT.now()` when the shard's clock reads `clock`. `None` until the master has answered.

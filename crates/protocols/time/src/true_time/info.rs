@@ -2,9 +2,9 @@
 
 use super::state::{Msg, Timer};
 use super::view;
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables that the rest of the program reads.
 pub(super) static INFO: Info = Info {
@@ -40,7 +40,7 @@ pub(super) static INFO: Info = Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// The time between two polls of the time master.
         POLL: Duration = "poll" { default: 30 * SECOND, bounds: 100 * MILLISECOND..=60 * SECOND },
@@ -67,7 +67,7 @@ pub(super) const KNOBS: &[Knob] = &[
     },
 ];
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A shard shows a write at once, while its timestamp may still lie in the future.
         NoCommitWait = "no_commit_wait" {
@@ -92,7 +92,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// A transaction that gets its timestamp after another one has committed is ordered after
         /// it, on whichever shards they run. This needs correct intervals.
@@ -124,7 +124,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// The time master has answered.
         Synchronized = "synchronized" {

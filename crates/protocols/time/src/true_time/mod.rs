@@ -55,18 +55,18 @@ use properties::History;
 use state::{Msg, State, Timer};
 
 use super::physical::{Reading, exceeds_drift, worst_drift};
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer, unless_passing};
-use crate::service::{KeyValue, KeyValueOp, Service};
-use crate::sim::Demand;
-use crate::sim::action::{Action, Target};
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::rng::Rng;
-use crate::sim::rules::RuleGroup;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Arrangement, Board, Card, Field, MessageView, NodeView, Panel};
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer, unless_passing};
+use interleave_model::spec::{KeyValue, KeyValueOp, Service};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Arrangement, Board, Card, Field, MessageView, NodeView, Panel};
+use interleave_sim::Demand;
+use interleave_sim::action::{Action, Target};
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rng::Rng;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 const MASTER: NodeId = NodeId(0);
 

@@ -6,12 +6,12 @@ use std::rc::Rc;
 use super::info::Property;
 use super::state::{Milestone, State};
 use super::{TrueTime, key_of};
-use crate::protocols::time::physical::{Reading, told_apart};
-use crate::service::{KeyValue, KeyValueOp, Service};
-use crate::sim::protocol::Servers;
-use crate::sim::truth::Truth;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, Span};
+use crate::physical::{Reading, told_apart};
+use interleave_model::spec::{KeyValue, KeyValueOp, Service};
+use interleave_model::types::{NodeId, Span};
+use interleave_sim::protocol::Servers;
+use interleave_sim::truth::Truth;
+use interleave_sim::verdict::Verdicts;
 
 /// What the properties remember of the transactions so far.
 #[derive(Clone, Default, Hash)]

@@ -3,12 +3,12 @@
 use super::info::Note;
 use super::state::{Content, Milestone, Msg, Read, State, Timer, Write};
 use super::{TrueTime, key_of};
-use crate::protocols::blocks::sessions::Status;
-use crate::protocols::time::physical::{Interval, Reading, size, worst_drift, written};
-use crate::service::{KeyValue, KeyValueOp, KeyValueOut, Service};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::{Answer, Cx, Request};
-use crate::types::{NodeId, Time};
+use crate::physical::{Interval, Reading, size, worst_drift, written};
+use interleave_blocks::sessions::Status;
+use interleave_model::spec::{KeyValue, KeyValueOp, KeyValueOut, Service};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::{Answer, Cx, Request};
 
 impl TrueTime {
     /// Queues a request in place of its client's earlier ones.

@@ -3,18 +3,18 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use crate::protocols::blocks::sessions::Sessions;
-use crate::protocols::time::physical::{Curve, Interval, Reading};
-use crate::service::{KeyValueOp, KeyValueOut};
-use crate::sim::chunks::Chunks;
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Request;
-use crate::types::{NodeId, Time};
+use crate::physical::{Curve, Interval, Reading};
+use interleave_blocks::sessions::Sessions;
+use interleave_model::spec::{KeyValueOp, KeyValueOut};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::chunks::Chunks;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Request;
 
 /// The value of a key; `None` if it is absent.
 pub(super) type Content = Option<Rc<str>>;
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -43,7 +43,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     pub(super) enum Timer {
         /// The shard asks the time master again.
         Poll = "poll",

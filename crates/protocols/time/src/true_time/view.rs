@@ -2,11 +2,11 @@
 
 use super::state::{Msg, State};
 use super::{MASTER, TrueTime, card};
-use crate::protocols::time::physical::{Bar, Reading, bars, milliseconds, size};
-use crate::sim::protocol::Servers;
-use crate::sim::truth::Truth;
-use crate::types::MILLISECOND;
-use crate::view::{Axis, Field, MessageView, NodeView, Panel, Tone, Unit, Value};
+use crate::physical::{Bar, Reading, bars, milliseconds, size};
+use interleave_model::types::MILLISECOND;
+use interleave_model::view::{Axis, Field, MessageView, NodeView, Panel, Tone, Unit, Value};
+use interleave_sim::protocol::Servers;
+use interleave_sim::truth::Truth;
 
 pub(super) const INTERVALS: &str = "intervals";
 pub(super) const UNCERTAINTY: &str = "uncertainty";

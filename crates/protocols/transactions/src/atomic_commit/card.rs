@@ -3,11 +3,11 @@
 use super::state::{Coordinated, Id, Joined, Outcome, Phase, Proposal, Stage, State};
 use super::view::ended;
 use super::{AtomicCommit, COORDINATOR, Timer, Variant, verb};
-use crate::protocols::blocks::accounts::is_person;
-use crate::protocols::transactions::bank_words;
-use crate::service::{Account, BankOp};
-use crate::sim::protocol::Servers;
-use crate::view::{Card, CardLine, Chip, Icon, Tone};
+use crate::bank_words;
+use interleave_blocks::accounts::is_person;
+use interleave_model::spec::{Account, BankOp};
+use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
+use interleave_sim::protocol::Servers;
 
 type All<'a> = Servers<'a, AtomicCommit>;
 

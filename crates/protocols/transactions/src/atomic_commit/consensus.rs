@@ -8,10 +8,10 @@ use std::rc::Rc;
 use super::info::Note;
 use super::state::{Acceptor, Id, Proposal, State, Task};
 use super::{AtomicCommit, COORDINATOR, Msg, decision, verb};
-use crate::protocols::blocks::quorum::{bit, majority, nodes};
-use crate::service::BankOut;
-use crate::sim::protocol::Cx;
-use crate::types::{NodeId, Time};
+use interleave_blocks::quorum::{bit, majority, nodes};
+use interleave_model::spec::BankOut;
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::protocol::Cx;
 
 /// How many ballots each round has: one for each server.
 const ROUND: u64 = 16;

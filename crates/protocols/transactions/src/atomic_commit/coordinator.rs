@@ -5,14 +5,14 @@ use std::rc::Rc;
 use super::info::Note;
 use super::state::{Coordinated, Decided, Id, Phase, Reader, State, Task};
 use super::{AtomicCommit, COORDINATOR, Done, Knowledge, Msg, Variant, Vote, decision};
-use crate::protocols::blocks::accounts::home;
-use crate::protocols::blocks::numbered::SERIES;
-use crate::protocols::blocks::payments::CallId;
-use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::protocols::blocks::sessions::Status;
-use crate::service::{Bank, BankOp, BankOut, Service};
-use crate::sim::protocol::{Answer, Cx, Request};
-use crate::types::{NodeId, Time};
+use interleave_blocks::accounts::home;
+use interleave_blocks::numbered::SERIES;
+use interleave_blocks::payments::CallId;
+use interleave_blocks::quorum::{bit, nodes};
+use interleave_blocks::sessions::Status;
+use interleave_model::spec::{Bank, BankOp, BankOut, Service};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::protocol::{Answer, Cx, Request};
 
 /// With this many proposals that wait for a majority, a server sends new requests elsewhere. Clients
 /// that give up their requests could start any number, and each is repeated until it is chosen.

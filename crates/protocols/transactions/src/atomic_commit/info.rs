@@ -2,10 +2,10 @@
 
 use super::messages::Kind;
 use super::{Timer, Variant};
-use crate::protocols::blocks::payments::PAID_ONCE;
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_blocks::payments::PAID_ONCE;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables.
 pub const INFO: &Info = &Info {
@@ -44,7 +44,7 @@ pub const INFO: &Info = &Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How the servers agree, and what happens if the coordinator crashes.
         PROTOCOL: Choice<Variant> = "protocol" {
@@ -62,7 +62,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A participant that has voted yes aborts if it does not hear the outcome in time.
         DecideByTimeout = "decide_by_timeout" {
@@ -89,7 +89,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// All servers that decide on a transaction decide the same way. With three-phase commit,
         /// this holds only if servers may crash but the network does not fail.
@@ -138,7 +138,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A transaction begins.
         Begun = "begun" {

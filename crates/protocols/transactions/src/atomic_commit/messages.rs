@@ -1,10 +1,10 @@
 //! The kinds of message, and how each is shown.
 
 use super::{Knowledge, Msg, Vote, verb};
-use crate::service::{Bank, Service};
-use crate::view::{Field, MessageView, Value};
+use interleave_model::spec::{Bank, Service};
+use interleave_model::view::{Field, MessageView, Value};
 
-crate::messages! {
+interleave_sim::messages! {
     /// The kinds of [`Msg`], those of two-phase commit first.
     pub enum Kind {
         /// Lock the accounts and compute the change.

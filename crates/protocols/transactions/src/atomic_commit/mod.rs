@@ -73,18 +73,18 @@ mod view;
 use std::rc::Rc;
 
 use super::bank_words;
-use crate::protocols::blocks::accounts::Total;
-use crate::protocols::blocks::warnings::unless_passing;
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::service::Bank;
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::info::{Faults, Info, Knob, Params};
-use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
+use interleave_blocks::accounts::Total;
+use interleave_blocks::warnings::unless_passing;
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
+use interleave_model::spec::Bank;
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::info::{Faults, Info, Knob, Params};
+use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 use info::{Flaw, Note, Param, Property};
 use messages::Kind;
@@ -94,7 +94,7 @@ use state::{Id, Phase, State, Task};
 /// The server that coordinates all transactions, except for commit by consensus.
 const COORDINATOR: NodeId = NodeId(0);
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// A server has waited too long for a message.
         Timeout = "timeout",
@@ -356,7 +356,7 @@ impl Protocol for AtomicCommit {
     fn on_request(
         &self,
         state: &mut State,
-        request: Request<crate::service::BankOp>,
+        request: Request<interleave_model::spec::BankOp>,
         cx: &mut Cx<'_, Self>,
     ) {
         self.serve(state, request, cx);
@@ -439,7 +439,7 @@ impl Protocol for AtomicCommit {
         let timeout = Param::TIMEOUT.get(params);
         // A deadlock across servers holds up all transactions for a timeout.
         3 * demand.network.round_trip() < timeout
-            && 2 * u64::from(demand.rate) * timeout <= crate::types::SECOND
+            && 2 * u64::from(demand.rate) * timeout <= interleave_model::types::SECOND
     }
 
     /// A transaction aborts if it waits too long for a lock.

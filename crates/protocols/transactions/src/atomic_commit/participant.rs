@@ -5,10 +5,10 @@ use std::rc::Rc;
 use super::info::Note;
 use super::state::{Id, Joined, Stage, State, Task};
 use super::{AtomicCommit, COORDINATOR, Done, Knowledge, Msg, Variant, Vote, decision};
-use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::service::{Account, BankOut};
-use crate::sim::protocol::{Answer, Cx};
-use crate::types::{NodeId, Time};
+use interleave_blocks::quorum::{bit, nodes};
+use interleave_model::spec::{Account, BankOut};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::protocol::{Answer, Cx};
 
 impl AtomicCommit {
     /// A coordinator describes a transaction.

@@ -4,14 +4,14 @@
 use super::info::Property;
 use super::state::{Id, Outcome};
 use super::{AtomicCommit, COORDINATOR, Knowledge};
-use crate::protocols::blocks::accounts::Total;
-use crate::protocols::blocks::numbered::Numbered;
-use crate::protocols::blocks::payments::Payments;
-use crate::protocols::blocks::quorum::nodes;
-use crate::service::Account;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_blocks::accounts::Total;
+use interleave_blocks::numbered::Numbered;
+use interleave_blocks::payments::Payments;
+use interleave_blocks::quorum::nodes;
+use interleave_model::spec::Account;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// The first decision on each transaction, and the server that made it.
 #[derive(Clone, Default, Hash)]

@@ -2,7 +2,7 @@
 
 use super::Timer;
 use super::info::{Flaw, Note};
-use crate::sim::rules::{Rule, RuleGroup, Trigger};
+use interleave_sim::rules::{Rule, RuleGroup, Trigger};
 
 /// The rules, grouped by what triggers them.
 pub const RULES: &[RuleGroup] = &[

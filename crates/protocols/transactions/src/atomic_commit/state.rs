@@ -3,14 +3,14 @@
 use std::rc::Rc;
 
 use super::{Knowledge, Msg};
-use crate::protocols::blocks::accounts::home;
-use crate::protocols::blocks::numbered::Numbered;
-use crate::protocols::blocks::payments::CallId;
-use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::protocols::blocks::sessions::Sessions;
-use crate::service::{Account, BankOp, BankOut};
-use crate::sim::chunks::Chunks;
-use crate::types::{NodeId, Time};
+use interleave_blocks::accounts::home;
+use interleave_blocks::numbered::Numbered;
+use interleave_blocks::payments::CallId;
+use interleave_blocks::quorum::{bit, nodes};
+use interleave_blocks::sessions::Sessions;
+use interleave_model::spec::{Account, BankOp, BankOut};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::chunks::Chunks;
 
 /// How many log records the picture of a server shows.
 const RECORDS_MAX: usize = 12;

@@ -8,10 +8,10 @@
 use super::info::Note;
 use super::state::{Id, Phase, Poll, Stage, State};
 use super::{AtomicCommit, COORDINATOR, Knowledge, Msg, decision, verb};
-use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::service::BankOut;
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_blocks::quorum::{bit, nodes};
+use interleave_model::spec::BankOut;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl AtomicCommit {
     /// All have voted yes.

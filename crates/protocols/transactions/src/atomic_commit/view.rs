@@ -4,12 +4,14 @@
 use super::properties::{balances, is_under_way};
 use super::state::{Id, Joined, Phase, Stage, State};
 use super::{AtomicCommit, COORDINATOR};
-use crate::order::SortShort;
-use crate::protocols::blocks::accounts::{Total, home, is_shown};
-use crate::service::Account;
-use crate::sim::protocol::Servers;
-use crate::types::{NodeId, NodeNames};
-use crate::view::{Cell, Field, Head, MatrixRow, NodeView, Panel, Pointer, Spot, Tone, Value};
+use interleave_blocks::accounts::{Total, home, is_shown};
+use interleave_model::sort::SortShort;
+use interleave_model::spec::Account;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::{
+    Cell, Field, Head, MatrixRow, NodeView, Panel, Pointer, Spot, Tone, Value,
+};
+use interleave_sim::protocol::Servers;
 
 /// How many transactions the picture shows.
 const TRANSACTIONS_MAX: usize = 4;

@@ -2,11 +2,11 @@
 
 use super::view::latest;
 use super::{Idempotence, Key, State, Timer, has_twice};
-use crate::protocols::blocks::accounts::is_person;
-use crate::protocols::transactions::bank_words;
-use crate::service::Account;
-use crate::types::NodeNames;
-use crate::view::{Card, CardLine, Chip, Icon, Tone};
+use crate::bank_words;
+use interleave_blocks::accounts::is_person;
+use interleave_model::spec::Account;
+use interleave_model::types::NodeNames;
+use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
 
 /// How many keys or orders a line has at most.
 const CHIPS_MAX: usize = 4;

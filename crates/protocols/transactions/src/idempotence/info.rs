@@ -1,10 +1,10 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
 use super::{Msg, Timer};
-use crate::protocols::blocks::payments::PAID_ONCE;
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_blocks::payments::PAID_ONCE;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables.
 pub const INFO: &Info = &Info {
@@ -45,7 +45,7 @@ pub const INFO: &Info = &Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How long the server remembers the key of a request. It keeps the latest key of each
         /// client longer, because the client may still try again.
@@ -55,7 +55,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// The server forgets every key after `keep` or 250 ms, whichever is shorter, while clients
         /// may still try again.
@@ -83,7 +83,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         PaidOnce = PAID_ONCE,
         /// Each paid order has been shipped, or the message about it is still to be sent.
@@ -113,7 +113,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A payment is in the database.
         Paid = "paid" {

@@ -41,18 +41,18 @@ mod view;
 
 use std::collections::VecDeque;
 
-use crate::protocols::blocks::payments::{CallId, Payments};
-use crate::protocols::blocks::sessions::{Sessions, Status};
-use crate::service::{Account, Bank, BankOp, BankOut};
-use crate::sim::Demand;
-use crate::sim::chunks::Chunks;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
-use crate::view::{Arrangement, Card, MessageView, NodeView, Panel};
 use info::{Flaw, Note, Param, Property};
+use interleave_blocks::payments::{CallId, Payments};
+use interleave_blocks::sessions::{Sessions, Status};
+use interleave_model::spec::{Account, Bank, BankOp, BankOut};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
+use interleave_sim::Demand;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 /// The server that takes payments, and the one that ships.
 const PAYMENTS: NodeId = NodeId(0);
@@ -71,7 +71,7 @@ pub struct Idempotence {
     shipped_again: bool,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers. Each has the number of an order.
     #[derive(Clone, Debug, Hash)]
     #[doc(hidden)]
@@ -83,7 +83,7 @@ crate::messages! {
     }
 }
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// Messages in the outbox are sent again.
         Relay = "relay",

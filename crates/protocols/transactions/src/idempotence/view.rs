@@ -1,11 +1,13 @@
 //! The panels: each payment with its key, message and parcel, and the balances after it.
 
 use super::{Idempotence, Msg, PAYMENTS, Payment, State};
-use crate::protocols::blocks::accounts::is_shown;
-use crate::protocols::blocks::sessions::Status;
-use crate::service::{Account, BankOp};
-use crate::sim::protocol::Servers;
-use crate::view::{Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value};
+use interleave_blocks::accounts::is_shown;
+use interleave_blocks::sessions::Status;
+use interleave_model::spec::{Account, BankOp};
+use interleave_model::view::{
+    Field, Head, MatrixRow, MessageView, NodeView, Panel, Spot, Tone, Value,
+};
+use interleave_sim::protocol::Servers;
 
 /// How many payments the picture shows.
 const PAYMENTS_MAX: u64 = 6;

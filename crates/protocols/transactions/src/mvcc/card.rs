@@ -3,8 +3,8 @@
 use super::level::Level;
 use super::state::State;
 use super::versions::{Row, value};
-use crate::types::NodeNames;
-use crate::view::{Card, Chip, Icon, Tone};
+use interleave_model::types::NodeNames;
+use interleave_model::view::{Card, Chip, Icon, Tone};
 
 /// How many rows a line has at most.
 const ROWS_MAX: usize = 6;

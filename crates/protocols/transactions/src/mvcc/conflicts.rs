@@ -9,7 +9,7 @@
 use std::rc::Rc;
 
 use super::versions::{Commit, Row, TransactionId, Visibility, value};
-use crate::service::Rows;
+use interleave_model::spec::Rows;
 
 /// What the store remembers of a transaction while others that overlapped with it still run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -189,7 +189,7 @@ fn first_committed(record: &Record) -> Option<(TransactionId, Commit)> {
 mod tests {
     use super::super::versions::Versions;
     use super::*;
-    use crate::service::Predicate;
+    use interleave_model::spec::Predicate;
 
     #[test]
     fn an_uncommitted_write_does_not_hide_other_conflicts() {

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::service::{Access, Found};
+use interleave_model::spec::{Access, Found};
 
 /// For each key, the numbers of the versions with which such a new row begins.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

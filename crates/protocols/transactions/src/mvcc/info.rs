@@ -2,9 +2,9 @@
 
 use super::Timer;
 use super::level::{Level, Victim, Winner};
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 impl Level {
     /// The words of the parameter `level`, the default first.
@@ -49,7 +49,7 @@ pub const INFO: &Info = &Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// The isolation level of all transactions.
         LEVEL: Choice<Level> = "level" {
@@ -82,7 +82,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// Vacuum deletes every version that has been replaced, even if a transaction still needs
         /// it.
@@ -141,7 +141,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// Committed transactions show no anomaly that their isolation level forbids.
         LevelKept = "level_kept" {
@@ -170,7 +170,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A statement has to wait for another transaction.
         StatementWaits = "statement_waits" {

@@ -7,7 +7,7 @@ use super::level::{Level, Rules};
 use super::locks::{Mode, Need};
 use super::store::{Stop, Store, Transaction, Work};
 use super::versions::{Row, Version, Visibility, value};
-use crate::service::{DUPLICATE_KEY, Response, TransactionsOp};
+use interleave_model::spec::{DUPLICATE_KEY, Response, TransactionsOp};
 
 impl Store {
     /// Adds a row, unless its key is in use.

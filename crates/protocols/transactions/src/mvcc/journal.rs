@@ -5,12 +5,12 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::versions::TransactionId;
-use crate::check::isolation::{History, Status, Transaction};
-use crate::service::{
+use interleave_check::isolation::{History, Status, Transaction};
+use interleave_model::spec::{
     Access, Found, Response, Service, Transactions, TransactionsOp, TransactionsOut,
 };
-use crate::sim::chunks::Chunks;
-use crate::types::{NodeId, NodeNames, Time};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_sim::chunks::Chunks;
 
 /// How many lines of the transcript are kept.
 const LINES_MAX: usize = 14;

@@ -1,6 +1,6 @@
 //! The isolation levels, what each of them asks of the store, and the rules that flaws remove.
 
-use crate::service::Consistency;
+use interleave_model::spec::Consistency;
 
 /// An isolation level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -8,7 +8,7 @@
 use std::rc::Rc;
 
 use super::versions::TransactionId;
-use crate::service::Predicate;
+use interleave_model::spec::Predicate;
 
 /// How a row is locked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

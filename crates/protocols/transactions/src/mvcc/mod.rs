@@ -67,22 +67,22 @@
 //! for Snapshot Databases*, SIGMOD 2008. Dan Ports and Kevin Grittner, *Serializable Snapshot
 //! Isolation in PostgreSQL*, VLDB 2012. PostgreSQL 15 documentation, chapters 13 and 25.
 
-use crate::check::isolation::Status;
-use crate::protocols::blocks::phrases::counted;
-use crate::protocols::blocks::sessions;
-use crate::service::{
+use interleave_blocks::phrases::counted;
+use interleave_blocks::sessions;
+use interleave_check::isolation::Status;
+use interleave_model::spec::{
     Consistency, HAS_FAILED, Response, Rows, Shortcut, Transactions, TransactionsOp,
     TransactionsOut,
 };
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params, StagePart};
-use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Card, MessageView, NodeView, Panel};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params, StagePart};
+use interleave_sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 pub mod conflicts;
 pub mod journal;
@@ -110,7 +110,7 @@ pub use state::State;
 use store::{Incident, Report};
 use versions::TransactionId;
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// Vacuum deletes versions that no transaction can see.
         Vacuum = "vacuum",

@@ -6,9 +6,9 @@ use super::level::Level;
 use super::store::Incident;
 use super::versions::{Row, TransactionId};
 use super::{Mvcc, State};
-use crate::service::{Access, Found, Response, TransactionsOut};
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_model::spec::{Access, Found, Response, TransactionsOut};
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 /// Notes the rules that a statement has followed, when it gets its answer.
 pub fn statement(

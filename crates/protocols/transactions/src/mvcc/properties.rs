@@ -6,9 +6,9 @@ use super::Mvcc;
 use super::info::Property;
 use super::state::State;
 use super::versions::{TransactionId, Versions, Visibility};
-use crate::check::{Limits, isolation};
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_check::{Limits, isolation};
+use interleave_model::types::NodeId;
+use interleave_sim::verdict::Verdicts;
 
 /// How much work the checker may spend on one judgement.
 const STATES: u64 = 4_000;

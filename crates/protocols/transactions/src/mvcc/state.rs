@@ -3,9 +3,9 @@
 use super::journal::Journal;
 use super::store::Store;
 use super::versions::TransactionId;
-use crate::check::isolation::Status;
-use crate::service::{Response, Service, Transactions, TransactionsOut};
-use crate::types::NodeId;
+use interleave_check::isolation::Status;
+use interleave_model::spec::{Response, Service, Transactions, TransactionsOut};
+use interleave_model::types::NodeId;
 
 /// The answer to a statement that waited when the store crashed.
 const CRASHED: &str = "the store has crashed";

@@ -11,8 +11,8 @@ use super::level::{Level, Rules};
 use super::locks::{Mode, Need};
 use super::store::{CONCURRENT_UPDATE, Incident, Stop, Store, Work};
 use super::versions::{TransactionId, Version, Visibility, value};
-use crate::order::SortShort;
-use crate::service::{Access, Found, Response, Rows, TransactionsOp, sum};
+use interleave_model::sort::SortShort;
+use interleave_model::spec::{Access, Found, Response, Rows, TransactionsOp, sum};
 
 /// A row that a statement is about to change, as it is now.
 pub(super) struct Target {

@@ -6,7 +6,7 @@ use super::conflicts::{Conflicts, Structure};
 use super::level::{Level, Rules, Victim};
 use super::locks::{Locks, Need, Wait};
 use super::versions::{Commit, TransactionId, Versions};
-use crate::service::{Access, Response, TransactionsOp, TransactionsOut};
+use interleave_model::spec::{Access, Response, TransactionsOp, TransactionsOut};
 
 /// Why a transaction fails that would overwrite a change it does not see.
 pub const CONCURRENT_UPDATE: &str = "concurrent update";

@@ -2,18 +2,23 @@
 //! crashes.
 
 use super::Mvcc;
-use crate::service::{Service, Transactions};
-use crate::sim::info::Params;
-use crate::sim::protocol::{Answer, Protocol};
-use crate::sim::testing::Lab;
-use crate::types::NodeId;
+use interleave_model::spec::{Service, Transactions};
+use interleave_model::types::NodeId;
+use interleave_sim::info::Params;
+use interleave_sim::protocol::{Answer, Protocol};
+use interleave_sim::testing::Lab;
 
-impl Lab<Mvcc> {
+trait Helpers {
+    fn store() -> Self;
+    /// Sends a statement of client `c1`, `c2` or `c3`, and returns all answers.
+    fn ask(&mut self, client: u32, number: u64, text: &str) -> Vec<String>;
+}
+
+impl Helpers for Lab<Mvcc> {
     fn store() -> Self {
         Lab::new(&Params { clients: 3, ..Params::defaults(Mvcc::INFO) }, NodeId(0))
     }
 
-    /// Sends a statement of client `c1`, `c2` or `c3`, and returns all answers.
     fn ask(&mut self, client: u32, number: u64, text: &str) -> Vec<String> {
         let answers = self.request(NodeId(client), number, text).answers.into_iter();
         let show = |(client, number, answer)| match answer {

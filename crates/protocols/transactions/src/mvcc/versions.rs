@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::identities::Identities;
-use crate::service::Found;
+use interleave_model::spec::Found;
 
 /// The number of a transaction, in the order in which they began, from 1.
 #[doc(hidden)]

@@ -7,11 +7,11 @@ use super::locks::{Mode, Need};
 use super::state::State;
 use super::store::{CONCURRENT_UPDATE, DEPENDENCIES};
 use super::versions::{Commit, Row, TransactionId, Version, Visibility, value};
-use crate::check::Limits;
-use crate::check::isolation::{self, Anomaly, Dependency, Edge, Status};
-use crate::service::{Access, Response, Service, Transactions};
-use crate::types::{MILLISECOND, NodeId, NodeNames, Span};
-use crate::view::{
+use interleave_check::Limits;
+use interleave_check::isolation::{self, Anomaly, Dependency, Edge, Status};
+use interleave_model::spec::{Access, Response, Service, Transactions};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Span};
+use interleave_model::view::{
     Field, GraphEdge, Head, MatrixRow, NodeView, Panel, PanelMark, Pointer, Spot, Tone, Value,
 };
 

@@ -3,10 +3,10 @@
 use super::state::{Entry, Outgoing, State, StepOutcome, Task};
 use super::view::{in_words, too_much};
 use super::{Msg, ORCHESTRATOR, Saga};
-use crate::protocols::transactions::bank_words;
-use crate::service::Account;
-use crate::sim::protocol::Servers;
-use crate::view::{Card, Chip, Icon, Tone};
+use crate::bank_words;
+use interleave_model::spec::Account;
+use interleave_model::view::{Card, Chip, Icon, Tone};
+use interleave_sim::protocol::Servers;
 
 /// The first server, with its oldest unanswered step or else with its latest saga.
 pub fn orchestrator(protocol: &Saga, servers: &Servers<'_, Saga>) -> Card {

@@ -1,10 +1,10 @@
 //! The static description of the protocol: parameters, flaws, roles, messages, properties and notes.
 
 use super::{Msg, Timer};
-use crate::protocols::blocks::payments::PAID_ONCE;
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Tone;
+use interleave_blocks::payments::PAID_ONCE;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The tables.
 pub const INFO: &Info = &Info {
@@ -43,7 +43,7 @@ pub const INFO: &Info = &Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// Whether one server directs all steps, or each service tells the next one.
         CHOREOGRAPHED: Choice<bool> = "style" { "orchestrated" => false, "choreographed" => true },
@@ -57,7 +57,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A service undoes a step again when the message is repeated.
         CompensationRepeated = "compensation_repeated" {
@@ -78,7 +78,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// A saga ends with all its steps done or all of them undone, as its client is told.
         AllOrCompensated = "all_or_compensated" {
@@ -115,7 +115,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A saga begins.
         Begun = "begun" {

@@ -2,9 +2,9 @@
 
 use super::state::{Id, Task};
 use super::{Msg, Ordered};
-use crate::protocols::blocks::accounts::is_person;
-use crate::protocols::transactions::bank_words::{self, owner};
-use crate::view::{Field, MessageView, Value};
+use crate::bank_words::{self, owner};
+use interleave_blocks::accounts::is_person;
+use interleave_model::view::{Field, MessageView, Value};
 
 /// What a message says on the stage.
 pub fn words(msg: &Msg, servers: u32) -> String {

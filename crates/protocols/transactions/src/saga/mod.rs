@@ -49,20 +49,20 @@ mod view;
 use std::rc::Rc;
 
 use super::bank_words;
-use crate::protocols::blocks::accounts::{Total, home};
-use crate::protocols::blocks::numbered::Numbered;
-use crate::protocols::blocks::sessions::Sessions;
-use crate::protocols::blocks::warnings::{ROUND_TRIP, unless_longer};
-use crate::service::{Account, Bank, BankOp, BankOut, Consistency};
-use crate::sim::Demand;
-use crate::sim::Need;
-use crate::sim::info::{Info, Knob, Params};
-use crate::sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::recovery::PROMPT;
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
+use interleave_blocks::accounts::{Total, home};
+use interleave_blocks::numbered::Numbered;
+use interleave_blocks::sessions::Sessions;
+use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
+use interleave_model::spec::{Account, Bank, BankOp, BankOut, Consistency};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel, Remark};
+use interleave_sim::Demand;
+use interleave_sim::Need;
+use interleave_sim::info::{Info, Knob, Params};
+use interleave_sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::recovery::PROMPT;
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 use info::{Flaw, Note, Param, Property};
 use properties::{Monitor, balances, is_under_way};
@@ -71,7 +71,7 @@ use state::{Id, Outgoing, State, Task};
 /// The server that takes orders. In an orchestrated saga it also directs the steps.
 const ORCHESTRATOR: NodeId = NodeId(0);
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// Messages that were not answered are sent again.
         Retry = "retry",
@@ -90,7 +90,7 @@ pub struct Saga {
     log_in_memory: bool,
 }
 
-crate::messages! {
+interleave_sim::messages! {
     /// The messages between servers. Steps are counted from 0.
     #[derive(Clone, Debug, PartialEq, Eq, Hash)]
     #[doc(hidden)]

@@ -5,13 +5,13 @@ use std::rc::Rc;
 use super::info::Note;
 use super::state::{Audit, Entry, Id, State, Task};
 use super::{Msg, ORCHESTRATOR, Ordered, Saga, Timer};
-use crate::protocols::blocks::accounts::home;
-use crate::protocols::blocks::payments::CallId;
-use crate::protocols::blocks::sessions::Status;
-use crate::service::{Account, Bank, BankOp, BankOut, Service};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::{Answer, Cx, Request};
-use crate::types::NodeId;
+use interleave_blocks::accounts::home;
+use interleave_blocks::payments::CallId;
+use interleave_blocks::sessions::Status;
+use interleave_model::spec::{Account, Bank, BankOp, BankOut, Service};
+use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::{Answer, Cx, Request};
 
 /// How many sagas may run at once. Clients that give up their requests can start any number while a
 /// service is away, and the messages of each are repeated until it is back.

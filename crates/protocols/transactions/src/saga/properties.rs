@@ -6,12 +6,12 @@ use std::rc::Rc;
 use super::info::Property;
 use super::state::{Id, StepOutcome, Task};
 use super::{ORCHESTRATOR, Saga};
-use crate::protocols::blocks::accounts::Total;
-use crate::protocols::blocks::payments::Payments;
-use crate::service::Account;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use interleave_blocks::accounts::Total;
+use interleave_blocks::payments::Payments;
+use interleave_model::spec::Account;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 /// What the properties remember.
 #[derive(Clone, Default, Hash)]

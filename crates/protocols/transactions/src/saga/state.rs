@@ -4,14 +4,14 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::Msg;
-use crate::protocols::blocks::accounts::home;
-use crate::protocols::blocks::numbered::Numbered;
-use crate::protocols::blocks::payments::CallId;
-use crate::protocols::blocks::sessions::Sessions;
-use crate::service::{ACCOUNTS, Account, BankOp, BankOut};
-use crate::sim::declare::Unhashed;
-use crate::sim::protocol::Answer;
-use crate::types::NodeId;
+use interleave_blocks::accounts::home;
+use interleave_blocks::numbered::Numbered;
+use interleave_blocks::payments::CallId;
+use interleave_blocks::sessions::Sessions;
+use interleave_model::spec::{ACCOUNTS, Account, BankOp, BankOut};
+use interleave_model::types::NodeId;
+use interleave_sim::declare::Unhashed;
+use interleave_sim::protocol::Answer;
 
 /// The number of a saga.
 pub type Id = u64;

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use super::info::Note;
 use super::state::{State, StepOutcome, Task};
 use super::{Msg, ORCHESTRATOR, Saga};
-use crate::sim::protocol::Cx;
-use crate::types::NodeId;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Cx;
 
 impl Saga {
     /// Performs a step. If it was performed before, only the answer is repeated.

@@ -3,12 +3,12 @@
 use super::properties::is_under_way;
 use super::state::{State, StepOutcome, Task};
 use super::{ORCHESTRATOR, Saga};
-use crate::order::SortShort;
-use crate::protocols::blocks::accounts::{Total, is_person, is_shown};
-use crate::protocols::transactions::bank_words::owner;
-use crate::service::{Account, Bank, Service};
-use crate::sim::protocol::Servers;
-use crate::view::{Field, Head, MatrixRow, NodeView, Panel, Pointer, Spot, Tone, Value};
+use crate::bank_words::owner;
+use interleave_blocks::accounts::{Total, is_person, is_shown};
+use interleave_model::sort::SortShort;
+use interleave_model::spec::{Account, Bank, Service};
+use interleave_model::view::{Field, Head, MatrixRow, NodeView, Panel, Pointer, Spot, Tone, Value};
+use interleave_sim::protocol::Servers;
 
 /// How many sagas the picture shows.
 const SAGAS_MAX: usize = 5;

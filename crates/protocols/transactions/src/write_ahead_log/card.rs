@@ -3,10 +3,10 @@
 use super::disk::Sector;
 use super::state::{Mode, State};
 use super::view::cell;
-use crate::protocols::blocks::accounts::is_shown;
-use crate::protocols::transactions::bank_words;
-use crate::service::Account;
-use crate::view::{Card, CardLine, Chip, Icon, Tone};
+use crate::bank_words;
+use interleave_blocks::accounts::is_shown;
+use interleave_model::spec::Account;
+use interleave_model::view::{Card, CardLine, Chip, Icon, Tone};
 
 /// How many records the card shows.
 const RECORDS_MAX: usize = 3;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use crate::protocols::blocks::sessions::Sessions;
-use crate::service::{ACCOUNTS, Account, BankOut, OPENING};
-use crate::types::NodeId;
+use interleave_blocks::sessions::Sessions;
+use interleave_model::spec::{ACCOUNTS, Account, BankOut, OPENING};
+use interleave_model::types::NodeId;
 
 /// The place of a record in the log, from 1 (ARIES: log sequence number, LSN).
 pub type Lsn = u64;

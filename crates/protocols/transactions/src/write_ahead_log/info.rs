@@ -4,10 +4,10 @@ use std::ops::RangeInclusive;
 
 use super::Timer;
 use super::disk::Persisted;
-use crate::protocols::blocks::payments::PAID_ONCE;
-use crate::sim::info::*;
-use crate::types::{MILLISECOND, SECOND, Time};
-use crate::view::Tone;
+use interleave_blocks::payments::PAID_ONCE;
+use interleave_model::types::{MILLISECOND, SECOND, Time};
+use interleave_model::view::Tone;
+use interleave_sim::info::*;
 
 /// The bounds of every length of time.
 const TIMES: RangeInclusive<Time> = MILLISECOND..=3_600 * SECOND;
@@ -56,7 +56,7 @@ pub const INFO: &Info = &Info {
     notes: Note::INFOS,
 };
 
-crate::params! {
+interleave_sim::params! {
     pub(super) struct Param {
         /// How long one change takes, and one step of recovery.
         WORK: Duration = "work" { default: 10 * MILLISECOND, bounds: TIMES },
@@ -78,7 +78,7 @@ crate::params! {
     }
 }
 
-crate::flaws! {
+interleave_sim::flaws! {
     pub(super) enum Flaw {
         /// A client is told that its transfer is done before the commit record is on disk.
         AcknowledgedEarly = "acknowledged_early" {
@@ -110,7 +110,7 @@ crate::flaws! {
     }
 }
 
-crate::properties! {
+interleave_sim::properties! {
     pub(super) enum Property {
         /// Every transfer that was acknowledged survives every crash.
         Durability = "durability" {
@@ -146,7 +146,7 @@ crate::properties! {
     }
 }
 
-crate::notes! {
+interleave_sim::notes! {
     pub(super) enum Note {
         /// A transfer is safe: its commit record is on disk.
         Committed = "committed" {

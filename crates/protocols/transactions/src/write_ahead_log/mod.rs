@@ -51,23 +51,23 @@ mod transactions;
 mod view;
 mod writing;
 
-use crate::protocols::blocks::payments::CallId;
-use crate::protocols::blocks::warnings::unless_passing;
-use crate::service::{Bank, BankOp, Shortcut};
-use crate::sim::Demand;
-use crate::sim::command::Command;
-use crate::sim::info::{Info, Knob, Params, StagePart};
-use crate::sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
-use crate::sim::rules::RuleGroup;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Card, MessageView, NodeView, Panel};
+use interleave_blocks::payments::CallId;
+use interleave_blocks::warnings::unless_passing;
+use interleave_model::spec::{Bank, BankOp, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{Card, MessageView, NodeView, Panel};
+use interleave_sim::Demand;
+use interleave_sim::command::Command;
+use interleave_sim::info::{Info, Knob, Params, StagePart};
+use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::rules::RuleGroup;
+use interleave_sim::verdict::Verdicts;
 
 use disk::Persisted;
 use info::{Flaw, Param, Property};
 use state::{Mode, Queued, State};
 
-crate::timers! {
+interleave_sim::timers! {
     enum Timer {
         /// Running transactions and recovery take their next step.
         Work = "work",

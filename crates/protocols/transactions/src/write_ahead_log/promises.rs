@@ -2,8 +2,8 @@
 //! crash.
 
 use super::disk::{Lsn, Txn};
-use crate::protocols::blocks::payments::{CallId, Payments};
-use crate::service::{ACCOUNTS, BankOp};
+use interleave_blocks::payments::{CallId, Payments};
+use interleave_model::spec::{ACCOUNTS, BankOp};
 
 /// A transaction that changes balances.
 #[derive(Clone, Debug, Hash)]

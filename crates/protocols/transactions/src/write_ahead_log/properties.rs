@@ -3,10 +3,10 @@
 
 use super::info::Property;
 use super::state::{Mode, State};
-use crate::protocols::transactions::bank_words;
-use crate::service::Account;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames};
+use crate::bank_words;
+use interleave_model::spec::Account;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_sim::verdict::Verdicts;
 
 /// Checks the properties after an event.
 pub fn observe(state: &State, names: NodeNames, verdicts: &mut Verdicts) {

@@ -8,8 +8,8 @@ use super::info::Note;
 use super::state::{Mode, State};
 use super::transactions::note_undo;
 use super::{Timer, WriteAheadLog};
-use crate::service::BankOut;
-use crate::sim::protocol::Cx;
+use interleave_model::spec::BankOut;
+use interleave_sim::protocol::Cx;
 
 impl WriteAheadLog {
     /// Recovery makes one step.

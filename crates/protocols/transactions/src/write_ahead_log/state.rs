@@ -2,10 +2,10 @@
 
 use super::disk::{Disk, Loser, Lsn, Page, Persisted, Record, Request, Txn};
 use super::promises::Promises;
-use crate::protocols::blocks::payments::CallId;
-use crate::protocols::blocks::sessions::Sessions;
-use crate::service::{ACCOUNTS, Account, BankOp, BankOut, OPENING};
-use crate::types::NodeId;
+use interleave_blocks::payments::CallId;
+use interleave_blocks::sessions::Sessions;
+use interleave_model::spec::{ACCOUNTS, Account, BankOp, BankOut, OPENING};
+use interleave_model::types::NodeId;
 
 /// What the database is doing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

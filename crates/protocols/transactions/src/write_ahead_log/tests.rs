@@ -6,11 +6,11 @@ use std::rc::Rc;
 use super::disk::{Disk, Persisted, Record, Sector};
 use super::state::Mode;
 use super::{Timer, WriteAheadLog};
-use crate::service::{Account, BankOut};
-use crate::sim::info::{ParamValue, Params};
-use crate::sim::protocol::{Answer, Protocol, Servers};
-use crate::sim::testing::Lab;
-use crate::types::{MILLISECOND, NodeId, SECOND};
+use interleave_model::spec::{Account, BankOut};
+use interleave_model::types::{MILLISECOND, NodeId, SECOND};
+use interleave_sim::info::{ParamValue, Params};
+use interleave_sim::protocol::{Answer, Protocol, Servers};
+use interleave_sim::testing::Lab;
 
 const C1: NodeId = NodeId(1);
 const C2: NodeId = NodeId(2);
@@ -19,7 +19,16 @@ const BOB: Account = Account(1);
 /// The answers to clients, with their serial numbers.
 type Answers = Vec<(NodeId, u64, Answer<BankOut>)>;
 
-impl Lab<WriteAheadLog> {
+trait Helpers {
+    fn database() -> Self;
+    fn fire(&mut self, timers: &[Timer]) -> Answers;
+    /// Runs a transfer until it is answered.
+    fn transfer(&mut self, number: u64, op: &str) -> Answers;
+    fn queue(&self) -> Vec<(u32, u64)>;
+    fn is_recovered(&self) -> bool;
+}
+
+impl Helpers for Lab<WriteAheadLog> {
     fn database() -> Self {
         Lab::new(&Params::defaults(WriteAheadLog::INFO), NodeId(0))
     }
@@ -28,7 +37,6 @@ impl Lab<WriteAheadLog> {
         timers.iter().flat_map(|timer| self.timer(*timer).answers).collect()
     }
 
-    /// Runs a transfer until it is answered.
     fn transfer(&mut self, number: u64, op: &str) -> Answers {
         self.request(C1, number, op);
         self.fire(&[Timer::Work, Timer::Work, Timer::Work, Timer::Log])

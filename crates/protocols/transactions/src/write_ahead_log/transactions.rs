@@ -5,9 +5,9 @@ use super::info::Note;
 use super::promises::Transfer;
 use super::state::{Active, Mode, Queued, Stage, State};
 use super::{Timer, WriteAheadLog};
-use crate::protocols::blocks::sessions::Status;
-use crate::service::{Bank, BankOut, Service};
-use crate::sim::protocol::{Answer, Cx};
+use interleave_blocks::sessions::Status;
+use interleave_model::spec::{Bank, BankOut, Service};
+use interleave_sim::protocol::{Answer, Cx};
 
 impl WriteAheadLog {
     /// Starts the transactions whose accounts are free, and answers those that only read.

@@ -3,11 +3,11 @@
 use super::WriteAheadLog;
 use super::disk::{Lsn, Record, Sector};
 use super::state::{Mode, State};
-use crate::protocols::blocks::accounts::is_shown;
-use crate::protocols::blocks::phrases::plural;
-use crate::service::Account;
-use crate::types::NodeNames;
-use crate::view::{
+use interleave_blocks::accounts::is_shown;
+use interleave_blocks::phrases::plural;
+use interleave_model::spec::Account;
+use interleave_model::types::NodeNames;
+use interleave_model::view::{
     Cell, Count, Field, Head, MatrixRow, NodeView, Panel, PanelMark, Spot, Tone, Value,
 };
 

@@ -6,8 +6,8 @@ use super::disk::{Checkpoint, Lsn, Persisted, Record, Sector};
 use super::info::Note;
 use super::state::{Mode, PageWrite, Stage, State, Sync};
 use super::{Timer, WriteAheadLog};
-use crate::service::Account;
-use crate::sim::protocol::Cx;
+use interleave_model::spec::Account;
+use interleave_sim::protocol::Cx;
 
 impl WriteAheadLog {
     /// Writes records to disk, if one of them is waited for and the log is not being written.

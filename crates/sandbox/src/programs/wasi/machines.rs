@@ -13,10 +13,10 @@ use std::task::{Context, Poll, Waker};
 
 use super::runtime::{Module, Shared};
 use super::system::System;
-use crate::guest::history::Step;
-use crate::guest::limits::MIB;
-use crate::guest::programs::executable::{Executable, Launch, WAKE};
-use crate::guest::turn::{Clocks, Effect, Turn};
+use crate::history::Step;
+use crate::limits::MIB;
+use crate::programs::executable::{Executable, Launch, WAKE};
+use crate::turn::{Clocks, Effect, Turn};
 
 /// The instances that are kept beside those of one cluster: of other branches, and of earlier lives.
 const SPARE_MACHINES: usize = 6;

@@ -13,8 +13,8 @@ use std::sync::Arc;
 use sha2::{Digest, Sha256};
 
 use super::executable::{find, provide};
-use crate::guest::limits::MIB;
-use crate::guest::wasm::meter;
+use crate::limits::MIB;
+use crate::wasm::meter;
 use machines::Wasi;
 pub use machines::memory_bytes;
 use runtime::Module;

@@ -15,8 +15,8 @@ use wasm::{AsContextMut, Config, Engine, Func, FuncType, Global, Store, Val};
 
 use super::memory::Memory;
 use super::system::{Arguments, System};
-use crate::guest::limits::MIB;
-use crate::guest::wasm::{FUEL, Metered, PAGE_BYTES, PAGES, SPARE_PAGES, STACK, THREADS};
+use crate::limits::MIB;
+use crate::wasm::{FUEL, Metered, PAGE_BYTES, PAGES, SPARE_PAGES, STACK, THREADS};
 
 /// What a module may compute without waiting. Go collects its garbage within that too.
 const FUEL_PER_TURN: i32 = 50_000_000;

@@ -7,9 +7,9 @@ use std::task::Poll;
 use xxhash_rust::xxh64::xxh64;
 
 use super::memory::{Errno, Memory};
-use crate::guest::programs::executable::Launch;
-use crate::guest::programs::streams::{Stream, Streams};
-use crate::guest::turn::Clocks;
+use crate::programs::executable::Launch;
+use crate::programs::streams::{Stream, Streams};
+use crate::turn::Clocks;
 
 /// The wall clock begins on 1 January 2026, because programs subtract epochs of their own.
 const EPOCH_NS: i64 = 1_767_225_600_000_000_000;

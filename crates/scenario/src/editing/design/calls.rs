@@ -2,8 +2,8 @@
 
 use super::text::{Step, Text};
 use super::value;
-use crate::blueprint::Kind;
-use crate::scenario::editing::line::{Line, same};
+use crate::editing::line::{Line, same};
+use interleave_design::Kind;
 
 impl Text {
     /// Lets one part call another. A cache takes its usual place: beside the database of a service,

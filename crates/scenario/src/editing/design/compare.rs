@@ -1,9 +1,9 @@
 //! Puts two designs side by side in one text.
 
 use super::text::Text;
-use crate::blueprint::KEYWORDS;
-use crate::protocols;
-use crate::scenario::editing::line::{Line, same};
+use crate::editing::line::{Line, same};
+use interleave_catalog as catalog;
+use interleave_design::KEYWORDS;
 
 impl Text {
     /// Returns the text of the edited run, without the one beside it.
@@ -21,7 +21,7 @@ impl Text {
         for (at, line) in self.lines.iter().enumerate() {
             if !line.is(KEYWORDS) {
                 lines.push(line.clone());
-                if protocols::listing(&line.word(0).to_lowercase()).is_some() {
+                if catalog::listing(&line.word(0).to_lowercase()).is_some() {
                     let beside = format!("beside {}", line.quote());
                     let names = ["first title \"Before\"", "second title \"After\""];
                     lines.extend([&*beside, names[0], names[1]].map(Line::new));

@@ -4,11 +4,11 @@
 use super::outline::{USUAL_REQUESTS, is_load};
 use super::text::{Step, Text};
 use super::value;
-use crate::blueprint::{KEYWORDS, Kind, REQUEST_SETTINGS};
-use crate::scenario::editing::line::{Line, same};
-use crate::scenario::syntax::units::{read_moment, read_time};
-use crate::sim::load::MAX_RATE;
-use crate::types::{MILLISECOND, Span, Time};
+use crate::editing::line::{Line, same};
+use crate::syntax::units::{read_moment, read_time};
+use interleave_design::{KEYWORDS, Kind, REQUEST_SETTINGS};
+use interleave_model::types::{MILLISECOND, Span, Time};
+use interleave_sim::load::MAX_RATE;
 
 /// A change of the load.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -21,10 +21,10 @@ use self::references::{Change, Names};
 use self::text::{Step, Text};
 use super::line::Line;
 use super::line::silence_captions;
-use crate::blueprint::Kind;
-use crate::scenario::Document;
-use crate::scenario::syntax::lex::quoted;
-use crate::types::Time;
+use crate::Document;
+use crate::syntax::lex::quoted;
+use interleave_design::Kind;
+use interleave_model::types::Time;
 
 /// The text of a new design: users, their load and two goals.
 pub const EMPTY: &str = include_str!("empty.scenario");
@@ -91,7 +91,8 @@ pub struct Edited {
 impl Document {
     /// Applies an edit to the design of a run. Of two runs, the other one keeps its design. The error
     /// says why the result would not be valid.
-    pub(crate) fn with_edit(&self, lane: usize, edit: &Edit) -> Result<Edited, String> {
+    #[doc(hidden)]
+    pub fn with_edit(&self, lane: usize, edit: &Edit) -> Result<Edited, String> {
         let mut text = Text::new(self, lane);
         let (end, before) = (text.parse()?.until, Names::of(&text)?);
         let (what, part) = apply(&mut text, edit, end)?;

@@ -2,9 +2,9 @@
 //! settings that its line has.
 
 use super::text::Text;
-use crate::blueprint::{KEYWORDS, Kind};
-use crate::scenario::Document;
-use crate::scenario::editing::line::{Line, same};
+use crate::Document;
+use crate::editing::line::{Line, same};
+use interleave_design::{KEYWORDS, Kind};
 
 /// The kinds of request of a design that declares none.
 pub(super) const USUAL_REQUESTS: [&str; 2] = ["request read", "request write share=10% does=write"];

@@ -2,10 +2,10 @@
 //! ids or go.
 
 use super::text::{Step, Text};
-use crate::scenario::editing::line::{Line, same};
-use crate::scenario::syntax::lex::is_quote;
-use crate::scenario::syntax::spelling::VERBS;
-use crate::types::NodeNames;
+use crate::editing::line::{Line, same};
+use crate::syntax::lex::is_quote;
+use crate::syntax::spelling::VERBS;
+use interleave_model::types::NodeNames;
 
 /// The first words of the lines that can name a part or a node.
 const REFERRING: &[&str] = &["at", "from", "expect", "show", "hide", "group", "given"];

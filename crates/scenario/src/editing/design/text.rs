@@ -1,8 +1,8 @@
 //! The lines of a design during an edit. Of two designs side by side, it changes only one.
 
-use crate::blueprint::{KEYWORDS, Kind};
-use crate::scenario::editing::line::{Line, document_of, lines_of, same};
-use crate::scenario::{Diagnostic, Document, FullScenario, parse_full};
+use crate::editing::line::{Line, document_of, lines_of, same};
+use crate::{Diagnostic, Document, FullScenario, parse_full};
+use interleave_design::{KEYWORDS, Kind};
 
 /// The result of a step of an edit. The error says why the edit is refused.
 pub(super) type Step<T = ()> = Result<T, String>;

@@ -1,10 +1,10 @@
 //! What users type into a form, as a word of a line.
 
 use super::text::Step;
-use crate::blueprint::{Form, Setting};
-use crate::scenario::editing::line::same;
-use crate::scenario::syntax::lex::as_written;
-use crate::scenario::syntax::units::{read_share, read_time};
+use crate::editing::line::same;
+use crate::syntax::lex::as_written;
+use crate::syntax::units::{read_share, read_time};
+use interleave_design::{Form, Setting};
 
 /// Returns a name as a word. The parser checks the rest.
 pub(super) fn name(typed: &str) -> Step<&str> {

@@ -1,12 +1,12 @@
 //! The words that begin a line, and what they make of it.
 
-use crate::blueprint;
-use crate::protocols::{self, Listing};
-use crate::scenario::LANES;
-use crate::scenario::syntax::action::{ActionContext, VERBS};
-use crate::scenario::syntax::cursor::{Cursor, find_role};
-use crate::scenario::syntax::diagnostic::{Fault, one_of, quote};
-use crate::scenario::syntax::lex::Lexed;
+use crate::LANES;
+use crate::syntax::action::{ActionContext, VERBS};
+use crate::syntax::cursor::{Cursor, find_role};
+use crate::syntax::diagnostic::{Fault, one_of, quote};
+use crate::syntax::lex::Lexed;
+use interleave_catalog::{self as catalog, Listing};
+use interleave_design as design;
 
 /// The first words of lines, apart from protocols and actions.
 pub const KEYWORDS: &[&str] = &[
@@ -42,7 +42,7 @@ pub(super) fn is_beside(lexed: &Lexed<'_>) -> bool {
 
 /// Returns the protocol that a line names.
 pub(super) fn protocol_of(lexed: &Lexed<'_>) -> Option<&'static Listing> {
-    protocols::listing(&lexed.tokens.get(usize::from(is_beside(lexed)))?.text)
+    catalog::listing(&lexed.tokens.get(usize::from(is_beside(lexed)))?.text)
 }
 
 /// Returns the run that a line is about, if it begins with `first` or `second`.
@@ -54,7 +54,7 @@ pub(super) fn lane_of(lexed: &Lexed<'_>) -> Option<usize> {
 /// Returns true for a part, a call or a kind of request.
 pub(super) fn is_of_design(lexed: &Lexed<'_>) -> bool {
     let keyword = lexed.tokens.get(usize::from(lane_of(lexed).is_some()));
-    keyword.is_some_and(|token| !token.quoted && blueprint::KEYWORDS.contains(&&*token.text))
+    keyword.is_some_and(|token| !token.quoted && design::KEYWORDS.contains(&&*token.text))
 }
 
 pub(super) fn is_clock_off(lexed: &Lexed<'_>) -> bool {
@@ -89,7 +89,7 @@ pub(super) fn is_client_name(word: &str) -> bool {
 
 pub(super) fn unknown_start(cursor: &Cursor<'_>) -> Fault {
     let Some(token) = cursor.peek() else { return cursor.missing("a line of a scenario") };
-    let protocols = Vec::from_iter(protocols::listings().map(|listing| listing.id));
+    let protocols = Vec::from_iter(catalog::listings().map(|listing| listing.id));
     let known = [KEYWORDS, &protocols, VERBS, &LANES].concat();
     let message = format_args!("a line of a scenario cannot begin with {}", quote(&token.text));
     cursor.at(token, message).expected(one_of(KEYWORDS)).nearest(&token.text, &known)

@@ -8,24 +8,27 @@ mod reader;
 
 pub use self::keywords::{KEYWORDS, OF_ONE};
 use self::keywords::{is_of_design, protocol_of};
-pub(crate) use self::reader::{last_time, unknown_types};
+#[doc(hidden)]
+pub use self::reader::last_time;
+pub(crate) use self::reader::unknown_types;
 use super::diagnostic::Diagnostic;
 use super::document::Document;
 use super::encoding;
 use super::full::FullScenario;
 use super::lex::{Lexed, as_written, lex};
 use super::unsupported::Unsupported;
-use crate::protocols::{Entry, Listing};
-use crate::scenario::Scenario;
-use crate::scenario::limits::MAX_TEXT;
+use crate::Scenario;
+use crate::limits::MAX_TEXT;
+use interleave_catalog::{Entry, Listing};
 
 /// The result of parsing.
+#[doc(hidden)]
 pub struct Parsed {
     /// All lines, including invalid ones.
     pub document: Document,
     /// The scenario, if the text has no errors.
     pub scenario: Option<Scenario>,
-    /// The errors, in line order; at most [`MAX_DIAGNOSTICS`](crate::scenario::limits::MAX_DIAGNOSTICS).
+    /// The errors, in line order; at most [`MAX_DIAGNOSTICS`](crate::limits::MAX_DIAGNOSTICS).
     pub diagnostics: Vec<Diagnostic>,
 }
 
@@ -42,6 +45,7 @@ impl Parsed {
 }
 
 /// Parses the bytes of a file, in UTF-8 or UTF-16.
+#[doc(hidden)]
 pub fn parse_bytes(bytes: &[u8]) -> Parsed {
     match encoding::decode(bytes) {
         Ok(text) => parse(&text),
@@ -54,11 +58,13 @@ pub fn parse_bytes(bytes: &[u8]) -> Parsed {
 
 /// Like [`parse_full`], for the part that a [`Scenario`] holds. It refuses a text if that part
 /// would give another run.
+#[doc(hidden)]
 pub fn parse(text: &str) -> Parsed {
     parse_with(text, &[])
 }
 
 /// Like [`parse`], for a text whose protocol line may also name one of the caller's `own` protocols.
+#[doc(hidden)]
 pub fn parse_with(text: &str, own: &'static [Entry]) -> Parsed {
     Parsed::of(text, parse_full_with(text, own).map(FullScenario::into_released))
 }

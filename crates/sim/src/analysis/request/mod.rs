@@ -9,9 +9,11 @@ mod rows;
 mod tracer;
 mod pick;
 
-pub use crate::sim::machine::journal::Wait;
-pub(crate) use crate::sim::machine::journal::{Visit, Waypoint};
+pub use crate::machine::journal::Wait;
+#[doc(hidden)]
+pub use crate::machine::journal::{Visit, Waypoint};
 pub use pick::Pick;
 pub use trace::{Phase, Remark, RequestTrace, Row, Share};
 pub use tracer::Tracer;
-pub(crate) use words::duration;
+#[doc(hidden)]
+pub use words::duration;

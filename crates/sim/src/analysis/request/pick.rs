@@ -1,9 +1,9 @@
 //! The ways to name a request without knowing its number.
 
-use crate::sim::contract::session::Session;
-use crate::sim::machine::meter::Metric;
-use crate::types::{NodeId, Span};
-use crate::view::Value;
+use crate::contract::session::Session;
+use crate::machine::meter::Metric;
+use interleave_model::types::{NodeId, Span};
+use interleave_model::view::Value;
 
 /// The field of the users' node with the number of the latest stale read.
 const LAST_STALE: &str = "last_stale";

@@ -1,10 +1,10 @@
 //! The rows of a trace while they grow: from the engine's waypoints, and from what the kernel sees.
 
 use super::trace::{Phase, Remark, Row};
-use crate::sim::machine::core::Core;
-use crate::sim::machine::journal::{Entry, Visit, Wait, Waypoint};
-use crate::types::{MessageName, NodeId, Time};
-use crate::view::{Cast, Tone};
+use crate::machine::core::Core;
+use crate::machine::journal::{Entry, Visit, Wait, Waypoint};
+use interleave_model::types::{MessageName, NodeId, Time};
+use interleave_model::view::{Cast, Tone};
 
 /// Marks a row as awaited until further notice.
 const STILL: Time = Time::MAX;

@@ -2,11 +2,11 @@
 
 use std::cmp::Reverse;
 
-use crate::order::SortShort;
-use crate::sim::description::load::Fate;
-use crate::sim::machine::journal::Wait;
-use crate::types::{NodeId, Time};
-use crate::view::Tone;
+use crate::description::load::Fate;
+use crate::machine::journal::Wait;
+use interleave_model::sort::SortShort;
+use interleave_model::types::{NodeId, Time};
+use interleave_model::view::Tone;
 
 /// Everything that one request has caused.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,10 +2,10 @@
 
 use super::rows::Rows;
 use super::trace::RequestTrace;
-use crate::sim::contract::session::Session;
-use crate::sim::description::load::{Fate, MAX_OPEN};
-use crate::sim::machine::meter::Metric;
-use crate::types::{NodeId, SECOND, Span, Time};
+use crate::contract::session::Session;
+use crate::description::load::{Fate, MAX_OPEN};
+use crate::machine::meter::Metric;
+use interleave_model::types::{NodeId, SECOND, Span, Time};
 
 /// A request is followed at least this long, also beyond the end of its scenario.
 const LEAST: Time = 10 * SECOND;

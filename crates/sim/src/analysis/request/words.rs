@@ -1,12 +1,13 @@
 //! A trace in words, for the command line and for screen readers.
 
 use super::trace::{RequestTrace, Row, Share};
-use crate::sim::description::load::{Fate, decimal};
-use crate::sim::machine::journal::Wait;
-use crate::types::{MILLISECOND, SECOND, Time};
+use crate::description::load::{Fate, decimal};
+use crate::machine::journal::Wait;
+use interleave_model::types::{MILLISECOND, SECOND, Time};
 
 /// Writes a length of time with at most three significant digits: `0.05 ms`, `840 ms`, `1.42 s`.
-pub(crate) fn duration(time: Time) -> String {
+#[doc(hidden)]
+pub fn duration(time: Time) -> String {
     let step = 10u64.pow(time.checked_ilog10().unwrap_or(0).saturating_sub(2));
     match (time + step / 2) / step * step {
         time if time < SECOND => format!("{} ms", decimal(time, MILLISECOND)),

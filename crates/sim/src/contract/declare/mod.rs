@@ -38,6 +38,7 @@ impl<T> DerefMut for Unhashed<T> {
 /// matches on `Timer::from(tag)`.
 ///
 /// ```
+/// # mod interleave { pub use interleave_sim::{self as sim, *}; }
 /// interleave::timers! {
 ///     enum Timer {
 ///         /// The next question is due.
@@ -62,8 +63,8 @@ macro_rules! timers {
 
         impl $name {
             /// The table for `Info::timers`.
-            pub const INFOS: &'static [$crate::sim::info::TimerInfo] = &[$(
-                $crate::sim::info::TimerInfo { id: $id, doc: concat!($($doc),+).trim_ascii() },
+            pub const INFOS: &'static [$crate::info::TimerInfo] = &[$(
+                $crate::info::TimerInfo { id: $id, doc: concat!($($doc),+).trim_ascii() },
             )+];
 
             /// The timer's name in scenarios.
@@ -73,15 +74,15 @@ macro_rules! timers {
             }
         }
 
-        impl From<$name> for $crate::sim::protocol::TimerTag {
+        impl From<$name> for $crate::protocol::TimerTag {
             fn from(timer: $name) -> Self {
                 Self(timer as u8)
             }
         }
 
-        impl From<$crate::sim::protocol::TimerTag> for $name {
+        impl From<$crate::protocol::TimerTag> for $name {
             /// The kernel fires only timers of `Info::timers`, so the tag is in range.
-            fn from(tag: $crate::sim::protocol::TimerTag) -> Self {
+            fn from(tag: $crate::protocol::TimerTag) -> Self {
                 [$(Self::$variant),+][usize::from(tag.0)]
             }
         }
@@ -95,6 +96,7 @@ macro_rules! timers {
 /// the kinds differ from the variants of `Protocol::Msg`, declare an enum without fields instead.
 ///
 /// ```
+/// # mod interleave { pub use interleave_sim::{self as sim, *}; }
 /// interleave::messages! {
 ///     enum Msg {
 ///         /// Are you there?
@@ -123,8 +125,8 @@ macro_rules! messages {
 
         impl $name {
             /// The table for `Info::messages`.
-            pub const INFOS: &'static [$crate::sim::info::MessageInfo] = &[$(
-                $crate::sim::info::MessageInfo {
+            pub const INFOS: &'static [$crate::info::MessageInfo] = &[$(
+                $crate::info::MessageInfo {
                     id: stringify!($variant),
                     reply: $crate::messages!(@is $($reply)?),
                     doc: concat!($($doc),+).trim_ascii(),
@@ -143,7 +145,7 @@ macro_rules! messages {
             }
 
             /// The description of the message's kind.
-            pub fn info(&self) -> &'static $crate::sim::info::MessageInfo {
+            pub fn info(&self) -> &'static $crate::info::MessageInfo {
                 &Self::INFOS[self.kind()]
             }
         }

@@ -1,12 +1,13 @@
 //! The macro that declares parameters.
 
 /// Declares a protocol's parameters as constants of a struct. Each constant is a typed
-/// [key](crate::sim::keys), and its doc comment is what users read about it.
+/// [key](crate::keys), and its doc comment is what users read about it.
 ///
 /// `Param::INFOS` is the table for `Info::params`. A key reads its value with `get`, writes it with
 /// `set`, and has the `name` for a `Knob`.
 ///
 /// ```
+/// # mod interleave { pub use interleave_sim::{self as sim, *}; }
 /// use interleave::sim::info::{ParamValue, Params};
 ///
 /// #[derive(Clone, Copy, Debug, PartialEq)]
@@ -45,6 +46,7 @@
 /// A duration cannot be used as a count:
 ///
 /// ```compile_fail,E0308
+/// # mod interleave { pub use interleave_sim::{self as sim, *}; }
 /// interleave::params! {
 ///     struct Param {
 ///         /// The time between two heartbeats.
@@ -57,14 +59,14 @@
 macro_rules! params {
     (@info $kind:ident $shared:ident []) => { $shared };
     (@info Flag $name:literal [$($doc:literal)+] { default: $default:expr $(,)? }) => {
-        $crate::sim::info::ParamInfo {
+        $crate::info::ParamInfo {
             name: $name,
             doc: concat!($($doc),+).trim_ascii(),
-            kind: $crate::sim::info::ParamKind::Flag { default: $default },
+            kind: $crate::info::ParamKind::Flag { default: $default },
         }
     };
     (@info Choice $name:literal [$($doc:literal)+] { words: $words:expr, $($values:tt)+ }) => {
-        $crate::sim::info::ParamInfo::choice($name, $words, concat!($($doc),+).trim_ascii())
+        $crate::info::ParamInfo::choice($name, $words, concat!($($doc),+).trim_ascii())
     };
     (@info Choice $name:literal $docs:tt { $($word:literal => $value:expr),+ $(,)? }) => {
         $crate::params!(@info Choice $name $docs { words: &[$($word),+], values: () })
@@ -75,24 +77,24 @@ macro_rules! params {
     ) => {{
         let bounds = $bounds;
         let (min, max) = (*bounds.start(), *bounds.end());
-        $crate::sim::info::ParamInfo {
+        $crate::info::ParamInfo {
             name: $name,
             doc: concat!($($doc),+).trim_ascii(),
-            kind: $crate::sim::info::ParamKind::$kind { default: $default, min, max },
+            kind: $crate::info::ParamKind::$kind { default: $default, min, max },
         }
     }};
 
     (@key Choice $name:literal $index:expr, { words: $words:expr, values: $values:expr $(,)? }) => {
-        $crate::sim::keys::Choice::new($name, $index, $words, $values)
+        $crate::keys::Choice::new($name, $index, $words, $values)
     };
     (@key Choice $name:literal $index:expr, { $($word:literal => $value:expr),+ $(,)? }) => {
-        $crate::sim::keys::Choice::new($name, $index, &[$($word),+], &[$($value),+])
+        $crate::keys::Choice::new($name, $index, &[$($word),+], &[$($value),+])
     };
     (@key $kind:ident $shared:ident $index:expr,) => {
-        $crate::sim::keys::$kind::new($shared.name, $index)
+        $crate::keys::$kind::new($shared.name, $index)
     };
     (@key $kind:ident $name:literal $index:expr, $body:tt) => {
-        $crate::sim::keys::$kind::new($name, $index)
+        $crate::keys::$kind::new($name, $index)
     };
 
     (
@@ -114,12 +116,12 @@ macro_rules! params {
             #[allow(dead_code, reason = "a block may read a shared parameter by its name")]
             impl $table {
                 /// The table for `Info::params`.
-                $visibility const INFOS: &'static [$crate::sim::info::ParamInfo] =
+                $visibility const INFOS: &'static [$crate::info::ParamInfo] =
                     &[$($crate::params!(@info $kind $name [$($doc)*] $({$($body)+})?),)+];
 
                 $(
                     $(#[doc = $doc])*
-                    $visibility const $key: $crate::sim::keys::$kind $(<$value>)? =
+                    $visibility const $key: $crate::keys::$kind $(<$value>)? =
                         $crate::params!(@key $kind $name KeyIndex::$key as usize, $({$($body)+})?);
                 )+
             }

@@ -1,16 +1,17 @@
 //! The macros that declare notes, flaws, properties and clocks. Each creates an enum whose variants
-//! are the [keys](crate::sim::keys::Key) of one table of `Info`.
+//! are the [keys](crate::keys::Key) of one table of `Info`.
 //!
 //! A constant that several protocols share is listed without doc comment and fields:
 //! `WrongNode = WRONG_NODE`.
 
 /// Declares a protocol's notes as an enum. The doc comment of a variant is what users read about
-/// it, and [`NoteInfo`](crate::sim::info::NoteInfo) explains the fields. `mark` is optional.
+/// it, and [`NoteInfo`](crate::info::NoteInfo) explains the fields. `mark` is optional.
 ///
 /// `Note::INFOS` is the table for `Info::notes`. `Cx::report` takes a variant, and rules and
 /// `Info::authority` take its `id()`.
 ///
 /// ```
+/// # mod interleave { pub use interleave_sim::{self as sim, *}; }
 /// interleave::notes! {
 ///     enum Note {
 ///         /// A majority voted for the candidate.
@@ -29,6 +30,7 @@
 /// A misspelt note does not compile:
 ///
 /// ```compile_fail,E0599
+/// # mod interleave { pub use interleave_sim::{self as sim, *}; }
 /// interleave::notes! {
 ///     enum Note {
 ///         /// An answer came back.
@@ -40,14 +42,14 @@
 #[macro_export]
 macro_rules! notes {
     (@mark) => { None };
-    (@mark $mark:ident) => { Some($crate::sim::info::MarkKind::$mark) };
+    (@mark $mark:ident) => { Some($crate::info::MarkKind::$mark) };
     (@info $id:tt $doc:expr, {
         importance: $importance:ident, text: $text:expr, plain: $plain:expr
         $(, mark: $mark:ident)? $(,)?
     }) => {
-        $crate::sim::info::NoteInfo {
+        $crate::info::NoteInfo {
             id: $id,
-            importance: $crate::sim::info::Importance::$importance,
+            importance: $crate::info::Importance::$importance,
             doc: $doc,
             text: $text,
             plain: $plain,
@@ -60,7 +62,7 @@ macro_rules! notes {
 }
 
 /// Declares a protocol's flaws as an enum. The doc comment of a variant says what the flawed
-/// protocol does, and [`FlawInfo`](crate::sim::info::FlawInfo) explains the fields.
+/// protocol does, and [`FlawInfo`](crate::info::FlawInfo) explains the fields.
 ///
 /// `Flaw::INFOS` is the table for `Info::flaws`. `is_on` reads a flaw from the parameters, and
 /// `Rule::flaws` takes its `id()`. [`properties!`](crate::properties) has an example.
@@ -69,7 +71,7 @@ macro_rules! flaws {
     (@info $id:tt $doc:expr, {
         source: $source:expr, caught_by: [$($property:expr),+ $(,)?] $(,)?
     }) => {
-        $crate::sim::info::FlawInfo {
+        $crate::info::FlawInfo {
             id: $id,
             doc: $doc,
             source: $source,
@@ -81,7 +83,7 @@ macro_rules! flaws {
 
         impl $name {
             /// Returns true if the flaw is switched on.
-            $visibility fn is_on(self, params: &$crate::sim::info::Params) -> bool {
+            $visibility fn is_on(self, params: &$crate::info::Params) -> bool {
                 params.flaws[self as usize]
             }
         }
@@ -89,11 +91,12 @@ macro_rules! flaws {
 }
 
 /// Declares a protocol's properties as an enum. The doc comment of a variant is its statement, and
-/// [`PropertyInfo`](crate::sim::info::PropertyInfo) explains the fields.
+/// [`PropertyInfo`](crate::info::PropertyInfo) explains the fields.
 ///
 /// `Property::INFOS` is the table for `Info::properties`. `Verdicts::report` takes a variant.
 ///
 /// ```
+/// # mod interleave { pub use interleave_sim::{self as sim, *}; }
 /// interleave::properties! {
 ///     enum Property {
 ///         /// At most one leader can be elected in a given term.
@@ -120,12 +123,12 @@ macro_rules! properties {
     (@info $id:tt $doc:expr, {
         kind: $kind:ident, title: $title:expr, source: $source:expr $(,)?
     }) => {
-        $crate::sim::info::PropertyInfo {
+        $crate::info::PropertyInfo {
             id: $id,
             title: $title,
             statement: $doc,
             source: $source,
-            kind: $crate::sim::info::PropertyKind::$kind,
+            kind: $crate::info::PropertyKind::$kind,
         }
     };
     ($(#[$attribute:meta])* $visibility:vis enum $name:ident $entries:tt) => {
@@ -136,17 +139,17 @@ macro_rules! properties {
 }
 
 /// Declares a protocol's own clocks as an enum. The doc comment of a variant is its title, and
-/// [`ClockInfo`](crate::sim::info::ClockInfo) explains the fields:
+/// [`ClockInfo`](crate::info::ClockInfo) explains the fields:
 /// `Lamport = "lamport" { form: Counter, complete: true }`.
 ///
 /// `Clock::INFOS` is the table for `Info::clocks`. `Cx::timestamp` takes a variant.
 #[macro_export]
 macro_rules! clocks {
     (@info $id:tt $doc:expr, { form: $form:ident, complete: $complete:expr $(,)? }) => {
-        $crate::sim::info::ClockInfo {
+        $crate::info::ClockInfo {
             id: $id,
             title: $doc,
-            form: $crate::sim::info::ClockForm::$form,
+            form: $crate::info::ClockForm::$form,
             complete: $complete,
         }
     };
@@ -181,7 +184,7 @@ macro_rules! keyed_table {
         #[allow(dead_code, reason = "not every table is named in another one")]
         impl $name {
             /// The table for `Info`.
-            $visibility const INFOS: &'static [$crate::sim::info::$info] =
+            $visibility const INFOS: &'static [$crate::info::$info] =
                 &[$($crate::keyed_table!(@entry $kind $id [$($doc)*] $({$($fields)+})?),)+];
 
             /// The name in scenarios and in the other tables.
@@ -190,7 +193,7 @@ macro_rules! keyed_table {
             }
         }
 
-        impl $crate::sim::keys::Key<$crate::sim::info::$info> for $name {
+        impl $crate::keys::Key<$crate::info::$info> for $name {
             fn index(self) -> usize {
                 self as usize
             }

@@ -1,23 +1,23 @@
 //! The context of a handler, and the way of its effects to the kernel.
 
 use super::{Answer, Op, Out, Protocol, Request, Token};
-use crate::sim::basics::chunks::Chunks;
-use crate::sim::basics::rng::Rng;
-use crate::sim::description::action::Delay;
-use crate::sim::description::info::{ClockInfo, NoteInfo};
-use crate::sim::description::keys::Key;
-use crate::sim::description::load::{Fate, USUAL_SIZE, size_with};
-use crate::sim::machine::core::{REPLY, TimerTag};
-use crate::sim::machine::gauge::{Gauge, Jobs};
-use crate::sim::machine::journal::{Entry, Waypoint};
-use crate::sim::machine::keyed::Pace;
-use crate::sim::machine::meter::Meter;
-use crate::sim::machine::trace::{CUT, Stamp};
-use crate::sim::machine::truth::Truth;
-use crate::sim::machine::users;
-use crate::sim::machine::world::{Record, World};
-use crate::types::{NodeId, NodeNames, Time};
-use crate::view::Value;
+use crate::basics::chunks::Chunks;
+use crate::basics::rng::Rng;
+use crate::description::action::Delay;
+use crate::description::info::{ClockInfo, NoteInfo};
+use crate::description::keys::Key;
+use crate::description::load::{Fate, USUAL_SIZE, size_with};
+use crate::machine::core::{REPLY, TimerTag};
+use crate::machine::gauge::{Gauge, Jobs};
+use crate::machine::journal::{Entry, Waypoint};
+use crate::machine::keyed::Pace;
+use crate::machine::meter::Meter;
+use crate::machine::trace::{CUT, Stamp};
+use crate::machine::truth::Truth;
+use crate::machine::users;
+use crate::machine::world::{Record, World};
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_model::view::Value;
 
 /// An effect of a handler. Adapters that run a protocol without a cluster get a list of them.
 #[derive(Clone)]
@@ -52,9 +52,9 @@ pub struct Cx<'a, P: Protocol> {
     names: NodeNames,
     clock: Time,
     /// The token of the current request, then the token for the answers.
-    pub(in crate::sim) token: Option<Token>,
+    pub(crate) token: Option<Token>,
     /// The call behind the current request.
-    pub(in crate::sim) call: Option<u64>,
+    pub(crate) call: Option<u64>,
     way: Destination<'a, P>,
 }
 
@@ -93,7 +93,7 @@ impl<'a, P: Protocol> Cx<'a, P> {
 
     /// A context for one event at one node of a cluster.
     #[inline]
-    pub(in crate::sim) fn of(me: NodeId, sink: EffectSink<'a, P>) -> Cx<'a, P> {
+    pub(crate) fn of(me: NodeId, sink: EffectSink<'a, P>) -> Cx<'a, P> {
         let core = &sink.world.core;
         let clock = core.nodes[me.index()].clock.read(core.now);
         Cx {
@@ -179,9 +179,10 @@ impl<'a, P: Protocol> Cx<'a, P> {
         }
     }
 
-    /// Sends a message whose kind has that [name](crate::sim::kinds). Returns false if the run has too
+    /// Sends a message whose kind has that [name](crate::kinds). Returns false if the run has too
     /// many names.
-    pub(crate) fn send_named(&mut self, to: NodeId, name: &str, msg: P::Msg) -> bool {
+    #[doc(hidden)]
+    pub fn send_named(&mut self, to: NodeId, name: &str, msg: P::Msg) -> bool {
         match &mut self.way {
             Destination::Cluster(sink) => {
                 let Some(kind) = sink.world.named_kinds.add(name) else { return false };
@@ -193,14 +194,16 @@ impl<'a, P: Protocol> Cx<'a, P> {
     }
 
     /// Adds to the [`Truth::effort`] of the run.
-    pub(crate) fn spend(&mut self, effort: u64) {
+    #[doc(hidden)]
+    pub fn spend(&mut self, effort: u64) {
         if let Destination::Cluster(sink) = &mut self.way {
             sink.world.core.effort += effort;
         }
     }
 
     /// Makes this event the last one of the run.
-    pub(crate) fn halt(&mut self) {
+    #[doc(hidden)]
+    pub fn halt(&mut self) {
         if let Destination::Cluster(sink) = &mut self.way {
             sink.world.core.is_halted = true;
         }
@@ -283,14 +286,16 @@ impl<'a, P: Protocol> Cx<'a, P> {
 
     /// The request that the run follows for its trace. No state may depend on it.
     #[inline]
-    pub(crate) fn followed(&self) -> Option<u64> {
+    #[doc(hidden)]
+    pub fn followed(&self) -> Option<u64> {
         let Destination::Cluster(sink) = &self.way else { return None };
         Some(sink.world.traffic.as_ref()?.journal.as_ref()?.request)
     }
 
     /// Reports a step of a request for its trace. The closure runs only if the run follows that request.
     #[inline]
-    pub(crate) fn trace(&mut self, request: u64, waypoint: impl FnOnce() -> Waypoint) {
+    #[doc(hidden)]
+    pub fn trace(&mut self, request: u64, waypoint: impl FnOnce() -> Waypoint) {
         if let Destination::Cluster(EffectSink { world, .. }) = &mut self.way
             && let Some(journal) = world.traffic.as_mut().and_then(|it| it.journal.as_mut())
             && journal.request == request
@@ -481,24 +486,19 @@ impl<'a, P: Protocol> Cx<'a, P> {
 
 /// The connection of a handler's context to the cluster.
 pub struct EffectSink<'a, P: Protocol> {
-    pub(in crate::sim) world: &'a mut World,
-    pub(in crate::sim) record: &'a mut Record,
-    pub(in crate::sim) packets: &'a mut Chunks<Option<Packet<P>>>,
+    pub(crate) world: &'a mut World,
+    pub(crate) record: &'a mut Record,
+    pub(crate) packets: &'a mut Chunks<Option<Packet<P>>>,
 }
 
 impl<P: Protocol> EffectSink<'_, P> {
     /// Sends a packet, and the copy if the network duplicates it.
     #[inline(always)]
-    pub(in crate::sim) fn send(
-        &mut self,
-        (from, to): (NodeId, NodeId),
-        kind: u8,
-        packet: Packet<P>,
-    ) {
+    pub(crate) fn send(&mut self, (from, to): (NodeId, NodeId), kind: u8, packet: Packet<P>) {
         let bytes = match &packet {
             Packet::Message(msg) if self.world.core.has_limits() => P::size(msg),
             Packet::Reply(_, Answer::Done(out), _) => {
-                size_with(<P::Service as crate::service::Service>::rows_in(out))
+                size_with(<P::Service as interleave_model::spec::Service>::rows_in(out))
             }
             _ => USUAL_SIZE,
         };
@@ -514,7 +514,7 @@ impl<P: Protocol> EffectSink<'_, P> {
 }
 
 #[inline]
-pub(in crate::sim) fn keep<P: Protocol>(
+pub(crate) fn keep<P: Protocol>(
     packets: &mut Chunks<Option<Packet<P>>>,
     slot: u32,
     packet: Option<Packet<P>>,

@@ -26,23 +26,26 @@ use std::rc::Rc;
 
 use super::rules::RuleGroup;
 use super::session::Call;
-use crate::service::{Consistency, Service, Shortcut};
-use crate::sim::basics::rng::Rng;
-use crate::sim::description::action::Action;
-use crate::sim::description::command::{self, Command, FreshCommand, TextField};
-use crate::sim::description::demand::Demand;
-use crate::sim::description::info::{Faults, Info, Knob, Params, StagePart};
-use crate::sim::description::load::{Arrival, USUAL_SIZE};
-use crate::sim::description::need::Need;
-use crate::sim::description::roles::FormerRole;
-use crate::sim::description::setup::{LinkConditions, Setup};
-use crate::sim::description::verdict::Verdicts;
-pub use crate::sim::machine::core::TimerTag;
-use crate::sim::machine::truth::Truth;
-use crate::types::{NodeId, NodeNames, SECOND, Time};
-use crate::view::{Arrangement, Board, Card, Field, MessageView, NodeView, Panel, Remark};
+use crate::basics::rng::Rng;
+use crate::description::action::Action;
+use crate::description::command::{self, Command, FreshCommand, TextField};
+use crate::description::demand::Demand;
+use crate::description::info::{Faults, Info, Knob, Params, StagePart};
+use crate::description::load::{Arrival, USUAL_SIZE};
+use crate::description::need::Need;
+use crate::description::roles::FormerRole;
+use crate::description::setup::{LinkConditions, Setup};
+use crate::description::verdict::Verdicts;
+pub use crate::machine::core::TimerTag;
+use crate::machine::truth::Truth;
 pub use context::*;
-pub(crate) use hosting::{Complete, EarlierCalls, Hosting, INDEFINITE, ObservedCall, Phase};
+#[doc(hidden)]
+pub use hosting::{Complete, EarlierCalls, Hosting, INDEFINITE, ObservedCall, Phase};
+use interleave_model::spec::{Consistency, Service, Shortcut};
+use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
+use interleave_model::view::{
+    Arrangement, Board, Card, Field, MessageView, NodeView, Panel, Remark,
+};
 
 /// A protocol.
 pub trait Protocol: Clone + 'static {
@@ -59,7 +62,7 @@ pub trait Protocol: Clone + 'static {
     type State: Clone + Hash + 'static;
     /// The messages between servers.
     type Msg: Clone + Hash + 'static;
-    /// The service that clients use; [`crate::service::Nothing`] if there is none.
+    /// The service that clients use; [`interleave_model::spec::Nothing`] if there is none.
     type Service: Service;
     /// The history variables of the properties.
     type Monitor: Clone + Default + Hash + 'static;
@@ -191,7 +194,7 @@ pub trait Protocol: Clone + 'static {
     fn kind(msg: &Self::Msg) -> usize;
 
     /// The size of a message in bytes. It matters on links with a limited bandwidth.
-    /// [`size_with`](crate::sim::load::size_with) gives that of a message with entries.
+    /// [`size_with`](crate::load::size_with) gives that of a message with entries.
     fn size(msg: &Self::Msg) -> u64 {
         let _ = msg;
         USUAL_SIZE
@@ -359,7 +362,7 @@ pub trait Protocol: Clone + 'static {
     }
 
     /// Returns true if these settings work for a load even before it comes, as probes of readiness do.
-    /// [`LOAD_REVISION`](crate::sim::load::LOAD_REVISION) then counts for runs without load too.
+    /// [`LOAD_REVISION`](crate::load::LOAD_REVISION) then counts for runs without load too.
     fn prepares_for_load(params: &Params) -> bool {
         let _ = params;
         false

@@ -9,8 +9,8 @@ mod params;
 pub use notes::*;
 pub use params::*;
 
-use crate::types::Span;
-use crate::view::{Field, MessageView, Tone};
+use interleave_model::types::Span;
+use interleave_model::view::{Field, MessageView, Tone};
 
 /// The static description of a protocol.
 #[derive(Debug)]

@@ -1,7 +1,7 @@
 //! Notes: what a protocol reports while it runs, and the sentences for them.
 
-use crate::types::{NodeId, NodeNames};
-use crate::view::Value;
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_model::view::Value;
 
 /// The kind of mark that a note has on the scrubber.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use super::Info;
-use crate::types::{Span, Time};
+use interleave_model::types::{Span, Time};
 
 /// A parameter of a protocol: `election=150ms..300ms`.
 #[derive(Debug)]

@@ -1,10 +1,10 @@
 //! The limits that make messages wait for each other. A run has none until an action sets one.
 
 use super::Core;
-use crate::sim::description::load::USUAL_SIZE;
-use crate::sim::machine::mailbox::Mailbox;
-use crate::sim::machine::wire::Wire;
-use crate::types::Time;
+use crate::description::load::USUAL_SIZE;
+use crate::machine::mailbox::Mailbox;
+use crate::machine::wire::Wire;
+use interleave_model::types::Time;
 
 /// The limits of all links and nodes.
 #[derive(Clone, Debug)]
@@ -17,12 +17,12 @@ pub(super) struct Limits {
 impl Core {
     /// Returns true once an action has set a limit.
     #[inline(always)]
-    pub(in crate::sim) fn has_limits(&self) -> bool {
+    pub(crate) fn has_limits(&self) -> bool {
         self.limits.is_some()
     }
 
     /// Returns true if no limit delays a usual message by more than `within`.
-    pub(in crate::sim) fn is_prompt(&self, within: Time) -> bool {
+    pub(crate) fn is_prompt(&self, within: Time) -> bool {
         self.limits.as_ref().is_none_or(|limits| {
             limits.wires.iter().all(|wire| wire.time_for(USUAL_SIZE) <= within)
                 && limits.mailboxes.iter().all(|mailbox| mailbox.inbox.time <= within)

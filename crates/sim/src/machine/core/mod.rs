@@ -17,17 +17,17 @@ use super::keyed::KeyedTimers;
 use super::network::{LossReason, Network};
 use super::queue::{Due, Entry, MAX_SLOTS, Queue};
 use super::stream::Flow;
-use crate::sim::basics::rng::{Rng, Stream};
-use crate::sim::description::load::{Slowdown, USUAL_SIZE};
-use crate::sim::description::setup::LinkConditions;
-use crate::types::{MessageName, NodeId, NodeNames, Time};
+use crate::basics::rng::{Rng, Stream};
+use crate::description::load::{Slowdown, USUAL_SIZE};
+use crate::description::setup::LinkConditions;
+use interleave_model::types::{MessageName, NodeId, NodeNames, Time};
 
 /// The kind of a client's request, after all kinds of the protocol.
 pub const REQUEST: u8 = 254;
 /// The kind of an answer to a client.
 pub const REPLY: u8 = 255;
 
-/// A timer of a node, by its place in [`crate::sim::description::info::Info::timers`].
+/// A timer of a node, by its place in [`crate::description::info::Info::timers`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TimerTag(pub u8);
 
@@ -73,15 +73,15 @@ pub struct Core {
     /// Timers that an intervention has fired but that have not been handled yet, with their times.
     pub by_hand: Vec<(NodeId, TimerTag, Time)>,
     /// The servers with service times of their own, which `slow` stretches: a bit for each.
-    pub(in crate::sim) own_work: u64,
+    pub(crate) own_work: u64,
     /// What pictures show of the messages under load.
-    pub(in crate::sim) stream: Option<Box<Flow>>,
+    pub(crate) stream: Option<Box<Flow>>,
     /// The time until which the actions so far disturb the cluster.
-    pub(in crate::sim) disturbed_until: Option<Time>,
+    pub(crate) disturbed_until: Option<Time>,
     /// What handlers have reported of their work, in ordinary events.
-    pub(in crate::sim) effort: u64,
+    pub(crate) effort: u64,
     /// True once a handler has ended the run.
-    pub(in crate::sim) is_halted: bool,
+    pub(crate) is_halted: bool,
     limits: Option<Box<Limits>>,
     /// The order of the queue's entry for the next arrival.
     arrival: Option<u64>,
@@ -309,7 +309,7 @@ impl Core {
     }
 
     /// Sets the time of the next arrival, in place of an earlier one.
-    pub(in crate::sim) fn expect_arrival(&mut self, at: Option<Time>) {
+    pub(crate) fn expect_arrival(&mut self, at: Option<Time>) {
         self.arrival = at.map(|at| {
             let order = self.next_order();
             self.queue.push(Entry { at, order, due: Due::Arrival });
@@ -483,12 +483,12 @@ impl Core {
     }
 
     /// Returns true if a message that was put into a slot has neither arrived nor been lost.
-    pub(in crate::sim) fn is_in_flight(&self, slot: u32, name: MessageName) -> bool {
+    pub(crate) fn is_in_flight(&self, slot: u32, name: MessageName) -> bool {
         self.flight(slot).live && self.flight(slot).name == name
     }
 
     /// Returns true if the last event may have lost more messages than are remembered.
-    pub(in crate::sim) fn has_forgotten_losses(&self) -> bool {
+    pub(crate) fn has_forgotten_losses(&self) -> bool {
         self.losses.len() == LOSSES_KEPT && self.losses[0].lost_step == self.steps
     }
 

@@ -5,14 +5,14 @@
 //! it is sent, and one that is lost by chance still takes its time.
 
 use super::{Core, FlightCore};
-use crate::order::SortShort;
-use crate::sim::machine::network::{Delivery, LossReason};
-use crate::sim::machine::wire::Wire;
-use crate::types::{NodeId, Time};
+use crate::machine::network::{Delivery, LossReason};
+use crate::machine::wire::Wire;
+use interleave_model::sort::SortShort;
+use interleave_model::types::{NodeId, Time};
 
 impl Core {
     /// Limits some links; 0 removes the limit.
-    pub(in crate::sim) fn set_bandwidth(&mut self, links: &[(NodeId, NodeId)], rate: u64) {
+    pub(crate) fn set_bandwidth(&mut self, links: &[(NodeId, NodeId)], rate: u64) {
         let (before, now) = (self.limits().wires.clone(), self.now);
         for &(from, to) in links {
             let wire = self.wire(from, to);
@@ -57,7 +57,7 @@ impl Core {
     }
 
     /// The link that needs longest to send what waits for it, and that time, if anything waits.
-    pub(in crate::sim) fn longest_backlog(&self) -> Option<([NodeId; 2], Time)> {
+    pub(crate) fn longest_backlog(&self) -> Option<([NodeId; 2], Time)> {
         let wires = (0..).zip(&self.limits.as_ref()?.wires);
         let (place, wire) = wires.max_by_key(|(_, wire)| wire.free_at)?;
         let nodes = self.nodes.len() as u32;

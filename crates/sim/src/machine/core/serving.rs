@@ -6,13 +6,13 @@
 //! some [`Pace::Work`] does not wait, because other workers do that.
 
 use super::Core;
-use crate::sim::description::load::{Inbox, Slowdown};
-use crate::sim::machine::gauge::Gauge;
-use crate::sim::machine::keyed::Pace;
-use crate::sim::machine::mailbox::Mailbox;
-use crate::sim::machine::network::LossReason;
-use crate::sim::machine::queue::{Due, Entry};
-use crate::types::{NodeId, Time};
+use crate::description::load::{Inbox, Slowdown};
+use crate::machine::gauge::Gauge;
+use crate::machine::keyed::Pace;
+use crate::machine::mailbox::Mailbox;
+use crate::machine::network::LossReason;
+use crate::machine::queue::{Due, Entry};
+use interleave_model::types::{NodeId, Time};
 
 impl Core {
     /// Changes a node's speed, also for the work that it has begun.
@@ -26,7 +26,7 @@ impl Core {
     }
 
     /// Changes the service time and the queue of a node. The messages that wait keep their places.
-    pub(in crate::sim) fn set_inbox(&mut self, node: NodeId, inbox: Inbox) {
+    pub(crate) fn set_inbox(&mut self, node: NodeId, inbox: Inbox) {
         let slowdown = self.nodes[node.index()].slowdown;
         let usual = match inbox.time {
             0 if slowdown != Slowdown::NONE && !self.has_own_work(node) => Inbox::ASSUMED_TIME,
@@ -39,7 +39,7 @@ impl Core {
     }
 
     /// Undoes what the search for the next event has done ahead of time. Every action begins with this.
-    pub(in crate::sim) fn forget_future_arrivals(&mut self) {
+    pub(crate) fn forget_future_arrivals(&mut self) {
         let Some(limits) = &mut self.limits else { return };
         for mailbox in &mut limits.mailboxes {
             while let Some((slot, at)) = mailbox.take_back(self.now) {
@@ -54,13 +54,13 @@ impl Core {
     }
 
     /// Returns true if the message is in its receiver's queue.
-    pub(in crate::sim) fn is_queued(&self, slot: u32) -> bool {
+    pub(crate) fn is_queued(&self, slot: u32) -> bool {
         self.flight(slot).is_queued
     }
 
     /// Returns why the receiver does not handle the message of the current event, if it does not.
     #[inline(always)]
-    pub(in crate::sim) fn refusal(&self, slot: u32) -> Option<LossReason> {
+    pub(crate) fn refusal(&self, slot: u32) -> Option<LossReason> {
         let flight = self.flight(slot);
         let down = (!self.up[flight.to.index()]).then_some(LossReason::Down);
         match &self.limits {
@@ -74,13 +74,13 @@ impl Core {
     }
 
     /// Counts that a node's queue had no room for the message of the current event.
-    pub(in crate::sim) fn count_overflow(&mut self, node: NodeId) {
+    pub(crate) fn count_overflow(&mut self, node: NodeId) {
         let now = self.now;
         self.mailbox(node).count_loss(now);
     }
 
     /// The measurements of a node's queue of messages, if any node has one.
-    pub(in crate::sim) fn gauge(&self, node: NodeId) -> Option<Gauge> {
+    pub(crate) fn gauge(&self, node: NodeId) -> Option<Gauge> {
         Some(self.limits.as_ref()?.mailboxes[node.index()].gauge(self.now))
     }
 

@@ -1,10 +1,10 @@
 //! The timers of nodes: one slot for each tag.
 
 use super::{Core, RunningTimer, TimerSlot, TimerTag};
-use crate::sim::description::load::Slowdown;
-use crate::sim::machine::keyed::{KeyedTimer, KeyedTimers, Pace};
-use crate::sim::machine::queue::{Due, Entry};
-use crate::types::{NodeId, Time};
+use crate::description::load::Slowdown;
+use crate::machine::keyed::{KeyedTimer, KeyedTimers, Pace};
+use crate::machine::queue::{Due, Entry};
+use interleave_model::types::{NodeId, Time};
 
 impl Core {
     /// Sets a timer that fires after `after` on the node's own clock.
@@ -34,7 +34,7 @@ impl Core {
     }
 
     /// Sets the timer of one key.
-    pub(in crate::sim) fn set_timer_for(
+    pub(crate) fn set_timer_for(
         &mut self,
         (node, tag): (NodeId, TimerTag),
         key: u64,
@@ -51,20 +51,20 @@ impl Core {
     }
 
     /// Stops the timer of one key.
-    pub(in crate::sim) fn cancel_timer_for(&mut self, node: NodeId, tag: TimerTag, key: u64) {
+    pub(crate) fn cancel_timer_for(&mut self, node: NodeId, tag: TimerTag, key: u64) {
         self.change_keyed(node, tag, &|timers| timers.remove(key));
     }
 
     /// Returns the key of the timer that has just fired, if it has one, and ends that timer.
     #[inline(always)]
-    pub(in crate::sim) fn take_key(&mut self, node: NodeId, tag: TimerTag) -> Option<u64> {
+    pub(crate) fn take_key(&mut self, node: NodeId, tag: TimerTag) -> Option<u64> {
         let (_, timer) = self.nodes[node.index()].keyed.get(usize::from(tag.0))?.first()?;
         self.cancel_timer_for(node, tag, timer.key);
         Some(timer.key)
     }
 
     /// The tags and keys of a node's timers with keys, those of one tag in the order of firing.
-    pub(in crate::sim) fn timer_keys(&self, node: NodeId) -> impl Iterator<Item = (u8, u64)> {
+    pub(crate) fn timer_keys(&self, node: NodeId) -> impl Iterator<Item = (u8, u64)> {
         let kinds = (0..).zip(&self.nodes[node.index()].keyed);
         kinds.flat_map(|(tag, timers)| timers.iter().map(move |(_, timer)| (tag, timer.key)))
     }

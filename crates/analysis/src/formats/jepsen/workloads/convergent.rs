@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::replay::{Exchange, read, read_answer};
-use crate::check::workloads::{Checker, CounterChecker, SetChecker};
-use crate::exchange::jepsen::events::{Call, Calls};
-use crate::exchange::jepsen::values::Datum;
-use crate::service::workloads::GrowOp;
+use crate::formats::jepsen::events::{Call, Calls};
+use crate::formats::jepsen::values::Datum;
+use interleave_check::workloads::{Checker, CounterChecker, SetChecker};
+use interleave_model::spec::workloads::GrowOp;
 
 /// As in Jepsen's `set-full`, nil is empty, an element may be listed twice, and other values are ignored.
 pub fn sets(calls: &Calls) -> Result<Vec<Exchange<SetChecker>>, String> {

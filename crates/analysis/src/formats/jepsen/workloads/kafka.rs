@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::replay::{Exchange, read, read_answer};
-use crate::check::workloads::KafkaChecker;
-use crate::exchange::jepsen::events::{Call, Calls, Kind};
-use crate::exchange::jepsen::values::{Datum, Words};
-use crate::service::workloads::{KafkaOp, KafkaOut, Polled};
+use crate::formats::jepsen::events::{Call, Calls, Kind};
+use crate::formats::jepsen::values::{Datum, Words};
+use interleave_check::workloads::KafkaChecker;
+use interleave_model::spec::workloads::{KafkaOp, KafkaOut, Polled};
 
 /// Where a process has come in the logs that are assigned to it.
 type Positions = BTreeMap<Rc<str>, i64>;

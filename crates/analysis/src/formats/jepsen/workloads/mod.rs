@@ -12,11 +12,11 @@ mod verdicts;
 use std::sync::Arc;
 
 use super::events::{Call, Calls};
-use crate::check::Judgement;
-use crate::check::turns::Work;
-use crate::check::workloads::SetChecker;
-use crate::scenario::diagnostic::{one_of, quote};
-use crate::service::Consistency;
+use interleave_check::Judgement;
+use interleave_check::turns::Work;
+use interleave_check::workloads::SetChecker;
+use interleave_model::spec::Consistency;
+use interleave_scenario::diagnostic::{one_of, quote};
 use replay::Finding;
 use verdicts::{Verdict, counter, echoes, ids, logs, set};
 

@@ -1,9 +1,9 @@
 //! Shows recorded calls to a checker as if they were happening. Times are the numbers of events.
 
-use crate::check::turns::end_turn;
-use crate::check::workloads::{self, Anomaly, Checker};
-use crate::exchange::jepsen::events::{Call, Calls, Kind};
-use crate::exchange::jepsen::values::Datum;
+use crate::formats::jepsen::events::{Call, Calls, Kind};
+use crate::formats::jepsen::values::Datum;
+use interleave_check::turns::end_turn;
+use interleave_check::workloads::{self, Anomaly, Checker};
 
 /// The number of events in a turn.
 const TURN: usize = 64;

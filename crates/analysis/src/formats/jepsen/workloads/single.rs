@@ -1,9 +1,9 @@
 //! Histories of `echo` and of `generate`.
 
 use super::replay::{Exchange, read, read_answer};
-use crate::check::workloads::{EchoChecker, UniqueIdsChecker};
-use crate::exchange::jepsen::events::{Call, Calls};
-use crate::exchange::jepsen::values::Datum;
+use crate::formats::jepsen::events::{Call, Calls};
+use crate::formats::jepsen::values::Datum;
+use interleave_check::workloads::{EchoChecker, UniqueIdsChecker};
 
 /// Maelstrom records the whole body of an answer.
 pub fn echoes(Calls { all, words, .. }: &Calls) -> Result<Vec<Exchange<EchoChecker>>, String> {

@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use super::convergent;
 use super::replay::{Exchange, Finding, replay};
-use crate::check::workloads::{
+use crate::formats::jepsen::events::{Call, Calls};
+use interleave_check::workloads::{
     CounterChecker, EchoChecker, KafkaChecker, SetChecker, UniqueIdsChecker,
 };
-use crate::exchange::jepsen::events::{Call, Calls};
 
 pub enum Verdict {
     /// With a finding that only a stricter reading of the history would count.

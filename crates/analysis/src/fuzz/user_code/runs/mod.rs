@@ -7,14 +7,14 @@ mod script;
 mod stories;
 
 use super::{Plan, Stage};
-use crate::order::SortShort;
-use crate::protocols::own::WorkloadInfo;
-use crate::scenario::Scenario;
-use crate::scenario::limits::MAX_NODES;
-use crate::sim::info::Params;
-use crate::sim::rng::{Rng, Stream};
-use crate::sim::session::Setup;
-use crate::types::NodeId;
+use interleave_entry::WorkloadInfo;
+use interleave_model::sort::SortShort;
+use interleave_model::types::NodeId;
+use interleave_scenario::Scenario;
+use interleave_scenario::limits::MAX_NODES;
+use interleave_sim::info::Params;
+use interleave_sim::rng::{Rng, Stream};
+use interleave_sim::session::Setup;
 use script::{MARGIN, Script};
 
 /// The names of the first clients.

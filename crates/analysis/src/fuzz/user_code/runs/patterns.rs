@@ -4,9 +4,9 @@
 //! after a critical moment, because the next update would cover what went wrong.
 
 use super::script::{FEW_NODES, MARGIN, Script};
-use crate::gauntlet::Stage;
-use crate::sim::action::{Action, Rule, RuleEffect, Target};
-use crate::types::{MILLISECOND, NodeId, Time};
+use crate::fuzz::user_code::Stage;
+use interleave_model::types::{MILLISECOND, NodeId, Time};
+use interleave_sim::action::{Action, Rule, RuleEffect, Target};
 
 /// The number of requests that a node gets at once.
 const PILE: usize = 3;

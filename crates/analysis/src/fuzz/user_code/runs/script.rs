@@ -1,12 +1,12 @@
 //! The requests and faults of which runs are made.
 
 use super::Runs;
-use crate::gauntlet::Stage;
-use crate::protocols::own::Terms;
-use crate::scenario::parse::last_time;
-use crate::sim::action::{Action, LinkChange, Moment, Rule, RuleEffect, Scheduled, Target};
-use crate::sim::rng::Rng;
-use crate::types::{MILLISECOND, NodeId, Time};
+use crate::fuzz::user_code::Stage;
+use interleave_entry::Terms;
+use interleave_model::types::{MILLISECOND, NodeId, Time};
+use interleave_scenario::parse::last_time;
+use interleave_sim::action::{Action, LinkChange, Moment, Rule, RuleEffect, Scheduled, Target};
+use interleave_sim::rng::Rng;
 
 /// The time before the first request, and the margin after something has settled.
 pub const MARGIN: Time = 100 * MILLISECOND;

@@ -1,11 +1,12 @@
 //! Runs with random requests around one fault at a time.
 
 use super::script::{FEW_NODES, MARGIN, Script};
-use crate::gauntlet::Stage;
-use crate::protocols::own::{Available, COUNTED_CALLS};
-use crate::sim::action::{Action, RuleEffect, Target};
-use crate::sim::load::Load;
-use crate::types::{MILLISECOND, NodeId, SECOND, Time};
+use crate::fuzz::user_code::Stage;
+use interleave_entry::Available;
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_sim::action::{Action, RuleEffect, Target};
+use interleave_sim::load::Load;
+use interleave_user_code::COUNTED_CALLS;
 
 /// The steady load has this many requests a second for each node, up to [`RATE_MAX`] in all.
 const RATE_PER_PEER: u32 = 10;
@@ -16,7 +17,9 @@ impl Script<'_> {
     pub fn steady_load(&mut self) {
         let rate = RATE_MAX.min(RATE_PER_PEER * self.terms.peers);
         let from = self.terms.ready_at + MARGIN;
-        self.push(from, Action::Load(Load { even: Some(true), ..Load::at(rate) }));
+        let mut load = Load::at(rate);
+        load.even = Some(true);
+        self.push(from, Action::Load(load));
         self.push(
             from + (2 * COUNTED_CALLS).div_ceil(rate.into()) * SECOND,
             Action::Load(Load::at(0)),

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use super::lab::*;
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::consensus::multi_paxos::ledger::{Proposal, Slot};
-use crate::protocols::consensus::multi_paxos::properties::Monitor;
-use crate::protocols::consensus::multi_paxos::state::{Intake, Role};
-use crate::protocols::consensus::multi_paxos::*;
-use crate::sim::verdict::Verdicts;
+use crate::multi_paxos::ledger::{Proposal, Slot};
+use crate::multi_paxos::properties::Monitor;
+use crate::multi_paxos::state::{Intake, Role};
+use crate::multi_paxos::*;
+use interleave_blocks::ballot::Ballot;
+use interleave_sim::verdict::Verdicts;
 
 /// Five servers whose states the test sets.
 struct Stage {

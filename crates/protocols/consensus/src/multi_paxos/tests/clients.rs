@@ -1,9 +1,9 @@
 //! Requests and sessions: each takes effect once.
 
 use super::lab::*;
-use crate::protocols::blocks::sessions::Requests;
-use crate::service::KeyValueOut;
-use crate::sim::protocol::Answer;
+use interleave_blocks::sessions::Requests;
+use interleave_model::spec::KeyValueOut;
+use interleave_sim::protocol::Answer;
 
 #[test]
 fn a_follower_redirects_clients_to_the_known_leader() {
@@ -13,7 +13,7 @@ fn a_follower_redirects_clients_to_the_known_leader() {
     lab.receive(N2, heartbeat("1.2", 0));
     let seen = lab.request(C1, 1, "put x 1");
     assert_eq!(seen.answers, [(C1, 1, Answer::Redirect(Some(N2)))]);
-    lab.timer(crate::protocols::consensus::multi_paxos::Timer::Election);
+    lab.timer(crate::multi_paxos::Timer::Election);
     let seen = lab.request(C1, 1, "put x 1");
     assert_eq!(seen.answers, [(C1, 1, Answer::Redirect(None))], "a candidate knows of none");
 }

@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use crate::protocols::blocks::faults::*;
-use crate::protocols::consensus::multi_paxos::MultiPaxos;
-use crate::sim::action::{Action, Delay, LinkChange, Target};
-use crate::sim::info::{Info, ParamValue, PropertyKind};
-use crate::sim::protocol::Protocol;
-use crate::sim::run::Run;
-use crate::sim::session::{Outcome, Session, Setup, Watch};
-use crate::types::{MILLISECOND, NodeId, SECOND, Time};
-use crate::view::Value;
+use crate::multi_paxos::MultiPaxos;
+use interleave_blocks::faults::*;
+use interleave_model::types::{MILLISECOND, NodeId, SECOND, Time};
+use interleave_model::view::Value;
+use interleave_sim::action::{Action, Delay, LinkChange, Target};
+use interleave_sim::info::{Info, ParamValue, PropertyKind};
+use interleave_sim::protocol::Protocol;
+use interleave_sim::run::Run;
+use interleave_sim::session::{Outcome, Session, Setup, Watch};
 
 const PAXOS: &Info = MultiPaxos::INFO;
 

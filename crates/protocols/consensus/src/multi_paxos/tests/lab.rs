@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::consensus::multi_paxos::ledger::{Proposal, Slot};
-use crate::protocols::consensus::multi_paxos::state::Role;
-use crate::protocols::consensus::multi_paxos::*;
-use crate::service::Service;
-use crate::sim::info::ParamValue;
-use crate::sim::testing;
+use crate::multi_paxos::ledger::{Proposal, Slot};
+use crate::multi_paxos::state::Role;
+use crate::multi_paxos::*;
+use interleave_blocks::ballot::Ballot;
+use interleave_model::spec::Service;
+use interleave_sim::info::ParamValue;
+use interleave_sim::testing;
 
 /// The servers of a cluster of five, and two clients. `n1` is the server under test.
 pub const N1: NodeId = NodeId(0);

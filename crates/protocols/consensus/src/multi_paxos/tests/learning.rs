@@ -1,8 +1,8 @@
 //! Learners: what they conclude from the leader's messages, and how they catch up.
 
 use super::lab::*;
-use crate::protocols::consensus::multi_paxos::state::Role;
-use crate::protocols::consensus::multi_paxos::*;
+use crate::multi_paxos::state::Role;
+use crate::multi_paxos::*;
 
 #[test]
 fn followers_learn_proposals_accepted_in_the_leaders_ballot() {

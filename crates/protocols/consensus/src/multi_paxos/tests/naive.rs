@@ -4,14 +4,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::blocks::faults::{BOUNCES, FAULTS, SPLITS, broken, random_faults};
-use crate::protocols::blocks::sessions::Command;
-use crate::protocols::consensus::multi_paxos::ledger::{Ledger, Slot};
-use crate::protocols::consensus::multi_paxos::{MultiPaxos, State};
-use crate::sim::protocol::Protocol;
-use crate::sim::run::Run;
-use crate::sim::session::{Session, Watch};
+use crate::multi_paxos::ledger::{Ledger, Slot};
+use crate::multi_paxos::{MultiPaxos, State};
+use interleave_blocks::ballot::Ballot;
+use interleave_blocks::faults::{BOUNCES, FAULTS, SPLITS, broken, random_faults};
+use interleave_blocks::sessions::Command;
+use interleave_sim::protocol::Protocol;
+use interleave_sim::run::Run;
+use interleave_sim::session::{Session, Watch};
 
 /// The history of the properties in its simplest form.
 #[derive(Default)]

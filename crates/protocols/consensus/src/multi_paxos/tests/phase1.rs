@@ -1,10 +1,10 @@
 //! Phase 1: promises, refusals, and what a crash keeps.
 
 use super::lab::*;
-use crate::protocols::blocks::ballot::Ballot;
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::consensus::multi_paxos::state::Role;
-use crate::protocols::consensus::multi_paxos::*;
+use crate::multi_paxos::state::Role;
+use crate::multi_paxos::*;
+use interleave_blocks::ballot::Ballot;
+use interleave_blocks::quorum::bit;
 
 #[test]
 fn a_candidate_asks_for_all_slots_that_it_does_not_know() {

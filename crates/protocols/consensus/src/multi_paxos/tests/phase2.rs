@@ -1,8 +1,8 @@
 //! Phase 2: proposals, acceptances, the window, and what a take-over proposes.
 
 use super::lab::*;
-use crate::protocols::consensus::multi_paxos::*;
-use crate::sim::digest::Digest;
+use crate::multi_paxos::*;
+use interleave_sim::digest::Digest;
 
 #[test]
 fn a_request_is_proposed_to_all_and_chosen_by_a_majority() {

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use super::lab::*;
-use crate::protocols::consensus::multi_paxos::state::Role;
-use crate::protocols::consensus::multi_paxos::*;
-use crate::types::MILLISECOND;
+use crate::multi_paxos::state::Role;
+use crate::multi_paxos::*;
+use interleave_model::types::MILLISECOND;
 
 #[test]
 fn recovery_may_take_twelve_election_timeouts() {

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use super::lab::*;
-use crate::protocols::consensus::multi_paxos::*;
-use crate::view::{Panel, PanelMark, Quorum, Tone, Value, dotted};
+use crate::multi_paxos::*;
+use interleave_model::view::{Panel, PanelMark, Quorum, Tone, Value, dotted};
 
 fn shown(lab: &Lab, field: &str) -> String {
     let view = lab.protocol.view(&lab.state, NAMES);
@@ -111,7 +111,7 @@ fn open_slots_show_who_has_accepted_them() {
     assert_eq!(view.panels[2].errors(), [""; 0]);
     let Panel::Matrix { columns, rows, .. } = &view.panels[2] else { panic!("a matrix") };
     assert_eq!(columns.len(), 5);
-    let who = |row: &crate::view::MatrixRow| {
+    let who = |row: &interleave_model::view::MatrixRow| {
         let marks = row.spots.iter().map(|spot| if spot.is_some() { 'x' } else { '.' });
         format!("{}: {}", row.head.label, marks.collect::<String>())
     };

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use super::lab::*;
-use crate::protocols::consensus::paxos::*;
+use crate::paxos::*;
 
 /// Every message that was ever sent. A world has a bit for each.
 type Table = Vec<(NodeId, NodeId, Msg)>;

@@ -1,9 +1,9 @@
 //! Tests each handler against the paper.
 
 use super::lab::*;
-use crate::protocols::consensus::paxos::state::Phase;
-use crate::protocols::consensus::paxos::*;
-use crate::sim::protocol::Answer;
+use crate::paxos::state::Phase;
+use crate::paxos::*;
+use interleave_sim::protocol::Answer;
 
 fn all(flaws: &[&str]) -> Paxos {
     paxos((2, 5, 5), flaws)

@@ -1,8 +1,8 @@
 //! Tests handlers without a cluster: messages in, effects out.
 
-use crate::protocols::consensus::paxos::*;
-use crate::sim::info::ParamValue;
-use crate::sim::testing;
+use crate::paxos::*;
+use interleave_sim::info::ParamValue;
+use interleave_sim::testing;
 
 pub const N1: NodeId = NodeId(0);
 pub const N2: NodeId = NodeId(1);

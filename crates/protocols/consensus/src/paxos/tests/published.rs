@@ -9,8 +9,8 @@ use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use super::lab::*;
-use crate::protocols::consensus::paxos::state::{Phase, Text};
-use crate::protocols::consensus::paxos::*;
+use crate::paxos::state::{Phase, Text};
+use crate::paxos::*;
 
 type Message = (NodeId, String);
 

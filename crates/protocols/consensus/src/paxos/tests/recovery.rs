@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use super::lab::*;
-use crate::protocols::consensus::paxos::*;
-use crate::sim::info::ParamValue;
-use crate::types::MILLISECOND;
+use crate::paxos::*;
+use interleave_model::types::MILLISECOND;
+use interleave_sim::info::ParamValue;
 
 #[test]
 fn recovery_may_take_ten_inquiries_with_a_ballot_each() {

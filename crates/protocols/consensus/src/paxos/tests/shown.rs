@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use super::lab::*;
-use crate::protocols::consensus::paxos::properties::Monitor;
-use crate::protocols::consensus::paxos::state::ballot_of;
-use crate::protocols::consensus::paxos::*;
-use crate::sim::verdict::Verdicts;
-use crate::view::{CardLine, Tone};
+use crate::paxos::properties::Monitor;
+use crate::paxos::state::ballot_of;
+use crate::paxos::*;
+use interleave_model::view::{CardLine, Tone};
+use interleave_sim::verdict::Verdicts;
 
 const NAMES: NodeNames = NodeNames { servers: 5, clients: 2 };
 
@@ -51,8 +51,8 @@ impl Watched {
             panic!("a ladder");
         };
         assert_eq!(columns.len(), 5);
-        let cells = |row: &crate::view::MatrixRow| {
-            let label = |spot: &Option<crate::view::Spot>| match spot {
+        let cells = |row: &interleave_model::view::MatrixRow| {
+            let label = |spot: &Option<interleave_model::view::Spot>| match spot {
                 None => String::new(),
                 Some(spot) if spot.tone == Tone::Settled => format!("[{}]", spot.label),
                 Some(spot) => spot.label.clone(),

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use super::{Applied, Monitor, Scene, changed};
-use crate::protocols::consensus::raft::info::Property;
-use crate::protocols::consensus::raft::log::{Command, Index};
-use crate::protocols::consensus::raft::view::entry_text;
-use crate::sim::chunks::Chunks;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeId;
+use crate::raft::info::Property;
+use crate::raft::log::{Command, Index};
+use crate::raft::view::entry_text;
+use interleave_model::types::NodeId;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::verdict::Verdicts;
 
 impl Monitor {
     /// All servers apply the same entry at an index, and a request takes effect at one index.

@@ -1,13 +1,13 @@
 //! The property `fresh_reads`, for reads that bypass the log.
 
 use super::{Applied, Monitor};
-use crate::protocols::consensus::raft::info::Property;
-use crate::protocols::consensus::raft::log::{Command, Entry, Index, Term};
-use crate::protocols::consensus::raft::state::State;
-use crate::service::KeyValueOp;
-use crate::sim::chunks::Chunks;
-use crate::sim::verdict::Verdicts;
-use crate::types::NodeNames;
+use crate::raft::info::Property;
+use crate::raft::log::{Command, Entry, Index, Term};
+use crate::raft::state::State;
+use interleave_model::spec::KeyValueOp;
+use interleave_model::types::NodeNames;
+use interleave_sim::chunks::Chunks;
+use interleave_sim::verdict::Verdicts;
 
 /// What the check remembers of one server's reads.
 #[derive(Clone, Debug, Default, Hash)]

@@ -4,12 +4,12 @@
 use std::rc::Rc;
 
 use super::{Committed, Election, Monitor, Scene};
-use crate::protocols::blocks::quorum::{Tally, majority};
-use crate::protocols::consensus::raft::info::Property;
-use crate::protocols::consensus::raft::log::{Index, Term};
-use crate::protocols::consensus::raft::state::Role;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames};
+use crate::raft::info::Property;
+use crate::raft::log::{Index, Term};
+use crate::raft::state::Role;
+use interleave_blocks::quorum::{Tally, majority};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_sim::verdict::Verdicts;
 
 /// At most this many conflicting committed entries are kept. A single one is already a violation.
 const BESIDES_MAX: usize = 1_000;

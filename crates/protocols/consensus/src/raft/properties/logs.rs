@@ -1,11 +1,11 @@
 //! What holds for the logs themselves: leader append-only and log matching.
 
 use super::{Monitor, Scene, Slot, Written, changed};
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::consensus::raft::info::Property;
-use crate::protocols::consensus::raft::log::Index;
-use crate::protocols::consensus::raft::view::entry_text;
-use crate::sim::verdict::Verdicts;
+use crate::raft::info::Property;
+use crate::raft::log::Index;
+use crate::raft::view::entry_text;
+use interleave_blocks::quorum::bit;
+use interleave_sim::verdict::Verdicts;
 
 impl Monitor {
     /// A leader never overwrites or deletes entries in its log.

@@ -13,10 +13,10 @@ use std::rc::Rc;
 use super::Raft;
 use super::log::{Entry, Index, Log, Term};
 use super::state::{Role, State};
-use crate::sim::chunks::Chunks;
-use crate::sim::protocol::Servers;
-use crate::sim::verdict::Verdicts;
-use crate::types::{NodeId, NodeNames};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_sim::chunks::Chunks;
+use interleave_sim::protocol::Servers;
+use interleave_sim::verdict::Verdicts;
 
 mod application;
 mod fresh_reads;

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use super::lab::*;
-use crate::protocols::consensus::raft::log::{Entry, Term};
-use crate::protocols::consensus::raft::properties::Monitor;
-use crate::protocols::consensus::raft::state::Role;
-use crate::protocols::consensus::raft::*;
-use crate::sim::verdict::Verdicts;
+use crate::raft::log::{Entry, Term};
+use crate::raft::properties::Monitor;
+use crate::raft::state::Role;
+use crate::raft::*;
+use interleave_sim::verdict::Verdicts;
 
 /// Five servers whose states the test sets.
 struct Stage {

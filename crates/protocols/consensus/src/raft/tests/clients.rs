@@ -1,9 +1,9 @@
 //! §8: requests, sessions, and each request applied once.
 
 use super::lab::*;
-use crate::service::KeyValueOut;
-use crate::sim::protocol::Answer;
-use crate::types::NodeId;
+use interleave_model::spec::KeyValueOut;
+use interleave_model::types::NodeId;
+use interleave_sim::protocol::Answer;
 
 /// Makes the leader commit everything in its log.
 fn commit(lab: &mut Lab) -> Vec<(NodeId, u64, Answer<KeyValueOut>)> {

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::protocols::blocks::faults::*;
-use crate::protocols::consensus::raft::Raft;
-use crate::sim::info::ParamValue;
-use crate::sim::protocol::Protocol;
-use crate::sim::run::Run;
-use crate::sim::session::{Outcome, Session, Setup, Watch};
-use crate::types::{NodeId, SECOND, Time};
-use crate::view::Value;
+use crate::raft::Raft;
+use interleave_blocks::faults::*;
+use interleave_model::types::{NodeId, SECOND, Time};
+use interleave_model::view::Value;
+use interleave_sim::info::ParamValue;
+use interleave_sim::protocol::Protocol;
+use interleave_sim::run::Run;
+use interleave_sim::session::{Outcome, Session, Setup, Watch};
 
 // These clusters have no extensions. The laws fuzz those.
 const FIRST_EXTENSION_NOTE: &str = "command_refused";
@@ -69,7 +69,7 @@ fn under_faults_every_property_holds_and_everything_happens() {
         notes |= run.notes_reached();
     }
     let all = Raft::INFO.properties.iter();
-    for sometimes in all.filter(|p| p.kind == crate::sim::info::PropertyKind::Sometimes) {
+    for sometimes in all.filter(|p| p.kind == interleave_sim::info::PropertyKind::Sometimes) {
         assert!(seen.contains(sometimes.id), "{} was never reached", sometimes.id);
     }
     let core = Raft::INFO.notes.iter().take_while(|note| note.id != FIRST_EXTENSION_NOTE);

@@ -1,10 +1,10 @@
 //! Figure 2: elections, terms, and what is persistent.
 
 use super::lab::*;
-use crate::protocols::blocks::quorum::bit;
-use crate::protocols::consensus::raft::state::Role;
-use crate::protocols::consensus::raft::{Msg, Timer};
-use crate::sim::digest::Digest;
+use crate::raft::state::Role;
+use crate::raft::{Msg, Timer};
+use interleave_blocks::quorum::bit;
+use interleave_sim::digest::Digest;
 
 #[test]
 fn a_server_starts_as_a_follower_with_a_timeout() {
@@ -195,7 +195,7 @@ fn timers_that_do_not_concern_the_role_do_nothing() {
 #[test]
 fn a_leader_shows_itself_at_each_heartbeat() {
     let mut lab = Lab::leader(2, &[]);
-    (1..5).for_each(|n| drop(lab.receive(crate::types::NodeId(n), success(2, 0, 1))));
+    (1..5).for_each(|n| drop(lab.receive(interleave_model::types::NodeId(n), success(2, 0, 1))));
     let seen = lab.timer(Timer::Heartbeat);
     assert_eq!(seen.appends(), (2..=5).map(|to| (to, 1, vec![], 1)).collect::<Vec<_>>());
     assert_eq!(seen.timer_changes(), ["heartbeat"]);

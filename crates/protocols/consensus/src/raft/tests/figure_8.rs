@@ -1,14 +1,14 @@
 //! Figure 8, message by message: why counting replicas does not commit entries of earlier terms.
 
-use crate::protocols::blocks::faults::{at, broken, request, setup};
-use crate::protocols::consensus::raft::Raft;
-use crate::sim::action::{Action, MessageRef, Scheduled, Target};
-use crate::sim::info::ParamValue;
-use crate::sim::protocol::Protocol;
-use crate::sim::run::Run;
-use crate::sim::session::{Session, Watch};
-use crate::types::NodeId;
-use crate::view::Value;
+use crate::raft::Raft;
+use interleave_blocks::faults::{at, broken, request, setup};
+use interleave_model::types::NodeId;
+use interleave_model::view::Value;
+use interleave_sim::action::{Action, MessageRef, Scheduled, Target};
+use interleave_sim::info::ParamValue;
+use interleave_sim::protocol::Protocol;
+use interleave_sim::run::Run;
+use interleave_sim::session::{Session, Watch};
 
 /// A script without a clock. Servers are numbered from 1, as in the figure.
 #[derive(Default)]

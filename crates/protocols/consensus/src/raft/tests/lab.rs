@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use crate::protocols::consensus::raft::log::{Command, Entry, Index, Log, Term};
-use crate::protocols::consensus::raft::state::Role;
-use crate::protocols::consensus::raft::*;
-use crate::service::{KeyValue, Service};
-use crate::sim::info::ParamValue;
-use crate::sim::testing;
+use crate::raft::log::{Command, Entry, Index, Log, Term};
+use crate::raft::state::Role;
+use crate::raft::*;
+use interleave_model::spec::{KeyValue, Service};
+use interleave_sim::info::ParamValue;
+use interleave_sim::testing;
 
 /// The other servers and a client of a cluster of five. `n1` is the server under test.
 pub const N1: NodeId = NodeId(0);
@@ -82,7 +82,9 @@ impl Setups for Lab {
 
     fn order(&mut self, line: &str) -> Seen {
         let words: Vec<&str> = line.split(' ').collect();
-        self.command(&crate::sim::command::read(Raft::INFO, self.names, None, &words).expect(line))
+        self.command(
+            &interleave_sim::command::read(Raft::INFO, self.names, None, &words).expect(line),
+        )
     }
 
     fn terms(&self) -> Vec<Term> {

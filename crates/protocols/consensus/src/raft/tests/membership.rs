@@ -1,13 +1,13 @@
 //! Changes of membership (§6; dissertation, chapter 4), and leadership transfer (§3.10).
 
 use super::lab::*;
-use crate::protocols::blocks::quorum::{Tally, majority};
-use crate::protocols::consensus::raft::configuration::Configuration;
-use crate::protocols::consensus::raft::log::Entry;
-use crate::protocols::consensus::raft::state::Role;
-use crate::protocols::consensus::raft::*;
-use crate::sim::info::ParamValue::{Choice, Count, Flag};
-use crate::sim::protocol::Answer;
+use crate::raft::configuration::Configuration;
+use crate::raft::log::Entry;
+use crate::raft::state::Role;
+use crate::raft::*;
+use interleave_blocks::quorum::{Tally, majority};
+use interleave_sim::info::ParamValue::{Choice, Count, Flag};
+use interleave_sim::protocol::Answer;
 
 /// A leader of n1 to n3 that has committed entry 1, with two spares.
 fn leader(changes: &'static str) -> Lab {

@@ -4,12 +4,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::protocols::blocks::faults::{BOUNCES, FAULTS, SPLITS, broken, random_faults};
-use crate::protocols::consensus::raft::log::{Entry, Index, Term};
-use crate::protocols::consensus::raft::{Raft, State};
-use crate::sim::protocol::Protocol;
-use crate::sim::run::Run;
-use crate::sim::session::{Session, Watch};
+use crate::raft::log::{Entry, Index, Term};
+use crate::raft::{Raft, State};
+use interleave_blocks::faults::{BOUNCES, FAULTS, SPLITS, broken, random_faults};
+use interleave_sim::protocol::Protocol;
+use interleave_sim::run::Run;
+use interleave_sim::session::{Session, Watch};
 
 /// The history of the properties in its simplest form.
 #[derive(Default)]

@@ -1,12 +1,12 @@
 //! ReadIndex and leases (dissertation §6.4), and PreVote, which shares their promise.
 
 use super::lab::*;
-use crate::protocols::consensus::raft::state::Role;
-use crate::protocols::consensus::raft::*;
-use crate::sim::action::{Action, Target};
-use crate::sim::info::ParamValue::{Choice, Count, Flag};
-use crate::sim::testing;
-use crate::types::MILLISECOND;
+use crate::raft::state::Role;
+use crate::raft::*;
+use interleave_model::types::MILLISECOND;
+use interleave_sim::action::{Action, Target};
+use interleave_sim::info::ParamValue::{Choice, Count, Flag};
+use interleave_sim::testing;
 
 fn with_reads(reads: &'static str) -> Lab {
     Lab::extended(&[("reads", Choice(reads)), ("max_drift", Count(20)), ("transfer", Flag(true))])

@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use super::lab::*;
-use crate::protocols::consensus::raft::state::Role;
-use crate::protocols::consensus::raft::*;
-use crate::sim::action::Delay;
-use crate::sim::info::ParamValue::{Choice, Count, Flag};
-use crate::sim::session::LinkConditions;
-use crate::sim::testing;
-use crate::types::MILLISECOND;
+use crate::raft::state::Role;
+use crate::raft::*;
+use interleave_model::types::MILLISECOND;
+use interleave_sim::action::Delay;
+use interleave_sim::info::ParamValue::{Choice, Count, Flag};
+use interleave_sim::session::LinkConditions;
+use interleave_sim::testing;
 
 #[test]
 fn recovery_may_take_twelve_election_timeouts() {

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use super::lab::*;
-use crate::protocols::consensus::raft::log::{Index, Term};
-use crate::protocols::consensus::raft::state::Role;
-use crate::protocols::consensus::raft::{AppendOutcome, Msg, Timer};
-use crate::sim::digest::Digest;
+use crate::raft::log::{Index, Term};
+use crate::raft::state::Role;
+use crate::raft::{AppendOutcome, Msg, Timer};
+use interleave_sim::digest::Digest;
 
 const FIGURE_7: [Term; 10] = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 
@@ -310,7 +310,7 @@ fn one_refusal_finds_where_each_follower_of_figure_7_agrees() {
 #[test]
 fn backing_up_always_ends() {
     for seed in 0..2_000u64 {
-        let mut rng = crate::sim::rng::Rng::new(seed);
+        let mut rng = interleave_sim::rng::Rng::new(seed);
         // A common prefix, and then terms that differ everywhere, as log matching allows.
         let mut common = grow(&mut rng, Vec::new(), 0);
         let leaders = grow(&mut rng, common.clone(), 0);
@@ -334,7 +334,7 @@ fn backing_up_always_ends() {
 }
 
 /// Adds up to eight entries with odd or even terms, as `parity` says.
-fn grow(rng: &mut crate::sim::rng::Rng, mut log: Vec<Term>, parity: u64) -> Vec<Term> {
+fn grow(rng: &mut interleave_sim::rng::Rng, mut log: Vec<Term>, parity: u64) -> Vec<Term> {
     let mut term = log.last().map_or(2, |term| term / 2 * 2) + parity;
     for _ in 0..rng.below(9) {
         log.push(term);

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use super::lab::*;
-use crate::protocols::consensus::raft::log::Entry;
-use crate::protocols::consensus::raft::*;
-use crate::view::{CardLine, Chip, MessageView, Panel, PanelMark, Quorum, Tone, Value};
+use crate::raft::log::Entry;
+use crate::raft::*;
+use interleave_model::view::{CardLine, Chip, MessageView, Panel, PanelMark, Quorum, Tone, Value};
 
 const NAMES: NodeNames = NodeNames { servers: 5, clients: 2 };
 

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use super::lab::*;
-use crate::protocols::consensus::raft::log::{Index, Snapshot, Term};
-use crate::protocols::consensus::raft::*;
-use crate::sim::info::ParamValue::{Choice, Count};
+use crate::raft::log::{Index, Snapshot, Term};
+use crate::raft::*;
+use interleave_sim::info::ParamValue::{Choice, Count};
 
 fn install(term: Term, (last_term, last_index): (Term, Index)) -> Msg {
     let snapshot = Snapshot { last_index, last_term, configuration: None, machine: Rc::default() };

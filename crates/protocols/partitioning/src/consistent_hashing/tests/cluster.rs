@@ -1,16 +1,16 @@
 //! Whole clusters: after any faults they settle, and every acknowledged write is found.
 
-use crate::check::Limits;
-use crate::protocols::blocks::faults::{at, broken, request, setup};
-use crate::protocols::blocks::placement::Scheme;
-use crate::protocols::partitioning::consistent_hashing::*;
-use crate::sim::action::{Action, Delay, Target};
-use crate::sim::info::ParamValue;
-use crate::sim::rng::Rng;
-use crate::sim::run::{Kind, Run};
-use crate::sim::session::{LinkConditions, Outcome, Session, Setup, Watch};
-use crate::types::{MILLISECOND, SECOND};
-use crate::view::Value;
+use crate::consistent_hashing::*;
+use interleave_blocks::faults::{at, broken, request, setup};
+use interleave_blocks::placement::Scheme;
+use interleave_check::Limits;
+use interleave_model::types::{MILLISECOND, SECOND};
+use interleave_model::view::Value;
+use interleave_sim::action::{Action, Delay, Target};
+use interleave_sim::info::ParamValue;
+use interleave_sim::rng::Rng;
+use interleave_sim::run::{Kind, Run};
+use interleave_sim::session::{LinkConditions, Outcome, Session, Setup, Watch};
 
 const SERVERS: u32 = 6;
 const CLIENTS: u32 = 3;

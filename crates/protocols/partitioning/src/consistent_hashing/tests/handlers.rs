@@ -1,19 +1,28 @@
 //! Tests of a single server: messages in, effects out.
 
-use crate::protocols::partitioning::consistent_hashing::keys::Key;
-use crate::protocols::partitioning::consistent_hashing::state::Report;
-use crate::protocols::partitioning::consistent_hashing::*;
-use crate::service::KeyValueOut;
-use crate::sim::protocol::Answer;
-use crate::sim::testing::{Lab, Seen, params};
+use crate::consistent_hashing::keys::Key;
+use crate::consistent_hashing::state::Report;
+use crate::consistent_hashing::*;
+use interleave_model::spec::KeyValueOut;
+use interleave_sim::protocol::Answer;
+use interleave_sim::testing::{Lab, Seen, params};
 
 const N1: NodeId = NodeId(0);
 const N2: NodeId = NodeId(1);
 const N3: NodeId = NodeId(2);
 const C1: NodeId = NodeId(4);
 
-impl Lab<ConsistentHashing> {
+trait Helpers {
     /// One of four servers, of which `n4` is a spare, with two copies of each key.
+    fn started(me: NodeId) -> Self;
+    fn ask(&mut self, number: u64, op: &str) -> Seen<ConsistentHashing>;
+    /// Returns a key with these holders, the first of them its primary.
+    fn key(&self, holders: &[NodeId]) -> Key;
+    /// Acknowledges every `Replicate` as its receiver would, and returns the answers to the client.
+    fn store(&mut self, seen: &Seen<ConsistentHashing>) -> Vec<(u64, Answer<KeyValueOut>)>;
+}
+
+impl Helpers for Lab<ConsistentHashing> {
     fn started(me: NodeId) -> Self {
         let mut lab = Lab::new(&params::<ConsistentHashing>(4, &[], &[]), me);
         lab.start();
@@ -24,13 +33,11 @@ impl Lab<ConsistentHashing> {
         self.request(C1, number, op)
     }
 
-    /// Returns a key with these holders, the first of them its primary.
     fn key(&self, holders: &[NodeId]) -> Key {
         let mut keys = (0..10_000).map(|number| Key::new(&format!("key{number}")));
         keys.find(|key| self.state.layout.holders(key.hash) == holders).expect("some key")
     }
 
-    /// Acknowledges every `Replicate` as its receiver would, and returns the answers to the client.
     fn store(&mut self, seen: &Seen<ConsistentHashing>) -> Vec<(u64, Answer<KeyValueOut>)> {
         let mut all = Vec::new();
         for (to, msg) in &seen.sent {

@@ -2,7 +2,7 @@
 
 use super::super::Msg;
 use super::lab::*;
-use crate::types::MILLISECOND;
+use interleave_model::types::MILLISECOND;
 
 #[test]
 fn an_acceptor_names_its_promise_only_to_a_server_that_is_two_rounds_behind() {

@@ -2,8 +2,8 @@
 
 use super::super::{AtomicCommit, Msg};
 use super::lab::*;
-use crate::sim::protocol::Protocol;
-use crate::types::MILLISECOND;
+use interleave_model::types::MILLISECOND;
+use interleave_sim::protocol::Protocol;
 
 #[test]
 fn a_declined_request_stays_declined_after_a_crash() {

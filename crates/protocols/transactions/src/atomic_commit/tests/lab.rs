@@ -5,14 +5,14 @@ use std::rc::Rc;
 
 use super::super::state::{Id, Task};
 use super::super::{AtomicCommit, Done, Msg, Timer, Vote};
-use crate::protocols::blocks::accounts::home;
-use crate::protocols::blocks::payments::CallId;
-use crate::protocols::blocks::quorum::{bit, nodes};
-use crate::service::{Bank, Service};
-use crate::sim::info::{ParamValue, Params};
-use crate::sim::protocol::{Answer, Protocol, Request};
-use crate::sim::testing::{self, Seen};
-use crate::types::{NodeId, NodeNames};
+use interleave_blocks::accounts::home;
+use interleave_blocks::payments::CallId;
+use interleave_blocks::quorum::{bit, nodes};
+use interleave_model::spec::{Bank, Service};
+use interleave_model::types::{NodeId, NodeNames};
+use interleave_sim::info::{ParamValue, Params};
+use interleave_sim::protocol::{Answer, Protocol, Request};
+use interleave_sim::testing::{self, Seen};
 
 pub const N1: NodeId = NodeId(0);
 pub const N2: NodeId = NodeId(1);

@@ -2,7 +2,7 @@
 
 use super::super::{Knowledge, Msg};
 use super::lab::*;
-use crate::types::MILLISECOND;
+use interleave_model::types::MILLISECOND;
 
 #[test]
 fn the_latest_read_of_each_client_waits_for_the_lock() {

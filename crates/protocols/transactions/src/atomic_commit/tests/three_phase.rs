@@ -3,7 +3,7 @@
 use super::super::Knowledge::{PreCommitted, Recovered, Uncertain};
 use super::super::Msg;
 use super::lab::*;
-use crate::types::MILLISECOND;
+use interleave_model::types::MILLISECOND;
 
 const ABORTS: [&str; 3] = ["n1 Abort T1", "n3 Abort T1", "n4 Abort T1"];
 const COMMITS: [&str; 4] = ["c1 #1 ok", "n1 Commit T1", "n3 Commit T1", "n4 Commit T1"];

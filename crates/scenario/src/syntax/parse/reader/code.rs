@@ -1,16 +1,16 @@
 //! The lines of the user's code, and the line of a program.
 
 use super::Reader;
-use crate::protocols::{Entry, own};
-use crate::scenario::syntax::diagnostic::{Diagnostic, one_of, quote, words_of};
-use crate::scenario::syntax::lex::Lexed;
-use crate::scenario::syntax::parse::keywords::{lane_of, protocol_of};
-use crate::scenario::syntax::program;
-use crate::sim::action::{Action, MessageRef};
-use crate::sim::info::Params;
-use crate::sim::kinds::NAMED;
-use crate::sim::session::Setup;
-use crate::types::NodeId;
+use crate::syntax::diagnostic::{Diagnostic, one_of, quote, words_of};
+use crate::syntax::lex::Lexed;
+use crate::syntax::parse::keywords::{lane_of, protocol_of};
+use crate::syntax::program;
+use interleave_catalog::{Entry, WORKLOADS};
+use interleave_model::types::NodeId;
+use interleave_sim::action::{Action, MessageRef};
+use interleave_sim::info::Params;
+use interleave_sim::kinds::NAMED;
+use interleave_sim::session::Setup;
 
 impl Reader {
     /// Joins the lines of code of this run, or reads its program. Beside a protocol that runs no code,
@@ -26,7 +26,7 @@ impl Reader {
                 own.chain(program).find(|(_, it)| !is_wanted || lane_of(it).is_some())
             {
                 let message = format_args!("{} runs no code", quote(entry.info.id));
-                let protocols = one_of(&words_of(own::LISTINGS, |listing| listing.id));
+                let protocols = one_of(&words_of(WORKLOADS, |listing| listing.id));
                 self.faults.push(*Diagnostic::new(line, 1, 1, message).expected(protocols));
             }
             return;

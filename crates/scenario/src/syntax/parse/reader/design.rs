@@ -1,14 +1,14 @@
 //! The parts, calls and kinds of request of a design, from which its nodes follow.
 
 use super::Reader;
-use crate::blueprint::{Composer, Line, PROMISE, Problem};
-use crate::scenario::syntax::diagnostic::{Diagnostic, Fault, one_of};
-use crate::scenario::syntax::expect::Expectation;
-use crate::scenario::syntax::lex::Lexed;
-use crate::scenario::syntax::parse::keywords::{is_of_design, lane_of};
-use crate::sim::info::{Info, Params};
-use crate::sim::session::Setup;
-use crate::types::NodeId;
+use crate::syntax::diagnostic::{Diagnostic, Fault, one_of};
+use crate::syntax::expect::Expectation;
+use crate::syntax::lex::Lexed;
+use crate::syntax::parse::keywords::{is_of_design, lane_of};
+use interleave_design::{Composer, Line, PROMISE, Problem};
+use interleave_model::types::NodeId;
+use interleave_sim::info::{Info, Params};
+use interleave_sim::session::Setup;
 
 impl Reader {
     /// Reads the lines of the design. Returns the parameters with its nodes, unless it has errors.

@@ -1,19 +1,19 @@
 //! Builds the scenario after the last line, and checks what depends on several lines.
 
 use super::Reader;
-use crate::order::SortShort;
-use crate::protocols::Entry;
-use crate::scenario::Scenario;
-use crate::scenario::limits::{AFTER_LAST, DEFAULT_UNTIL, MAX_DIAGNOSTICS, MAX_TIME};
-use crate::scenario::syntax::cursor::{looks_like_node, node_list};
-use crate::scenario::syntax::diagnostic::{Diagnostic, Fault, one_of, quote, words_of};
-use crate::scenario::syntax::expect::{END, Expect, Expectation, Fact, FieldFact, When};
-use crate::scenario::syntax::lex::Lexed;
-use crate::sim::action::{Action, Scheduled, Target};
-use crate::sim::info::Params;
-use crate::sim::session::{Session, Setup, Watch};
-use crate::types::{NodeId, NodeNames, Span, Time};
-use crate::view::Value;
+use crate::Scenario;
+use crate::limits::{AFTER_LAST, DEFAULT_UNTIL, MAX_DIAGNOSTICS, MAX_TIME};
+use crate::syntax::cursor::{looks_like_node, node_list};
+use crate::syntax::diagnostic::{Diagnostic, Fault, one_of, quote, words_of};
+use crate::syntax::expect::{END, Expect, Expectation, Fact, FieldFact, When};
+use crate::syntax::lex::Lexed;
+use interleave_catalog::Entry;
+use interleave_model::sort::SortShort;
+use interleave_model::types::{NodeId, NodeNames, Span, Time};
+use interleave_model::view::Value;
+use interleave_sim::action::{Action, Scheduled, Target};
+use interleave_sim::info::Params;
+use interleave_sim::session::{Session, Setup, Watch};
 
 impl Reader {
     pub(super) fn finish(
@@ -111,7 +111,8 @@ impl Reader {
 }
 
 /// The latest time in an action.
-pub(crate) fn last_time(action: &Scheduled) -> Time {
+#[doc(hidden)]
+pub fn last_time(action: &Scheduled) -> Time {
     match &action.action {
         Action::Rule(rule) => rule.until.max(action.moment.at),
         _ => action.moment.at,

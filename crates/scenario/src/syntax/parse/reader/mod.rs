@@ -13,28 +13,28 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 pub(crate) use self::code::unknown_types;
-pub(crate) use self::finish::last_time;
+#[doc(hidden)]
+pub use self::finish::last_time;
 use super::keywords::{
     KEYWORDS, OF_ONE, clock_off, is_action, is_beside, is_client_name, is_clock_off,
     is_known_start, unknown_start,
 };
-use crate::blueprint;
-use crate::order::SortShort;
-use crate::protocols::{self, Entry};
-use crate::scenario::limits::MAX_DIAGNOSTICS;
-use crate::scenario::syntax::action::{ActionContext, action_words};
-use crate::scenario::syntax::cursor::{Cursor, Read, looks_like_node};
-use crate::scenario::syntax::diagnostic::{Diagnostic, Fault, one_of, quote};
-use crate::scenario::syntax::expect::Expect;
-use crate::scenario::syntax::lex::Lexed;
-use crate::scenario::syntax::naming::with_id;
-use crate::scenario::syntax::program::PROGRAM;
-use crate::scenario::{Document, FullScenario, LANES, Say, Scenario};
-use crate::sim::action::Scheduled;
-use crate::sim::info::{Params, StagePart};
-use crate::sim::region::Region;
-use crate::sim::session::{ClientRules, LinkConditions};
-use crate::types::{NodeId, NodeNames, Time};
+use crate::limits::MAX_DIAGNOSTICS;
+use crate::syntax::action::{ActionContext, action_words};
+use crate::syntax::cursor::{Cursor, Read, looks_like_node};
+use crate::syntax::diagnostic::{Diagnostic, Fault, one_of, quote};
+use crate::syntax::expect::Expect;
+use crate::syntax::lex::Lexed;
+use crate::syntax::naming::with_id;
+use crate::syntax::program::PROGRAM;
+use crate::{Document, FullScenario, LANES, Say, Scenario};
+use interleave_catalog::{self as catalog, Entry};
+use interleave_model::sort::SortShort;
+use interleave_model::types::{NodeId, NodeNames, Time};
+use interleave_sim::action::Scheduled;
+use interleave_sim::info::{Params, StagePart};
+use interleave_sim::region::Region;
+use interleave_sim::session::{ClientRules, LinkConditions};
 
 /// Returns the scenario of some lines without its document, or their errors in order.
 pub(super) fn read(
@@ -252,7 +252,7 @@ impl Reader {
 
     /// Returns true for the first word of a line that [`Reader::compose`] has read.
     fn is_design_word(&self, word: &str) -> bool {
-        self.is_composed && blueprint::KEYWORDS.contains(&word)
+        self.is_composed && interleave_design::KEYWORDS.contains(&word)
     }
 
     /// Parses a line about only one of two runs.
@@ -277,7 +277,7 @@ impl Reader {
         words.extend(entry.filter(|it| it.runs_code()).map(|_| PROGRAM));
         if self.is_composed {
             words.retain(|word| *word != "given");
-            words.extend(blueprint::KEYWORDS);
+            words.extend(interleave_design::KEYWORDS);
         }
         let next = cursor.word(&one_of(&words))?;
         if !words.contains(&&*next.text) {
@@ -329,8 +329,9 @@ impl Reader {
         };
         let keywords = KEYWORDS.iter().filter(|word| free(word) && **word != "interleave");
         let lanes = LANES.iter().filter(|_| self.paired);
-        let keywords =
-            keywords.chain(lanes).chain(blueprint::KEYWORDS.iter().filter(|_| self.is_composed));
+        let keywords = keywords
+            .chain(lanes)
+            .chain(interleave_design::KEYWORDS.iter().filter(|_| self.is_composed));
         let mut words: Vec<String> = keywords
             .map(|word| if *word == "clock" { "clock off" } else { word }.to_string())
             .collect();
@@ -341,7 +342,7 @@ impl Reader {
             }
             Some(_) => {}
             None => words
-                .splice(..0, protocols::listings().map(|listing| listing.id.to_string()))
+                .splice(..0, catalog::listings().map(|listing| listing.id.to_string()))
                 .for_each(drop),
         }
         words

@@ -1,20 +1,20 @@
 //! The lines that all others depend on: the version, the protocol, and the protocol beside it.
 
 use super::Reader;
-use crate::protocols::{self, Entry, LISTINGS};
-use crate::scenario::VERSION;
-use crate::scenario::limits::MAX_DIAGNOSTICS;
-use crate::scenario::syntax::cursor::{Cursor, Read};
-use crate::scenario::syntax::diagnostic::{Diagnostic, one_of, words_of};
-use crate::scenario::syntax::head::read_params;
-use crate::scenario::syntax::lex::Lexed;
-use crate::scenario::syntax::parse::keywords::{is_beside, is_clock_off, is_known_start};
-use crate::sim::info::{Count, Info, Params};
-use crate::types::NodeNames;
+use crate::VERSION;
+use crate::limits::MAX_DIAGNOSTICS;
+use crate::syntax::cursor::{Cursor, Read};
+use crate::syntax::diagnostic::{Diagnostic, one_of, words_of};
+use crate::syntax::head::read_params;
+use crate::syntax::lex::Lexed;
+use crate::syntax::parse::keywords::{is_beside, is_clock_off, is_known_start};
+use interleave_catalog::{self as catalog, Entry, LISTINGS};
+use interleave_model::types::NodeNames;
+use interleave_sim::info::{Count, Info, Params};
 
 impl Reader {
     pub(super) fn protocol(&self, id: &str) -> Option<&'static Entry> {
-        self.own.iter().find(|entry| entry.info.id == id).or_else(|| protocols::find(id))
+        self.own.iter().find(|entry| entry.info.id == id).or_else(|| catalog::find(id))
     }
 
     /// Checks that the first line with any words is `interleave 1`.
@@ -145,14 +145,13 @@ fn read_beside_line(
     let within = |count: u32, bounds: Count| (bounds.min..=bounds.max).contains(&count);
     let fits = |servers, clients| within(names.servers, servers) && within(names.clients, clients);
     let service = first.service.id;
-    let fitting: Vec<_> = protocols::listings()
+    let fitting: Vec<_> = catalog::listings()
         .filter(|other| other.service == service && other.is_composed == first.is_composed())
         .filter(|other| fits(other.servers, other.clients))
         .map(|other| other.id)
         .collect();
     let token = cursor.word(&one_of(&fitting))?;
-    let Some(entry) = protocols::find(&token.text).filter(|entry| entry.service.id == service)
-    else {
+    let Some(entry) = catalog::find(&token.text).filter(|entry| entry.service.id == service) else {
         let what = format!("is not a protocol of the service of {}", first.info.title);
         return Err(cursor.unknown(token, &what, &fitting));
     };

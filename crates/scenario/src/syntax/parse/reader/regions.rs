@@ -1,15 +1,15 @@
 //! The lines about regions: `region Frankfurt n1 n2` and `between Frankfurt Virginia one_way=45ms`.
 
 use super::{Reader, too_many};
-use crate::scenario::syntax::action::ActionContext;
-use crate::scenario::syntax::cursor::{Cursor, Read};
-use crate::scenario::syntax::diagnostic::quote;
-use crate::scenario::syntax::lex::Lexed;
-use crate::scenario::syntax::naming::read_target_name;
-use crate::scenario::syntax::units::{DELAY_FORM, read_delay};
-use crate::sim::info::Info;
-use crate::sim::region::{MAX_REGIONS, Region, named, place_of, same_name};
-use crate::sim::session::Setup;
+use crate::syntax::action::ActionContext;
+use crate::syntax::cursor::{Cursor, Read};
+use crate::syntax::diagnostic::quote;
+use crate::syntax::lex::Lexed;
+use crate::syntax::naming::read_target_name;
+use crate::syntax::units::{DELAY_FORM, read_delay};
+use interleave_sim::info::Info;
+use interleave_sim::region::{MAX_REGIONS, Region, named, place_of, same_name};
+use interleave_sim::session::Setup;
 
 const NAME_FORM: &str = "a name of its own, such as `Frankfurt`";
 

@@ -1,15 +1,15 @@
 //! The lines about moments of a run: actions, captions and expectations.
 
 use super::{Reader, too_many};
-use crate::scenario::Say;
-use crate::scenario::limits::{MANUAL_STEP, MAX_ACTIONS, MAX_REMARKS};
-use crate::scenario::syntax::action::{ActionContext, read_action, read_rule};
-use crate::scenario::syntax::cursor::{Cursor, Read};
-use crate::scenario::syntax::diagnostic::{Diagnostic, quote};
-use crate::scenario::syntax::expect::{Expect, Expectation, Fact, read_expectation};
-use crate::scenario::syntax::lex::quoted;
-use crate::scenario::syntax::units;
-use crate::sim::action::{Action, Moment, Scheduled};
+use crate::Say;
+use crate::limits::{MANUAL_STEP, MAX_ACTIONS, MAX_REMARKS};
+use crate::syntax::action::{ActionContext, read_action, read_rule};
+use crate::syntax::cursor::{Cursor, Read};
+use crate::syntax::diagnostic::{Diagnostic, quote};
+use crate::syntax::expect::{Expect, Expectation, Fact, read_expectation};
+use crate::syntax::lex::quoted;
+use crate::syntax::units;
+use interleave_sim::action::{Action, Moment, Scheduled};
 
 impl Reader {
     pub(super) fn at(&mut self, cursor: &mut Cursor<'_>, known: ActionContext) -> Read<()> {

@@ -1,17 +1,17 @@
 //! The lines about a whole run: its title, seed, network, flaws, pictures and initial state.
 
 use super::{Reader, too_many};
-use crate::scenario::limits::MAX_ACTIONS;
-use crate::scenario::syntax::action::{ActionContext, read_conditions};
-use crate::scenario::syntax::cursor::{Cursor, Read};
-use crate::scenario::syntax::diagnostic::{Diagnostic, one_of, words_of};
-use crate::scenario::syntax::head::read_client_rules;
-use crate::scenario::syntax::lex::{Token, quoted};
-use crate::scenario::syntax::naming::{read_group, read_name};
-use crate::sim::info::Info;
-use crate::sim::info::StagePart;
-use crate::sim::region;
-use crate::sim::session::Setup;
+use crate::limits::MAX_ACTIONS;
+use crate::syntax::action::{ActionContext, read_conditions};
+use crate::syntax::cursor::{Cursor, Read};
+use crate::syntax::diagnostic::{Diagnostic, one_of, words_of};
+use crate::syntax::head::read_client_rules;
+use crate::syntax::lex::{Token, quoted};
+use crate::syntax::naming::{read_group, read_name};
+use interleave_sim::info::Info;
+use interleave_sim::info::StagePart;
+use interleave_sim::region;
+use interleave_sim::session::Setup;
 
 impl Reader {
     pub(super) fn once(&mut self, cursor: &Cursor<'_>, word: &'static str) -> Read<()> {

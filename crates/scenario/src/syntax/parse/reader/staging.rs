@@ -4,13 +4,13 @@
 use std::ops::Range;
 
 use super::{Reader, too_many};
-use crate::scenario::Scenario;
-use crate::scenario::limits::MAX_REMARKS;
-use crate::scenario::syntax::cursor::{Cursor, Read};
-use crate::scenario::syntax::diagnostic::Diagnostic;
-use crate::scenario::syntax::staging::{Cue, Marking, SEE, Staging};
-use crate::scenario::syntax::thing::Things;
-use crate::types::Time;
+use crate::Scenario;
+use crate::limits::MAX_REMARKS;
+use crate::syntax::cursor::{Cursor, Read};
+use crate::syntax::diagnostic::Diagnostic;
+use crate::syntax::staging::{Cue, Marking, SEE, Staging};
+use crate::syntax::thing::Things;
+use interleave_model::types::Time;
 
 /// A direction whose words have not been looked up, with its line, column and length.
 pub(super) struct Written {

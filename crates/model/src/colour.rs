@@ -1,6 +1,8 @@
 //! Colours by meaning. The page resolves them through the variables of its style sheet, so that
 //! themes, high contrast and forced colours apply; files carry the values of one [`Theme`].
 
+use crate::view::Tone;
+
 /// The colours of a file. The page follows the reader's system and settings instead.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
@@ -102,13 +104,35 @@ impl Colour {
     }
 }
 
+impl Tone {
+    /// The colour of text with this meaning.
+    pub fn ink(self) -> Colour {
+        if self == Tone::Neutral { Colour::Ink } else { self.colour() }
+    }
+
+    /// The colour of text and outlines with this meaning.
+    pub fn colour(self) -> Colour {
+        match self {
+            Tone::Neutral => Colour::Edge,
+            Tone::Leading => Colour::Leading,
+            Tone::Trying => Colour::Trying,
+            Tone::Following => Colour::Following,
+            Tone::Client => Colour::Client,
+            Tone::Down => Colour::Ink3,
+            Tone::Suspect => Colour::Suspect,
+            Tone::Violated => Colour::Violated,
+            Tone::Settled => Colour::Settled,
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn the_style_sheet_has_the_same_values() {
-        let sheet = include_str!("../../static/css/tokens.css");
+        let sheet = include_str!("../../../static/css/tokens.css");
         let root = sheet.split_once(":root {").expect("a block of variables").1;
         for colour in Colour::ALL {
             let name = format!("  --{}: ", colour.variable());

@@ -1,17 +1,17 @@
 //! The checks that every mutant has to pass besides its engine's unit tests, the cheapest first.
 //!
-//! `cargo xtask mutants` compiles this file together with the kernel. Texts are parsed with the
+//! `cargo xtask mutants` links this crate with a copy of each engine. Texts are parsed with the
 //! original engine, and then run with the mutant.
 
-#[path = "../../tests/native/laws/golden.rs"]
+#[path = "../../../tests/native/laws/golden.rs"]
 mod golden;
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::fuzz::{self, progress::Trial};
-use crate::protocols::Entry;
-use crate::scenario::{Scenario, library, parse, run};
+use interleave::fuzz::{self, progress::Trial};
+use interleave::protocols::Entry;
+use interleave::scenario::{Scenario, library, parse, run};
 
 const SHORT_SEEDS: u64 = 120;
 const LONG_SEEDS: u64 = 1;
@@ -34,7 +34,7 @@ pub fn all(mutant: &'static Entry) {
 
 /// A folder below the project's `tests`.
 fn tests(folder: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests").join(folder)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests").join(folder)
 }
 
 /// Parses a text and puts the mutant in its engine's place. Returns `None` if the text runs only

@@ -1,0 +1,65 @@
+//! Embeds the lessons of `lessons`, and the chapters of `course.txt`.
+
+use std::path::{Path, PathBuf};
+
+use interleave_embed::{content, fail, files, read, slice, stem, texts, write};
+
+fn main() {
+    let mut lessons = files(Path::new("lessons"), "md");
+    let chapters = chapters(Path::new("course.txt"), &lessons);
+    write("course.rs", &slice(chapters.iter().map(Chapter::code)));
+    let course: Vec<&String> = chapters.iter().flat_map(|chapter| &chapter.lessons).collect();
+    lessons.sort_by_key(|file| course.iter().take_while(|id| ***id != stem(file)).count());
+    let lesson = |id: &str, text: &str| format!("({id:?}, {text})");
+    write("lessons.rs", &texts(&lessons, lesson));
+}
+
+#[derive(Default)]
+struct Chapter {
+    number: usize,
+    title: String,
+    about: String,
+    needs: Vec<usize>,
+    lessons: Vec<String>,
+}
+
+impl Chapter {
+    fn code(&self) -> String {
+        let Chapter { number, title, about, needs, lessons } = self;
+        format!(
+            "Chapter {{ number: {number}, title: {title:?}, about: {about:?}, needs: &{needs:?}, lessons: &{lessons:?} }}"
+        )
+    }
+}
+
+/// Returns the chapters of the course. The head of the file describes its format.
+fn chapters(file: &Path, lessons: &[PathBuf]) -> Vec<Chapter> {
+    let mut chapters: Vec<Chapter> = Vec::new();
+    for (line, text) in content(&read(file)) {
+        let (key, value) = text.split_once(": ").unwrap_or_default();
+        let value = value.trim().to_string();
+        match (key, chapters.split_last_mut()) {
+            ("chapter", _) => {
+                let number = chapters.len() + 1;
+                chapters.push(Chapter { number, title: value, ..Chapter::default() });
+            }
+            ("about", Some((chapter, _))) => chapter.about = value,
+            ("needs", Some((chapter, earlier))) => {
+                let Some(needed) = earlier.iter().find(|it| it.title == value) else {
+                    fail(file, line, &format!("no earlier chapter has the title `{value}`"));
+                };
+                chapter.needs.push(needed.number);
+            }
+            ("lesson", Some((chapter, _))) => {
+                if !lessons.iter().any(|lesson| stem(lesson) == value) {
+                    fail(file, line, &format!("there is no {value}.md"));
+                }
+                chapter.lessons.push(value);
+            }
+            _ => {
+                fail(file, line, "expected `chapter: …`, then `about`, `needs` and `lesson` lines")
+            }
+        }
+    }
+    chapters
+}
