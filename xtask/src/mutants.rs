@@ -1,6 +1,6 @@
 //! `mutants`: mutation testing of the engines. See docs/mutation-testing.md.
 //!
-//! Every mutant needs a build, and a build of the whole crate takes minutes. So this assembles a
+//! Every mutant needs a build, and its checks need all engines. So this assembles a
 //! workspace in which a copy of each engine is a small crate of its own.
 
 use crate::Stop;
@@ -14,59 +14,28 @@ use std::path::Path;
 use std::process::Command;
 
 /// The folder of the engines.
-const PROTOCOLS: &str = "src/protocols";
-
-/// Where build.rs finds the source, seen from the crate `kernel`.
-const SOURCE: (&str, &str) = ("INTERLEAVE_SOURCE", "../../../src");
+const PROTOCOLS: &str = "crates/protocols";
 
 /// The exit codes of cargo-mutants after a complete run: all caught, some missed, some timed out.
 const COMPLETE: [i32; 3] = [0, 2, 3];
 
+/// This is continued by the dependencies of the project's workspace.
 const WORKSPACE_MANIFEST: &str = r#"
-workspace = { members = MEMBERS, resolver = "3" }
-profile.dev.debug = false
+[profile.dev]
+debug = false
+
+[workspace]
+members = MEMBERS
+resolver = "3"
+
 "#;
 
-/// This manifest and that of an engine are continued by the project's own dependencies.
-const KERNEL_MANIFEST: &str = r#"
-package = { name = "kernel", edition = "2024", build = "../../../build.rs" }
-lib = { path = "lib.rs", test = false, doctest = false }
-features = { wasmtime = [] }
+/// This manifest and that of an engine are continued by the dependencies of the real family.
+const FAMILY_MANIFEST: &str = r#"
+package = { name = "family-FOLDER", edition = "2024" }
+lib = { test = false, doctest = false }
 
 [dependencies]
-md-5 = { version = "*", default-features = false }
-"#;
-
-/// The layers up to the scenarios, and the checks of a mutant.
-const KERNEL_ROOT: &str = r#"
-extern crate self as interleave;
-#[path = "../../../src/blueprint/mod.rs"]
-pub mod blueprint;
-#[path = "../../../src/check/mod.rs"]
-pub mod check;
-#[path = "../../../src/checksum.rs"]
-mod checksum;
-#[path = "../../../src/diagram/mod.rs"]
-pub mod diagram;
-#[path = "../../../src/fuzz/mod.rs"]
-pub mod fuzz;
-#[path = "../../../src/guest/mod.rs"]
-pub mod guest;
-#[path = "../../../src/narration/mod.rs"]
-pub mod narration;
-#[path = "../../../src/order.rs"]
-pub mod order;
-pub mod protocols;
-#[path = "../../../src/scenario/mod.rs"]
-pub mod scenario;
-#[path = "../../../src/service/mod.rs"]
-pub mod service;
-pub mod sim;
-#[path = "../../../src/types.rs"]
-pub mod types;
-pub mod view;
-#[path = "../../../xtask/mutants/checks.rs"]
-pub mod checks;
 "#;
 
 const ENGINE_MANIFEST: &str = r#"
@@ -74,46 +43,26 @@ package = { name = "ENGINE", edition = "2024", autotests = false }
 lib = { path = "lib.rs", doctest = false }
 
 [dependencies]
-kernel = { path = "../kernel" }
+cap = "0.1"
+family = { package = "family-FOLDER", path = "../family-FOLDER" }
+mutant-checks = { path = "../../../xtask/mutants" }
 "#;
 
 /// Gives every module the same path as in the real crate. The memory limit stops mutants that
-/// allocate in an endless loop. Tests add methods to the harness, so it must be in their crate.
+/// allocate in an endless loop.
 const ENGINE_ROOT: &str = r#"
-pub use kernel::*;
+pub use family::*;
 #[path = "mod.rs"]
 pub mod ENGINE;
-#[cfg(test)]
-#[path = "../../../src/protocols/blocks/faults.rs"]
-pub mod faults;
-#[cfg(test)]
-#[path = "../../../src/sim/contract/testing.rs"]
-pub mod testing;
-pub use kernel::{protocols::FOLDER::*, sim::protocol};
-pub mod sim {
-    #[cfg(test)]
-    pub use crate::testing;
-    pub use kernel::sim::{self as basics, self as description, *};
-}
-pub mod protocols {
-    pub mod blocks {
-        #[cfg(test)]
-        pub use crate::faults;
-        pub use kernel::protocols::blocks::*;
-    }
-    pub mod FOLDER {
-        pub use crate::ENGINE;
-        pub use kernel::protocols::FOLDER::*;
-    }
-}
+
 #[global_allocator]
 static MEMORY: cap::Cap<std::alloc::System> = cap::Cap::new(std::alloc::System, 256 << 20);
 
 #[test]
 fn scenarios_and_fuzzing() {
-    use kernel::protocols::{Entry, Family};
+    use interleave_entry::{Entry, Family};
     static MUTANT: Entry = Entry::in_family::<ENGINE::PROTOCOL>(Family::FAMILY);
-    kernel::checks::all(&MUTANT);
+    mutant_checks::all(&MUTANT);
 }
 "#;
 
@@ -124,19 +73,24 @@ struct Engine {
     id: String,
 }
 
-/// Finds the engines as build.rs does: they are the public modules of the families.
+/// Finds the engines: they are the public modules of the families.
 fn engines() -> io::Result<Vec<Engine>> {
-    let protocols = run::project_root().join(PROTOCOLS);
+    let mut families = Vec::new();
+    for entry in fs::read_dir(run::project_root().join(PROTOCOLS))? {
+        families.push(entry?.path());
+    }
+    families.sort();
     let mut engines = Vec::new();
-    for folder in public_modules(&protocols)?.into_iter().filter(|module| module != "blocks") {
-        let ids = public_modules(&protocols.join(&folder))?;
+    for family in families {
+        let folder = family.file_name().unwrap_or_default().to_string_lossy().into_owned();
+        let ids = public_modules(&family)?;
         engines.extend(ids.into_iter().map(|id| Engine { folder: folder.clone(), id }));
     }
     Ok(engines)
 }
 
 fn public_modules(folder: &Path) -> io::Result<Vec<String>> {
-    let source = fs::read_to_string(folder.join("mod.rs"))?;
+    let source = fs::read_to_string(folder.join("src/lib.rs"))?;
     let names = source.lines().filter_map(|line| line.strip_prefix("pub mod ")?.split_once(';'));
     Ok(names.map(|(name, _)| name.to_string()).collect())
 }
@@ -189,7 +143,6 @@ fn test_engine(
     command.args(iterate.then_some("--iterate"));
     // Most mutants make tests panic, and backtraces are slow.
     command.current_dir(workspace).env("RUST_BACKTRACE", "0");
-    command.envs([SOURCE]);
     let line = run::line_of(&command);
     let failed = |error| Failure::new(format!("{line} failed: {error}"));
     let status = command.status().map_err(failed)?;
@@ -203,19 +156,27 @@ fn test_engine(
 fn assemble(workspace: &Path, engines: &[Engine]) -> io::Result<()> {
     let root = run::project_root();
     let members: Vec<&str> = engines.iter().map(|engine| engine.id.as_str()).collect();
-    let dependencies = dependencies(&fs::read_to_string(root.join("Cargo.toml"))?);
-    fs::create_dir_all(workspace.join("kernel"))?;
+    fs::create_dir_all(workspace)?;
     let manifest = WORKSPACE_MANIFEST.replace("MEMBERS", &format!("{members:?}"));
-    fs::write(workspace.join("Cargo.toml"), manifest)?;
+    let project = fs::read_to_string(root.join("Cargo.toml"))?;
+    let shared =
+        section(&project, "[workspace.dependencies]").replace("\"crates/", "\"../../crates/");
+    fs::write(
+        workspace.join("Cargo.toml"),
+        format!("{manifest}[workspace.dependencies]\n{shared}"),
+    )?;
     fs::copy(root.join("Cargo.lock"), workspace.join("Cargo.lock"))?;
-    update(&workspace.join("kernel/Cargo.toml"), &format!("{KERNEL_MANIFEST}{dependencies}"))?;
-    update(&workspace.join("kernel/lib.rs"), KERNEL_ROOT)?;
-    for layer in ["view", "sim", "protocols"] {
-        copy_opened(&root.join("src").join(layer), &workspace.join("kernel").join(layer))?;
-    }
 
     for Engine { folder, id } in engines {
-        let (source, copy) = (root.join(PROTOCOLS).join(folder).join(id), workspace.join(id));
+        let family = root.join(PROTOCOLS).join(folder);
+        let dependencies =
+            section(&fs::read_to_string(family.join("Cargo.toml"))?, "[dependencies]");
+        let opened = workspace.join(format!("family-{folder}"));
+        copy_opened(&family.join("src"), &opened.join("src"))?;
+        let manifest = FAMILY_MANIFEST.replace("FOLDER", folder) + &dependencies;
+        update(&opened.join("Cargo.toml"), &manifest)?;
+
+        let (source, copy) = (family.join("src").join(id), workspace.join(id));
         if source.is_dir() {
             release::copy(&source, &copy)?;
         } else {
@@ -235,7 +196,7 @@ fn assemble(workspace: &Path, engines: &[Engine]) -> io::Result<()> {
 }
 
 /// Copies source files, and makes public what they share only within the crate. An engine in a crate
-/// of its own still uses the kernel's internals, the blocks and the helpers of its family.
+/// of its own still uses the helpers of its family.
 fn copy_opened(from: &Path, to: &Path) -> io::Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
@@ -251,18 +212,16 @@ fn copy_opened(from: &Path, to: &Path) -> io::Result<()> {
 }
 
 fn opened(line: &str) -> String {
-    match line {
-        _ if line.starts_with("mod ") => format!("pub {line}\n"),
-        // A macro cannot be re-exported from its crate.
-        "pub(super) use location;" => format!("{line}\n"),
-        _ => line.replace("pub(crate) ", "pub ").replace("pub(super) ", "pub ") + "\n",
+    if line.starts_with("mod ") {
+        return format!("pub {line}\n");
     }
+    line.replace("pub(crate) ", "pub ").replace("pub(super) ", "pub ") + "\n"
 }
 
-/// The lines of a manifest's dependencies for all targets.
-fn dependencies(manifest: &str) -> String {
-    let section = manifest.lines().skip_while(|line| *line != "[dependencies]").skip(1);
-    section.take_while(|line| !line.starts_with('[')).flat_map(|line| [line, "\n"]).collect()
+/// The lines of a manifest below a heading.
+fn section(manifest: &str, heading: &str) -> String {
+    let lines = manifest.lines().skip_while(|line| *line != heading).skip(1);
+    lines.take_while(|line| !line.starts_with('[')).flat_map(|line| [line, "\n"]).collect()
 }
 
 /// Writes a file unless it has this text, so that Cargo does not compile it again.
@@ -285,20 +244,20 @@ mod tests {
         assemble(&workspace, &engines().unwrap()).unwrap();
         let mut check = Command::new("cargo");
         check.args(["check", "--quiet", "--offline", "--workspace", "--tests", "--keep-going"]);
-        let output = check.current_dir(workspace).envs([SOURCE]).output().unwrap();
+        let output = check.current_dir(workspace).output().unwrap();
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     }
 
     #[test]
     fn dependencies_end_at_the_next_section() {
         let manifest = "[package]\n[dependencies]\na = \"1\"\n[dev-dependencies]\nb = \"2\"\n";
-        assert_eq!(dependencies(manifest), "a = \"1\"\n");
+        assert_eq!(section(manifest, "[dependencies]"), "a = \"1\"\n");
     }
 
     #[test]
     fn the_engines_are_those_with_recorded_digests() {
         let engines = engines().unwrap();
-        assert_eq!(engines[0], Engine { folder: "consensus".into(), id: "raft".into() });
+        assert!(engines.contains(&Engine { folder: "consensus".into(), id: "raft".into() }));
         let digests = run::project_root().join("tests/links/digests");
         for engine in &engines {
             assert!(digests.join(&engine.id).with_extension("txt").exists(), "{engine:?}");
