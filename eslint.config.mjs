@@ -13,8 +13,8 @@ export default [
   { ignores: ['**/target/', '**/dist/', ...unlinted] },
   js.configs.recommended,
   { languageOptions: { globals: globals.node } },
-  { files: ['src/**', 'static/**', 'examples/*/**'], languageOptions: { globals: globals.browser } },
-  // The code of nodes, whose interface src/guest/prelude defines.
+  { files: ['crates/**', 'src/**', 'static/**', 'examples/*/**'], languageOptions: { globals: globals.browser } },
+  // The code of nodes, whose interface crates/sandbox/src/prelude defines.
   { files: ['tests/data/code/**', 'tests/releases/code/**'], languageOptions: { globals: { node: 'readonly' } } },
   { files: ['static/boot.js'], languageOptions: { sourceType: 'script' } },
   {

@@ -58,7 +58,7 @@ const texts = [
   readFileSync('LICENSE-APACHE', 'utf8').trimEnd(),
   ...linked.flatMap(notices),
   ...scripts.map(({ name, notice }) => `${name}\n\n${notice}`),
-  `Inter\n\n${readFileSync('src/draw/fonts/OFL.txt', 'utf8').trim()}`,
+  `Inter\n\n${readFileSync('crates/draw/fonts/OFL.txt', 'utf8').trim()}`,
 ];
 const rule = `\n\n${'-'.repeat(80)}\n\n`;
 writeFileSync(join(process.env.TRUNK_STAGING_DIR, 'licences.txt'), `${texts.join(rule)}\n`);

@@ -1,7 +1,7 @@
-// Records the log `src/exchange/recorded/late-replica.log`: five processes on this machine send
+// Records the log `crates/analysis/src/formats/recorded/late-replica.log`: five processes on this machine send
 // each other datagrams over the loopback interface, and log their vector clocks in ShiViz's format.
 //
-//   node xtask/record-log.mjs > src/exchange/recorded/late-replica.log
+//   node xtask/record-log.mjs > crates/analysis/src/formats/recorded/late-replica.log
 //
 // A primary accepts writes and replicates them asynchronously to its two backups every 40 ms. Alice
 // changes a price, and then asks Bob to look. Bob reads from a backup. Only the requests are

@@ -802,7 +802,7 @@ async function broken(browser, server, id) {
 }
 
 async function designs(browser, server) {
-  const starts = readdirSync(join(project, 'src/scenario/library/services')).filter((name) => name.startsWith('design-start-'));
+  const starts = readdirSync(join(project, 'crates/scenario/library/services')).filter((name) => name.startsWith('design-start-'));
   for (const id of starts.map((name) => name.replace('.scenario', ''))) {
     const time = await broken(browser, server, id);
     row('Designs', `the breaking point of \`${id}\``, `${(time / 1_000).toFixed(1)} s`, '≤ 10 s', time <= 10_000);

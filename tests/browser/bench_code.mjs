@@ -9,7 +9,7 @@ const read = (path) => readFileSync(join(project, path), 'utf8');
 const probe = (name) => read(`tests/data/code/hostile/${name}.js`);
 
 const GOSSIP = read('benches/gossip.scenario');
-const NAIVE = read('src/protocols/own/examples/broadcast.scenario').replace('nodes=3', 'nodes=5');
+const NAIVE = read('crates/user_code/src/examples/broadcast.scenario').replace('nodes=3', 'nodes=5');
 const EMPTY = 'interleave 1\nown_echo nodes=5 clients=1\nat 0.1s c1 echo a\nuntil 2s\n| //\n';
 
 export const HOSTILE = {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { assert, eventually, project } from './support.mjs';
 
 export const read = (path) => readFileSync(join(project, path), 'utf8');
-export const example = (name) => read(`src/protocols/own/examples/${name}.scenario`);
+export const example = (name) => read(`crates/user_code/src/examples/${name}.scenario`);
 export const linkTo = (scenario) => `#/text/${encodeURIComponent(scenario)}`;
 export const codeOf = (scenario) => scenario.match(/^\|.*/gm).map((line) => line.slice(2)).join('\n');
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { assert, project, ready, test } from './support.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-const COURSE = readFileSync(join(project, 'src/lesson/course.txt'), 'utf8');
+const COURSE = readFileSync(join(project, 'crates/lesson/course.txt'), 'utf8');
 const LESSONS = [...COURSE.matchAll(/^lesson: (.+)$/gm)].map(([, id]) => id);
 
 const row = (page, id) => page.locator(`[data-lesson=${id}]`);
@@ -87,7 +87,7 @@ test('a lesson shows no answer while the program loads, and publishes its file',
   await ready(page);
 
   const published = await (await fetch(`${server.root}lessons/who-is-in-charge/lesson.md`)).text();
-  assert.equal(published, readFileSync(join(project, 'src/lesson/lessons/consensus/who-is-in-charge.md'), 'utf8'));
+  assert.equal(published, readFileSync(join(project, 'crates/lesson/lessons/consensus/who-is-in-charge.md'), 'utf8'));
 });
 
 test('the glossary has one anchor for each word, and leads to lessons', { ...PHONE, base: '/a/b/' }, async ({ page, server, axe }) => {

@@ -11,7 +11,7 @@ export const FINGERPRINT = '16a8fd6003b4ac7d';
 /** An attempt that solves the exercise. */
 export const SOLUTION = { actions: ['at 1.2s/1 isolate leader'], until: 2_200_000 };
 
-/** Packs a text as `src/scenario/link/mod.rs` describes it. */
+/** Packs a text as `crates/scenario/src/link/mod.rs` describes it. */
 export function packed(prefix, text) {
   const body = deflateRawSync(text);
   const length = body.length < 128 ? [body.length] : [(body.length & 127) | 128, body.length >> 7];

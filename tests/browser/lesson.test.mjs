@@ -155,7 +155,7 @@ test('a step has an address, waits for its reader, and is replayed', PHONE, asyn
   await page.waitForURL(/\?step=4$/);
 });
 
-// The review of lessons draws them at these sizes: `SCREENS` in src/lesson/evidence.rs.
+// The review of lessons draws them at these sizes: `SCREENS` in crates/lesson/src/evidence.rs.
 for (const [screen, [width, height], query, least] of [
   ['a phone', [390, 768], '', [390, 368, 368]],
   ['a frame', [720, 480], '?embed=1', [440, 342, 298]],

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { assert, eventually, project, test } from './support.mjs';
 
 const read = (path) => readFileSync(join(project, path), 'utf8');
-const TEMPLATE = read('src/lesson/template.md');
+const TEMPLATE = read('crates/lesson/src/template.md');
 const MINE = TEMPLATE.replace('title: Two leaders', 'title: Zwei Anführer');
 const PHONE = { viewport: { width: 390, height: 760 }, hasTouch: true };
 

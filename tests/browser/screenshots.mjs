@@ -139,7 +139,7 @@ async function compared(page) {
 async function openLog(page) {
   await page.locator('#library').click();
   await page.locator('#open-log').click();
-  const log = readFileSync(join(project, 'src/exchange/recorded/late-replica.log'), 'utf8');
+  const log = readFileSync(join(project, 'crates/analysis/src/formats/recorded/late-replica.log'), 'utf8');
   await page.locator('#log-text').fill(log.replace('{"alice":1}', '{"alice":2}'));
   await page.locator('.found .faults').waitFor();
 }

@@ -202,7 +202,7 @@ test('the editor reports an unknown second protocol', async ({ open, app, page }
   await open({ hash: PAIR });
   await tab(app, 'Script');
   const area = app().locator('#script-text');
-  const source = readFileSync(join(project, 'src/scenario/library/consensus/raft-two-timeouts.scenario'), 'utf8');
+  const source = readFileSync(join(project, 'crates/scenario/library/consensus/raft-two-timeouts.scenario'), 'utf8');
   await area.fill(source.replace('beside raft', 'beside rafd'));
   await app().getByText('did you mean `raft`').first().waitFor();
   await area.fill(source);

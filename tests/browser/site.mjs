@@ -18,7 +18,7 @@ export const dist = resolve(process.env.INTERLEAVE_DIST ?? join(project, 'dist')
 
 /** Every scenario of the library: its id and its text. */
 export function library() {
-  const folder = join(project, 'src/scenario/library');
+  const folder = join(project, 'crates/scenario/library');
   const files = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith('.scenario'));
   return files.map((name) => [basename(name, '.scenario'), readFileSync(join(folder, name), 'utf8')]);
 }

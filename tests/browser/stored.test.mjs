@@ -138,7 +138,7 @@ test("a SCORM package with today's program reports the stored answers of its stu
   const laboratory = readFileSync(join(dist, 'interleave.html'), 'utf8');
   const files = {
     'index.html': laboratory.replace('<meta charset="utf-8" />', (charset) => charset + stored('scorm/head.html')),
-    'scorm.js': read('src/lesson/export/scorm.js'),
+    'scorm.js': read('crates/lesson/src/export/scorm.js'),
     'runtime.js': read('node_modules/scorm-again/dist/scorm12.js'),
     'platform.html': `<!doctype html><link rel="icon" href="data:,"><script src="runtime.js"></script>
       <script>

@@ -11,7 +11,7 @@ use interleave::protocols::transactions::mvcc::store::{
 };
 use interleave::protocols::transactions::mvcc::versions::TransactionId;
 use interleave::scenario::anomalies;
-use interleave::service::{Response, Service, Transactions};
+use interleave::spec::{Response, Service, Transactions};
 use serde_json::Value;
 
 use crate::published;

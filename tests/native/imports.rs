@@ -8,6 +8,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fs;
 use std::path::Path;
 
+use crate::tidy;
+
 /// What several features of the page share. Everything else in `src/ui` is a feature, and `app`
 /// composes them.
 const SHARED: [&str; 12] = [
@@ -25,7 +27,7 @@ const SHARED: [&str; 12] = [
     "state",
 ];
 
-/// A module by its path without `crate`: `["ui", "state"]`.
+/// A module by the source folder of its crate and its path there: `["src", "ui", "state"]`.
 type Module = Vec<String>;
 
 /// The modules of the program without their tests, with the text of each.
@@ -44,23 +46,15 @@ struct Import {
 
 impl Program {
     fn read() -> Program {
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
         let mut texts = BTreeMap::new();
-        let mut folders = vec![root.clone()];
-        while let Some(folder) = folders.pop() {
-            for entry in fs::read_dir(&folder).expect("a folder of the source") {
-                let path = entry.expect("a file of the source").path();
-                if path.is_dir() {
-                    folders.push(path);
-                } else if path.extension().is_some_and(|extension| extension == "rs")
-                    && path.file_name().is_some_and(|name| name != "tests.rs")
-                    // Only other crates use these released paths.
-                    && !path.ends_with("scenario/aliases.rs")
-                {
-                    let place = path.strip_prefix(&root).expect("a path below src");
-                    let text = fs::read_to_string(&path).expect("a readable file");
-                    texts.insert(module(place), live(&text));
+        for folder in tidy::source_folders() {
+            for path in tidy::files(&folder, "rs") {
+                if path.ends_with("tests.rs") {
+                    continue;
                 }
+                let place = path.strip_prefix(tidy::root().join(&folder)).expect("a path below it");
+                let text = fs::read_to_string(&path).expect("a readable file");
+                texts.insert([vec![folder.clone()], module(place)].concat(), live(&text));
             }
         }
         let mut program = Program { texts, passed_on: BTreeMap::new() };
@@ -81,12 +75,13 @@ impl Program {
         }
     }
 
-    /// Returns a path from the root of the program; `None` if it leads out of it.
+    /// Returns a path from the root of the program; `None` if it leads into another crate. Cargo
+    /// allows no circle of crates.
     fn whole(&self, from: &Module, path: &[String]) -> Option<Module> {
         let mut base = from.clone();
         let mut rest = path;
         match path.first()?.as_str() {
-            "crate" => (base, rest) = (Vec::new(), &path[1..]),
+            "crate" => (base, rest) = (vec![from[0].clone()], &path[1..]),
             "self" => rest = &path[1..],
             "super" => {
                 while rest.first().is_some_and(|word| word == "super") {
@@ -242,7 +237,7 @@ fn no_modules_import_each_other_in_a_circle() {
     for (folder, graph) in &folders {
         let found = graph.keys().filter_map(|module| circle(graph, module));
         if let Some(way) = found.min_by_key(Vec::len) {
-            circles.insert(format!("in src/{}:\n    {}", folder.join("/"), way.join("\n    ")));
+            circles.insert(format!("in {}:\n    {}", folder.join("/"), way.join("\n    ")));
         }
     }
     let circles: Vec<String> = circles.into_iter().collect();
@@ -254,11 +249,13 @@ fn no_feature_of_the_page_imports_another() {
     let imports = Program::read().imports();
     let wrong = imports.iter().filter(|import| {
         let feature = |module: &Module| match &module[..] {
-            [ui, part, ..] if ui == "ui" && !SHARED.contains(&part.as_str()) => Some(part.clone()),
+            [_, ui, part, ..] if ui == "ui" && !SHARED.contains(&part.as_str()) => {
+                Some(part.clone())
+            }
             _ => None,
         };
-        let own = import.by.get(1);
-        let shared = own.is_some_and(|part| part != "app") && import.by[0] == "ui";
+        let own = import.by.get(2);
+        let shared = own.is_some_and(|part| part != "app") && import.by[1] == "ui";
         shared && feature(&import.of).is_some_and(|other| Some(&other) != own)
     });
     let wrong: Vec<String> =

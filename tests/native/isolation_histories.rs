@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use interleave::check::Limits;
 use interleave::check::isolation::{Anomaly, Kind, judge};
-use interleave::exchange::jepsen::recording;
-use interleave::service::Consistency;
+use interleave::formats::jepsen::recording;
+use interleave::spec::Consistency;
 use serde_json::{Value, json};
 
 use crate::published;

@@ -14,8 +14,8 @@ use interleave::protocols::transactions::mvcc::level::{Flaws, Level, Rules, Vict
 use interleave::protocols::transactions::mvcc::store::{Report, Store};
 use interleave::protocols::transactions::mvcc::versions::{TransactionId, value};
 use interleave::scenario::anomalies;
-use interleave::service::{Response, Service, Transactions, TransactionsOp, TransactionsOut};
 use interleave::sim::rng::Rng;
+use interleave::spec::{Response, Service, Transactions, TransactionsOp, TransactionsOut};
 
 use crate::serial;
 

@@ -3,7 +3,6 @@
 //! They are one executable, so the engines are compiled only once. `cargo test --test native laws`
 //! runs the tests of one module.
 
-mod answers;
 mod atomic_commit;
 mod ben_or;
 mod captions;
@@ -73,6 +72,7 @@ mod raft_quorum;
 mod recorded_histories;
 mod regions;
 mod regressions;
+mod resilience;
 mod saga;
 mod scenario;
 mod scenario_cli;

@@ -16,8 +16,8 @@ use crate::expected;
 const PROGRAM: &str = env!("CARGO_BIN_EXE_interleave");
 
 /// The folders whose files the manual names.
-const SOURCES: [&str; 9] =
-    [".cargo", ".ci", ".github", "benches", "docs", "src", "static", "tests", "xtask"];
+const SOURCES: [&str; 10] =
+    [".cargo", ".ci", ".github", "benches", "crates", "docs", "src", "static", "tests", "xtask"];
 
 /// A Markdown file, taken apart.
 #[derive(Default)]
@@ -370,7 +370,7 @@ fn the_list_of_systems_is_the_catalog() {
         list += &format!("\n## {}\n\n", family.title());
         list += "| system | id | idea | after | first scenario | lessons |\n|---|---|---|---|---|---|\n";
         for info in CATALOG.iter().filter(|it| it.family == family).map(|entry| entry.info) {
-            let module = format!("src/protocols/{}/{}", family.id(), info.id);
+            let module = format!("crates/protocols/{}/src/{}", family.id(), info.id);
             let file = if root().join(&module).is_dir() { "/mod.rs" } else { ".rs" };
             let first = scenarios.iter().find(|it| it.protocol == info.id).expect("a scenario");
             let own = lessons.iter().filter(|lesson| lesson.about == info.id);

@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 
 use interleave::check::turns::finish;
 use interleave::check::{Limits, Outcome, Verdict, explain, linearizability};
-use interleave::exchange::jepsen::judge::judge;
-use interleave::exchange::jepsen::recording::{self, Reading};
-use interleave::service::KeyValue;
+use interleave::formats::jepsen::judge::judge;
+use interleave::formats::jepsen::recording::{self, Reading};
+use interleave::spec::KeyValue;
 
 use crate::published;
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use interleave::check::Limits;
 use interleave::check::isolation::{History, judge};
-use interleave::service::{Access, Consistency, Found, Rows, Statement, TransactionsOp};
+use interleave::spec::{Access, Consistency, Found, Rows, Statement, TransactionsOp};
 use serde_json::{Value, json};
 
 use crate::postgres_schedules::{schedules, statement};

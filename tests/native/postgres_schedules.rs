@@ -12,7 +12,7 @@ use interleave::protocols::transactions::mvcc::store::{
     CONCURRENT_UPDATE, DEADLOCK, DEPENDENCIES, Report, Store,
 };
 use interleave::protocols::transactions::mvcc::versions::{TransactionId, value};
-use interleave::service::{
+use interleave::spec::{
     DUPLICATE_KEY, HAS_FAILED, Response, Service, Transactions, TransactionsOp,
 };
 use serde_json::{Value, json};

@@ -3,8 +3,8 @@
 
 use interleave::check::Limits;
 use interleave::check::turns::finish;
-use interleave::exchange::jepsen::judge::judge;
-use interleave::exchange::jepsen::recording;
+use interleave::formats::jepsen::judge::judge;
+use interleave::formats::jepsen::recording;
 use interleave::sim::rng::{Rng, Stream};
 use serde_json::{Value, json};
 

@@ -66,7 +66,7 @@ fn a_check_that_fails_exits_with_1_and_a_reason() {
     assert_eq!(output.status.code(), Some(1));
     let reason = "-: line 4: expected by 1s n2 role leader; n2 was follower\n";
     assert_eq!(out(&output), reason);
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/src/scenario/library");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/crates/scenario/library");
     let output = interleave(&["check", folder]);
     assert_eq!(output.status.code(), Some(0), "{}", out(&output));
     let named = interleave(&["check", "raft-figure-8", "ping-first", "--json"]);
@@ -290,7 +290,7 @@ fn open_prints_the_lesson_of_a_link() {
     let output = interleave(&["open", "(https://example.org/#/lesson/who-is-in-charge)."]);
     assert_eq!(
         out(&output),
-        include_str!("../../src/lesson/lessons/consensus/who-is-in-charge.md")
+        include_str!("../../crates/lesson/lessons/consensus/who-is-in-charge.md")
     );
     let line = refused(&["open", "#/lesson/who-is-in-chrage"], b"");
     assert!(line.contains("did you mean `who-is-in-charge`?"), "{line}");

@@ -1,7 +1,7 @@
 //! Whether some serial order of transactions explains what they were answered: by trying every
 //! order on the specification of the service. It shares no code with the engine or the checker.
 
-use interleave::service::{Response, Service, Transactions, TransactionsOp};
+use interleave::spec::{Response, Service, Transactions, TransactionsOp};
 
 /// The statements of a committed transaction with their answers, in order.
 pub type Said = Vec<(TransactionsOp, Response)>;

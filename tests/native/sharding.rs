@@ -3,10 +3,10 @@
 
 use interleave::check::Limits;
 use interleave::scenario::{parse, run};
-use interleave::service::Consistency;
 use interleave::sim::action::{Action, Target};
 use interleave::sim::rng::Rng;
 use interleave::sim::session::{Recovery, Session, Watch};
+use interleave::spec::Consistency;
 use interleave::view::{MILLISECOND, NodeId, SECOND, Value};
 
 const SCHEMES: [&str; 3] = ["range", "hash", "directory"];

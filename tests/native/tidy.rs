@@ -1,55 +1,21 @@
-//! Checks the structure of the source: layers, vocabulary, headings and unused files.
+//! Checks the structure of the source: crates, vocabulary, headings and unused files.
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use interleave::protocols::CATALOG;
+use interleave::protocols::{CATALOG, Family};
 use serde_json::Value;
-
-/// The layers in order; each may use only those before it. The two last stand side by side.
-const LAYERS: &[&str] = &[
-    "order",
-    "checksum",
-    "types",
-    "on_demand",
-    "guest",
-    "view",
-    "service",
-    "check",
-    "sim",
-    "diagram",
-    "blueprint",
-    "protocols",
-    "scenario",
-    "fuzz",
-    "gauntlet",
-    "narration",
-    "explore",
-    "exchange",
-    "draw",
-    "sweep",
-    "answers",
-    "lesson",
-    "player",
-    "parallel",
-    "raster",
-    "maelstrom",
-    "reference",
-    "site",
-    "cli",
-    "ui",
-];
 
 /// Words that generic parts must not contain: protocols, and terms that only some protocols have.
 const PROTOCOL_WORDS: [&str; 8] =
     ["raft", "paxos", "ballot", "term", "heartbeat", "election", "leader", "follower"];
 
-fn root() -> &'static Path {
+pub fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-fn files(folder: &str, extension: &str) -> Vec<PathBuf> {
+pub fn files(folder: &str, extension: &str) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut folders = vec![root().join(folder)];
     while let Some(folder) = folders.pop() {
@@ -89,51 +55,60 @@ fn none(kind: &str, found: Vec<String>) {
     assert!(found.is_empty(), "{kind}:\n  {}", found.join("\n  "));
 }
 
-/// Returns the layers that the text after a `crate::` uses.
-fn layers_of(path: &str) -> Vec<String> {
-    // The kernel's macros are exported at the root of the crate.
-    const MACROS: &str = "messages timers params flaws properties notes clocks keyed_table $kind";
-    if path.split_once('!').is_some_and(|(name, _)| MACROS.split(' ').any(|known| known == name)) {
-        return vec!["sim".to_string()];
+/// The `src` folder of every crate of the product.
+pub fn source_folders() -> Vec<String> {
+    let roots = files("crates", "rs").into_iter().filter(|path| path.ends_with("src/lib.rs"));
+    let mut folders = Vec::from_iter(roots.filter_map(|path| path.parent().map(shown)));
+    folders.push("src".to_string());
+    assert!(folders.len() > Family::ALL.len(), "{folders:?}");
+    folders
+}
+
+/// A large crate is slow to compile again, and needs much memory.
+#[test]
+fn no_crate_has_more_than_50_000_lines() {
+    for folder in source_folders() {
+        let lines: usize = files(&folder, "rs").iter().map(|it| read(it).lines().count()).sum();
+        assert!(lines <= 50_000, "{folder} has {lines} lines");
     }
-    let paths = path.strip_prefix('{').map_or(vec![path], |group| group.split(", ").collect());
-    paths.into_iter().map(|path| words(path).swap_remove(0)).collect()
+}
+
+/// So an edit in one engine compiles only its family for that family's tests.
+#[test]
+fn a_family_depends_only_on_the_kernel_and_what_all_families_share() {
+    const SHARED: [&str; 6] = ["model", "check", "sim", "design", "blocks", "entry"];
+    for family in Family::ALL.map(Family::id) {
+        let manifest = read(&root().join(format!("crates/protocols/{family}/Cargo.toml")));
+        for line in manifest.lines().filter_map(|line| line.strip_prefix("interleave-")) {
+            let name = line.split(['.', ' ']).next().unwrap_or_default();
+            assert!(SHARED.contains(&name), "{family} depends on {name}");
+        }
+    }
 }
 
 #[test]
-fn a_layer_uses_only_those_to_its_left() {
-    let mut wrong = Vec::new();
-    let mut checked = 0;
-    for (place, layer) in LAYERS.iter().enumerate() {
-        // Released paths lead to wherever their items are.
-        let is_code = |path: &PathBuf| !path.ends_with("scenario/aliases.rs");
-        for path in files(&format!("src/{layer}"), "rs").into_iter().filter(is_code) {
-            checked += 1;
-            for (number, line) in read(&path).lines().enumerate() {
-                for used in code(line).split("crate::").skip(1).flat_map(layers_of) {
-                    let at = LAYERS.iter().position(|other| *other == used);
-                    let beside = (*layer, used.as_str()) == ("ui", "cli");
-                    if beside || at.is_none_or(|at| at > place) {
-                        wrong.push(format!("{}:{}: {line}", shown(&path), number + 1));
-                    }
-                }
-            }
+fn every_public_module_of_a_family_is_in_the_catalog() {
+    let mut modules = Vec::new();
+    for family in Family::ALL {
+        let source = read(&root().join(format!("crates/protocols/{}/src/lib.rs", family.id())));
+        for line in source.lines().filter_map(|line| line.strip_prefix("pub mod ")) {
+            modules.push((family, line.split(';').next().unwrap_or_default().to_string()));
         }
     }
-    assert!(checked > 20, "only {checked} files were looked at");
-    none("uses of a layer to the right, or of something outside the layers", wrong);
+    let listed = Vec::from_iter(CATALOG.iter().map(|it| (it.family, it.info.id.to_string())));
+    assert_eq!(listed, modules, "`family!` must list the engines in the order of their modules");
 }
 
 #[test]
 fn the_kernel_and_the_generic_page_name_no_protocol() {
     let mut wrong = Vec::new();
     let folders = [
-        "src/view",
-        "src/service",
-        "src/check",
-        "src/sim",
-        "src/draw",
-        "src/player",
+        "crates/model/src/view",
+        "crates/model/src/spec",
+        "crates/check/src",
+        "crates/sim/src",
+        "crates/draw/src",
+        "crates/player/src",
         "src/raster",
         "src/site",
         "src/cli",
@@ -160,7 +135,7 @@ fn the_kernel_and_the_generic_page_name_no_protocol() {
 #[test]
 fn every_file_is_reached_by_a_mod_line() {
     let mut wrong = Vec::new();
-    for path in files("src", "rs") {
+    for path in source_folders().iter().flat_map(|folder| files(folder, "rs")) {
         let name = path.file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
         let folder = path.parent().unwrap_or(root());
         let (name, owners) = match name {
@@ -191,7 +166,7 @@ fn nothing_is_left_lying_in_the_code() {
         ["to".to_owned() + "do!(", "unimpl".to_owned() + "emented!(", "FIX".to_owned() + "ME"];
     let left = [&left[..], &["db".to_owned() + "g!(", "#[ign".to_owned() + "ore"]].concat();
     let mut wrong = Vec::new();
-    for folder in ["src", "tests", "xtask", "benches"] {
+    for folder in ["crates", "src", "tests", "xtask", "benches"] {
         for path in files(folder, "rs") {
             for (number, line) in read(&path).lines().enumerate() {
                 if left.iter().any(|word| line.contains(word.as_str())) {
@@ -206,7 +181,14 @@ fn nothing_is_left_lying_in_the_code() {
 #[test]
 fn the_engine_has_no_floating_point_but_where_it_is_said_to_be_the_same_everywhere() {
     let mut wrong = Vec::new();
-    for folder in ["src/sim", "src/protocols", "src/service"] {
+    for folder in [
+        "crates/sim/src",
+        "crates/blocks",
+        "crates/entry",
+        "crates/protocols",
+        "crates/user_code",
+        "crates/model/src/spec",
+    ] {
         for path in files(folder, "rs") {
             for (number, line) in read(&path).lines().enumerate() {
                 let float = words(&code(line)).iter().any(|word| word == "f64" || word == "f32");
@@ -259,11 +241,12 @@ fn engines_use_typed_keys_for_their_own_declarations() {
     assert_eq!(untyped_ids(r#"Rule::noted("Go.", &[Note::A.id(), "b"])"#), ["Rule::noted("]);
 
     let mut wrong = Vec::new();
-    for path in files("src/protocols", "rs") {
+    for path in files("crates/protocols", "rs") {
         let name = shown(&path.with_extension(""));
         let parts: Vec<&str> = name.split('/').collect();
-        let is_engine =
-            CATALOG.iter().any(|entry| parts[2..].starts_with(&[entry.family.id(), entry.info.id]));
+        let is_engine = CATALOG
+            .iter()
+            .any(|entry| parts[2..].starts_with(&[entry.family.id(), "src", entry.info.id]));
         if is_engine && !parts.contains(&"tests") {
             wrong.extend(untyped_ids(&read(&path)).iter().map(|call| format!("{name}: {call}")));
         }
@@ -277,12 +260,12 @@ fn every_protocol_documents_itself_under_the_fixed_headings() {
     let mut wrong = Vec::new();
     for entry in CATALOG {
         let id = entry.info.id;
-        let folder = root().join("src/protocols").join(entry.family.id());
+        let folder = root().join("crates/protocols").join(entry.family.id()).join("src");
         let file = [folder.join(format!("{id}.rs")), folder.join(id).join("mod.rs")]
             .into_iter()
             .find(|path| path.exists());
         let Some(file) = file else {
-            wrong.push(format!("{id}: no file of its name in src/protocols"));
+            wrong.push(format!("{id}: no file of its name in crates/protocols"));
             continue;
         };
         let text = read(&file);
@@ -301,7 +284,7 @@ fn every_protocol_has_a_scenario_and_a_golden_trace() {
     for entry in CATALOG {
         let id = entry.info.id;
         let line = |text: &str| text.lines().any(|line| line.split(' ').next() == Some(id));
-        if !files("src/scenario/library", "scenario").iter().any(|path| line(&read(path))) {
+        if !files("crates/scenario/library", "scenario").iter().any(|path| line(&read(path))) {
             wrong.push(format!("{id}: no scenario in the library"));
         }
         if files(&format!("tests/golden/{id}"), "txt").is_empty() {

@@ -168,7 +168,7 @@ const UNIT_TESTS: &[(&str, &[&str])] =
 
 /// Checks by the command line itself.
 const LONG_RUNS: &[(&str, &[&str])] = &[
-    ("every scenario of the library", &["check", "src/scenario/library"]),
+    ("every scenario of the library", &["check", "crates/scenario/library"]),
     ("5,000 faulty seeds of every protocol", &["fuzz", "all", "--seeds", "5000"]),
     ("64 long runs of every protocol", &["fuzz", "all", "--long", "--seeds", "64"]),
     ("20,000 histories at every level of isolation", &["anomalies", "mvcc", "--seeds", "20000"]),

@@ -1,10 +1,10 @@
 //! The search, as in the project.
 
-#[path = "../../../src/explore/model.rs"]
+#[path = "../../../crates/analysis/src/explore/model.rs"]
 mod model;
-#[path = "../../../src/explore/search.rs"]
+#[path = "../../../crates/analysis/src/explore/search.rs"]
 mod search;
-#[path = "../../../src/explore/seen.rs"]
+#[path = "../../../crates/analysis/src/explore/seen.rs"]
 mod seen;
 
 pub use model::{Model, Progress};

@@ -1,6 +1,6 @@
 //! What the search needs of the kernel.
 
-#[path = "../../../src/sim/basics/digest.rs"]
+#[path = "../../../crates/sim/src/basics/digest.rs"]
 pub mod digest;
-#[path = "../../../src/sim/basics/rng.rs"]
+#[path = "../../../crates/sim/src/basics/rng.rs"]
 pub mod rng;

@@ -31,7 +31,7 @@ fn hides_next(lines: &[&str]) -> bool {
 fn the_state_and_the_messages_of_every_engine_are_hidden() {
     let mut wrong = Vec::new();
     for entry in CATALOG {
-        let module = path(&format!("src/protocols/{}/{}", entry.family.id(), entry.info.id));
+        let module = path(&format!("crates/protocols/{}/src/{}", entry.family.id(), entry.info.id));
         let text = source(&module) + &source(&module.with_extension("rs"));
         let lines: Vec<&str> = text.lines().map(str::trim).collect();
         for start in ["type State = ", "type Msg = "] {

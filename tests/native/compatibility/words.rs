@@ -106,7 +106,7 @@ fn is_general_word(kind: &str, word: &str) -> bool {
 /// check what the words do.
 fn is_in_page(kind: &str, word: &str) -> bool {
     let files: &[&str] = match kind {
-        "parameter" => &["player/query.rs"],
+        "parameter" => &["../crates/player/src/query.rs"],
         "message" => {
             &["ui/host/message.rs", "ui/host/mod.rs", "ui/host/requests.rs", "ui/host/updates.rs"]
         }

@@ -1,12 +1,12 @@
 //! Clients, with a protocol made for these tests: `n2` serves, and the others may not know that.
 
 use interleave::check::Limits;
-use interleave::service::{KeyValue, Service};
 use interleave::sim::action::{Direction, LinkChange};
 use interleave::sim::info::{Count, Info, Params};
 use interleave::sim::protocol::{Answer, Cx, Op, Protocol, Request};
 use interleave::sim::run::Run;
 use interleave::sim::session::{Call, Outcome};
+use interleave::spec::{KeyValue, Service};
 use interleave::view::{MessageView, NodeNames, NodeView, Tone};
 
 use super::*;

@@ -2,12 +2,12 @@
 
 use interleave::protocols::Entry;
 use interleave::scenario::parse_with;
-use interleave::service::Nothing;
 use interleave::sim::info::{Count, Info, Params, RoleInfo};
 use interleave::sim::protocol::{Cx, Protocol, TimerTag};
 use interleave::sim::run::Run;
 use interleave::sim::session::{Session, Watch};
 use interleave::sim::testing::{Lab, params};
+use interleave::spec::Nothing;
 use interleave::view::{MessageView, NodeId, NodeNames, NodeView, Time, Tone};
 
 use super::MS;

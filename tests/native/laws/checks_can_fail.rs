@@ -15,9 +15,8 @@ const UNRECOVERED: &str = "(unrecovered)";
 
 /// Returns true if the engine has a recovery check of its own.
 fn checks_recovery(entry: &Entry) -> bool {
-    let family =
-        Path::new(env!("CARGO_MANIFEST_DIR")).join("src/protocols").join(entry.family.id());
-    let module = family.join(entry.info.id);
+    let module = format!("crates/protocols/{}/src/{}", entry.family.id(), entry.info.id);
+    let module = Path::new(env!("CARGO_MANIFEST_DIR")).join(module);
     let file = if module.is_dir() { module.join("mod.rs") } else { module.with_extension("rs") };
     let source = fs::read_to_string(&file).expect("the engine's source");
     assert!(source.contains("impl Protocol for"), "{file:?} does not implement the protocol");

@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use interleave::protocols::{CATALOG, Entry, find};
 use interleave::scenario::{Scenario, fuzz, parse};
-use interleave::service::Consistency;
 use interleave::sim::action::Action;
 use interleave::sim::info::{ParamKind, ParamValue, Params};
 use interleave::sim::session::{LinkConditions, Outcome, Watch};
+use interleave::spec::Consistency;
 
 fn with_clients() -> impl Iterator<Item = &'static Entry> {
     CATALOG.iter().filter(|entry| !entry.service.ops.is_empty())

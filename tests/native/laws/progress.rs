@@ -3,10 +3,10 @@
 use interleave::fuzz::progress::{Check, Trial};
 use interleave::protocols::{CATALOG, Entry};
 use interleave::scenario::{parse_with, run};
-use interleave::service::Nothing;
 use interleave::sim::info::{Count, Importance, Info, MessageInfo, NoteInfo, Params, RoleInfo};
 use interleave::sim::load::{Arrival, Fate};
 use interleave::sim::protocol::{Cx, Protocol, Servers};
+use interleave::spec::Nothing;
 use interleave::view::{MessageView, NodeId, NodeNames, NodeView, Tone};
 
 const SOUND: u8 = 0;

@@ -2,10 +2,10 @@
 
 use interleave::check::Limits;
 use interleave::check::turns::finish;
-use interleave::exchange::expression::Source;
-use interleave::exchange::jepsen::judge::judge;
-use interleave::exchange::jepsen::recording;
-use interleave::exchange::{matcher, read};
+use interleave::formats::expression::Source;
+use interleave::formats::jepsen::judge::judge;
+use interleave::formats::jepsen::recording;
+use interleave::formats::{matcher, read};
 use interleave::scenario::encoding::decode_lossy;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};

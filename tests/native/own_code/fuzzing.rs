@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use interleave::check::turns::finish;
-use interleave::gauntlet::{self, Plan};
+use interleave::fuzz::user_code::{self, Plan};
 use interleave::scenario::run;
 
 use super::read;
@@ -24,13 +24,13 @@ fn each_example_works_without_faults_and_gets_a_short_counterexample() {
         ("list_append", Some(("messages", "in key"))),
     ] {
         let path =
-            format!("{}/src/protocols/own/examples/{name}.scenario", env!("CARGO_MANIFEST_DIR"));
+            format!("{}/crates/user_code/src/examples/{name}.scenario", env!("CARGO_MANIFEST_DIR"));
         let text = std::fs::read_to_string(path).unwrap();
         assert_eq!(run::run_full(&read(&text)).unwrap().failures(), [""; 0], "{name}");
 
         let (scenario, plan) = (read(&text.replace("nodes=3", "nodes=5")), Plan::default());
         let progress = Cell::default();
-        let failure = finish(gauntlet::run(&scenario, &plan, &progress)).unwrap().failure;
+        let failure = finish(user_code::run(&scenario, &plan, &progress)).unwrap().failure;
         let stage = plan.stages.get(progress.get().survived).map(|stage| stage.id());
         assert_eq!(stage, expected.map(|it| it.0), "{name}");
         let Some((failure, (_, words))) = failure.zip(expected) else { continue };
@@ -43,9 +43,9 @@ fn each_example_works_without_faults_and_gets_a_short_counterexample() {
 
 #[test]
 fn a_lossy_network_is_no_excuse_for_ever() {
-    let text = include_str!("../../../src/protocols/own/examples/broadcast.scenario");
+    let text = include_str!("../../../crates/user_code/src/examples/broadcast.scenario");
     let scenario = read(&format!("{text}network loss=30%\n"));
-    let outcome = finish(gauntlet::run(&scenario, &Plan::default(), &Cell::default())).unwrap();
+    let outcome = finish(user_code::run(&scenario, &Plan::default(), &Cell::default())).unwrap();
     assert!(outcome.failure.unwrap().sentence.contains("lacks it long afterwards"));
 }
 

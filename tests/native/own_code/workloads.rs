@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use interleave::check::turns::finish;
-use interleave::gauntlet::{self, Plan};
+use interleave::fuzz::user_code::{self, Plan};
 
 use super::{files, play, read, violations};
 
@@ -14,7 +14,7 @@ fn solution(name: &str) -> String {
 fn failure(text: &str, runs: u32) -> Option<String> {
     let mut plan = Plan::default();
     plan.runs = runs;
-    let outcome = finish(gauntlet::run(&read(text), &plan, &Cell::default())).unwrap();
+    let outcome = finish(user_code::run(&read(text), &plan, &Cell::default())).unwrap();
     outcome.failure.map(|failure| failure.sentence)
 }
 

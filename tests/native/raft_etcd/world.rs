@@ -9,10 +9,10 @@ use std::rc::Rc;
 use interleave::protocols::consensus::raft::log::{Command, Entry, Log};
 use interleave::protocols::consensus::raft::state::Role;
 use interleave::protocols::consensus::raft::{AppendOutcome, Msg, Raft, State};
-use interleave::service::KeyValueOp;
 use interleave::sim::info::{ParamValue, Params};
 use interleave::sim::protocol::{Answer, Cx, Effect, Protocol, Request, TimerTag};
 use interleave::sim::rng::Rng;
+use interleave::spec::KeyValueOp;
 use interleave::view::{NodeId, NodeNames};
 
 use super::script::Message;
@@ -211,7 +211,7 @@ impl World {
         &mut self,
         id: u32,
         handler: impl FnOnce(&Raft, &mut State, &mut Cx<'_, Raft>),
-    ) -> Vec<Answer<interleave::service::KeyValueOut>> {
+    ) -> Vec<Answer<interleave::spec::KeyValueOut>> {
         let node = &mut self.nodes[id as usize - 1];
         let mut effects = Vec::new();
         let mut cx = Cx::new(NodeId(id - 1), self.names, 0, &mut node.rng, false, &mut effects);
