@@ -250,7 +250,8 @@ if (baseline) {
     compare(`\`${name}\``, programs, [join('tests/recordings', name)]);
   }
 
-  const data = process.env.INTERLEAVE_DATA ?? '../shared/data';
+  const data = process.env.INTERLEAVE_DATA;
+  if (!data) throw new Error("INTERLEAVE_DATA must name a folder with Porcupine's histories");
   const [large, etcd] = ['porcupine_large', 'porcupine_etcd'].map((name) => join(data, name));
   if (!existsSync(large) || !existsSync(etcd)) throw new Error(`${data} lacks Porcupine's histories; set INTERLEAVE_DATA`);
   for (const name of ['c50-ok', 'c50-bad']) compare(`\`${name}\``, programs, [join(large, `${name}.txt`)]);

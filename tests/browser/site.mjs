@@ -39,8 +39,9 @@ export function runsWithCode() {
  */
 export function published(name) {
   const given = process.env.INTERLEAVE_DATA;
-  const folder = resolve(project, given ?? '../shared/data');
-  if (given !== undefined && !existsSync(folder)) {
+  if (given === undefined) return undefined;
+  const folder = resolve(project, given);
+  if (!existsSync(folder)) {
     throw new Error(`INTERLEAVE_DATA names ${folder}, which is not a folder`);
   }
   const path = join(folder, name);

@@ -19,12 +19,13 @@ pub fn json(name: &str) -> Value {
 /// Returns a folder with files of another project, which are not part of this one. `None` means
 /// that the test is skipped, and has said so.
 pub fn outside(name: &str) -> Option<PathBuf> {
-    let project = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let given = env::var_os("INTERLEAVE_DATA").map(|given| project.join(given));
-    if let Some(given) = &given {
-        assert!(given.is_dir(), "INTERLEAVE_DATA names {}, which is not a folder", given.display());
-    }
-    let folder = given.unwrap_or_else(|| project.join("../shared/data")).join(name);
+    let Some(given) = env::var_os("INTERLEAVE_DATA") else {
+        skip(name);
+        return None;
+    };
+    let given = Path::new(env!("CARGO_MANIFEST_DIR")).join(given);
+    assert!(given.is_dir(), "INTERLEAVE_DATA names {}, which is not a folder", given.display());
+    let folder = given.join(name);
     if !folder.is_dir() {
         skip(name);
         return None;
