@@ -1,17 +1,16 @@
 // Takes the same screenshots of the page in `dist/` each time. A program, not a test.
 //
 //   cargo xtask screenshots                  builds the page, then this
-//   node tests/browser/screenshots.mjs       target/screenshots/*.png and docs/screenshot.png
+//   node tests/browser/screenshots.mjs       target/screenshots/*.png
 //   node tests/browser/screenshots.mjs dark  only those with `dark` in the name
 //
 // Every picture shows a scenario of the library at a moment that its link names. Runs are the same
 // everywhere, so the pictures differ only by the fonts of the machine.
 
-import { copyFileSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { launch, project, serve } from './site.mjs';
 
-const LARGEST_IN_DOCS = 300_000;
 const directory = join(project, 'target/screenshots');
 const wanted = process.argv.slice(2);
 
@@ -30,7 +29,7 @@ async function toRing(page) {
 const DESK = { width: 1440, height: 900 };
 
 const shots = [
-  { name: 'light', hash: WRITING, docs: true },
+  { name: 'light', hash: WRITING },
   { name: 'dark', hash: WRITING, colorScheme: 'dark' },
   { name: 'contrast', hash: RIFT, query: '?palette=contrast' },
   { name: 'contrast-dark', hash: RIFT, query: '?palette=contrast&theme=dark' },
@@ -174,7 +173,7 @@ async function settled(page) {
 }
 
 async function take(browser, server, shot) {
-  const { name, hash, query = '', act, docs, viewport = DESK, ...more } = shot;
+  const { name, hash, query = '', act, viewport = DESK, ...more } = shot;
   const context = await browser.newContext({ viewport, ...more });
   const page = await context.newPage();
   const problems = [];
@@ -190,18 +189,6 @@ async function take(browser, server, shot) {
   await context.close();
   if (problems.length) throw new Error(`${name}: ${problems.join('\n')}`);
   console.log(`target/screenshots/${name}.png`);
-  if (docs) publish(path);
-}
-
-/** The picture of the README. */
-function publish(path) {
-  const { size } = statSync(path);
-  if (size > LARGEST_IN_DOCS) throw new Error(`${path} has ${size} bytes, too many for docs/`);
-  const target = join(project, 'docs/screenshot.png');
-  const same = () => readFileSync(target).equals(readFileSync(path));
-  if (statSync(target, { throwIfNoEntry: false }) && same()) return;
-  copyFileSync(path, target);
-  console.log('docs/screenshot.png');
 }
 
 mkdirSync(directory, { recursive: true });

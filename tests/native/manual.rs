@@ -347,12 +347,28 @@ fn named_source_paths_exist() {
 }
 
 #[test]
-fn the_readme_lists_every_page() {
-    let readme = Page::read("README.md".into());
-    for page in pages().iter().filter(|page| page.path.starts_with("docs")) {
-        let row = format!("]({}) |", page.path.display());
-        assert!(readme.text.contains(&row), "the README's table lacks {}", page.path.display());
+fn the_index_lists_every_page() {
+    let index = Page::read("docs/README.md".into());
+    for page in pages().iter().filter(|page| page.path != index.path) {
+        let Ok(name) = page.path.strip_prefix("docs") else { continue };
+        let row = format!("]({}) |", name.display());
+        assert!(index.text.contains(&row), "docs/README.md lacks {}", name.display());
     }
+}
+
+#[test]
+fn the_readme_is_short_and_shows_what_its_scenario_prints() {
+    let readme = Page::read("README.md".into());
+    let words = readme.text.split_whitespace().count();
+    assert!(words <= 800, "{words} words");
+
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("readme");
+    let (name, text) = readme.files().next().expect("a scenario");
+    fs::create_dir_all(&folder).expect("a folder");
+    fs::write(folder.join(name), text).expect("a file");
+    let output = Command::new(PROGRAM).args(["check", name]).current_dir(folder).output();
+    let printed = String::from_utf8(output.expect("it runs").stdout).expect("text");
+    assert!(readme.blocks.contains(&("text".to_string(), printed.clone())), "{printed}");
 }
 
 #[test]

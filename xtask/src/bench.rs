@@ -27,7 +27,7 @@ pub fn bench(mut arguments: Arguments) -> Result<(), Stop> {
     Ok(run::run(&mut node)?)
 }
 
-/// Takes the screenshots in target/screenshots/ and the one of the README.
+/// Takes the screenshots in target/screenshots/.
 pub fn screenshots(mut arguments: Arguments) -> Result<(), Stop> {
     let no_build = arguments.flag("--no-build");
     let names = arguments.names();
