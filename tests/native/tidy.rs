@@ -86,6 +86,15 @@ fn a_family_depends_only_on_the_kernel_and_what_all_families_share() {
     }
 }
 
+/// See "Hooks" in docs/architecture.md.
+#[test]
+fn the_trait_of_protocols_gains_no_method() {
+    let source = read(&root().join("crates/sim/src/contract/protocol/mod.rs"));
+    let lines = source.lines().skip_while(|line| !line.starts_with("pub trait Protocol"));
+    let methods = lines.take_while(|line| *line != "}").filter(|line| line.starts_with("    fn "));
+    assert_eq!(methods.count(), 55, "a further hook belongs into a grouped value");
+}
+
 #[test]
 fn every_public_module_of_a_family_is_in_the_catalog() {
     let mut modules = Vec::new();
