@@ -42,9 +42,7 @@ jobs:
             ~/.cargo/registry
             target
           key: pages-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml') }}-${{ hashFiles('Cargo.lock', 'xtask/src/tools.rs') }}
-          restore-keys: |
-            pages-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml') }}-
-            rust-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml') }}-
+          restore-keys: pages-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml') }}-
       - id: pages
         uses: actions/configure-pages@v6
       - run: bash .github/versions fetch "$RUNNER_TEMP/site"

@@ -33,8 +33,8 @@ const COMMANDS: &[Command] = &[
     },
     Command {
         name: "test",
-        usage: "test [--native] [--browser [NAME…]] [--no-build]",
-        summary: "set up what is missing, then run every check and test (or the named part)",
+        usage: "test [--all | --only PARTS | --browser [NAME…]] [--no-build]",
+        summary: "set up what is missing, then run the quick tests, all, or the named ones",
         run: test::test,
     },
     Command {
@@ -128,10 +128,12 @@ fn dispatch(mut words: Vec<String>) -> Result<(), Stop> {
 fn help() -> String {
     let mut text = String::from("cargo xtask COMMAND\n\n");
     for command in COMMANDS {
-        text.push_str(&format!("  {:<50} {}\n", command.usage, command.summary));
+        text.push_str(&format!("  {}\n      {}\n", command.usage, command.summary));
     }
     text.push_str(
-        "\nINTERLEAVE_BROWSER names the browser of the tests; without it, Chromium or Chrome is\n\
+        "\nThe parts of `test` are lints, native and journeys, and with --all also release, browsers,\n\
+         long and wasmtime.\n\
+         \nINTERLEAVE_BROWSER names the browser of the tests; without it, Chromium or Chrome is\n\
          looked for on the PATH.\n",
     );
     text
