@@ -1,6 +1,6 @@
 // Checks of functions, constants and statics.
 
-import { nameReceiverLifetime, RECEIVER, withLifetime } from './lifetimes.mjs';
+import { hasElidedLifetime, nameReceiverLifetime, RECEIVER, withLifetime } from './lifetimes.mjs';
 import { check, turbofish } from './syntax.mjs';
 
 /** @import { Fn, Generics, Type } from './rustdoc.mjs' */
@@ -24,7 +24,9 @@ export function functionChecks(syntax, path, { sig, generics, header }, ...outer
   if (isNamed) scope.params.unshift(RECEIVER);
   if (!syntax.canName(sig)) {
     const types = inputs.map((type) => syntax.inferred(type));
-    const pointer = `fn(${types.join(', ')}) -> ${syntax.inferred(output ?? { tuple: [] })}`;
+    // A result cannot borrow from a parameter that is written as `_`.
+    const lacksLender = hasElidedLifetime(output) && !hasElidedLifetime(inputs.filter((type) => syntax.canName(type)));
+    const pointer = `fn(${types.join(', ')}) -> ${lacksLender ? '_' : syntax.inferred(output ?? { tuple: [] })}`;
     // The receiver as a parameter implies that its type outlives the reference.
     return [check(scope, isNamed ? `(_: ${types[0]})` : '()', `let _: ${pointer} = ${callee};`)];
   }

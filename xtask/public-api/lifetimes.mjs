@@ -32,6 +32,11 @@ export function nameReceiverLifetime(sig) {
   return { inputs: [{ borrowed_ref: { ...receiver, lifetime: RECEIVER } }, ...inputs.slice(1)], output, isNamed: true };
 }
 
+/** @param {unknown} types */
+export function hasElidedLifetime(types) {
+  return JSON.stringify(withLifetime(types, RECEIVER)) !== JSON.stringify(types);
+}
+
 /**
  * Replaces the elided lifetimes of a type, except in `fn(…)` and `Fn(…)`, which bind their own.
  * @template T
