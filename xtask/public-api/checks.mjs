@@ -1,10 +1,10 @@
 // Lists the checks for every promised item of the library.
 
 import { constantCheck, functionChecks, staticCheck } from './functions.mjs';
-import { internalItems } from './internal.mjs';
+import { statesAndMessages } from './internal.mjs';
 import { nameHeaderLifetimes } from './lifetimes.mjs';
 import { exportsOf } from './paths.mjs';
-import { mentioned } from './rustdoc.mjs';
+import { isHidden } from './rustdoc.mjs';
 import { angled, check, Syntax } from './syntax.mjs';
 import { boundCheck, fulfilledBound, traitChecks } from './traits.mjs';
 import { aliasCheck, shapeCheck } from './types.mjs';
@@ -19,29 +19,33 @@ const UNSTABLE = ['Freeze', 'StructuralPartialEq', 'TrivialClone', 'UnsafeUnpin'
 /**
  * Returns the checks, each a Rust function with the name `check`.
  * @param {Crate} crate
+ * @param {Set<string>} released The paths that earlier releases promise.
  */
-export function checksOf(crate) {
+export function checksOf(crate, released) {
   const all = exportsOf(crate);
-  const syntax = Syntax.of(crate, all);
-  const internal = internalItems(crate);
-  const exports = all.filter(({ id, path }) => !internal.has(id) && !/^(ui|player)::/.test(path));
+  const internal = new Set(statesAndMessages(crate, all));
+  const external = all.filter(({ id }) => !internal.has(id));
+  const exports = external.filter(({ isDocumented }) => isDocumented);
+  const documented = Syntax.of(crate, exports);
+  // A signature may name a hidden item by a path that stays anyway.
+  const earlier = Syntax.of(crate, external.filter(({ path }) => released.has(path)));
+  const syntax = new Syntax(crate, new Map([...earlier.names, ...documented.names]));
 
-  /** @type {(value: unknown) => boolean} */
-  const isPromised = (value) => syntax.canName(value) && !mentioned(value).some((id) => internal.has(id));
   const impls = Object.values(crate.index)
+    .filter((item) => !isHidden(item))
     .flatMap(({ inner: { impl } }) => impl ?? [])
-    .filter((impl) => !impl.is_negative && !impl.blanket_impl && isPromised([impl.for, impl.trait]))
+    .filter((impl) => !impl.is_negative && !impl.blanket_impl && documented.canName([impl.for, impl.trait]))
     .map(nameHeaderLifetimes);
 
-  const items = exports.filter(({ id, isRepeated }) => !isRepeated && crate.index[id]);
+  const items = exports.filter(({ id }) => crate.index[id]);
   return [
     ...importChecks(syntax, exports),
     ...items.flatMap(({ id, path }) => itemChecks(syntax, path, crate.index[id])),
     ...impls.filter((impl) => !impl.trait).flatMap((impl) => {
-      const members = impl.items.map((id) => crate.index[id]).filter((item) => item.visibility === 'public');
+      const members = impl.items.map((id) => crate.index[id]).filter((item) => item.visibility === 'public' && !isHidden(item));
       return members.flatMap((item) => memberChecks(syntax, impl, item));
     }),
-    ...implChecks(syntax, impls, isPromised),
+    ...implChecks(syntax, impls),
   ];
 }
 
@@ -98,9 +102,8 @@ function memberChecks(syntax, impl, { name, inner }) {
  * Checks the implemented traits. Those of one type with the same conditions share a check.
  * @param {Syntax} syntax
  * @param {Impl[]} impls
- * @param {(value: unknown) => boolean} isPromised
  */
-function implChecks(syntax, impls, isPromised) {
+function implChecks(syntax, impls) {
   /** @type {Map<string, { scope: Scope, type: string, bounds: string[] }>} */
   const groups = new Map();
   for (const impl of impls) {
@@ -115,7 +118,7 @@ function implChecks(syntax, impls, isPromised) {
     }
     const key = JSON.stringify([inImpl.self, scope]);
     const group = groups.get(key) ?? { scope, type: inImpl.self, bounds: [] };
-    group.bounds.push(fulfilledBound(inImpl, impl, (item) => isPromised(item.inner.assoc_type?.type)));
+    group.bounds.push(fulfilledBound(inImpl, impl));
     groups.set(key, group);
   }
   return [...groups.values()].flatMap(({ scope, type, bounds }) => boundCheck(scope, type, bounds.sort().join(' + ')));

@@ -1,33 +1,25 @@
-// Finds the items that are public but not promised. docs/compatibility.md states the rule.
+// Finds the engines' states and messages, which are not promised even where the API docs show them.
+// docs/compatibility.md states the rule.
 
 import { fieldsOf, mentioned } from './rustdoc.mjs';
 
 /** @import { Crate, Item } from './rustdoc.mjs' */
+/** @import { Export } from './paths.mjs' */
 
-/** The modules of the page. */
-const PAGE = ['ui', 'player'];
-
-/** The length of an engine's path: `interleave::protocols::FAMILY::ENGINE`. */
-const ENGINE_DEPTH = 4;
-
-/**
- * Returns the ids of the items of the page, and of the engines' states and messages.
- * @param {Crate} crate
- */
-export function internalItems(crate) {
-  const ofPage = Object.entries(crate.paths).filter(([, item]) => item.crate_id === 0 && PAGE.includes(item.path[1]));
-  return new Set([...ofPage.map(([id]) => Number(id)), ...statesAndMessages(crate)]);
-}
+/** The length of the path at which an engine is defined: `CRATE::ENGINE`. */
+const ENGINE_DEPTH = 2;
 
 /**
  * Returns the types that an engine defines in its own module, and that its `State` or `Msg` contains.
  * @param {Crate} crate
+ * @param {Export[]} exports
  */
-export function statesAndMessages(crate) {
+export function statesAndMessages(crate, exports) {
   const pathOf = (/** @type {number | undefined} */ id) => crate.paths[id ?? -1]?.path ?? [];
+  const ofProtocols = new Set(exports.filter(({ path }) => path.startsWith('protocols::')).map(({ id }) => id));
   return Object.values(crate.index).flatMap(({ inner: { impl } }) => {
-    const engine = pathOf(impl?.for.resolved_path?.id);
-    if (!impl || engine[1] !== 'protocols' || pathOf(impl.trait?.id).at(-1) !== 'Protocol') return [];
+    const engine = impl?.for.resolved_path?.id ?? -1;
+    if (!impl || !ofProtocols.has(engine) || pathOf(impl.trait?.id).at(-1) !== 'Protocol') return [];
 
     const roots = impl.items.map((id) => crate.index[id]).filter(({ name }) => name === 'State' || name === 'Msg');
     const reached = new Set(mentioned(roots.map(({ inner }) => inner.assoc_type?.type)));
@@ -35,7 +27,7 @@ export function statesAndMessages(crate) {
     for (const id of reached) {
       for (const part of partsOf(crate, crate.index[id])) reached.add(part);
     }
-    const module = engine.slice(0, ENGINE_DEPTH);
+    const module = pathOf(engine).slice(0, ENGINE_DEPTH);
     return [...reached].filter((id) => module.every((name, depth) => pathOf(id)[depth] === name));
   });
 }

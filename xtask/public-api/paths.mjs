@@ -1,5 +1,7 @@
 // Finds every path by which another crate can name an item.
 
+import { isHidden } from './rustdoc.mjs';
+
 /** @import { Crate } from './rustdoc.mjs' */
 
 /**
@@ -9,55 +11,48 @@
  * @property {string} name
  * @property {string} path Both together.
  * @property {number} id The item.
- * @property {boolean} isRepeated True if the module has an earlier path, which has this name too.
+ * @property {boolean} isDocumented False if the item, or a module or a re-export on the path, is hidden.
  */
 
 /**
- * Returns the public names. The paths through re-exported modules come last.
+ * Returns the public names.
  * @param {Crate} crate
- * @returns {Export[]}
  */
 export function exportsOf(crate) {
-  const all = walk(crate, crate.root, []);
-  const isOwnPath = (/** @type {typeof all[0]} */ { parent, module }) =>
-    crate.paths[parent].path.slice(1).join('::') === module;
-  const seen = new Set();
-  return [...all.filter(isOwnPath), ...all.filter((entry) => !isOwnPath(entry))].map(({ parent, ...entry }) => {
-    const key = `${parent} ${entry.name} ${entry.id}`;
-    const isRepeated = seen.has(key);
-    seen.add(key);
-    return { ...entry, isRepeated };
-  });
+  return walk(crate, crate.root, [], true);
 }
 
 /**
  * @param {Crate} crate
  * @param {number} parent A module.
  * @param {string[]} segments Its path.
- * @returns {(Omit<Export, 'isRepeated'> & { parent: number })[]}
+ * @param {boolean} isParentDocumented
+ * @returns {Export[]}
  */
-function walk(crate, parent, segments) {
-  return namesIn(crate, parent).flatMap(({ name, id }) => {
+function walk(crate, parent, segments, isParentDocumented) {
+  return namesIn(crate, parent).flatMap(({ name, id, isShown }) => {
     const path = [...segments, name];
-    const entry = { parent, module: segments.join('::'), name, path: path.join('::'), id };
-    return [entry, ...(crate.index[id]?.inner.module ? walk(crate, id, path) : [])];
+    const isDocumented = isParentDocumented && isShown && !isHidden(crate.index[id]);
+    const entry = { module: segments.join('::'), name, path: path.join('::'), id, isDocumented };
+    return [entry, ...(crate.index[id]?.inner.module ? walk(crate, id, path, isDocumented) : [])];
   });
 }
 
 /**
- * Returns the public names of a module, or the variants of an enum.
+ * Returns the public names of a module, or the variants of an enum. A hidden re-export is not shown.
  * @param {Crate} crate
  * @param {number} parent
- * @returns {{ name: string, id: number }[]}
+ * @returns {{ name: string, id: number, isShown: boolean }[]}
  */
 function namesIn(crate, parent) {
   const { module, enum: choice } = crate.index[parent].inner;
-  if (choice) return choice.variants.map((id) => crate.index[id]);
+  if (choice) return choice.variants.map((id) => ({ name: crate.index[id].name, id, isShown: true }));
   const items = (module?.items ?? []).map((id) => crate.index[id]).filter((item) => item.visibility === 'public');
-  return items.flatMap(({ name, id, inner: { use } }) => {
-    if (!use) return [{ name, id }];
+  return items.flatMap((item) => {
+    const { use } = item.inner;
+    if (!use) return [{ name: item.name, id: item.id, isShown: true }];
     if (use.id === null) throw new Error(`rustdoc does not say what \`use ${use.name}\` imports`);
-    if (use.is_glob) return namesIn(crate, use.id);
-    return [{ name: use.name, id: use.id }];
+    const names = use.is_glob ? namesIn(crate, use.id) : [{ name: use.name, id: use.id, isShown: true }];
+    return names.map((entry) => ({ ...entry, isShown: entry.isShown && !isHidden(item) }));
   });
 }

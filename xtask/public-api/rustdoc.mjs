@@ -80,31 +80,52 @@ const BUILD = 'target/public-api';
  * @property {{ type: Type, value: string | null }} [assoc_const]
  * @property {{ type: Type | null, bounds: Bound[] }} [assoc_type]
  *
- * @typedef {{ id: number, name: string, visibility: unknown, attrs: unknown[], inner: Inner }} Item
+ * @typedef {{ id: number, name: string, visibility: unknown, attrs: (string | { other?: string })[], inner: Inner }} Item
+ * @typedef {{ crate_id: number, path: string[], kind: string }} Summary
  * @typedef {object} Crate
  * @property {number} root
  * @property {number} format_version
  * @property {Record<number, Item>} index
- * @property {Record<number, { crate_id: number, path: string[] }>} paths
+ * @property {Record<number, Summary>} paths
+ * @property {Record<number, { name: string }>} external_crates
  */
 
 /**
- * Returns every item of the library. Private fields are needed to find the parts of a state.
+ * Returns `interleave`, and then the crates of the workspace that it uses. Private fields are needed
+ * to find the parts of a state, and hidden items to follow a re-export through them.
  * @param {string} [target] A target triple. The default is this machine.
- * @returns {Crate}
  */
 export function document(target) {
-  const cargo = ['rustdoc', '--locked', '--lib', '--target-dir', BUILD, ...(target ? ['--target', target] : [])];
-  const rustdoc = ['-Zunstable-options', '--output-format=json', '--document-hidden-items', '--document-private-items'];
-  const env = { ...process.env, RUSTC_BOOTSTRAP: '1' };
-  execFileSync('cargo', [...cargo, '--', ...rustdoc], { env, stdio: ['ignore', 'ignore', 'inherit'] });
+  const packages = ['--package', 'interleave', '--package', 'interleave-*'];
+  const cargo = ['doc', '--locked', '--lib', '--no-deps', ...packages, '--target-dir', BUILD, ...(target ? ['--target', target] : [])];
+  const rustdoc = '-Zunstable-options --output-format=json --document-hidden-items --document-private-items';
+  const env = { ...process.env, RUSTC_BOOTSTRAP: '1', RUSTDOCFLAGS: rustdoc };
+  execFileSync('cargo', cargo, { env, stdio: ['ignore', 'ignore', 'inherit'] });
 
-  const file = join(BUILD, target ?? '', 'doc/interleave.json');
-  const crate = JSON.parse(readFileSync(file, 'utf8'));
+  const root = read('interleave', target);
+  const used = Object.values(root.external_crates).map(({ name }) => name).filter((name) => name.startsWith('interleave_'));
+  return [root, ...used.sort().map((name) => read(name, target))];
+}
+
+/**
+ * @param {string} name A crate.
+ * @param {string} [target]
+ * @returns {Crate}
+ */
+function read(name, target) {
+  const crate = JSON.parse(readFileSync(join(BUILD, target ?? '', 'doc', `${name}.json`), 'utf8'));
   if (crate.format_version !== FORMAT) {
     throw new Error(`rustdoc writes format ${crate.format_version}, but the generator reads format ${FORMAT}`);
   }
   return crate;
+}
+
+/**
+ * Returns true if the item itself is `#[doc(hidden)]`.
+ * @param {Item | undefined} item
+ */
+export function isHidden(item) {
+  return item?.attrs.some((attr) => typeof attr === 'object' && attr.other === '#[doc(hidden)]') ?? false;
 }
 
 /**

@@ -1,6 +1,7 @@
 // Checks of traits, and of the traits that a type implements.
 
 import { constantCheck, functionChecks } from './functions.mjs';
+import { isHidden } from './rustdoc.mjs';
 import { angled, check, tuple, turbofish, where } from './syntax.mjs';
 
 /** @import { Generics, Impl, Item, Trait } from './rustdoc.mjs' */
@@ -15,10 +16,11 @@ import { angled, check, tuple, turbofish, where } from './syntax.mjs';
 export function traitChecks(syntax, id, trait) {
   const items = trait.items.map((item) => syntax.crate.index[item]);
   const required = items.filter(({ inner }) => !inner.function?.has_body && !inner.assoc_const?.value);
-  const overridable = items.filter(({ inner }) => syntax.canName(inner));
-  const isImplementable = syntax.canName([trait.bounds, required.map(({ inner }) => inner)]);
+  const documented = items.filter((item) => !isHidden(item));
+  const overridable = documented.filter(({ inner }) => syntax.canName(inner));
+  const isImplementable = !required.some(isHidden) && syntax.canName([trait.bounds, required.map(({ inner }) => inner)]);
   return [
-    ...callerChecks(syntax.withSelf('This'), id, trait, items),
+    ...callerChecks(syntax.withSelf('This'), id, trait, documented),
     ...(isImplementable ? [required, overridable].map((some) => implementation(syntax, id, trait, some)) : []),
     ...(trait.is_dyn_compatible ? [objectCheck(syntax, id, trait, items)] : []),
   ];
@@ -103,10 +105,10 @@ function objectCheck(syntax, id, trait, items) {
  * Returns the bound that an `impl` of a trait fulfils, with its associated types.
  * @param {Syntax} syntax
  * @param {Impl} impl
- * @param {(item: Item) => boolean} isPromised
  */
-export function fulfilledBound(syntax, impl, isPromised) {
-  const types = impl.items.map((id) => syntax.crate.index[id]).filter((item) => item.inner.assoc_type && isPromised(item));
+export function fulfilledBound(syntax, impl) {
+  const isPromised = (/** @type {Item} */ item) => item.inner.assoc_type && !isHidden(item) && syntax.canName(item.inner.assoc_type.type);
+  const types = impl.items.map((id) => syntax.crate.index[id]).filter(isPromised);
   const constraints = types.map(({ name, inner }) => `${name} = ${syntax.type(inner.assoc_type?.type ?? {})}`);
   return syntax.path(impl.trait ?? { id: -1 }, constraints);
 }

@@ -1,13 +1,14 @@
 // Checks of the fields of structs, the variants of enums, and other names for a type.
 
-import { fieldsOf } from './rustdoc.mjs';
+import { fieldsOf, isHidden } from './rustdoc.mjs';
 import { angled, check, tuple } from './syntax.mjs';
 
 /** @import { Generics, Item, Shape, Type } from './rustdoc.mjs' */
 /** @import { Syntax } from './syntax.mjs' */
 
 /**
- * Checks a struct or an enum by a `match`, which has `..` and `_` only where other crates need them.
+ * Checks a struct or an enum by a `match`, which has `..` and `_` only where other crates need them,
+ * and in place of hidden fields and variants.
  * @param {Syntax} syntax
  * @param {Item} item
  * @param {Generics} generics
@@ -15,8 +16,9 @@ import { angled, check, tuple } from './syntax.mjs';
 export function shapeCheck(syntax, item, generics) {
   const name = syntax.name(item.id);
   const variants = item.inner.enum?.variants.map((id) => syntax.crate.index[id]);
-  const arms = variants?.map((variant) => arm(syntax, `${name}::${variant.name}`, variant)) ?? [arm(syntax, name, item)];
-  if (variants && isNonExhaustive(item)) arms.push('_ => {}');
+  const documented = variants?.filter((variant) => !isHidden(variant));
+  const arms = documented?.map((variant) => arm(syntax, `${name}::${variant.name}`, variant)) ?? [arm(syntax, name, item)];
+  if (variants && (isNonExhaustive(item) || variants.some(isHidden))) arms.push('_ => {}');
 
   const scope = syntax.scope(generics);
   const body = `match *it {${arms.map((text) => `\n    ${text}`).join('')}\n}`;
@@ -48,7 +50,8 @@ export function aliasCheck(syntax, path, generics, type) {
 function arm(syntax, path, item) {
   const shape = /** @type {Shape} */ ((item.inner.struct ?? item.inner.variant)?.kind);
   const all = fieldsOf(syntax.crate, shape);
-  const visible = all.filter((field) => field !== undefined).filter((field) => item.inner.variant || field.visibility === 'public');
+  const isVisible = (/** @type {Item} */ field) => (item.inner.variant || field.visibility === 'public') && !isHidden(field);
+  const visible = all.filter((field) => field !== undefined).filter(isVisible);
   const isOpen = visible.length === all.length && !isNonExhaustive(item);
 
   const bindings = visible.map((_, place) => `ref mut f${place}`);
