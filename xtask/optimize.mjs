@@ -1,26 +1,71 @@
-// Optimizes every Wasm file of a folder for size, as `wasm-opt -Oz` does. There are more than a
-// hundred files, and that command would take seconds to start for each.
-// Usage: node xtask/optimize.mjs DIRECTORY
+// Optimizes every Wasm file of a folder for size. Usage: node xtask/optimize.mjs DIRECTORY
+//
+// A native `wasm-opt` on the PATH does that twice as fast as the npm package, which is the fallback.
+// Both get the same settings:
+//
+// - Two rounds of `-Oz`. The second removes what the first has made unnecessary.
+// - No inlining of large functions, and no `local-cse`. Both save bytes, but the result compresses worse.
+// - Functions in the order of their names. Instances of a generic function compress better next to each other.
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { execFile, spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
-import binaryen from 'binaryen';
+import { promisify } from 'node:util';
+
+/** The oldest native version with which the page was tested. */
+const OLDEST = 121;
+const INLINE_MAX = 20;
+const SKIPPED_PASS = 'local-cse';
+const LAST_PASSES = ['reorder-functions-by-name', 'strip-producers'];
 
 const folder = process.argv[2];
-binaryen.setOptimizeLevel(2);
-binaryen.setShrinkLevel(2);
-// Inlining large functions saves bytes, but the result compresses worse.
-binaryen.setOneCallerInlineMaxSize(20);
-// So does code that keeps a repeated expression in a variable.
-binaryen.addPassToSkip('local-cse');
+const files = readdirSync(folder).filter((name) => name.endsWith('.wasm')).map((name) => join(folder, name));
+await (nativeVersion() >= OLDEST ? optimizeNatively(files) : optimizeInNode(files));
 
-for (const file of readdirSync(folder).filter((name) => name.endsWith('.wasm'))) {
-  const module = binaryen.readBinary(readFileSync(join(folder, file)));
-  // The second round removes what the first one has made unnecessary.
-  module.optimize();
-  module.optimize();
-  // Instances of a generic function compress better next to each other.
-  module.runPasses(['reorder-functions-by-name', 'strip-producers']);
-  writeFileSync(join(folder, file), module.emitBinary());
-  module.dispose();
+/** @returns {number} 0 if there is no `wasm-opt`. */
+function nativeVersion() {
+  const { stdout } = spawnSync('wasm-opt', ['--version'], { encoding: 'utf8' });
+  return Number(stdout?.match(/version (\d+)/)?.[1] ?? 0);
+}
+
+/**
+ * Runs a process on each core, for the largest files first.
+ * @param {string[]} files
+ */
+async function optimizeNatively(files) {
+  const options = [
+    '-Oz',
+    '-Oz',
+    `--one-caller-inline-max-function-size=${INLINE_MAX}`,
+    `--skip-pass=${SKIPPED_PASS}`,
+    ...LAST_PASSES.map((pass) => `--${pass}`),
+  ];
+  const env = { ...process.env, BINARYEN_CORES: '1' };
+  const sizes = new Map(files.map((file) => [file, statSync(file).size]));
+  const waiting = files.toSorted((one, other) => Number(sizes.get(other)) - Number(sizes.get(one))).values();
+  const work = async () => {
+    for (const file of waiting) await promisify(execFile)('wasm-opt', [...options, file, '-o', file], { env });
+  };
+  await Promise.all(Array.from({ length: availableParallelism() }, work));
+}
+
+/**
+ * Uses the package as a library, because its command takes seconds to start for each file.
+ * @param {string[]} files
+ */
+async function optimizeInNode(files) {
+  const { default: binaryen } = await import('binaryen');
+  binaryen.setOptimizeLevel(2);
+  binaryen.setShrinkLevel(2);
+  binaryen.setOneCallerInlineMaxSize(INLINE_MAX);
+  binaryen.addPassToSkip(SKIPPED_PASS);
+  for (const file of files) {
+    const module = binaryen.readBinary(readFileSync(file));
+    module.optimize();
+    module.optimize();
+    module.runPasses(LAST_PASSES);
+    writeFileSync(file, module.emitBinary());
+    module.dispose();
+  }
 }

@@ -50,6 +50,9 @@ impl PageTools {
                 &[WASM_BINDGEN, TRUNK]
             })
         })?;
+        if release {
+            directories.extend(tools::provide_wasm_opt());
+        }
         let rest = env::var_os("PATH").unwrap_or_default();
         directories.extend(env::split_paths(&rest));
         let path = env::join_paths(directories)

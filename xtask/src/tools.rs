@@ -68,6 +68,9 @@ pub const MUTANTS: CargoTool = CargoTool {
     on_conda_forge: false,
 };
 
+/// The version of Binaryen, whose `wasm-opt` shrinks the release page.
+const BINARYEN: &str = "121";
+
 /// The first Node.js that playwright-core runs on.
 pub const NODE_MAJOR_MIN: u32 = 20;
 
@@ -99,6 +102,28 @@ pub fn provide(tools: &[CargoTool]) -> Result<Vec<PathBuf>, Failure> {
         compile(&missing, &home)?;
     }
     Ok(absent.iter().map(|tool| tool.root(&home).join("bin")).collect())
+}
+
+/// Downloads a native `wasm-opt` if `micromamba` is installed. Returns the directory to put on the
+/// PATH. Without one, `xtask/optimize.mjs` takes that of the PATH, or the slower npm package.
+pub fn provide_wasm_opt() -> Option<PathBuf> {
+    let root = tools_home().ok()?.join(format!("binaryen-{BINARYEN}"));
+    let directory = root.join("bin");
+    let is_there = || version_of(&directory.join("wasm-opt")).is_some();
+    if !is_there() {
+        let mut install = conda_install("binaryen", BINARYEN, &root)?;
+        run::say(&format!("downloading wasm-opt {BINARYEN}"));
+        run::run(&mut install).ok()?;
+    }
+    is_there().then_some(directory)
+}
+
+/// Returns the command that installs a package of conda-forge, if `micromamba` is installed.
+fn conda_install(package: &str, version: &str, root: &Path) -> Option<Command> {
+    let mut install = Command::new("micromamba");
+    install.args(["create", "--quiet", "--yes", "--override-channels", "-c", "conda-forge"]);
+    install.arg("--prefix").arg(root).arg(format!("{package}=={version}"));
+    run::answers("micromamba", &["--version"]).then_some(install)
 }
 
 fn compile(tools: &[&CargoTool], home: &Path) -> Result<(), Failure> {
@@ -147,10 +172,10 @@ impl CargoTool {
     }
 
     fn micromamba(&self, root: &Path) -> Option<Command> {
-        let mut install = Command::new("micromamba");
-        install.args(["create", "--quiet", "--yes", "--override-channels", "-c", "conda-forge"]);
-        install.arg("--prefix").arg(root).arg(format!("{}=={}", self.package, self.version));
-        (self.on_conda_forge && run::answers("micromamba", &["--version"])).then_some(install)
+        if !self.on_conda_forge {
+            return None;
+        }
+        conda_install(self.package, self.version, root)
     }
 }
 
