@@ -1,7 +1,7 @@
 //! Answers two questions about a scenario with goals: which rate breaks it, and which single fault does.
 //!
 //! A [`Study`] rewrites the text for each run that a question needs, so the parser checks that run, and
-//! the user can open it. Runs happen in turns and report their [`Progress`]: the caller decides where,
+//! the user can open it. Runs happen in turns and report their `Progress`: the caller decides where,
 //! and may drop them. `docs/design-answers.md` is the manual.
 
 mod backlog;

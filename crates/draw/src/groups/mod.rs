@@ -1,12 +1,12 @@
 //! Stages whose nodes stand in groups: replicas in stacks, and any nodes in the frames of regions.
 //!
-//! A layout is made in four steps, a file each: [`graph`] says which cards there are and who calls whom,
-//! [`fit`] finds the size of cards and the grid that show the most, [`order`] places the cards in it, and
-//! [`route`] leads the links around them. None of it depends on the load or on faults, so cards keep
-//! their places while a run plays. [`picture`] then draws each moment.
+//! A layout is made in four steps, a file each: `graph` says which cards there are and who calls whom,
+//! `fit` finds the size of cards and the grid that show the most, `order` places the cards in it, and
+//! `route` leads the links around them. None of it depends on the load or on faults, so cards keep
+//! their places while a run plays. `picture` then draws each moment.
 //!
 //! The page loads all of this on demand. The rest of the stage reaches it through two functions, and
-//! through the [`Grouping`](super::network::layout::Grouping) of a layout.
+//! through the `Grouping` of a layout.
 
 mod delays;
 mod fit;

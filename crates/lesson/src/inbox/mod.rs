@@ -1,7 +1,7 @@
 //! Opens the files that platforms and mail programs write, and takes them apart by student.
 //!
 //! A file is recognized by its content. Archives and mails hold further files, so reading recurses,
-//! and all recursion is in this file. One [`Budget`] bounds it. No reader fails: what it cannot read
+//! and all recursion is in this file. One `Budget` bounds it. No reader fails: what it cannot read
 //! becomes a [`Delivery`] with a problem. `docs/hand-ins.md` describes the formats.
 //!
 //! Where it is unclear whether two things are from one student, they stay two deliveries: a

@@ -73,7 +73,7 @@ impl Running {
         Some(Running { executable: find(&launch.program)?, launch: launch.into(), last: None })
     }
 
-    /// See [`Executable::advance`].
+    /// See `Executable::advance`.
     pub fn advance(&mut self, input: &str, clocks: Clocks) -> Rc<Turn> {
         let step = self.executable.advance(&self.launch, self.last.as_ref(), input, clocks);
         self.last.insert(step).turn.clone()

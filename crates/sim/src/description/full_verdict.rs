@@ -58,6 +58,7 @@ impl FullVerdict {
     }
 
     /// Returns the part that a [`Verdict`] holds.
+    #[doc(hidden)]
     pub fn into_released(self) -> Verdict {
         let FullVerdict { verdict, is_promised: _, waiver: _, has_used_waiver: _ } = self;
         verdict

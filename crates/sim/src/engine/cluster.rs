@@ -1,4 +1,4 @@
-//! A cluster at one moment: a [`World`] and the [`Engine`] of a protocol in it.
+//! A cluster at one moment: a `World` and the `Engine` of a protocol in it.
 //!
 //! Cloning it is what a keyframe costs: states are shared until they change.
 

@@ -20,7 +20,7 @@ pub struct Sum<const IS_SIGNED: bool>(i64);
 pub type Counter = Sum<false>;
 pub type PnCounter = Sum<true>;
 
-/// An operation on a [`Set`] or a [`Sum`]. Only a read's answer has a value.
+/// An operation on a `Set` or a [`Sum`]. Only a read's answer has a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum GrowOp {
     Add(i64),
