@@ -25,7 +25,6 @@ jobs:
           - only: journeys
           - only: release,browsers
           - only: long
-          - only: wasmtime
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:

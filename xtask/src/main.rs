@@ -131,8 +131,8 @@ fn help() -> String {
         text.push_str(&format!("  {}\n      {}\n", command.usage, command.summary));
     }
     text.push_str(
-        "\nThe parts of `test` are lints, native and journeys, and with --all also release, browsers,\n\
-         long and wasmtime.\n\
+        "\nThe parts of `test` are lints, native and journeys, and with --all also release, browsers\n\
+         and long.\n\
          \nINTERLEAVE_BROWSER names the browser of the tests; without it, Chromium or Chrome is\n\
          looked for on the PATH.\n",
     );

@@ -30,6 +30,18 @@ fn every_starting_code_fails_and_every_solution_passes() {
     }
 }
 
+/// The part of the test above that is quick even without Wasmtime.
+#[test]
+fn every_solution_survives_one_run_of_each_kind() {
+    for lesson in lessons() {
+        for mut task in lesson.steps.iter().filter_map(CodeTask::of) {
+            task.plan.runs = 1;
+            let solution = task.solution.as_ref().expect("a solution");
+            assert_eq!(finish(task.refute(solution)), Ok(None), "{}", lesson.id);
+        }
+    }
+}
+
 #[test]
 fn all_code_fits_the_editor_and_shows_its_state() {
     for lesson in lessons() {

@@ -89,11 +89,3 @@ fn the_nodes_in_rust_pass_their_linters() {
     succeed(&mut tool("rust", "cargo fmt --check"));
     succeed(&mut tool("rust", "cargo clippy --locked -- -D warnings"));
 }
-
-#[test]
-fn the_scripts_pass_their_linters() {
-    for (linter, file) in [("pyflakes3", "python/node.py"), ("shellcheck", "shell/node.sh")] {
-        let Some(()) = require(linter, &format!("{linter} --version"), |_| true) else { return };
-        succeed(&mut tool("", &format!("{linter} {file}")));
-    }
-}

@@ -15,7 +15,8 @@ const FOLDER: &str = "tests/browser";
 const EXTENSION: &str = ".test.mjs";
 
 /// The files with the main journeys. They also pass on a development build, which has no parts.
-const JOURNEYS: &[&str] = &["home", "laboratory", "transport", "intervene", "script", "share", "lesson"];
+const JOURNEYS: &[&str] =
+    &["home", "laboratory", "transport", "intervene", "script", "share", "lesson"];
 
 /// The files that check the budget and the parts of the release page, and what releases have promised.
 const RELEASE: &[&str] = &["engines", "stored", "link_revisions", "embed", "scorm"];

@@ -1,0 +1,111 @@
+//! The tests that need no browser, and the runs of the command line.
+
+use super::plan::{Part, Plan};
+use super::suite::Suite;
+use super::tally::native_tally;
+use super::{cargo, command};
+use crate::run;
+use std::path::{Path, PathBuf};
+
+/// Optimizes like a release, and checks for overflows.
+const OPTIMIZED: &str = "suite";
+
+/// The tests that take long or need Go, as filters for their names. Only the part `long` runs them.
+const SLOW: &[&str] = &[
+    "_in_go",
+    "a_bug_that_needs_a_crash_is_shrunk",
+    "a_failure_names_the_weak_service",
+    "a_seed_and_its_scenario_repeat_with_all_faults",
+    "a_serial_engine_keeps_up_or_says_why_not",
+    "each_example_works_without_faults",
+    "every_caption_of_the_library_can_be_read",
+    "every_command_has_examples_that_work",
+    "every_flaw_has_a_scenario_that_shows",
+    "every_lesson_of_the_course_can_be_handed_in",
+    "every_offer_and_every_form_parses_and_runs",
+    "every_released_lesson_file_with_code",
+    "every_starting_code_fails_and_every_solution_passes",
+    "hostile_code_fails_with_its_cause",
+    "laws::explaining::every_rule_fires",
+    "laws::explaining::every_server_has_a_place",
+    "laws::explaining::messages_say",
+    "limits::over_many_events",
+    "maelstrom::misbehaviour::as_a_",
+    "nothing_is_offered_that_the_parser_refuses",
+    "processes_in_python",
+    "the_search_finds_every_flaw",
+    "traces::a_clock_that_counts_every_event",
+    "traces::a_part_of_a_run",
+    "traces::export_and_import",
+    "traces::json_lines_have_the_fields",
+    "traces::vector_time_is_reachability",
+    "typical_mistakes_get_short_counterexamples",
+    "what_a_step_names_is_drawn_on_every_screen",
+];
+
+/// The tests that the part `long` repeats: with Wasmtime, or with more damaged inputs.
+const REPEATED: &[&str] =
+    &["code_tasks::", "compatibility::", "maelstrom::", "own_code::", "hostile_links"];
+
+/// A test of this program that compiles the project once more.
+const MUTANTS_COMPILE: &str = "the_crates_of_all_engines_compile";
+
+/// Checks by the command line itself, each with its name and its arguments.
+const SHORT_RUNS: [(&str, &str); 2] = [
+    ("every scenario of the library", "check crates/scenario/library"),
+    ("100 faulty seeds of every protocol", "fuzz all --seeds 100"),
+];
+
+const LONG_RUNS: [(&str, &str); 3] = [
+    ("5,000 faulty seeds of every protocol", "fuzz all --seeds 5000"),
+    ("64 long runs of every protocol", "fuzz all --long --seeds 64"),
+    ("20,000 histories at every level of isolation", "anomalies mvcc --seeds 20000"),
+];
+
+pub fn run(plan: &Plan, suite: &mut Suite) {
+    // Some browser tests compare the page with the command line.
+    let needs_program = plan.has(Part::Native) || plan.has(Part::Browsers);
+    let is_built = needs_program && build(suite, "build of the tests", &["--workspace"]);
+    if is_built && plan.has(Part::Native) {
+        let mut tests = cargo(&["test", "--locked", "--no-fail-fast", "--workspace", "--"]);
+        for filter in SLOW.iter().chain([&MUTANTS_COMPILE]) {
+            tests.args(["--skip", filter]);
+        }
+        tests.env("INTERLEAVE_MUTATIONS", "3000");
+        suite.tests("unit and native tests", &mut tests, native_tally);
+        run_program(suite, &program(), &SHORT_RUNS);
+    }
+    if plan.has(Part::Long) {
+        long(suite);
+    }
+}
+
+/// The command line as the tests build it, with the default features.
+pub fn program() -> PathBuf {
+    run::program("debug")
+}
+
+/// These run the user's code with the compiling runtime, which saves more time than its build takes.
+fn long(suite: &mut Suite) {
+    let targets = ["--profile", OPTIMIZED, "--features=wasmtime", "--test=*"];
+    if build(suite, "optimized build with Wasmtime", &targets) {
+        let mut tests = cargo(&["test", "--locked", "--no-fail-fast"]);
+        tests.args(targets).arg("--").args(SLOW).args(REPEATED);
+        suite.tests("slow tests", tests.env("INTERLEAVE_MUTATIONS", "30000"), native_tally);
+        run_program(suite, &run::program(OPTIMIZED), &LONG_RUNS);
+    }
+    let mut test = cargo(&["test", "--locked", "--package=xtask", MUTANTS_COMPILE]);
+    suite.tests("crates for mutation testing", &mut test, native_tally);
+}
+
+/// Returns true if the tests were built.
+fn build(suite: &mut Suite, name: &str, targets: &[&str]) -> bool {
+    suite.run(name, cargo(&["test", "--locked", "--no-run"]).args(targets))
+}
+
+fn run_program(suite: &mut Suite, program: &Path, runs: &[(&str, &str)]) {
+    for (name, arguments) in runs {
+        let arguments = Vec::from_iter(arguments.split(' '));
+        suite.run(name, &mut command(&program.to_string_lossy(), &arguments));
+    }
+}

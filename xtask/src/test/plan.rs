@@ -16,20 +16,17 @@ pub enum Part {
     Release,
     /// Every test of the release page, in all browsers.
     Browsers,
-    /// Long fuzzing, and the native tests that need Go or many seeds.
+    /// An optimized build with Wasmtime: long fuzzing, slow tests, and Maelstrom programs in Go.
     Long,
-    /// The user's code with the compiling runtime.
-    Wasmtime,
 }
 
-const NAMES: [(&str, Part); 7] = [
+const NAMES: [(&str, Part); 6] = [
     ("lints", Part::Lints),
     ("native", Part::Native),
     ("journeys", Part::Journeys),
     ("release", Part::Release),
     ("browsers", Part::Browsers),
     ("long", Part::Long),
-    ("wasmtime", Part::Wasmtime),
 ];
 
 /// What `cargo xtask test` runs without options.
