@@ -43,6 +43,7 @@ macro_rules! listings {
 }
 
 /// Every workload, the simplest first.
+#[doc(hidden)]
 pub static LISTINGS: &[Listing] = listings!(
     echo: Echo,
     ids: UniqueIds,

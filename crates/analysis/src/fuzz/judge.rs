@@ -131,6 +131,7 @@ pub fn examine(scenario: &Scenario) -> Result<Examination, String> {
 }
 
 /// Returns the violation of a promised property that came first.
+#[doc(hidden)]
 pub fn first_violation(session: &dyn Session) -> Option<Violation> {
     let verdicts = session.full_verdicts().into_iter().enumerate();
     let broken = verdicts.filter(|(_, full)| full.breaks_promise());

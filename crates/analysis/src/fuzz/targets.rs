@@ -20,6 +20,7 @@ pub fn name_single_nodes(setup: &mut Setup) {
 }
 
 /// Visits the targets of an action.
+#[doc(hidden)]
 pub fn for_each_target(action: &mut Action, target: &mut dyn FnMut(&mut Target)) {
     match action {
         Action::Crash(node)

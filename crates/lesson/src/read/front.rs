@@ -61,6 +61,7 @@ impl<'a> Front<'a> {
 }
 
 /// Returns true for `---`, also as the dash that a word processor makes of it.
+#[doc(hidden)]
 pub fn is_rule(line: &str) -> bool {
     line.chars().all(|it| matches!(it, '-' | '–' | '—')) && line.len() >= 3
 }
@@ -76,6 +77,7 @@ pub fn list(value: &str) -> Vec<String> {
 }
 
 /// Returns a value without the quotes around all of it, or the sign before a value of several lines.
+#[doc(hidden)]
 pub fn scalar(value: &str) -> String {
     let unquoted = QUOTES.iter().find_map(|&(opening, closing)| {
         let inner = value.strip_prefix(opening)?.strip_suffix(closing)?;

@@ -2,6 +2,7 @@
 
 mod code;
 pub mod complete;
+#[doc(hidden)]
 pub mod design;
 pub(super) mod edit;
 mod line;

@@ -2,5 +2,6 @@
 
 pub mod chunks;
 pub mod digest;
+#[doc(hidden)]
 pub mod quantity;
 pub mod rng;

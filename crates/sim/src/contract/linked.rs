@@ -6,9 +6,11 @@
 //! returns, and those that take none do not exist there. A forgotten `link` does not compile.
 
 /// The checkers of histories are linked.
+#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub struct HistoryChecker(pub(crate) ());
 
 /// The checks of recovery are linked.
+#[doc(hidden)]
 #[derive(Clone, Copy)]
 pub struct RecoveryChecker(pub(crate) ());

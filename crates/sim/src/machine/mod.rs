@@ -7,6 +7,7 @@ pub mod core;
 pub(super) mod gauge;
 pub(super) mod journal;
 pub(super) mod keyed;
+#[doc(hidden)]
 pub mod kinds;
 pub(super) mod mailbox;
 pub mod meter;

@@ -53,6 +53,7 @@ struct Series {
 }
 
 /// Collects the mishaps of a run.
+#[doc(hidden)]
 #[derive(Default)]
 pub struct Mishaps {
     series: Vec<Series>,

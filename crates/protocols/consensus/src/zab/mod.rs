@@ -163,6 +163,7 @@ interleave_sim::messages! {
 
 /// The best candidate that a server knows.
 #[derive(Clone, Debug, Hash)]
+#[doc(hidden)]
 pub struct Vote {
     /// The round of the election.
     pub round: u64,
@@ -174,6 +175,7 @@ pub struct Vote {
 
 /// A follower's answer to `NewEpoch`.
 #[derive(Clone, Debug, Hash)]
+#[doc(hidden)]
 pub struct AckEpoch {
     /// The leader's epoch.
     pub epoch: u64,

@@ -165,6 +165,7 @@ interleave_sim::messages! {
 
 /// Writes for a replica, or none as a heartbeat.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[doc(hidden)]
 pub struct Ship {
     /// The primary's epoch.
     pub epoch: u64,

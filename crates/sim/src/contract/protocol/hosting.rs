@@ -10,6 +10,7 @@ use interleave_model::types::{NodeId, Time};
 use interleave_model::view::Panel;
 
 /// The further methods of such a protocol. Only this crate can provide them.
+#[doc(hidden)]
 pub struct Hosting<P: Protocol> {
     /// Checks the properties when a call begins or ends.
     #[doc(hidden)]
