@@ -1,13 +1,15 @@
-// Compares the processor time of the builds of HEAD with those of an earlier commit, and the speed of
-// the two kernels. It needs Linux. Run `cargo xtask build` once before, so that the tools are installed.
+// Compares the builds and tests of HEAD with those of an earlier commit, and the speed of the two kernels.
+// It needs an idle Linux machine. Run `cargo xtask build` once before, so that the tools are installed.
 //
-//   node benches/builds.mjs [--baseline COMMIT] [--only install,kernel,page,serve,suite]
+//   node benches/builds.mjs [--baseline COMMIT] [--only install,kernel,serve,engine,page,test,ci,all] [--suite SECONDS]
 //
 // Each measurement starts in a fresh clone, with the crates and npm packages already downloaded.
+// `test`, `ci` and `all` are compared with the baseline's `cargo xtask test`. That runs once, unless
+// `--suite` gives its elapsed time from an earlier run on this machine.
 
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -26,17 +28,24 @@ const BUILDS = {
   install: (clone, { installed }) => cargo(clone, 'install', '--locked', '--path', '.', '--root', installed),
   page: (clone) => cargo(clone, 'xtask', 'build'),
   serve: (clone) => whileServing(clone, async () => {}),
-  suite: (clone) => cargo(clone, 'xtask', 'test'),
+};
+
+/** @type {Record<string, string[]>} */
+const SUITES = {
+  test: ['cargo', 'xtask', 'test'],
+  ci: ['bash', '.ci/run'],
+  all: ['cargo', 'xtask', 'test', '--all'],
 };
 
 const { values: options } = parseArgs({
   options: {
-    baseline: { type: 'string', default: '1a277cc6' },
-    only: { type: 'string', default: 'install,kernel,page,serve' },
+    baseline: { type: 'string', default: 'b95dad8b' },
+    only: { type: 'string', default: 'install,kernel,serve,engine' },
+    suite: { type: 'string' },
   },
 });
 const parts = options.only.split(',');
-const unknown = parts.find((part) => !(part in BUILDS) && part !== 'kernel');
+const unknown = parts.find((part) => ![...Object.keys(BUILDS), ...Object.keys(SUITES), 'kernel', 'engine'].includes(part));
 if (unknown) throw new Error(`--only: unknown part \`${unknown}\``);
 if (parts.includes('kernel') && !parts.slice(0, parts.indexOf('kernel')).includes('install')) {
   throw new Error('--only: `kernel` needs `install` before it');
@@ -47,31 +56,105 @@ const versions = [options.baseline, 'HEAD'].map((name, index) => ({
   commit: output('git', 'rev-parse', '--short=8', name).trim(),
   installed: join(folder, `installed-${index}`),
 }));
+let suiteSeconds = Number(options.suite ?? 0);
+if (!(suiteSeconds >= 0)) throw new Error(`--suite: \`${options.suite}\` is no number of seconds`);
 try {
   console.log(`| what | ${versions.map(({ commit }) => commit).join(' | ')} | ratio |\n|---|--:|--:|--:|`);
-  for (const part of parts) await (part === 'kernel' ? compareKernels() : compareBuilds(part));
+  for (const part of parts) {
+    if (part === 'kernel') await compareKernels();
+    else if (part === 'engine') await compareEngineEdits();
+    else if (part in SUITES) await compareSuites(part);
+    else await compareBuilds(part);
+  }
 } finally {
   rmSync(folder, { recursive: true });
 }
 
 /** @param {string} part */
 async function compareBuilds(part) {
-  const times = [];
+  /** @type {Cost[]} */
+  const costs = [];
   /** @type {number[]} */
   const rebuilds = [];
   for (const version of versions) {
-    const clone = join(folder, 'clone');
-    output('git', 'clone', '--quiet', '--no-checkout', '.', clone);
-    output('git', '-C', clone, 'checkout', '--quiet', version.commit);
-    const [before, start] = [processorSeconds(), performance.now()];
-    await BUILDS[part](clone, version);
-    times.push({ processor: processorSeconds() - before, elapsed: (performance.now() - start) / 1_000 });
-    if (part === 'serve') rebuilds.push(await whileServing(clone, (home) => edit(clone, home)));
-    rmSync(clone, { recursive: true });
+    await inClone(version, async (clone) => {
+      costs.push(await costOf(() => BUILDS[part](clone, version)));
+      if (part === 'serve') rebuilds.push(await whileServing(clone, (home) => edit(clone, home)));
+    });
   }
-  row(`${part}: processor`, times.map(({ processor }) => processor), 0, 's');
-  row(`${part}: elapsed`, times.map(({ elapsed }) => elapsed), 0, 's');
+  row(`${part}: processor`, costs.map(({ processor }) => processor), 0, 's');
+  row(`${part}: elapsed`, costs.map(({ elapsed }) => elapsed), 0, 's');
+  row(`${part}: largest compiler process`, costs.map(({ bytes }) => bytes / 1e9), 2, 'GB');
   if (rebuilds.length) row('serve, after an edit: elapsed', rebuilds, 0, 's');
+}
+
+/** @param {string} part */
+async function compareSuites(part) {
+  const seconds = (/** @type {Version} */ version, /** @type {string[]} */ line) =>
+    inClone(version, async (clone) => (await costOf(() => run(clone, line))).elapsed);
+  suiteSeconds ||= await seconds(versions[0], SUITES.test);
+  row(`\`${SUITES[part].join(' ')}\`: elapsed`, [suiteSeconds, await seconds(versions[1], SUITES[part])], 0, 's');
+}
+
+/** Times the build of Raft's unit tests after an edit of a handler. */
+async function compareEngineEdits() {
+  const times = [];
+  for (const version of versions) {
+    times.push(await inClone(version, async (clone) => {
+      const isWorkspace = existsSync(join(clone, 'crates'));
+      const file = join(clone, isWorkspace ? 'crates/protocols/consensus/src' : 'src/protocols/consensus', 'raft/election.rs');
+      const build = () => cargo(clone, 'test', '--no-run', '--lib', `--package=interleave${isWorkspace ? '-consensus' : ''}`);
+      await build();
+      const source = readFileSync(file, 'utf8');
+      const edited = source.replace(/fn on_request_vote\b[^{]*\{/, '$& std::hint::black_box(());');
+      if (edited === source) throw new Error(`${file} has no handler to change`);
+      writeFileSync(file, edited);
+      return (await costOf(build)).elapsed;
+    }));
+  }
+  row('unit tests of Raft, after an edit: elapsed', times, 0, 's');
+}
+
+/**
+ * @template T
+ * @param {Version} version
+ * @param {(clone: string) => Promise<T>} work
+ * @returns {Promise<T>}
+ */
+async function inClone(version, work) {
+  const clone = join(folder, 'clone');
+  output('git', 'clone', '--quiet', '--no-checkout', '.', clone);
+  output('git', '-C', clone, 'checkout', '--quiet', version.commit);
+  const result = await work(clone);
+  rmSync(clone, { recursive: true });
+  return result;
+}
+
+/**
+ * @typedef {{ processor: number, elapsed: number, bytes: number }} Cost Seconds, and the most memory of one compiler.
+ * @param {() => Promise<void>} work
+ * @returns {Promise<Cost>}
+ */
+async function costOf(work) {
+  const [before, start] = [processorSeconds(), performance.now()];
+  let bytes = 0;
+  const watch = setInterval(() => (bytes = Math.max(bytes, compilerBytes())), 500);
+  await work().finally(() => clearInterval(watch));
+  return { processor: processorSeconds() - before, elapsed: (performance.now() - start) / 1_000, bytes };
+}
+
+/** @returns {number} The most resident memory that any running compiler has had. */
+function compilerBytes() {
+  let most = 0;
+  for (const id of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
+    try {
+      const found = /^Name:\s+rustc$[^]*^VmHWM:\s+(\d+) kB/m.exec(readFileSync(`/proc/${id}/status`, 'utf8'));
+      most = Math.max(most, Number(found?.[1] ?? 0) * 1024);
+    } catch {
+      // The process has just ended.
+    }
+  }
+  return most;
 }
 
 async function compareKernels() {
@@ -93,9 +176,9 @@ async function compareKernels() {
  */
 function together(...words) {
   const script = 'TIMEFORMAT=%U; time taskset --cpu-list 0 "$@"';
-  const run = (/** @type {Version} */ { installed }) =>
+  const start = (/** @type {Version} */ { installed }) =>
     promisify(execFile)('bash', ['-c', script, 'bash', join(installed, 'bin/interleave'), ...words]);
-  return Promise.all(versions.map(run));
+  return Promise.all(versions.map(start));
 }
 
 /**
@@ -146,9 +229,17 @@ function homePage() {
  * @param {string} clone
  * @param {string[]} words
  */
-async function cargo(clone, ...words) {
-  const [status] = await once(spawn('cargo', words, { cwd: clone, stdio: ['ignore', 2, 2] }), 'exit');
-  if (status !== 0) throw new Error(`cargo ${words.join(' ')} has failed`);
+function cargo(clone, ...words) {
+  return run(clone, ['cargo', ...words]);
+}
+
+/**
+ * @param {string} clone
+ * @param {string[]} line A program and its arguments.
+ */
+async function run(clone, line) {
+  const [status] = await once(spawn(line[0], line.slice(1), { cwd: clone, stdio: ['ignore', 2, 2] }), 'exit');
+  if (status !== 0) throw new Error(`${line.join(' ')} has failed`);
 }
 
 /** @returns {number} The user and system time of all ended child processes, with their children. */
