@@ -491,7 +491,17 @@ fn action() -> impl Strategy<Value = Action> {
         (0u32..5, prop::sample::select(vec!["election", "heartbeat"])).prop_map(|(node, timer)| {
             Action::Fire { target: Target::Node(NodeId(node)), timer: timer.to_string() }
         });
-    prop_oneof![request, sides, rule, clock, simple, links, messages, fire]
+    // Unoptimized, the nested unions would overflow the stack.
+    prop_oneof![
+        request,
+        sides,
+        rule.boxed(),
+        clock,
+        simple.boxed(),
+        links.boxed(),
+        messages.boxed(),
+        fire
+    ]
 }
 
 proptest! {
