@@ -1,7 +1,7 @@
 // Analysis of a run: searching events, their causes, the clients' history, violations, and branches.
 
 import { setFrameMs } from './clock.mjs';
-import { assert, more, test } from './support.mjs';
+import { assert, journey, more, test } from './support.mjs';
 
 const state = (app) =>
   app().locator('#app').evaluate(({ dataset }) => ({
@@ -40,7 +40,7 @@ async function run(open, app, page, text) {
   assert.ok((await state(app)).step > 20);
 }
 
-test('the log is searched, filtered and walked from match to match', async ({ open, app, page }) => {
+journey('the log is searched, filtered and walked from match to match', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-minority-leader&t=1.2s' });
   await tab(app, 'Events');
   const { head } = await state(app);
@@ -171,7 +171,7 @@ test('repeated causes are collapsed', async ({ open, app, page }) => {
   assert.ok(await app().locator('.causes.stay .entry:visible').count() > shown + 10);
 });
 
-test('a non-linearizable history is flagged, and a linearizable one is numbered',
+journey('a non-linearizable history is flagged, and a linearizable one is numbered',
   async ({ open, app, page }) => {
     await run(open, app, page, TWICE);
     await tab(app, 'Clients');

@@ -34,10 +34,6 @@ test('it starts in a sandboxed frame', { sandbox: 'allow-scripts' }, async ({ op
   assert.equal(denied, 'SecurityError', 'the frame is as strict as the test says');
 });
 
-test('it starts where storage is blocked', { storage: 'blocked' }, async ({ open }) => {
-  await open();
-});
-
 /** The possible failures at the start: how the test causes each, and the message that must appear. */
 const FAILURES = {
   'the program does not load': {

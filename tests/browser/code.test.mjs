@@ -2,7 +2,7 @@
 
 import { waitForAddress } from './clock.mjs';
 import { button, chooseVersion, codeOf, editor, example, holds, linkTo, run, sees, shareFailure, verdict, write } from './code.mjs';
-import { assert, test } from './support.mjs';
+import { assert, journey, test } from './support.mjs';
 
 const [ECHO, BROADCAST] = ['echo', 'broadcast'].map(example);
 const tab = (app, name) => app().getByRole('tab', { name });
@@ -42,7 +42,7 @@ node.on('all', (req) => req.body.all.forEach(learn));`);
   await sees(app, '#stage', 'n4');
 });
 
-test('errors stand at their lines, and the console leads to its events', async ({ open, app }) => {
+journey('errors stand at their lines, and the console leads to its events', async ({ open, app }) => {
   await open({ hash: linkTo(ECHO) });
   await write(app, 'let a;\nlet b = = 1;\nlet c;');
   await sees(app, '.cm-wrong', 'let b');

@@ -1,6 +1,6 @@
 // The editor of designs: a new user's journey by mouse, by touch and by keyboard, and refused edits.
 
-import { assert, eventually, ready, test } from './support.mjs';
+import { assert, eventually, journey, ready, test } from './support.mjs';
 
 const WIDE = { viewport: { width: 1366, height: 768 }, clock: { frameMs: 0 } };
 const PHONE = { ...WIDE, viewport: { width: 390, height: 760 }, hasTouch: true, isMobile: true };
@@ -201,7 +201,7 @@ test('a refused edit says why at its place, and keeps the design and what was ty
   assert.equal(await script(page), SHOP);
 });
 
-test('a notice lists what goes with a replica, and undo brings it back', WIDE, async (fixture) => {
+journey('a notice lists what goes with a replica, and undo brings it back', WIDE, async (fixture) => {
   const { page } = fixture;
   await openShop(fixture);
   await card(page, 'App').click();

@@ -2,7 +2,7 @@
 // the stage, and the text alternative.
 
 import { waitForFrames } from './clock.mjs';
-import { assert, eventually, more, test } from './support.mjs';
+import { assert, eventually, journey, more, test } from './support.mjs';
 
 /** A leader in the minority, a partition, and messages that it lost. */
 const PARTITIONED = '#/g/raft-minority-leader&t=830ms';
@@ -73,7 +73,7 @@ test('it opens under the stage, which keeps a third of the window', async (fixtu
   await lanes(app).waitFor();
 });
 
-test('a click seeks an event and highlights its causal past, also on the stage',
+journey('a click seeks an event and highlights its causal past, also on the stage',
   async (fixture) => {
     const { app, page } = fixture;
     await openDiagram(fixture);

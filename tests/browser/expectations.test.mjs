@@ -1,6 +1,6 @@
 // The `expect` lines of a scenario show their state while the run is watched.
 
-import { assert, eventually, more, test } from './support.mjs';
+import { assert, eventually, journey, more, test } from './support.mjs';
 
 const tab = (app, name) => app().getByRole('tab', { name: new RegExp(`^${name}`) }).click();
 const listed = (app, state) => app().locator(`[data-expectation][data-state=${state}]`);
@@ -22,7 +22,7 @@ async function write({ open, app }, text) {
   await app().locator('#script-text').fill(text);
 }
 
-test('expectations are pending until their time, and again after a step back',
+journey('expectations are pending until their time, and again after a step back',
   async ({ open, app, axe }) => {
     await open({ hash: '#/g/raft-leader-crash-before-commit&t=900ms' });
     await tab(app, 'Properties');

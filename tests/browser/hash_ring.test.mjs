@@ -1,11 +1,11 @@
 // The ring of a store whose servers join and leave: arcs, moving keys, and the cost of a change.
 
-import { assert, inspect, test } from './support.mjs';
+import { assert, inspect, journey, test } from './support.mjs';
 
 const JOIN = '#/g/consistent-hashing-join';
 const ring = (app) => app().locator('.whole [data-panel="ring"]').first();
 
-test('every owner has its arcs, and every key is a dot', async ({ open, app }) => {
+journey('every owner has its arcs, and every key is a dot', async ({ open, app }) => {
   await open({ hash: `${JOIN}&t=900ms` });
   await inspect(app);
   assert.equal(await ring(app).locator('.arc').count(), 4);

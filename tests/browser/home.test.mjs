@@ -3,9 +3,9 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { library } from './site.mjs';
-import { assert, dist, eventually, ready, test } from './support.mjs';
+import { assert, dist, eventually, journey, ready, test } from './support.mjs';
 
-test('the home page has a heading and a live cluster', async ({ page, server }) => {
+journey('the home page has a heading and a live cluster', async ({ page, server }) => {
   await page.goto(server.root);
   await ready(page);
   assert.match(await page.title(), /^Interleave/);
@@ -66,7 +66,7 @@ test('on a phone the home page is at most five screens long, and the first leads
     assert.ok(y + height <= 768);
   });
 
-test('the home page links to the laboratory', async ({ page, server }) => {
+journey('the home page links to the laboratory', async ({ page, server }) => {
   await page.goto(server.root);
   await ready(page);
   await page.getByRole('link', { name: 'Laboratory' }).click();

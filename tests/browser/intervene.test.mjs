@@ -1,7 +1,7 @@
 // All interventions: by button, menu, key and touch, and with exact values. The link to the changed
 // run gives the same run everywhere.
 
-import { assert, inspect, more, test } from './support.mjs';
+import { assert, inspect, journey, more, test } from './support.mjs';
 
 const WRITING = '#/g/raft-minority-leader&t=515ms';
 const QUIET = '#/g/raft-first-election&t=1s';
@@ -38,7 +38,7 @@ async function sharesExactly({ app, fresh }) {
   assert.deepEqual(await state(friend.app), seen);
 }
 
-test('every kind of intervention works by button and replays from a link', async (fixture) => {
+journey('every kind of intervention works by button and replays from a link', async (fixture) => {
   const { open, app, page } = fixture;
   await open({ hash: WRITING });
   const lines = await added(page, async () => {
@@ -157,7 +157,7 @@ test('interventions work from the context menu', async ({ open, app, page }) => 
   assert.match(lines.join('\n'), /clock n5 offset=\+1s\nfire n5 election\nc1 get x\ndelay \S+ 1s/);
 });
 
-test('interventions work by touch', { viewport: { width: 375, height: 740 }, hasTouch: true },
+journey('interventions work by touch', { viewport: { width: 375, height: 740 }, hasTouch: true },
   async ({ open, app, page }) => {
     await open({ hash: WRITING });
     const lines = await added(page, async () => {
@@ -213,7 +213,7 @@ test('an invalid value shows an error at its field and changes nothing', async (
   assert.deepEqual(lines, []);
 });
 
-test('new settings keep the actions, comments and position of the run', async (fixture) => {
+journey('new settings keep the actions, comments and position of the run', async (fixture) => {
   const { open, app, page } = fixture;
   await open({ hash: QUIET });
   await page.evaluate(() => globalThis.interleave.open([

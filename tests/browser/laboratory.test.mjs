@@ -1,7 +1,7 @@
 // The laboratory around the stage: its one row of controls, the header, the rules and the knobs.
 
 import { waitForAddress } from './clock.mjs';
-import { assert, eventually, more, test } from './support.mjs';
+import { assert, eventually, journey, more, test } from './support.mjs';
 
 const PING = `interleave 1
 ping nodes=3
@@ -89,7 +89,7 @@ test('the rules that have just fired are open and lit, with their values', async
   assert.equal(await app().locator('.rules .lit').count(), 1);
 });
 
-test('a rule is switched off to see why it exists, and on again', async ({ open, app, page, axe }) => {
+journey('a rule is switched off to see why it exists, and on again', async ({ open, app, page, axe }) => {
   await open({ hash });
   await seek(app, 160);
   await button(app, 'When a question arrives').click();
@@ -115,7 +115,7 @@ test('the switch of a feature that is off does not look on', async ({ open, app 
   assert.deepEqual([await rule.getAttribute('aria-checked'), await rule.isDisabled()], ['false', true]);
 });
 
-test('a knob works by key, and the link keeps it', async ({ open, app, page }) => {
+journey('a knob works by key, and the link keeps it', async ({ open, app, page }) => {
   await open({ hash });
   const knob = app().getByRole('slider', { name: 'Time between questions' });
   await knob.focus();
@@ -137,7 +137,7 @@ test('a knob works by touch, and undo takes it back', PHONE, async ({ open, app,
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
 });
 
-test('the events use names and sentences', async ({ open, app }) => {
+journey('the events use names and sentences', async ({ open, app }) => {
   await open({ hash });
   await seek(app, 450);
   await app().getByRole('tab', { name: 'Events' }).click();

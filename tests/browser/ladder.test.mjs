@@ -1,7 +1,7 @@
 // The ladder of ballots: each acceptor's promises and accepted values, and a chosen rung before any
 // node knows the choice.
 
-import { assert, inspect, test } from './support.mjs';
+import { assert, inspect, journey, test } from './support.mjs';
 
 const ladder = (app) => app().getByRole('group', { name: 'ballots' });
 const state = (app) => app().locator('#app').evaluate(({ dataset }) => ({ ...dataset }));
@@ -16,7 +16,7 @@ const rungs = async (app) => {
 const unselect = (app) => app().getByRole('button', { name: 'Clear selection' }).click();
 const field = (app, name) => app().locator('.fields tr').filter({ hasText: name }).first().innerText();
 
-test('a rung says chosen although no node has learned it', async ({ open, app, page }) => {
+journey('a rung says chosen although no node has learned it', async ({ open, app, page }) => {
   await open({ hash: '#/g/paxos-chosen-unknown&t=0.135s' });
   await inspect(app);
   const before = await rungs(app);

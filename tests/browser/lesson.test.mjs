@@ -4,12 +4,14 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setFrameMs, waitForFrames } from './clock.mjs';
 import { write } from './code.mjs';
-import { assert, dist, eventually, ready, test } from './support.mjs';
+import { assert, dist, eventually, journey, ready, test } from './support.mjs';
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const FROZEN = { clock: { frameMs: 0 } };
 const LESSONS = readdirSync(join(dist, 'lessons'), { withFileTypes: true })
   .filter((entry) => entry.isDirectory()).map((entry) => entry.name).sort();
+/** One lesson each about Raft, Paxos, clocks, consistent hashing and MVCC. */
+const SUBJECTS = ['who-is-in-charge', 'agree-on-one-value', 'what-happened-before-what', 'which-keys-have-to-move', 'nobody-on-call'];
 /** Their code tasks are solved here. The others take long, and native tests try their solutions. */
 const CODED = ['build-a-server', 'build-a-broadcast'];
 
@@ -117,14 +119,15 @@ async function play(fixture, id, press) {
 }
 
 for (const id of LESSONS) {
-  test(`${id}: by touch`, { ...PHONE, ...FROZEN }, (fixture) => play(fixture, id, FINGER));
+  const define = SUBJECTS.includes(id) ? journey : test;
+  define(`${id}: by touch`, { ...PHONE, ...FROZEN }, (fixture) => play(fixture, id, FINGER));
 }
 
 for (const [name, press] of Object.entries({ mouse: MOUSE, keyboard: KEYBOARD })) {
   test(`a lesson by ${name}`, FROZEN, (fixture) => play(fixture, 'who-is-in-charge', press));
 }
 
-test('a lesson goes on where it was left, and the course marks it when it is done', async (fixture) => {
+journey('a lesson goes on where it was left, and the course marks it when it is done', async (fixture) => {
   const { page, server } = fixture;
   const steps = await visit(fixture, 'one-at-a-time');
   await page.locator('#lesson-next').click();

@@ -2,7 +2,7 @@
 
 import { text as readText } from 'node:stream/consumers';
 import { waitForFrames } from './clock.mjs';
-import { assert, eventually, inspect, test } from './support.mjs';
+import { assert, eventually, inspect, journey, test } from './support.mjs';
 
 /** The server takes one of the even requests in 100 ms, and has no queue. */
 const DOOR = `interleave 1
@@ -36,7 +36,7 @@ async function sweep(app, values) {
   await button(app, 'Sweep').click();
 }
 
-test('the figures of a run with load are shown and saved', async (fixture) => {
+journey('the figures of a run with load are shown and saved', async (fixture) => {
   const { app, axe } = fixture;
   await openDialog(fixture, { hash: '#/g/raft-saturation&t=3s' });
   const summary = await app().locator('#load-summary').innerText();

@@ -1,7 +1,7 @@
 // What a user does with the page: watch, inject faults, rewind, try alternatives, share.
 
 import { waitForAddress } from './clock.mjs';
-import { assert, inspect, more, test } from './support.mjs';
+import { assert, inspect, journey, more, test } from './support.mjs';
 
 /** The state of the run according to the page. */
 const state = (app) =>
@@ -41,7 +41,7 @@ async function skipToLeader(app) {
   }
 }
 
-test('it opens with a cluster that runs, and elects a leader', { clock: { holdCaptions: true } }, async ({ open, app, page }) => {
+journey('it opens with a cluster that runs, and elects a leader', { clock: { holdCaptions: true } }, async ({ open, app, page }) => {
   await open();
   assert.equal((await state(app)).status, 'playing');
   assert.equal(await app().locator('.stage .node').count(), 6);
@@ -74,7 +74,7 @@ test('the shell and the poster are in the document itself', async ({ server }) =
   assert.doesNotMatch(html, /(src|href)="(https?:)?\/\//);
 });
 
-test('a leader crashes by click, restarts by key, pauses by menu', async ({ open, app, page }) => {
+journey('a leader crashes by click, restarts by key, pauses by menu', async ({ open, app, page }) => {
   await open(ELECTED);
   const name = await elected(app);
   await more(app);
@@ -91,7 +91,7 @@ test('a leader crashes by click, restarts by key, pauses by menu', async ({ open
   assert.match(text, new RegExp(`crash leader[\\s\\S]*restart ${name}[\\s\\S]*pause ${name}`));
 });
 
-test('a new leader follows a crash, and all properties hold', async ({ open, app }) => {
+journey('a new leader follows a crash, and all properties hold', async ({ open, app }) => {
   await open({ query: 'speed=1' });
   const first = await elected(app);
   await more(app);
@@ -102,7 +102,7 @@ test('a new leader follows a crash, and all properties hold', async ({ open, app
   assert.equal(await app().locator('[data-state=violated]').count(), 0);
 });
 
-test('a partition is drawn until it heals', async ({ open, app }) => {
+journey('a partition is drawn until it heals', async ({ open, app }) => {
   await open(ELECTED);
   await more(app);
   await button(app, 'More actions…').click();
@@ -115,7 +115,7 @@ test('a partition is drawn until it heals', async ({ open, app }) => {
   assert.equal(await app().locator('.rift').count(), 0);
 });
 
-test('a link is cut one way from the inspector', async ({ open, app, page }) => {
+journey('a link is cut one way from the inspector', async ({ open, app, page }) => {
   await open(ELECTED);
   await page.keyboard.press('l');
   await button(app, 'Cut this way').first().click();
@@ -127,7 +127,7 @@ test('a link is cut one way from the inspector', async ({ open, app, page }) => 
   assert.equal(await app().locator('.link.selected .one-way').count(), 0);
 });
 
-test('a message is selected and dropped by key', async ({ open, app, page }) => {
+journey('a message is selected and dropped by key', async ({ open, app, page }) => {
   await open(ELECTED);
   while ((await app().locator('.target').count()) === 0) await page.keyboard.press('.');
   await page.keyboard.press('m');
@@ -137,7 +137,7 @@ test('a message is selected and dropped by key', async ({ open, app, page }) => 
   assert.equal(await app().locator(`[data-select="message:${name}"]`).count(), 0);
 });
 
-test('stepping back and forth finds the same states', async ({ open, app, page }) => {
+journey('stepping back and forth finds the same states', async ({ open, app, page }) => {
   await open(ELECTED);
   await page.keyboard.press('ArrowRight');
   const there = await state(app);
@@ -153,7 +153,7 @@ test('stepping back and forth finds the same states', async ({ open, app, page }
   assert.deepEqual(await state(app), before);
 });
 
-test('acting in the past begins a branch and keeps the old one', async ({ open, app, page }) => {
+journey('acting in the past begins a branch and keeps the old one', async ({ open, app, page }) => {
   await open(ELECTED);
   const name = await elected(app);
   await page.keyboard.press('End');
@@ -170,7 +170,7 @@ test('acting in the past begins a branch and keeps the old one', async ({ open, 
   assert.equal((await state(app)).digest, old.digest);
 });
 
-test('a client writes and is answered', async ({ open, app }) => {
+journey('a client writes and is answered', async ({ open, app }) => {
   await open({ query: 'speed=1' });
   await elected(app);
   await more(app);
@@ -180,7 +180,7 @@ test('a client writes and is answered', async ({ open, app }) => {
   await app().locator('tr.done', { hasText: 'put x 1' }).waitFor();
 });
 
-test('a shared link replays exactly what was seen', async ({ open, app, fresh }) => {
+journey('a shared link replays exactly what was seen', async ({ open, app, fresh }) => {
   await open(FAST);
   await elected(app);
   await more(app);
@@ -201,7 +201,7 @@ test('a shared link replays exactly what was seen', async ({ open, app, fresh })
   assert.equal(replayed.time, seen.time);
 });
 
-test('a link that is broken keeps its text', async ({ open, app, page }) => {
+journey('a link that is broken keeps its text', async ({ open, app, page }) => {
   await open({ hash: '#/s/1.AAAA' });
   assert.match(await app().getByRole('dialog').innerText(), /cut off|garbled/);
   assert.match(await app().locator('#mend-text').inputValue(), /1\.AAAA/);
@@ -219,7 +219,7 @@ test('a link that is broken keeps its text', async ({ open, app, page }) => {
 });
 
 
-test('the embedded page is paused and shows a title, a stage and a caption', async ({ open, app, page, fresh }) => {
+journey('the embedded page is paused and shows a title, a stage and a caption', async ({ open, app, page, fresh }) => {
   await open({ query: 'embed=1&theme=dark&utm_source=x&=&bare' });
   assert.equal((await state(app)).status, 'paused');
   assert.equal(await app().locator('.side, .top, .transport').count(), 0);
@@ -252,11 +252,6 @@ test('with storage blocked', { storage: 'blocked' }, async ({ open, app }) => {
   await elected(app);
 });
 
-test('below a path', { base: '/a/b/' }, async ({ open, app }) => {
-  await open(FAST);
-  await elected(app);
-});
-
 for (const width of [320, 375, 1440]) {
   test(`at ${width} px`, { viewport: { width, height: 720 } }, async ({ open, app, page }) => {
     await open(FAST);
@@ -280,30 +275,6 @@ for (const width of [320, 375, 1440]) {
         .map((caption) => caption.textContent);
     });
     assert.deepEqual(clipped, []);
-  });
-}
-
-for (const colorScheme of ['light', 'dark']) {
-  test(`axe finds nothing, ${colorScheme}`, { colorScheme }, async ({ open, app, axe, page }) => {
-    await open(ELECTED);
-    await more(app);
-    await button(app, 'Crash the leader').click();
-    assert.deepEqual(await axe(), []);
-    for (const tab of ['Events', 'Properties', 'Clients', 'Branches', 'Script']) {
-      await app().getByRole('tab', { name: new RegExp(`^${tab}`) }).click();
-      assert.deepEqual(await axe({}, '.side'), [], tab);
-    }
-    for (const dialog of ['Scenarios', 'Share', 'Help', 'More actions…']) {
-      await button(app, dialog).click();
-      await app().getByRole('dialog').waitFor();
-      assert.deepEqual(await axe(), [], dialog);
-      await page.keyboard.press('Escape');
-      await app().getByRole('dialog').waitFor({ state: 'detached' });
-    }
-    await app().locator('#focus-n1').click();
-    assert.deepEqual(await axe(), [], 'a node');
-    await open({ query: `embed=1&theme=${colorScheme}` });
-    assert.deepEqual(await axe(), [], 'embedded');
   });
 }
 
@@ -349,7 +320,7 @@ test('with reduced motion, the page starts paused and requests no frames',
     for (let tries = 0; !(await rests()); tries += 1) assert.ok(tries < 20, 'it never rests');
   });
 
-test('the text alternative matches the stage', async ({ open, app }) => {
+journey('the text alternative matches the stage', async ({ open, app }) => {
   await open(FAST);
   await elected(app);
   await pause(app);

@@ -1,6 +1,6 @@
 // Panels: the logs, tables, rings and graphs of protocols, of one node and of the whole cluster.
 
-import { assert, inspect, more, test } from './support.mjs';
+import { assert, eventually, inspect, journey, more, test } from './support.mjs';
 
 const WRITING = '#/g/raft-minority-leader&t=515ms';
 const panel = (app, title) => app().locator(`[data-panel="${title}"]`);
@@ -8,7 +8,7 @@ const words = (app, title) => panel(app, title).locator('li').allTextContents();
 const select = (app, name) => app().locator(`#focus-${name}`).click({ force: true });
 const clear = (app) => app().getByRole('button', { name: 'Clear selection' }).click();
 
-test('the logs are aligned and show terms, commands and the commit index',
+journey('the logs are aligned and show terms, commands and the commit index',
   async ({ open, app }) => {
     await open({ hash: WRITING });
     await inspect(app);
@@ -92,19 +92,20 @@ for (const options of [{ colorScheme: 'light' }, { colorScheme: 'dark' }, { forc
   });
 }
 
-for (const width of [320, 375]) {
-  test(`panels fit ${width} px`, { viewport: { width, height: 720 }, hasTouch: true },
-    async ({ open, app, page }) => {
-      for (const [scenario, title] of SHOWN) {
-        await open({ hash: `#/g/${scenario}` });
-        await inspect(app);
-        await panel(app, title).locator('svg[role=group]').waitFor();
+test('panels fit 320 and 375 px', { viewport: { width: 320, height: 720 }, hasTouch: true }, async ({ open, app, page }) => {
+  for (const [scenario, title] of SHOWN) {
+    await open({ hash: `#/g/${scenario}` });
+    await inspect(app);
+    for (const width of [375, 320]) {
+      await page.setViewportSize({ width, height: 720 });
+      await eventually(async () => {
         const wide = await page.evaluate(() => document.documentElement.scrollWidth);
         assert.ok(wide <= width, `${title}: ${wide} px wide`);
         // The text is not scaled down: the drawing was made for this width.
         const scale = await panel(app, title).locator('svg[role=group]').evaluate((drawing) =>
           drawing.getBoundingClientRect().width / drawing.viewBox.baseVal.width);
-        assert.ok(scale > 0.99, `${title}: ${scale}`);
-      }
-    });
-}
+        assert.ok(scale > 0.99, `${title} at ${width} px: ${scale}`);
+      });
+    }
+  }
+});

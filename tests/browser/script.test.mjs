@@ -1,6 +1,6 @@
 // The script editor next to the run: an action becomes a line, valid text runs, and both can be undone.
 
-import { assert, eventually, test } from './support.mjs';
+import { assert, eventually, journey, test } from './support.mjs';
 
 const HASH = '#/g/raft-leader-crash-before-commit&t=560ms';
 
@@ -48,7 +48,7 @@ const caretBehind = (app, piece) =>
 const caret = (app) => text(app).evaluate(({ selectionStart, selectionEnd, value }) =>
   ({ before: value.slice(0, selectionStart).split('\n').at(-1), empty: selectionStart === selectionEnd }));
 
-test('an edit runs after a pause and keeps the position and the caret',
+journey('an edit runs after a pause and keeps the position and the caret',
   async ({ open, app, page }) => {
     await script({ open, app });
     const before = await state(app);
@@ -66,19 +66,7 @@ test('an edit runs after a pause and keeps the position and the caret',
     assert.doesNotMatch(await text(app).inputValue(), /heartbeat=40ms/, "the browser's own undo");
   });
 
-test('an edit after the current time changes only the future',
-  async ({ open, app, page }) => {
-    await script({ open, app });
-    const before = await state(app);
-    await caretBehind(app, 'at 1.5s restart n1');
-    await page.keyboard.type('\nat 2s crash n4');
-    await applied(app);
-    assert.equal((await state(app)).digest, before.digest);
-    await app().getByRole('button', { name: /: go to 2\.000 s$/ }).click();
-    await app().locator('#node-n4[data-up=false]').waitFor();
-  });
-
-test('an error is marked and announced, and its button selects the wrong word', async ({ open, app, page, axe }) => {
+journey('an error is marked and announced, and its button selects the wrong word', async ({ open, app, page, axe }) => {
   await script({ open, app });
   const before = await state(app);
   await caretBehind(app, 'at 520ms ');
@@ -159,22 +147,6 @@ test('an action becomes a line, in sight and marked', async ({ open, app, page }
   assert.match(await text(app).inputValue(), /^at 560ms pause n2$/m);
 });
 
-test('an action is kept while the text has an error', async ({ open, app, page }) => {
-  await script({ open, app });
-  await caretBehind(app, 'seed 32');
-  await page.keyboard.type('x');
-  await says(app, /`32x` is not a whole number/);
-  await app().locator('#focus-n2').focus();
-  await page.keyboard.press('z');
-  await app().locator('#node-n2[data-paused=true]').waitFor();
-  assert.match(await text(app).inputValue(), /seed 32x[\s\S]*\nat 560ms pause n2\n$/);
-  const { digest } = await state(app);
-  await caretBehind(app, 'seed 32x');
-  await page.keyboard.press('Backspace');
-  await applied(app);
-  assert.equal((await state(app)).digest, digest, 'mended, it says what was done');
-});
-
 test('the current line follows the run, and the time of a line seeks it', async ({ open, app, page }) => {
   await script({ open, app });
   const present = app().locator('.sheet .text-line.t-present');
@@ -195,7 +167,7 @@ test('the current line follows the run, and the time of a line seeks it', async 
   await app().locator('#node-n1[data-up=true]').waitFor();
 });
 
-test('undo and redo by key and by button bring back the very same run', async ({ open, app, page }) => {
+journey('undo and redo by key and by button bring back the very same run', async ({ open, app, page }) => {
   await script({ open, app });
   const seen = [await state(app)];
   const texts = [await text(app).inputValue()];
@@ -261,18 +233,6 @@ test('an edit is one undo step, and so is opening another scenario', async ({ op
   assert.equal(await text(app).inputValue(), was);
   await button(app, 'Redo').click();
   assert.equal((await state(app)).digest, edited.digest);
-});
-
-test('undo and redo work on a text with an error', async ({ open, app, page }) => {
-  await script({ open, app });
-  const was = await text(app).inputValue();
-  await caretBehind(app, 'interleave 1');
-  await page.keyboard.type(' 2');
-  await says(app, /is unexpected/);
-  await button(app, 'Undo').click();
-  assert.equal(await text(app).inputValue(), was);
-  await button(app, 'Redo').click();
-  assert.match(await text(app).inputValue(), /^interleave 1 2\n/);
 });
 
 test('completion and undo work on a phone',

@@ -2,7 +2,7 @@
 
 import { buffer as bytes, text as read } from 'node:stream/consumers';
 import { FRAME_PATH } from './site.mjs';
-import { assert, more, ready, test } from './support.mjs';
+import { assert, journey, more, ready, test } from './support.mjs';
 
 const button = (app, name) => app().getByRole('button', { name, exact: true });
 const state = (app) => app().locator('#app').evaluate(({ dataset }) => ({ ...dataset }));
@@ -21,7 +21,7 @@ async function openWithCrash({ open, app, page }) {
 
 const shared = (app) => app().locator('#share-link').inputValue();
 
-test('a copied link shows another user the same moment',
+journey('a copied link shows another user the same moment',
   { permissions: ['clipboard-read', 'clipboard-write'] }, async (fixture) => {
     const { app, page, fresh } = fixture;
     const seen = await openWithCrash(fixture);
@@ -113,7 +113,7 @@ test('every snippet opens, in the frame that it describes', async (fixture) => {
   await page.keyboard.press('Escape');
 });
 
-test('a picture is saved, and leads back to its run', async (fixture) => {
+journey('a picture is saved, and leads back to its run', async (fixture) => {
   const { app, page, fresh } = fixture;
   const seen = await openWithCrash(fixture);
   await button(app, 'Share').click();
@@ -192,7 +192,7 @@ test('a file holds the run, and is opened by choosing and by dropping it', async
   assert.match(await friend.app().getByRole('dialog').innerText(), /line 1/);
 });
 
-test('the library is searched, filtered and walked by keyboard', async ({ open, app, page }) => {
+journey('the library is searched, filtered and walked by keyboard', async ({ open, app, page }) => {
   await open({ query: 'motion=reduce' });
   await button(app, 'Scenarios').click();
   const rows = app().locator('.library button');

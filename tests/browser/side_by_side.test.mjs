@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, eventually, more, project, test } from './support.mjs';
+import { assert, eventually, journey, more, project, test } from './support.mjs';
 
 const PAIR = '#/g/raft-two-timeouts&t=1.2s';
 /** The titles of the runs are their differences. */
@@ -20,7 +20,7 @@ const tab = (app, name) => app().getByRole('tab', { name }).click();
 const roles = (app) => app().locator('.lane').evaluateAll((lanes) => lanes.map((lane) =>
   [...lane.querySelectorAll('g.node')].map(({ dataset }) => `${dataset.role} ${dataset.up}`)));
 
-test('two stages share one clock', async ({ open, app }) => {
+journey('two stages share one clock', async ({ open, app }) => {
   await open({ hash: PAIR });
   assert.equal(await app().locator('.stage').count(), 2);
   assert.deepEqual(await selectedLanes(app), ['true', 'false']);

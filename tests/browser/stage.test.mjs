@@ -3,7 +3,7 @@
 
 import { library } from './site.mjs';
 import { waitForAddress, waitForFrames } from './clock.mjs';
-import { assert, eventually, inspect, more, test } from './support.mjs';
+import { assert, eventually, inspect, journey, more, test } from './support.mjs';
 
 const WRITING = '#/g/raft-minority-leader&t=515ms';
 // The graph of the nodes, which is not the default of every scenario.
@@ -58,7 +58,7 @@ async function touch(context, page) {
   };
 }
 
-test('a node is dragged by mouse, and its links and messages follow', DESK,
+journey('a node is dragged by mouse, and its links and messages follow', DESK,
   async ({ open, app, page }) => {
     await open({ hash: WRITING, query: RING });
     const [from, other] = await places(app, ['n3', 'n4']);
@@ -273,7 +273,7 @@ test('tiers follow the initial roles, and nodes stay in place during the run', D
     assert.ok(after.every((place, at) => near(place, before[at], 0.02)));
   });
 
-test('keys, buttons and the wheel zoom the stage', DESK,
+journey('keys, buttons and the wheel zoom the stage', DESK,
   async ({ open, app, page }) => {
     await open({ hash: WRITING, query: RING });
     const [a, b] = await places(app, ['n4', 'n3']);
@@ -446,7 +446,7 @@ const quorumText = (app) => app().locator('#stage').evaluate((shown) => {
   return said[0] ?? '';
 });
 
-test('the nodes that voted have rings, and the candidate counts them', DESK, async ({ open, app, page }) => {
+journey('the nodes that voted have rings, and the candidate counts them', DESK, async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-first-election', query: RING });
   assert.equal(await app().locator('.quorum').count(), 0);
   const told = [];

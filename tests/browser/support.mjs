@@ -17,6 +17,9 @@
 //
 //   test('it fits a phone', { viewport: { width: 320, height: 640 } }, async ({ open }) => {…});
 //
+// `journey` in place of `test` makes it one of the quick tests. Assertions that need no browser belong
+// into `crates/player`.
+//
 // Tests run concurrently, also those of one file, so they must not share anything that changes.
 // Every test gets its own server and a fresh browser context. It FAILS automatically if the page
 // logs an error, throws, crashes, gets a response of 400 or more, fails to load a file, or sends a
@@ -86,7 +89,12 @@ export function collectTests() {
 }
 
 /** Defines a test of the page. See the head of this file. */
-export function test(name, ...rest) {
+export function test(...definition) {
+  if (!process.env.INTERLEAVE_ONLY_JOURNEYS) journey(...definition);
+}
+
+/** Defines a test that the quick tests run too. They use a development build, which has no parts. */
+export function journey(name, ...rest) {
   const body = rest.pop();
   const { timeout = TIMEOUT_MS, skip, ...options } = rest.pop() ?? {};
   define(name, { timeout, skip }, async (t) => {
@@ -129,6 +137,9 @@ export async function inspect(app) {
 
 let launched;
 
+/** A page lives for seconds, so optimizing its program pays only for the hottest functions. */
+const LATE_OPTIMIZATION = '--js-flags=--wasm-tiering-budget=400000000';
+
 /** Ends the process if the browser crashes or a signal closes it. */
 function abort() {
   console.error('The browser closed before the tests were finished.');
@@ -137,7 +148,7 @@ function abort() {
 
 /** Returns the shared browser. The first call starts it. */
 export function browser() {
-  launched ??= launch().then((started) => started.on('disconnected', abort));
+  launched ??= launch([LATE_OPTIMIZATION]).then((started) => started.on('disconnected', abort));
   return launched;
 }
 

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { setFrameMs } from './clock.mjs';
-import { assert, eventually, ready, test } from './support.mjs';
+import { assert, eventually, journey, ready, test } from './support.mjs';
 
 const FROZEN = { clock: { frameMs: 0 } };
 const FAST = { clock: { frameMs: 100 } };
@@ -64,7 +64,7 @@ async function reload(page) {
   await ready(page);
 }
 
-test('a wrong answer gets its own explanation, and the text is folded away', FAST, async (fixture) => {
+journey('a wrong answer gets its own explanation, and the text is folded away', FAST, async (fixture) => {
   const page = await visit(fixture, 'Choices');
   await press(page, 'None');
   await result(page, 'Not quite.');

@@ -1,6 +1,6 @@
 // Transactions: the transcript of the sessions, versions and snapshots, locks, and the graphs.
 
-import { assert, inspect, more, test } from './support.mjs';
+import { assert, inspect, journey, more, test } from './support.mjs';
 
 /** A panel by its title. */
 const panel = (app, title) => app().locator(`.whole [data-panel="${title}"]`);
@@ -8,7 +8,7 @@ const words = (app, title) => panel(app, title).locator('li').allTextContents();
 /** Waits until a text appears in the drawing of a panel. */
 const reads = (app, title, text) => panel(app, title).locator('svg text', { hasText: text }).first().waitFor();
 
-test('the transcript has a column for each session and a line for each statement',
+journey('the transcript has a column for each session and a line for each statement',
   async ({ open, app }) => {
     await open({ hash: '#/g/mvcc-lost-update-stopped&t=700ms' });
     await inspect(app);

@@ -1,7 +1,7 @@
 // Navigation in time: jumps by kind, node and mark, with keys, mouse and touch.
 
 import { playFor } from './clock.mjs';
-import { assert, eventually, more, test } from './support.mjs';
+import { assert, eventually, journey, more, test } from './support.mjs';
 
 const state = (app) =>
   app().locator('#app').evaluate(({ dataset }) => ({
@@ -16,7 +16,7 @@ async function currentEvent(app) {
   return app().locator('.events .now .what').innerText();
 }
 
-test('to the next event of the same kind and back, by key and by button',
+journey('to the next event of the same kind and back, by key and by button',
   async ({ open, app, page }) => {
     await open({ hash: MINORITY });
     await page.keyboard.press('Home');
@@ -59,16 +59,6 @@ test('to the next event of a node, the selected one or that of the present event
     assert.match(await currentEvent(app), /^n4/);
   });
 
-test('a jump without a target keeps the position', async ({ open, app, page }) => {
-  await open({ hash: '#/g/raft-first-election&t=1s' });
-  const before = await state(app);
-  await app().locator('#focus-c1').focus();
-  await page.keyboard.press('Enter');
-  await page.keyboard.press('n');
-  await app().getByText(/There is no event at c1 after this/).first().waitFor();
-  assert.deepEqual(await state(app), before);
-});
-
 test('keys move between marks, and the slider describes each mark',
   async ({ open, app, page }) => {
     await open({ hash: MINORITY });
@@ -105,7 +95,7 @@ for (const hasTouch of [false, true]) {
     });
 }
 
-test('a button and a key jump to the first violation', async ({ open, app, page }) => {
+journey('a button and a key jump to the first violation', async ({ open, app, page }) => {
   await open({ hash: '#/g/raft-flaw-vote-not-persisted&t=500ms' });
   await more(app);
   await app().getByRole('button', { name: /^Violated.*first violation, at event \d+/ }).click();
@@ -136,7 +126,7 @@ test('the jump menu works on a phone', {
   assert.ok(sheet.x >= 0 && sheet.x + sheet.width <= 375 && sheet.y >= 0, JSON.stringify(sheet));
 });
 
-test('the speeds reach from a hundredth to a hundredfold', async ({ open, app, page }) => {
+journey('the speeds reach from a hundredth to a hundredfold', async ({ open, app, page }) => {
   await open({ hash: MINORITY });
   await more(app);
   const speeds = await app().locator('#speed option').allInnerTexts();
@@ -151,7 +141,7 @@ test('the speeds reach from a hundredth to a hundredfold', async ({ open, app, p
 const captionNumber = (app) => app().locator('#app').getAttribute('data-caption').then(Number);
 const caption = (app) => app().locator('#narration p').innerText();
 
-test('the run holds at each caption, and goes on at once with Next or Space',
+journey('the run holds at each caption, and goes on at once with Next or Space',
   { clock: { holdCaptions: true } }, async ({ open, app, page }) => {
     await open({ hash: '#/g/raft-first-election' });
     assert.equal(await captionNumber(app), 1);

@@ -9,14 +9,14 @@ use crate::page;
 use crate::run::{self, Failure};
 use crate::setup::{self, PageTools};
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 
 const FOLDER: &str = "tests/browser";
 const EXTENSION: &str = ".test.mjs";
 
-/// The files with the main journeys. They also pass on a development build, which has no parts.
-const JOURNEYS: &[&str] =
-    &["home", "laboratory", "transport", "intervene", "script", "share", "lesson"];
+/// A file with main journeys calls this function of `support.mjs`.
+const JOURNEY: &str = "journey(";
 
 /// The files that check the budget and the parts of the release page, and what releases have promised.
 const RELEASE: &[&str] = &["engines", "stored", "link_revisions", "embed", "scorm"];
@@ -28,33 +28,35 @@ const DEVELOPMENT_PAGE: &str = "target/journeys";
 pub struct Tests {
     /// True if they need the release page. The journeys then use it too.
     pub is_release: bool,
-    files: Vec<String>,
+    /// The files whose journeys run.
+    journeys: Vec<PathBuf>,
+    /// The files that run whole.
+    files: Vec<PathBuf>,
     browser: PathBuf,
 }
 
 impl Tests {
     /// Returns `None` if the plan has no browser tests.
     pub fn of(plan: &Plan) -> Result<Option<Tests>, Failure> {
-        let mut names: Vec<String> = Vec::new();
-        if plan.has(Part::Journeys) {
-            names.extend(JOURNEYS.iter().map(|name| name.to_string()));
-        }
+        let mut files = Vec::new();
         if plan.has(Part::Release) {
-            names.extend(RELEASE.iter().map(|name| name.to_string()));
+            files.extend(RELEASE.iter().map(|name| file_named(name)));
         }
         if plan.has(Part::Browsers) {
-            names.extend(files_with(&plan.names)?);
+            files.extend(files_with(&plan.names)?);
         }
-        if names.is_empty() {
+        files.sort();
+        files.dedup();
+        let mut journeys = Vec::new();
+        if plan.has(Part::Journeys) {
+            journeys = files_with(&[])?;
+            journeys.retain(|file| has_journeys(file) && !files.contains(file));
+        }
+        if files.is_empty() && journeys.is_empty() {
             return Ok(None);
         }
-        names.sort();
-        names.dedup();
-        Ok(Some(Tests {
-            is_release: plan.has(Part::Release) || plan.has(Part::Browsers),
-            files: names.iter().map(|name| format!("{FOLDER}/{name}{EXTENSION}")).collect(),
-            browser: setup::browser()?,
-        }))
+        let is_release = !files.is_empty();
+        Ok(Some(Tests { is_release, journeys, files, browser: setup::browser()? }))
     }
 
     /// Returns true if the page was built.
@@ -68,33 +70,52 @@ impl Tests {
     }
 
     pub fn run(&self, suite: &mut Suite) {
+        if !self.journeys.is_empty() {
+            let mut node = self.node(&self.journeys);
+            suite.tests("journeys", node.env("INTERLEAVE_ONLY_JOURNEYS", "1"), node_tally);
+        }
+        if !self.files.is_empty() {
+            suite.tests("browser tests", &mut self.node(&self.files), node_tally);
+        }
+    }
+
+    fn node(&self, files: &[PathBuf]) -> Command {
         let mut node = command("node", &["tests/browser/run.mjs"]);
-        node.args(self.files.iter().map(|file| run::project_root().join(file)));
+        node.args(files);
         node.env("INTERLEAVE_BROWSER", &self.browser).env("INTERLEAVE", native::program());
         if !self.is_release {
             node.env("INTERLEAVE_DIST", DEVELOPMENT_PAGE);
         }
-        suite.tests("browser tests", &mut node, node_tally);
+        node
     }
 }
 
-/// Returns the names of the files that contain one of the filters, or of all if there is none.
-fn files_with(filters: &[String]) -> Result<Vec<String>, Failure> {
+fn file_named(name: &str) -> PathBuf {
+    run::project_root().join(FOLDER).join(format!("{name}{EXTENSION}"))
+}
+
+fn has_journeys(file: &Path) -> bool {
+    fs::read_to_string(file).is_ok_and(|source| source.contains(JOURNEY))
+}
+
+/// Returns the files whose names contain one of the filters, or all if there is none.
+fn files_with(filters: &[String]) -> Result<Vec<PathBuf>, Failure> {
     let entries = fs::read_dir(run::project_root().join(FOLDER))
         .map_err(|error| Failure::new(format!("{FOLDER} cannot be read: {error}")))?;
-    let mut names = Vec::new();
+    let mut files = Vec::new();
     for entry in entries.flatten() {
-        let file = entry.file_name().to_string_lossy().into_owned();
-        let is_wanted = filters.is_empty() || filters.iter().any(|part| file.contains(part));
-        if let Some(name) = file.strip_suffix(EXTENSION).filter(|_| is_wanted) {
-            names.push(name.to_string());
+        let name = entry.file_name().to_string_lossy().into_owned();
+        let is_wanted = filters.is_empty() || filters.iter().any(|part| name.contains(part));
+        if is_wanted && name.ends_with(EXTENSION) {
+            files.push(entry.path());
         }
     }
-    if names.is_empty() {
+    if files.is_empty() {
         let filters = filters.join(" or ");
         return Err(Failure::new(format!("no *{EXTENSION} of {FOLDER} has a name with {filters}")));
     }
-    Ok(names)
+    files.sort();
+    Ok(files)
 }
 
 #[cfg(test)]
@@ -102,10 +123,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_files_of_the_journeys_and_of_the_release_exist() {
-        let all = files_with(&[]).unwrap();
-        for name in JOURNEYS.iter().chain(RELEASE) {
-            assert!(all.iter().any(|file| file == name), "{name}");
+    fn the_files_of_the_release_exist() {
+        for name in RELEASE {
+            assert!(file_named(name).is_file(), "{name}");
         }
+    }
+
+    #[test]
+    fn a_file_with_journeys_is_recognized() {
+        assert!(has_journeys(&file_named("page")));
+        assert!(!has_journeys(&file_named("engines")));
     }
 }

@@ -401,4 +401,17 @@ mod tests {
         lab.send(Command::Select(None));
         assert_eq!(lab.shell.tab, Tab::Rules);
     }
+
+    #[test]
+    fn a_jump_without_a_target_keeps_the_position() {
+        // The client of this run makes no request.
+        let mut lab = Lab::of("interleave 1\nraft nodes=3 clients=1\nuntil 2s\n", "");
+        lab.seek_ms(1_000);
+        let before = (lab.scene.now, lab.scene.digest);
+        lab.send(Command::Select(Some(Selection::Node(NodeId(3)))));
+        lab.send(Command::Jump(Jump::Node, true));
+        assert_eq!((lab.scene.now, lab.scene.digest), before);
+        let notice = &lab.shell.notice.as_ref().expect("the jump is explained").text;
+        assert!(notice.starts_with("There is no event at c1 after this"), "{notice}");
+    }
 }

@@ -148,3 +148,56 @@ impl Lab {
 fn scroll_to((line, column): (u32, u32), below: i32) -> Effect {
     Effect::ScrollScript { line: line as usize - 1, column, below }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::testing::SILENT;
+
+    fn at_250_ms() -> Lab {
+        let mut lab = Lab::of(SILENT, "");
+        lab.seek_ms(250);
+        lab
+    }
+
+    fn write(lab: &mut Lab, text: &str) {
+        lab.send(Command::Script(Input::Write(text.into(), (1, 1), None)));
+    }
+
+    fn shown(lab: &mut Lab) -> String {
+        lab.edited_script().text.to_string()
+    }
+
+    #[test]
+    fn an_edit_after_the_current_time_changes_only_the_future() {
+        let (mut plain, mut edited) = (at_250_ms(), at_250_ms());
+        write(&mut edited, &format!("{SILENT}at 300ms crash n2\n"));
+        assert_eq!(edited.scene.digest, plain.scene.digest);
+        plain.seek_ms(450);
+        edited.seek_ms(450);
+        assert_ne!(edited.scene.digest, plain.scene.digest);
+    }
+
+    #[test]
+    fn an_action_is_kept_while_the_text_has_an_error() {
+        let mut lab = at_250_ms();
+        write(&mut lab, &SILENT.replace("nodes=3", "nodes=3x"));
+        lab.take("pause n2");
+        let (draft, digest) = (shown(&mut lab), lab.scene.digest);
+        assert!(draft.contains("nodes=3x") && draft.ends_with("\nat 250ms pause n2\n"), "{draft}");
+        write(&mut lab, &draft.replace("nodes=3x", "nodes=3"));
+        assert!(lab.player.text().ends_with("\nat 250ms pause n2\n"));
+        assert_eq!(lab.scene.digest, digest);
+    }
+
+    #[test]
+    fn undo_and_redo_work_on_a_text_with_an_error() {
+        let mut lab = at_250_ms();
+        let wrong = SILENT.replace("interleave 1", "interleave 1 2");
+        write(&mut lab, &wrong);
+        lab.send(Command::Undo);
+        assert_eq!(shown(&mut lab), SILENT);
+        lab.send(Command::Redo);
+        assert_eq!(shown(&mut lab), wrong);
+    }
+}
