@@ -20,7 +20,7 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - only: lints
+          - only: lints,more-lints
           - only: native
           - only: journeys
           - only: release,browsers

@@ -6,10 +6,13 @@ use crate::run::{self, Failure};
 use std::fs;
 
 /// Each with its name and the arguments of `cargo clippy`.
-const CLIPPY: [(&str, &str); 4] = [
+const CLIPPY: [(&str, &str); 2] = [
     ("lints", "--workspace --all-targets"),
     // The guard of the Rust interface has checks that only this target compiles.
     ("lints of the page", "--target=wasm32-unknown-unknown --lib --bins --test=public_api"),
+];
+
+const MORE_CLIPPY: [(&str, &str); 2] = [
     // No other crate has code for this feature.
     ("lints with Wasmtime", "--package=interleave-sandbox --features=wasmtime --all-targets"),
     (
@@ -48,12 +51,20 @@ pub fn run(suite: &mut Suite) {
         };
         suite.step(name, || run::run(command(linter, &[]).args(files_in(language)?)));
     }
-    for (name, arguments) in CLIPPY {
+    run_clippy(suite, &CLIPPY);
+}
+
+pub fn run_more(suite: &mut Suite) {
+    run_clippy(suite, &MORE_CLIPPY);
+    let mut doc = cargo(&["doc", "--locked", "--workspace", "--no-deps", "--lib"]);
+    suite.run("API docs", doc.env("RUSTDOCFLAGS", "-Dwarnings"));
+}
+
+fn run_clippy(suite: &mut Suite, steps: &[(&str, &str)]) {
+    for (name, arguments) in steps {
         let mut clippy = cargo(&["clippy", "--locked"]);
         suite.run(name, clippy.args(arguments.split(' ')).args(["--", "-Dwarnings"]));
     }
-    let mut doc = cargo(&["doc", "--locked", "--workspace", "--no-deps", "--lib"]);
-    suite.run("API docs", doc.env("RUSTDOCFLAGS", "-Dwarnings"));
 }
 
 /// Returns the project's files in a language, also those that are not yet committed.

@@ -25,7 +25,7 @@ pub fn test(arguments: Arguments) -> Result<(), Stop> {
     setup::git()?;
     setup::node()?;
     let browser_tests = browser::Tests::of(&plan)?;
-    if plan.has(Part::Lints) {
+    if plan.has(Part::Lints) || plan.has(Part::MoreLints) {
         setup::lint_components()?;
         setup::wasm_target()?;
     }
@@ -48,6 +48,9 @@ pub fn test(arguments: Arguments) -> Result<(), Stop> {
         });
         if plan.has(Part::Lints) {
             lints::run(&mut suite);
+        }
+        if plan.has(Part::MoreLints) {
+            lints::run_more(&mut suite);
         }
         native::run(&plan, &mut suite);
         let (lane, is_built) = page.join().expect("the build does not panic");

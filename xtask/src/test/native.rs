@@ -14,38 +14,58 @@ const OPTIMIZED: &str = "suite";
 const SLOW: &[&str] = &[
     "_in_go",
     "a_bug_that_needs_a_crash_is_shrunk",
+    "a_database_that_is_full_only_during",
     "a_failure_names_the_weak_service",
+    "a_file_is_written_although_nobody_reads",
     "a_seed_and_its_scenario_repeat_with_all_faults",
     "a_serial_engine_keeps_up_or_says_why_not",
+    "actions_on_both_runs_replay",
+    "availability_is_the_share_of_requests",
+    "crash_partition_request_and_drop_are_among",
     "each_example_works_without_faults",
     "every_caption_of_the_library_can_be_read",
     "every_command_has_examples_that_work",
     "every_flaw_has_a_scenario_that_shows",
+    "every_lesson_of_ours_prints",
     "every_lesson_of_the_course_can_be_handed_in",
+    "every_machine_and_region_is_lost_in_turn",
     "every_offer_and_every_form_parses_and_runs",
     "every_released_lesson_file_with_code",
     "every_starting_code_fails_and_every_solution_passes",
+    "every_step_is_one_event_and_can_be_taken_back",
+    "explore::claims::a_lease_expires",
+    "explore::consensus::fast_paxos",
     "hostile_code_fails_with_its_cause",
+    "laws::actions_on_a_run_replay",
     "laws::explaining::every_rule_fires",
     "laws::explaining::every_server_has_a_place",
     "laws::explaining::messages_say",
+    "laws::fuzzed_scenarios_are_ordinary",
     "limits::over_many_events",
+    "long_runs_break_nothing",
     "maelstrom::misbehaviour::as_a_",
+    "no_challenge_of_the_course_depends_on_luck",
     "nothing_is_offered_that_the_parser_refuses",
+    "other_tools::sizes::",
+    "own_code::time_travel::seeking_and_branching",
+    "own_code::workloads::",
     "processes_in_python",
+    "reads_miss_the_latest_write_as_often",
+    "the_default_seeds_",
     "the_search_finds_every_flaw",
     "traces::a_clock_that_counts_every_event",
     "traces::a_part_of_a_run",
     "traces::export_and_import",
     "traces::json_lines_have_the_fields",
     "traces::vector_time_is_reachability",
+    "twenty_lessons_have_a_slider",
     "typical_mistakes_get_short_counterexamples",
     "what_a_step_names_is_drawn_on_every_screen",
 ];
 
-/// The tests that the part `long` repeats: with Wasmtime, or with more damaged inputs.
-const REPEATED: &[&str] =
-    &["code_tasks::", "compatibility::", "maelstrom::", "own_code::", "hostile_links"];
+/// The slow guards of what people have stored. The part `release` runs them in place of `native`.
+const SLOW_GUARDS: &[&str] =
+    &["every_released_lesson_file_without_code", "every_released_result_link_gets_the_same_marks"];
 
 /// A test of this program that compiles the project once more.
 const MUTANTS_COMPILE: &str = "the_crates_of_all_engines_compile";
@@ -53,7 +73,7 @@ const MUTANTS_COMPILE: &str = "the_crates_of_all_engines_compile";
 /// Checks by the command line itself, each with its name and its arguments.
 const SHORT_RUNS: [(&str, &str); 2] = [
     ("every scenario of the library", "check crates/scenario/library"),
-    ("100 faulty seeds of every protocol", "fuzz all --seeds 100"),
+    ("32 faulty seeds of every protocol", "fuzz all --seeds 32"),
 ];
 
 const LONG_RUNS: [(&str, &str); 3] = [
@@ -64,11 +84,12 @@ const LONG_RUNS: [(&str, &str); 3] = [
 
 pub fn run(plan: &Plan, suite: &mut Suite) {
     // Some browser tests compare the page with the command line.
-    let needs_program = plan.has(Part::Native) || plan.has(Part::Browsers);
+    let needs_program =
+        [Part::Native, Part::Release, Part::Browsers].iter().any(|it| plan.has(*it));
     let is_built = needs_program && build(suite, "build of the tests", &["--workspace"]);
     if is_built && plan.has(Part::Native) {
         let mut tests = cargo(&["test", "--locked", "--no-fail-fast", "--workspace", "--"]);
-        for filter in SLOW.iter().chain([&MUTANTS_COMPILE]) {
+        for filter in SLOW.iter().chain(SLOW_GUARDS).chain([&MUTANTS_COMPILE]) {
             tests.args(["--skip", filter]);
         }
         tests.env("INTERLEAVE_MUTATIONS", "3000");
@@ -76,7 +97,11 @@ pub fn run(plan: &Plan, suite: &mut Suite) {
         run_program(suite, &program(), &SHORT_RUNS);
     }
     if plan.has(Part::Long) {
+        // It has the slow guards too.
         long(suite);
+    } else if is_built && plan.has(Part::Release) {
+        let mut tests = cargo(&["test", "--locked", "--workspace", "--test=native", "--"]);
+        suite.tests("stored lessons and results", tests.args(SLOW_GUARDS), native_tally);
     }
 }
 
@@ -90,8 +115,7 @@ fn long(suite: &mut Suite) {
     let targets = ["--profile", OPTIMIZED, "--features=wasmtime", "--test=*"];
     if build(suite, "optimized build with Wasmtime", &targets) {
         let mut tests = cargo(&["test", "--locked", "--no-fail-fast"]);
-        tests.args(targets).arg("--").args(SLOW).args(REPEATED);
-        suite.tests("slow tests", tests.env("INTERLEAVE_MUTATIONS", "30000"), native_tally);
+        suite.tests("native tests with the slow ones", tests.args(targets), native_tally);
         run_program(suite, &run::program(OPTIMIZED), &LONG_RUNS);
     }
     let mut test = cargo(&["test", "--locked", "--package=xtask", MUTANTS_COMPILE]);

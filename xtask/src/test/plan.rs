@@ -6,24 +6,27 @@ use crate::arguments::{self, Arguments};
 /// A part of the suite. Each can run alone, so workflows run them as parallel jobs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// Formatting, lints, types and the API docs.
+    /// Formatting, lints and types.
     Lints,
     /// Unit tests, native tests, every scenario and lesson, and short fuzzing.
     Native,
     /// The main journeys through the page, in Chromium.
     Journeys,
+    /// The API docs, and the lints of code that a default build leaves out.
+    MoreLints,
     /// The release page with its budget, and what releases have promised of it.
     Release,
     /// Every test of the release page, in all browsers.
     Browsers,
-    /// An optimized build with Wasmtime: long fuzzing, slow tests, and Maelstrom programs in Go.
+    /// An optimized build with Wasmtime: long fuzzing, and the native tests with the slow ones.
     Long,
 }
 
-const NAMES: [(&str, Part); 6] = [
+const NAMES: [(&str, Part); 7] = [
     ("lints", Part::Lints),
     ("native", Part::Native),
     ("journeys", Part::Journeys),
+    ("more-lints", Part::MoreLints),
     ("release", Part::Release),
     ("browsers", Part::Browsers),
     ("long", Part::Long),
@@ -77,7 +80,7 @@ impl Plan {
 
     /// Returns true if it has more than lints.
     pub fn has_tests(&self) -> bool {
-        self.parts.iter().any(|part| *part != Part::Lints)
+        self.parts.iter().any(|part| !matches!(part, Part::Lints | Part::MoreLints))
     }
 }
 
