@@ -1,16 +1,13 @@
 // The main paths through the site in Firefox and WebKit. All other files test Chromium.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { BROWSERS } from './drivers.mjs';
 import { FRAME_PATH, library, runsWithCode } from './site.mjs';
-import { assert, dist, eventually, more, project, test } from './support.mjs';
+import { assert, dist, eventually, more, test } from './support.mjs';
 
 const LESSONS = readdirSync(join(dist, 'lessons')).sort();
-const COURSE = readFileSync(join(project, 'crates/lesson/course.txt'), 'utf8');
-/** All lessons have the same frame, and the check of the digests loads every engine. */
-const FIRST_LESSONS = COURSE.split(/^chapter: /m).slice(1).map((chapter) => /^lesson: (\S+)/m.exec(chapter)[1]);
 const STARTED = 'html[data-boot=failed], html[data-boot][data-status]:not([data-status=seeking])';
 
 const exists = (browser, selector) => browser.run((wanted) => document.querySelector(wanted) !== null, selector);
@@ -81,9 +78,8 @@ const CHECKS = {
     await waitFor(browser, '.lesson-nav a.primary');
   },
 
-  async 'the first lesson of every chapter starts'(browser, { server }) {
-    assert.ok(FIRST_LESSONS.length > 0);
-    for (const id of FIRST_LESSONS) {
+  async 'every lesson starts'(browser, { server }) {
+    for (const id of LESSONS) {
       await open(browser, `${server.root}lessons/${id}/`);
       const { steps: [first] } = JSON.parse(await textOf(browser, '#lesson'));
       // The run is the lesson's only when its engine has arrived.

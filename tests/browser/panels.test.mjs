@@ -1,6 +1,6 @@
 // Panels: the logs, tables, rings and graphs of protocols, of one node and of the whole cluster.
 
-import { assert, eventually, inspect, journey, more, test } from './support.mjs';
+import { assert, inspect, journey, more, test } from './support.mjs';
 
 const WRITING = '#/g/raft-minority-leader&t=515ms';
 const panel = (app, title) => app().locator(`[data-panel="${title}"]`);
@@ -92,20 +92,19 @@ for (const options of [{ colorScheme: 'light' }, { colorScheme: 'dark' }, { forc
   });
 }
 
-test('panels fit 320 and 375 px', { viewport: { width: 320, height: 720 }, hasTouch: true }, async ({ open, app, page }) => {
-  for (const [scenario, title] of SHOWN) {
-    await open({ hash: `#/g/${scenario}` });
-    await inspect(app);
-    for (const width of [375, 320]) {
-      await page.setViewportSize({ width, height: 720 });
-      await eventually(async () => {
+for (const width of [320, 375]) {
+  test(`panels fit ${width} px`, { viewport: { width, height: 720 }, hasTouch: true },
+    async ({ open, app, page }) => {
+      for (const [scenario, title] of SHOWN) {
+        await open({ hash: `#/g/${scenario}` });
+        await inspect(app);
+        await panel(app, title).locator('svg[role=group]').waitFor();
         const wide = await page.evaluate(() => document.documentElement.scrollWidth);
         assert.ok(wide <= width, `${title}: ${wide} px wide`);
         // The text is not scaled down: the drawing was made for this width.
         const scale = await panel(app, title).locator('svg[role=group]').evaluate((drawing) =>
           drawing.getBoundingClientRect().width / drawing.viewBox.baseVal.width);
-        assert.ok(scale > 0.99, `${title} at ${width} px: ${scale}`);
-      });
-    }
-  }
-});
+        assert.ok(scale > 0.99, `${title}: ${scale}`);
+      }
+    });
+}
