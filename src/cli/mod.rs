@@ -4,7 +4,6 @@
 //! a line on standard error for each error; 3: undecided. `docs/command-line.md` is the manual.
 
 mod anomalies;
-mod answers;
 mod bench;
 mod check;
 mod completions;
@@ -27,6 +26,7 @@ mod placement;
 mod modules;
 mod progress;
 mod properties;
+mod resilience;
 mod run;
 mod site;
 mod sweep;
@@ -62,8 +62,8 @@ enum Command {
     List(list::Options),
     Run(run::Options),
     Sweep(sweep::Options),
-    BreakingPoint(answers::breaking_point::Options),
-    SingleFaults(answers::single_faults::Options),
+    BreakingPoint(resilience::breaking_point::Options),
+    SingleFaults(resilience::single_faults::Options),
     Trace(trace::Options),
     Draw(draw::Options),
     Import(import::Options),
@@ -145,8 +145,8 @@ impl Command {
             Command::List(options) => list::run(options, out),
             Command::Run(options) => run::run(options, out),
             Command::Sweep(options) => sweep::run(options, out),
-            Command::BreakingPoint(options) => answers::breaking_point::run(options, out),
-            Command::SingleFaults(options) => answers::single_faults::run(options, out),
+            Command::BreakingPoint(options) => resilience::breaking_point::run(options, out),
+            Command::SingleFaults(options) => resilience::single_faults::run(options, out),
             Command::Trace(options) => trace::run(options, out),
             Command::Draw(options) => draw::run(options, out),
             Command::Import(options) => import::run(options, out),

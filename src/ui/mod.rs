@@ -19,7 +19,6 @@ pub mod keys;
 pub mod panel_view;
 
 pub mod actions;
-pub mod answers;
 mod author;
 pub mod branches;
 pub mod caption;
@@ -39,6 +38,7 @@ pub mod progress;
 pub mod properties;
 pub mod regions;
 pub mod request;
+pub mod resilience;
 pub mod rules;
 pub mod script;
 pub mod share;
@@ -90,7 +90,7 @@ pub fn main() {
         return spawn_local(async {
             match load::is_sweep(&worker) {
                 true => load::serve(worker).await,
-                false if answers::is_question(&worker) => answers::serve(worker).await,
+                false if resilience::is_question(&worker) => resilience::serve(worker).await,
                 false if code::is_trial(&worker) => code::serve(worker).await,
                 false => find::serve(worker).await,
             }

@@ -7,13 +7,13 @@ use crate::on_demand::{Part, part};
 use crate::player::panes::Tab;
 use crate::player::scene::Scene;
 use crate::player::shell::Shell;
-use crate::ui::answers::{Goals, Questions};
 use crate::ui::components::loading::{Need, use_part};
 use crate::ui::design::bar::Bar;
 use crate::ui::design::form::Form;
 use crate::ui::design::handles::Handles;
 use crate::ui::design::rate::set_rate;
 use crate::ui::request::TraceButton;
+use crate::ui::resilience::{Goals, Questions};
 use crate::ui::state::store::{Store, View};
 
 /// A place in the page.

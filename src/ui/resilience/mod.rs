@@ -30,7 +30,7 @@ struct Functions {
 }
 
 static PART: Part<Functions> = part!(
-    answers,
+    resilience,
     Functions,
     Functions {
         render: |view, question| html! { <Asking key={question as usize} {view} {question} /> },
