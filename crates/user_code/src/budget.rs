@@ -1,4 +1,4 @@
-//! The limits of a node over many events. The guest limits each single one.
+//! The limits of a node over many events. The sandbox limits each single one.
 
 use interleave_model::types::{SECOND, Time};
 use interleave_sandbox::FUEL_PER_EVENT;

@@ -20,7 +20,7 @@ pub const VALUES: &str = "values";
 pub const READY: &str = "ready";
 /// The shown value that is the role on the card.
 const ROLE: &str = "role";
-/// A value that the guest adds for the inspector.
+/// A value that the sandbox adds for the inspector.
 const OPEN_RPCS: &str = "open rpcs";
 
 /// The most characters of a name or a chip, of a line, and of a body in the inspector.

@@ -19,7 +19,7 @@ mod topology;
 mod workloads;
 
 pub use checks::{COST, COUNTED_CALLS};
-use engine::Own;
+use engine::UserCode;
 use interleave_entry::{Family, Listing, WorkloadInfo, location};
 use interleave_model::spec::KeyValue;
 use interleave_model::spec::workloads::{
@@ -32,11 +32,12 @@ pub use {display::READY, tables::Timer, workloads::consistency_of};
 
 macro_rules! listings {
     ($($name:ident: $workload:ty),*) => {
-        &[$(Listing::of::<Own<$workload>>(
+        &[$(Listing::of::<UserCode<$workload>>(
             Family::Communication,
             location!(
                 user_code as $name,
-                interleave_entry::Entry::of::<Own<$workload>>().with_workload(&const { info_of::<$workload>() })
+                interleave_entry::Entry::of::<UserCode<$workload>>()
+                    .with_workload(&const { info_of::<$workload>() })
             ),
         )),*]
     };

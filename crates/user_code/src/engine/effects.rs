@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use serde_json::Value as Json;
 
-use super::Own;
+use super::UserCode;
 use crate::body::{Body, definite, shortened};
 use crate::budget::{Expense, Limits};
 use crate::node::{Life, Msg, State};
@@ -23,7 +23,7 @@ pub const SETUP: &str = "c0";
 const IDS_PER_LIFE: u64 = 1_000_000;
 /// This much fuel takes about as long as an ordinary event of the kernel.
 const FUEL_PER_EFFORT: u64 = 200;
-/// The effort of getting an event into the guest, or an effect out of it.
+/// The effort of getting an event into the sandbox, or an effect out of it.
 pub const CROSSING: u64 = 20;
 /// The effort of giving a node its interpreter.
 const START: u64 = 1_000;
@@ -33,9 +33,9 @@ pub const NAME_MAX: usize = 30;
 
 /// A node during an event.
 pub struct Host<'a, 'cx, W: Workload> {
-    pub own: &'a Own<W>,
+    pub protocol: &'a UserCode<W>,
     pub state: &'a mut State,
-    pub cx: &'a mut Cx<'cx, Own<W>>,
+    pub cx: &'a mut Cx<'cx, UserCode<W>>,
     /// The line of the code whose effect is being applied.
     line: Option<u32>,
 }
@@ -43,12 +43,12 @@ pub struct Host<'a, 'cx, W: Workload> {
 impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
     /// Handles an event. An error ends the run.
     pub fn run(
-        own: &'a Own<W>,
+        protocol: &'a UserCode<W>,
         state: &'a mut State,
-        cx: &'a mut Cx<'cx, Own<W>>,
+        cx: &'a mut Cx<'cx, UserCode<W>>,
         event: impl FnOnce(&mut Self) -> Result<(), String>,
     ) {
-        let mut host = Host { own, state, cx, line: None };
+        let mut host = Host { protocol, state, cx, line: None };
         if let Err(message) = event(&mut host) {
             host.state.fault.get_or_insert(Fault { message, line: host.line, column: None });
             host.cx.halt();
@@ -61,11 +61,12 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
         self.cx.spend(START);
         let [high, low] = [(); 2].map(|()| u64::from(self.cx.choose(u32::MAX)));
         let seed = high << 32 | low;
-        if let Some(program) = &self.own.program {
+        if let Some(program) = &self.protocol.program {
             return self.launch(program, seed);
         }
-        let ids =
-            Vec::from_iter((0..self.own.terms.peers).map(|it| self.cx.names().name(NodeId(it))));
+        let ids = Vec::from_iter(
+            (0..self.protocol.terms.peers).map(|it| self.cx.names().name(NodeId(it))),
+        );
         let mut disk = self.state.disk.entries().map(|(key, value)| (&**key, &**value));
         let boot = Boot {
             id: &ids[self.cx.me().index()],
@@ -75,11 +76,11 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
             first_msg_id: self.state.lives * IDS_PER_LIFE + 1,
             clocks: self.clocks(),
         };
-        let (process, turn) = Process::start(&self.own.code, boot);
+        let (process, turn) = Process::start(&self.protocol.code, boot);
         self.state.process = Some(Life::Code(process));
         self.state.lives += 1;
         self.apply(&turn)?;
-        match W::introduction(&self.own.params, &ids) {
+        match W::introduction(&self.protocol.params, &ids) {
             Some(body) => self.handle(Input::Message { src: SETUP, body: &body.to_string() }),
             None => Ok(()),
         }
@@ -119,7 +120,8 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
     }
 
     pub fn charge(&mut self, expense: Expense) -> Result<(), String> {
-        let limits = if self.own.program.is_some() { Limits::OF_PROGRAMS } else { Limits::OF_CODE };
+        let limits =
+            if self.protocol.program.is_some() { Limits::OF_PROGRAMS } else { Limits::OF_CODE };
         self.state.budget.charge(expense, self.cx.true_time(), self.cx.servers(), &limits)
     }
 
@@ -170,7 +172,7 @@ impl<'a, 'cx, W: Workload> Host<'a, 'cx, W> {
     }
 
     fn send(&mut self, dest: &str, body: &Rc<str>) -> Result<(), String> {
-        let (names, peers, store) = (self.cx.names(), self.own.terms.peers, Store::find(dest));
+        let (names, peers, store) = (self.cx.names(), self.protocol.terms.peers, Store::find(dest));
         let to = match names.find(dest) {
             Some(client) if names.is_client(client) => {
                 return self.answer(client, &Body::checked(body)?);

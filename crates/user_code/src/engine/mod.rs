@@ -30,7 +30,7 @@ use interleave_sim::verdict::Verdicts;
 
 /// The code and the settings.
 #[derive(Clone)]
-pub struct Own<W> {
+pub struct UserCode<W> {
     code: Program,
     /// The hash and the arguments of the program that runs in place of the code.
     program: Option<Rc<(String, Vec<String>)>>,
@@ -39,10 +39,16 @@ pub struct Own<W> {
     workload: PhantomData<W>,
 }
 
-impl<W: Workload> Own<W> {
-    fn with_code(params: &Params, code: &str) -> Own<W> {
+impl<W: Workload> UserCode<W> {
+    fn with_code(params: &Params, code: &str) -> UserCode<W> {
         let (code, terms) = (Program::new(code), W::terms(params));
-        Own { code, program: None, params: Rc::new(params.clone()), terms, workload: PhantomData }
+        UserCode {
+            code,
+            program: None,
+            params: Rc::new(params.clone()),
+            terms,
+            workload: PhantomData,
+        }
     }
 
     /// The id by which the nodes know each other.
@@ -58,15 +64,15 @@ impl<W: Workload> Own<W> {
     }
 }
 
-impl<W: Workload> Protocol for Own<W> {
+impl<W: Workload> Protocol for UserCode<W> {
     const INFO: &'static Info = W::PROTOCOL;
     const RETRIES: bool = false;
     const COUNTS_LOST_DISKS: bool = true;
     const TOPICS: &'static [&'static str] = &[display::VALUES];
     const PICTURES: &'static [StagePart] = &[StagePart::Picture(checks::COST)];
     const HOSTING: Option<Hosting<Self>> = Some(Hosting {
-        observe_call: |own, monitor, call, truth, verdicts| {
-            monitor.observe((&own.params, own.terms), call, truth, verdicts);
+        observe_call: |protocol, monitor, call, truth, verdicts| {
+            monitor.observe((&protocol.params, protocol.terms), call, truth, verdicts);
         },
         complete: W::complete,
         understand: W::understand,
@@ -78,13 +84,13 @@ impl<W: Workload> Protocol for Own<W> {
     type Service = W;
     type Monitor = Unhashed<Monitor<W>>;
 
-    fn new(params: &Params) -> Own<W> {
-        Own::with_code(params, "")
+    fn new(params: &Params) -> UserCode<W> {
+        UserCode::with_code(params, "")
     }
 
-    fn of_setup(setup: &Setup) -> Own<W> {
+    fn of_setup(setup: &Setup) -> UserCode<W> {
         let program = setup.program().map(|it| Rc::new((it.hash.into(), it.arguments.into())));
-        Own { program, ..Own::with_code(&setup.params, setup.code().unwrap_or_default()) }
+        UserCode { program, ..UserCode::with_code(&setup.params, setup.code().unwrap_or_default()) }
     }
 
     fn init(&self, me: NodeId) -> State {

@@ -41,7 +41,7 @@ impl<W: Workload> Host<'_, '_, W> {
     /// Starts the program, and sends it `init`.
     pub fn launch(&mut self, program: &(String, Vec<String>), seed: u64) -> Result<(), String> {
         let (program, arguments) = program.clone();
-        let (node, nodes) = (self.cx.me().index(), self.own.terms.peers as usize);
+        let (node, nodes) = (self.cx.me().index(), self.protocol.terms.peers as usize);
         let running = Running::new(Launch { program, arguments, node, nodes, seed });
         let running = running.ok_or("its program is not at hand")?;
         let hosted = Hosted { running, inputs: 0, owes: None, held: Vec::new(), answered: None };
@@ -122,7 +122,7 @@ impl<W: Workload> Host<'_, '_, W> {
 
     fn go_on_after(&mut self, answered: &str) -> Result<(), String> {
         self.cx.cancel_timer(Timer::Setup);
-        match W::introduction(&self.own.params, &self.ids()).filter(|_| answered == INIT) {
+        match W::introduction(&self.protocol.params, &self.ids()).filter(|_| answered == INIT) {
             Some(body) => self.ask(TOPOLOGY, &body),
             None => {
                 let held = mem::take(&mut self.hosted().held);
@@ -165,7 +165,8 @@ impl<W: Workload> Host<'_, '_, W> {
         if dest == SETUP {
             return self.answer_to_setup(body);
         }
-        let (names, peers, store) = (self.cx.names(), self.own.terms.peers, Store::find(&dest));
+        let (names, peers, store) =
+            (self.cx.names(), self.protocol.terms.peers, Store::find(&dest));
         let to = match store {
             Some(_) if peers < names.servers => NodeId(peers),
             Some(_) => return Err(format!("`{dest}` needs the setting `services=on`")),
@@ -197,7 +198,7 @@ impl<W: Workload> Host<'_, '_, W> {
 
     /// Returns the node or client that programs know by an id.
     fn find(&self, id: &str, preposition: &str) -> Result<NodeId, String> {
-        let (names, last) = (self.cx.names(), NodeId(self.own.terms.peers - 1));
+        let (names, last) = (self.cx.names(), NodeId(self.protocol.terms.peers - 1));
         let found = names.find(id).filter(|it| *it < last || names.is_client(*it));
         found.or((id == Cast::NODE_ZERO).then_some(last)).ok_or_else(|| {
             let id = shortened(id, NAME_MAX);
@@ -206,11 +207,11 @@ impl<W: Workload> Host<'_, '_, W> {
     }
 
     fn own_id(&self) -> String {
-        self.own.id_of(self.cx.me(), self.cx.names())
+        self.protocol.id_of(self.cx.me(), self.cx.names())
     }
 
     fn ids(&self) -> Vec<String> {
-        (0..self.own.terms.peers).map(|number| format!("n{number}")).collect()
+        (0..self.protocol.terms.peers).map(|number| format!("n{number}")).collect()
     }
 
     fn hosted(&mut self) -> &mut Hosted {

@@ -33,7 +33,7 @@ const SHORT: usize = 10;
 const SHRUNK_MAX: u32 = 5;
 /// A counterexample keeps this many nodes with code, so that it still has a majority and a minority.
 const FEWEST_PEERS: u32 = 3;
-/// The mean effort of a run at which the gauntlet gives up: about a second.
+/// The mean effort of a run at which the trial gives up: about a second.
 const EFFORT_PER_RUN: u64 = 1_000_000;
 /// The first runs may use the effort of this many more, and so may the search for a smaller failure.
 const ADVANCE: u64 = 20;
