@@ -21,6 +21,8 @@ pub struct CargoTool {
     pub version: &'static str,
     /// Options of `cargo install` that select the features and programs we need.
     features: &'static [&'static str],
+    /// The libraries in which it spends its time on every build of the page. Only these are optimized.
+    hot: &'static [&'static str],
     /// How long compiling takes on one core, in minutes.
     minutes: usize,
     /// True if conda-forge has a build of this version, under the name of the crate.
@@ -33,6 +35,7 @@ pub const TRUNK: CargoTool = CargoTool {
     version: "0.21.14",
     // Without TLS: Trunk downloads nothing, and serves only this machine.
     features: &["--no-default-features"],
+    hot: &[],
     minutes: 5,
     on_conda_forge: true,
 };
@@ -44,7 +47,8 @@ pub const WASM_BINDGEN: CargoTool = CargoTool {
     version: "0.2.129",
     // TLS is for its test runner alone.
     features: &["--no-default-features", "--bin", "wasm-bindgen"],
-    minutes: 3,
+    hot: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
+    minutes: 4,
     on_conda_forge: false,
 };
 
@@ -54,6 +58,7 @@ pub const WASM_SPLIT: CargoTool = CargoTool {
     package: "wasm_split_cli_support",
     version: "0.2.4",
     features: &["--features", "build-binary"],
+    hot: &[],
     minutes: 1,
     on_conda_forge: false,
 };
@@ -64,6 +69,7 @@ pub const MUTANTS: CargoTool = CargoTool {
     package: "cargo-mutants",
     version: "27.1.0",
     features: &[],
+    hot: &[],
     minutes: 2,
     on_conda_forge: false,
 };
@@ -79,7 +85,7 @@ pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 /// How long the first development build of the page takes on one core, with all its libraries, in minutes.
 const PAGE_MINUTES: usize = 5;
 
-/// Settings that halve the time of `cargo install`. The tools are fast enough without optimization.
+/// Settings that halve the time of `cargo install`.
 const QUICK_BUILD: [(&str, &str); 5] = [
     ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0"),
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
@@ -139,6 +145,9 @@ fn compile(tools: &[&CargoTool], home: &Path) -> Result<(), Failure> {
         let mut install = Command::new("cargo");
         install.args(["install", "--locked", "--version", tool.version, tool.package]);
         install.args(tool.features).arg("--root").arg(tool.root(home));
+        for library in tool.hot {
+            install.arg(format!("--config=profile.release.package.{library}.opt-level=2"));
+        }
         run::run(install.env("CARGO_TARGET_DIR", &shared).envs(QUICK_BUILD))?;
     }
     fs::remove_dir_all(&shared)
