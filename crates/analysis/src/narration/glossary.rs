@@ -42,13 +42,13 @@ pub fn all() -> &'static [Term] {
 /// text. Only the first use of each term is reported.
 pub fn terms_in(text: &str, family: Family) -> Vec<(Range<usize>, &'static Term)> {
     let mut found: Vec<(Range<usize>, &'static Term)> = Vec::new();
+    let terms = Vec::from_iter(TERMS.iter().filter(|term| term.is_of(family)));
     let mut from = 0;
-    for (at, _) in text.char_indices() {
-        if at < from || !is_boundary(text, at) {
+    for (at, letter) in text.char_indices() {
+        if at < from || letter == ' ' || !is_boundary(text, at) {
             continue;
         }
-        let terms = TERMS.iter().filter(|term| term.is_of(family));
-        let matches = terms.filter_map(|term| Some((length_at(text, at, term)?, term)));
+        let matches = terms.iter().filter_map(|&term| Some((length_at(text, at, term)?, term)));
         let Some((length, term)) = matches.max_by_key(|(length, _)| *length) else { continue };
         from = at + length;
         if found.iter().all(|(_, known)| *known != term) {
@@ -74,15 +74,18 @@ pub fn parts(text: &str, family: Family) -> Vec<(&str, Option<&'static Term>)> {
 
 /// Returns the length of the longest form of a term that begins at that place of a text.
 fn length_at(text: &str, at: usize, term: &Term) -> Option<usize> {
-    let forms = std::iter::once(&term.name).chain(term.forms);
-    let lengths = forms.flat_map(|form| {
+    let mut longest = None;
+    for form in std::iter::once(&term.name).chain(term.forms) {
         let end = at + form.len();
-        let same = text.get(at..end).is_some_and(|found| found.eq_ignore_ascii_case(form));
-        let plural = same && text[end..].starts_with('s');
-        let ends = [same.then_some(end), plural.then_some(end + 1)];
-        ends.into_iter().flatten().filter(|&end| is_boundary(text, end)).map(|end| end - at)
-    });
-    lengths.max()
+        if !text.get(at..end).is_some_and(|found| found.eq_ignore_ascii_case(form)) {
+            continue;
+        }
+        let is_plural = text[end..].starts_with('s') && is_boundary(text, end + 1);
+        if is_plural || is_boundary(text, end) {
+            longest = longest.max(Some(form.len() + usize::from(is_plural)));
+        }
+    }
+    longest
 }
 
 /// Returns true if no word stretches across that place of a text.
