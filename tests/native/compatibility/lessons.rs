@@ -7,7 +7,7 @@ use std::path::Path;
 
 use interleave::lesson::export::{self, Source};
 use interleave::lesson::judge::Condition;
-use interleave::lesson::{self, Answers, Step, Task, grade, hand_in, library, link, own};
+use interleave::lesson::{self, Answers, Task, grade, hand_in, library, link, own};
 use interleave::scenario::parse;
 use serde_json::Value;
 
@@ -25,20 +25,10 @@ fn files(release: &str) -> Vec<(String, String)> {
     links(&format!("lessons/{release}")).into_iter().map(file).collect()
 }
 
-#[test]
-fn every_released_lesson_file_without_code_passes_check_and_gets_a_link() {
-    released_lessons_open(false);
-}
-
-/// The review of a code task tries many random runs, so this takes minutes.
-#[test]
-fn every_released_lesson_file_with_code_passes_check_and_gets_a_link() {
-    released_lessons_open(true);
-}
-
 /// Gives every lesson file to the page's reader and export, to `check` and to `link`. The page's
 /// Share refuses the same lessons as `link`.
-fn released_lessons_open(with_code: bool) {
+#[test]
+fn every_released_lesson_file_passes_check_and_gets_a_link() {
     let mut wrong = Vec::new();
     for release in RELEASES.iter().filter(|release| release.lessons > 0) {
         let files = files(release.commit);
@@ -46,11 +36,6 @@ fn released_lessons_open(with_code: bool) {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(release.commit);
         fs::create_dir_all(&folder).expect("a writable folder");
         for (id, text) in files {
-            let has_code =
-                own::read(&text).is_ok_and(|it| it.steps.iter().any(Step::has_code_task));
-            if has_code != with_code {
-                continue;
-            }
             let file = folder.join(format!("{id}.md"));
             fs::write(&file, &text).expect("a writable folder");
             if let Err(why) = opens(&id, &text, file.to_str().expect("a path in UTF-8")) {

@@ -3,15 +3,10 @@
 use super::suite::Suite;
 use super::{cargo, command};
 use crate::run::{self, Failure};
+use crate::tools::WASM_TARGET;
 use std::fs;
 
 /// Each with its name and the arguments of `cargo clippy`.
-const CLIPPY: [(&str, &str); 2] = [
-    ("lints", "--workspace --all-targets"),
-    // The guard of the Rust interface has checks that only this target compiles.
-    ("lints of the page", "--target=wasm32-unknown-unknown --lib --bins --test=public_api"),
-];
-
 const MORE_CLIPPY: [(&str, &str); 2] = [
     // No other crate has code for this feature.
     ("lints with Wasmtime", "--package=interleave-sandbox --features=wasmtime --all-targets"),
@@ -51,20 +46,28 @@ pub fn run(suite: &mut Suite) {
         };
         suite.step(name, || run::run(command(linter, &[]).args(files_in(language)?)));
     }
-    run_clippy(suite, &CLIPPY);
+    run_clippy(suite, "lints", "--workspace --all-targets");
+}
+
+/// Uses the macros that the development page has compiled. The guard of the Rust interface has checks
+/// that only this target compiles.
+pub fn run_for_page(suite: &mut Suite) {
+    let arguments =
+        format!("--profile=page-dev --target={WASM_TARGET} --lib --bins --test=public_api");
+    run_clippy(suite, "lints of the page", &arguments);
 }
 
 pub fn run_more(suite: &mut Suite) {
-    run_clippy(suite, &MORE_CLIPPY);
+    for (name, arguments) in MORE_CLIPPY {
+        run_clippy(suite, name, arguments);
+    }
     let mut doc = cargo(&["doc", "--locked", "--workspace", "--no-deps", "--lib"]);
     suite.run("API docs", doc.env("RUSTDOCFLAGS", "-Dwarnings"));
 }
 
-fn run_clippy(suite: &mut Suite, steps: &[(&str, &str)]) {
-    for (name, arguments) in steps {
-        let mut clippy = cargo(&["clippy", "--locked"]);
-        suite.run(name, clippy.args(arguments.split(' ')).args(["--", "-Dwarnings"]));
-    }
+fn run_clippy(suite: &mut Suite, name: &str, arguments: &str) {
+    let mut clippy = cargo(&["clippy", "--locked"]);
+    suite.run(name, clippy.args(arguments.split(' ')).args(["--", "-Dwarnings"]));
 }
 
 /// Returns the project's files in a language, also those that are not yet committed.

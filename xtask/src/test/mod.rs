@@ -44,6 +44,9 @@ pub fn test(arguments: Arguments) -> Result<(), Stop> {
                 (Some(tests), Some(tools)) => tests.build_page(tools, &mut lane),
                 _ => true,
             };
+            if plan.has(Part::Lints) {
+                lints::run_for_page(&mut lane);
+            }
             (lane, is_built)
         });
         if plan.has(Part::Lints) {
@@ -67,6 +70,8 @@ fn cargo(arguments: &[&str]) -> Command {
     let mut command = command("cargo", arguments);
     // The suite builds each target once, and an incremental build takes longer for that.
     command.env("CARGO_INCREMENTAL", "0");
+    // As in a release. Nothing is inlined across units, so more of them give slower tests.
+    command.env("CARGO_PROFILE_TEST_CODEGEN_UNITS", "2");
     command
 }
 

@@ -5,10 +5,7 @@ use super::suite::Suite;
 use super::tally::native_tally;
 use super::{cargo, command};
 use crate::run;
-use std::path::{Path, PathBuf};
-
-/// Optimizes like a release, and checks for overflows.
-const OPTIMIZED: &str = "suite";
+use std::path::PathBuf;
 
 /// The tests that take long or need Go, as filters for their names. Only the part `long` runs them.
 const SLOW: &[&str] = &[
@@ -30,7 +27,6 @@ const SLOW: &[&str] = &[
     "every_lesson_of_the_course_can_be_handed_in",
     "every_machine_and_region_is_lost_in_turn",
     "every_offer_and_every_form_parses_and_runs",
-    "every_released_lesson_file_with_code",
     "every_starting_code_fails_and_every_solution_passes",
     "every_step_is_one_event_and_can_be_taken_back",
     "explore::claims::a_lease_expires",
@@ -65,7 +61,7 @@ const SLOW: &[&str] = &[
 
 /// The slow guards of what people have stored. The part `release` runs them in place of `native`.
 const SLOW_GUARDS: &[&str] =
-    &["every_released_lesson_file_without_code", "every_released_result_link_gets_the_same_marks"];
+    &["every_released_lesson_file_passes_check", "every_released_result_link_gets_the_same_marks"];
 
 /// A test of this program that compiles the project once more.
 const MUTANTS_COMPILE: &str = "the_crates_of_all_engines_compile";
@@ -94,7 +90,7 @@ pub fn run(plan: &Plan, suite: &mut Suite) {
         }
         tests.env("INTERLEAVE_MUTATIONS", "3000");
         suite.tests("unit and native tests", &mut tests, native_tally);
-        run_program(suite, &program(), &SHORT_RUNS);
+        run_program(suite, &SHORT_RUNS);
     }
     if plan.has(Part::Long) {
         // It has the slow guards too.
@@ -105,18 +101,18 @@ pub fn run(plan: &Plan, suite: &mut Suite) {
     }
 }
 
-/// The command line as the tests build it, with the default features.
+/// The command line as the tests have built it last.
 pub fn program() -> PathBuf {
     run::program("debug")
 }
 
 /// These run the user's code with the compiling runtime, which saves more time than its build takes.
 fn long(suite: &mut Suite) {
-    let targets = ["--profile", OPTIMIZED, "--features=wasmtime", "--test=*"];
-    if build(suite, "optimized build with Wasmtime", &targets) {
+    let targets = ["--workspace", "--features=wasmtime", "--test=*"];
+    if build(suite, "build with Wasmtime", &targets) {
         let mut tests = cargo(&["test", "--locked", "--no-fail-fast"]);
         suite.tests("native tests with the slow ones", tests.args(targets), native_tally);
-        run_program(suite, &run::program(OPTIMIZED), &LONG_RUNS);
+        run_program(suite, &LONG_RUNS);
     }
     let mut test = cargo(&["test", "--locked", "--package=xtask", MUTANTS_COMPILE]);
     suite.tests("crates for mutation testing", &mut test, native_tally);
@@ -127,9 +123,9 @@ fn build(suite: &mut Suite, name: &str, targets: &[&str]) -> bool {
     suite.run(name, cargo(&["test", "--locked", "--no-run"]).args(targets))
 }
 
-fn run_program(suite: &mut Suite, program: &Path, runs: &[(&str, &str)]) {
+fn run_program(suite: &mut Suite, runs: &[(&str, &str)]) {
     for (name, arguments) in runs {
         let arguments = Vec::from_iter(arguments.split(' '));
-        suite.run(name, &mut command(&program.to_string_lossy(), &arguments));
+        suite.run(name, &mut command(&program().to_string_lossy(), &arguments));
     }
 }

@@ -18,7 +18,7 @@ pub enum Part {
     Release,
     /// Every test of the release page, in all browsers.
     Browsers,
-    /// An optimized build with Wasmtime: long fuzzing, and the native tests with the slow ones.
+    /// A build with Wasmtime: long fuzzing, and the native tests with the slow ones.
     Long,
 }
 
