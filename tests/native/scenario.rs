@@ -113,6 +113,12 @@ const FAULTS: &[(&str, &[&str])] = &[
     ("expect by 1s c1.don = 1", &["column 17", "did you mean `done`"]),
     ("expect by 1s n1 answer 1 = ok", &["column 14", "only clients get answers"]),
     ("expect from 2s to 1s n1 up", &["column 19", "before the start"]),
+    ("at 1s drop n1 > n1", &["column 17", "from one node to another"]),
+    ("at 1s c1 put x \"\"", &["column 16", "must not be empty"]),
+    ("expect by 1s c1 role leader", &["column 14", "a client has no role"]),
+    ("given n1 group a", &["column 10", "a line of its own"]),
+    ("given n1 region a", &["column 10", "a line of its own"]),
+    ("say 1s \"a](see:n1\"", &["column 8", "a mark is incomplete"]),
     ("a\u{7}b", &["column 2", "control character"]),
 ];
 
@@ -124,6 +130,40 @@ fn every_error_is_reported_at_its_position() {
         for part in *expected {
             assert!(message.contains(part), "{line}\n{message}\nlacks: {part}");
         }
+    }
+}
+
+/// A line with `@` for a value, the last value that the manual allows, and the first that it does not.
+const LIMITS: &[(&str, &str, &str)] = &[
+    ("at @ crash n1", "10s", "10000001us"),
+    ("say @ \"late\"", "10s", "10000001us"),
+    ("expect by @ n1 up", "10s", "10000001us"),
+    ("from 1s to @ drop n1 > n2", "10s", "10000001us"),
+    ("from 1s to @ drop n1 > n2", "1000001us", "1s"),
+    ("expect from 1s to @ n1 up", "1s", "999999us"),
+    ("show role from 1s until @", "1000001us", "1s"),
+    ("seed @", "18446744073709551615", "18446744073709551616"),
+    ("network delay=5ms..@", "5ms", "4999us"),
+    ("network delay=@", "14400s", "14400000001us"),
+    ("network loss=@", "100%", "100.0001%"),
+    ("clients timeout=@", "1us", "0us"),
+    ("at 1s crash @", "n1", "n0"),
+    ("at 1s crash @", "n3", "n4"),
+    ("at 1s @ put x 1", "c2", "c3"),
+    ("at 1s clock n1 drift=@", "500000ppm", "500001ppm"),
+    ("at 1s clock n1 drift=@", "-500000ppm", "-500001ppm"),
+    ("at 1s load @", "10000/s", "10001/s"),
+    ("at 1s load 1/s keys=@", "10000", "10001"),
+    ("at 1s load 1/s skew=@", "3", "3.01"),
+    ("at 1s serve n1 time=1ms queue=@", "10000", "10001"),
+    ("given c1 name @", "Abcdefghijklmnop", "Abcdefghijklmnopq"),
+];
+
+#[test]
+fn a_value_is_accepted_up_to_its_limit_and_no_further() {
+    for (line, last, beyond) in LIMITS {
+        good(&with_line(&line.replace('@', last)));
+        only_fault(&with_line(&line.replace('@', beyond)));
     }
 }
 
@@ -159,12 +199,19 @@ fn errors_in_the_head_are_reported_once() {
 fn limits_are_checked_before_anything_runs() {
     let long = format!("interleave 1\nraft\n{}", "#".repeat(MAX_TEXT));
     assert!(only_fault(&long).contains("at most 64 KiB"));
-    let many = format!("interleave 1\nraft\n{}", "at 1s heal\n".repeat(2_001));
-    assert!(only_fault(&many).contains("at most 2000 actions"));
-    let many = format!("interleave 1\nraft\n{}", "say 1s \"x\"\n".repeat(501));
-    assert!(only_fault(&many).contains("at most 500 `say` lines"));
-    let word = only_fault(&with_line(&format!("at 1s c1 put x {}", "y".repeat(201))));
-    assert!(word.contains("more than 200 characters"));
+    good(&long[..MAX_TEXT]);
+    let counts = [
+        ("at 1s heal\n", 2_000, "at most 2000 actions"),
+        ("say 1s \"x\"\n", 500, "at most 500 `say` lines"),
+        ("expect by 1s n1 up\n", 500, "at most 500 `expect` lines"),
+    ];
+    for (line, most, message) in counts {
+        good(&with_line(&line.repeat(most)));
+        assert!(only_fault(&with_line(&line.repeat(most + 1))).contains(message), "{line}");
+    }
+    let put = |length| with_line(&format!("at 1s c1 put x {}", "y".repeat(length)));
+    good(&put(200));
+    assert!(only_fault(&put(201)).contains("more than 200 characters"));
     let faults = parse(&format!("interleave 1\nraft\n{}", "bad\n".repeat(1_000))).diagnostics;
     assert_eq!(faults.len(), MAX_DIAGNOSTICS);
     let fault = &parse_bytes(b"interleave 1\nra\xfft\n").diagnostics[0];

@@ -169,6 +169,43 @@ mod tests {
         assert_eq!((lab.player.text(), lab.scene.digest), after);
     }
 
+    /// Tries every order of five steps. The model is a list of texts with a place in it.
+    #[test]
+    fn undo_and_redo_behave_as_in_a_text_editor() {
+        const STEPS: [&str; 4] = ["act early", "act late", "undo", "redo"];
+        for number in 0..STEPS.len().pow(5) {
+            let steps = [0, 2, 4, 6, 8].map(|shift| STEPS[(number >> shift) % 4]);
+            let mut lab = Lab::of(SILENT, "");
+            let (mut texts, mut place) = (vec![lab.player.text()], 0_usize);
+            for (nth, step) in steps.into_iter().enumerate() {
+                match step {
+                    "undo" => {
+                        lab.send(Command::Undo);
+                        place = place.saturating_sub(1);
+                    }
+                    "redo" => {
+                        lab.send(Command::Redo);
+                        place = (place + 1).min(texts.len() - 1);
+                    }
+                    _ => {
+                        let action = format!("link n1 > n2 delay={}ms", nth + 1);
+                        lab.seek_ms(450);
+                        lab.seek_ms(if step == "act early" { 150 } else { 350 });
+                        lab.take(&action);
+                        assert!(lab.player.text().contains(&action), "{steps:?}");
+                        place += 1;
+                        texts.truncate(place);
+                        texts.push(lab.player.text());
+                    }
+                }
+                assert_eq!(lab.player.text(), texts[place], "{steps:?}");
+                let UndoLabels { back, forth } = &lab.shell.undo;
+                assert_eq!(back.is_some(), place > 0, "{steps:?}");
+                assert_eq!(forth.is_some(), place + 1 < texts.len(), "{steps:?}");
+            }
+        }
+    }
+
     #[test]
     fn an_action_in_the_past_starts_a_branch_that_undo_keeps() {
         let mut lab = Lab::of(SILENT, "");
