@@ -46,6 +46,22 @@ fn every_released_lesson_file_passes_check_and_gets_a_link() {
     none("released lessons that do not open", &wrong);
 }
 
+/// The part of the test above that is quick without Wasmtime: `check` runs a code task many times.
+#[test]
+fn the_released_lesson_files_without_code_open() {
+    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("without-code.md");
+    for release in RELEASES.iter().filter(|release| release.lessons > 0) {
+        for (id, text) in files(release.commit) {
+            if own::read(&text).expect(&id).steps.iter().any(|step| step.has_code_task()) {
+                continue;
+            }
+            fs::write(&file, &text).expect("a writable folder");
+            let opened = opens(&id, &text, file.to_str().expect("a path in UTF-8"));
+            assert_eq!(opened, Ok(()), "{} {id}", release.commit);
+        }
+    }
+}
+
 fn opens(id: &str, text: &str, file: &str) -> Result<(), String> {
     if library::TEXTS.iter().all(|(known, _)| *known != id) {
         return Err("the course has lost this id".to_string());

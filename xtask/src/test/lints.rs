@@ -1,20 +1,11 @@
 //! The checks that read the source: formatting, lints, types and the API docs.
 
 use super::suite::Suite;
-use super::{cargo, command};
+use super::{cargo, command, nice_cargo};
 use crate::run::{self, Failure};
 use crate::tools::WASM_TARGET;
 use std::fs;
-
-/// Each with its name and the arguments of `cargo clippy`.
-const MORE_CLIPPY: [(&str, &str); 2] = [
-    // No other crate has code for this feature.
-    ("lints with Wasmtime", "--package=interleave-sandbox --features=wasmtime --all-targets"),
-    (
-        "lints of the search's benchmark",
-        "--manifest-path=benches/explore/Cargo.toml --target-dir=target/explore --all-targets",
-    ),
-];
+use std::process::Command;
 
 const SCRIPT_CHECKS: [(&str, &[&str]); 2] = [
     ("lints of the scripts", &["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]),
@@ -46,28 +37,34 @@ pub fn run(suite: &mut Suite) {
         };
         suite.step(name, || run::run(command(linter, &[]).args(files_in(language)?)));
     }
-    run_clippy(suite, "lints", "--workspace --all-targets");
+    suite.run("lints", &mut clippy(cargo, "--workspace --all-targets"));
 }
 
 /// Uses the macros that the development page has compiled. The guard of the Rust interface has checks
 /// that only this target compiles.
 pub fn run_for_page(suite: &mut Suite) {
-    let arguments =
-        format!("--profile=page-dev --target={WASM_TARGET} --lib --bins --test=public_api");
-    run_clippy(suite, "lints of the page", &arguments);
+    let page = format!("--profile=page-dev --target={WASM_TARGET} --lib --bins --test=public_api");
+    suite.run("lints of the page", &mut clippy(cargo, &page));
 }
 
 pub fn run_more(suite: &mut Suite) {
-    for (name, arguments) in MORE_CLIPPY {
-        run_clippy(suite, name, arguments);
-    }
-    let mut doc = cargo(&["doc", "--locked", "--workspace", "--no-deps", "--lib"]);
+    let bench =
+        "--manifest-path=benches/explore/Cargo.toml --target-dir=target/explore --all-targets";
+    suite.run("lints of the search's benchmark", &mut clippy(nice_cargo, bench));
+    let mut doc = nice_cargo(&["doc", "--locked", "--workspace", "--no-deps", "--lib"]);
     suite.run("API docs", doc.env("RUSTDOCFLAGS", "-Dwarnings"));
 }
 
-fn run_clippy(suite: &mut Suite, name: &str, arguments: &str) {
+/// Only the sandbox has code for this feature.
+pub fn run_with_wasmtime(suite: &mut Suite) {
+    let sandbox = "--package=interleave-sandbox --features=wasmtime --all-targets";
+    suite.run("lints with Wasmtime", &mut clippy(cargo, sandbox));
+}
+
+fn clippy(cargo: fn(&[&str]) -> Command, arguments: &str) -> Command {
     let mut clippy = cargo(&["clippy", "--locked"]);
-    suite.run(name, clippy.args(arguments.split(' ')).args(["--", "-Dwarnings"]));
+    clippy.args(arguments.split(' ')).args(["--", "-Dwarnings"]);
+    clippy
 }
 
 /// Returns the project's files in a language, also those that are not yet committed.

@@ -55,6 +55,9 @@ pub fn test(arguments: Arguments) -> Result<(), Stop> {
         if plan.has(Part::MoreLints) {
             lints::run_more(&mut suite);
         }
+        if plan.has(Part::Long) {
+            lints::run_with_wasmtime(&mut suite);
+        }
         native::run(&plan, &mut suite);
         let (lane, is_built) = page.join().expect("the build does not panic");
         suite.merge(lane);
@@ -67,7 +70,18 @@ pub fn test(arguments: Arguments) -> Result<(), Stop> {
 }
 
 fn cargo(arguments: &[&str]) -> Command {
-    let mut command = command("cargo", arguments);
+    for_suite(command("cargo", arguments))
+}
+
+/// For steps beside the release page. That takes longer, and leaves a core idle at its end.
+fn nice_cargo(arguments: &[&str]) -> Command {
+    if !cfg!(unix) {
+        return cargo(arguments);
+    }
+    for_suite(command("nice", &[&["-n", "19", "cargo"], arguments].concat()))
+}
+
+fn for_suite(mut command: Command) -> Command {
     // The suite builds each target once, and an incremental build takes longer for that.
     command.env("CARGO_INCREMENTAL", "0");
     // As in a release. Nothing is inlined across units, so more of them give slower tests.

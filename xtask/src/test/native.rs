@@ -3,7 +3,7 @@
 use super::plan::{Part, Plan};
 use super::suite::Suite;
 use super::tally::native_tally;
-use super::{cargo, command};
+use super::{cargo, command, nice_cargo};
 use crate::run;
 use std::path::PathBuf;
 
@@ -27,6 +27,7 @@ const SLOW: &[&str] = &[
     "every_lesson_of_the_course_can_be_handed_in",
     "every_machine_and_region_is_lost_in_turn",
     "every_offer_and_every_form_parses_and_runs",
+    "every_released_lesson_file_passes_check",
     "every_starting_code_fails_and_every_solution_passes",
     "every_step_is_one_event_and_can_be_taken_back",
     "explore::claims::a_lease_expires",
@@ -61,7 +62,7 @@ const SLOW: &[&str] = &[
 
 /// The slow guards of what people have stored. The part `release` runs them in place of `native`.
 const SLOW_GUARDS: &[&str] =
-    &["every_released_lesson_file_passes_check", "every_released_result_link_gets_the_same_marks"];
+    &["the_released_lesson_files_without_code", "every_released_result_link_gets_the_same_marks"];
 
 /// A test of this program that compiles the project once more.
 const MUTANTS_COMPILE: &str = "the_crates_of_all_engines_compile";
@@ -96,7 +97,7 @@ pub fn run(plan: &Plan, suite: &mut Suite) {
         // It has the slow guards too.
         long(suite);
     } else if is_built && plan.has(Part::Release) {
-        let mut tests = cargo(&["test", "--locked", "--workspace", "--test=native", "--"]);
+        let mut tests = nice_cargo(&["test", "--locked", "--workspace", "--test=native", "--"]);
         suite.tests("stored lessons and results", tests.args(SLOW_GUARDS), native_tally);
     }
 }

@@ -12,13 +12,13 @@ pub enum Part {
     Native,
     /// The main journeys through the page, in Chromium.
     Journeys,
-    /// The API docs, and the lints of code that a default build leaves out.
+    /// The API docs, and the lints of the search's benchmark.
     MoreLints,
     /// The release page with its budget, and what releases have promised of it.
     Release,
     /// Every test of the release page, in all browsers.
     Browsers,
-    /// A build with Wasmtime: long fuzzing, and the native tests with the slow ones.
+    /// A build with Wasmtime: its lints, long fuzzing, and the native tests with the slow ones.
     Long,
 }
 
