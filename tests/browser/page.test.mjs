@@ -120,7 +120,9 @@ journey('a link is cut one way from the inspector', async ({ open, app, page }) 
   await page.keyboard.press('l');
   await button(app, 'Cut this way').first().click();
   assert.equal(await app().locator('.way.cut').count(), 1);
-  assert.match(await app().locator('.inspect').innerText(), /cut: messages are lost/);
+  const [, there, back] = (await app().locator('.inspect').innerText()).split(/^n\d → n\d$/im);
+  assert.match(there, /state\s+cut: messages are lost/);
+  assert.match(back, /state\s+open/);
   assert.equal(await app().locator('.link.selected .one-way').count(), 1);
   await page.keyboard.press('x');
   assert.match(await app().locator('.link.selected').getAttribute('aria-label'), /, cut$/);

@@ -296,6 +296,19 @@ fn the_focused_point_stays_in_place() {
 }
 
 #[test]
+fn a_zoom_between_two_events_scales_their_distances_from_the_pointer() {
+    let mut trace = Endless { asked: 0 };
+    let mut camera = Camera { anchor: 5_300, x: 700.0, scale: 20.0, ..TO_SCALE };
+    let (mut window, mut columns, _) = look(&mut trace, &mut camera, 1_400.0);
+    let number = columns.nearest(300.0).expect("an event");
+    let pointer = columns.at(number).expect("in view") + 3.0;
+    camera.zoom(2.0, pointer, &columns);
+    camera.place(&mut window, &mut trace, &mut columns);
+    let distance = pointer - columns.at(number).expect("in view");
+    assert!((distance - 6.0).abs() < 0.01, "{distance}");
+}
+
+#[test]
 fn quiet_spans_are_short_where_events_count() {
     let mut trace = Endless { asked: 0 };
     let gap = |axis: Axis, trace: &mut Endless| {

@@ -42,3 +42,37 @@ pub fn elements(waiting: u32, late: u32, area: Area) -> Vec<Element> {
     out.push(if waiting == 0 { number.fill(Colour::Ink2) } else { number.bold() });
     out
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Shape;
+
+    /// The widths of the bar's pieces in a colour.
+    fn pieces(waiting: u32, late: u32, colour: Colour) -> Vec<f64> {
+        let area = Area { at: Point::new(0.0, 0.0), width: WIDTH, height: 16.0 };
+        let mut widths = Vec::new();
+        for element in elements(waiting, late, area) {
+            match element.shape {
+                Shape::Rect { width, .. } if element.fill == Some(colour) => widths.push(width),
+                _ => {}
+            }
+        }
+        widths
+    }
+
+    #[test]
+    fn each_late_job_of_a_short_queue_is_red() {
+        for late in 0..=3 {
+            assert_eq!(pieces(3, late, Colour::Violated).len(), late as usize);
+            assert_eq!(pieces(3, late, Colour::Leading).len(), 3 - late as usize);
+        }
+    }
+
+    #[test]
+    fn a_long_queue_is_red_by_the_share_of_its_late_jobs() {
+        let (timely, late) = (pieces(200, 50, Colour::Leading), pieces(200, 50, Colour::Violated));
+        assert_eq!((timely.len(), late.len()), (1, 1));
+        assert!((timely[0] - 3.0 * late[0]).abs() < 0.01, "{timely:?} {late:?}");
+    }
+}
