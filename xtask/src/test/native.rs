@@ -62,7 +62,10 @@ const SLOW: &[&str] = &[
 
 /// The slow guards of what people have stored. The part `release` runs them in place of `native`.
 const SLOW_GUARDS: &[&str] =
-    &["the_released_lesson_files_without_code", "every_released_result_link_gets_the_same_marks"];
+    &[LESSONS_WITHOUT_CODE, "every_released_result_link_gets_the_same_marks"];
+
+/// A part of the guard of all released lesson files, which `long` runs whole.
+const LESSONS_WITHOUT_CODE: &str = "the_released_lesson_files_without_code";
 
 /// A test of this program that compiles the project once more.
 const MUTANTS_COMPILE: &str = "the_crates_of_all_engines_compile";
@@ -112,7 +115,8 @@ fn long(suite: &mut Suite) {
     let targets = ["--workspace", "--features=wasmtime", "--test=*"];
     if build(suite, "build with Wasmtime", &targets) {
         let mut tests = cargo(&["test", "--locked", "--no-fail-fast"]);
-        suite.tests("native tests with the slow ones", tests.args(targets), native_tally);
+        tests.args(targets).args(["--", "--skip", LESSONS_WITHOUT_CODE]);
+        suite.tests("native tests with the slow ones", &mut tests, native_tally);
         run_program(suite, &LONG_RUNS);
     }
     let mut test = cargo(&["test", "--locked", "--package=xtask", MUTANTS_COMPILE]);
