@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { writeEditor, writeSearch } from './bundles.mjs';
 import { numberImports } from './imports.mjs';
 import { minified, packParts, UNPUBLISHED } from './parts.mjs';
-import { writeSite } from './site.mjs';
+import { cachedSite, makeSite, writeSite } from './site.mjs';
 import { writeStyles } from './styles.mjs';
 
 const page = process.env.TRUNK_STAGING_DIR;
@@ -66,6 +66,12 @@ if (url) {
   const site = ['run', '--quiet', '--locked', '--release', '--bin', 'interleave', '--', 'site', page, '--url', url];
   execFileSync('cargo', site, { stdio: ['ignore', 'inherit', 'inherit'], env });
 } else {
-  console.log(`${await writeSite(page, folder)} pages`);
+  const make = () => makeSite(page, name);
+  const template = readFileSync(join(page, 'index.html'), 'utf8').replaceAll(name, '');
+  // Trunk creates the folder before it compiles, so an edit during the build counts as a change.
+  const build = { root: '.', cache: join(target, 'site.cache'), template, begunMs: statSync(page).birthtimeMs };
+  const site = await (release ? make() : cachedSite(build, make));
+  writeSite(site, page, name);
+  console.log(`${site.pages} pages`);
 }
 rmSync(unpublished, { force: true });
