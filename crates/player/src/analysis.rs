@@ -302,11 +302,11 @@ pub fn perform(
             let message = match chain.last().filter(|_| chain.len() > 1) {
                 Some(root) => {
                     let root = player.teller().short(root);
-                    format!(
-                        "{} events led to event {}. It began with: {root}.",
-                        chain.len() - 1,
-                        first.step
-                    )
+                    let causes = match chain.len() - 1 {
+                        1 => "One event".to_string(),
+                        count => format!("{count} events"),
+                    };
+                    format!("{causes} led to event {}. It began with: {root}.", first.step)
                 }
                 None => format!("Event {} has no cause in the run.", first.step),
             };
@@ -378,4 +378,81 @@ pub fn node_of(scene: &Scene, selection: Option<Selection>) -> Option<NodeId> {
 pub fn marks(scene: &Scene) -> impl Iterator<Item = (u64, MarkKind)> {
     let worth = scene.marks.iter().filter(|mark| mark.kind != MarkKind::Client);
     worth.map(|mark| (mark.step, mark.kind))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::command::Command;
+    use crate::lab::Lab;
+    use crate::lab::testing::STORY;
+
+    /// n1 asks n2 (events 1 to 3), n3 (4 to 6) and n2 (8 to 10). Event 7 is the crash of n3.
+    fn played() -> Lab {
+        let mut lab = Lab::of(&format!("{STORY}at 250ms crash n3\n"), "");
+        lab.seek_ms(325);
+        lab
+    }
+
+    #[test]
+    fn a_filter_finds_the_events_that_fit_all_its_parts() {
+        let mut lab = played();
+        let cases = [
+            (Some(NodeId(1)), Kind::Any, "", vec![2, 9]),
+            (None, Kind::Message("Pong"), "", vec![3, 6, 10]),
+            (None, Kind::Message("Pong"), " FROM N3 ", vec![6]),
+            (Some(NodeId(2)), Kind::Fault, "", vec![7]),
+            (None, Kind::Any, "", vec![]),
+        ];
+        for (node, kind, text, steps) in cases {
+            lab.send(Command::Analysis(Request::Filter(Filter { node, kind, text: text.into() })));
+            assert_eq!((lab.shell().analysis.found, lab.read().found()), (steps.len(), &steps[..]));
+            assert!(!lab.read().needs_search());
+        }
+    }
+
+    #[test]
+    fn a_jump_goes_to_the_nearest_event_of_its_sort() {
+        let cases = [
+            (5, Jump::Kind, [2, 9]),
+            (6, Jump::Node, [4, 8]),
+            (5, Jump::Caption, [3, 10]),
+            // The first answer and the crash have marks.
+            (3, Jump::Mark, [3, 7]),
+            (7, Jump::Mark, [3, 7]),
+            (8, Jump::Mark, [7, 8]),
+        ];
+        for (from, jump, targets) in cases {
+            let reached = [false, true].map(|forward| {
+                let mut lab = played();
+                lab.send(Command::Seek(from));
+                lab.send(Command::Jump(jump, forward));
+                lab.scene().step
+            });
+            assert_eq!(reached, targets, "{jump:?} from {from}");
+        }
+    }
+
+    #[test]
+    fn an_explanation_has_the_causes_and_the_effects_of_an_event() {
+        let mut lab = played();
+        lab.send(Command::Analysis(Request::Why(Some(5))));
+        let Why { chain, effects } = &*lab.shell().analysis.why.clone().expect("an explanation");
+        let steps = |events: &[Rc<Event>]| Vec::from_iter(events.iter().map(|it| it.step));
+        assert_eq!((steps(chain), steps(effects)), (vec![5, 4, 1], vec![6]));
+        assert!(lab.shell().announcement.starts_with("2 events led to event 5."));
+        let because = describe::because(&chain[1], &chain[0], lab.scene().names);
+        assert_eq!(because, "n1 sent this Ping 10.0 ms earlier, when:");
+    }
+
+    #[test]
+    fn the_history_follows_the_run_and_has_a_verdict_while_it_rests() {
+        let mut lab =
+            Lab::of("interleave 1\nraft clients=1\nat 1s c1 put x 1\nat 2s c1 get x\n", "");
+        for (ms, calls) in [(1_500, 1), (2_500, 2), (0, 2)] {
+            lab.seek_ms(ms);
+            let history = lab.read().history();
+            assert_eq!((history.calls.len(), history.verdict.is_some()), (calls, true));
+        }
+    }
 }

@@ -194,3 +194,15 @@ pub fn highlight_targets(event: &Event, names: NodeNames) -> String {
         _ => here,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn times_have_the_digits_of_their_purpose() {
+        let all = |us| [clock(us), seconds(us), exact(us), millis(us)];
+        assert_eq!(all(1_050_607), ["1.050 s", "1.05 s", "1.050607 s", "1050.6 ms"]);
+        assert_eq!(all(2_000), ["0.002 s", "0.002 s", "0.002000 s", "2.0 ms"]);
+    }
+}

@@ -299,4 +299,27 @@ mod tests {
         assert_eq!(errors.len(), 1);
         assert!(errors[0].contains("`speed=inf`"), "{errors:?}");
     }
+
+    #[test]
+    fn each_switch_changes_its_own_value() {
+        type Change = fn(&mut Query);
+        let cases: [(&str, Change); 9] = [
+            ("loop=1", |it| it.looped = true),
+            ("edit=0", |it| it.edit = false),
+            ("links=0", |it| it.links = false),
+            ("keys=off", |it| it.keys = false),
+            ("api=1", |it| it.api = true),
+            ("autosize=1", |it| it.autosize = true),
+            ("motion=reduce", |it| it.reduced_motion = true),
+            ("layout=row&amp;palette=contrast", |it| (it.layout, it.palette) = ("row", "contrast")),
+            ("speed=100&poster=1.2s", |it| {
+                (it.speed, it.poster) = (Some(100.0), Some("1.2s".into()))
+            }),
+        ];
+        for (query, change) in cases {
+            let mut wanted = Query::parse("").0;
+            change(&mut wanted);
+            assert_eq!(Query::parse(query), (wanted, vec![]));
+        }
+    }
 }

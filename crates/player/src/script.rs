@@ -200,3 +200,36 @@ pub(super) fn new_lines(old: &str, new: &str) -> Vec<usize> {
     }
     fresh
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_present_lies_between_two_timed_lines() {
+        let text =
+            "interleave 1\nping\nat 2s heal\nsay 1s \"a\"\nat 1s heal\nfrom 2s to 3s drop n1 > n2";
+        let script = ParsedScript::read(text.into());
+        assert_eq!(script.present(0, false), (None, Some(3)));
+        assert_eq!(script.present(1_000_000, false), (None, Some(3)));
+        assert_eq!(script.present(1_000_000, true), (Some(4), Some(2)));
+        assert_eq!(script.present(2_000_001, true), (Some(5), None));
+    }
+
+    #[test]
+    fn suggestions_come_by_themselves_only_inside_a_word() {
+        let first = |line: &str, asked| {
+            let caret = (3, line.len() as u32 + 1);
+            let popup = suggestions_at(&format!("interleave 1\nping\n{line}"), caret, asked)?;
+            Some((popup.from, popup.words[popup.active].word.to_string()))
+        };
+        let crash = Some((7, "crash".to_string()));
+        assert_eq!([first("at 1s cra", false), first("at 1s crash", true)], [crash.clone(), crash]);
+        assert_eq!([first("at 1s ", false), first("at 1s crash", false)], [None, None]);
+    }
+
+    #[test]
+    fn a_moved_end_is_no_new_line() {
+        assert_eq!(new_lines("a\nb\nuntil 1s\n", "a\nx\nb\ny\nuntil 2s\n"), [1, 3]);
+    }
+}

@@ -172,3 +172,48 @@ pub fn compared(trace: &mut dyn Trace, one: u64, other: u64) -> String {
     let names = [format!("event {one}"), format!("event {other}")];
     format!("Event {one} and event {other}: {}.", explain(&first, &second, [&names[0], &names[1]]))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::command;
+    use crate::lab::Lab;
+    use crate::lab::testing::SILENT;
+
+    fn after(commands: &[Command]) -> Lab {
+        let mut lab = Lab::of(&format!("{SILENT}at 150ms n3 ask n2\n"), "");
+        lab.seek_ms(155);
+        commands.iter().for_each(|it| lab.send(command::Command::Diagram(it.clone())));
+        lab
+    }
+
+    #[test]
+    fn two_events_are_compared_by_their_vector_times() {
+        let told = |one, other| {
+            let lab = after(&[Command::Select(Some(one)), Command::Compare(Some(other))]);
+            lab.shell().announcement.to_string()
+        };
+        assert_eq!(told(3, 1), "Event 3 and event 1: event 1 happened before event 3.");
+        assert_eq!(told(3, 4), "Event 3 and event 4: concurrent: neither knew of the other.");
+    }
+
+    #[test]
+    fn the_selection_follows_the_run_until_it_is_cleared() {
+        let chosen = |lab: &Lab| (lab.shell().diagram.selected, lab.shell().diagram.compared);
+        for end in [Command::Select(None), Command::Toggle] {
+            let mut lab =
+                after(&[Command::Toggle, Command::Select(Some(4)), Command::Compare(Some(4))]);
+            lab.send(command::Command::Step(-2));
+            assert_eq!(chosen(&lab), (Some(2), Some(4)));
+            lab.send(command::Command::Diagram(end));
+            assert_eq!(chosen(&lab), (None, None));
+        }
+    }
+
+    #[test]
+    fn one_lane_stays_unfolded() {
+        let folds = [2, 2, 0, 1].map(Command::Fold);
+        assert_eq!(after(&folds).shell().diagram.folded, [2, 0]);
+        assert_eq!(after(&[Command::Fold(1), Command::Unfold]).shell().diagram.folded, [0; 0]);
+    }
+}

@@ -60,3 +60,14 @@ pub fn moved_caret(old: &str, new: &str, caret: usize) -> usize {
         false => (caret + new.chars().count()).saturating_sub(old.chars().count()).max(same),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_caret_stays_with_its_letter() {
+        assert_eq!([0, 1, 2, 3].map(|caret| moved_caret("abc", "aXYbc", caret)), [0, 1, 4, 5]);
+        assert_eq!([1, 2, 3, 4].map(|caret| moved_caret("aXYb", "ab", caret)), [1, 1, 1, 2]);
+    }
+}

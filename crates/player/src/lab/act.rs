@@ -131,4 +131,14 @@ mod tests {
             }
         }
     }
+
+    #[test]
+    fn an_action_waits_for_a_round_time_unless_an_event_comes_first() {
+        for (us, time) in [(123_456, "130ms"), (113_456, "114ms"), (119_456, "119456us")] {
+            let mut lab = Lab::of(SILENT, "");
+            lab.send(Command::SeekTime(us));
+            lab.take("heal");
+            assert_eq!(Ok(lab.scene.now), interleave_scenario::units::read_time(time));
+        }
+    }
 }

@@ -527,3 +527,118 @@ fn client_rules(fields: &mut FormFields, setup: &Setup) {
     }
     fields.group("Clients", "clients");
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lab::testing::SILENT;
+
+    fn open(text: &str, subject: Subject) -> Lab {
+        let mut lab = Lab::of(text, "");
+        lab.seek_ms(250);
+        lab.send(Command::Form(FormCommand::Open(subject)));
+        lab
+    }
+
+    /// Fills in fields by their labels and submits them. Returns the errors, each after its label.
+    fn submit(lab: &mut Lab, values: &[(&str, &str)]) -> Vec<String> {
+        let form = |lab: &Lab| lab.shell.form.clone().expect("a form");
+        for (label, value) in values {
+            let at = form(lab).fields.iter().position(|it| it.label == *label).expect(label);
+            lab.send(Command::Form(FormCommand::Fill(at, Rc::from(*value))));
+        }
+        lab.send(Command::Form(FormCommand::Submit));
+        let form = form(lab);
+        let own = form
+            .fields
+            .iter()
+            .filter_map(|it| Some(format!("{}: {}", it.label, it.error.as_ref()?)));
+        own.chain(form.errors.iter().cloned()).collect()
+    }
+
+    #[test]
+    fn a_form_writes_a_line_with_the_changed_values_only() {
+        let (n1, n2) = (NodeId(0), NodeId(1));
+        let cases = [
+            (Subject::Pause(n2), ("for", " 1s "), "pause n2 for 1s"),
+            (Subject::Clock(n2), ("drift", "1%"), "clock n2 drift=+10000ppm"),
+            (
+                Subject::Link(n2, n1, Direction::OneWay),
+                ("duplicates", "5%"),
+                "link n2 > n1 duplicate=5%",
+            ),
+            (
+                Subject::Link(n1, n2, Direction::BothWays),
+                ("order", "fifo"),
+                "link n1 <> n2 order=fifo",
+            ),
+            (Subject::Network, ("loss", "5%"), "network loss=5%"),
+            (Subject::Sides, ("sides", "n1 n2 | n3"), "partition n1 n2 | n3"),
+        ];
+        for (subject, value, line) in cases {
+            let mut lab = open(SILENT, subject);
+            assert_eq!(submit(&mut lab, &[value]), [""; 0]);
+            assert!(lab.player.text().contains(&format!("\nat 250ms {line}\n")), "{line}");
+            assert_eq!(lab.shell.dialog, None);
+        }
+    }
+
+    #[test]
+    fn an_error_stands_at_its_field_and_changes_nothing() {
+        let cases = [
+            (Subject::Network, &[("delay", "5ms"), ("loss", "200%")][..], "loss: `200%`"),
+            (Subject::Network, &[("delay", "5"), ("loss", "2%")], "delay: `5`"),
+            (Subject::Network, &[("loss", "1% x")], "loss: a value must not contain spaces"),
+            (Subject::Network, &[], UNCHANGED),
+            (Subject::Pause(NodeId(0)), &[("for", "")], "for: something is missing"),
+            (Subject::Run, &[("seed", "7"), ("nodes", "99")], "nodes: `99` is out of range"),
+            (Subject::Run, &[], UNCHANGED),
+        ];
+        for (subject, values, error) in cases {
+            let mut lab = open(SILENT, subject);
+            let errors = submit(&mut lab, values);
+            assert!(matches!(&errors[..], [only] if only.starts_with(error)), "{errors:?}");
+            assert_eq!((lab.shell.dialog, &*lab.player.text()), (Some(Dialog::Form), SILENT));
+        }
+    }
+
+    #[test]
+    fn new_settings_repeat_the_run_up_to_the_same_moment() {
+        let mut lab =
+            open(&format!("{SILENT}flaw answer_unasked\nat 50ms crash n3\n"), Subject::Run);
+        let values = [("nodes", "4"), ("seed", "7"), ("loss", "1%"), ("answer_unasked", OFF)];
+        assert_eq!(submit(&mut lab, &values), [""; 0]);
+        let Setup { params, seed, network, script, .. } = lab.player.session().setup();
+        assert_eq!((params.servers, *seed, network.loss_ppm, script.len()), (4, 7, 10_000, 1));
+        assert_eq!((lab.ms(), lab.scene.flaws.len()), (250, 0));
+    }
+
+    #[test]
+    fn the_form_of_a_run_begins_with_its_settings() {
+        let text = "interleave 1\nraft nodes=3 clients=1\nbeside raft\nsecond flaw local_read\nseed 9\n\
+                    network duplicate=2%\nclients timeout=1s backoff=7ms retry=off\n";
+        let mut lab = Lab::of(text, "");
+        lab.send(Command::SelectLane(1));
+        lab.send(Command::Form(FormCommand::Open(Subject::Run)));
+        let fields = &lab.shell.form.as_ref().expect("a form").fields;
+        let shown = Vec::from_iter(
+            fields.iter().map(|it| format!("{} {}={}", it.line, it.label, it.value)),
+        );
+        for wanted in [
+            "raft nodes=3",
+            "raft clients=1",
+            "beside protocol=raft",
+            "seed seed=9",
+            "network loss=0%",
+            "network duplicates=2%",
+            "clients timeout=1s",
+            "clients backoff=7ms",
+            "clients retry=off",
+            "clients key=on",
+            "first flaw local_read=off",
+            "second flaw local_read=on",
+        ] {
+            assert!(shown.iter().any(|it| it == wanted), "{wanted} is not in {shown:?}");
+        }
+    }
+}

@@ -10,7 +10,7 @@ mod revise;
 mod script;
 mod stage;
 #[cfg(test)]
-mod testing;
+pub(crate) mod testing;
 pub mod tune;
 mod turns;
 mod undo;

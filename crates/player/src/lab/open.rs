@@ -125,3 +125,69 @@ impl Lab {
         self.shell.stage = StageOnly(Rc::new(StageState::new(plan, self.player.session(), lanes)));
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::analysis::{Filter, Request};
+    use crate::command::Command;
+    use crate::lab::testing::{SILENT, STORY};
+    use crate::stage::{StageCommand, WHOLE};
+    use interleave_model::types::NodeId;
+
+    #[test]
+    fn another_run_keeps_the_selection_and_the_filter_only_for_the_same_nodes() {
+        for (text, is_kept) in
+            [(STORY.to_string(), true), (STORY.replace("nodes=3", "nodes=2"), false)]
+        {
+            let mut lab = Lab::of(SILENT, "");
+            let filter = Filter { node: Some(NodeId(2)), ..Filter::default() };
+            lab.seek_ms(250);
+            lab.send(Command::Select(Some(Selection::Node(NodeId(2)))));
+            lab.send(Command::Analysis(Request::Filter(filter)));
+            lab.send(Command::Stage(StageCommand::Zoom(2.0, None)));
+            lab.send(Command::Dialog(Some(Dialog::Library)));
+            lab.send(Command::OpenText(text));
+            let shell = &lab.shell;
+            assert_eq!((shell.selection.is_some(), shell.analysis.filter.on()), (is_kept, is_kept));
+            assert_eq!((lab.ms(), shell.analysis.found, shell.dialog), (0, 0, None));
+            assert_eq!(shell.stage.camera, WHOLE);
+            assert!(!lab.read().is_changed());
+        }
+    }
+
+    #[test]
+    fn a_link_opens_at_the_very_event_at_which_it_was_shared() {
+        let mut lab = Lab::of(&format!("{SILENT}at 110ms crash n3\nat 110ms cut n1 > n3\n"), "");
+        lab.seek_ms(700);
+        for step in 0..=lab.scene.head {
+            lab.send(Command::Seek(step));
+            for (here, wanted) in [(true, (step, lab.scene.now)), (false, (0, 0))] {
+                let mut friend = Lab::of(STORY, "");
+                friend
+                    .send(Command::OpenFragment(lab.read().share(here).expect("a link").fragment));
+                assert_eq!((friend.scene.step, friend.scene.now), wanted);
+            }
+        }
+    }
+
+    #[test]
+    fn a_run_and_the_address_decide_on_the_tabs() {
+        let design = "interleave 1\ndesign\nservice App\ncall Users > App\n";
+        let pair = format!("{SILENT}beside ping\n");
+        let cases = [
+            (SILENT, "", "*rules inspect events properties clients branches script"),
+            (SILENT, "edit=0", "*rules inspect events properties clients"),
+            (SILENT, "embed=1", ""),
+            (SILENT, "embed=1&panels=log,state", "*inspect events"),
+            (&pair, "panels=rules,compare,code", "rules *compare"),
+            (design, "panels=rules,design,clients", "*design rules"),
+        ];
+        for (text, query, tabs) in cases {
+            let shell = Lab::of(text, query).shell;
+            let mark = |tab| if shell.open_tab() == Some(tab) { "*" } else { "" };
+            let shown = shell.tabs().into_iter().map(|tab| [mark(tab), tab.word()].concat());
+            assert_eq!(Vec::from_iter(shown).join(" "), tabs, "{query}");
+        }
+    }
+}

@@ -350,6 +350,9 @@ fn next_link(scene: &Scene, selection: Option<Selection>) -> Option<Selection> {
 mod tests {
     use super::*;
     use crate::lab::testing::{SILENT, STORY};
+    use crate::script::Input;
+    use crate::tuning::Setting;
+    use interleave_sim::action::Action;
 
     #[test]
     fn seeking_back_and_forth_gives_the_same_run() {
@@ -413,5 +416,82 @@ mod tests {
         assert_eq!((lab.scene.now, lab.scene.digest), before);
         let notice = &lab.shell.notice.as_ref().expect("the jump is explained").text;
         assert!(notice.starts_with("There is no event at c1 after this"), "{notice}");
+    }
+
+    #[test]
+    fn links_and_messages_are_selected_in_turn() {
+        let mut lab = Lab::of(&format!("{SILENT}at 100ms n2 ask n3\n"), "");
+        lab.seek_ms(105);
+        let mut next = |command: &Command| {
+            lab.send(command.clone());
+            lab.shell.announcement.to_string()
+        };
+        let links = ["n1 and n2", "n1 and n3", "n2 and n3", "n1 and n2"];
+        assert_eq!(
+            links.map(|_| next(&Command::NextLink)),
+            links.map(|it| format!("Link between {it}"))
+        );
+        let messages = ["n2#1 from n2 to n3", "n1#1 from n1 to n2", "n2#1 from n2 to n3"];
+        assert_eq!(
+            messages.map(|_| next(&Command::NextMessage)),
+            messages.map(|it| format!("Ping {it}"))
+        );
+    }
+
+    #[test]
+    fn the_speed_goes_from_stop_to_stop_and_stays_at_its_ends() {
+        let mut lab = Lab::of(STORY, "");
+        for (by, speed) in [(1, 0.2), (2, 1.0), (-1, 0.5), (-9, 0.01), (99, 100.0)] {
+            lab.send(Command::ShiftSpeed(by));
+            assert_eq!((lab.scene.speed, lab.scene.captions.narrated), (speed, false));
+            assert_eq!(*lab.shell.announcement, format!("Speed {speed}×"));
+        }
+        lab.send(Command::Narrate);
+        assert!(lab.scene.captions.narrated);
+    }
+
+    #[test]
+    fn only_the_menu_of_a_message_pauses_the_run() {
+        let mut lab = Lab::of(SILENT, "");
+        lab.seek_ms(105);
+        lab.send(Command::Toggle);
+        let message = Selection::Message(lab.scene.flights[0].name);
+        for (what, pauses) in [(Selection::Node(NodeId(0)), false), (message, true)] {
+            lab.send(Command::Menu(Context { what, x: 0.0, y: 0.0 }, MenuStyle::LIST));
+            assert_eq!((lab.scene.playing, lab.shell.menu.resumes), (!pauses, pauses));
+            assert_eq!(lab.shell.selection, Some(what));
+        }
+    }
+
+    #[test]
+    fn a_step_shows_its_node_as_it_was_before_and_lets_its_message_arrive() {
+        let mut lab = Lab::of(SILENT, "");
+        lab.seek_ms(110);
+        let asker = lab.scene.nodes[0].view.clone();
+        lab.send(Command::Step(1));
+        assert_eq!(lab.scene.before.as_ref().map(|node| &node.view), Some(&asker));
+        assert_ne!(lab.scene.nodes[0].view, asker);
+        assert_eq!((lab.player.shown(), lab.player.arriving().len()), (110_000.0, 1));
+        lab.settle();
+        assert_eq!((lab.player.shown(), lab.player.arriving().len()), (120_000.0, 0));
+    }
+
+    #[test]
+    fn a_locked_run_ignores_every_change_and_can_still_be_watched() {
+        let mut lab = Lab::of(SILENT, "edit=0");
+        for command in [
+            Command::Rerun(STORY.into()),
+            Command::Revise { text: STORY.into(), what: String::new() },
+            Command::Script(Input::Write(STORY.into(), (1, 1), None)),
+            Command::Tune(Setting::Flaw("answer_unasked", true)),
+            Command::ActAll(vec![Action::Heal]),
+            Command::Form(FormCommand::Open(Subject::Run)),
+            Command::Dialog(Some(Dialog::Partition)),
+        ] {
+            lab.send(command.clone());
+            assert_eq!((&*lab.player.text(), lab.shell.dialog), (SILENT, None), "{command:?}");
+        }
+        lab.send(Command::Step(2));
+        assert_eq!(lab.scene.step, 2);
     }
 }
