@@ -358,3 +358,60 @@ fn timestamp_comparisons_are_explained() {
     assert!(contradicts(Relation::Concurrent, Relation::Before, false));
     assert!(contradicts(Relation::After, Relation::Before, true));
 }
+
+#[test]
+fn a_view_shows_the_same_however_the_reader_got_there() {
+    let mut run = session(&TEXT.replace("until 2s", "at 60s crash n2\nuntil 90s"), 90_000_000);
+    let mut trace = recorded(&mut *run);
+    let mut camera = Camera { scale: 0.5, ..TO_SCALE };
+    let (mut window, mut columns, mut picture) = look(&mut trace, &mut camera, 1_000.0);
+    let mut furthest = 0;
+    for by in [[-900.0; 45], [900.0; 45]].concat() {
+        camera.pan(by, &columns);
+        camera.place(&mut window, &mut trace, &mut columns);
+        picture.update(&window, &columns, None);
+        let (.., mut fresh) = look(&mut trace, &mut camera.clone(), 1_000.0);
+        // Authority is known only if it began among the recent events.
+        for spans in [&mut picture.spans, &mut fresh.spans] {
+            spans.retain(|span| span.state != State::Authority);
+        }
+        assert_eq!(picture.events, fresh.events);
+        assert_eq!((&picture.arrows, &picture.spans), (&fresh.arrows, &fresh.spans));
+        furthest = furthest.max(columns.first);
+    }
+    assert!(furthest > 9_000 && columns.first == 1, "{furthest} {}", columns.first);
+}
+
+#[test]
+fn places_and_moments_follow_the_scale() {
+    // Event 5,300 is at 10.3 s, and its neighbours are a millisecond apart.
+    let mut trace = Endless { asked: 0 };
+    let mut camera = Camera { anchor: 5_300, x: 700.0, scale: 20.0, ..TO_SCALE };
+    let (window, columns, _) = look(&mut trace, &mut camera, 1_400.0);
+    assert_eq!(columns.at(5_302), Some(740.0));
+    assert_eq!(columns.moment(&window, &camera, 10_301_500), 730.0);
+    assert_eq!([691.0, 709.0, 711.0].map(|x| columns.nearest(x)), [5_300, 5_300, 5_301].map(Some));
+    assert_eq!(columns.hit(&window, 1, 700.0, 20.0), Some((5_301, 20.0)));
+    assert_eq!(columns.hit(&window, 1, 700.0, 19.0), None);
+
+    let part = camera.towards(&Camera { x: 300.0, scale: 60.0, pace: 5_000, ..camera }, 0.25);
+    assert_eq!((part.x, part.scale, part.pace), (600.0, 30.0, 2_000));
+    let elsewhere = Camera { anchor: 1, ..camera };
+    assert_eq!(camera.towards(&elsewhere, 0.25), elsewhere);
+}
+
+#[test]
+fn a_chain_leads_to_every_event_of_the_causal_future_and_to_no_other() {
+    let mut run = session(TEXT, 600_000);
+    let mut trace = recorded(&mut *run);
+    let (count, pasts) = (trace.count(), pasts(&mut trace));
+    let (window, ..) = look(&mut trace, &mut Camera { scale: 0.5, ..TO_SCALE }, 1_000.0);
+    let focus = Focus::new(&mut trace, 12).expect("an event of a node");
+    let precedes = |one: u64, other: u64| pasts[other as usize][one as usize];
+    for later in 13..=count {
+        let chain = focus.chain_to(&window, later);
+        let ends = chain.first().zip(chain.last());
+        assert_eq!(ends, precedes(12, later).then_some((&later, &12)), "{later}");
+        assert!(chain.windows(2).all(|pair| precedes(pair[1], pair[0])), "{chain:?}");
+    }
+}

@@ -157,6 +157,18 @@ const LIMITS: &[(&str, &str, &str)] = &[
     ("at 1s load 1/s skew=@", "3", "3.01"),
     ("at 1s serve n1 time=1ms queue=@", "10000", "10001"),
     ("given c1 name @", "Abcdefghijklmnop", "Abcdefghijklmnopq"),
+    ("group @ n1", "abcdefghijklmnop", "abcdefghijklmnopq"),
+    ("poster @", "10s", "10000001us"),
+    ("at 1s load 1/s keys=@", "1", "0"),
+    ("at 1s load 1/s over=@", "1us", "0us"),
+    ("at 1s load 1/s patience=@", "1us", "0us"),
+    ("at 1s slow n1 @", "1x", "0.99x"),
+    ("at 1s bandwidth @", "1B/s", "0B/s"),
+    ("expect by 1s c1 answer @ = ok", "1", "0"),
+    ("expect by 1s load.@ < 1s", "p99", "p100"),
+    ("expect by 1s load.@ < 1s", "p1", "p0"),
+    ("beside raft election=@", "1ms..60s", "999us..60s"),
+    ("beside raft election=@", "1ms..60s", "1ms..60000001us"),
 ];
 
 #[test]
@@ -188,6 +200,16 @@ fn errors_in_the_head_are_reported_once() {
         ("interleave 1\nraft\nuntil 2h\n", "unknown unit"),
         ("interleave 1\nraft\nuntil 14401s\n", "no time may be longer than 14400s"),
         ("interleave 1\nraft\nclock off\nclock off\n", "already sets `clock`"),
+        ("interleave 0\nraft\n", "there is no such version"),
+        ("interleave 1\nraft nodes=3 nodes=3\n", "column 14: `nodes` is listed twice"),
+        ("interleave 1\nraft clients=1\nclock off\nload 1/s\n", "a rate needs a clock"),
+        ("interleave 1\nraft\nflaw local_read\nflaw local_read\n", "already enabled"),
+        ("interleave 1\nraft\nfirst at 1s heal\n", "refers to one of two runs"),
+        ("interleave 1\nraft\nbeside mvcc\n", "is not a protocol of the service"),
+        ("interleave 1\nraft\nbeside raft\nclock off\n", "side by side need a clock"),
+        ("interleave 1\nraft\nregion A n1\nregion B n1\n", "already in the region `A`"),
+        ("interleave 1\nraft\nregion A\nbetween A A one_way=1ms\n", "is named twice"),
+        ("interleave 1\nraft\ngroup leader n1\n", "already has a meaning"),
     ];
     for (text, expected) in cases {
         let message = only_fault(text);

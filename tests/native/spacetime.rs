@@ -5,7 +5,7 @@
 
 use interleave::diagram::run::Recorded;
 use interleave::diagram::trace::{Host, Line, Log};
-use interleave::draw::spacetime::{View, describe, spacetime};
+use interleave::draw::spacetime::{Diagram, Lanes, View, describe, spacetime};
 use interleave::draw::{Anchor, Drawing, Element, Point, Shape, Theme, svg, text};
 use interleave::protocols::CATALOG;
 use interleave::scenario::{library, parse};
@@ -162,5 +162,22 @@ fn short_runs_fit_and_long_runs_show_the_present() {
         let mut trace = Recorded { run: &mut *long, describe };
         let shown = events(&spacetime(&mut trace, &middle, size));
         assert!(shown[0] > 1 && shown.contains(&middle.position), "{size:?}: {shown:?}");
+    }
+}
+
+#[test]
+fn a_click_finds_the_event_under_it_whichever_way_time_runs() {
+    for size in SIZES {
+        let (mut log, mut diagram) = (two_edits(), Diagram::default());
+        let lanes = Lanes::new(3, &[], size);
+        diagram.fit(&mut log, 8, &lanes);
+        diagram.draw(&mut log, &lanes, &View { position: 8, ..View::default() });
+        for (number, host) in (1..).zip([0, 0, 2, 1, 1, 1, 0, 2]) {
+            let along = diagram.columns.at(number).expect("the log fits");
+            let found = |at| diagram.event_at(&lanes, at);
+            assert_eq!(found(lanes.at(along + 5.0, host)), Some(number), "{size:?}");
+            assert_eq!(found(lanes.at(along, (host + 1) % 3)), None, "{size:?}");
+            assert_eq!(found(lanes.point(along, 5.0)), Some(number), "in the margin");
+        }
     }
 }
