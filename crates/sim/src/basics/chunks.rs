@@ -116,6 +116,12 @@ impl<T: Clone> Chunks<T> {
         if at >= before_tail {
             return unshared(&mut self.tail).get_mut(at - before_tail);
         }
+        self.get_mut_before_tail(at)
+    }
+
+    /// Apart from `get_mut`, so that the usual case is small enough to be inlined.
+    #[inline(never)]
+    fn get_mut_before_tail(&mut self, at: usize) -> Option<&mut T> {
         Rc::make_mut(&mut Rc::make_mut(&mut self.full)[at / CHUNK]).get_mut(at % CHUNK)
     }
 }

@@ -213,6 +213,7 @@ impl Network {
         Delivery { due_at, lost, copy_due_at }
     }
 
+    #[inline]
     fn apply_rules(&mut self, from: NodeId, to: NodeId, kind: u8, now: Time) -> (bool, bool, Time) {
         let (mut dropped, mut doubled, mut extra) = (false, false, 0);
         if self.rules.is_empty() {
