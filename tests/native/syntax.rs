@@ -5,6 +5,7 @@ use std::fmt::Write;
 
 use interleave::scenario::thing::Part;
 use interleave::scenario::{FullScenario, parse_full};
+use interleave::sim::explain;
 use interleave::view::{MILLISECOND, NodeId};
 
 use crate::expected;
@@ -167,6 +168,22 @@ fn a_direction_holds_in_its_span_and_the_later_one_wins() {
     assert_eq!(wants(2, Part::Messages(Some("Reply"))), [hidden, hidden, hidden, None]);
     assert_eq!([999, 1_000, 1_999, 2_000].map(|ms| at(ms).phrases.len()), [0, 1, 1, 0]);
     assert_eq!(at(1_000).phrases[0].things.len(), 2);
+}
+
+#[test]
+fn golden_sentences_of_actions_are_unchanged() {
+    let mut golden = String::new();
+    for line in PRINTED.lines() {
+        let scenario = read(line);
+        for scheduled in &scenario.setup.script {
+            _ = writeln!(
+                golden,
+                "{line}\n    {}",
+                explain::action(&scheduled.action, scenario.names())
+            );
+        }
+    }
+    expected::file("golden/actions.txt").assert_eq(&golden);
 }
 
 /// Returns a line cut off at each word, with a typo in each word, and with its last word twice.

@@ -255,3 +255,32 @@ fn merged(mut spans: Vec<(Time, Time)>) -> Vec<(Time, Time)> {
 #[doc(hidden)]
 #[deprecated = "renamed to `DelayCache`"]
 pub type Ledger = DelayCache;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn outages_are_joined_if_they_overlap_touch_or_contain_each_other() {
+        let spans = vec![(20, 30), (0, 10), (2, 4), (8, 12), (12, 14), (21, 22), (31, 32)];
+        let tally = Tally { outages: merged(spans), ..Tally::default() };
+        assert_eq!(tally.outages, [(0, 14), (20, 30), (31, 32)]);
+        assert_eq!(tally.unavailable_us(), 25);
+    }
+
+    #[test]
+    fn figures_are_rounded_to_tenths_and_the_median_of_two_is_the_lower() {
+        let tally = Tally {
+            messages: 20,
+            client_messages: 7,
+            lost: 1,
+            calls: 4,
+            answered: 3,
+            latency: Spread::of(vec![9_950, 1_249, 50, 2_000]),
+            delays: Spread::of(vec![3, 3, 3]),
+            outages: vec![(100, 400)],
+        };
+        let shown = ["20", "6.7", "7", "1", "3 of 4", "1.5", "1.2 ms, at most 10.0 ms", "0.3 ms"];
+        assert_eq!(tally.shown(), shown);
+    }
+}
