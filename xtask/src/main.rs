@@ -71,8 +71,7 @@ const COMMANDS: &[Command] = &[
         name: "help",
         usage: "help",
         summary: "this text",
-        run: |arguments| {
-            arguments.finish()?;
+        run: |_| {
             print!("{}", help());
             Ok(())
         },
@@ -101,7 +100,9 @@ fn main() -> ExitCode {
     match dispatch(std::env::args().skip(1).collect()) {
         Ok(()) => ExitCode::SUCCESS,
         Err(Stop::Usage(message)) => {
-            eprintln!("xtask: {message}; `cargo xtask help` lists the commands");
+            eprintln!(
+                "xtask: {message}\n  `cargo xtask help` lists the commands and their options."
+            );
             ExitCode::from(2)
         }
         Err(Stop::Failed(failure)) => {
@@ -116,8 +117,9 @@ fn dispatch(mut words: Vec<String>) -> Result<(), Stop> {
     if words.is_empty() {
         return Err(Stop::Usage("a command is missing".to_owned()));
     }
+    let asks_for_help = words.iter().any(|word| word == "--help" || word == "-h");
     let word = words.remove(0);
-    let name = if word == "--help" || word == "-h" { "help" } else { word.as_str() };
+    let name = if asks_for_help { "help" } else { word.as_str() };
     let Some(command) = COMMANDS.iter().find(|command| command.name == name) else {
         let names = COMMANDS.iter().map(|command| command.name);
         return Err(Stop::Usage(arguments::unknown("command", &word, names)));
@@ -131,8 +133,8 @@ fn help() -> String {
         text.push_str(&format!("  {}\n      {}\n", command.usage, command.summary));
     }
     text.push_str(
-        "\nThe parts of `test` are lints, native and journeys, and with --all also release, browsers\n\
-         and long.\n\
+        "\nThe quick tests have the parts lints, native and journeys. --all adds more-lints, release,\n\
+         browsers and long. docs/contributing.md says what each part checks.\n\
          \nINTERLEAVE_BROWSER names the browser of the tests; without it, Chromium or Chrome is\n\
          looked for on the PATH.\n",
     );
@@ -168,7 +170,13 @@ mod tests {
             usage_error(&["serve", "--port", "99999"]),
             "--port needs a number from 1 to 65535, not `99999`"
         );
-        assert_eq!(usage_error(&["help", "me"]), "unexpected `me`");
+    }
+
+    #[test]
+    fn help_is_given_wherever_it_is_asked_for() {
+        for words in [["test", "--help"], ["serve", "-h"], ["help", "test"]] {
+            assert!(dispatch(words.map(String::from).to_vec()).is_ok(), "{words:?}");
+        }
     }
 
     #[test]

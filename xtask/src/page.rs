@@ -66,8 +66,12 @@ fn precompile(release: bool) {
     run::say("compiling the page");
     let profile = if release { "page" } else { "page-dev" };
     let build = ["build", "--locked", "--package", "interleave", "--features", "page"];
-    // Errors in the source are ignored here. Trunk reports them, and waits for a change.
-    run::answers("cargo", &[&build[..], &["--profile", profile, "--target", WASM_TARGET]].concat());
+    let mut cargo = Command::new("cargo");
+    cargo.args(build).args(["--profile", profile, "--target", WASM_TARGET]);
+    // Its progress bar would overwrite that of a tool's installation.
+    cargo.env("CARGO_TERM_PROGRESS_WHEN", "never").current_dir(run::project_root());
+    // After an error in the source, Trunk still starts, and waits for a change.
+    _ = run::run(&mut cargo);
 }
 
 /// Checks that the port is free before the set-up, which can take minutes.

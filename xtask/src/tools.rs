@@ -83,7 +83,7 @@ pub const NODE_MAJOR_MIN: u32 = 20;
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// How long the first development build of the page takes on one core, with all its libraries, in minutes.
-const PAGE_MINUTES: usize = 5;
+const PAGE_MINUTES: usize = 12;
 
 /// Settings that halve the time of `cargo install`.
 const QUICK_BUILD: [(&str, &str); 5] = [
