@@ -1,6 +1,6 @@
 //! The visible state of a run at one moment, as plain data.
 //!
-//! Drawings are made from a [`Scene`] and do not access the run itself. The page creates a scene
+//! Drawings are made from a [`FullScene`] and do not access the run itself. The page creates a scene
 //! after every change and shares what has not changed, so that a component can compare pointers to
 //! decide whether it must render again.
 

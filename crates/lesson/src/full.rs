@@ -82,7 +82,7 @@ impl FullLesson {
     }
 
     /// Returns what readers need, as the page of a lesson holds it. The object has the keys of a
-    /// [`Lesson`]; a field for readers adds an optional key.
+    /// `Lesson`; a field for readers adds an optional key.
     pub fn to_json(&self) -> String {
         let FullLesson { lesson, advice: _, directions, author, language, source: _ } = self;
         let mut json = serde_json::to_string(lesson).unwrap_or_default();

@@ -67,7 +67,7 @@ pub struct Outcome {
 }
 
 impl Progress {
-    /// Like [`Progress::of`], for a [`Lesson`].
+    /// Like [`Progress::of`], for the `Lesson` of earlier releases.
     pub fn new(lesson: Rc<Lesson>, step: usize, stored: Option<Results>, seed: u64) -> Progress {
         let stored = stored.filter(|results| results.is_of(&lesson));
         Progress::of(Rc::new(FullLesson::new(Rc::unwrap_or_clone(lesson))), step, stored, seed)

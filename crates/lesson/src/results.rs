@@ -11,7 +11,7 @@ use super::{Answers, Lesson, Prediction, Task};
 pub struct Results {
     /// The title of the lesson.
     pub title: String,
-    /// The [`Lesson::fingerprint`].
+    /// The fingerprint of the lesson.
     pub fingerprint: String,
     /// The name that the reader has entered.
     pub name: String,

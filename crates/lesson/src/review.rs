@@ -63,7 +63,7 @@ impl FullLesson {
 /// Returns the problems of a lesson, in the order of its steps. In the page, the engines of its
 /// scenarios must be loaded.
 ///
-/// A [`Lesson`] knows only the lines of its headings and scenarios; [`FullLesson::review`] names each
+/// A `Lesson` knows only the lines of its headings and scenarios; [`FullLesson::review`] names each
 /// problem's own line.
 pub fn review(lesson: &Lesson) -> Vec<Problem> {
     by_line(lesson.steps.iter().flat_map(review_step).collect())

@@ -1,4 +1,4 @@
-//! Prints a [`Scenario`] as text. Counterexamples are made by the program and need this.
+//! Prints a scenario as text. Counterexamples are made by the program and need this.
 
 use std::fmt::Write;
 

@@ -1,4 +1,4 @@
-//! The companion of [`Verdict`].
+//! The state of a property, and whether the run promises it.
 
 use std::ops::Deref;
 
