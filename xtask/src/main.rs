@@ -71,7 +71,8 @@ const COMMANDS: &[Command] = &[
         name: "help",
         usage: "help",
         summary: "this text",
-        run: |_| {
+        run: |arguments| {
+            arguments.finish()?;
             print!("{}", help());
             Ok(())
         },
@@ -117,10 +118,14 @@ fn dispatch(mut words: Vec<String>) -> Result<(), Stop> {
     if words.is_empty() {
         return Err(Stop::Usage("a command is missing".to_owned()));
     }
-    let asks_for_help = words.iter().any(|word| word == "--help" || word == "-h");
+    let is_command = |word: &String| COMMANDS.iter().any(|command| command.name == word);
+    let is_about_command =
+        matches!(&words[..], [help, topic] if help == "help" && is_command(topic));
+    if is_about_command || words.iter().any(|word| word == "--help" || word == "-h") {
+        words = vec!["help".to_owned()];
+    }
     let word = words.remove(0);
-    let name = if asks_for_help { "help" } else { word.as_str() };
-    let Some(command) = COMMANDS.iter().find(|command| command.name == name) else {
+    let Some(command) = COMMANDS.iter().find(|command| command.name == word) else {
         let names = COMMANDS.iter().map(|command| command.name);
         return Err(Stop::Usage(arguments::unknown("command", &word, names)));
     };
@@ -170,6 +175,7 @@ mod tests {
             usage_error(&["serve", "--port", "99999"]),
             "--port needs a number from 1 to 65535, not `99999`"
         );
+        assert_eq!(usage_error(&["help", "me"]), "unexpected `me`");
     }
 
     #[test]
