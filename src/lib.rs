@@ -19,6 +19,9 @@
 //! }
 //! ```
 //!
+//! There is a report for each *lane*: a scenario has two if it compares two runs side by side.
+//! Names with `full` are the current ones. Their shorter forms stay for programs that use them.
+//!
 //! | to | see |
 //! |---|---|
 //! | step through a run | [`scenario::FullScenario::start`], [`sim::session::Session`] |

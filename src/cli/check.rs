@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use super::input::{self, Loaded};
 use super::progress::Progress;
 use super::{Out, Verdict, course, lesson, properties, remark};
+use crate::protocols::blocks::phrases::counted;
 use crate::scenario::run::{self, FullReport, Report};
 
 const EXAMPLES: &str = "\
@@ -153,7 +154,8 @@ fn print(name: &str, Played { report, lanes, .. }: &Played, out: &mut Out) {
         let beside = report.beside.as_ref().map(|(_, report)| report);
         let count = report.outcomes.len() + beside.map_or(0, |report| report.outcomes.len());
         let steps = report.steps + beside.map_or(0, |report| report.steps);
-        out.line(format!("{name}: passed; {count} expectations, {steps} steps"));
+        let (expectations, steps) = (counted(count as u64, "expectation"), counted(steps, "step"));
+        out.line(format!("{name}: passed; {expectations}, {steps}"));
     }
     for (lane, report) in lanes {
         for sentence in report.full_verdicts.iter().filter_map(|verdict| verdict.not_promised()) {

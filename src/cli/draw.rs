@@ -156,6 +156,12 @@ pub fn run(options: Options, out: &mut Out) -> Result<Verdict, String> {
 
 /// The link that a file contains; empty if the scenario is too long for one.
 fn link_to(scenario: &FullScenario, at: Time, options: &Options) -> String {
+    if at > scenario.until {
+        let (at, end) = (Span(at), Span(scenario.until));
+        remark(&format!(
+            "warning: {at} is after the end of the run, so the link in the picture opens at {end}"
+        ));
+    }
     let fragment = link::encode_full(scenario, Some(Position { at, events: None }));
     fragment.map(|fragment| options.url.clone().unwrap_or_default() + &fragment).unwrap_or_default()
 }

@@ -12,6 +12,7 @@ use super::{Out, Verdict, input, remark, values};
 use crate::explore::schedules::{Bounds, Schedules};
 use crate::explore::{End, Gap, Gaps, Limits, Search};
 use crate::parallel;
+use crate::protocols::blocks::phrases::counted;
 use crate::scenario::Scenario;
 use crate::sim::info::Faults;
 
@@ -185,18 +186,19 @@ impl Outcome {
     fn print(&self, out: &mut Out) {
         let comment = if self.found.is_some() { "# " } else { "" };
         let (id, distinct, generated) = (self.id, self.distinct(), self.generated);
-        let (depth, rate) = (self.levels.len().saturating_sub(1), self.states_per_second());
+        let depth = counted(self.levels.len().saturating_sub(1) as u64, "step");
+        let rate = self.states_per_second();
         let megabytes = self.bytes as f64 / 1e6;
         out.line(format!(
-            "{comment}{id}: {generated} states, {distinct} distinct, {depth} steps deep; \
+            "{comment}{id}: {generated} states, {distinct} distinct, {depth} deep; \
              {rate} states/s, {megabytes:.1} MB"
         ));
         out.line(format!("{comment}{id}: within {}", describe(&self.bounds)));
         match &self.found {
             Some(found) => {
-                let steps = found.scenario.setup.script.len();
+                let steps = counted(found.scenario.setup.script.len() as u64, "step");
                 let (property, because) = (&found.property, &found.because);
-                out.line(format!("# {id}: {property} is violated after {steps} steps: {because}"));
+                out.line(format!("# {id}: {property} is violated after {steps}: {because}"));
                 out.text(&found.scenario.to_text());
             }
             None => {
@@ -211,14 +213,14 @@ impl Outcome {
 
     /// Says which runs are known to violate no property.
     fn coverage(&self) -> String {
-        let depth = self.limits.depth;
+        let depth = counted(self.limits.depth.into(), "step");
         match (self.end, self.gaps.is_empty()) {
             (End::States, _) => {
                 "no violation so far; the search has reached `--states`".to_string()
             }
-            (End::Depth, true) => format!("no violation within {depth} steps"),
+            (End::Depth, true) => format!("no violation within {depth}"),
             (End::Depth, false) => {
-                format!("no violation found within {depth} steps, but the search is incomplete")
+                format!("no violation found within {depth}, but the search is incomplete")
             }
             (_, true) => "no violation; there are no other states".to_string(),
             (_, false) => "no violation found, but the search is incomplete".to_string(),

@@ -17,6 +17,7 @@ use crate::fuzz::shrink;
 use crate::fuzz::user_code::{self, Plan};
 use crate::fuzz::{Examination, Violation};
 use crate::parallel;
+use crate::protocols::blocks::phrases::counted;
 use crate::protocols::{self, CATALOG, Entry};
 use crate::scenario::diagnostic::{one_of, quote, words_of};
 use crate::scenario::{Scenario, run};
@@ -386,15 +387,15 @@ impl Campaign {
             out.text(&found.text);
             return;
         }
-        let Campaign { seeds, events, trials, .. } = self;
+        let (seeds, events) = (counted(self.seeds, "seed"), self.events);
         if only_progress {
-            return out
-                .line(format!("{id}: {trials} trials of progress in {seeds} seeds; all pass"));
+            let trials = counted(self.trials, "trial");
+            return out.line(format!("{id}: {trials} of progress in {seeds}; all pass"));
         }
         let missing = self.missing_notes();
         let notes = self.info.notes.len();
         out.line(format!(
-            "{id}: {seeds} seeds, each run twice with the same digest; {events} events; \
+            "{id}: {seeds}, each run twice with the same digest; {events} events; \
              no violation; {} of {notes} notes reached",
             notes - missing.len()
         ));

@@ -9,6 +9,7 @@ use super::input::{self, Loaded};
 use crate::lesson::read::{BYTES_MAX, Reading, is_lesson, read_full};
 use crate::lesson::review::Problem;
 use crate::lesson::{FullLesson, course, library, link, own};
+use crate::protocols::blocks::phrases::counted;
 use crate::scenario::diagnostic::{nearest, quote, words_of};
 use crate::scenario::encoding;
 use crate::scenario::link::lesson_id;
@@ -96,7 +97,7 @@ impl Checked {
             out.line(format!("{name}: {problem}"));
         }
         if let Some(steps) = self.steps.filter(|_| self.passed()) {
-            out.line(format!("{name}: passed; a lesson of {steps} steps"));
+            out.line(format!("{name}: passed; a lesson of {}", counted(steps as u64, "step")));
         }
     }
 

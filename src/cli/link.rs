@@ -12,11 +12,14 @@ use crate::scenario::units;
 use crate::types::{Span, Time};
 
 const LINK_EXAMPLES: &str = "\
+The link starts with `#`: append it to the address of the page.
+Given the link of a lesson or a course, this prints its file, as `open` does.
+
 Examples:
   interleave link ping-first --at 100ms
   interleave link my-lesson.md";
 
-/// Packs a scenario, a lesson or a course into a link, and unpacks the last two
+/// Packs a scenario, a lesson or a course into a link
 #[derive(Args)]
 #[command(after_help = LINK_EXAMPLES)]
 pub struct LinkOptions {

@@ -355,7 +355,7 @@ fn ids_and_code_keep_their_direction_in_right_to_left_text() {
 fn a_lesson_uses_a_scenario_of_the_library() {
     const ID: &str = "raft-first-election";
     let text = case("library-scenario");
-    assert_eq!(check(&text), (0, "-: passed; a lesson of 1 steps\n".to_string()));
+    assert_eq!(check(&text), (0, "-: passed; a lesson of 1 step\n".to_string()));
     for text in [
         text.clone(),
         changed(&text, &[(ID, "# Ours\n  Raft-First-Election ")]),

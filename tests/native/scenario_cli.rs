@@ -357,6 +357,27 @@ fn two_runs_side_by_side_are_told_in_the_order_of_the_clock_and_compared() {
     assert!(out(&checked).contains("2 expectations"), "{}", out(&checked));
 }
 
+#[test]
+fn a_count_of_one_has_a_singular_noun() {
+    let checked = out(&interleave_with(&["check", "-"], GOOD));
+    assert!(checked.contains("passed; 1 expectation, "), "{checked}");
+    let fuzzed = out(&interleave(&["fuzz", "ping", "--seeds", "1"]));
+    assert!(fuzzed.contains("ping: 1 seed, "), "{fuzzed}");
+    let explored = out(&interleave_with(&["explore", "-", "--depth", "1"], GOOD));
+    assert!(explored.contains("1 step deep"), "{explored}");
+}
+
+#[test]
+fn a_picture_after_the_end_warns_that_its_link_opens_earlier() {
+    let warning = |at| {
+        let drawn = interleave_with(&["draw", "-", "--at", at], GOOD);
+        assert!(drawn.status.success());
+        String::from_utf8(drawn.stderr).expect("text")
+    };
+    assert_eq!(warning("1s"), "");
+    assert!(warning("2s").contains("the link in the picture opens at 1s"), "{}", warning("2s"));
+}
+
 const SKEWED: &str = r#"{"type":"invoke","process":0,"value":[["r","x",null],["append","y",1]]}
 {"type":"invoke","process":1,"value":[["r","y",null],["append","x",1]]}
 {"type":"ok","process":0,"value":[["r","x",[]],["append","y",1]]}
