@@ -208,10 +208,13 @@ impl Stage {
                 // Known events need not be computed again.
                 if *at < run.now() || run.step_count() < run.head() {
                     let Some(step) = navigate::step_at(run, *at, limit) else { return false };
-                    if !run.approach(step, limit) {
-                        return false;
+                    // Seeking the same step again would take back what a run beside it has done since.
+                    if *at < run.now() || step != run.step_count() {
+                        if !run.approach(step, limit) {
+                            return false;
+                        }
+                        run.seek(step);
                     }
-                    run.seek(step);
                 }
                 run.run_to(*at, BATCH_SIZE) < BATCH_SIZE
             }
@@ -243,4 +246,22 @@ pub fn out_of_memory(now: Time) -> String {
         "The run ends here, at {}: it needs more than {budget} MB of memory.",
         describe::clock(now)
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::source::open_text;
+
+    #[test]
+    fn a_seek_ends_where_only_the_run_beside_is_busy() {
+        let text = "interleave 1\nping interval=1s\nbeside ping interval=1ms\n";
+        let mut tree = open_text(text).expect("a valid scenario").tree;
+        let run = tree.session_mut();
+        for at in [3_000_000, 1_900_000, 900_000] {
+            let is_there = |_| Stage::Time(at).advance(run, &mut { BATCH_SIZE });
+            assert!((0..10_000).any(is_there), "the seek to {at} never ends");
+            assert_eq!((run.now(), run.beside().map(|other| other.now())), (at, Some(at)));
+        }
+    }
 }
