@@ -71,6 +71,16 @@ fn a_message_takes_its_size_over_the_bandwidth() {
     assert_eq!(latency("off"), [20 * MS]);
 }
 
+#[test]
+fn a_restarted_sender_does_not_wait_for_what_it_has_lost() {
+    // A question of 100 bytes needs 1 s to leave, and its answer is back 20 ms later.
+    check(
+        "ping nodes=2 interval=60s\nnetwork delay=10ms\nat 0s bandwidth n1 > n2 100B/s\n\
+         at 0s n1 ask n2\nat 0.1s crash n1\nat 0.2s restart n1\nat 0.2s n1 ask n2\n\
+         expect at 1219ms n1.answered = 0\nexpect at 1220ms n1.answered = 1",
+    );
+}
+
 /// Eight clients each send a request at 1 s.
 fn burst() -> String {
     (1..=8).map(|client| format!("at 1s c{client} get x\n")).collect()

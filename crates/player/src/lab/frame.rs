@@ -194,11 +194,13 @@ mod tests {
     }
 
     #[test]
-    fn a_looped_run_starts_again() {
+    fn a_looped_run_starts_again_each_time() {
         let mut lab = Lab::of(SILENT, "loop=1&speed=1");
         lab.send(Command::Toggle);
-        lab.advance(600.0);
-        assert_eq!((lab.ms(), lab.scene.playing), (0, true));
+        for _ in 0..3 {
+            lab.advance(600.0);
+            assert_eq!((lab.ms(), lab.scene.playing), (0, true));
+        }
     }
 
     #[test]
