@@ -20,7 +20,7 @@
 //! ```
 //!
 //! There is a report for each *lane*: a scenario has two if it compares two runs side by side.
-//! Names with `full` are the current ones. Their shorter forms stay for programs that use them.
+//! `full` is in some names only because earlier releases had taken the plain ones.
 //!
 //! | to | see |
 //! |---|---|

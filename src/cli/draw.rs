@@ -159,7 +159,7 @@ fn link_to(scenario: &FullScenario, at: Time, options: &Options) -> String {
     if at > scenario.until {
         let (at, end) = (Span(at), Span(scenario.until));
         remark(&format!(
-            "warning: {at} is after the end of the run, so the link in the picture opens at {end}"
+            "warning: the picture shows {at}, but its link opens at {end}, the end of the run"
         ));
     }
     let fragment = link::encode_full(scenario, Some(Position { at, events: None }));

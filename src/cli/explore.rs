@@ -185,12 +185,13 @@ impl Outcome {
 
     fn print(&self, out: &mut Out) {
         let comment = if self.found.is_some() { "# " } else { "" };
-        let (id, distinct, generated) = (self.id, self.distinct(), self.generated);
+        let (id, distinct, generated) =
+            (self.id, self.distinct(), counted(self.generated, "state"));
         let depth = counted(self.levels.len().saturating_sub(1) as u64, "step");
         let rate = self.states_per_second();
         let megabytes = self.bytes as f64 / 1e6;
         out.line(format!(
-            "{comment}{id}: {generated} states, {distinct} distinct, {depth} deep; \
+            "{comment}{id}: {generated}, {distinct} distinct, {depth} deep; \
              {rate} states/s, {megabytes:.1} MB"
         ));
         out.line(format!("{comment}{id}: within {}", describe(&self.bounds)));

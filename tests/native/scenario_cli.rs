@@ -365,6 +365,8 @@ fn a_count_of_one_has_a_singular_noun() {
     assert!(fuzzed.contains("ping: 1 seed, "), "{fuzzed}");
     let explored = out(&interleave_with(&["explore", "-", "--depth", "1"], GOOD));
     assert!(explored.contains("1 step deep"), "{explored}");
+    let explored = out(&interleave(&["explore", "ping-first", "--states", "1"]));
+    assert!(explored.contains("ping: 1 state, "), "{explored}");
 }
 
 #[test]
@@ -375,7 +377,7 @@ fn a_picture_after_the_end_warns_that_its_link_opens_earlier() {
         String::from_utf8(drawn.stderr).expect("text")
     };
     assert_eq!(warning("1s"), "");
-    assert!(warning("2s").contains("the link in the picture opens at 1s"), "{}", warning("2s"));
+    assert!(warning("2s").contains("shows 2s, but its link opens at 1s"), "{}", warning("2s"));
 }
 
 const SKEWED: &str = r#"{"type":"invoke","process":0,"value":[["r","x",null],["append","y",1]]}
