@@ -171,12 +171,22 @@ const CHECKS = {
   },
 };
 
+/** These browsers report no errors of the page, so a failure gets the page's address and text. */
+async function explained(browser, check) {
+  try {
+    await check();
+  } catch (error) {
+    const shown = await browser.run(() => `${location.href}\n${document.body.innerText}`).catch(String);
+    throw new Error(`${error.message}\nThe page: ${shown}`, { cause: error });
+  }
+}
+
 for (const [name, { missing, start }] of Object.entries(BROWSERS)) {
   test(name, { skip: missing, base: '/a/b/', timeout: 1_200_000 }, async (fixture) => {
     const browser = await start();
     try {
       for (const [what, check] of Object.entries(CHECKS)) {
-        await fixture.t.test(`${name}: ${what}`, () => check(browser, fixture));
+        await fixture.t.test(`${name}: ${what}`, () => explained(browser, () => check(browser, fixture)));
       }
     } finally {
       await browser.close();
