@@ -147,6 +147,17 @@ fn every_line_is_printed_as_it_was_meant() {
 }
 
 #[test]
+fn the_limit_of_a_text_counts_letters_of_any_alphabet() {
+    for letter in ["a", "ж", "字"] {
+        let is_read = |count| {
+            parse_full(&format!("interleave 1\nping\nsay 0s \"{}\"\n", letter.repeat(count)))
+                .is_ok()
+        };
+        assert_eq!((is_read(200), is_read(201)), (true, false), "{letter}");
+    }
+}
+
+#[test]
 fn every_expectation_means_what_it_says() {
     for (words, meaning) in EXPECTATIONS {
         let found = format!("{:?}", read(&format!("expect {words}")).expects[0].what);

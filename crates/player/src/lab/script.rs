@@ -169,6 +169,19 @@ mod tests {
     }
 
     #[test]
+    fn suggestions_close_for_the_accepted_word_only() {
+        let mut lab = at_250_ms();
+        let suggests = |lab: &mut Lab| {
+            let popup = crate::script::suggestions_at(SILENT, (2, 1), true);
+            lab.apply(Command::Script(Input::Write(SILENT.into(), (1, 1), popup)));
+            lab.shell.script.popup.is_some()
+        };
+        assert!(suggests(&mut lab));
+        lab.send(Command::Script(Input::Choose));
+        assert_eq!([suggests(&mut lab), suggests(&mut lab)], [false, true]);
+    }
+
+    #[test]
     fn an_edit_after_the_current_time_changes_only_the_future() {
         let (mut plain, mut edited) = (at_250_ms(), at_250_ms());
         write(&mut edited, &format!("{SILENT}at 300ms crash n2\n"));
