@@ -4,6 +4,7 @@
 //! `tests/golden/walks.txt` has a checksum of each transcript. The transcripts themselves are written
 //! to `target/tmp/walks`. To see what a change has done, compare them with those before it.
 
+use std::cell::Cell;
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;
@@ -53,6 +54,19 @@ const STARTS: &[(&str, &str, &str)] = &[
 const SEEDS: u64 = 12;
 const MOVES: usize = 80;
 
+thread_local! {
+    /// How often the present move has read the clock.
+    static READINGS: Cell<u32> = const { Cell::new(0) };
+}
+
+/// A clock that stands still, so that every seek ends within its move. One that cannot end fails here.
+fn clock() -> f64 {
+    READINGS.set(READINGS.get() + 1);
+    // A jump that finds nothing reads it more than 100,000 times.
+    assert!(READINGS.get() < 1_000_000, "a seek does not end");
+    0.0
+}
+
 /// A reader who does anything that the page offers.
 struct Walker {
     lab: Lab,
@@ -65,7 +79,7 @@ struct Walker {
 impl Walker {
     fn new(lines: &str, query: &str, seed: u64) -> Walker {
         let opened = open_text(&format!("interleave 1\n{lines}\n")).expect(lines);
-        let mut lab = Lab::new(opened, Shell::new(Query::parse(query).0, false), || 0.0);
+        let mut lab = Lab::new(opened, Shell::new(Query::parse(query).0, false), clock);
         lab.apply(Command::Resize(900.0, 500.0));
         Walker { lab, rng: Rng::new(seed), seen: Vec::new(), transcript: String::new() }
     }
@@ -250,6 +264,7 @@ impl Walker {
 
     fn walk(&mut self) {
         for _ in 0..MOVES {
+            READINGS.set(0);
             self.look();
             let command = match self.rng.below(11) {
                 0..2 => self.playback(),
