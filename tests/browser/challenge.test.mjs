@@ -1,6 +1,6 @@
 // Design challenges: a reader solves one with the editor, and meets its rules.
 
-import { assert, eventually, ready, test } from './support.mjs';
+import { assert, eventually, journey, ready, test } from './support.mjs';
 
 const WIDE = { viewport: { width: 1366, height: 768 } };
 const PHONE = { viewport: { width: 390, height: 760 }, hasTouch: true, isMobile: true };
@@ -15,8 +15,11 @@ async function visit({ page, server }, path) {
   await page.locator('#lesson-machines').waitFor();
 }
 
-for (const [name, screen, press] of [['mouse', WIDE, (it) => it.click()], ['touch', PHONE, (it) => it.tap()]]) {
-  test(`a challenge is solved with the editor by ${name}`, screen, async (fixture) => {
+for (const [define, name, screen, press] of [
+  [journey, 'mouse', WIDE, (it) => it.click()],
+  [test, 'touch', PHONE, (it) => it.tap()],
+]) {
+  define(`a challenge is solved with the editor by ${name}`, screen, async (fixture) => {
     const { page } = fixture;
     await visit(fixture, 'design-for-load/');
     await says(page, '#lesson-machines', /2 of at most 4/);
