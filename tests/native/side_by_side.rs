@@ -484,6 +484,16 @@ fn an_action_in_the_past_leaves_the_future_of_both_runs() {
 }
 
 #[test]
+fn a_fork_has_the_same_run_selected() {
+    let mut pair = started(&good("interleave 1\nraft\nbeside multi_paxos\n"));
+    for (lane, protocol) in [(0, "raft"), (1, "multi_paxos")] {
+        let fork = pair.fork();
+        assert_eq!((fork.lane(), fork.info().id), (lane, protocol));
+        pair.switch_lane();
+    }
+}
+
+#[test]
 fn a_run_has_the_name_that_the_text_gives() {
     let text = "interleave 1\nraft\nbeside raft heartbeat=20ms\nfirst title \"Slow\"\n";
     let scenario = parse(text).scenario.expect("a scenario");

@@ -6,6 +6,7 @@ mod limits;
 mod properties;
 mod text;
 mod time_travel;
+mod transcript;
 mod workloads;
 
 use std::fs;

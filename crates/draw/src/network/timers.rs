@@ -38,3 +38,17 @@ fn time_left(us: Time) -> String {
         ms => format!("{}.{} s left", ms / 1_000, ms % 1_000 / 100),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_time_left_is_in_milliseconds_and_then_in_tenths_of_a_second() {
+        assert_eq!(time_left(1), "1 ms left");
+        assert_eq!(time_left(999_000), "999 ms left");
+        assert_eq!(time_left(999_001), "1.0 s left");
+        assert_eq!(time_left(1_050_000), "1.0 s left");
+        assert_eq!(time_left(12_500_000), "12.5 s left");
+    }
+}

@@ -341,6 +341,26 @@ mod tests {
     }
 
     #[test]
+    fn all_rules_that_fit_a_message_apply_together() {
+        let delivery = |effects: &[RuleEffect], now| {
+            let mut net = network(LinkConditions::default());
+            for (until, &effect) in (1..).zip(effects) {
+                net.add_rule(ActiveRule { until, effect, from: 0b01, to: 0b10, kind: None });
+            }
+            net.decide(A, B, 0, now)
+        };
+        let delays = [RuleEffect::Delay(100), RuleEffect::Delay(50)];
+        let late = |now| delivery(&delays, now).due_at - delivery(&[], now).due_at;
+        assert_eq!([late(0), late(1), late(2)], [150, 50, 0]);
+
+        let both = delivery(&[RuleEffect::Duplicate, RuleEffect::Delay(100)], 0);
+        assert!(both.copy_due_at.is_some());
+        assert_eq!(both.due_at, delivery(&[], 0).due_at + 100);
+        let dropped = delivery(&[RuleEffect::Drop, RuleEffect::Duplicate], 0);
+        assert_eq!((dropped.lost, dropped.copy_due_at), (Some(LossReason::Dropped), None));
+    }
+
+    #[test]
     fn one_link_does_not_reshuffle_another() {
         let mut quiet = network(LinkConditions::default());
         let mut busy = network(LinkConditions::default());
