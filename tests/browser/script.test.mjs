@@ -91,6 +91,30 @@ journey('an error is marked and announced, and its button selects the wrong word
   await marked.waitFor({ state: 'detached' });
 });
 
+journey('every kind of word has its colour', async ({ open, app }) => {
+  await script({ open, app });
+  const lines = {
+    'at 1.5s crash n2 # why': ['keyword at', 'number 1.5s', 'keyword crash', 'who n2', 'comment # why'],
+    'say 0s "n1 at 5"': ['keyword say', 'number 0s', 'quote "n1 at 5"'],
+    'at 2s c1 put n cx': ['keyword at', 'number 2s', 'who c1'],
+    'service App': ['keyword service', 'who App'],
+    'call Users > App': ['keyword call', 'who Users', 'who App'],
+    'second call App > Orders': ['keyword second', 'keyword call', 'who App', 'who Orders'],
+  };
+  await text(app).fill(Object.keys(lines).join('\n'));
+  // The underline of an error divides words, so letters of one colour are joined again.
+  const coloured = () => app().locator('.sheet .text-line').evaluateAll((all) => all.map((line) => {
+    const pieces = [];
+    for (const { className, textContent } of line.querySelectorAll('span')) {
+      const colour = className.match(/tk-(?!wrong)(\w+)/)?.[1];
+      if (colour && pieces.at(-1)?.startsWith(`${colour} `)) pieces[pieces.length - 1] += textContent;
+      else pieces.push(colour ? `${colour} ${textContent.trimStart()}` : '');
+    }
+    return pieces.filter(Boolean);
+  }));
+  await eventually(async () => assert.deepEqual(await coloured(), Object.values(lines)));
+});
+
 test('words are completed by keyboard', async ({ open, app, page, axe }) => {
   await script({ open, app });
   await caretBehind(app, 'at 1.5s restart n1');

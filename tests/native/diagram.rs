@@ -383,6 +383,28 @@ fn a_view_shows_the_same_however_the_reader_got_there() {
 }
 
 #[test]
+fn a_window_has_the_clocks_of_its_events_in_whatever_order_they_were_loaded() {
+    let mut run = session(&TEXT.replace("until 2s", "until 10s"), 10_000_000);
+    let mut trace = recorded(&mut *run);
+    let count = trace.count();
+    assert!(count > 1_000, "{count} events are too few for several blocks");
+    let (early, middle, late) = ((1, count / 3), (count / 3, count / 2), (count / 2, count));
+    for order in [[early, middle, late], [late, middle, early], [middle, early, late]] {
+        let mut window = Window::default();
+        window.clear(trace.hosts().len());
+        for (from, to) in order {
+            window.load(&mut trace, from, to);
+        }
+        for number in 1..=count {
+            let entry = trace.entry(number).expect("an event");
+            for (host, known) in (0..).zip(entry.clock) {
+                assert_eq!(window.knows(number, host), known, "event {number} after {order:?}");
+            }
+        }
+    }
+}
+
+#[test]
 fn places_and_moments_follow_the_scale() {
     // Event 5,300 is at 10.3 s, and its neighbours are a millisecond apart.
     let mut trace = Endless { asked: 0 };

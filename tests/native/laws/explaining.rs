@@ -127,6 +127,31 @@ fn every_rule_fires_in_some_scenario() {
     none(faults);
 }
 
+/// Ongaro and Ousterhout 2014, figure 2: a follower waits anew after every AppendEntries of the current
+/// leader, and rejects one of an earlier term.
+#[test]
+fn a_rule_with_an_exception_fires_on_every_other_occasion() {
+    let raft = CATALOG.iter().find(|entry| entry.info.id == "raft").expect("Raft");
+    let group = raft.rules.iter().position(|it| it.on == [Trigger::Message("AppendEntries")]);
+    let group = group.expect("rules for AppendEntries");
+    let rule = raft.rules[group].rules.iter().position(|it| it.text.starts_with("Restart"));
+    let restart = (group, rule.expect("a rule for the timer"));
+
+    let mut cases = BTreeSet::new();
+    watch(raft, EVENTS_READ, |scenario, session| {
+        let event = session.event(session.step_count()).expect("a trace is kept");
+        if !Trigger::Message("AppendEntries").matches(&event) {
+            return;
+        }
+        let is_stale = event.notes.iter().any(|note| note.id == "stale_request_refused");
+        let fired = rules::fired(raft.rules, &event);
+        let restarts = fired.iter().any(|it| (it.group, it.rule) == restart);
+        assert_eq!(restarts, !is_stale, "{scenario}, event {}", session.step_count());
+        cases.insert((is_stale, event.notes.is_empty()));
+    });
+    assert_eq!(cases, BTreeSet::from([(false, false), (false, true), (true, false)]));
+}
+
 #[test]
 fn knobs_offer_valid_values_and_the_default() {
     for entry in protocols() {
