@@ -127,11 +127,10 @@ fn every_rule_fires_in_some_scenario() {
     none(faults);
 }
 
-/// Ongaro and Ousterhout 2014, figure 2: a follower waits anew after every AppendEntries of the current
-/// leader, and rejects one of an earlier term.
+/// A follower restarts its election timer at every AppendEntries, unless that has an earlier term.
 #[test]
 fn a_rule_with_an_exception_fires_on_every_other_occasion() {
-    let raft = CATALOG.iter().find(|entry| entry.info.id == "raft").expect("Raft");
+    let raft = interleave::protocols::find("raft").expect("Raft");
     let group = raft.rules.iter().position(|it| it.on == [Trigger::Message("AppendEntries")]);
     let group = group.expect("rules for AppendEntries");
     let rule = raft.rules[group].rules.iter().position(|it| it.text.starts_with("Restart"));
