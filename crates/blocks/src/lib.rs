@@ -16,6 +16,8 @@ pub mod logs;
 pub mod merkle;
 pub mod murmur;
 pub mod numbered;
+#[doc(hidden)]
+pub mod outlook;
 pub mod payments;
 #[doc(hidden)]
 pub mod phrases;

@@ -58,13 +58,18 @@ pub fn aligned(rows: &[LogRow<'_>], settled: &'static str, names: NodeNames) -> 
 
 /// Adds the end of a log to a card. `entry` returns the command at an index, and whether it is settled.
 pub fn with_tail(card: Card, last: u64, entry: &dyn Fn(u64) -> (String, bool)) -> Card {
+    with_chips(card, last, &|index| match entry(index) {
+        (command, true) => Chip::new(command, Tone::Settled),
+        (command, false) => Chip::tentative(command),
+    })
+}
+
+/// The same with any chip for each entry.
+#[doc(hidden)]
+pub fn with_chips(card: Card, last: u64, chip: &dyn Fn(u64) -> Chip) -> Card {
     if last == 0 {
         return card.text("empty log", Tone::Neutral);
     }
-    let chip = |index| match entry(index) {
-        (command, true) => Chip::new(command, Tone::Settled),
-        (command, false) => Chip::tentative(command),
-    };
     card.sequence((last.saturating_sub(CHIPS_MAX) + 1..=last).map(chip))
 }
 

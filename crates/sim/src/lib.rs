@@ -32,8 +32,10 @@ mod machine;
 pub use description::curve::Curve;
 pub use description::demand::Demand;
 pub use description::need::Need;
+pub use description::outlook::{Outlook, Prospect};
 pub use machine::gauge::Jobs;
 pub use machine::gauge::Usage;
+pub use machine::reach::Reach;
 pub use machine::{core, meter, status, trace, truth};
 #[doc(hidden)]
 pub use machine::{kinds, stream};

@@ -1,9 +1,9 @@
 //! The board: all cards of a cluster, and how they belong together.
 
 use super::Tone;
-use super::card::{Arrangement, Card, Remark};
+use super::card::{Arrangement, Card, Chip, Remark};
 use super::stack::Stack;
-use crate::types::{NodeId, Time};
+use crate::types::{MessageName, NodeId, Time};
 
 /// The servers of a cluster as the stage shows them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,14 +33,29 @@ pub struct Board {
     /// The names of the stacks that show each of their replicas.
     #[doc(hidden)]
     pub opened: Vec<String>,
+    /// The values that messages in flight carry from card to card.
+    #[doc(hidden)]
+    pub tokens: Vec<(MessageName, Chip)>,
 }
 
 impl Board {
     /// Creates a board of peers on a circle.
     pub fn new(cards: Vec<Card>) -> Board {
-        let (remark, links, stacks, arrows, standbys, distances, opened) = Default::default();
+        let (remark, links, stacks, arrows, standbys, distances, opened, tokens) =
+            Default::default();
         let arrangement = Arrangement::Circle;
-        Board { cards, arrangement, remark, links, stacks, arrows, standbys, distances, opened }
+        Board {
+            cards,
+            arrangement,
+            remark,
+            links,
+            stacks,
+            arrows,
+            standbys,
+            distances,
+            opened,
+            tokens,
+        }
     }
 
     /// The mean delay between the regions of two nodes; 0 unless they are in two.

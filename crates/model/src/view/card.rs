@@ -26,6 +26,9 @@ pub struct Card {
     pub extras: Vec<(&'static str, CardLine)>,
     #[doc(hidden)]
     pub pins: Pins,
+    /// The generation whose colour the node wears, such as its term or its arc of a ring.
+    #[doc(hidden)]
+    pub hue: Option<u64>,
 }
 
 /// The parts of a card that stay at every size.
@@ -48,7 +51,7 @@ impl Card {
     pub fn new(icon: Icon, role: impl Into<String>, tone: Tone) -> Card {
         let (role, detail) = (role.into(), String::new());
         let (lines, topics, extras, pins) = Default::default();
-        Card { icon, role, detail, tone, lines, timer: None, topics, extras, pins }
+        Card { icon, role, detail, tone, lines, timer: None, topics, extras, pins, hue: None }
     }
 
     /// Names the topic of the lines that follow, by which authors show, hide and mark them. It is one
@@ -111,6 +114,12 @@ impl Card {
         let topics: Vec<&str> = (0..self.lines.len()).map(|line| self.topic(line)).collect();
         self.topics.clear();
         topics.into_iter().zip(std::mem::take(&mut self.lines)).collect()
+    }
+
+    /// Gives the node the colour of a generation.
+    #[doc(hidden)]
+    pub fn wearing(self, hue: u64) -> Card {
+        Card { hue: Some(hue), ..self }
     }
 
     /// Sets what follows the role.
@@ -224,10 +233,7 @@ pub enum CardLine {
 impl CardLine {
     /// The line as text, for readers who do not see the picture.
     pub fn words(&self) -> String {
-        let chip = |chip: &Chip| match chip.tentative {
-            true => format!("{} (not final)", chip.text),
-            false => chip.text.clone(),
-        };
+        let chip = Chip::words;
         match self {
             CardLine::Value(value) => chip(value),
             CardLine::Sequence(chips) | CardLine::Set(chips) => {
@@ -258,17 +264,46 @@ pub struct Chip {
     pub tone: Tone,
     /// True if the value may still be undone, such as an entry that is not committed. Drawn dashed.
     pub tentative: bool,
+    /// The generation whose colour it has in place of its tone's.
+    #[doc(hidden)]
+    pub hue: Option<u64>,
+    /// A number before the value, with its meaning: `("term", "2")`.
+    #[doc(hidden)]
+    pub stamp: Option<(&'static str, String)>,
 }
 
 impl Chip {
     /// Creates a chip.
     pub fn new(text: impl Into<String>, tone: Tone) -> Chip {
-        Chip { text: text.into(), tone, tentative: false }
+        Chip { text: text.into(), tone, tentative: false, hue: None, stamp: None }
     }
 
     /// Creates a chip for a value that may still be undone.
     pub fn tentative(text: impl Into<String>) -> Chip {
-        Chip { text: text.into(), tone: Tone::Neutral, tentative: true }
+        Chip { tentative: true, ..Chip::new(text, Tone::Neutral) }
+    }
+
+    /// Gives the chip the colour of a generation.
+    #[doc(hidden)]
+    pub fn wearing(self, hue: u64) -> Chip {
+        Chip { hue: Some(hue), ..self }
+    }
+
+    /// Puts a number before the value, such as the term of an entry.
+    #[doc(hidden)]
+    pub fn stamped(self, meaning: &'static str, number: String) -> Chip {
+        Chip { stamp: Some((meaning, number)), ..self }
+    }
+
+    fn words(&self) -> String {
+        let mut words = self.text.clone();
+        if let Some((meaning, number)) = &self.stamp {
+            words += &format!(" in {meaning} {number}");
+        }
+        if self.tentative {
+            words += " (not final)";
+        }
+        words
     }
 }
 

@@ -8,7 +8,7 @@ use interleave_sim::load::*;
 const RATE_FORM: &str = "a rate such as `200/s`, or `off`";
 const FACTOR_FORM: &str = "a factor such as `4x`; `1x` is the usual speed";
 const BANDWIDTH_FORM: &str = "a bandwidth such as `500kB/s` or `1.5MB/s`, or `off`";
-const LOAD_SETTINGS: &[&str] = &["over", "for", "keys", "skew", "spacing", "patience"];
+const LOAD_SETTINGS: &[&str] = &["over", "for", "keys", "skew", "spacing", "patience", "requests"];
 const INBOX_SETTINGS: &[&str] = &["time", "queue"];
 
 /// Reads `200/s over=1s for=3s keys=100 skew=1.2 spacing=even patience=5s`. A system that `has_timeouts`
@@ -18,7 +18,10 @@ pub fn read_load(cursor: &mut Cursor<'_>, has_timeouts: bool) -> Read<Load> {
     let mut load = Load::at(cursor.convert(token, RATE_FORM, read_rate)?);
     let (expected, names) = match has_timeouts {
         true => ("`over=`, `for=`, `keys=`, `skew=` or `spacing=`", &LOAD_SETTINGS[..5]),
-        false => ("`over=`, `for=`, `keys=`, `skew=`, `spacing=` or `patience=`", LOAD_SETTINGS),
+        false => (
+            "`over=`, `for=`, `keys=`, `skew=`, `spacing=`, `patience=` or `requests=`",
+            LOAD_SETTINGS,
+        ),
     };
     while let Some((name, value)) = cursor.setting(expected, names)? {
         let twice = match name.text {
@@ -46,6 +49,9 @@ pub fn read_load(cursor: &mut Cursor<'_>, has_timeouts: bool) -> Read<Load> {
             "patience" => {
                 let time = cursor.convert_part(value, units::TIME_FORM, read_patience)?;
                 load.patience.replace(time).is_some()
+            }
+            "requests" if !has_timeouts => {
+                load.simple.replace(cursor.one_of(value, &["mixed", "simple"])? == 1).is_some()
             }
             _ => return Err(cursor.unknown_setting(name, names)),
         };
@@ -101,6 +107,7 @@ pub fn show_load(load: &Load) -> String {
         load.skew.map(|skew| format!("skew={}", decimal(skew.into(), 100))),
         load.even.map(|even| format!("spacing={}", if even { "even" } else { "random" })),
         load.patience.map(|time| format!("patience={}", Span(time))),
+        load.simple.map(|simple| format!("requests={}", if simple { "simple" } else { "mixed" })),
     ];
     words.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }

@@ -8,9 +8,10 @@ use std::rc::Rc;
 use super::linked::{HistoryChecker, RecoveryChecker};
 use super::rules::RuleGroup;
 use crate::description::action::{Action, MessageRef};
-use crate::description::command::TextField;
+use crate::description::command::{TextField, Verb};
 use crate::description::full_verdict::FullVerdict;
 use crate::description::info::{Info, MarkKind};
+use crate::description::outlook::Outlook;
 #[doc(hidden)]
 pub use crate::description::setup::NamedProgram;
 pub use crate::description::setup::{ClientRules, LinkConditions, Setup, Watch};
@@ -22,7 +23,7 @@ use interleave_check::turns::Work;
 use interleave_check::{Judgement, Limits};
 use interleave_model::spec::{Consistency, Shortcut};
 use interleave_model::types::{MessageName, NodeId, NodeNames, Time};
-use interleave_model::view::{Board, Cast, MessageView, NodeView, Panel};
+use interleave_model::view::{Board, Cast, Chip, MessageView, NodeView, Panel};
 
 /// A run of some protocol.
 pub trait Session {
@@ -158,6 +159,24 @@ pub trait Session {
     /// Returns true for a message in flight that the protocol calls background, such as a heartbeat.
     fn is_background(&self, _name: MessageName) -> bool {
         false
+    }
+
+    /// The value that a message in flight carries, as a card shows it.
+    #[doc(hidden)]
+    fn message_token(&self, _name: MessageName) -> Option<Chip> {
+        None
+    }
+
+    /// The verbs that the protocol names.
+    #[doc(hidden)]
+    fn verbs(&self) -> &'static [Verb] {
+        &[]
+    }
+
+    /// What the system can do now, and why.
+    #[doc(hidden)]
+    fn outlook(&self) -> Option<Outlook> {
+        None
     }
 
     /// The protocol's algorithm in plain steps.

@@ -34,6 +34,22 @@ impl FreshCommand {
     }
 }
 
+/// A button under the stage. The page sends it to a node that offers such a request or command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct Verb {
+    /// `Write`.
+    pub label: &'static str,
+    /// The first word of the request or command: `put`.
+    pub word: &'static str,
+}
+
+impl Verb {
+    pub const fn new(label: &'static str, word: &'static str) -> Verb {
+        Verb { label, word }
+    }
+}
+
 /// A range of more numbers than this is wide. Half of the random numbers from it are small, because
 /// such a number is a place in a list, and most lists are short.
 const WIDE_RANGE: u64 = 64;

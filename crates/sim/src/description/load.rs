@@ -56,6 +56,9 @@ pub struct Load {
     pub even: Option<bool>,
     /// How long a user of the clients waits for an answer, with all retries.
     pub patience: Option<Time>,
+    /// True for requests that a reader can follow: the clients send them, and only the basic ones.
+    #[doc(hidden)]
+    pub simple: Option<bool>,
     /// The rate moves linearly from the present one to `rate` in this time. It holds for this change only.
     pub ramp: Option<Time>,
     /// The rate stays for this long after its ramp. Then it returns, with a ramp of the same length, to

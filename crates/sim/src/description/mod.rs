@@ -10,6 +10,7 @@ pub mod keys;
 mod labels;
 pub mod load;
 pub(super) mod need;
+pub(super) mod outlook;
 pub mod region;
 pub mod roles;
 pub(super) mod setup;

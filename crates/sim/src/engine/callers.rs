@@ -60,6 +60,27 @@ impl<S: Service> Callers<S> {
         Callers { clients: Clients::new(names, rules), effects: Vec::new() }
     }
 
+    /// The operation for an arrival with `requests=simple`: the service's first example, which writes. In
+    /// transactions, a client goes through the first three: it reads, writes and commits.
+    #[inline(never)]
+    pub fn simple_operation(
+        &self,
+        world: &World,
+        client: NodeId,
+        arrival: Arrival,
+    ) -> Option<S::Op> {
+        const LETTERS: [&str; 3] = ["x", "y", "z"];
+
+        let key = match world.traffic.as_ref()?.arrivals.simple_keys()? <= LETTERS.len() {
+            true => LETTERS[arrival.key as usize - 1].to_string(),
+            false => format!("k{}", arrival.key),
+        };
+        let kinds = if S::INFO.promise.info().transactions { 3 } else { 1 };
+        let examples = S::shortcuts(&key, 1 + arrival.number % 9);
+        let example = examples.get((self.clients.count(place(world, client)) % kinds) as usize)?;
+        S::parse(&Vec::from_iter(example.words.iter().map(String::as_str))).ok()
+    }
+
     /// Runs the handler of a client or a session, and applies its effects.
     #[inline(never)]
     pub fn handle(

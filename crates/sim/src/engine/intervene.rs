@@ -112,6 +112,9 @@ fn check_load(cluster: &Cluster, load: &Load) -> ActionResult {
         "the skew is too strong".to_string()
     } else if load.patience.is_some() && cluster.engine.has_timeouts() {
         "the users of this system have their timeouts in its parameters".to_string()
+    } else if load.simple.is_some() && cluster.engine.entrance().is_some() {
+        "`requests=` is for clients, and this system has users, whose requests are all alike"
+            .to_string()
     } else if load.patience.is_some_and(|time| !(1..=MAX_PATIENCE).contains(&time)) {
         format!("the patience must be from 1us to {}", Span(MAX_PATIENCE))
     } else if [load.ramp, load.hold].iter().flatten().any(|it| !(1..=MAX_PHASE).contains(it)) {

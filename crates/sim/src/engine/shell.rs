@@ -19,21 +19,23 @@ use crate::contract::protocol::{
     Servers, Token, keep,
 };
 use crate::contract::rules::RuleGroup;
-use crate::description::command::{Command, FreshCommand, TextField};
+use crate::description::command::{Command, FreshCommand, TextField, Verb};
 use crate::description::info::{Info, Params};
 use crate::description::load::Arrival;
+use crate::description::outlook::Outlook;
 use crate::description::roles::FormerRole;
 use crate::description::setup::{ClientRules, Setup};
 use crate::description::verdict::Verdicts;
 use crate::machine::core::REQUEST;
 use crate::machine::core::TIMEOUT;
 use crate::machine::core::TimerTag;
+use crate::machine::reach::Reach;
 use crate::machine::truth::Truth;
 use crate::machine::users;
 use crate::machine::world::{Record, World};
 use interleave_model::spec::{Consistency, Service, Shortcut};
 use interleave_model::types::{MessageName, NodeId, NodeNames, Time};
-use interleave_model::view::{Board, Field, MessageView, NodeView, Panel};
+use interleave_model::view::{Board, Chip, Field, MessageView, NodeView, Panel};
 
 /// Nodes, clients and message contents of a protocol.
 pub trait Engine: Any {
@@ -148,6 +150,15 @@ pub trait Engine: Any {
 
     /// See [`Protocol::is_background`].
     fn is_background(&self, slot: u32) -> bool;
+
+    /// The verbs that the protocol names.
+    fn verbs(&self) -> &'static [Verb];
+
+    /// What the servers can do now, if the protocol says so.
+    fn outlook(&self, reach: Reach<'_>, setup: &Setup) -> Option<Outlook>;
+
+    /// The value that the message in a slot carries to its receiver.
+    fn packet_token(&self, slot: u32, to: NodeId) -> Option<Chip>;
 
     /// See [`Protocol::RULES`].
     fn rules(&self) -> &'static [RuleGroup];
@@ -495,7 +506,8 @@ impl<P: Protocol> Engine for Shell<P> {
         if P::ENTRANCE.is_some() {
             return self.handle(world, node, record, Event::Arrival(arrival));
         }
-        let op = self.protocol.operation(arrival, &mut rng);
+        let op = self.callers.simple_operation(world, node, arrival);
+        let op = op.or_else(|| self.protocol.operation(arrival, &mut rng));
         let op = op.unwrap_or_else(|| callers::operation::<P::Service>(arrival, &mut rng));
         let first = self.first_server(world, node, &op);
         self.client(world, node, record, Input::Arrive(op, first));
@@ -630,6 +642,37 @@ impl<P: Protocol> Engine for Shell<P> {
         match self.packets.get(u64::from(slot))?.as_ref()? {
             Packet::Message(msg) => Some(self.protocol.message_words(msg, names)),
             Packet::Request(..) | Packet::Reply(..) => Some(self.packet_view(slot, names)?.summary),
+        }
+    }
+
+    fn verbs(&self) -> &'static [Verb] {
+        P::DASHBOARD.verbs
+    }
+
+    fn outlook(&self, reach: Reach<'_>, setup: &Setup) -> Option<Outlook> {
+        let servers = self.servers(&reach.0.up, reach.names());
+        let outlook = P::DASHBOARD.outlook?(&self.protocol, &servers, reach);
+        if let Some(doubt) = reach.doubt() {
+            return Some(outlook.but(doubt));
+        }
+        if setup.params.flaws.contains(&true) {
+            return Some(outlook.but("a rule is switched off"));
+        }
+        // A client that does not retry never moves on to another server.
+        if let Some(server) = reach.silent_server().filter(|_| !(setup.clients.retry && P::RETRIES))
+        {
+            return Some(outlook.but(&format!("not through {}", reach.names().name(server))));
+        }
+        if !P::warnings(&setup.params, reach.round_trip()).is_empty() {
+            return Some(outlook.but("the settings may get in the way"));
+        }
+        Some(outlook)
+    }
+
+    fn packet_token(&self, slot: u32, to: NodeId) -> Option<Chip> {
+        match self.packets.get(u64::from(slot))?.as_ref()? {
+            Packet::Message(msg) => (P::DASHBOARD.token)(msg, to),
+            Packet::Request(..) | Packet::Reply(..) => None,
         }
     }
 

@@ -1,8 +1,8 @@
 //! Arrivals, and what the meter learns from clients.
 //!
 //! An arrival goes to the protocol's entrance, or else to a session of the users' pool. If the protocol knows
-//! only the scenario's clients, it goes to the one with the fewest open calls. There it may wait behind
-//! other calls, and that wait is part of its latency.
+//! only the scenario's clients, or the requests are simple, it goes to the client with the fewest open
+//! calls. There it may wait behind other calls, and that wait is part of its latency.
 
 use super::cluster::{ARRIVAL, Cluster};
 use crate::description::load::{Fate, MAX_OPEN};
@@ -80,11 +80,14 @@ impl Cluster {
         if let Some(entrance) = engine.entrance() {
             return runs(entrance).then_some(entrance);
         }
-        if engine.takes_users() {
+        if engine.takes_users() && world.traffic.as_ref()?.arrivals.simple_keys().is_none() {
             return world.traffic.as_mut()?.pool.take(names, &runs);
         }
         let clients = (0..names.clients as usize).map(|place| engine.callers().client(place));
         let running = clients.filter(|client| runs(client.me()));
-        running.min_by_key(|client| client.calls().len() - client.ended()).map(|it| it.me())
+        // Clients take turns with simple requests.
+        let takes_turns = world.traffic.as_ref()?.arrivals.simple_keys().is_some();
+        let load = |calls: u64, ended: u64| (calls - ended, takes_turns.then_some(calls));
+        running.min_by_key(|client| load(client.calls().len(), client.ended())).map(|it| it.me())
     }
 }

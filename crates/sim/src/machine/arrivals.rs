@@ -27,6 +27,7 @@ pub struct Arrivals {
     curve: Curve,
     skew: u32,
     even: bool,
+    simple: bool,
     /// For each key, the sum of its weight and those of all lower keys.
     weights: Rc<[u64]>,
     rng: Rng,
@@ -42,6 +43,7 @@ impl Arrivals {
             curve: Curve::default(),
             skew: 0,
             even: false,
+            simple: false,
             weights,
             rng,
             next_nanos: 0,
@@ -54,6 +56,11 @@ impl Arrivals {
         &self.curve
     }
 
+    /// The number of keys, if the requests are simple.
+    pub(crate) fn simple_keys(&self) -> Option<usize> {
+        self.simple.then_some(self.weights.len())
+    }
+
     /// Applies a change, and returns the time of the next arrival. Even arrivals begin at once.
     pub fn change(&mut self, load: Load, now: Time) -> Option<Time> {
         let old = (self.weights.len() as u32, self.skew);
@@ -62,6 +69,7 @@ impl Arrivals {
             (self.weights, self.skew) = (weights(keys, skew), skew);
         }
         (self.curve, self.even) = (self.curve.changed(&load, now), load.even.unwrap_or(self.even));
+        self.simple = load.simple.unwrap_or(self.simple);
 
         self.next_nanos = now * NANOS;
         if self.even && self.curve.at(now) > 0 { Some(now) } else { self.advance() }

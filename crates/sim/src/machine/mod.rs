@@ -15,6 +15,7 @@ pub(super) mod network;
 pub(super) mod queue;
 pub mod quiet;
 pub(super) mod repeats;
+pub mod reach;
 pub mod status;
 #[doc(hidden)]
 pub mod stream;

@@ -178,6 +178,11 @@ impl Network {
         })
     }
 
+    /// Returns true while a rule drops or delays messages.
+    pub(crate) fn hinders(&self, now: Time) -> bool {
+        self.rules.iter().any(|rule| now < rule.until && rule.effect != RuleEffect::Duplicate)
+    }
+
     /// Activates a rule.
     pub fn add_rule(&mut self, rule: ActiveRule) {
         self.rules.push(rule);

@@ -19,9 +19,10 @@ use crate::contract::session::{
     Call, Flight, LinkSnapshot, Loss, Mark, NodeSnapshot, Recovery, Session, Setup,
 };
 use crate::description::action::{Action, MessageRef};
-use crate::description::command::TextField;
+use crate::description::command::{TextField, Verb};
 use crate::description::full_verdict::FullVerdict;
 use crate::description::info::Info;
+use crate::description::outlook::Outlook;
 use crate::description::verdict::Verdict;
 use crate::machine::trace::Event;
 use crate::machine::truth::Truth;
@@ -29,7 +30,7 @@ use interleave_check::turns::Work;
 use interleave_check::{Judgement, Limits};
 use interleave_model::spec::{Consistency, Shortcut};
 use interleave_model::types::{MessageName, NodeId, NodeNames, Time};
-use interleave_model::view::{Board, Cast, MessageView, Panel};
+use interleave_model::view::{Board, Cast, Chip, MessageView, Panel};
 
 /// Two runs on one clock.
 pub struct Pair {
@@ -316,6 +317,18 @@ impl Session for Pair {
 
     fn rules(&self) -> &'static [RuleGroup] {
         self.here().rules()
+    }
+
+    fn message_token(&self, name: MessageName) -> Option<Chip> {
+        self.here().message_token(name)
+    }
+
+    fn verbs(&self) -> &'static [Verb] {
+        self.here().verbs()
+    }
+
+    fn outlook(&self) -> Option<Outlook> {
+        self.here().outlook()
     }
 
     fn commands(&self, server: NodeId) -> Vec<Shortcut> {

@@ -24,10 +24,11 @@ use crate::contract::session::{
     Watch,
 };
 use crate::description::action::{Action, MessageRef, Moment, Scheduled};
-use crate::description::command::TextField;
+use crate::description::command::{TextField, Verb};
 use crate::description::full_verdict::{FullVerdict, WITHOUT_KEYS, is_promised};
 use crate::description::info::{Info, MarkKind, PropertyKind};
 use crate::description::load::Slowdown;
+use crate::description::outlook::Outlook;
 use crate::description::texts;
 use crate::description::verdict::Verdict;
 use crate::engine::cluster::Cluster;
@@ -39,6 +40,7 @@ use crate::machine::core::{FlightCore, LostFlight, NEVER};
 use crate::machine::journal::Journal;
 use crate::machine::meter::{Meter, Metric};
 use crate::machine::quiet;
+use crate::machine::reach::Reach;
 use crate::machine::repeats::Repeats;
 use crate::machine::status::ClusterStatus;
 use crate::machine::trace::{Event, EventKind};
@@ -50,7 +52,7 @@ use interleave_check::{Judgement, Limits};
 use interleave_model::sort::SortShort;
 use interleave_model::spec::{Consistency, Shortcut};
 use interleave_model::types::{MILLISECOND, MessageName, NodeId, NodeNames, Time};
-use interleave_model::view::{Board, Cast, MessageView, Panel};
+use interleave_model::view::{Board, Cast, Chip, MessageView, Panel};
 
 /// The maximum message delay for a network in which copies should become equal.
 const CALM: Time = 200 * MILLISECOND;
@@ -674,6 +676,19 @@ impl Session for Run {
 
     fn rules(&self) -> &'static [RuleGroup] {
         self.live.engine.rules()
+    }
+
+    fn message_token(&self, name: MessageName) -> Option<Chip> {
+        let slot = self.slot_of(name)?;
+        self.live.engine.packet_token(slot, self.live.world.core.flight(slot).to)
+    }
+
+    fn verbs(&self) -> &'static [Verb] {
+        self.live.engine.verbs()
+    }
+
+    fn outlook(&self) -> Option<Outlook> {
+        self.live.engine.outlook(Reach(&self.live.world.core), &self.setup)
     }
 
     fn commands(&self, server: NodeId) -> Vec<Shortcut> {

@@ -39,6 +39,15 @@ impl Tree {
         Tree { branches: vec![root], current: BranchId(0), next: 1 }
     }
 
+    /// Adds a run that was stored as a branch, and returns its id. The current branch stays.
+    #[doc(hidden)]
+    pub fn graft(&mut self, parent: BranchId, step: u64, session: Box<dyn Session>) -> BranchId {
+        let (id, parent) = (BranchId(self.next), Some((parent, step)));
+        self.next += 1;
+        self.branches.push(Branch { id, parent, beside: step, session: session.into() });
+        id
+    }
+
     /// Every branch, oldest first.
     pub fn branches(&self) -> &[Branch] {
         &self.branches

@@ -28,15 +28,17 @@ use super::rules::RuleGroup;
 use super::session::Call;
 use crate::basics::rng::Rng;
 use crate::description::action::Action;
-use crate::description::command::{self, Command, FreshCommand, TextField};
+use crate::description::command::{self, Command, FreshCommand, TextField, Verb};
 use crate::description::demand::Demand;
 use crate::description::info::{Faults, Info, Knob, Params, StagePart};
 use crate::description::load::{Arrival, USUAL_SIZE};
 use crate::description::need::Need;
+use crate::description::outlook::Outlook;
 use crate::description::roles::FormerRole;
 use crate::description::setup::{LinkConditions, Setup};
 use crate::description::verdict::Verdicts;
 pub use crate::machine::core::TimerTag;
+use crate::machine::reach::Reach;
 use crate::machine::truth::Truth;
 pub use context::*;
 #[doc(hidden)]
@@ -44,7 +46,7 @@ pub use hosting::{Complete, EarlierCalls, Hosting, INDEFINITE, ObservedCall, Pha
 use interleave_model::spec::{Consistency, Service, Shortcut};
 use interleave_model::types::{NodeId, NodeNames, SECOND, Time};
 use interleave_model::view::{
-    Arrangement, Board, Card, Field, MessageView, NodeView, Panel, Remark,
+    Arrangement, Board, Card, Chip, Field, MessageView, NodeView, Panel, Remark,
 };
 
 /// A protocol.
@@ -214,6 +216,9 @@ pub trait Protocol: Clone + 'static {
     const RATES: &'static [u32] = &[0, 1, 2, 5, 10, 20, 50, 100];
     /// False if the entrance never gives up a request. Its user then does, after the load's patience.
     const HAS_TIMEOUTS: bool = true;
+    /// Its verbs, its status line and the tokens in its messages.
+    #[doc(hidden)]
+    const DASHBOARD: Dashboard<Self> = Dashboard::new(&[]);
 
     /// A node's state for display.
     fn view(&self, state: &Self::State, names: NodeNames) -> NodeView;
@@ -481,6 +486,35 @@ pub trait Protocol: Clone + 'static {
     fn story(params: &Params, rng: &mut Rng) -> Vec<String> {
         let _ = (params, rng);
         Vec::new()
+    }
+}
+
+/// Says what the servers can do now.
+type Forecast<P> = fn(&P, &Servers<'_, P>, Reach<'_>) -> Outlook;
+
+/// The hooks for the laboratory's first screen.
+#[doc(hidden)]
+pub struct Dashboard<P: Protocol> {
+    pub(crate) verbs: &'static [Verb],
+    pub(crate) outlook: Option<Forecast<P>>,
+    pub(crate) token: fn(&P::Msg, NodeId) -> Option<Chip>,
+}
+
+impl<P: Protocol> Dashboard<P> {
+    /// Names up to three verbs. Without any, the page takes the first requests or commands.
+    pub const fn new(verbs: &'static [Verb]) -> Dashboard<P> {
+        Dashboard { verbs, outlook: None, token: |_, _| None }
+    }
+
+    /// Adds the status line.
+    pub const fn outlook(self, outlook: Forecast<P>) -> Dashboard<P> {
+        Dashboard { outlook: Some(outlook), ..self }
+    }
+
+    /// Adds the value that a message carries to a receiver, as the chip that a card has for it. Its
+    /// text is a part of the message's words.
+    pub const fn token(self, token: fn(&P::Msg, NodeId) -> Option<Chip>) -> Dashboard<P> {
+        Dashboard { token, ..self }
     }
 }
 
