@@ -46,6 +46,7 @@
 mod broker;
 mod clients;
 mod controller;
+mod dashboard;
 mod info;
 mod leader;
 mod leadership;
@@ -74,7 +75,7 @@ use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::Arrival;
 use interleave_sim::load::size_with;
-use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Servers, TimerTag};
 use interleave_sim::recovery::PROMPT;
 use interleave_sim::rng::Rng;
 use interleave_sim::rules::RuleGroup;
@@ -142,6 +143,7 @@ impl Protocol for InSyncReplicas {
     const RULES: &'static [RuleGroup] = info::RULES;
     const COUNTS_LOST_DISKS: bool = true;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] =
         &["confirmed", "in_sync", "minimum", "elections", "read", "log", "records", "disk"];
     const ENTRANCE: Option<NodeId> = Some(PRODUCER);

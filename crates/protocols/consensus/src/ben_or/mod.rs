@@ -48,6 +48,7 @@
 //! Process*, 1985, Lemmas 2 and 3.
 
 mod card;
+mod dashboard;
 mod info;
 mod lookahead;
 mod process;
@@ -73,7 +74,7 @@ use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
 use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
-use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Servers, TimerTag};
 use interleave_sim::rng::Rng;
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::verdict::Verdicts;
@@ -115,6 +116,7 @@ impl Protocol for BenOr {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] = &["value", "heard", "outcome", "pending", "plan"];
     const SENT_ONCE: &'static [&'static str] = &["Report", "Proposal"];
     type State = State;

@@ -76,7 +76,7 @@ use interleave_sim::Demand;
 use interleave_sim::action::Action;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::size_with;
-use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Request, Servers, TimerTag};
 use interleave_sim::rng::Rng;
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::verdict::Verdicts;
@@ -86,6 +86,7 @@ pub mod state;
 
 mod card;
 mod given;
+mod dashboard;
 mod info;
 mod learning;
 mod phase1;
@@ -264,6 +265,7 @@ impl Protocol for MultiPaxos {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] = &["log", "waiting"];
     const TAKES_USERS: bool = true;
     const RATES: &'static [u32] = interleave_sim::load::HIGH_RATES;

@@ -2,15 +2,18 @@
 
 use super::state::{Phase, Proposal, State};
 use super::{Msg, Paxos, Timer};
-use interleave_model::view::{Card, Chip, Icon, Remark, Tone};
+use interleave_model::types::NodeId;
+use interleave_model::view::{Card, CardLine, Chip, Icon, Remark, Tone};
 use interleave_sim::protocol::Servers;
 
-/// An acceptor's promise and accepted value, and then what the node has learned or wants.
+/// An acceptor's accepted value and promise, and then what the node has learned or wants.
 pub(super) fn card(paxos: &Paxos, state: &State) -> Card {
     let is_acceptor = state.me.0 < paxos.acceptors;
     let mut card = role(paxos, state);
     if is_acceptor {
         card = with_acceptor(card, state).essential();
+        // The promise names the ballot too, so a small card can do without it.
+        card.pins.detail = false;
     }
     let goal = match state.phase {
         Phase::Idle => None,
@@ -28,18 +31,36 @@ pub(super) fn card(paxos: &Paxos, state: &State) -> Card {
 }
 
 /// Adds the two things that an acceptor stores.
-fn with_acceptor(card: Card, state: &State) -> Card {
+fn with_acceptor(mut card: Card, state: &State) -> Card {
     let promise = match state.promised.is_none() {
         true => "no promise".to_string(),
         false => format!("promised {}", state.promised),
     };
-    let (accepted, tone) = match &state.accepted {
-        Some(Proposal { ballot, value }) => {
-            (format!("accepted {value} in {ballot}"), Tone::Leading)
-        }
-        None => ("accepted none".to_string(), Tone::Neutral),
+
+    let accepted = match &state.accepted {
+        Some(Proposal { ballot, value }) => CardLine::Named(
+            "accepted".into(),
+            vec![chip(value).stamped("ballot", ballot.to_string())],
+        ),
+        None => CardLine::Text("no value yet".into(), Tone::Neutral),
     };
-    card.about("promise").text(promise, Tone::Neutral).about("accepted").text(accepted, tone)
+    card.push("accepted", accepted);
+    card.about("promise").text(promise, Tone::Neutral)
+}
+
+/// A value in its colour. Neighbouring letters and digits get different ones.
+fn chip(value: &str) -> Chip {
+    let sum: u64 = value.bytes().map(u64::from).sum();
+    Chip::new(value, Tone::Neutral).wearing(1 + (sum + 6) % 7)
+}
+
+/// The value that a message carries.
+pub(super) fn token(msg: &Msg, _to: NodeId) -> Option<Chip> {
+    match msg {
+        Msg::Accept(proposal) | Msg::Accepted(proposal) => Some(chip(&proposal.value)),
+        Msg::Promise { accepted, .. } => Some(chip(&accepted.as_ref()?.value)),
+        Msg::Prepare(_) | Msg::Nack { .. } | Msg::Inquire => None,
+    }
 }
 
 fn role(paxos: &Paxos, state: &State) -> Card {

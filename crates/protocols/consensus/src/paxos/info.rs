@@ -51,6 +51,9 @@ interleave_sim::params! {
         ASK: Range = "ask" { default: (SECOND, 2 * SECOND), bounds: MILLISECOND..=60 * SECOND },
         PHASE_1: Count = PHASE_1,
         PHASE_2: Count = PHASE_2,
+        /// Whether a proposer that has learned the chosen value answers with it, or starts a ballot
+        /// for every request.
+        REMEMBER: Flag = "remember" { default: true },
     }
 }
 

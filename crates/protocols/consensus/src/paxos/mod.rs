@@ -41,6 +41,7 @@
 //! - A proposer whose own acceptor promises a higher ballot backs off.
 //! - An acceptor promises a repeated prepare request again until it accepts a proposal of the ballot.
 //! - Learned values are not on stable storage: a restarted learner asks again.
+//! - With `remember=off`, every request starts a ballot, which shows that each chooses the same value.
 //! - A step at a node is atomic: what it stores is on stable storage before its messages leave.
 //!
 //! ## Reference
@@ -56,7 +57,7 @@ use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
 use interleave_sim::action::Action;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::keys;
-use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Request, Servers, TimerTag};
 use interleave_sim::rng::Rng;
 use interleave_sim::roles::FormerRole;
 use interleave_sim::rules::RuleGroup;
@@ -67,6 +68,7 @@ pub mod state;
 mod acceptor;
 mod card;
 mod former_roles;
+mod dashboard;
 mod info;
 mod properties;
 mod proposer;
@@ -90,6 +92,7 @@ pub struct Paxos {
     backoff: (Time, Time),
     ask: (Time, Time),
     quorums: Quorums,
+    remembers: bool,
     flaws: Flaws,
 }
 
@@ -147,6 +150,7 @@ impl Protocol for Paxos {
     const FORMER_ROLES: &'static [FormerRole] = former_roles::FORMER_ROLES;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] = &["promise", "accepted", "value"];
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[Note::TimedOut.id()];
@@ -167,6 +171,7 @@ impl Protocol for Paxos {
             backoff: Param::BACKOFF.get(params),
             ask: Param::ASK.get(params),
             quorums: Quorums::new(Self::INFO, params, some(Param::ACCEPTORS)),
+            remembers: Param::REMEMBER.get(params),
             flaws: Flaws {
                 promise_forgotten: Flaw::PromiseForgotten.is_on(params),
                 accepted_value_ignored: Flaw::AcceptedValueIgnored.is_on(params),

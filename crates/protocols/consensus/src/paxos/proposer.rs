@@ -27,6 +27,9 @@ impl Paxos {
             cx.reply(client, number, Answer::Redirect(Some(proposer)));
             return;
         }
+        if !self.remembers && state.learned.take().is_some() {
+            state.client_value = None;
+        }
         if let Some(value) = state.learned.clone() {
             cx.reply(client, number, Answer::Done(value));
             return;

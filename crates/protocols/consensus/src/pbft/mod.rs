@@ -63,7 +63,7 @@ use interleave_sim::action::Action;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::size_with;
-use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Request, Servers, TimerTag};
 use interleave_sim::rng::Rng;
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::verdict::Verdicts;
@@ -71,6 +71,7 @@ use interleave_sim::verdict::Verdicts;
 mod card;
 mod conduct;
 mod fuzzing;
+mod dashboard;
 mod info;
 mod lies;
 mod ordering;
@@ -164,6 +165,7 @@ impl Protocol for Pbft {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] =
         &["log", "lie", "progress", "outcome", "reports", "claim", "verdict", "replies", "rule"];
     const TAKES_USERS: bool = true;

@@ -5,11 +5,11 @@ use super::membership::Changes;
 use super::read_index::ReadPath;
 use super::state::{Role, State};
 use super::{AppendEntries, AppendOutcome, Msg, Raft, Timer};
-use interleave_blocks::logs::{rivals, with_tail};
+use interleave_blocks::logs::{rivals, with_chips};
 use interleave_blocks::quorum::bit;
 use interleave_blocks::sessions::Machine;
 use interleave_model::spec::Service;
-use interleave_model::types::{MILLISECOND, NodeNames, Time};
+use interleave_model::types::{MILLISECOND, NodeId, NodeNames, Time};
 use interleave_model::view::{Card, CardLine, Chip, Icon, Remark, Tone};
 use interleave_sim::protocol::Servers;
 
@@ -24,8 +24,9 @@ pub(super) fn card(raft: &Raft, state: &State, names: NodeNames) -> Card {
         }
         _ => (role.to_string(), tone),
     };
-    let mut card =
-        Card::new(Icon::Store, role, tone).detail(format!("term {}", state.current_term));
+    let mut card = Card::new(Icon::Store, role, tone)
+        .detail(format!("term {}", state.current_term))
+        .wearing(state.current_term);
     if !state.is_leader() && raft.may_campaign(state) {
         card = card.timer(Timer::Election.id());
     } else if state.is_leader() && raft.check_quorum {
@@ -56,10 +57,26 @@ fn with_log(mut card: Card, state: &State) -> Card {
         card =
             card.about("snapshot").value(Chip::new(format!("snapshot 1–{start}"), Tone::Settled));
     }
-    with_tail(card.about("log"), last - start, &|place| {
-        let command = state.log.get(start + place).map(|entry| entry.short());
-        (command.unwrap_or_default(), state.knows_committed(start + place))
+    with_chips(card.about("log"), last - start, &|place| {
+        let entry = state.log.get(start + place).expect("the log has this index");
+        let mut chip = chip(entry.short(), entry.term);
+        chip.tentative = !state.knows_committed(start + place);
+        chip
     })
+}
+
+/// Entries have the colour and the number of their term, in a log and in a message.
+fn chip(text: String, term: u64) -> Chip {
+    Chip::tentative(text).wearing(term).stamped("term", term.to_string())
+}
+
+/// The entries that a message carries. Several have the term of the last.
+pub(super) fn token(msg: &Msg, _to: NodeId) -> Option<Chip> {
+    let Msg::AppendEntries(request) = msg else { return None };
+    match request.entries.as_deref()? {
+        [entry] => Some(chip(entry.short(), entry.term)),
+        entries => Some(chip(format!("{} entries", entries.len()), entries.last()?.term)),
+    }
 }
 
 /// Adds what a leader waits for.

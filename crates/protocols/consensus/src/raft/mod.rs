@@ -81,7 +81,7 @@ use interleave_sim::action::Action;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::size_with;
-use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Request, Servers, TimerTag};
 use interleave_sim::rng::Rng;
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::truth::Truth;
@@ -98,6 +98,7 @@ mod commands;
 mod election;
 mod fuzzing;
 mod given;
+mod dashboard;
 mod info;
 mod lease;
 mod membership;
@@ -182,6 +183,7 @@ impl Protocol for Raft {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] = &[
         "lease",
         "waiting",

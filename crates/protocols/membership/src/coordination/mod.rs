@@ -39,6 +39,7 @@
 
 mod client;
 mod card;
+mod dashboard;
 mod info;
 mod properties;
 mod rules;
@@ -57,7 +58,7 @@ use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel};
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::size_with;
-use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Servers, TimerTag};
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::verdict::Verdicts;
 
@@ -162,6 +163,7 @@ impl Protocol for Coordination {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] =
         &["nodes", "sessions", "woken", "own_node", "watch", "queue", "belief"];
     const ALARMS: &'static [&'static str] = &[Note::Expired.id(), Note::SessionOver.id()];

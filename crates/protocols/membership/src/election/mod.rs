@@ -37,6 +37,7 @@
 //! Circular Configurations of Processes*, CACM 1979.
 
 mod card;
+mod dashboard;
 mod info;
 mod properties;
 mod rules;
@@ -53,7 +54,7 @@ use interleave_sim::command::Command;
 use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::keys;
-use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Servers, TimerTag};
 use interleave_sim::recovery::PROMPT;
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::verdict::Verdicts;
@@ -162,6 +163,7 @@ impl Protocol for Election {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] = &["number", "doing", "route", "result"];
     const ALARMS: &'static [&'static str] = &[Note::LeaderSilent.id(), Note::Deposed.id()];
     const NEEDS: &'static [Need] = &[

@@ -36,6 +36,7 @@
 
 mod arbiter;
 mod card;
+mod dashboard;
 mod info;
 mod log;
 mod properties;
@@ -56,7 +57,7 @@ use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
 use interleave_sim::Need;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::size_with;
-use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Servers, TimerTag};
 use interleave_sim::recovery::PROMPT;
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::verdict::Verdicts;
@@ -169,6 +170,7 @@ impl Protocol for SplitBrain {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] = &["writes", "mode", "vote", "unfinished", "stored"];
     const ALARMS: &'static [&'static str] = &[info::Note::Silent.id()];
     const NEEDS: &'static [Need] =

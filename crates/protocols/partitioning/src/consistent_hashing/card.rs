@@ -2,7 +2,7 @@
 
 use super::MANAGER;
 use super::state::State;
-use super::view::standing;
+use super::view::{owner, standing};
 use interleave_blocks::phrases::counted;
 use interleave_model::view::{Card, Chip, Icon, Tone};
 
@@ -16,6 +16,7 @@ pub(super) fn server(state: &State, latest: u64) -> Card {
         MANAGER => Card::new(Icon::Store, "manager", Tone::Leading),
         _ => Card::new(Icon::Store, role, tone),
     };
+    card = card.wearing(owner(state.me));
     if state.intent.weight > 1 {
         card = card.detail(format!("weight {}", state.intent.weight));
     }

@@ -1,12 +1,17 @@
 //! How messages are shown.
 
+use super::keys::{Entry, Key};
 use super::membership::Membership;
 use super::state::Msg;
+use super::view::owner;
 use interleave_blocks::phrases::counted;
 use interleave_blocks::placement::Server;
 use interleave_blocks::quorum::{bit, nodes};
 use interleave_model::types::{NodeId, NodeNames};
-use interleave_model::view::{Field, MessageView, Value};
+use interleave_model::view::{Chip, Field, MessageView, Tone, Value};
+
+/// A message names at most this many of its keys.
+const NAMED_MAX: usize = 2;
 
 /// What a message says on the stage.
 pub(super) fn words(msg: &Msg) -> String {
@@ -21,9 +26,27 @@ pub(super) fn words(msg: &Msg) -> String {
             None => format!("store {} as absent", key.name),
         },
         Msg::Stored { key, .. } => format!("stored {}", key.name),
-        Msg::Transfer { entries, .. } => format!("take {}", counted(entries.len() as u64, "key")),
+        Msg::Transfer { entries, .. } => format!("take {}", keys(entries)),
         Msg::Transferred { arrived, .. } => format!("got {}", counted(*arrived, "key")),
     }
+}
+
+/// The names of a few keys, or the number of many.
+fn keys(entries: &[(Key, Entry)]) -> String {
+    if !(1..=NAMED_MAX).contains(&entries.len()) {
+        return counted(entries.len() as u64, "key");
+    }
+    Vec::from_iter(entries.iter().map(|(key, _)| &*key.name)).join(" ")
+}
+
+/// The keys that a message carries, in the colour of their receiver.
+pub(super) fn token(msg: &Msg, to: NodeId) -> Option<Chip> {
+    let text = match msg {
+        Msg::Replicate { key, .. } => key.name.to_string(),
+        Msg::Transfer { entries, .. } => keys(entries),
+        _ => return None,
+    };
+    Some(Chip::new(text, Tone::Neutral).wearing(owner(to)))
 }
 
 /// A message for the inspector.

@@ -67,6 +67,7 @@
 mod card;
 mod first_keys;
 mod handover;
+mod dashboard;
 mod info;
 mod keys;
 mod manager;
@@ -105,7 +106,7 @@ use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::size_with;
-use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Request, Servers, TimerTag};
 use interleave_sim::recovery::PROMPT;
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::verdict::Verdicts;
@@ -225,6 +226,7 @@ impl Protocol for ConsistentHashing {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] = card::TOPICS;
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[info::Note::GivenUp.id()];

@@ -71,7 +71,7 @@ pub(super) fn node(state: &State, names: NodeNames) -> NodeView {
 }
 
 /// The number that stands for a server in colours.
-fn owner(node: NodeId) -> u64 {
+pub(super) fn owner(node: NodeId) -> u64 {
     u64::from(node.0) + 1
 }
 

@@ -36,6 +36,7 @@
 //! Broadcasts*, 1997, for several.
 
 mod card;
+mod dashboard;
 mod info;
 mod properties;
 mod rules;
@@ -60,7 +61,7 @@ use interleave_sim::Demand;
 use interleave_sim::chunks::Chunks;
 use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Info, Params};
-use interleave_sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::protocol::{Answer, Cx, Dashboard, Protocol, Request, Servers, TimerTag};
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::session::Call;
 use interleave_sim::verdict::Verdicts;
@@ -162,6 +163,7 @@ impl Protocol for AtomicRegister {
     const TAKES_USERS: bool = true;
     const SENT_ONCE: &'static [&'static str] = &["Ask", "Store"];
     const TOPICS: &'static [&'static str] = &["value", "round", "member", "version"];
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     type State = State;
     type Msg = Msg;
     type Service = MultiValue;

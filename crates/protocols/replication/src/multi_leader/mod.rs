@@ -39,6 +39,7 @@
 
 mod card;
 mod edits;
+mod dashboard;
 mod info;
 mod properties;
 mod rules;
@@ -65,7 +66,7 @@ use interleave_sim::command::FreshCommand;
 use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::size_with;
-use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Servers, TimerTag};
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::truth::Truth;
 use interleave_sim::verdict::Verdicts;
@@ -183,6 +184,7 @@ impl Protocol for MultiLeader {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const FRESH_COMMAND: Option<FreshCommand> = Some(FreshCommand::new(
         NodeId(0),
         &["add", "milk"],

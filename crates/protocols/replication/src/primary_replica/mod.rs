@@ -50,6 +50,7 @@
 
 mod card;
 mod failover;
+mod dashboard;
 mod info;
 mod log;
 mod properties;
@@ -76,7 +77,7 @@ use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark};
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::load::size_with;
-use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Request, Servers, TimerTag};
 use interleave_sim::recovery::PROMPT;
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::verdict::Verdicts;
@@ -190,6 +191,7 @@ impl Protocol for PrimaryReplica {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TAKES_USERS: bool = true;
     const ALARMS: &'static [&'static str] = &[info::Note::TakesOver.id()];
     const TOPICS: &'static [&'static str] = &["value", "waiting", "pending", "version", "token"];

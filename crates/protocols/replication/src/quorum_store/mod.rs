@@ -53,6 +53,7 @@
 mod card;
 mod context;
 mod coordinator;
+mod dashboard;
 mod info;
 mod properties;
 mod repair;
@@ -85,7 +86,7 @@ use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Info, Knob, Params};
 use interleave_sim::keys;
 use interleave_sim::load::size_with;
-use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Request, Servers, TimerTag};
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::session::Call;
 use interleave_sim::truth::Truth;
@@ -224,6 +225,7 @@ impl Protocol for QuorumStore {
     const RETRIES: bool = false;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TAKES_USERS: bool = true;
     const RATES: &'static [u32] = interleave_sim::load::HIGH_RATES;
     const ALARMS: &'static [&'static str] = &[Note::QuorumMissing.id(), Note::StandInAsked.id()];

@@ -42,6 +42,7 @@
 //! IR2); Mattern, *Virtual Time and Global States of Distributed Systems*, 1989; Kulkarni et al.,
 //! *Logical Physical Clocks*, 2014.
 
+mod dashboard;
 mod info;
 mod properties;
 mod rules;
@@ -59,7 +60,7 @@ use interleave_model::view::{Card, MessageView, NodeView, Panel, Remark, Value};
 use interleave_sim::command::Command;
 use interleave_sim::declare::Unhashed;
 use interleave_sim::info::{Info, Knob, Params};
-use interleave_sim::protocol::{Cx, Protocol, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Servers, TimerTag};
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::verdict::Verdicts;
 
@@ -155,6 +156,7 @@ impl Protocol for Clocks {
     const INFO: &'static Info = &info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] = &["lamport", "vector", "hybrid"];
     type State = State;
     type Msg = Message;

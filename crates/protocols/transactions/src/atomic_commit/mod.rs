@@ -59,6 +59,7 @@
 mod card;
 mod consensus;
 mod coordinator;
+mod dashboard;
 mod info;
 mod messages;
 mod participant;
@@ -82,7 +83,7 @@ use interleave_model::view::{Arrangement, Card, MessageView, NodeView, Panel, Re
 use interleave_sim::Demand;
 use interleave_sim::Need;
 use interleave_sim::info::{Faults, Info, Knob, Params};
-use interleave_sim::protocol::{Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::protocol::{Cx, Dashboard, Protocol, Request, Servers, TimerTag};
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::verdict::Verdicts;
 
@@ -272,6 +273,7 @@ impl Protocol for AtomicCommit {
     const NEEDS_KEYS: &'static [&'static str] = &[Property::PaidOnce.id()];
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] =
         &["decision", "progress", "purpose", "balances", "lock", "waits", "grounds", "unlocked"];
     const TAKES_USERS: bool = true;

@@ -38,8 +38,8 @@ pub const INFO: &Info = &Info {
     }],
     stage: &[
         StagePart::Picture("transcript"),
-        StagePart::Picture("dependencies"),
         StagePart::Picture("versions"),
+        StagePart::Picture("dependencies"),
         StagePart::Picture("who waits for whom"),
         StagePart::Picture("locks"),
     ],

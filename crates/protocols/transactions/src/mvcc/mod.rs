@@ -80,7 +80,7 @@ use interleave_sim::Demand;
 use interleave_sim::Need;
 use interleave_sim::command::Command;
 use interleave_sim::info::{Info, Knob, Params, StagePart};
-use interleave_sim::protocol::{Answer, Cx, Protocol, Request, Servers, TimerTag};
+use interleave_sim::protocol::{Answer, Cx, Dashboard, Protocol, Request, Servers, TimerTag};
 use interleave_sim::rules::RuleGroup;
 use interleave_sim::verdict::Verdicts;
 
@@ -94,6 +94,7 @@ pub mod versions;
 
 mod card;
 mod identities;
+mod dashboard;
 mod info;
 mod inserts;
 mod notes;
@@ -137,6 +138,7 @@ impl Protocol for Mvcc {
     const INFO: &'static Info = info::INFO;
     const RULES: &'static [RuleGroup] = rules::RULES;
     const KNOBS: &'static [Knob] = info::KNOBS;
+    const DASHBOARD: Dashboard<Self> = dashboard::DASHBOARD;
     const TOPICS: &'static [&'static str] = &["table", "changes", "waits"];
     const PICTURES: &'static [StagePart] = &[StagePart::Picture(view::WHO_SEES_WHAT)];
     const NEEDS: &'static [Need] = &[

@@ -159,8 +159,10 @@ fn an_acceptors_card_shows_its_promise_and_its_accepted_value() {
         card::card(&paxos, &state).lines
     };
     let lines = |promise: &str| {
-        let accepted = CardLine::Text("accepted x in 1.1".into(), Tone::Leading);
-        [CardLine::Text(promise.into(), Tone::Neutral), accepted]
+        let token = card::token(&accept(1, N1, "x"), N3).expect("the message carries x");
+        let accepted =
+            CardLine::Named("accepted".into(), vec![token.stamped("ballot", "1.1".to_string())]);
+        [accepted, CardLine::Text(promise.into(), Tone::Neutral)]
     };
     assert_eq!(after(accept(1, N1, "x")), lines("promised 1.1"));
     assert_eq!(after(Msg::Prepare(ballot(2, N1))), lines("promised 2.1"));
