@@ -86,7 +86,8 @@ impl Trouble {
 pub fn everywhere(scene: &Scene) -> Option<Trouble> {
     let ways = scene.links.iter().flat_map(|link| Trouble::of_ways(link, scene));
     let mut troubles = ways.filter(|trouble| *trouble != Some(Trouble::Cut));
-    let first = troubles.next()??;
+    // The only link of a pair says itself that it is held.
+    let first = troubles.next()?.filter(|it| *it != Trouble::Held || scene.links.len() > 1)?;
     troubles.all(|other| other == Some(first)).then_some(first)
 }
 

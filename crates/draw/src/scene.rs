@@ -193,6 +193,9 @@ impl FullScene {
         let (cast, flights) = (session.cast(), session.oldest_flights(FLIGHTS_MAX));
         let worded = if flights.len() <= WORDED_MAX { &flights[..] } else { &[] };
         let words = worded.iter().map(|flight| words(session, flight, &cast)).collect();
+        for flight in worded {
+            board.tokens.extend(session.message_token(flight.name).map(|chip| (flight.name, chip)));
+        }
         let background = worded.iter().map(|it| it.name).filter(|it| session.is_background(*it));
         let background = Rc::new(background.collect());
         let has_plot = pictures.iter().any(|panel| matches!(panel, Panel::Plot { .. }));

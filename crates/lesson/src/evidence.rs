@@ -233,8 +233,9 @@ impl<'a> Sight<'a> {
         let leaves: Vec<usize> = self.leaves.find(thing).concat();
         let texts = || leaves.iter().filter_map(|it| Some((*it, self.leaves.0[*it].text?)));
         let is_picture = matches!(thing.part, Part::Picture(part) if part.panel().is_some());
-        let is_blank =
-            |(_, (words, _)): (_, (&str, _))| words == "empty" || words == thing.part.word();
+        let is_blank = |(_, (words, _)): (_, (&str, _))| {
+            words == "empty" || words.ends_with(": nothing yet") || words == thing.part.word()
+        };
         Some(match () {
             () if leaves.is_empty() => "is not drawn",
             () if is_picture && texts().all(is_blank) => "is empty",

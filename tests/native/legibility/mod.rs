@@ -175,7 +175,7 @@ fn stages(text: &str, times: &[Time], size: (f64, f64)) -> Vec<Drawing> {
 const EMBED: (f64, f64) = (720.0, 380.0);
 
 #[test]
-fn cards_keep_their_places_until_a_partition_makes_islands() {
+fn cards_keep_their_places_through_a_partition() {
     let text = "raft nodes=5 clients=1\nstage graph\nat 500ms c1 put x 1\nat 700ms crash n2\n\
                 at 900ms partition n1 n2 | n3 n4 n5 c1\nat 1s heal";
     let stages = stages(text, &[0, 300, 600, 800, 1_100, 1_100], EMBED);
@@ -185,9 +185,7 @@ fn cards_keep_their_places_until_a_partition_makes_islands() {
 
     let split = Parts::of(&self::stages(text, &[950], EMBED)[0]);
     assert!(split.says("2 of 5 servers") && split.says("3 of 5 servers"));
-    let (minority, majority) = split.cards.split_at(2);
-    let apart = |a: &Area, b: &Area| a.right() < b.at.x || a.bottom() < b.at.y;
-    assert!(minority.iter().all(|a| majority.iter().all(|b| apart(a, b))));
+    assert_eq!(split.cards, first);
 }
 
 #[test]

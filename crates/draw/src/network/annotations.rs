@@ -1,7 +1,6 @@
-//! Everything on the network that is not a node, a link or a message: islands, quorums, the heads
+//! Everything on the network that is not a node, a link or a message: cracks, quorums, the heads
 //! of logs, and the words on faulty links.
 
-use super::arrange::STRAIT;
 use super::layout::Layout;
 use super::link::Link;
 use super::logs::Logs;
@@ -41,34 +40,45 @@ impl Annotations {
             all.under = under;
             all.over.extend(over);
         }
-        if layout.grouping.as_ref().is_none_or(|grouping| !grouping.shows_partition(scene)) {
-            all.islands(scene, layout, beyond);
+        let has_crack = layout.grouping.as_ref().is_none_or(|it| !it.shows_partition(scene));
+        let sides = partition::islands(scene).filter(|_| has_crack);
+        if let Some(sides) = &sides {
+            all.under.push(partition::elements(layout, sides, beyond));
+            if let Some(button) = partition::button(layout, sides).filter(|_| !layout.insists) {
+                all.space.take(button);
+            }
         }
         if logs.is_none() {
             all.under.extend(quorum::rings(scene, layout));
             all.over.extend(quorum::counts(scene, layout, &mut all.space));
         }
+        if let Some(sides) = &sides {
+            all.side_names(scene, layout, sides);
+        }
         all.faulty_links(scene, layout);
         all
     }
 
-    fn islands(&mut self, scene: &Scene, layout: &Layout, beyond: f64) {
-        let Some(sides) = partition::islands(scene) else { return };
-        self.under.push(island::grounds(layout, &sides, beyond));
-        // No text stands on a crack.
-        island::straits(layout).for_each(|strait| self.space.take(strait.grown(-STRAIT / 3.0)));
-        for (side, members) in partition::members(&sides).iter().enumerate() {
+    fn side_names(&mut self, scene: &Scene, layout: &Layout, sides: &partition::Sides) {
+        // Only among peers is the number of servers on a side that of its votes.
+        let are_peers = scene.board.cards.windows(2).all(|pair| pair[0].icon == pair[1].icon)
+            && !layout.has_middle();
+        if !are_peers && !layout.insists {
+            return;
+        }
+        for members in &partition::members(sides) {
             let Some(first) = members.first().map(|node| layout.rect(*node)) else { continue };
-            let (at, room) = match layout.islands.get(side) {
-                Some(island) => (Point::new(island.middle().x, island.at.y + 15.0), island.width),
-                None if layout.rows.is_some() => {
-                    (first.at.moved(-layout.arcs, LABEL_HEIGHT / 2.0), layout.arcs)
-                }
+            let (at, room) = match layout.rows {
+                Some(_) => (first.at.moved(-layout.arcs, LABEL_HEIGHT / 2.0), layout.arcs),
                 None => (first.middle(), layout.area.width),
             };
-            let Some((words, colour)) = island::heading(members, scene.names, room) else {
+            let Some((mut words, colour)) = island::heading(members, scene.names, room) else {
                 continue;
             };
+            let down = members.iter().filter(|node| !scene.nodes[node.index()].up).count();
+            if down > 0 {
+                words += &format!(", {down} down");
+            }
             let heading = self.space.label(&words, true, at, (first.width, first.height));
             self.over.extend(heading.map(|heading| heading.fill(colour).class("side-name")));
         }

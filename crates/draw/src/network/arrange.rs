@@ -6,7 +6,6 @@ use std::f64::consts::TAU;
 use super::card::CardSize;
 use super::cluster::{Cluster, Needs};
 use super::lines::Fit;
-use crate::sides::members;
 use crate::{Area, Point, between};
 use interleave_model::types::NodeId;
 use interleave_model::view::{Arrangement, Card};
@@ -46,21 +45,20 @@ const ROOM_WORTH: (f64, f64) = (1.8, 0.4);
 const PILL_ASPECT: f64 = 2.4;
 /// The cost of a placement that is less natural, and of one that hides the shape of the system.
 const COSTS: (f64, f64) = (5.0, 56.0);
+/// Up to this many servers keep the shape of their system, however small their cards get for it.
+const SHAPELY: u32 = 7;
+/// The part of their worth that an engine's pinned parts keep in such a cluster.
+const PINS_KEPT: f64 = 0.05;
+/// The part of the area beyond which its cards would hide messages, and the cost of a whole area more.
+const CROWDING: (f64, f64) = (0.4, 600.0);
 /// The greatest gap between neighbours in a line, across and down.
 const GAP_MAX: (f64, f64) = (230.0, 150.0);
-
-/// The gap between islands, in which the crack runs.
-pub const STRAIT: f64 = 26.0;
-/// The margins inside an island. Its heading is in the upper one.
-const SHORE: [f64; 4] = [8.0, 30.0, 8.0, 8.0];
 
 /// The places of cards.
 #[derive(Clone, Debug, Default)]
 pub struct Placement {
     /// The middle of each node.
     pub places: Vec<(NodeId, Point)>,
-    /// The area of each island, if the nodes stand in islands.
-    pub islands: Vec<Area>,
     cost: f64,
 }
 
@@ -80,7 +78,11 @@ pub fn arrange(cluster: &Cluster, area: Area, strict: bool) -> Option<([CardSize
     let wide = wide.map(|(worth, size)| (worth - CLIENT_WORTH, [size, CardSize::new(CLIENT.1, 1)]));
     for (worth, sizes) in full.chain(small).chain(wide) {
         // The shape that a reader has chosen comes before what an engine has pinned.
-        let worth = worth + if strict && !needs.insists { 0.0 } else { fit_worth(cluster, sizes) };
+        let pins = if strict && !needs.insists { 0.0 } else { fit_worth(cluster, sizes) };
+        let worth = match keeps_shape(cluster) {
+            true => worth + pins * PINS_KEPT - crowding(cluster, sizes, area),
+            false => worth + pins,
+        };
         if best.as_ref().is_some_and(|best| best.0 >= worth + room_worth(CLEARANCE.2)) {
             continue;
         }
@@ -91,6 +93,23 @@ pub fn arrange(cluster: &Cluster, area: Area, strict: bool) -> Option<([CardSize
         }
     }
     best.map(|(_, sizes, placement)| (sizes, placement))
+}
+
+/// Returns true if the shape and the room for messages matter more than what the cards show. What an
+/// author has named matters most.
+fn keeps_shape(cluster: &Cluster) -> bool {
+    !cluster.needs.insists && cluster.names.servers <= SHAPELY
+}
+
+/// The cost of the room that cards of some sizes take from messages.
+fn crowding(cluster: &Cluster, [server, client]: [CardSize; 2], area: Area) -> f64 {
+    // No path to a single server passes another card.
+    if cluster.names.servers == 1 {
+        return 0.0;
+    }
+    let covered = |size: CardSize, count: u32| size.width * size.height() * f64::from(count);
+    let all = covered(server, cluster.names.servers) + covered(client, cluster.names.clients);
+    (all / (area.width * area.height) - CROWDING.0).max(0.0) * CROWDING.1
 }
 
 /// The worth of what cards of some sizes show of their pinned parts.
@@ -186,37 +205,25 @@ struct Job<'a> {
 }
 
 impl Job<'_> {
+    /// Places the servers and their clients.
     fn whole(&self, area: Area) -> Option<Scored> {
         let names = self.cluster.names;
-        let Some(sides) = &self.cluster.islands else {
-            return self.group(&names.all().collect::<Vec<_>>(), area);
-        };
-        let islands = members(sides);
-        let free: Vec<NodeId> = names.clients().filter(|it| sides[it.index()].is_none()).collect();
-        self.best(self.with_clients(&free, area, &|area| self.islands(&islands, area)))
-    }
-
-    /// Places servers and their clients.
-    fn group(&self, nodes: &[NodeId], area: Area) -> Option<Scored> {
-        let (clients, servers): (Vec<NodeId>, Vec<NodeId>) =
-            nodes.iter().partition(|node| self.cluster.names.is_client(**node));
-        if servers.is_empty() {
-            return self.best(self.grids(&clients, area, 0.0));
-        }
+        let (clients, servers) = (Vec::from_iter(names.clients()), Vec::from_iter(names.servers()));
         let Arrangement::Tiers(tiers) = &self.cluster.shape else {
             let mut all = self.with_clients(&clients, area, &|area| self.peers(&servers, area));
+            if keeps_shape(self.cluster) && clients.len() == 2 {
+                // The upper corners are free at every size, so a split looks the same to the receiver of a link.
+                all.iter_mut().for_each(|placement| placement.cost += COSTS.1);
+            }
             all.extend(self.in_corners(&clients, area, self.peers(&servers, area)));
             return self.best(all);
         };
 
-        let present =
-            |tier: &Vec<NodeId>| tier.iter().copied().filter(|it| nodes.contains(it)).collect();
-        let tiers: Vec<Vec<NodeId>> = tiers.iter().map(present).collect();
-        let mut all = self.with_clients(&clients, area, &|area| self.tiers(&tiers, area));
+        let mut all = self.with_clients(&clients, area, &|area| self.tiers(tiers, area));
         if !clients.is_empty() && !self.strict {
             // Clients mostly talk to the first tier, so above it they cross no other.
             all.iter_mut().for_each(|placement| placement.cost += COSTS.0 * 2.0);
-            all.extend(self.in_corners(&clients, area, self.tiers(&tiers, area)));
+            all.extend(self.in_corners(&clients, area, self.tiers(tiers, area)));
             all.extend(self.tiers(&[&[clients], &tiers[..]].concat(), area));
         }
         self.best(all)
@@ -277,46 +284,27 @@ impl Job<'_> {
         all
     }
 
-    /// Divides an area into islands, beside or below each other.
-    fn islands(&self, islands: &[Vec<NodeId>], area: Area) -> Vec<Placement> {
-        let divide = |(across, in_line): (bool, usize)| {
-            let weight = |members: &Vec<NodeId>| members.len().div_ceil(in_line) as f64 + 0.15;
-            let length = if across { area.width } else { area.height };
-            let length = length - STRAIT * (islands.len() - 1) as f64;
-            let unit = length / islands.iter().map(weight).sum::<f64>();
-            let (mut whole, mut at) = (Placement::default(), area.at);
-            for members in islands {
-                let own = unit * weight(members);
-                let (island, next) = match across {
-                    true => (Area { at, width: own, ..area }, at.moved(own + STRAIT, 0.0)),
-                    false => (Area { at, height: own, ..area }, at.moved(0.0, own + STRAIT)),
-                };
-                let (_, placement) = self.group(members, island.inset(SHORE))?;
-                whole.places.extend(placement.places);
-                whole.cost = whole.cost.max(placement.cost / 4.0);
-                whole.islands.push(island);
-                at = next;
-            }
-            whole.cost += if across == (area.width > area.height) { 0.0 } else { COSTS.0 * 2.0 };
-            Some(whole)
-        };
-        let across = area.width > area.height;
-        let ways =
-            [across, !across].into_iter().flat_map(|across| [2, 3, 1].map(|it| (across, it)));
-        ways.filter_map(divide).collect()
-    }
-
     fn peers(&self, nodes: &[NodeId], area: Area) -> Vec<Placement> {
         let forms = [(0.0, false), (0.5, false), (0.0, true), (0.5, true)];
         let mut all: Vec<Placement> =
             forms.into_iter().filter_map(|form| self.circle(nodes, area, form)).collect();
         // The steps of a lesson keep one shape, even if another would have more room in some.
-        all.extend(self.grids(
-            nodes,
-            area,
-            COSTS.1 * if self.cluster.needs.insists { 2.0 } else { 1.0 },
-        ));
+        let is_small = self.cluster.names.servers <= SHAPELY;
+        if is_small && !nodes.is_empty() {
+            all.extend(self.ladder(nodes, area));
+        }
+        all.extend(self.grids(nodes, area, if is_small { 2.0 * LINES_WORTH[3] } else { COSTS.1 }));
         all
+    }
+
+    /// A circle that is pressed into two columns. Each node is on the side that it has in the circle.
+    fn ladder(&self, nodes: &[NodeId], area: Area) -> Option<Placement> {
+        let rung = |nth: usize| {
+            let mut pair = vec![nodes[(nodes.len() - nth) % nodes.len()], nodes[nth]];
+            pair.dedup();
+            pair
+        };
+        self.lines(&Vec::from_iter((0..=nodes.len() / 2).map(rung)), area, false, LINES_WORTH[3])
     }
 
     fn grids(&self, nodes: &[NodeId], area: Area, cost: f64) -> Vec<Placement> {
@@ -344,7 +332,7 @@ impl Job<'_> {
             let lines = [&[[&first[..], second].concat()], rest].concat();
             all.extend(self.lines(&lines, area, false, COSTS.0 * 3.0));
         }
-        let cost = if self.strict { LINES_WORTH[3] } else { COSTS.1 };
+        let cost = if self.strict || keeps_shape(self.cluster) { LINES_WORTH[3] } else { COSTS.1 };
         let shorter = (2..longest.min(9)).map(wrapped);
         all.extend(shorter.filter_map(|rows| self.lines(&rows, area, false, cost)));
         all
@@ -385,8 +373,10 @@ impl Job<'_> {
         let places = nodes.iter().copied().zip(units.iter().map(place)).collect();
         // A pair stands along the longer side.
         let turned = (turn > 0.0) != (nodes.len() == 2 && area.width > area.height);
-        let cost = COSTS.0 * (f64::from(turned) + f64::from(square));
-        Some(Placement { places, islands: Vec::new(), cost })
+        // A small circle does not turn between the steps of a lesson for a little more room.
+        let turning = if (3..=SHAPELY as usize).contains(&nodes.len()) { COSTS.1 } else { COSTS.0 };
+        let cost = turning * f64::from(turned) + COSTS.0 * f64::from(square);
+        Some(Placement { places, cost })
     }
 
     /// Lines of nodes from top to bottom or, with `across`, columns from left to right.
@@ -415,7 +405,7 @@ impl Job<'_> {
                 places.push((*node, area.middle().moved(x, y)));
             }
         }
-        Some(Placement { places, islands: Vec::new(), cost })
+        Some(Placement { places, cost })
     }
 
     fn size(&self, node: NodeId) -> CardSize {
@@ -444,16 +434,15 @@ impl Job<'_> {
                 least = least.min(gap + self.slack(*a, *b));
             }
         }
+
         Some(room_worth(least) - placement.cost)
     }
 
     /// How much less room two nodes need between them, because few messages pass there.
     fn slack(&self, a: NodeId, b: NodeId) -> f64 {
-        let Cluster { names, shape, islands, needs, .. } = self.cluster;
+        let Cluster { names, shape, needs, .. } = self.cluster;
         let in_one = |tier: &Vec<NodeId>| tier.contains(&a) && tier.contains(&b);
-        let side = |node: NodeId| islands.as_ref().and_then(|sides| sides[node.index()]);
         match (names.is_client(a), names.is_client(b)) {
-            _ if side(a).zip(side(b)).is_some_and(|(a, b)| a != b) => CLEARANCE.2,
             (true, true) => CLEARANCE.2,
             (false, false) => match shape {
                 Arrangement::Tiers(tiers) if tiers.iter().any(in_one) => CLEARANCE.1,

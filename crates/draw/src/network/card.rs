@@ -27,6 +27,9 @@ const FOOT: f64 = 6.0;
 /// The height of the row in which a timer says how much of it is left.
 const TIMER: f64 = 18.0;
 
+/// The opacity of a node's own colour behind its head.
+const BAND: f64 = 0.25;
+
 /// The size of a card.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct CardSize {
@@ -137,7 +140,12 @@ impl Face {
         let mut body = Element::group(area.at.moved(PAD, self.top(size))).class("values");
         body.children = self.body(size).0;
 
-        let mut card = vec![self.frame(area), head, body];
+        let mut card = vec![self.frame(area)];
+        card.extend(self.hue().map(|hue| {
+            let band = Area { height: self.top(size).min(area.height), ..area }.grown(-1.0);
+            Element::area(band).corner(CORNER - 1.0).fill(hue).opacity(BAND).class("hue")
+        }));
+        card.extend([head, body]);
         card.iter_mut().filter(|_| zoom != 1.0).for_each(|part| scale(part, zoom));
         card
     }
@@ -165,6 +173,11 @@ impl Face {
         let has_role =
             self.is_stopped() || !self.card.role.is_empty() || !self.card.detail.is_empty();
         if has_role { size.head() } else { HEAD }
+    }
+
+    /// The node's own colour, while it runs.
+    fn hue(&self) -> Option<Colour> {
+        self.card.hue.filter(|_| self.condition == Condition::Running).map(Colour::generation)
     }
 
     fn is_stopped(&self) -> bool {
@@ -223,8 +236,12 @@ impl Face {
         let last = if id.is_empty() { (&*clipped, SMALLEST, 0.0) } else { (id, NAME_SIZE, ICON) };
         let (name, name_size, indent) = fitting(room - word).or(fitting(room)).unwrap_or(last);
         if indent > 0.0 {
-            let colour = self.accent().unwrap_or(Colour::Ink3);
-            out.push(icon::icon(sign, Point::new(PAD + 8.0, middle), colour));
+            let (at, mut colour) = (Point::new(PAD + 8.0, middle), self.accent());
+            if let Some(hue) = self.hue() {
+                out.push(Element::circle(at, 10.5).fill(hue));
+                colour = Some(Colour::OnGen);
+            }
+            out.push(icon::icon(sign, at, colour.unwrap_or(Colour::Ink3)));
         }
         let at = Point::new(PAD + indent, middle + 5.0);
         out.push(Element::text(at, name_size, name).bold().class("name"));
@@ -236,6 +253,10 @@ impl Face {
         let (full, detail) = (role_in_full(role, &self.card.detail), &self.card.detail);
         // The sign and the border say that a node has stopped, so a pinned detail has the room.
         let brief = (self.is_stopped() && self.card.pins.detail).then(|| detail.clone());
+        // Beside its colour, the number of a term says more than an ordinary role.
+        let is_ordinary = self.hue().is_some() && !bold && !role.contains(' ');
+        let brief =
+            brief.or_else(|| (is_ordinary && self.card.pins.detail).then(|| detail.clone()));
         let forms = [Some(full), brief.filter(|it| !it.is_empty()), Some(role.to_string())];
         if let Some(words) =
             forms.into_iter().flatten().find(|it| text::width(it, SMALLEST, bold) <= role_room)

@@ -1,6 +1,6 @@
 //! The lines of a card: values, texts, rows of chips and queues.
 
-use super::queue;
+use super::{queue, token};
 use crate::scale::SMALLEST;
 use crate::{Area, Colour, Element, Point, Shape, text};
 use interleave_model::view::{CardLine, Chip, Tone};
@@ -47,7 +47,7 @@ impl Drawn {
 /// The width of a line that does not wrap, with at most so many of its chips.
 #[deny(clippy::wildcard_enum_match_arm)]
 pub fn width(line: &CardLine, most: usize) -> f64 {
-    let chip = |chip: &Chip| text::width(&chip.text, VALUE_SIZES[2], true) + CHIP + GAP;
+    let chip = |chip: &Chip| chip_width(chip, VALUE_SIZES[2]) + GAP;
     match line {
         CardLine::Value(value) => chip(value),
         CardLine::Text(words, _) => text::width(words, VALUE_SIZES[2], true),
@@ -60,6 +60,12 @@ pub fn width(line: &CardLine, most: usize) -> f64 {
         }
         _ => 0.0,
     }
+}
+
+/// The width of a chip with its box.
+pub(super) fn chip_width(chip: &Chip, size: f64) -> f64 {
+    let padding = if chip.stamp.is_some() { CHIP / 2.0 } else { CHIP };
+    token::stamp_width(chip) + text::width(&chip.text, size, true) + padding
 }
 
 fn name_width(name: &str) -> f64 {
@@ -108,7 +114,8 @@ impl Pen {
 
     fn value(&self, chip: &Chip, room: f64) -> Option<Drawn> {
         let sizes = &VALUE_SIZES[usize::from(!self.roomy || room < LINE + SLACK)..];
-        let (rows, size, height) = self.set(&chip.text, sizes, true, self.width - CHIP / 2.0)?;
+        let (rows, size, height) =
+            self.set(&chip.text, sizes, true, self.width - CHIP / 2.0 - token::stamp_width(chip))?;
         Drawn::new(self.chip(chip, rows, size, Area::new(self.width, height)), height, true)
     }
 
@@ -135,7 +142,7 @@ impl Pen {
     fn wrapped(&self, chips: &[Chip], keep_last: bool, room: f64) -> Option<Drawn> {
         let (mut starts, mut x) = (vec![0], 0.0);
         for (nth, chip) in chips.iter().enumerate() {
-            let width = text::width(&chip.text, SMALLEST, true) + CHIP;
+            let width = chip_width(chip, SMALLEST);
             if x > 0.0 && x + width > self.width {
                 starts.push(nth);
                 x = 0.0;
@@ -163,7 +170,7 @@ impl Pen {
             let empty = self.rows(vec![EMPTY.into()], (SMALLEST, false), Tone::Down, area);
             return Drawn::new(empty, LINE, true);
         }
-        let width = |chip: &Chip, size: f64| text::width(&chip.text, size, true) + CHIP + GAP;
+        let width = |chip: &Chip, size: f64| chip_width(chip, size) + GAP;
         let total =
             |chips: &[Chip], size| chips.iter().map(|it| width(it, size)).sum::<f64>() - GAP;
         let kept =
@@ -207,7 +214,7 @@ impl Pen {
     fn named(&self, name: &str, chips: &[Chip], room: f64) -> Option<Drawn> {
         let (indent, last) = (name_width(name), chips.last().map_or(EMPTY, |chip| &chip.text));
         let pen = Pen { width: self.width - indent, roomy: false, ..*self };
-        if name_width(last) > pen.width {
+        if name_width(last) + chips.last().map_or(0.0, token::stamp_width) > pen.width {
             return self.chips(chips, true, room).map(|row| Drawn { fit: Fit::Cut, ..row });
         }
         let mut row = pen.chips(chips, true, room)?;
@@ -219,7 +226,7 @@ impl Pen {
 
     /// The chips around a bar, and below them its meaning if there is room.
     fn marked(&self, chips: &[Chip], after: usize, mark: &str, room: f64) -> Option<Drawn> {
-        let width = |chip: &Chip| text::width(&chip.text, SMALLEST, true) + CHIP + GAP;
+        let width = |chip: &Chip| chip_width(chip, SMALLEST) + GAP;
         let (mut from, mut to) = (0, chips.len());
         while chips[from..to].iter().map(width).sum::<f64>() + BAR > self.width && from < to {
             // What follows the bar is the work that is left, so more of it stays.
@@ -252,6 +259,9 @@ impl Pen {
     fn chip(&self, chip: &Chip, rows: Vec<String>, size: f64, area: Area) -> Vec<Element> {
         let colour = if self.pale { Colour::Edge } else { chip.tone.colour() };
         let inset = if rows.len() > 1 { 0.5 } else { 1.5 };
+        if chip.hue.is_some() {
+            return token::elements(chip, rows, (size, ROW), area.inset([0.0, inset, 0.0, inset]));
+        }
         let ground = Element::area(area.inset([0.0, inset, 0.0, inset])).corner(5.0);
         let outline = ground.clone().stroke(colour, 1.0);
         let mut out = match chip.tentative {

@@ -27,6 +27,7 @@ pub mod space;
 #[doc(hidden)]
 pub mod stream;
 mod timers;
+mod token;
 pub mod way;
 
 use std::rc::Rc;

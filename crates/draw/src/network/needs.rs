@@ -14,6 +14,7 @@ use interleave_model::types::{NodeId, Time};
 use interleave_model::view::{Board, Card, Cast, Panel, Pins, Tone};
 use interleave_scenario::staging::Staging;
 use interleave_scenario::thing::Part;
+use interleave_sim::action::Action;
 use interleave_sim::region::Region;
 use interleave_sim::session::Session;
 
@@ -60,6 +61,10 @@ pub struct Needs {
     pub client: f64,
     /// The longest notices.
     pub notices: Notices,
+    /// True if the script changes all links at once, which a line of the foot then says.
+    pub(crate) changes_network: bool,
+    /// True if an author has named the tally of a quorum, which gets a line above the cards.
+    pub(super) shows_tally: bool,
     /// For each node with pinned parts, a card with the largest of them.
     pub(super) pinned: Vec<(NodeId, Face)>,
     /// True if an author has named the pictures, so that none may be left out.
@@ -94,6 +99,9 @@ impl Needs {
         let open = session.setup().script.is_empty() && !staging.insists();
         let regions = session.setup().regions().into();
         let mut needs = Needs { open, insists: staging.insists(), regions, ..Needs::default() };
+        let mut script = session.setup().script.iter().filter(|it| !it.recorded && until.is_none());
+        needs.changes_network = script.any(|it| matches!(it.action, Action::Network(_)));
+        needs.shows_tally = staging.shown().any(|thing| thing.part == Part::Quorum);
         // The size of a part's card follows from its name.
         if !session.board().stacks.is_empty() {
             needs.note_pictures(session, staging);

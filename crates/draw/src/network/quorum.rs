@@ -67,14 +67,9 @@ pub(super) fn counts(scene: &Scene, places: &Places, space: &mut Space) -> Vec<E
         let near = [above, Point::new(middle.x + aside, top), Point::new(middle.x - aside, top)];
         let anywhere = (above, (card.width / 2.0 + 70.0, card.height + 44.0));
         let wishes = near.map(|at| (at, (30.0, 4.0))).into_iter();
-        let place = |space: &mut Space| {
-            wishes.chain([anywhere]).find_map(|(at, reach)| space.label(&words, true, at, reach))
-        };
-        // Across a partition it would seem to count the other side.
-        let count = match places.islands.iter().find(|island| island.contains(middle)) {
-            Some(island) => space.within(island.inset([-away, 0.0, -away, 0.0]), place),
-            None => place(space),
-        }?;
+        let count = wishes
+            .chain([anywhere])
+            .find_map(|(at, reach)| space.label(&words, true, at, reach))?;
         Some(count.fill(colour(nth)).class("count").of(Part::Quorum.word()).of_node(node.id))
     };
     gathered(scene).enumerate().filter_map(count).collect()
@@ -86,7 +81,10 @@ fn tally(quorum: &Quorum) -> String {
     // The card of the node says which round it is: `promises for ballot 2.1`.
     let what = what.split(" for ").next().unwrap_or(what);
     let so_far = match (what.strip_suffix('s').filter(|_| !what.contains(' ')), members.len()) {
-        (Some(one), 1) => format!("1 {one}"),
+        (Some(one), 1) => match one.strip_suffix("ie") {
+            Some(stem) => format!("1 {stem}y"),
+            None => format!("1 {one}"),
+        },
         (Some(_), count) => format!("{count} {what}"),
         (None, count) => format!("{what}: {count} of {of}"),
     };

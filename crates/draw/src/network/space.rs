@@ -44,14 +44,6 @@ impl Space {
         best
     }
 
-    /// Places something within a part of the area.
-    pub(super) fn within<T>(&mut self, part: Area, place: impl FnOnce(&mut Space) -> T) -> T {
-        let whole = std::mem::replace(&mut self.bounds, part);
-        let placed = place(self);
-        self.bounds = whole;
-        placed
-    }
-
     /// Puts a line of text at the free place nearest to a point, if there is one within `reach`.
     pub fn label(
         &mut self,

@@ -66,7 +66,7 @@ fn draw(
 ) -> Drawing {
     let room = Room { width: width - MARGIN * 2.0, height: height - MARGIN * 2.0, names, large };
     let content = match panel {
-        _ if panel.is_empty() => nothing(&room),
+        _ if panel.is_empty() => nothing(panel.title(), &room),
         Panel::Log { cells, marks, .. } => log::log(cells, marks, &room),
         Panel::Table { rows, .. } => table::table(rows, &room),
         Panel::Ring { places, way, .. } => ring::ring(places, *way, &[], &room),
@@ -98,10 +98,14 @@ pub fn under(panel: &Panel, names: NodeNames, columns: &Columns) -> Drawing {
     }
 }
 
-fn nothing(room: &Room) -> Drawing {
+fn nothing(title: &str, room: &Room) -> Drawing {
     let size = room.largest();
-    let mut drawing = Drawing::new(room.width.min(size * 5.0), size * 1.6, "");
-    drawing.push(Element::text(Point::new(0.0, size * 1.15), size, "empty").fill(Colour::Ink3));
+    let named = format!("{title}: nothing yet");
+    let words =
+        if room.large && text::width(&named, size, false) <= room.width { &named } else { "empty" };
+    let width = text::width(words, size, false).max(size * 5.0);
+    let mut drawing = Drawing::new(room.width.min(width), size * 1.6, "");
+    drawing.push(Element::text(Point::new(0.0, size * 1.15), size, words).fill(Colour::Ink3));
     drawing
 }
 

@@ -157,7 +157,7 @@ pub fn arrange(
     }
     let divided = |faults: bool| {
         let foot = foot_area(cluster, faults, size);
-        let (area, pictures) = divide(cluster.names, parts, Area::new(size.0, foot.at.y));
+        let (area, pictures) = divide(cluster, parts, Area::new(size.0, foot.at.y));
         (area.is_some(), Frame { size, scale, area: area.unwrap_or_default(), pictures, foot })
     };
     match divided(cluster.troubled) {
@@ -172,7 +172,7 @@ pub fn arrange(
 
 /// Returns the area for notices at the foot of a stage, with or without a line for faults.
 fn foot_area(cluster: &Cluster, faults: bool, (width, height): (f64, f64)) -> Area {
-    let line = if faults { notices::FAULTS } else { 0.0 };
+    let line = if faults || cluster.needs.changes_network { notices::FAULTS } else { 0.0 };
     let foot = (cluster.needs.notices.height(width) + line).min(height * NOTICES);
     Area { at: Point::new(0.0, height - foot), width, height: foot }
 }
@@ -198,10 +198,11 @@ pub fn foot(scene: &Scene, area: Area, has_network: bool) -> Vec<Element> {
 
 /// Returns the area of the network, if there is one, and those of the other pictures.
 fn divide(
-    names: NodeNames,
+    cluster: &Cluster,
     parts: &[StagePart],
     whole: Area,
 ) -> (Option<Area>, Vec<(StagePart, Area)>) {
+    let names = cluster.names;
     let drawn = parts.iter().map(|part| match *part {
         // The graph stands in for the space-time diagram, which is not part of a scene.
         StagePart::SpaceTime => StagePart::Graph,
@@ -221,9 +222,11 @@ fn divide(
     // Servers above their columns need no second picture of themselves.
     parts.truncate(if let Some(StagePart::Under(_)) = parts.first() { 1 } else { 2 });
     let mut pictures: Vec<(StagePart, Area)> =
-        parts.iter().copied().zip(areas(&parts, whole)).collect();
+        parts.iter().copied().zip(areas(&parts, names, whole)).collect();
     let fits = |(part, area): &(StagePart, Area)| match part {
-        StagePart::Around(_) => Places::around_fits(names, *area),
+        StagePart::Around(_) => {
+            Places::around_fits(names, *area) || Places::ends_fit(cluster, *area)
+        }
         part => plan(&[*part]).is_some(),
     };
     let area = match pictures.iter().position(fits) {
@@ -236,13 +239,16 @@ fn divide(
 }
 
 /// Returns the areas of the first pictures, as many as fit.
-fn areas(parts: &[StagePart], whole: Area) -> Vec<Area> {
+fn areas(parts: &[StagePart], names: NodeNames, whole: Area) -> Vec<Area> {
     let Area { width, height, .. } = whole;
     let below = |top: f64| Area { at: Point::new(0.0, top), width, height: height - top };
     let strip = |height: f64| Area { height, ..whole };
     // A network that is squeezed says less than the picture beside it adds.
     let (share, least) = match plan(parts.get(..1).unwrap_or_default()) {
         Some(Plan::Around) => (AROUND_SHARE, 440.0),
+        // With a single server, the second picture is what happens inside it.
+        Some(_) if names.servers == 1 => (0.5, BOTH),
+        None if names.servers == 1 => (SHARE, BOTH),
         Some(_) => (NETWORK_SHARE, 520.0),
         None => (SHARE, 440.0),
     };

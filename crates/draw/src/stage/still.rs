@@ -149,7 +149,8 @@ impl<'a> Still<'a> {
         let scene = &FullScene::of(session, &self.title).staged(&self.staging, caption);
         let mut cluster = Cluster::new(scene, needs.unwrap_or(&self.needs[0]));
         if needs.is_none() {
-            (cluster.needs.notices, cluster.troubled) = Default::default();
+            (cluster.needs.notices, cluster.needs.changes_network, cluster.troubled) =
+                Default::default();
         }
         if parts.first() == Some(&StagePart::SpaceTime) {
             return self.lit(diagram(session, scene, &self.staging, size));

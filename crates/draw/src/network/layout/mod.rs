@@ -223,7 +223,7 @@ pub struct Places {
     pub columns: Option<Columns>,
     /// The other pictures of the stage.
     pub pictures: Vec<(StagePart, Area)>,
-    /// The area of each side of a partition, if the nodes stand in islands.
+    /// Always empty: a partition moves no node, so its sides have no areas of their own.
     pub islands: Vec<Area>,
     /// The area that the servers of [`Plan::Around`] stand around.
     middle: Option<Area>,

@@ -4,7 +4,7 @@ use super::{Arrangement, Columns, NARROW, Places, Plan, Rows};
 use crate::network::arrange::{self, client_size, full_width};
 use crate::network::card::CardSize;
 use crate::network::cluster::{CARDS_MAX, Cluster, Needs};
-use crate::network::lines::Fit;
+use crate::network::space::LABEL_HEIGHT;
 use crate::{Area, Point, between};
 use interleave_model::types::{NodeId, NodeNames};
 use interleave_model::view;
@@ -22,7 +22,7 @@ const COLUMNS_HEAD: f64 = 136.0;
 /// The least width of a card with values. A role needs a little less.
 const WORDY: f64 = 96.0;
 /// The least size of a network around a picture.
-const AROUND: (f64, f64) = (480.0, 300.0);
+const AROUND: (f64, f64) = (480.0, 220.0);
 /// The width that the picture keeps, unless its nodes would be narrower than a column.
 const MIDDLE: f64 = 340.0;
 
@@ -37,6 +37,7 @@ impl Places {
                 self.stand_above_columns(needs)
             }
             Plan::Around if Places::around_fits(names, self.area) => self.stand_around(needs),
+            Plan::Around if Places::ends_fit(cluster, self.area) => self.stand_at_both_ends(),
             _ => self.stand_freely(cluster, arrangement),
         }
         self.crowded = self.cards.is_none();
@@ -52,8 +53,6 @@ impl Places {
                 .inset([width, height, width, height].map(|it| it / 2.0));
             if let Some(place) = self.nodes.get_mut(node.index()) {
                 *place = inside.nearest(Point::new(x * self.width, y * self.height), 0.0);
-                // The node may have left its island.
-                self.islands.clear();
             }
         }
         if !self.crowded && self.columns.is_none() {
@@ -63,31 +62,17 @@ impl Places {
 
     /// Cards in the shape of the system or in the one that the user has chosen; dots if none fit.
     fn stand_freely(&mut self, cluster: &Cluster, arrangement: &Arrangement) {
-        let needs = &cluster.needs;
         let mut cluster = cluster.clone();
         let strict = matches!(arrangement.plan, Plan::Row | Plan::Tiers);
         if strict {
             cluster.shape = view::Arrangement::Tiers(tiers(&cluster, arrangement));
         }
-        let area = self.area.grown(-MARGIN);
+        let top = if cluster.needs.shows_tally { LABEL_HEIGHT } else { 0.0 };
+        let area = self.area.inset([MARGIN, MARGIN + top, MARGIN, MARGIN]);
         let few = self.nodes.len() <= CARDS_MAX as usize;
-        let fitting = |cluster: &Cluster| few.then(|| arrange::arrange(cluster, area, strict))?;
-        let mut found = fitting(&cluster);
-        // Islands take much room. They give way if cards, or what an author has named on them, need it.
-        let names = self.names;
-        let suffices = |found: &Option<([CardSize; 2], _)>| {
-            let is_server = |node| !names.is_client(node);
-            let keeps_pins = |size| !needs.insists || needs.fit(size, &is_server) > Fit::Missing;
-            found.as_ref().map(|([size, _], _)| keeps_pins(*size))
-        };
-        if suffices(&found) != Some(true) && cluster.islands.take().is_some() {
-            let without = fitting(&cluster);
-            if suffices(&without) > suffices(&found) {
-                found = without;
-            }
-        }
+        let found = few.then(|| arrange::arrange(&cluster, area, strict)).flatten();
         let Some((sizes, placement)) = found else { return self.stand_in_a_grid() };
-        (self.cards, self.islands) = (Some(sizes), placement.islands);
+        self.cards = Some(sizes);
         for (node, at) in placement.places {
             self.nodes[node.index()] = at;
         }
@@ -239,6 +224,32 @@ impl Places {
     pub fn around_fits(names: NodeNames, area: Area) -> bool {
         let in_column = f64::from((names.servers + names.clients).div_ceil(2));
         area.width >= AROUND.0 && area.height >= AROUND.1.max(in_column * ROW.0 + 2.0 * MARGIN)
+    }
+
+    /// Whether a narrow area has room for a row of nodes above a picture, and one below it. A picture
+    /// that an author has named, or that stands below another, keeps all its room.
+    pub(crate) fn ends_fit(cluster: &Cluster, area: Area) -> bool {
+        let in_row = cluster.names.all().count().div_ceil(2) as f64;
+        !cluster.needs.insists
+            && area.at.y == 0.0
+            && area.height >= AROUND.1
+            && area.width >= in_row * (COLUMN.0 + MARGIN)
+    }
+
+    /// Two rows of small cards with a picture between them. The clients are the last at the bottom.
+    fn stand_at_both_ends(&mut self) {
+        let area = self.area.grown(-MARGIN / 2.0);
+        let in_row = self.nodes.len().div_ceil(2);
+        let pitch = area.width / in_row as f64;
+        let size = CardSize::new((pitch - MARGIN).min(COLUMN.1), 0);
+        self.cards = Some([size; 2]);
+
+        let height = size.height();
+        for (nth, place) in self.nodes.iter_mut().enumerate() {
+            let y = if nth < in_row { height / 2.0 } else { area.height - height / 2.0 };
+            *place = area.at.moved(pitch * ((nth % in_row) as f64 + 0.5), y);
+        }
+        self.middle = Some(area.inset([0.0, height + MARGIN / 2.0, 0.0, height + MARGIN / 2.0]));
     }
 
     /// Two columns of cards with a picture between them. The clients are the last on the right.

@@ -2,13 +2,15 @@
 //! so that a still picture shows its direction. A request is filled, and a reply is outlined.
 
 use crate::network::layout::Places;
+use crate::network::lines::chip_width;
 use crate::network::message::{self, Waiting};
 use crate::network::space::Space;
 use crate::network::way::{self, point_on};
+use crate::network::{partition, token};
 use crate::scale::SMALLEST;
 use crate::scene::{Scene, WORDED_MAX};
 use crate::{Area, Colour, Element, Point, text};
-use interleave_model::view::Tone;
+use interleave_model::view::{Chip, Tone};
 use interleave_sim::session::{Flight, Loss};
 
 /// The height of a row of text.
@@ -26,11 +28,16 @@ const ARROWHEAD: f64 = 9.0;
 /// The opacity of a message in the background.
 const RECEDED: f64 = 0.4;
 
+/// The width of a pill's edge around its token.
+const RIM: f64 = 2.0;
+
 /// The look of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Look {
     colour: Colour,
     reply: bool,
+    /// The colour of the token that it carries.
+    hue: Option<Colour>,
 }
 
 impl Look {
@@ -42,12 +49,21 @@ impl Look {
             Some(tone @ (Tone::Leading | Tone::Trying)) => tone.colour(),
             Some(_) => Colour::Following,
         };
-        Look { colour, reply: flight.reply }
+        let hue = token_of(flight, scene).and_then(|token| token.hue).map(Colour::generation);
+        Look { colour, reply: flight.reply, hue }
     }
 
     /// The message as a dot around a point. `reach` is the room that it has.
     pub fn dot(self, at: Point, reach: f64) -> Element {
-        self.paint(Element::circle(at, reach * 0.6))
+        let dot = Element::circle(at, reach * 0.6);
+        match self.hue {
+            Some(hue) => dot.fill(hue).stroke(Colour::Ink, 1.5),
+            None => self.paint(dot),
+        }
+    }
+
+    fn ink(self) -> Colour {
+        if self.reply { self.colour } else { Colour::Paper }
     }
 
     fn paint(self, shape: Element) -> Element {
@@ -56,6 +72,10 @@ impl Look {
             false => shape.fill(self.colour).stroke(Colour::Paper, 1.0),
         }
     }
+}
+
+fn token_of<'a>(flight: &Flight, scene: &'a Scene) -> Option<&'a Chip> {
+    scene.board.tokens.iter().find(|(name, _)| *name == flight.name).map(|(_, chip)| chip)
 }
 
 /// A message at one moment.
@@ -70,6 +90,10 @@ pub struct Pill<'a> {
     words: Option<(Vec<String>, Area)>,
     /// True if it has nothing to say, and stays in the background.
     recedes: bool,
+    /// The value that it carries. Its two rows are then the words before and after that value.
+    token: Option<Chip>,
+    /// True in an animation, where its token may cover a picture for a moment.
+    is_passing: bool,
 }
 
 impl<'a> Pill<'a> {
@@ -83,13 +107,32 @@ impl<'a> Pill<'a> {
     ) -> Pill<'a> {
         let part = message::progress(places, scene, flight, now, waiting);
         let (way, part) = places.leg(flight.name.from, flight.to, part);
-        Pill { flight, look: Look::of(flight, scene), way, part, words: None, recedes: false }
+        let (look, token) = (Look::of(flight, scene), token_of(flight, scene).cloned());
+        Pill {
+            flight,
+            look,
+            way,
+            part,
+            words: None,
+            recedes: false,
+            token,
+            is_passing: now != scene.now as f64,
+        }
     }
 
     /// A lost message without words, at its cross.
     pub fn of_loss(loss: &'a Loss, scene: &Scene, places: &Places) -> Pill<'a> {
-        let (flight, (way, part)) = (&loss.flight, place_of_loss(loss, places));
-        Pill { flight, look: Look::of(flight, scene), way, part, words: None, recedes: false }
+        let (flight, (way, part)) = (&loss.flight, place_of_loss(loss, scene, places));
+        Pill {
+            flight,
+            look: Look::of(flight, scene),
+            way,
+            part,
+            words: None,
+            recedes: false,
+            token: None,
+            is_passing: false,
+        }
     }
 
     /// The place of the message on its path.
@@ -119,6 +162,11 @@ impl<'a> Pill<'a> {
         self.recedes = words.is_empty();
         let whole = text::width(words, SMALLEST, true);
         let leash = if insist { (f64::MAX, f64::MAX) } else { LEASH };
+        if let Some(placed) = self.carry(words, space, leash) {
+            self.words = Some(placed);
+            return;
+        }
+        let token = self.token.take();
         let attempt = |room: f64| {
             let rows = text::wrap(words, SMALLEST, true, room.min(WIDEST));
             let width = rows.iter().map(|row| text::width(row, SMALLEST, true)).reduce(f64::max)?;
@@ -130,6 +178,47 @@ impl<'a> Pill<'a> {
         };
         let rooms = [whole + 1.0, whole * 0.6, whole * 0.8].into_iter();
         self.words = rooms.take(if whole < SHORT { 1 } else { 3 }).find_map(attempt);
+        if let Some(token) = token.filter(|_| self.words.is_none() && self.is_passing) {
+            let area = Area::around(self.at(), chip_width(&token, SMALLEST), ROW + PADDING.1);
+            (self.words, self.token) = (Some((Vec::new(), area)), Some(token));
+        }
+    }
+
+    /// Finds room for the token between its words, or else for the token alone.
+    fn carry(
+        &self,
+        words: &str,
+        space: &mut Space,
+        leash: (f64, f64),
+    ) -> Option<(Vec<String>, Area)> {
+        let token = self.token.as_ref()?;
+        let spaced = format!(" {words} ");
+        let (before, after) = spaced.split_once(&format!(" {} ", token.text))?;
+        let rows = vec![before.trim().to_string(), after.trim().to_string()];
+        let (alone, height) = (chip_width(token, SMALLEST), ROW + PADDING.1);
+        let whole = margin(&rows[0]) + alone + margin(&rows[1]);
+        let wanted = Area::around(self.at(), whole, height + 2.0 * RIM);
+        if let Some(area) = space.claim(wanted, (leash.0, leash.1 / 3.0)) {
+            return Some((rows, area));
+        }
+        Some((Vec::new(), space.claim(Area::around(self.at(), alone, height), leash)?))
+    }
+
+    /// The token in an area, between its words if there are any.
+    fn with_token(&self, token: &Chip, rows: &[String], area: Area) -> Vec<Element> {
+        let chip = |area| token::elements(token, vec![token.text.clone()], (SMALLEST, ROW), area);
+        let [before, after] = rows else { return chip(area) };
+        let place = area.inset([margin(before), RIM, margin(after), RIM]);
+        let mut out = vec![self.look.paint(Element::area(area).corner(8.0))];
+        let word = |text: &String, x: f64| {
+            let at = Point::new(x + PADDING.0 / 3.0, area.middle().y + SMALLEST * 0.36);
+            (!text.is_empty())
+                .then(|| Element::text(at, SMALLEST, text.clone()).bold().fill(self.look.ink()))
+        };
+        out.extend(word(before, area.at.x));
+        out.extend(chip(place));
+        out.extend(word(after, place.right()));
+        out
     }
 
     /// The line behind the message and the arrow ahead of it, and its dot if the pill is elsewhere.
@@ -155,14 +244,21 @@ impl<'a> Pill<'a> {
     /// The pill, if the message has words.
     pub fn element(&self) -> Option<Element> {
         let (rows, area) = self.words.clone()?;
-        let ground = Element::area(area).corner((ROW + PADDING.1) / 2.0);
-        let mut pill =
-            Element::group(Point::default()).class("pill").child(self.look.paint(ground));
-        let ink = if self.look.reply { self.look.colour } else { Colour::Paper };
-        let rows = Element::rows(rows, area.middle(), (SMALLEST, ROW), true);
-        pill.children.extend(rows.into_iter().map(|row| row.fill(ink)));
+        let mut pill = Element::group(Point::default()).class("pill");
+        if let Some(token) = &self.token {
+            pill.children = self.with_token(token, &rows, area);
+        } else {
+            pill.push(self.look.paint(Element::area(area).corner((ROW + PADDING.1) / 2.0)));
+            let rows = Element::rows(rows, area.middle(), (SMALLEST, ROW), true);
+            pill.children.extend(rows.into_iter().map(|row| row.fill(self.look.ink())));
+        }
         Some(pill.of_message(self.flight.kind, self.flight.name.from))
     }
+}
+
+/// The width that a pill needs for the words on one side of its token.
+fn margin(words: &str) -> f64 {
+    if words.is_empty() { RIM } else { text::width(words, SMALLEST, true) + PADDING.0 * 2.0 / 3.0 }
 }
 
 /// Places messages with their words, the first ones first. Those without room remain dots.
@@ -200,16 +296,20 @@ pub fn losses(scene: &Scene) -> Vec<&Loss> {
 }
 
 /// The way of a lost message, and the fraction of it at which the cross stands.
-fn place_of_loss(loss: &Loss, places: &Places) -> ([Point; 3], f64) {
+fn place_of_loss(loss: &Loss, scene: &Scene, places: &Places) -> ([Point; 3], f64) {
     let flight = &loss.flight;
     let (way, part) = places.leg(flight.name.from, flight.to, message::lost_at(loss).min(0.88));
-    (way, places.crossing(&way).unwrap_or(part))
+    let (from, to) = (flight.name.from, flight.to);
+    let sides = partition::islands(scene).filter(|sides| {
+        sides[from.index()].zip(sides[to.index()]).is_some_and(|(one, other)| one != other)
+    });
+    (way, sides.and_then(|sides| partition::crossing(places, &sides, from, &way)).unwrap_or(part))
 }
 
 /// A lost message: its line ends at a cross.
 pub fn lost(loss: &Loss, scene: &Scene, places: &Places) -> Element {
     let flight = &loss.flight;
-    let (way, part) = place_of_loss(loss, places);
+    let (way, part) = place_of_loss(loss, scene, places);
     let [behind, _] = way::split(&way, part);
     let line = Element::path(way::path(&behind)).stroke(Look::of(flight, scene).colour, 1.25);
     let cross = Element::group(behind[2]).child(message::cross());

@@ -59,6 +59,7 @@ pub(super) fn draw(parts: &Parts<'_>, room: &Room) -> Option<Drawing> {
     let mut whole = Drawing::new(width, drawing.height, "");
     let left = (width - drawing.width) / 2.0;
     notes.draw(&mut whole);
+    whole.height = whole.height.max(drawing.height + room.height - height);
     // The page matches elements from the end of their list. So the boxes and all groups around them come
     // last: then a box stays the same element, and can glide.
     whole.push(drawing.placed(Point::new(left, 0.0)));

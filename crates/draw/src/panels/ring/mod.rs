@@ -27,6 +27,8 @@ const DOTS_MAX: usize = 500;
 const TWICE_MAX: usize = 8;
 /// A ring with more keys may leave out some that others cover, so that it does not count them.
 const COUNTED_MAX: usize = 1_800;
+/// The room for a name such as `n5 new` beside the ring, in font sizes.
+const NAME_WIDTH: f64 = 3.8;
 /// The number of bars around the ring.
 const BARS: usize = 180;
 
@@ -49,8 +51,12 @@ pub(super) fn ring(
     let widest = tokens.iter().map(|token| text::width(&token.spot.label, size, true));
     let widest = widest.fold(0.0, f64::max);
     let badge = (widest / 2.0 + size * 0.35).max(size * 0.95);
+    // On the stage, the ring keeps its size when notes appear and names grow.
+    let is_steady = room.large && !keys.is_empty() && arrows.is_empty();
+    let foot = notes.height().max(if is_steady { 2.0 * notes.line() + 6.0 } else { 0.0 });
+    let widest = widest.max(if is_steady { NAME_WIDTH * size } else { 0.0 });
     let circle = |margin: (f64, f64)| {
-        let height = (room.height - notes.height()) / 2.0 - margin.1;
+        let height = (room.height - foot) / 2.0 - margin.1;
         let radius = (room.width / 2.0 - margin.0).min(height).min(size * 13.0).max(size * 2.0);
         Circle { at: Point::new(radius + margin.0, radius + margin.1), radius }
     };
@@ -114,8 +120,10 @@ pub(super) fn ring(
     let width = drawing.width.max(notes.width());
     let mut whole = Drawing::new(width, drawing.height, "");
     let left = (width - drawing.width) / 2.0;
+    let height = drawing.height + foot;
     whole.push(drawing.placed(Point::new(left, 0.0)));
     notes.draw(&mut whole);
+    whole.height = whole.height.max(height);
     whole
 }
 
