@@ -26,6 +26,8 @@ pub use editing::{complete, regions, revise};
 mod running;
 pub use running::{fact, run, trace};
 
+#[doc(hidden)]
+pub mod free_play;
 pub mod library;
 pub mod link;
 

@@ -89,6 +89,7 @@ fn comment(run: &dyn Session, event: &Event) -> Option<(Topic, String)> {
         } => {
             return Some((once, explain::action(action, names) + "."));
         }
+        EventKind::Action { action, .. } if is_background(action) => return None,
         _ => {}
     }
     let client = event.node.filter(|node| names.is_client(*node));
@@ -108,6 +109,12 @@ fn comment(run: &dyn Session, event: &Event) -> Option<(Topic, String)> {
         matches!(event.kind, EventKind::Timer(_) | EventKind::Receive { kind: "Request", .. });
     let least = if is_cause { Importance::Step } else { Importance::Turn };
     (importance >= least).then_some((Topic::Note(note.id), text))
+}
+
+/// Returns true for the load that keeps the clients of a free play busy.
+#[doc(hidden)]
+pub fn is_background(action: &Action) -> bool {
+    matches!(action, Action::Load(load) if load.simple == Some(true))
 }
 
 /// Ends the caption that says why a client waits.

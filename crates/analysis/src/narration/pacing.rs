@@ -1,5 +1,5 @@
-//! Narrated playback: the run pauses at each caption until it is read, and moves between captions
-//! at a pace that readers can follow.
+//! Narrated playback: each caption stays until it is read, while the run pauses or goes on in slow
+//! motion. Between captions it moves at a pace that readers can follow.
 //!
 //! Virtual time is not the reader's time. A message takes milliseconds of virtual time, and reading
 //! a sentence takes seconds.
@@ -28,7 +28,7 @@ const FEW: usize = 12;
 /// While nothing is on its way, a virtual millisecond takes this many of the reader's, ...
 const QUIET_RATE: f64 = 4.0;
 /// ... and a quiet stretch at most this long.
-const QUIET_MS: f64 = 1_000.0;
+const QUIET_MS: f64 = 700.0;
 /// The longest time between two captions.
 const SPAN_MS: f64 = 8_000.0;
 /// The part of that time which kinds of messages may take that the reader has not seen yet.
@@ -45,6 +45,13 @@ const LAST: Time = 5_000_000;
 const MAX_AHEAD: u64 = 5_000;
 /// At most this many messages on their way are looked at.
 const MAX_FLIGHTS: usize = 1_000;
+
+/// Slow motion adds at least this part of a caption's reading time to the span after it, ...
+const SLOW_PART: f64 = 0.4;
+/// ... half of it within this many milliseconds of the usual pace, while the caption is most true.
+const SLOW_MS: f64 = 500.0;
+/// A quiet stretch gets this much of it, relative to one in which a message travels.
+const QUIET_WEIGHT: f64 = 0.02;
 
 /// Under load, a virtual millisecond takes this many of the reader's, ...
 const LOAD_PACE: f64 = 1.5;
@@ -140,18 +147,19 @@ struct Pace {
 }
 
 impl Pace {
-    /// Chooses the pace of a run up to a time. It looks ahead until `enough` is true.
-    fn of(run: &dyn Session, to: Time, enough: &dyn Fn() -> bool) -> Pace {
+    /// Chooses the pace of a run up to a time. It looks ahead until `enough` is true. The span takes at
+    /// least `reading_ms`.
+    fn of(run: &dyn Session, to: Time, reading_ms: f64, enough: &dyn Fn() -> bool) -> Pace {
         let from = run.now();
         if !is_under_load(run) {
-            return Pace::new(from, to, &travels(run, to, enough));
+            return Pace::new(from, to, &travels(run, to, enough), reading_ms);
         }
         let ms = to.saturating_sub(from) as f64 / 1_000.0 * LOAD_PACE;
-        Pace { points: vec![(0.0, from), (ms.clamp(LOAD_MS, SPAN_MS), to)] }
+        Pace { points: vec![(0.0, from), (ms.clamp(LOAD_MS, SPAN_MS).max(reading_ms), to)] }
     }
 
     /// Chooses the pace of a span, given the messages on their way in order of their sending.
-    fn new(from: Time, to: Time, travels: &[Travel]) -> Pace {
+    fn new(from: Time, to: Time, travels: &[Travel], reading_ms: f64) -> Pace {
         let ends = travels.iter().flat_map(|travel| [travel.sent, travel.due]);
         let mut times: Vec<Time> = ends.filter(|at| from < *at && *at < to).collect();
         times.extend([from, to]);
@@ -170,6 +178,7 @@ impl Pace {
                 stretch.ms *= if stretch.new { kept / new } else { (SPAN_MS - kept) / rest };
             }
         }
+        slow_down(&mut stretches, reading_ms);
         let mut points = vec![(0.0, from)];
         let mut sum = 0.0;
         for (stretch, at) in stretches.iter().zip(&times[1..]) {
@@ -199,6 +208,22 @@ struct Stretch {
     ms: f64,
     /// Whether one of the messages is new to the reader.
     new: bool,
+    /// True if there are none.
+    is_quiet: bool,
+}
+
+/// Spends the reading time of a caption on the first messages that follow it.
+fn slow_down(stretches: &mut [Stretch], reading_ms: f64) {
+    let usual: f64 = stretches.iter().map(|stretch| stretch.ms).sum();
+    let extra = (reading_ms - usual).max(reading_ms * SLOW_PART);
+    let weight = |stretch: &Stretch| stretch.ms * if stretch.is_quiet { QUIET_WEIGHT } else { 1.0 };
+    let spent = |ms: f64| ms / (ms + SLOW_MS);
+    let (all, mut passed) = (spent(stretches.iter().map(weight).sum()), 0.0);
+    for stretch in stretches {
+        let before = spent(passed);
+        passed += weight(stretch);
+        stretch.ms += extra * (spent(passed) - before) / all;
+    }
 }
 
 /// Returns the stretches between `times`, at which messages are sent or arrive.
@@ -218,7 +243,7 @@ fn stretches(times: &[Time], travels: &[Travel]) -> Vec<Stretch> {
             1..=FEW => length * MESSAGE_MS / travelling.fold(f64::INFINITY, f64::min),
             many => length * MESSAGE_MS * many as f64 / travelling.sum::<f64>(),
         };
-        Stretch { ms, new: flying.iter().any(|travel| travel.new) }
+        Stretch { ms, new: flying.iter().any(|travel| travel.new), is_quiet: flying.is_empty() }
     };
     times.windows(2).map(stretch).collect()
 }
@@ -228,6 +253,10 @@ fn stretches(times: &[Time], travels: &[Travel]) -> Vec<Stretch> {
 pub struct Narrator {
     /// Whether each caption waits until the reader goes on.
     pub waits: bool,
+    /// Whether the run goes on in slow motion while a caption is read, unless that waits.
+    slows: bool,
+    /// The reading time of the present caption in milliseconds, and what is left of it.
+    reading: Option<(u32, f64)>,
     phase: Phase,
 }
 
@@ -236,8 +265,8 @@ enum Phase {
     /// The pace has not been chosen yet.
     #[default]
     Ready,
-    /// A caption is being read.
-    Hold { length: u32, left: f64 },
+    /// The run stands still while a caption is read.
+    Hold,
     /// The run is playing.
     Pass { pace: Pace, ms: f64 },
 }
@@ -254,32 +283,42 @@ pub enum Progress {
 }
 
 impl Narrator {
+    /// Creates a narrator that spends the reading time of captions on slow motion.
+    #[doc(hidden)]
+    pub fn in_slow_motion() -> Narrator {
+        Narrator { slows: true, ..Narrator::default() }
+    }
+
     /// Returns how long the present caption is held in all, in milliseconds, if one is.
     pub fn hold(&self) -> Option<u32> {
-        match &self.phase {
-            Phase::Hold { length, .. } => Some(*length),
-            _ => None,
-        }
+        self.reading.map(|(length, _)| length)
+    }
+
+    /// Returns true if the run stands still meanwhile.
+    #[doc(hidden)]
+    pub fn is_still(&self) -> bool {
+        matches!(self.phase, Phase::Hold)
     }
 
     /// Holds the caption of the present moment until it is read.
     pub fn read(&mut self, caption: &str) {
         let length = reading_time(caption);
-        self.phase = Phase::Hold { length, left: f64::from(length) };
+        self.reading = Some((length, f64::from(length)));
+        self.phase = if self.slows && !self.waits { Phase::Ready } else { Phase::Hold };
     }
 
     /// Goes on from the present moment: the caption is read, or the run has changed.
     pub fn resume(&mut self) {
-        self.phase = Phase::Ready;
+        (self.phase, self.reading) = (Phase::Ready, None);
     }
 
     /// Chooses a brisk pace from the present moment up to `end`, however far that is.
     pub fn hurry(&mut self, run: &dyn Session, end: Time, enough: &dyn Fn() -> bool) {
-        let mut pace = Pace::of(run, end, enough);
+        let mut pace = Pace::of(run, end, 0.0, enough);
         let usual = pace.points.last().map_or(0.0, |(ms, _)| *ms);
         let part = HURRIED_PART.min(HURRIED_MS / usual);
         pace.points.iter_mut().for_each(|(ms, _)| *ms *= part);
-        self.phase = Phase::Pass { pace, ms: 0.0 };
+        (self.phase, self.reading) = (Phase::Pass { pace, ms: 0.0 }, None);
     }
 
     /// Lets `ms` of the reader's milliseconds pass, in which the run does at most `limit` events.
@@ -293,28 +332,45 @@ impl Narrator {
         (ms, limit): (f64, u64),
         enough: &dyn Fn() -> bool,
     ) -> Progress {
-        if let Phase::Hold { left, .. } = &mut self.phase {
-            *left -= ms;
-            if self.waits || *left > 0.0 {
+        if self.is_still() && self.waits {
+            return Progress::Holds;
+        }
+        let unread = self.reading.map_or(0.0, |(_, left)| left);
+        self.reading =
+            self.reading.map(|(length, left)| (length, left - ms)).filter(|_| unread > ms);
+        if self.is_still() {
+            if self.reading.is_some() {
                 return Progress::Holds;
             }
-            self.phase = Phase::Ready;
+            self.resume();
         }
+
+        // A caption waits for all events of its instant, which may take several calls.
         let now = run.now();
-        let caption = next(captions, now);
-        if caption.is_none() && (now >= end || run.next_at().is_none()) {
-            return Progress::Ended;
+        let is_arriving = run.next_at() == Some(now)
+            && matches!(&self.phase, Phase::Pass { pace, .. } if pace.points[0].1 < now);
+        let caption = next(captions, now - Time::from(is_arriving));
+        if caption.is_none() && !is_arriving && (now >= end || run.next_at().is_none()) {
+            if self.reading.is_none() {
+                return Progress::Ended;
+            }
+            self.phase = Phase::Hold;
+            return Progress::Holds;
         }
         if let Phase::Ready = self.phase {
             let rest = if end <= now + LAST { end } else { now + HORIZON };
             let to = caption.map_or(rest, |(at, _)| *at);
-            self.phase = Phase::Pass { pace: Pace::of(run, to, enough), ms: 0.0 };
+            let reading_ms = if self.reading.is_some() { unread } else { 0.0 };
+            self.phase = Phase::Pass { pace: Pace::of(run, to, reading_ms, enough), ms: 0.0 };
         }
         let Phase::Pass { pace, ms: passed } = &mut self.phase else { return Progress::Holds };
         *passed += ms;
         let shown = pace.at(*passed);
         let until = shown.floor();
         run.run_to(until as Time, limit);
+        if run.next_at() == Some(run.now()) {
+            return Progress::Passes(0.0);
+        }
         match caption {
             Some((at, text)) if run.now() >= *at => {
                 self.read(text);
@@ -442,7 +498,7 @@ mod tests {
     fn single_messages_can_be_followed() {
         let lengths = [5_000, 20_000, 300_000];
         let travels = lengths.map(|length| Travel { sent: length, due: 2 * length, new: false });
-        let pace = Pace::new(0, 1_000_000, &travels);
+        let pace = Pace::new(0, 1_000_000, &travels, 0.0);
         for travel in travels {
             let flies = |ms: &f64| (travel.sent as f64..travel.due as f64).contains(&pace.at(*ms));
             let visible = (0..800).map(|frame| f64::from(frame) * FRAME_MS).filter(flies).count();
@@ -460,7 +516,7 @@ mod tests {
 
     #[test]
     fn a_quiet_span_passes_quickly() {
-        let pace = Pace::new(0, 60_000_000, &[]);
+        let pace = Pace::new(0, 60_000_000, &[], 0.0);
         assert_eq!(pace.at(0.0), 0.0);
         assert_eq!(pace.at(QUIET_MS), 60e6);
     }
@@ -469,7 +525,7 @@ mod tests {
     fn repeated_messages_are_sped_up_first() {
         let travel = |sent: Time, new| Travel { sent, due: sent + 10_000, new };
         let beats: Vec<Travel> = (0..40).map(|beat| travel(beat * 50_000, beat == 0)).collect();
-        let pace = Pace::new(0, 2_000_000, &beats);
+        let pace = Pace::new(0, 2_000_000, &beats, 0.0);
         assert!((pace.points.last().unwrap().0 - SPAN_MS).abs() < 1.0);
         // The first message is as slow as ever, the last is not.
         assert!(pace.at(MESSAGE_MS / 2.0) <= 5_001.0);

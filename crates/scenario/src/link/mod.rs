@@ -5,6 +5,7 @@
 //! line, so that any program can make such a link. `&t=1.2s` says where to stand: after everything
 //! up to that time, or with `&t=1.2s/3` after three events of that microsecond. `&run=` is a
 //! fingerprint, which shows whether a later revision of the protocol has changed the run.
+//! `&free=0.4s` says that the sender had left the author's story by that time.
 //!
 //! The reader takes a link as mail programs and chats deliver it; `extract.rs` has the details.
 //!
@@ -59,6 +60,9 @@ pub const DICTIONARY: &str = include_str!("dictionary.txt");
 const MAX_ID: usize = 100;
 
 const VERSION: &str = "1";
+
+/// Earlier releases ignore this parameter, because its name has more than one letter.
+const FREE: &str = "&free=";
 
 /// A parsed link.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -246,6 +250,25 @@ pub fn encode_library(id: &str, at: Option<Position>) -> String {
     let mut link = format!("#/g/{id}");
     put_position(&mut link, at);
     link
+}
+
+/// Adds to a link the time from which the author's captions no longer apply, unless it is at the size
+/// limit.
+#[doc(hidden)]
+pub fn with_free_time(link: String, at: Time) -> String {
+    // The fingerprint stays last, because a link opens even if that is cut.
+    let (head, fingerprint) = link.split_at(link.find("&run=").unwrap_or(link.len()));
+    let whole = format!("{head}{FREE}{}{fingerprint}", Span(at));
+    if whole.len() <= MAX_LINK { whole } else { link }
+}
+
+/// Reads that time.
+#[doc(hidden)]
+pub fn free_time(link: &str) -> Result<Option<Time>, LinkError> {
+    let Route { kind, rest, .. } = extract::route(link).ok_or(LinkError::NoLink)?;
+    let (_, parameters) = read_target(kind, &rest)?;
+    let Some((_, value)) = parameters.split_once(FREE) else { return Ok(None) };
+    Ok(Some(read_wrapped_position(value)?.at))
 }
 
 fn put_position(link: &mut String, at: Option<Position>) {
