@@ -142,11 +142,12 @@ if (globalThis.WebAssembly) {
   };
 }
 
-// A press on the home page's button before the program has arrived is carried out when it has.
+// A press on the home page's figure before the program has arrived is carried out when it has.
 addEventListener('click', ({ target }) => {
-  if (target instanceof Element && target.matches('.stand-in #invitation')) {
-    document.documentElement.dataset.invited = '1';
-    target.setAttribute('aria-disabled', 'true');
+  const button = target instanceof Element && target.closest('.stand-in button');
+  if (button instanceof HTMLButtonElement) {
+    document.documentElement.dataset.pressed = button.name;
+    button.setAttribute('aria-disabled', 'true');
   }
 });
 

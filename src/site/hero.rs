@@ -1,46 +1,47 @@
-//! The cluster at the top of the home page, and the picture that stands in for it until the program
-//! has arrived. `ui/home` runs it.
+//! The picture that stands in for the home page's figure until the program has arrived. `ui/home` then
+//! goes on from it.
 
-use maud::{Markup, PreEscaped, html};
-use serde_json::json;
+use maud::{Markup, html};
 
 use super::pages::picture;
-use crate::draw::stage;
 use crate::draw::still::Still;
-use crate::scenario::parse_full;
-use crate::sim::session::Watch;
-use crate::types::{MILLISECOND, Time};
+use crate::player::lab::Lab;
+use crate::player::query::Query;
+use crate::player::shell::Shell;
+use crate::player::source;
+use crate::scenario::free_play::{self, HOME_START};
 
-/// Its title is the label of the button.
-const SCENARIO: &str = include_str!("hero.scenario");
-/// The cluster has its leader and its data by then.
-const START: Time = 1_000 * MILLISECOND;
-/// Virtual seconds per second: a message takes about half a second.
-const SPEED: f64 = 0.05;
 /// The classes and sizes of the stage on a wide page and on a phone.
-const STAGES: [(&str, (f64, f64)); 2] = [("wide", (666.0, 470.0)), ("narrow", (372.0, 378.0))];
+const STAGES: [(&str, (f64, f64)); 2] = [("wide", (665.0, 396.0)), ("narrow", (372.0, 338.0))];
 
-/// Returns what the program needs to run the cluster.
-pub fn data() -> Markup {
-    let data = json!({ "scenario": SCENARIO, "at": START, "speed": SPEED });
-    html! { script #hero type="application/json" { (PreEscaped(data.to_string())) } }
-}
-
-/// Returns the first picture with its caption and button. `boot.js` remembers a press.
+/// Returns the first picture with its texts and buttons. `boot.js` remembers a press.
 pub fn stand_in() -> Option<Markup> {
-    let scenario = parse_full(SCENARIO).ok()?;
-    let mut session = scenario.start(Watch::ALL).ok()?;
-    session.run_to(START, u64::MAX);
-    let lanes = stage::lanes(&scenario, &*session);
-    let still = Still::of(&scenario, &*session, &lanes);
+    let mut opened = source::open_text(free_play::ALL[0].text).ok()?;
+    let session = opened.tree.session_mut();
+    session.run_to(HOME_START, u64::MAX);
+    let still = Still::of(&opened.source.scenario, session, &opened.source.lanes);
+    let stages = STAGES.map(|(class, size)| (class, picture(&still.stage(session, size))));
+    let mut lab = Lab::new(opened, Shell::new(Query::parse("").0, false), || 0.0);
     Some(html! {
         div.stand-in {
-            @for (class, size) in STAGES {
-                div class=(class) { (picture(&still.stage(&mut *session, size))) }
+            div.subjects {
+                @for (index, play) in free_play::ALL.iter().enumerate() {
+                    button type="button" name={ "subject-" (index) } aria-pressed=(index == 0) { (play.subject) }
+                }
+            }
+            div.outlook { p.works { (lab.read().outlooks().first()?.text) } }
+            @for (class, stage) in stages {
+                div class=(class) { (stage) }
             }
             div.home-bar {
-                p { (scenario.says.first()?.text) }
-                button.start #invitation type="button" { (scenario.title) }
+                p { (&*lab.scene().caption.as_ref()?.text) }
+                div.verbs {
+                    @for (index, verb) in lab.read().verbs().iter().enumerate() {
+                        button type="button" name={ "verb-" (index) } aria-disabled=(verb.action.is_none()) {
+                            (verb.label) span { " " (verb.object) }
+                        }
+                    }
+                }
             }
         }
     })

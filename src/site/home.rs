@@ -10,6 +10,7 @@ use super::{catalog, course, lesson, manual, systems};
 use crate::lesson::FullLesson;
 use crate::lesson::library::CHAPTERS;
 use crate::protocols::Family;
+use crate::scenario::free_play::SUBJECTS;
 use crate::scenario::{design, library, link, parse_full};
 
 /// The number of chapters whose first question the page shows.
@@ -20,8 +21,9 @@ pub fn page(lessons: &[FullLesson]) -> Page {
     Page {
         path: String::new(),
         title: "Interleave: see how distributed systems work".to_string(),
-        description: "Consensus, transactions, sharding, queues and overload run in your browser. Crash a server, raise the load, and find out why each rule exists."
-            .to_string(),
+        description: format!(
+            "{SUBJECTS} run in your browser. Crash a server, split the network, and find out why each rule exists."
+        ),
         live: true,
         before: before(lessons),
         after: after(lessons),
@@ -33,10 +35,9 @@ pub fn page(lessons: &[FullLesson]) -> Page {
 fn before(lessons: &[FullLesson]) -> Markup {
     html! {
         (header("", search_field()))
-        (super::hero::data())
         section.hero-text aria-label="About" {
             h1 { "See how distributed systems work. Then break them." }
-            p { "Real protocols run here, from consensus and transactions to queues and retry storms. Crash a server, raise the load, step back in time, and find out why each rule exists." }
+            p { (SUBJECTS) " run here. Crash a server, split the network, and step back in time." }
             @if let Some(first) = lessons.first() {
                 p {
                     a.begin href=(lesson::address(first)) { "Start the course" }

@@ -67,6 +67,7 @@ use crate::player::panes::Dialog;
 use crate::player::query::{Controls, Query};
 use crate::player::shell::{Notice, Shell};
 use crate::player::source::{self, Opened};
+use crate::scenario::free_play;
 use crate::scenario::units::read_time;
 use crate::types::Time;
 use hooks::{browser, presentation};
@@ -170,7 +171,12 @@ fn start(is_loaded: bool, lesson: Option<Rc<FullLesson>>, step: Option<usize>) {
         // On the home page and beside a lesson, the run is one part of the page.
         query = Query { embed: true, controls: Controls::Min, ..query };
     }
-    let mut shell = Shell::new(query, reduced_motion);
+    if home::is_here() {
+        query.autoplay.get_or_insert(true);
+    }
+    let is_figure = (query.embed || query.present || query.looped) && !home::is_here();
+    let mut shell =
+        Shell { details: app::details::were_open(&query), ..Shell::new(query, reduced_motion) };
     if !wrong.is_empty() {
         shell.notice = Some(Notice::new(wrong.join("\n"), true));
     }
@@ -179,9 +185,9 @@ fn start(is_loaded: bool, lesson: Option<Rc<FullLesson>>, step: Option<usize>) {
         Some(Ok(opened)) => Ok(opened),
         Some(Err(error)) => {
             broken = Some(error);
-            source::open_default()
+            source::open_default(is_figure)
         }
-        None => home::open().map_or_else(source::open_default, Ok),
+        None => source::open_default(is_figure),
     };
     let mut opened = match opened {
         Ok(opened) => opened,
@@ -193,6 +199,9 @@ fn start(is_loaded: bool, lesson: Option<Rc<FullLesson>>, step: Option<usize>) {
     if let Some(error) = broken {
         shell.dialog = Some(Dialog::Repair);
         shell.broken = Some(std::rc::Rc::new(error));
+    }
+    if home::is_here() {
+        opened.tree.session_mut().run_to(free_play::HOME_START, u64::MAX);
     }
     // Links, frames and reduced motion all start paused.
     let autoplay =
@@ -225,7 +234,7 @@ fn start(is_loaded: bool, lesson: Option<Rc<FullLesson>>, step: Option<usize>) {
     if plays {
         store.send(Command::Watch);
     }
-    home::start(&store, reduced_motion);
+    home::start(&store);
     if !is_loaded {
         // This loads what is missing, or offers to try again.
         store.send(Command::OpenFragment(browser::fragment()));

@@ -60,6 +60,8 @@ pub enum Command {
     Act(Action),
     /// Take several actions at the same time.
     ActAll(Vec<Action>),
+    /// Press the verb with this index: take its action, and play what follows.
+    Verb(usize),
     /// Change a parameter or a flaw, and return to the current moment.
     Tune(Setting),
     /// Switch to another branch.
@@ -72,6 +74,8 @@ pub enum Command {
     NextMessage,
     /// Select the next link.
     NextLink,
+    /// Show or hide the tabs, the knobs and the further tools.
+    Details(bool),
     /// Open a tab beside the stage.
     Tab(Tab),
     /// Open a dialog, or close it.
@@ -200,6 +204,7 @@ impl Command {
             Command::Select(_)
                 | Command::NextMessage
                 | Command::NextLink
+                | Command::Details(_)
                 | Command::Tab(_)
                 | Command::Dialog(_)
                 | Command::Context(_)
@@ -255,7 +260,7 @@ impl Command {
         };
         dialog
             || matches!(self, Command::Press(_, Pressing::Free | Pressing::Turn))
-            || matches!(self, Command::Revise { .. })
+            || matches!(self, Command::Revise { .. } | Command::Verb(_))
             || matches!(
                 self,
                 Act(_) | ActAll(_) | Form(_) | Redo | Rerun(_) | Script(_) | Tune(_) | Undo

@@ -5,6 +5,8 @@ use std::rc::Rc;
 use super::scene::Scene;
 use interleave_draw::network::{Cluster, Needs};
 use interleave_model::types::NodeNames;
+use interleave_scenario::Scenario;
+use interleave_scenario::expect::Expectation;
 use interleave_scenario::staging::Staging;
 use interleave_sim::session::Session;
 
@@ -57,6 +59,17 @@ impl Fitting {
             self.needs[lane] = run.map(survey).unwrap_or_default();
         }
         self.surveyed = Some(scene.staging.clone());
+    }
+
+    /// Keeps a line free for the violation that a design expects. Its survey plays no events.
+    pub fn expect(&mut self, scenario: &Scenario) {
+        for (needs, lane) in self.needs.iter_mut().zip(scenario.lanes()) {
+            let is_expected =
+                lane.expects.iter().any(|it| matches!(it.what, Expectation::Violated(_)));
+            if is_expected && lane.entry.is_composed() && !needs.insists {
+                needs.notices.violation = "…".to_string();
+            }
+        }
     }
 
     /// Returns the fitting for a scene, if it needs other layouts than the last one.

@@ -39,7 +39,7 @@ pub mod effect;
 
 pub mod choices;
 pub mod shell;
-pub mod suggestions;
+pub mod verbs;
 pub mod typing;
 
 pub mod menu;

@@ -43,7 +43,8 @@ pub fn main_choices(scene: &Scene, session: &dyn Session, what: Selection) -> Ve
 /// All actions on a node. Those in the words of its protocol come first.
 pub fn node_choices(scene: &Scene, session: &dyn Session, node: NodeId) -> Vec<Choice> {
     let mut ready = shortcuts(scene, session, node);
-    ready.truncate(LISTED_MAX);
+    // Each further request has a form.
+    ready.truncate(if scene.names.is_client(node) { MAIN_SHORTCUTS } else { LISTED_MAX });
     let mut list = choices(scene, Selection::Node(node));
     list.retain(|choice| !ready.iter().any(|other| is_same_action(choice, other)));
     list.splice(..0, ready);

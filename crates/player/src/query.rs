@@ -72,7 +72,7 @@ pub const PARAMS: &[Param] = &[
         "the opening question, or the moment that shows the scenario best",
         Kind::Free,
     ),
-    param("try", "actions, such as crash n1", "suggested actions", Kind::Free),
+    param("try", "actions, such as crash n1", "the system's verbs", Kind::Free),
     param("autoplay", FLAG, "0 for frames and links, otherwise 1", Kind::Flag),
     param("speed", "0.01 to 100", "narrated; 0.1 without captions", SPEED),
     param("loop", FLAG, "0", Kind::Flag),

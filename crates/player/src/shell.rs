@@ -85,6 +85,8 @@ pub struct Shell {
     pub selection: Option<Selection>,
     /// The nodes and links that the embedding page has marked.
     pub highlights: Rc<Vec<Highlight>>,
+    /// True while the tabs, the knobs and the further tools are shown.
+    pub details: bool,
     /// The open panel.
     pub tab: Tab,
     /// True if there are two runs side by side.
@@ -158,13 +160,20 @@ impl Shell {
         (self.tools, self.context.is_some(), self.stop, analysis.found, analysis.searched)
     }
 
+    /// Opens a tab, and *Details* if it is one of them.
+    pub(super) fn open(&mut self, tab: Tab) {
+        self.details |= tab.shown(&self.query) && !self.tabs().contains(&tab);
+        self.tab = tab;
+    }
+
     /// The open tab: the first one if the chosen one is not there.
     pub fn open_tab(&self) -> Option<Tab> {
         let tabs = self.tabs();
         if tabs.contains(&self.tab) { Some(self.tab) } else { tabs.first().copied() }
     }
 
-    /// The panels that the address allows and that have contents.
+    /// The panels that the address allows and that have contents. Without *Details*, these are the
+    /// editors and those that the address names.
     pub fn tabs(&self) -> Vec<Tab> {
         let there = |tab: &Tab| match tab {
             Tab::Design => self.composed,
@@ -174,7 +183,10 @@ impl Shell {
             Tab::Clients => !self.composed,
             _ => true,
         };
-        let wanted = |tab: &Tab| tab.shown(&self.query);
+        let is_open = self.details || self.query.panels.is_some();
+        let wanted = |tab: &Tab| {
+            tab.shown(&self.query) && (is_open || matches!(tab, Tab::Design | Tab::Code))
+        };
         Tab::ALL.into_iter().filter(there).filter(wanted).collect()
     }
 
@@ -223,6 +235,7 @@ impl Shell {
             query,
             selection: None,
             highlights: Rc::default(),
+            details: false,
             tab: Tab::Rules,
             presenting,
             pair: false,
@@ -272,12 +285,14 @@ impl Shell {
         self.lay_out();
     }
 
-    /// Lays out the stage again if a scene needs that: a partition moves the nodes.
+    /// Lays out the stage again if a scene needs that, such as for a longer notice.
     pub fn follow(&mut self, scene: &Scene, player: &Player) {
         // The needs of a lesson's step can wait until the run is there.
         let is_new = !self.fitting.knows(scene) && (!scene.seeking || scene.passage.is_none());
         if is_new {
-            Rc::make_mut(&mut self.fitting.0).survey(player.session(), scene);
+            let fitting = Rc::make_mut(&mut self.fitting.0);
+            fitting.survey(player.session(), scene);
+            fitting.expect(&player.source().scenario);
             let lanes = player.source().lanes.iter();
             Rc::make_mut(&mut self.stage.0).lanes =
                 lanes.map(|lane| lane.staged(&scene.staging, scene.names)).collect();

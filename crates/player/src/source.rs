@@ -8,6 +8,7 @@ use interleave_draw::stage::{self, Lane};
 use interleave_model::spec::ServiceInfo;
 use interleave_model::types::{NodeNames, Span, Time};
 use interleave_scenario::diagnostic::quote;
+use interleave_scenario::free_play;
 use interleave_scenario::link::{self, Comparison, LinkError, Origin, Position, Warning};
 use interleave_scenario::{Diagnostic, FullScenario, library, parse_full, run};
 use interleave_sim::action::Action;
@@ -30,6 +31,12 @@ pub struct Source {
     pub warnings: Vec<String>,
     /// The scenario, with its text and its origin.
     pub scenario: FullScenario,
+    /// The index of the free play that it is.
+    pub free_play: Option<usize>,
+    /// The time by which the sender of its link had left the author's story.
+    pub(crate) free_since: Option<Time>,
+    /// After a reload, the label of each branch, the number of its events, and the time at which it was left.
+    pub(crate) stored: Vec<(Rc<str>, u64, Time)>,
     /// The warning for a link whose run may not be the one that was shared.
     link_warning: Option<Rc<Warning>>,
     /// The text of the last link, and its origin. Most links differ from it only in their position.
@@ -78,7 +85,39 @@ impl Source {
         let service = scenario.entry.service;
         let warnings = scenario.setting_warnings();
         let (link_warning, shared) = (None, RefCell::default());
-        Source { title, says, until, lanes, service, warnings, scenario, link_warning, shared }
+        let (free_play, free_since, stored) = (free_play::find(&scenario.title), None, Vec::new());
+        Source {
+            title,
+            says,
+            until,
+            lanes,
+            service,
+            warnings,
+            scenario,
+            free_play,
+            free_since,
+            stored,
+            link_warning,
+            shared,
+        }
+    }
+
+    /// The time at which playback stops once, unless it is a free play.
+    pub(crate) fn stop_time(&self) -> Option<Time> {
+        self.until.filter(|_| self.free_play.is_none())
+    }
+
+    /// The time of the first action that the author has not foreseen: the user's, or a link's sender's.
+    pub(crate) fn departure(&self, session: &dyn Session) -> Time {
+        let own = session.setup().script.iter().find(|done| done.recorded);
+        own.map_or(Time::MAX, |done| done.moment.at).min(self.free_since.unwrap_or(Time::MAX))
+    }
+
+    /// The time from which the author's captions no longer apply. They know neither such an action nor
+    /// what follows the scenario's end.
+    pub(crate) fn story_end(&self, session: &dyn Session) -> Time {
+        let last = self.says.last().map_or(0, |(at, _)| *at);
+        self.departure(session).min(self.scenario.until.max(last) + 1)
     }
 
     /// The notice with which the run opens. Only a certain difference is worth one.
@@ -135,7 +174,11 @@ impl Source {
             Some(origin) => origin.encode(&text, position),
             None => link::encode(&self.scenario, &text, position),
         };
-        Ok(Shared { fragment: fragment.map_err(|error| error.to_string())?, text })
+        let mut fragment = fragment.map_err(|error| error.to_string())?;
+        if done || late || self.free_since.is_some() {
+            fragment = link::with_free_time(fragment, self.story_end(session));
+        }
+        Ok(Shared { fragment, text })
     }
 
     /// The origin of links to a text, unless its actions exceed the limits of a scenario.
@@ -204,8 +247,12 @@ pub fn recorded_line(session: &dyn Session, action: &Action) -> Option<String> {
     Some(interleave_scenario::action::print_scheduled(last, session.names()))
 }
 
-/// The run that the page opens with: the first of the library.
-pub fn open_default() -> Result<Opened, OpenError> {
+/// The run that the page opens with: the first free play, or for a figure, which needs a story with an
+/// end, the first scenario of the library.
+pub fn open_default(is_figure: bool) -> Result<Opened, OpenError> {
+    if !is_figure {
+        return open_text(free_play::ALL[0].text);
+    }
     open_library(library::all().first().map_or("", |first| first.id))
 }
 
@@ -230,12 +277,13 @@ pub fn open_fragment(fragment: &str) -> Result<Opened, OpenError> {
     let (scenario, at) =
         link::open_full(fragment).map_err(|error| broken_link(fragment, &error))?;
     let link_warning = link::warning(fragment, &scenario).map(Rc::new);
+    let free_since = link::free_time(fragment).map_err(|error| broken_link(fragment, &error))?;
     // The link is opened again when its module is there, and has the time.
     let opened = start(scenario).map_err(|error| match error.title {
         NEEDS_MODULE => OpenError { text: fragment.into(), ..error },
         _ => error,
     })?;
-    Ok(Opened { at, source: Source { link_warning, ..opened.source }, ..opened })
+    Ok(Opened { at, source: Source { link_warning, free_since, ..opened.source }, ..opened })
 }
 
 fn start(scenario: FullScenario) -> Result<Opened, OpenError> {

@@ -93,6 +93,10 @@ impl Player {
 
     /// Says what limits the load of each run. It follows the user's actions, such as those of the slider.
     pub fn bottlenecks(&self) -> Vec<String> {
+        // The load of a free play only keeps it moving.
+        if self.source().free_play.is_some() {
+            return Vec::new();
+        }
         let (run, lanes) = (self.session(), &self.source().lanes);
         let told = lanes.iter().enumerate().filter_map(|(place, lane)| {
             let run = if place == self.lane() { run } else { run.beside()? };

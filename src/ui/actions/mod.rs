@@ -1,18 +1,15 @@
-//! Interventions: suggested actions, the dialog with those on the whole run, and forms for exact values.
+//! Interventions: the dialog with the actions on the whole run, and forms for exact values.
 
 pub mod form;
 pub mod partition;
-pub mod suggestions;
 
 use yew::prelude::*;
 
 use super::components::button::SmallButton;
 use super::components::find_button::find_button;
 use super::state::store::{Command, Store, View, use_store};
-use crate::player::choices::Choice;
 use crate::player::form::{FormCommand, Subject};
 use crate::player::panes::Dialog;
-use crate::player::suggestions::suggestions;
 
 /// Returns a callback that closes the dialog and then sends a command.
 fn close_and(store: &Store, command: Command) -> Callback<MouseEvent> {
@@ -38,23 +35,10 @@ pub struct ActionsProps {
 pub fn Actions(props: &ActionsProps) -> Html {
     let ActionsProps { view } = props;
     let store = use_store();
-    let suggested = store.read(|run| suggestions(view, run.session()));
     let dialog = |dialog| store.on(Command::Dialog(Some(dialog)));
     let form = |subject| store.on(Command::Form(FormCommand::Open(subject)));
     html! {
         <>
-            if !suggested.is_empty() {
-                <section>
-                    <h3>{"Try now"}</h3>
-                    <div class="actions">
-                        for Choice { label, doc, command, .. } in suggested {
-                            <SmallButton title={doc} onclick={close_and(&store, command)}>
-                                {label}
-                            </SmallButton>
-                        }
-                    </div>
-                </section>
-            }
             <section>
                 <h3>{"The network"}</h3>
                 <div class="actions">

@@ -1,21 +1,23 @@
-//! The controls under the stage: the caption, one row of controls, and the rest behind *More*.
+//! The controls under the stage: the caption, the verbs, the transport, and with *Details* the rest.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::details::DetailsButton;
 use crate::player::describe;
+use crate::player::panes::Dialog;
 use crate::player::passage::{Passage, Sequel};
 use crate::player::query::Controls;
 use crate::player::scene;
 use crate::player::shell::Shell;
 use crate::protocols::{self, Family};
-use crate::ui::actions::suggestions::Suggestions;
 use crate::ui::caption::Caption;
-use crate::ui::state::store::{View, use_store};
-use crate::ui::transport::Transport;
+use crate::ui::components::verbs::Verbs;
+use crate::ui::state::store::{Command, Store, View, use_store};
 use crate::ui::transport::playback::Playback;
 use crate::ui::transport::scrubber::Scrubber;
+use crate::ui::transport::{Speed, Transport};
 
 /// Properties of [`ControlBar`].
 #[derive(Properties, PartialEq)]
@@ -24,7 +26,7 @@ pub struct ControlBarProps {
     pub view: View,
     /// The state of the page.
     pub shell: Rc<Shell>,
-    /// True beside a lesson, which has suggestions of its own.
+    /// True beside a lesson, which has buttons of its own.
     pub guided: bool,
 }
 
@@ -33,24 +35,9 @@ pub struct ControlBarProps {
 pub fn ControlBar(props: &ControlBarProps) -> Html {
     let ControlBarProps { view, shell, guided } = props;
     let (store, query) = (use_store(), &shell.query);
-    let open = use_state(|| false);
-    let toggle = {
-        let open = open.clone();
-        move |_| open.set(!*open)
-    };
-
     let full = query.controls == Controls::Full;
-    let suggestions = html! {
-        if query.edit && !guided {
-            <Suggestions view={view.clone()} {full} chosen={query.tries.clone()} />
-        }
-    };
-    // A figure in another page invites the reader with one action, or with those of its author.
-    let invites = !query.tries.is_empty() || !full && !shell.presenting;
-    let (invitation, further) = match invites {
-        true => (suggestions, Html::default()),
-        false => (Html::default(), suggestions),
-    };
+    let (has_header, may_act) = (full && !shell.presenting, query.edit && !guided);
+    let speed = html! { <Speed speed={view.speed} captions={view.captions.clone()} /> };
 
     let status =
         || Some(scene::Caption { text: store.read(|run| run.status())?.into(), written: false });
@@ -72,10 +59,16 @@ pub fn ControlBar(props: &ControlBarProps) -> Html {
         <section class="control-bar" aria-label="Story and time">
             if query.shows("narration", true) && has_caption {
                 <Caption {caption} playing={view.playing}
-                    begun={view.step > 0 || *guided} {all} {marked} {family} />
+                    begun={view.step > 0 || *guided} {all} {marked} {family}
+                    outdated={store.read(|run| run.outdated_caption())} />
             }
             if query.controls != Controls::None && has_controls {
                 <div class="guide">
+                    if may_act && !query.tries.is_empty() {
+                        {chosen_verbs(&store, &query.tries)}
+                    } else if may_act && !shell.presenting && (query.embed || !shell.composed) {
+                        <Verbs view={view.clone()} />
+                    }
                     <Playback view={view.clone()} guided={*guided} />
                     if query.shows("timeline", true) {
                         <Scrubber view={view.clone()} />
@@ -86,23 +79,40 @@ pub fn ControlBar(props: &ControlBarProps) -> Html {
                             <span class="total">{format!(" of {}", describe::seconds(view.end.max(view.now)))}</span>
                         }
                     </p>
-                    {invitation}
-                    <button type="button" id="controls" class="chip" aria-controls="transport"
-                        aria-expanded={open.to_string()} onclick={toggle}>
-                        {"More"}
-                    </button>
+                    if has_header {
+                        {speed.clone()}
+                    } else {
+                        <DetailsButton open={shell.details} />
+                    }
                 </div>
-                if *open {
+                if shell.details {
                     <div class="further">
                         <Transport view={view.clone()} selection={shell.selection}
                             diagram={query.shows("diagram", !query.embed).then_some(shell.diagram.open)}
                             timeline={query.shows("timeline", true)} />
-                        {further}
+                        if !has_header {
+                            {speed}
+                        }
+                        if may_act && full {
+                            <button type="button" class="chip" id="more"
+                                onclick={store.on(Command::Dialog(Some(Dialog::Act)))}>
+                                {"More actions…"}
+                            </button>
+                        }
                     </div>
                 }
             }
         </section>
     }
+}
+
+/// The buttons that the author of the embedding page offers in place of the verbs.
+fn chosen_verbs(store: &Store, tries: &[(String, String)]) -> Html {
+    let button = |(name, action): &(String, String)| {
+        let (store, action) = (store.clone(), action.clone());
+        html! { <button type="button" onclick={move |_| store.try_action(&action)}>{name}</button> }
+    };
+    html! { <div class="verbs chosen" role="group" aria-label="Try this">{for tries.iter().map(button)}</div> }
 }
 
 /// Says whether the step of a lesson needs the row of captions, and that of controls. The stage gets the

@@ -49,15 +49,17 @@ pub fn at(place: Place, view: &View, shell: &Rc<Shell>) -> Html {
 
 fn render(place: Place, view: View, shell: Rc<Shell>) -> Html {
     let query = &shell.query;
+    // The diagram takes the room of the knobs.
+    let has_knobs = !query.embed && (shell.details && !shell.diagram.open || shell.composed);
     match place {
         Place::Header => html! {
             <Header title={view.title.clone()} warning={view.link_warning.clone()}
-                undo={shell.undo.clone()} edit={query.edit}
+                undo={shell.undo.clone()} edit={query.edit} details={shell.details}
                 links={query.edit && query.links && !query.embed} />
         },
         Place::FrameHeader => html! { <FrameHeader {view} {shell} /> },
         Place::Tools => html! { <StageTools {view} {shell} /> },
-        Place::Knobs if query.edit && query.shows("knobs", !query.embed) => {
+        Place::Knobs if query.edit && query.shows("knobs", has_knobs) => {
             html! { <AllKnobs {view} /> }
         }
         Place::Knobs if query.edit && view.staging.sliders().next().is_some() => {

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+use super::details::DetailsButton;
 use crate::player::describe;
 use crate::player::panes::Dialog;
 use crate::player::query::Controls;
@@ -29,28 +30,15 @@ pub struct HeaderProps {
     pub edit: bool,
     /// Whether there are links to the rest of the site.
     pub links: bool,
+    /// Whether *Details* are open. The items of the menu then stand in the header.
+    pub details: bool,
 }
 
 /// The header.
 #[component]
 pub fn Header(props: &HeaderProps) -> Html {
-    let HeaderProps { title, warning, undo, edit, links } = props;
+    let HeaderProps { title, warning, undo, edit, links, details } = props;
     let store = use_store();
-    let step = |icon, label, keys, what: &UndoLabel, command| {
-        let title = what.as_ref().map(|what| AttrValue::from(format!("{label}: {what} ({keys})")));
-        html! {
-            <IconButton {icon} id={icon} {label} {keys} {title} disabled={what.is_none()}
-                onclick={store.on(command)} />
-        }
-    };
-    let opener = |icon, id, label, dialog| {
-        html! {
-            <IconButton {icon} {id} {label} class="wide" opens_dialog={true}
-                onclick={store.on(Command::Dialog(Some(dialog)))}>
-                <span aria-hidden="true">{label}</span>
-            </IconButton>
-        }
-    };
     let brand = html! {
         <>
             <svg viewBox="0 0 24 24" width="24" height="24" aria-hidden="true">
@@ -61,6 +49,7 @@ pub fn Header(props: &HeaderProps) -> Html {
     };
     // The laboratory as one file has no site around it.
     let links = *links && !browser::root_attribute_is("data-alone", "1");
+    let menu = menu(&store, undo, *edit, links);
     html! {
         <header class="top">
             if links {
@@ -69,36 +58,74 @@ pub fn Header(props: &HeaderProps) -> Html {
                 <span class="brand">{brand}</span>
             }
             <h1>{title.clone()}</h1>
+            <IconButton icon="down" id="library" label="Scenarios" class="wide" opens_dialog={true}
+                onclick={store.on(Command::Dialog(Some(Dialog::Library)))}>
+                <span aria-hidden="true">{"Scenarios"}</span>
+            </IconButton>
             {link_mark(&store, warning.as_deref())}
-            if links {
-                <nav class="places" aria-label="Site">
-                    <a href="./course/">{"Course"}</a>
-                    <a href="./systems/">{"Systems"}</a>
-                </nav>
+            if *details {
+                {menu}
+            } else {
+                <details class="page-menu">
+                    <summary class="tool" id="menu" aria-label="Menu" title="Menu">{icon("tools")}</summary>
+                    <div onclick={|_| _ = browser::fold(".page-menu[open]")}>{menu}</div>
+                </details>
             }
-            <nav aria-label="Page">
-                if *edit {
-                    <IconButton icon="in" id="new" label="New design" opens_dialog={true}
-                        onclick={store.on(Command::Dialog(Some(Dialog::New)))}>
-                        <span aria-hidden="true">{"New"}</span>
-                    </IconButton>
-                }
-                {opener("book", "library", "Scenarios", Dialog::Library)}
-                <IconButton icon="present" id="present" label="Present" keys="Shift+F" class="wide"
-                    onclick={store.on(Command::Presenting(true))}>
-                    <span aria-hidden="true">{"Present"}</span>
-                </IconButton>
-                if *edit {
-                    {opener("share", "share", "Share", Dialog::Share)}
-                }
-                {opener("help", "help", "Help", Dialog::Help)}
-                if *edit {
-                    {step("undo", "Undo", "Control+Z", &undo.back, Command::Undo)}
-                    {step("redo", "Redo", "Control+Shift+Z", &undo.forth, Command::Redo)}
-                }
-                <ThemeSwitch />
-            </nav>
+            <DetailsButton open={*details} />
+            if *edit {
+                <button type="button" id="share" class="chip" aria-haspopup="dialog"
+                    onclick={store.on(Command::Dialog(Some(Dialog::Share)))}>
+                    {"Share"}
+                </button>
+            }
         </header>
+    }
+}
+
+/// The links to the site, and the buttons that a first visit does not need.
+fn menu(store: &Store, undo: &UndoLabels, edit: bool, links: bool) -> Html {
+    let step = |icon, label: &'static str, keys, what: &UndoLabel, command| {
+        let title = what.as_ref().map(|what| AttrValue::from(format!("{label}: {what} ({keys})")));
+        html! {
+            <IconButton {icon} id={icon} {label} {keys} {title} disabled={what.is_none()}
+                onclick={store.on(command)}>
+                <span aria-hidden="true">{label}</span>
+            </IconButton>
+        }
+    };
+    let opener = |icon, id, label: &'static str, dialog| {
+        let store = store.clone();
+        // The dialog returns the focus to the menu's button.
+        let onclick = move |_| {
+            browser::fold(".page-menu");
+            store.send(Command::Dialog(Some(dialog)));
+        };
+        html! {
+            <IconButton {icon} {id} {label} opens_dialog={true} {onclick}>
+                <span aria-hidden="true">{label}</span>
+            </IconButton>
+        }
+    };
+    html! {
+        <nav aria-label="Page">
+            if links {
+                <a class="tool" href="./course/">{"Course"}</a>
+                <a class="tool" href="./systems/">{"Systems"}</a>
+            }
+            if edit {
+                {opener("in", "new", "New design", Dialog::New)}
+            }
+            <IconButton icon="present" id="present" label="Present" keys="Shift+F"
+                onclick={store.on(Command::Presenting(true))}>
+                <span aria-hidden="true">{"Present"}</span>
+            </IconButton>
+            {opener("help", "help", "Help", Dialog::Help)}
+            if edit {
+                {step("undo", "Undo", "Control+Z", &undo.back, Command::Undo)}
+                {step("redo", "Redo", "Control+Shift+Z", &undo.forth, Command::Redo)}
+            }
+            <ThemeSwitch />
+        </nav>
     }
 }
 
@@ -129,7 +156,7 @@ fn ThemeSwitch() -> Html {
     html! {
         <button type="button" class="tool" role="switch" aria-label="Dark mode" title="Dark mode"
             aria-checked={presentation::is_dark().to_string()} {onclick}>
-            {icon("moon")}
+            {icon("moon")}<span aria-hidden="true">{"Dark mode"}</span>
         </button>
     }
 }

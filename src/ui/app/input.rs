@@ -194,7 +194,7 @@ fn perform(
             }
         }
         KeyAction::Escape => {
-            if browser::hide_definition() || browser::fold(".jumps[open]") {
+            if browser::hide_definition() || browser::fold(":is(.jumps, .page-menu)[open]") {
                 return true;
             } else if model.shell.context.is_some() {
                 store.send(Command::Context(None));

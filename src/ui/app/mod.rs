@@ -4,6 +4,7 @@ mod control_bar;
 pub mod controls;
 mod deferred;
 mod design;
+pub mod details;
 mod dialogs;
 mod header;
 mod input;
@@ -20,7 +21,8 @@ use yew::prelude::*;
 use self::controls::Place;
 use super::components::button::{IconButton, SmallButton};
 use super::components::lanes::LaneHead;
-use super::home::{self, HomeBar};
+use super::components::status::Status;
+use super::home::{self, HomeBar, Subjects};
 use super::hooks::browser;
 use super::host;
 use super::lesson::{self, LessonPaneProps};
@@ -77,6 +79,8 @@ pub fn App(props: &AppProps) -> Html {
     let class = match (full, panels) {
         _ if lesson.is_some() => "app guided",
         (true, true) => "app",
+        // Like a frame, the simple laboratory fills its window and does not scroll.
+        (true, false) if !shell.details => "app embed alone",
         (true, false) => "app alone",
         (false, true) => "app bare",
         (false, false) => "app embed",
@@ -112,6 +116,12 @@ pub fn App(props: &AppProps) -> Html {
                     }
                     if let Some(bar) = design::at(design::Place::Above, throttled, shell) {
                         {bar}
+                    }
+                    if is_home {
+                        <Subjects current={store.read(|run| run.source().free_play)} />
+                    }
+                    if query.shows("narration", true) {
+                        <Status view={throttled.clone()} />
                     }
                     <section class="scene" aria-label="Stage">
                         <Stages model={model.clone()}

@@ -6,8 +6,9 @@ use yew::prelude::*;
 
 use super::components::explained::Explained;
 use crate::narration::pacing;
-use crate::player::scene;
+use crate::player::{describe, scene};
 use crate::protocols::Family;
+use crate::types::Time;
 use crate::view::writing;
 use interleave_model::sort::SortShort;
 
@@ -20,6 +21,8 @@ const LONGEST: usize = 3;
 pub struct CaptionProps {
     /// The text of this moment.
     pub caption: Option<scene::Caption>,
+    /// Its time, if the picture has moved on from what it says.
+    pub outdated: Option<Time>,
     /// Whether the run plays.
     pub playing: bool,
     /// Whether anything has happened yet.
@@ -35,7 +38,7 @@ pub struct CaptionProps {
 /// The caption. Its height is that of the scenario's longest one, so that the stage does not jump.
 #[component]
 pub fn Caption(props: &CaptionProps) -> Html {
-    let CaptionProps { caption, playing, begun, all, marked, family } = props;
+    let CaptionProps { caption, outdated, playing, begun, all, marked, family } = props;
     let explained = |text: &Rc<str>| html! { <Explained text={text.clone()} family={*family} /> };
     let mut longest: Vec<&pacing::Caption> = all.iter().collect();
     longest.sort_short_by_key(|(_, text)| std::cmp::Reverse(text.len()));
@@ -68,7 +71,8 @@ pub fn Caption(props: &CaptionProps) -> Html {
         }
     };
     html! {
-        <div id="narration" class="story">
+        <div id="narration" class="story"
+            data-outdated={outdated.map(|at| format!("Earlier, at {}", describe::clock(at)))}>
             {text}
             for (_, text) in longest {
                 <i aria-hidden="true" data-text={text.clone()} />

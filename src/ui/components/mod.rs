@@ -16,3 +16,5 @@ mod modules;
 pub mod source_line;
 pub mod switch;
 pub mod warnings;
+pub mod status;
+pub mod verbs;

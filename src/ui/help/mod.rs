@@ -13,7 +13,7 @@ const PICTURE: [&str; 7] = [
     "A card shows a node: its name, its role, and the values that matter. A dashed value may still \
      be undone.",
     "A message says what it carries. Select it to see its name in the paper and all its fields.",
-    "A partition moves the nodes into islands.",
+    "A partition is a red crack between the nodes.",
     "Press a node, a link or a message to see what you can do to it.",
     "The Rules tab lights the rules that a server has just followed. Switch a rule off to see why \
      it exists.",

@@ -1,75 +1,51 @@
-//! The cluster on the home page: it runs by itself, and invites the reader to one action.
+//! The living figure of the home page: the free plays of the five subjects. `site/hero.rs` writes the
+//! picture that stands in for it until the program has arrived.
 
-use js_sys::{JSON, Reflect};
 use yew::prelude::*;
 
+use super::components::verbs::Verbs;
 use super::hooks::browser;
 use super::state::store::{Command, Store, View, use_store};
-use crate::player::source::{self, Opened};
-use crate::sim::action::{Action, Target};
-use crate::types::{NodeId, Time};
-use crate::view::Tone;
-
-/// What the document says about its cluster. `site/hero.rs` writes it.
-struct Hero {
-    scenario: String,
-    /// The time of the picture that stands in for the cluster until the program has arrived.
-    at: Time,
-    /// Virtual seconds per second.
-    speed: f64,
-}
-
-fn hero() -> Option<Hero> {
-    // The browser reads the JSON, because nothing else of a first visit needs a parser for it.
-    let data = JSON::parse(&browser::text_of("hero")?).ok()?;
-    let field = |name: &str| Reflect::get(&data, &name.into()).ok();
-    Some(Hero {
-        scenario: field("scenario")?.as_string()?,
-        at: field("at")?.as_f64()? as Time,
-        speed: field("speed")?.as_f64()?,
-    })
-}
+use crate::player::panes::Dialog;
+use crate::scenario::free_play;
 
 /// Returns true on the home page.
 pub fn is_here() -> bool {
     browser::root_attribute_is("data-place", "home")
 }
 
-/// Opens the scenario at the moment of the document's picture, if this is the home page.
-pub fn open() -> Option<Opened> {
-    let hero = hero().filter(|_| is_here())?;
-    let mut opened = source::open_text(&hero.scenario).ok()?;
-    opened.tree.session_mut().run_to(hero.at, u64::MAX);
-    Some(opened)
-}
-
-/// Goes on from the picture that the document has shown, unless the reader prefers reduced motion.
-/// A press on the document's button is carried out.
-pub fn start(store: &Store, reduced_motion: bool) {
-    let Some(hero) = hero().filter(|_| is_here()) else { return };
-    store.send(Command::Speed(hero.speed));
-    if browser::root_attribute_is("data-invited", "1") {
-        accept(store);
-    } else if !reduced_motion {
-        store.send(Command::Watch);
+/// Carries out a press on the stand-in.
+pub fn start(store: &Store) {
+    let pressed = browser::root_attribute("data-pressed");
+    let index = |kind: &str| pressed.strip_prefix(kind)?.parse::<usize>().ok();
+    if let Some(verb) = index("verb-") {
+        store.send(Command::Verb(verb));
+    } else if let Some(play) = index("subject-").and_then(|index| free_play::ALL.get(index)) {
+        store.send(Command::OpenText(play.text.to_string()));
     }
 }
 
-fn in_charge(view: &View) -> Option<NodeId> {
-    let leading = view.nodes.iter().filter(|node| node.up && node.view.tone == Tone::Leading);
-    leading.max_by_key(|node| node.view.generation).map(|node| node.id)
+/// Properties of [`Subjects`].
+#[derive(Properties, PartialEq)]
+pub struct SubjectsProps {
+    /// The index of the free play that is shown.
+    pub current: Option<usize>,
 }
 
-/// Crashes the server in charge. Earlier victims return, so that the cluster never runs out.
-fn accept(store: &Store) {
-    let view = store.model().scene;
-    if let Some(victim) = in_charge(&view) {
-        let down = view.nodes.iter().filter(|node| !node.up);
-        let restarts = down.map(|node| Action::Restart(Target::Node(node.id)));
-        store
-            .send(Command::ActAll(restarts.chain([Action::Crash(Target::Node(victim))]).collect()));
+/// A tab for each subject. Its engine is loaded when it is pressed.
+#[component]
+pub fn Subjects(props: &SubjectsProps) -> Html {
+    let store = use_store();
+    html! {
+        <div class="subjects" role="group" aria-label="Subject">
+            for (index, play) in free_play::ALL.iter().enumerate() {
+                <button type="button" aria-pressed={(props.current == Some(index)).to_string()}
+                    onclick={store.on(Command::OpenText(play.text.to_string()))}>
+                    {play.subject}
+                </button>
+            }
+        </div>
     }
-    store.send(Command::Watch);
 }
 
 /// Properties of [`HomeBar`].
@@ -79,21 +55,42 @@ pub struct HomeBarProps {
     pub view: View,
 }
 
-/// The caption, *Pause*, and the invitation, which is the scenario's title.
+/// The caption, the verbs, *Back*, *Pause*, *Share*, and the way into the laboratory.
 #[component]
 pub fn HomeBar(props: &HomeBarProps) -> Html {
     let (view, store) = (&props.view, use_store());
-    let on_accept = use_callback(store.clone(), |_: MouseEvent, store| accept(store));
+    let on_continue =
+        use_callback(store.clone(), |_: MouseEvent, store| continue_in_laboratory(store));
     html! {
         <section class="home-bar" aria-label="Story">
             <p id="narration">{view.caption.as_ref().map(|caption| caption.text.to_string())}</p>
-            <button type="button" id="invitation" class="start" onclick={on_accept}
-                aria-disabled={(view.playing && in_charge(view).is_none()).then_some("true")}>
-                {view.title.to_string()}
-            </button>
-            <button type="button" id="play" class="chip" onclick={store.on(Command::Toggle)}>
-                {if view.playing { "Pause" } else { "Play" }}
-            </button>
+            <Verbs view={view.clone()} />
+            <div class="onward">
+                <button type="button" id="back" class="tool" onclick={store.on(Command::Turn(false))}>
+                    {"Back"}
+                </button>
+                <button type="button" id="play" class="tool" onclick={store.on(Command::Toggle)}>
+                    {if view.playing { "Pause" } else { "Play" }}
+                </button>
+                <button type="button" id="share" class="tool" aria-haspopup="dialog"
+                    onclick={store.on(Command::Dialog(Some(Dialog::Share)))}>
+                    {"Share"}
+                </button>
+                <button type="button" id="to-laboratory" class="tool" onclick={on_continue}>
+                    {"Open in the laboratory"}
+                </button>
+            </div>
         </section>
+    }
+}
+
+fn continue_in_laboratory(store: &Store) {
+    let query = if store.scene().playing { "?autoplay=1" } else { "" };
+    match store.read(|run| run.share(true)) {
+        Ok(shared) => {
+            let address = format!("{}{query}{}", browser::laboratory(), shared.fragment);
+            _ = browser::window().map(|window| window.location().assign(&address));
+        }
+        Err(why) => store.send(Command::Notify(why, true)),
     }
 }

@@ -1,5 +1,6 @@
 //! The protocol's most telling parameters and the load, as sliders and switches beside the stage.
 
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::player::command::Pressing;
@@ -105,7 +106,7 @@ struct KnobProps {
     dial: Dial,
 }
 
-/// A switch for a flag, or else a slider.
+/// A switch for a flag, a list for a choice among words, or else a slider.
 #[component]
 fn Knob(props: &KnobProps) -> Html {
     let Dial { param, label, stops, at } = props.dial.clone();
@@ -121,7 +122,24 @@ fn Knob(props: &KnobProps) -> Html {
     }
 
     let texts: Vec<String> = stops.iter().map(|stop| text(*stop)).collect();
+    let is_choice = matches!(stops[at], ParamValue::Choice(_));
     let onpick = move |at: usize| store.send(tune(stops[at]));
+    if is_choice {
+        let onchange = move |event: Event| {
+            onpick(event.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize);
+        };
+        return html! {
+            <label class="knob">
+                <span>{label}</span>
+                <select name={param} aria-label={label} {onchange}>
+                    for (index, text) in texts.into_iter().enumerate() {
+                        // An option that the user has once picked ignores its attribute.
+                        <option key={format!("{index} {at}")} selected={index == at}>{text}</option>
+                    }
+                </select>
+            </label>
+        };
+    }
     html! { <Slider name={param} {label} {texts} {at} {onpick} /> }
 }
 

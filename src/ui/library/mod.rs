@@ -16,6 +16,7 @@ use crate::player::panes::Dialog;
 use crate::protocols::{LISTINGS, Listing};
 use crate::scenario::VERSION;
 use crate::scenario::design::EMPTY;
+use crate::scenario::free_play;
 use crate::scenario::library::{self, LibraryEntry, Summary};
 
 fn all_rows() -> Vec<Rc<Summary>> {
@@ -46,10 +47,14 @@ pub fn Library(props: &LibraryProps) -> Html {
     let rows = use_memo((), |()| all_rows());
     let listed = LISTINGS.iter().enumerate();
     let listed = listed.filter(|(place, _)| only.is_none_or(|only| only == *place));
-    let groups: Vec<(&Listing, Vec<Rc<Summary>>)> = listed
+    let mut groups: Vec<(&Listing, Vec<Rc<Summary>>)> = listed
         .filter_map(|(_, listing)| Some((listing, fitting(&rows, &search, listing)?)))
         .collect();
-    let workloads = workloads::section(&use_store(), |text| only.is_none() && fits(&search, text));
+    let store = use_store();
+    if let Some(own) = groups.iter().position(|(listing, _)| listing.id == store.scene().info.id) {
+        groups[..=own].rotate_right(1);
+    }
+    let workloads = workloads::section(&store, |text| only.is_none() && fits(&search, text));
     let count = match groups.iter().map(|(_, rows)| rows.len()).sum() {
         0 if workloads.is_some() => "Only your own code matches.".to_string(),
         0 => "No scenario matches.".to_string(),
@@ -88,6 +93,14 @@ pub fn Library(props: &LibraryProps) -> Html {
                     </select>
                 </label>
                 <span class="doc" role="status">{count}</span>
+            </div>
+            <div class="actions" role="group" aria-label="Free play">
+                <b>{"Free play"}</b>
+                for play in &free_play::ALL {
+                    <SmallButton onclick={store.on(Command::OpenText(play.text.to_string()))}>
+                        {play.subject}
+                    </SmallButton>
+                }
             </div>
             <div class="shelves" onkeydown={on_arrow_key}>
                 for (listing, rows) in groups {

@@ -30,6 +30,9 @@ const REACH: f64 = 22.0;
 /// A press this near to the head of a message is on it, even where an event is.
 const HEAD: f64 = 10.0;
 
+/// The distance of events in a free play, in pixels. It leaves room for their timestamps.
+const FREE_SCALE: f64 = 30.0;
+
 /// A diagram on the page.
 pub struct LiveDiagram {
     store: Store,
@@ -184,6 +187,14 @@ impl LiveDiagram {
             ahead.run_to(until, count - head);
         }
         diagram.fit(&mut Recorded { run: &mut *ahead, describe: details }, position, lanes);
+
+        // A free play never fits, so it keeps one scale and moves along.
+        if player.source().free_play.is_some() && diagram.camera.axis == Axis::Events {
+            let x = (FREE_SCALE * (position + 1) as f64).min(lanes.length() - FREE_SCALE - END);
+            diagram.camera =
+                Camera { anchor: position.max(1), x, scale: FREE_SCALE, ..diagram.camera };
+            self.fits.set(false);
+        }
     }
 
     /// Keeps the present in view. When it reaches the end of the view, the diagram makes room as long

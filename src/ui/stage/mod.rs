@@ -223,7 +223,8 @@ fn network(store: &Store, props: &StageProps, tool: &Tool, active: bool) -> Html
         <>
             <Layer elements={under} />
             <g>{ for Link::all(scene, layout).into_iter().map(link) }</g>
-            <g>
+            // A node glides to a new place, but not from the layout of a stage without a size.
+            <g key={u32::from(shell.fitting.size.0 > 0.0)}>
                 for id in layout.drawn() {
                     <NodeFigure key={id.0} node={Looks(Node::new(scene, id, layout, logs.as_ref()))} {active}
                         selected={selected == Some(id)} tab={stop == id}

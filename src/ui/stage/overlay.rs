@@ -6,12 +6,15 @@ use yew::prelude::*;
 
 use super::roster::Roster;
 use super::typing::TextFields;
-use crate::draw::network::Layout;
+use crate::draw::fixed;
+use crate::draw::network::{Layout, partition};
 use crate::player::passage::Sequel;
 use crate::player::shell::Shell;
-use crate::player::stage::Camera;
+use crate::player::stage::{Camera, Tool};
+use crate::sim::action::Action;
 use crate::ui::components::menu::{Menu, is_offered};
-use crate::ui::state::store::{View, use_store};
+use crate::ui::hooks::browser;
+use crate::ui::state::store::{Command, Store, View, use_store};
 
 /// Properties of [`Overlay`].
 #[derive(Properties, PartialEq)]
@@ -28,11 +31,12 @@ pub struct OverlayProps {
     pub lane: usize,
 }
 
-/// Buttons for nodes that the pictures do not show, text fields, and the open menu.
+/// Buttons for nodes that the pictures do not show, text fields, *Heal*, and the open menu.
 #[component]
 pub fn Overlay(props: &OverlayProps) -> Html {
     let OverlayProps { view, shell, layout, camera, lane } = props;
-    let active = use_store().lane() == *lane;
+    let store = use_store();
+    let active = store.lane() == *lane;
     let (offered, has_graph) = (is_offered(&shell.query), layout.names.servers > 0);
     // Where a lesson only asks to watch, the picture needs the room.
     let only_watches = view.passage.as_ref().is_some_and(|it| it.sequel == Sequel::None);
@@ -46,9 +50,29 @@ pub fn Overlay(props: &OverlayProps) -> Html {
                 <TextFields view={view.clone()} shell={shell.clone()} layout={layout.clone()}
                     camera={*camera} />
             }
+            if offered && has_graph && active && view.passage.is_none() && shell.stage.tool == Tool::None {
+                {heal(&store, props)}
+            }
             if active {
                 <Menu view={view.clone()} shell={shell.clone()} {has_graph} />
             }
         </>
     }
+}
+
+/// The button on the crack of a partition. The frame of a region has its own.
+fn heal(store: &Store, props: &OverlayProps) -> Option<Html> {
+    let OverlayProps { view, layout, camera, .. } = props;
+    let sides = partition::islands(&view.staged).filter(|_| layout.grouping.is_none())?;
+    let at = camera.to_screen(partition::button(layout, &sides)?.middle());
+    let style =
+        format!("left:{}px;top:{}px", fixed(at.x * layout.scale), fixed(at.y * layout.scale));
+    let store = store.clone();
+    let onclick = move |_| {
+        store.send(Command::Act(Action::Heal));
+        browser::focus("stage");
+    };
+    Some(html! {
+        <button type="button" class="chip heal" {style} aria-label="Heal the network" {onclick}>{"Heal"}</button>
+    })
 }

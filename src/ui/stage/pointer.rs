@@ -17,6 +17,7 @@ use super::selected_by;
 use crate::draw::network::partition;
 use crate::draw::{Point, between};
 use crate::player::panes::MenuStyle;
+use crate::player::query::Controls;
 use crate::player::scene::Selection;
 use crate::player::stage::{NUDGE, PendingCommand, StageCommand, Tool};
 use crate::sim::action::{Action, Target};
@@ -46,7 +47,7 @@ const SLOP: (f64, f64) = (4.0, 9.0);
 /// After this many milliseconds without movement, a finger opens the menu and can then drag.
 const LONG_PRESS_MS: f64 = 500.0;
 /// Elements on the stage that handle their own clicks.
-const OWN: &str = ".context, .pills, .roster, .typing, .try, .stage-tools, .in-hand, .design-layer, .region-switch";
+const OWN: &str = ".heal, .context, .pills, .roster, .typing, .stage-tools, .in-hand, .design-layer, .region-switch";
 
 /// The target of a drag.
 #[derive(Clone, Copy, PartialEq)]
@@ -55,6 +56,8 @@ enum Grab {
     /// A node, and where it was grabbed.
     Node(NodeId, Point),
     Ground,
+    /// Ground on which a drag takes up the pen.
+    Paper,
     Pen,
 }
 
@@ -206,6 +209,19 @@ impl Gestures {
         self.store.model().shell.stage.camera.under(at)
     }
 
+    /// Without *Details* the pen has no button, so a drag across a graph that fits draws a partition.
+    fn is_paper(&self) -> bool {
+        let model = self.store.model();
+        let (shell, query) = (&model.shell, &model.shell.query);
+        let may_act =
+            query.edit && query.controls != Controls::None && model.scene.passage.is_none();
+        may_act
+            && !shell.details
+            && !shell.composed
+            && shell.has_graph(self.lane)
+            && shell.stage.camera.k <= 1.0
+    }
+
     fn down(self: Rc<Gestures>, event: &PointerEvent, target: &Element, at: Point) {
         if event.button() > 0 {
             return;
@@ -247,6 +263,7 @@ impl Gestures {
                 Grab::Node(node, Point { x: stands.x - under.x, y: stands.y - under.y })
             }
             (Tool::None, None) if finger && camera.k <= 1.0 => Grab::Nothing,
+            (Tool::None, None) if self.is_paper() => Grab::Paper,
             (Tool::None, None) => Grab::Ground,
         };
         if grab == Grab::Pen {
@@ -319,6 +336,13 @@ impl Gestures {
                 self.send(StageCommand::Move(node, self.under(at).moved(off.x, off.y)));
             }
             Grab::Ground => self.send(StageCommand::Pan(at.x - was.x, at.y - was.y)),
+            Grab::Paper => {
+                self.grab.set(Grab::Pen);
+                self.send(StageCommand::TogglePen);
+                for point in [was, at] {
+                    self.send(StageCommand::Draw(self.under(point)));
+                }
+            }
             Grab::Pen => self.send(StageCommand::Draw(self.under(at))),
             Grab::Nothing => {}
         }
@@ -343,7 +367,10 @@ impl Gestures {
         self.send(StageCommand::CancelTool);
         let Some(sides) = sides else {
             // The line separates no nodes: it was too short, or did not pass between any.
-            return self.send(StageCommand::TogglePen);
+            if !self.is_paper() {
+                self.send(StageCommand::TogglePen);
+            }
+            return;
         };
         let targets = |nodes: Vec<NodeId>| nodes.into_iter().map(Target::Node).collect();
         let sides = partition::members(&sides).into_iter().map(targets).collect();

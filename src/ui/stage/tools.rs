@@ -14,13 +14,13 @@ use crate::player::stage::{Plan, StageCommand, StageState, Tool, WHOLE, ZOOM, hi
 use crate::ui::components::icons::icon;
 use crate::ui::state::store::{Command, Store, View, use_store};
 
-/// The tools, without the pen if the run is locked.
-pub fn tools(store: &Store, _: &View, shell: &Shell) -> Html {
+/// The tools that work on this stage.
+pub fn tools(store: &Store, view: &View, shell: &Shell) -> Html {
     let (arranged, query) = (&shell.stage, &shell.query);
     // In a small frame the tools would cover the picture. They appear when there is something to reset.
     let changed = arranged.plan.is_some() || arranged.camera != WHOLE;
     let offered = match query.controls {
-        Controls::Full => true,
+        Controls::Full => shell.details || changed,
         Controls::Min => changed,
         Controls::None => false,
     };
@@ -42,11 +42,14 @@ pub fn tools(store: &Store, _: &View, shell: &Shell) -> Html {
                 {plan(Some(Plan::Ring), "ring", "Lay out as a ring", chosen(Plan::Ring))}
                 {plan(Some(Plan::Row), "row", "Lay out as a row", chosen(Plan::Row))}
                 {plan(Some(Plan::Tiers), "tiers", "Lay out as tiers", chosen(Plan::Tiers))}
-                <i />
-                {tool(StageCommand::Zoom(1.0 / ZOOM, None), "out", "Zoom out", "-", None)}
-                {tool(StageCommand::Fit, "fit", "Whole stage", "0", None)}
-                {tool(StageCommand::Zoom(ZOOM, None), "in", "Zoom in", "+", None)}
-                if query.edit {
+                // The diagram has its own zoom.
+                if shell.pair || !arranged.is_diagram() {
+                    <i />
+                    {tool(StageCommand::Zoom(1.0 / ZOOM, None), "out", "Zoom out", "-", None)}
+                    {tool(StageCommand::Fit, "fit", "Whole stage", "0", None)}
+                    {tool(StageCommand::Zoom(ZOOM, None), "in", "Zoom in", "+", None)}
+                }
+                if query.edit && shell.has_graph(view.lane) {
                     <i />
                     {tool(StageCommand::TogglePen, "rift", "Draw a partition", "R",
                         Some(matches!(arranged.tool, Tool::Pen(_))))}

@@ -1,5 +1,5 @@
 //! The controls of time. [`playback`] and [`scrubber`] are always in sight; this file has those
-//! behind *More*: single events, jumps and the speed.
+//! for the speed, and those of *Details*: single events and jumps.
 
 mod jumps;
 mod marks;
@@ -39,6 +39,7 @@ pub struct TransportProps {
 pub fn Transport(props: &TransportProps) -> Html {
     let TransportProps { view, selection, diagram, timeline } = props;
     let store = use_store();
+    let captions = &view.captions;
     let (at_start, at_end) = (view.step == 0, !view.more);
     // `keys` only labels the shortcut. `ui/keys.rs` binds it.
     let button = |icon, label, keys, disabled, command| {
@@ -74,7 +75,14 @@ pub fn Transport(props: &TransportProps) -> Html {
                 </button>
             }
             <Jumps view={view.clone()} selection={*selection} />
-            <Speed speed={view.speed} captions={view.captions.clone()} />
+            if captions.narrated {
+                <button type="button" id="wait" class="waits" role="switch"
+                    aria-checked={captions.waits.to_string()}
+                    title="Stop at each caption until you press Next"
+                    onclick={store.on(Command::WaitAtCaptions(!captions.waits))}>
+                    {"Wait for me"}
+                </button>
+            }
             if let Some(open) = *diagram {
                 <IconButton icon="lanes" label="Space-time diagram" keys="G" class="opens-diagram"
                     controls="spacetime" expanded={open}
@@ -84,15 +92,18 @@ pub fn Transport(props: &TransportProps) -> Html {
     }
 }
 
+/// Properties of [`Speed`].
 #[derive(Properties, PartialEq)]
-struct SpeedProps {
-    speed: f64,
-    captions: Captions,
+pub struct SpeedProps {
+    /// The fixed speed.
+    pub speed: f64,
+    /// The captions, which may set the pace instead.
+    pub captions: Captions,
 }
 
 /// The speed: narrated, if there are captions, or fixed.
 #[component]
-fn Speed(props: &SpeedProps) -> Html {
+pub fn Speed(props: &SpeedProps) -> Html {
     let SpeedProps { speed, captions } = props;
     let store = use_store();
     let onchange = {
@@ -110,28 +121,18 @@ fn Speed(props: &SpeedProps) -> Html {
     };
     let narrated = captions.narrated;
     html! {
-        <>
-            if narrated {
-                <button type="button" id="wait" class="waits" role="switch"
-                    aria-checked={captions.waits.to_string()}
-                    title="Stop at each caption until you press Next"
-                    onclick={store.on(Command::WaitAtCaptions(!captions.waits))}>
-                    {"Wait for me"}
-                </button>
-            }
-            <label class="speed">
-                <span class="sr">{"Speed"}</span>
-                <select id="speed" title="Virtual seconds per second (< >)" {onchange}>
-                    if !captions.all.is_empty() {
-                        <option value={NARRATED} selected={narrated}>{"Narrated"}</option>
-                    }
-                    for (name, value) in SPEEDS {
-                        <option value={*name} selected={!narrated && (value - speed).abs() < 1e-9}>
-                            {format!("{name}×")}
-                        </option>
-                    }
-                </select>
-            </label>
-        </>
+        <label class="speed">
+            <span class="sr">{"Speed"}</span>
+            <select id="speed" title="Virtual seconds per second (< >)" {onchange}>
+                if narrated || !captions.all.is_empty() {
+                    <option value={NARRATED} selected={narrated}>{"Narrated"}</option>
+                }
+                for (name, value) in SPEEDS {
+                    <option value={*name} selected={!narrated && (value - speed).abs() < 1e-9}>
+                        {format!("{name}×")}
+                    </option>
+                }
+            </select>
+        </label>
     }
 }

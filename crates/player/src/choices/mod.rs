@@ -247,6 +247,11 @@ fn for_node(list: &mut List, scene: &Scene, snapshot: &SharedNode) {
     if snapshot.client {
         let mut free = "O";
         for (place, op) in scene.service.ops.iter().enumerate() {
+            if op.args.is_empty() {
+                let action = Action::Request { client: node, op: vec![op.name.to_string()] };
+                list.act(&op.title(), op.doc, "", action);
+                continue;
+            }
             // The first operation that writes gets the key.
             let key = if op.args.len() == 2 { std::mem::take(&mut free) } else { "" };
             list.form(&format!("{}…", op.title()), op.doc, key, Subject::Request(node, place));

@@ -50,10 +50,25 @@ impl Lab {
         self.shell.context = None;
         let news = branched && !std::mem::replace(&mut self.knows_branches, true);
         self.shell.notice = news.then(|| {
-            Notice::new("This is a new branch. The old run is kept under Branches.", false)
+            Notice::new(
+                "This is a new branch. The old run is kept under Details, in Branches.",
+                false,
+            )
         });
         let tail = if branched { ". A new branch begins." } else { "." };
         Some(what + tail)
+    }
+
+    /// Takes the action of a verb. A paused run then plays, because the answer is what follows. With
+    /// *Details*, the user may be going from event to event.
+    pub(super) fn press_verb(&mut self, index: usize) -> Option<String> {
+        let action = self.read().verbs().into_iter().nth(index)?.action?;
+        let announcement = self.act(vec![action]);
+        let waits = self.shell.reduced_motion || self.shell.details || self.scene.manual;
+        if !waits && !self.player.playing() && self.player.play() {
+            self.player.hold_caption();
+        }
+        announcement
     }
 
     /// Returns the protocol and the nodes that an action in the current run can refer to.

@@ -184,11 +184,11 @@ mod tests {
     }
 
     #[test]
-    fn a_caption_is_held_until_it_is_read() {
+    fn a_caption_stays_until_it_is_read_while_the_run_goes_on() {
         let mut lab = Lab::of(STORY, "");
         lab.send(Command::Watch);
         lab.advance(1_900.0);
-        assert_eq!((lab.ms(), lab.caption()), (0, "First."));
+        assert_eq!((lab.ms() > 100, lab.caption()), (true, "First."));
         lab.settle();
         assert_eq!((lab.ms(), lab.caption(), lab.scene.captions.ended), (500, "Third.", true));
     }

@@ -52,6 +52,11 @@ impl Lab {
         }
         self.adapt_to_run();
         self.update_undo_labels();
+        let query = &self.shell.query;
+        let may_start = query.autoplay.unwrap_or(!query.embed) && !self.shell.reduced_motion;
+        if may_start && opened.at.is_none() && self.player.source().free_play.is_some() {
+            self.watch();
+        }
         Some(format!("Opened: {title}"))
     }
 

@@ -54,6 +54,7 @@ impl Lab {
             // Changes of the run.
             Command::Act(action) => return self.act(vec![action]),
             Command::ActAll(actions) => return self.act(actions),
+            Command::Verb(index) => return self.press_verb(index),
             Command::Tune(setting) => return self.tune(&setting),
             Command::Revise { text, what } => return self.revise(&text, &what),
             Command::Undo => return Some(self.undo(true)),
@@ -88,7 +89,11 @@ impl Lab {
             }
 
             // The page around the run.
-            Command::Tab(tab) => (shell.tab, self.left_rules) = (tab, false),
+            Command::Details(on) => shell.details = on,
+            Command::Tab(tab) => {
+                shell.open(tab);
+                self.left_rules = false;
+            }
             Command::Presenting(on) => self.set_presenting(on),
             Command::Dialog(dialog) => self.show_dialog(dialog),
             Command::Context(context) => (shell.context, shell.menu) = (context, MenuStyle::LIST),
@@ -157,7 +162,7 @@ impl Lab {
         let Lab { analyzer, player, shell, effects, .. } = self;
         let message = analysis::perform(analyzer, player, &mut shell.analysis, request);
         if explains && message.is_some() {
-            shell.tab = Tab::Inspect;
+            shell.open(Tab::Inspect);
             shell.context = None;
             effects.push(Effect::ClearHighlights);
         }
@@ -192,7 +197,7 @@ impl Lab {
         self.notify(Notice::new(why, false))
     }
 
-    fn watch(&mut self) -> Option<String> {
+    pub(super) fn watch(&mut self) -> Option<String> {
         if self.player.seeking() {
             self.player.play_to(MAX_TIME);
             return None;

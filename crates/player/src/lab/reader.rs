@@ -9,15 +9,22 @@ use crate::rules::{self, Occasion};
 use crate::run::Player;
 use crate::script::ParsedScript;
 use crate::source::Shared;
+use crate::verbs::{Verb, verbs};
 use interleave_design::Figures;
 use interleave_diagram::trace::Trace;
 use interleave_draw::Drawing;
 use interleave_draw::spacetime::Staged;
 use interleave_draw::still::Still;
-use interleave_model::types::NodeId;
+use interleave_model::types::{NodeId, Time};
+use interleave_scenario::Scenario;
 use interleave_scenario::action::parse_action_in;
+use interleave_scenario::expect::{Expectation, When};
+use interleave_scenario::fact;
 use interleave_scenario::staging::Staging;
+use interleave_scenario::thing::Part;
+use interleave_sim::Outlook;
 use interleave_sim::action::Action;
+use interleave_sim::session::Session;
 use interleave_sim::tally::Tally;
 use interleave_sim::trace::Event;
 
@@ -76,6 +83,43 @@ impl Reader<'_> {
         let composer =
             self.source().scenario.entry.composer.filter(|_| self.passage().is_none())?;
         Some((composer.status)(self.session())).filter(|text| !text.is_empty())
+    }
+
+    /// The buttons under the stage.
+    pub fn verbs(&self) -> Vec<Verb> {
+        let Lab { scene, shell, .. } = &*self.0;
+        verbs(
+            scene,
+            self.session(),
+            shell.has_graph(scene.lane).then_some(&shell.layouts[scene.lane]),
+        )
+    }
+
+    /// The status line of each run, in their order. In a lesson it would give answers away.
+    pub fn outlooks(&self) -> Vec<Outlook> {
+        if self.is_guided() || self.0.scene.staging.hides(None, Part::Remark) {
+            return Vec::new();
+        }
+        let mut runs = [Some(self.session()), self.session().beside()];
+        runs.swap(0, self.lane());
+        let retold = |run: &dyn Session| {
+            let Outlook { prospect, text } = run.outlook()?;
+            Some(prospect.says(run.cast().retell(&text)))
+        };
+        runs.into_iter().flatten().map(retold).collect::<Option<_>>().unwrap_or_default()
+    }
+
+    /// The time of the author's caption, if the run has since moved on from what the caption claims. Its
+    /// claims are the `expect at` lines of that time.
+    pub fn outdated_caption(&self) -> Option<Time> {
+        let (run, now) = (self.session(), self.session().now());
+        let text = &self.0.scene.caption.as_ref().filter(|caption| caption.written)?.text;
+        let (at, _) = self.says().iter().rfind(|(at, said)| *at <= now && said == text)?;
+        let is_outdated = self.source().scenario.lanes().enumerate().any(|(lane, scenario)| {
+            let run = if lane == run.lane() { Some(run) } else { run.beside() };
+            run.is_some_and(|run| has_changed(scenario, run, *at))
+        });
+        (is_outdated && *at < now).then_some(*at)
     }
 
     /// Returns true if the user has changed the scenario since opening it.
@@ -137,6 +181,23 @@ impl Reader<'_> {
         let context = self.0.action_context().ok_or("unknown protocol")?;
         parse_action_in(text, context, self.session().setup()).map_err(|error| error.text())
     }
+}
+
+/// Returns true if a node or a partition has come or gone since a time, or a fact of that time has ended.
+fn has_changed(scenario: &Scenario, run: &dyn Session, at: Time) -> bool {
+    use Action::{Crash, Heal, Isolate, Partition, Restart};
+
+    let mut since =
+        run.setup().script.iter().filter(|it| (at + 1..=run.now()).contains(&it.moment.at));
+    if since.any(|it| matches!(it.action, Crash(_) | Restart(_) | Isolate(_) | Partition(_) | Heal))
+    {
+        return true;
+    }
+    let facts = fact::Scene::new(run);
+    scenario.expects.iter().any(|expect| match &expect.what {
+        Expectation::Fact(When::At(time), fact) => *time == at && facts.judge(fact).is_err(),
+        _ => false,
+    })
 }
 
 #[cfg(test)]

@@ -15,6 +15,7 @@ pub fn arrange(
     names: NodeNames,
     change: StageCommand,
 ) -> Option<String> {
+    let can_draw = shell.query.edit && shell.has_graph(lane);
     let layout = shell.layouts[lane].clone();
     let size = (layout.width, layout.height);
     let stage = Rc::make_mut(&mut shell.stage.0);
@@ -65,7 +66,7 @@ pub fn arrange(
             shell.context = None;
             message = Some(if begins { hint(&stage.tool, names) } else { pending.text(names) });
         }
-        StageCommand::TogglePen if !shell.query.edit => {}
+        StageCommand::TogglePen if !can_draw => {}
         StageCommand::TogglePen => {
             let drawing = matches!(stage.tool, Tool::Pen(_));
             stage.tool = if drawing { Tool::None } else { Tool::Pen(Vec::new()) };

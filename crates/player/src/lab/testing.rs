@@ -14,10 +14,14 @@ pub const STORY: &str = "interleave 1\nping nodes=3\nnetwork delay=10ms\n\
 pub const SILENT: &str = "interleave 1\nping nodes=3\nnetwork delay=10ms\nuntil 500ms\n";
 
 impl Lab {
-    /// Opens a text, in a page with that query.
+    /// Opens a text, in a page with that query and with *Details*.
     pub fn of(text: &str, query: &str) -> Lab {
         let opened = source::open_text(text).expect("a valid scenario");
-        Lab::new(opened, Shell::new(Query::parse(query).0, false), || 0.0)
+        Lab::new(
+            opened,
+            Shell { details: true, ..Shell::new(Query::parse(query).0, false) },
+            || 0.0,
+        )
     }
 
     /// Executes a command and those that it sends.

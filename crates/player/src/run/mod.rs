@@ -3,9 +3,11 @@
 //! [`Player::advance`] lets the virtual time pass, and [`Player::scene`] returns the state that the
 //! page shows.
 
+mod commentary;
 mod narrator;
 mod playback;
 mod scene;
+pub mod stored;
 mod talk;
 
 use std::collections::BTreeMap;
@@ -22,6 +24,7 @@ use super::script::ParsedScript;
 use super::seek::{BATCH_SIZE, Progress, Seek, Slice, Stage, prepare};
 use super::source::{Opened, Shared, Source};
 use super::teller::Teller;
+use interleave_analysis::narration::commentary::Commentary;
 use interleave_model::types::{MILLISECOND, Time};
 use interleave_scenario::limits::MAX_TIME;
 use interleave_scenario::link::Position;
@@ -70,6 +73,8 @@ pub struct Player {
     pub(super) carry: f64,
     pub(super) stop_at: Option<Time>,
     pub(super) narration: Narration,
+    /// The captions after the latest action that the author has not foreseen.
+    commentary: Option<(commentary::Subject, Commentary)>,
     transition: Option<Transition>,
     smooth: bool,
     looped: bool,
@@ -135,7 +140,7 @@ impl Player {
     ///
     /// `clock` returns the time in milliseconds, by which work is divided into slices.
     pub fn new(tree: Tree, source: Source, clock: fn() -> f64) -> Player {
-        let stop_at = source.until;
+        let stop_at = source.stop_time();
         Player {
             tree,
             source: Rc::new(source),
@@ -144,7 +149,8 @@ impl Player {
             speed: DEFAULT_SPEED,
             carry: 0.0,
             stop_at,
-            narration: Narration::default(),
+            narration: Narration::new(),
+            commentary: None,
             transition: None,
             smooth: true,
             looped: false,
@@ -211,7 +217,7 @@ impl Player {
     /// user, who may already have played beyond the scenario's end. Returns a snapshot of the old
     /// run.
     pub fn replace(&mut self, opened: Tree, source: Source, same: bool) -> Checkpoint {
-        let stop_at = source.until.filter(|_| !same || self.stop_at.is_some());
+        let stop_at = source.stop_time().filter(|_| !same || self.stop_at.is_some());
         let source = Rc::new(source);
         self.restore(Checkpoint { tree: opened, source, labels: BTreeMap::default(), stop_at })
     }
@@ -248,9 +254,7 @@ impl Player {
 
     /// The captions with their times, up to the user's first intervention.
     pub fn says(&self) -> &[(Time, Rc<str>)] {
-        let script = &self.session().setup().script;
-        let own = script.iter().find(|done| done.recorded);
-        let until = own.map_or(Time::MAX, |done| done.moment.at);
+        let until = self.source.departure(self.session());
         let says = &self.source.says;
         &says[..says.iter().take_while(|(at, _)| *at < until).count()]
     }
@@ -418,7 +422,8 @@ impl Player {
 
     /// Seeks the position of a link, and computes the events up to it.
     pub fn seek_position(&mut self, position: Position) {
-        self.stop_at = self.stop_at.filter(|stop| *stop > position.at);
+        let is_free = !self.looped && self.source.departure(self.session()) <= position.at;
+        self.stop_at = self.stop_at.filter(|stop| *stop > position.at && !is_free);
         self.start_seek(Seek::to_position(position));
     }
 
@@ -552,5 +557,11 @@ impl Player {
         self.before = None;
         self.delay_caches = Default::default();
         self.script = None;
+        // A stored branch is computed when it is first shown.
+        if let Some(&(.., at)) = self.source.stored.get(id as usize)
+            && self.session().head() == 0
+        {
+            self.seek_time(at);
+        }
     }
 }

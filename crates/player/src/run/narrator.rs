@@ -1,4 +1,4 @@
-//! Narrated playback: the run pauses at each caption until it is read.
+//! Narrated playback: the run goes on in slow motion while a caption is read.
 //!
 //! [`interleave_analysis::narration::pacing`] chooses the pace. This file connects it to the player.
 
@@ -8,9 +8,8 @@ use super::{MAX_RECOMPUTED, Player};
 use crate::passage::Passage;
 use crate::scene::Captions;
 use crate::seek::{BATCH_SIZE, Slice, Stage};
-use interleave_analysis::narration::commentary::Commentary;
 use interleave_analysis::narration::pacing::{self, Caption, Narrator, Progress};
-use interleave_model::types::Time;
+use interleave_model::types::{SECOND, Time};
 use interleave_scenario::limits::MAX_TIME;
 use interleave_scenario::staging::Staging;
 use interleave_scenario::thing::Things;
@@ -18,9 +17,12 @@ use interleave_sim::navigate;
 use interleave_sim::session::Session;
 
 /// The maximum time for looking ahead to choose a pace, in milliseconds.
-const LOOK_AHEAD_MS: f64 = 60.0;
+pub(super) const LOOK_AHEAD_MS: f64 = 60.0;
 /// The same with the user's code, whose last event alone may take twice as long again.
 const CODE_AHEAD_MS: f64 = 20.0;
+
+/// A free play has few captions, so it goes back by at most this much at once.
+const FREE_STEP: Time = SECOND / 2;
 
 /// Narrated play of a run.
 #[derive(Default)]
@@ -35,42 +37,15 @@ pub struct Narration {
     /// The run for which the steps below are known.
     run: (u32, u32),
     steps: Rc<Vec<u64>>,
-    /// The captions after the user's last action, and the run that they belong to.
-    commentary: Option<(Version, Commentary)>,
 }
 
-/// A run with its branch, and the number of its actions.
-type Version = ((u32, u32), usize);
+impl Narration {
+    pub(super) fn new() -> Narration {
+        Narration { narrator: Narrator::in_slow_motion(), ..Narration::default() }
+    }
+}
 
 impl Player {
-    /// Writes captions for the action that the user has just taken, and for its consequences.
-    pub fn comment(&mut self) {
-        let Some(event) = self.present_event() else { return };
-        let action = match self.keeps_silent(&event) {
-            true => String::new(),
-            false => self.teller().sentence(&event),
-        };
-        let (run, slice) = (self.session(), Slice::begin(self.clock));
-        if run.setup().manual || self.source().scenario.entry.is_composed() && !self.is_guided() {
-            return;
-        }
-        let commentary = Commentary::new(run, &action, &|| slice.is_longer_than(LOOK_AHEAD_MS));
-        self.narration.commentary = Some((self.version(), commentary));
-        if self.playing {
-            self.hold_caption();
-        }
-    }
-
-    fn version(&self) -> Version {
-        (self.run(), self.session().setup().script.len())
-    }
-
-    /// Returns the captions after the user's last action, unless the run has changed since.
-    pub(super) fn commentary(&self) -> Option<&Commentary> {
-        let (version, commentary) = self.narration.commentary.as_ref()?;
-        (*version == self.version()).then_some(commentary)
-    }
-
     /// Returns the captions at which playback holds. A lesson sets its own pace.
     fn held_captions(&self) -> Vec<Caption> {
         let commentary = self.commentary().filter(|_| !self.is_guided());
@@ -97,12 +72,10 @@ impl Player {
     /// even without captions, because they have seconds of silence.
     pub fn narrated(&self) -> bool {
         !self.narration.fixed
-            && (self.is_guided() || self.runs_code() || !self.source().says.is_empty())
-    }
-
-    /// Returns true while a caption is being read.
-    pub(super) fn holds_caption(&self) -> bool {
-        self.narration.narrator.hold().is_some()
+            && (self.is_guided()
+                || self.runs_code()
+                || self.source().free_play.is_some()
+                || !self.source().says.is_empty())
     }
 
     /// Returns whether a caption is still to come.
@@ -198,9 +171,9 @@ impl Player {
         self.narration.narrator.resume();
     }
 
-    /// Returns whether a caption is being read.
+    /// Returns whether the run stands still for a caption.
     pub fn holds(&self) -> bool {
-        self.playing() && self.narration.narrator.hold().is_some()
+        self.playing() && self.narration.narrator.is_still()
     }
 
     /// Continues after the current caption. If the run is already moving to the next one, or to the
@@ -211,9 +184,11 @@ impl Player {
         }
         let end = self.stop_at;
         let caption = self.next_held_caption();
-        let Some(to) = caption.as_ref().map(|(at, _)| *at).or(end) else { return };
         let playing = self.playing;
-        self.start_seek(vec![Stage::Time(to)]);
+        match caption.as_ref().map(|(at, _)| *at).or(end) {
+            Some(to) => self.start_seek(vec![Stage::Time(to)]),
+            None => self.seek_next_mark(MAX_TIME.min(self.session().now() + SECOND)),
+        }
         if self.seeking() {
             return;
         }
@@ -225,7 +200,7 @@ impl Player {
 
     /// Returns whether the last caption has been read and the run is at its end.
     pub fn ended(&self) -> bool {
-        let end = self.source().until.unwrap_or(MAX_TIME);
+        let end = self.source().stop_time().unwrap_or(MAX_TIME);
         let comment = self.commentary().and_then(|commentary| commentary.captions.last());
         let end = comment.map_or(end, |(at, _)| end.max(at + 1));
         !self.says().is_empty() && !self.has_caption_ahead() && self.session().now() >= end
@@ -235,9 +210,10 @@ impl Player {
     pub fn jump_to_caption(&mut self, forward: bool) -> bool {
         let now = self.session().now();
         let mut times = self.held_captions().into_iter().map(|(at, _)| at);
+        let earliest = self.source().free_play.map_or(0, |_| now.saturating_sub(FREE_STEP));
         let found = match forward {
             true => times.find(|at| *at > now),
-            false => times.take_while(|at| *at < now).last(),
+            false => times.take_while(|at| *at < now).last().map(|at| at.max(earliest)),
         };
         found.into_iter().for_each(|at| self.seek_time(at));
         found.is_some()
@@ -248,7 +224,9 @@ impl Player {
     pub(super) fn play_narrated(&mut self, dt_ms: f64, slice: &Slice) -> bool {
         let captions = &self.held_captions();
         let end = self.stop_at.unwrap_or(MAX_TIME);
-        let (done, held) = (self.event_count(), self.holds());
+        let reading =
+            |player: &Player| (player.narration.narrator.hold(), player.next_held_caption());
+        let (done, was) = (self.event_count(), reading(self));
         let mut ms = dt_ms;
         let ahead_ms = if self.runs_code() { CODE_AHEAD_MS } else { LOOK_AHEAD_MS };
         let progress = loop {
@@ -268,7 +246,7 @@ impl Player {
         if ended {
             self.end();
         }
-        done != self.event_count() || held != self.holds() || ended
+        done != self.event_count() || was != reading(self) || ended
     }
 
     /// Returns whether a caption is being read that waits until the reader goes on.

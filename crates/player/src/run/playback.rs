@@ -137,7 +137,7 @@ impl Player {
     /// Plays from the start, if the run has any events.
     fn restart(&mut self) {
         self.session_mut().seek(0);
-        self.stop_at = self.source.until;
+        self.stop_at = if self.looped { self.source.until } else { self.source.stop_time() };
         self.playing = self.session_mut().next_at().is_some();
     }
 

@@ -13,6 +13,7 @@ use interleave_draw::{self as draw, scene::refresh};
 use interleave_model::spec::ServiceInfo;
 use interleave_model::types::{SECOND, Time};
 use interleave_model::view::Panel;
+use interleave_scenario::limits::MAX_TIME;
 use interleave_scenario::staging::Staging;
 use interleave_sim::action::Action;
 use interleave_sim::info::Importance;
@@ -38,6 +39,9 @@ pub(super) struct Pictures {
     until: f64,
 }
 
+/// The timeline of a free play grows by this much at a time.
+const FREE_SPAN: Time = 5 * SECOND;
+
 /// How long an event of a design keeps its caption.
 const NEWS: Time = 2 * SECOND;
 
@@ -45,9 +49,10 @@ impl Player {
     /// The state that the page shows.
     pub fn scene(&mut self, service: &'static ServiceInfo) -> Scene {
         self.refresh_snapshots();
+        self.comment();
         let event = self.present_event();
         let (teller, end) = (self.teller(), self.end_time());
-        let caption = self.caption(&teller);
+        let caption = self.caption(&teller).or_else(|| self.motto());
         let staging = Rc::new(self.staging(caption.as_ref().is_some_and(|it| it.written)));
         let (said, passage) = (caption.clone().map(|it| it.text), self.passage().cloned());
         let opened = self.opened.clone();
@@ -115,7 +120,7 @@ impl Player {
         let setup = self.session().setup();
         let longest = setup.slowest_link(setup.network).delay.longest() as f64;
         match self.narrated() {
-            true => self.playing && is_under_load(self.session()) && !self.holds_caption(),
+            true => self.playing && is_under_load(self.session()) && !self.holds(),
             false => self.playing && longest / self.speed < GLIMPSE_US,
         }
     }
@@ -148,6 +153,9 @@ impl Player {
         let marked = run.marks().last().map_or(0, |mark| mark.at);
         let before = if self.furthest.0 == self.run() { self.furthest.1 } else { marked };
         self.furthest = (self.run(), before.max(run.now()));
+        if self.source.free_play.is_some() {
+            return (self.furthest.1 + 1).next_multiple_of(FREE_SPAN).min(MAX_TIME);
+        }
         self.furthest.1.max(self.source.until.unwrap_or(0))
     }
 
@@ -211,15 +219,14 @@ impl Player {
     /// The author's caption at this time, or else a description of the last notable event.
     fn caption(&mut self, teller: &Teller) -> Option<Caption> {
         let now = self.session().now();
-        // The author's captions know neither the user's actions nor what follows the scenario's end.
-        let script = &self.session().setup().script;
-        let own = script.iter().any(|done| done.recorded && done.moment.at <= now);
-        let written = self.source.says.iter().rfind(|(at, _)| *at <= now);
-        let is_true =
-            |(at, _): &&(Time, _)| !own && now <= self.source.until.unwrap_or(now).max(*at);
+        let own = self.source.departure(self.session()) <= now;
+        // A caption tells of all events of its instant. The first one introduces them.
+        let is_complete = now == 0 || self.session_mut().next_at() != Some(now);
+        let written =
+            self.source.says.iter().rfind(|(at, _)| *at < now || *at == now && is_complete);
         let written =
             written.filter(|(at, _)| self.passage().is_none_or(|it| it.has_caption_at(*at)));
-        if let Some((_, text)) = written.filter(is_true) {
+        if let Some((_, text)) = written.filter(|_| now < self.source.story_end(self.session())) {
             return Some(Caption { text: text.clone(), written: true });
         }
 
@@ -241,7 +248,11 @@ impl Player {
             let text = teller.sentence(&*event.filter(is_news)?).into();
             return Some(Caption { text, written: false });
         }
-        let covers = |span: &&Commentary| event.as_ref().is_none_or(|event| event.at <= span.until);
+        let covers = |span: &&Commentary| {
+            let last =
+                span.captions.last().filter(|_| !is_guided).map_or(span.until, |(at, _)| *at);
+            event.as_ref().is_none_or(|event| event.at <= last)
+        };
         let comments = self.commentary().filter(covers).map_or(&[][..], |span| &span.captions);
         let comment = comments.iter().rfind(|(at, _)| *at <= now);
         // A fault or violation after the last comment is newer information.
@@ -252,10 +263,17 @@ impl Player {
         let text = match event.filter(is_newer) {
             Some(event) if explain::is_over(&event, self.session()) => return None,
             Some(event) if self.keeps_silent(&event) => return None,
+            Some(event) if self.source.free_play.is_some() && is_routine(&event) => return None,
             Some(event) => teller.sentence(&event).into(),
             None => comment?.1.clone(),
         };
         (!text.is_empty()).then_some(Caption { text, written: false })
+    }
+
+    /// The opening caption of a free play, which holds at any time.
+    fn motto(&self) -> Option<Caption> {
+        let (_, text) = self.source.says.first().filter(|_| self.source.free_play.is_some())?;
+        Some(Caption { text: text.clone(), written: false })
     }
 
     /// Returns true if a lesson has no caption for an event: a command that its engine has no words for.
@@ -277,19 +295,25 @@ impl Player {
             if branch.parent.map(|(from, _)| from) != parent {
                 continue;
             }
-            let label = self.labels.get(&branch.id.0).cloned();
+            let (label, head, _) = self.branch_state(branch);
             rows.push(BranchRow {
                 id: branch.id,
                 depth,
                 parent,
                 from: branch.parent.map(|(_, step)| step),
-                label: label.unwrap_or_else(|| "original run".into()),
-                head: branch.session.head(),
+                label,
+                head,
                 current: branch.id == self.tree.current(),
             });
             self.push_branches(Some(branch.id), depth + 1, rows);
         }
     }
+}
+
+/// Returns true for an event that neither the protocol nor a property has anything to say about.
+fn is_routine(event: &Event) -> bool {
+    let is_action = matches!(&event.kind, EventKind::Action { action, .. } if !matches!(action, Action::Load(_)));
+    !is_action && event.notes.is_empty() && event.broke.is_empty()
 }
 
 /// The visible state of a single run.

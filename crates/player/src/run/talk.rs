@@ -1,6 +1,7 @@
 //! The steps of a talk: from caption to caption, or without captions from mark to mark.
 
 use super::Player;
+use interleave_model::types::Time;
 use interleave_scenario::limits::MAX_TIME;
 use interleave_sim::info::MarkKind;
 use interleave_sim::session::Mark;
@@ -16,7 +17,7 @@ impl Player {
             return !self.poster
                 && (run.now() > 0 || run.step_count() > 0 && self.says().is_empty());
         }
-        let end = self.source.until.unwrap_or(MAX_TIME);
+        let end = self.source.stop_time().unwrap_or(MAX_TIME);
         let has_event = || run.fork().next_at().is_some_and(|at| at <= end);
         self.poster || self.next_held_caption().is_some() || run.now() < end && has_event()
     }
@@ -24,12 +25,12 @@ impl Player {
     /// Plays up to the next caption. If the run is on its way there, it arrives at once.
     pub(crate) fn turn_forward(&mut self) {
         if self.says().is_empty() && !self.poster {
-            return self.seek_next_mark();
+            return self.seek_next_mark(self.source.until.unwrap_or(MAX_TIME));
         }
         if self.playing {
             return self.next_caption();
         }
-        self.stop_at = self.source.until;
+        self.stop_at = self.source.stop_time();
         self.play();
     }
 
@@ -45,8 +46,9 @@ impl Player {
         }
     }
 
-    fn seek_next_mark(&mut self) {
-        let (step, end) = (self.session().step_count(), self.source.until.unwrap_or(MAX_TIME));
+    /// Goes to the next mark, or else to `end`.
+    pub(super) fn seek_next_mark(&mut self, end: Time) {
+        let step = self.session().step_count();
         let mut ahead = self.session().fork();
         ahead.run_to(end, MAX_AHEAD);
         let mut marks = ahead.marks().iter().filter(|mark| mark.at <= end);

@@ -4,7 +4,7 @@
 //! into an address are in the state of the same entry of the browser's history: a text that is too
 //! long for a link, and a draft that does not run. So both are restored after a reload and by the
 //! browser's Back. Both are also in the storage of the browser ([`storage`]), where another tab can
-//! find them.
+//! find them. That state also has the run's other branches, for a reload.
 //!
 //! If the page stopped unexpectedly, the run may be the cause. Then the page does not start it
 //! again, but offers its text.
@@ -17,6 +17,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 
 use super::{Command, Store, storage};
+use crate::player::run::stored;
 use crate::player::script::ParsedScript;
 use crate::player::source::{self, OpenError, Opened};
 use crate::scenario::link;
@@ -82,6 +83,8 @@ struct Entry {
     draft: Option<String>,
     /// True if the text is only offered, because the page stopped while it ran.
     offered: bool,
+    /// The branches of the run, if it has several.
+    branches: Vec<String>,
 }
 
 impl Entry {
@@ -94,13 +97,18 @@ impl Entry {
         }
         let state = Array::from(&state);
         let offered = state.get(2).is_truthy();
-        Entry { text: state.get(0).as_string(), draft: state.get(1).as_string(), offered }
+        let branches =
+            (3..state.length()).filter_map(|index| state.get(index).as_string()).collect();
+        Entry { text: state.get(0).as_string(), draft: state.get(1).as_string(), offered, branches }
     }
 
     /// Stores the state in the current entry, and sets its address.
     fn write(self, fragment: &str) {
         let text = |text: Option<String>| text.map_or(JsValue::NULL, JsValue::from);
         let state = Array::of3(&text(self.text), &text(self.draft), &self.offered.into());
+        for branch in self.branches {
+            state.push(&branch.into());
+        }
         browser::replace_entry(fragment, &state);
     }
 }
@@ -127,7 +135,11 @@ pub fn open(is_loaded: bool) -> Option<Result<Opened, OpenError>> {
     }
     // A bare `#` or `#/` names nothing.
     let linked = text.is_some() || !fragment.trim_start_matches(['#', '/']).is_empty();
-    (linked && is_loaded).then(|| open_fragment(&fragment))
+    let with_branches = |opened: Opened| match stored::open(&entry.branches) {
+        Some(all) => Opened { at: opened.at, ..all },
+        None => opened,
+    };
+    (linked && is_loaded).then(|| open_fragment(&fragment).map(with_branches))
 }
 
 /// Opens a link, or the text that belongs to the present address.
@@ -384,7 +396,8 @@ impl Store {
         if !browser::is_framed() && (draft.is_some() || Entry::read().draft.is_some()) {
             storage::save_draft(&fragment, draft.as_deref());
         }
-        Entry { text, draft, offered: false }.write(&fragment);
+        let branches = self.read(|run| run.stored_branches());
+        Entry { text, draft, offered: false, branches }.write(&fragment);
         self.accept_address();
     }
 }

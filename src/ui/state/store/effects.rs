@@ -20,14 +20,20 @@ impl Store {
             Effect::Opened => self.save_opened(history),
             Effect::NotOpened => self.note_error(history),
             Effect::TextChanged => self.read(|run| {
-                browser::set_title(&run.source().title);
+                if !browser::root_attribute_is("data-place", "home") {
+                    browser::set_title(&run.source().title);
+                }
                 crash_screen::set_scenario(run.text());
             }),
             Effect::Presenting(on) => {
                 presentation::mark(on);
                 presentation::set_full_screen(on);
                 // The button that had the focus is gone.
-                browser::later(0.0, move || browser::focus(if on { "play" } else { "present" }));
+                browser::later(0.0, move || {
+                    let opener =
+                        if browser::element("menu").is_some() { "menu" } else { "present" };
+                    browser::focus(if on { "play" } else { opener });
+                });
             }
             Effect::CloseDialog => browser::close_dialog(),
             Effect::Focus(id) => browser::later(0.0, || browser::focus(id)),

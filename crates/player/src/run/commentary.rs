@@ -1,0 +1,96 @@
+//! The captions after an action that the author has not foreseen.
+//!
+//! They follow from the run and its position, and not from how the user got there. So the receiver of a
+//! link reads what its sender has read.
+
+use super::narrator::LOOK_AHEAD_MS;
+use super::{MAX_RECOMPUTED, Player};
+use interleave_analysis::narration::commentary::{Commentary, is_background};
+use interleave_model::types::{NodeId, Time};
+use interleave_sim::action::{Action, Scheduled, Target};
+use interleave_sim::navigate;
+use interleave_sim::session::Session;
+use interleave_sim::trace::EventKind;
+
+/// A run with its branch, the number of its actions, and the time of the one that is commented on.
+pub(super) type Subject = ((u32, u32), usize, Time);
+
+impl Player {
+    /// Returns the captions for the latest such action and its consequences.
+    pub(super) fn commentary(&self) -> Option<&Commentary> {
+        let (subject, commentary) = self.commentary.as_ref()?;
+        (Some(*subject) == self.subject()).then_some(commentary)
+    }
+
+    /// Writes those captions, unless they are up to date.
+    pub(crate) fn comment(&mut self) {
+        let Some(subject) = self.subject().filter(|_| self.commentary().is_none()) else { return };
+        let commentary = self.comment_at(subject.2).unwrap_or_default();
+        self.commentary = Some((subject, commentary));
+        if self.playing && !self.is_guided() {
+            self.hold_caption();
+        }
+    }
+
+    fn subject(&self) -> Option<Subject> {
+        let run = self.session();
+        if run.setup().manual || self.source.scenario.entry.is_composed() && !self.is_guided() {
+            return None;
+        }
+        let (script, unforeseen) = (&run.setup().script, self.source.departure(run)..=run.now());
+        let is_told = |done: &&Scheduled| {
+            (done.recorded || !self.is_guided()) && !is_background(&done.action)
+        };
+        let last =
+            script.iter().filter(is_told).rfind(|done| unforeseen.contains(&done.moment.at))?;
+        Some((self.run(), script.len(), last.moment.at))
+    }
+
+    fn comment_at(&mut self, at: Time) -> Option<Commentary> {
+        let (mut run, slice) = (self.session().fork(), self.slice());
+        if run.now() > at {
+            // Going back would run the user's code again.
+            let mut limit = if self.runs_code() { 0 } else { 2 * MAX_RECOMPUTED };
+            let step = navigate::step_at(&mut *run, at, &mut limit)?;
+            if !run.approach(step, &mut limit) {
+                return None;
+            }
+            run.seek(step);
+        }
+        while !slice.over() && run.run_to(at, 1) > 0 {}
+
+        let steps = (1..=run.step_count()).rev();
+        let mut instant = steps.map_while(|step| run.event(step).filter(|event| event.at == at));
+        let event = instant.find(|event| matches!(event.kind, EventKind::Action { .. }))?;
+        let action = match reconnected(&*run) {
+            Some(node) => format!("{} is connected again.", self.teller().name(node)),
+            None if self.keeps_silent(&event) => String::new(),
+            None => self.teller().sentence(&event),
+        };
+        let mut commentary =
+            Commentary::new(&*run, &action, &|| slice.is_longer_than(LOOK_AHEAD_MS));
+        if self.source.free_play.is_some() {
+            // Each caption takes seconds to read. A message has to arrive meanwhile, or the run seems stuck.
+            let gap = run.setup().network.delay.mean() * 3 / 2;
+            commentary.captions.dedup_by(|later, earlier| later.0 < earlier.0 + gap);
+        }
+        Some(commentary)
+    }
+}
+
+/// The node whose links the last actions have released one by one.
+fn reconnected(run: &dyn Session) -> Option<NodeId> {
+    let instant = run.setup().script.iter().rev().filter(|done| done.moment.at == run.now());
+    let links: Vec<[NodeId; 2]> = instant
+        .map_while(|done| match done.action {
+            Action::Release(Target::Node(a), Target::Node(b), _) => Some([a, b]),
+            _ => None,
+        })
+        .collect();
+    let is_connected = |node: NodeId| run.names().servers().all(|to| !run.link(node, to).cut);
+    links
+        .get(1)?
+        .iter()
+        .copied()
+        .find(|node| links.iter().all(|link| link.contains(node)) && is_connected(*node))
+}
