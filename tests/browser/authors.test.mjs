@@ -62,7 +62,7 @@ test('a locked lesson has no links', async ({ open, page }) => {
 
 test('the label of a button is truncated and cannot change the text direction', async ({ open, page }) => {
   await open({ query: `embed=1&try=%E2%80%AE${'W'.repeat(150)}: crash n1`, hash: '#/g/raft-first-election' });
-  assert.match(await page.locator('.try .chip').innerText(), /^\ufffdW{5,30}…$/);
+  assert.match(await page.locator('.verbs button').innerText(), /^\ufffdW{5,30}…$/);
 });
 
 test('a code block never frames another site', { base: '/lab/' }, async ({ page, server }) => {

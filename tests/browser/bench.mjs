@@ -499,6 +499,7 @@ async function search(browser, server) {
   const text = 'interleave 1\nraft nodes=3 clients=0\n';
   const { page, close } = await visitor(browser, { serviceWorkers: 'block' });
   await visit(page, server, text, 0);
+  await page.locator('#details').click();
   await page.getByRole('tab', { name: /^Properties/ }).click();
   await page.getByRole('button', { name: 'Find a counterexample…' }).first().click();
   await page.locator('#find-method').selectOption('Every order of events');

@@ -192,10 +192,8 @@ test('a tap selects an event on a phone',
   async (fixture) => {
     const { app, page } = fixture;
     await fixture.open({ hash: PARTITIONED });
-    await app().locator('#controls').tap();
     await app().locator('.opens-diagram').tap();
     const canvas = app().locator('.spacetime canvas');
-    // The controls stay at the bottom of the window, above everything else.
     await canvas.evaluate((element) => element.scrollIntoView());
     const box = await canvas.boundingBox();
     const lane = await app().locator('.spacetime .lanes li').first().boundingBox();

@@ -185,7 +185,7 @@ test('a slide starts playback only with autoplay=1, and stops it', { sandbox: 'a
   async ({ open, app, post }) => {
     await open({ query: 'embed=1', hash: START });
     await post('slide:start');
-    await button(app, 'More').click();
+    await button(app, 'Details').click();
     await button(app, 'Next event').click();
     assert.equal((await state(app)).status, 'paused');
     await open({ query: 'embed=1&autoplay=1', hash: START });
@@ -314,7 +314,7 @@ test('keys work without visible controls', async ({ open, app, page }) => {
 test('with edit=0, a run can be watched but not changed', async ({ open, app, page }) => {
   await open({ query: 'edit=0', hash: '#/g/raft-first-election&t=0.5s' });
   await more(app);
-  assert.equal(await app().locator('.try, .knobs, .switch:enabled, .top a').count(), 0);
+  assert.equal(await app().locator('.verbs, .knobs, .switch:enabled, .top a').count(), 0);
   assert.deepEqual(await app().getByRole('tab').allInnerTexts(),
     ['Rules', 'Inspect', 'Events', 'Properties', 'Clients']);
   const { digest } = await state(app);
@@ -433,7 +433,7 @@ test('below a path and under the policy that the documentation gives', strict, a
 
 test('in a sandbox under the same policy', { ...strict, sandbox: 'allow-scripts' }, async ({ open, app }) => {
   await open({ query: 'embed=1', hash: START });
-  await button(app, 'More').click();
+  await button(app, 'Details').click();
   await button(app, 'Next event').click();
   await app().locator('#app[data-step="1"]').waitFor();
 });

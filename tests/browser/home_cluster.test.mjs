@@ -3,23 +3,22 @@
 import { assert, eventually, ready, test } from './support.mjs';
 
 const time = async (page) => Number(await page.locator('#app').getAttribute('data-time'));
-const crashes = (page) => page.evaluate(() => globalThis.interleave.text().match(/ crash n\d/g) ?? []);
-const invitation = (page) => page.getByRole('button', { name: 'Crash the leader' });
+const crashes = (page) => page.evaluate(() => globalThis.interleave.text().match(/ crash \w+/g) ?? []);
 
-test('the cluster runs by itself, and survives every crash of its leader', async ({ page, server }) => {
+test('the cluster runs by itself, says what three crashes mean, and continues in the laboratory', async ({ page, server }) => {
   await page.goto(server.root);
   await ready(page);
   const start = await time(page);
   await eventually(async () => assert.ok((await time(page)) > start));
 
-  // Without restarts, the third crash would leave no majority to elect a fourth leader.
-  for (let count = 1; count <= 4; count += 1) {
-    await invitation(page).click({ timeout: 60_000 });
-    await eventually(async () => assert.equal((await crashes(page)).length, count));
-    await page.locator('#invitation[aria-disabled=true]').waitFor();
-  }
+  for (let count = 1; count <= 3; count += 1) await page.getByRole('button', { name: /^Crash/ }).click();
+  await page.getByText('No write can commit: only 2 of 5 servers reach each other').waitFor();
   await page.getByRole('button', { name: 'Pause' }).click();
   await page.locator('#app[data-status=paused]').waitFor();
+
+  const digest = await page.locator('#app').getAttribute('data-digest');
+  await page.getByRole('button', { name: 'Open in the laboratory' }).click();
+  await page.locator(`html[data-place=lab] #app[data-digest="${digest}"]`).waitFor();
 });
 
 test('the cluster rests while it is out of sight', async ({ page, server }) => {
@@ -52,7 +51,7 @@ test('a press before the program has arrived is carried out', async ({ page, ser
   });
   await page.goto(server.root, { waitUntil: 'commit' });
   await page.locator('.stand-in .wide').getByText(/^leader/).waitFor();
-  await invitation(page).click();
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
   release();
   await ready(page);
   await eventually(async () => assert.equal((await crashes(page)).length, 1));

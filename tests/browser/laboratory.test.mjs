@@ -1,4 +1,4 @@
-// The laboratory around the stage: its one row of controls, the header, the rules and the knobs.
+// The laboratory around the stage: Details, the header, the rules and the knobs.
 
 import { waitForAddress } from './clock.mjs';
 import { assert, eventually, journey, more, test } from './support.mjs';
@@ -21,19 +21,25 @@ const caption = (app) => app().locator('#narration p').innerText();
 const time = (app) => app().locator('#app').getAttribute('data-time').then(Number);
 const seek = (app, ms) => app().locator('#scrubber').fill(String(ms * 1_000));
 
-test('one row has the basic controls, and the others keep their keys behind More', async ({ open, app, page }) => {
+journey('Details open the further controls, whose keys always work, and are remembered', { simple: true }, async ({ open, app, page }) => {
   await open({ hash });
-  const buttons = app().locator('.control-bar button');
-  assert.deepEqual(await buttons.allInnerTexts(), ['Back', 'Play', 'Next', 'More']);
-  const tops = await buttons.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
-  assert.equal(new Set(tops).size, 1);
+  const further = app().locator('#transport, .side');
+  assert.equal(await further.count(), 0);
   await page.keyboard.press('.');
   assert.equal(await time(app), 100_000);
-  await button(app, 'More').click();
+  await button(app, 'Details').click();
   await button(app, 'Next event').click();
   assert.equal(await time(app), 110_000);
-  await button(app, 'More').click();
-  assert.equal(await buttons.count(), 4);
+
+  await open({ hash, query: 'embed=1' });
+  assert.equal(await further.count(), 0);
+  await open({ hash });
+  assert.equal(await further.count(), 2);
+  await button(app, 'Details').click();
+  await open({ hash });
+  assert.equal(await further.count(), 0);
+  await open({ hash, query: 'panels=log,state' });
+  assert.deepEqual(await app().getByRole('tab').allInnerTexts(), ['Inspect', 'Events']);
 });
 
 test('the scrubber spans the whole scenario before it has run', async ({ open, app, page }) => {
@@ -60,11 +66,12 @@ test('the header leads to the systems and home, and Back returns', async ({ open
 });
 
 for (const storage of [undefined, 'blocked']) {
-  test(`the theme switch works${storage ? ' without storage' : ', and is remembered'}`, { storage },
+  test(`the theme switch works${storage ? ' without storage' : ', and is remembered'}`, { storage, simple: true },
     async ({ open, app, page }) => {
       const paper = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
-      const dark = app().getByRole('switch', { name: 'Dark mode' });
+      const dark = app().getByRole('switch', { name: 'Dark mode', includeHidden: true });
       await open({ hash });
+      await app().locator('#menu').click();
       await dark.click();
       assert.deepEqual([await paper(), await dark.isChecked()], ['rgb(19, 21, 24)', true]);
       await open({ hash });
@@ -124,6 +131,12 @@ journey('a knob works by key, and the link keeps it', async ({ open, app, page }
   await waitForAddress(page);
   await open({ hash: new URL(page.url()).hash });
   assert.equal(await knob.getAttribute('aria-valuetext'), '300ms');
+});
+
+test('a choice among words is a list', async ({ open, app, page }) => {
+  await open({ hash: '#/g/mvcc-lost-update' });
+  await app().getByRole('combobox', { name: 'Isolation level' }).selectOption({ label: 'serializable' });
+  await eventually(async () => assert.match(await text(page), /level=serializable/));
 });
 
 test('a knob works by touch, and undo takes it back', PHONE, async ({ open, app, page }) => {

@@ -159,6 +159,7 @@ const CHECKS = {
 
   async 'an error in the script is underlined'(browser, { server }) {
     await open(browser, `${server.root}#/g/raft-first-election&t=0s`);
+    await press(browser, '#details');
     await press(browser, '#tab-script');
     await waitFor(browser, '.editor textarea');
     await browser.run(() => {

@@ -41,19 +41,17 @@ async function skipToLeader(app) {
   }
 }
 
-journey('it opens with a cluster that runs, and elects a leader', { clock: { holdCaptions: true } }, async ({ open, app, page }) => {
+journey('it opens with a cluster that runs, and elects a leader', async ({ open, app }) => {
   await open();
   assert.equal((await state(app)).status, 'playing');
-  assert.equal(await app().locator('.stage .node').count(), 6);
-  // The first caption is held until it is read, or until the user continues.
-  await skipToLeader(app);
-  await more(app);
+  assert.equal(await app().locator('.stage .node').count(), 7);
+  await elected(app);
   await button(app, 'Crash the leader').waitFor();
 });
 
 test('an empty fragment opens the default scenario', async ({ open, app, page }) => {
   await open({ hash: '#/' });
-  assert.equal(await page.title(), 'Electing the first leader · Interleave');
+  assert.equal(await page.title(), 'Raft: free play · Interleave');
   await pause(app);
   await waitForAddress(page);
   await page.evaluate(() => { location.hash = '#/g/raft-figure-8'; });
@@ -173,11 +171,9 @@ journey('acting in the past begins a branch and keeps the old one', async ({ ope
 });
 
 journey('a client writes and is answered', async ({ open, app }) => {
-  await open({ query: 'speed=1' });
-  await elected(app);
-  await more(app);
-  await button(app, 'More actions…').click();
-  await app().getByRole('dialog').getByRole('button', { name: 'c1: Put x = 1' }).click();
+  await open(ELECTED);
+  await button(app, 'Write').click();
+  await button(app, 'Play').click();
   await app().getByRole('tab', { name: /^Clients/ }).click();
   await app().locator('tr.done', { hasText: 'put x 1' }).waitFor();
 });
@@ -187,8 +183,7 @@ journey('a shared link replays exactly what was seen', async ({ open, app, fresh
   await elected(app);
   await more(app);
   await button(app, 'Crash the leader').click();
-  await button(app, 'More actions…').click();
-  await app().getByRole('dialog').getByRole('button', { name: 'Split the network' }).click();
+  await button(app, 'Split').click();
   await pause(app);
   const seen = await state(app);
   await button(app, 'Share').click();
@@ -225,12 +220,12 @@ journey('the embedded page is paused and shows a title, a stage and a caption', 
   await open({ query: 'embed=1&theme=dark&utm_source=x&=&bare' });
   assert.equal((await state(app)).status, 'paused');
   assert.equal(await app().locator('.side, .top, .transport').count(), 0);
-  assert.equal(await app().locator('.try button').count(), 1, 'one thing to try');
+  assert.equal(await app().locator('.verbs button').count(), 5);
   const title = await app().getByRole('heading', { level: 1 }).innerText();
   assert.ok((await page.title()).startsWith(title) && title.length > 0);
   const paper = await app().locator('.stage').evaluate((e) => getComputedStyle(e).backgroundColor);
   assert.equal(paper, 'rgb(19, 21, 24)');
-  await button(app, 'More').click();
+  await button(app, 'Details').click();
   await button(app, 'Next event').click();
   await button(app, 'Next event').click();
   const here = await state(app);

@@ -9,7 +9,7 @@
 
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { launch, project, serve } from './site.mjs';
+import { launch, project, rememberDetails, serve } from './site.mjs';
 
 const directory = join(project, 'target/screenshots');
 const wanted = process.argv.slice(2);
@@ -175,6 +175,7 @@ async function settled(page) {
 async function take(browser, server, shot) {
   const { name, hash, query = '', act, viewport = DESK, ...more } = shot;
   const context = await browser.newContext({ viewport, ...more });
+  await context.addInitScript(rememberDetails);
   const page = await context.newPage();
   const problems = [];
   page.on('pageerror', (error) => problems.push(String(error)));

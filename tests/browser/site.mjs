@@ -196,3 +196,12 @@ export function onPath(names) {
   const directories = (process.env.PATH ?? '').split(delimiter);
   return names.flatMap((name) => directories.map((directory) => join(directory, name))).find((path) => existsSync(path));
 }
+
+/** Opens *Details*, if it runs in the page before the page's own scripts. */
+export function rememberDetails() {
+  try {
+    localStorage.setItem('interleave-details', '1');
+  } catch {
+    // A sandboxed frame has no storage.
+  }
+}

@@ -15,8 +15,9 @@ const stage = (app) => app().locator('#stage');
 const halo = (app, name) => app().locator(`#focus-${name}`);
 const button = (app, name) => app().getByRole('button', { name, exact: true });
 
-/** The centre of a node on the screen. */
+/** The centre of a node on the screen, once it has ended its glide. */
 async function at(app, name) {
+  await app().locator(`#node-${name}`).evaluate((node) => Promise.allSettled(node.getAnimations().map((it) => it.finished)));
   const box = await halo(app, name).boundingBox();
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
@@ -474,7 +475,7 @@ test('the quorum of a new entry shows until all servers have the entry', DESK,
     await open({ hash: '#/g/raft-first-election&t=1s', query: RING });
     assert.equal(await app().locator('.quorum').count(), 0);
     await more(app);
-    await button(app, 'c1: Put x = 1').click();
+    await button(app, 'Write').click();
     const seen = new Set();
     for (let step = 0; step < 80 && !(seen.size && seen.has('')); step += 1) {
       await page.keyboard.press('.');

@@ -37,6 +37,7 @@
 //   directory   what is served instead of `dist/`: a copy that a test may change (`copyOfPage`)
 //   serviceWorkers   'allow': the page may cache itself for offline use; 'block' by default
 //   clock     how time passes in the page, such as `{ frameMs: 0 }`: see clock.mjs
+//   simple    true: the user is new, and has not left *Details* open in an earlier visit
 //   ownBrowser   true: the test does not share its browser with other tests
 //   timeout   in ms, 300000 by default
 //   skip      why the test does not run; it counts as skipped
@@ -71,7 +72,7 @@ import { join } from 'node:path';
 import { after, test as nodeTest } from 'node:test';
 import { DEFAULT_CLOCK, installClock } from './clock.mjs';
 import { delayTimersAndFrames, lag } from './lag.mjs';
-import { dist, FRAME_PATH, launch, project, serve } from './site.mjs';
+import { dist, FRAME_PATH, launch, project, rememberDetails, serve } from './site.mjs';
 
 export { assert, dist, project, serve };
 
@@ -122,9 +123,9 @@ export async function eventually(check) {
   }
 }
 
-/** Opens the controls behind *More*, unless they are open. The focus stays where it is. */
+/** Opens *Details*, unless they are open. The focus stays where it is. */
 export async function more(app) {
-  const opener = app().locator('#controls');
+  const opener = app().locator('#details');
   if ((await opener.getAttribute('aria-expanded')) === 'false') await opener.dispatchEvent('click');
   await app().locator('#transport').waitFor();
 }
@@ -170,7 +171,7 @@ async function fixtureFor(t, server, options, cleanups, body) {
 
 /** A context with one page, as one user has. */
 async function newUser(t, server, options, watch, cleanups) {
-  const { base, headers, types, directory, sandbox, storage, clock, ownBrowser, ...contextOptions } = options;
+  const { base, headers, types, directory, sandbox, storage, clock, ownBrowser, simple, ...contextOptions } = options;
   const instance = await (ownBrowser ? launch() : browser());
   if (ownBrowser) cleanups.push(() => instance.close());
   const context = await instance.newContext({ serviceWorkers: 'block', ...contextOptions });
@@ -179,6 +180,7 @@ async function newUser(t, server, options, watch, cleanups) {
   watch.over(context);
   if (lag.timerMs) await context.addInitScript(delayTimersAndFrames, lag.timerMs);
   await context.addInitScript(installClock, { ...DEFAULT_CLOCK, ...clock });
+  if (!simple) await context.addInitScript(rememberDetails);
   if (storage === 'blocked') await context.addInitScript(blockStorage);
   const page = await context.newPage();
   await avoidSystemPointer(page);

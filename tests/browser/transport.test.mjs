@@ -116,7 +116,6 @@ test('the jump menu works on a phone', {
 }, async ({ open, app, page }) => {
   await open({ hash: MINORITY });
   const { step } = await state(app);
-  await button(app, 'More').tap();
   await app().locator('.jumps summary').tap();
   await button(app, 'Previous: Ten events').tap();
   assert.equal((await state(app)).step, step - 10);
@@ -141,26 +140,19 @@ journey('the speeds reach from a hundredth to a hundredfold', async ({ open, app
 const captionNumber = (app) => app().locator('#app').getAttribute('data-caption').then(Number);
 const caption = (app) => app().locator('#narration p').innerText();
 
-journey('the run holds at each caption, and goes on at once with Next or Space',
-  { clock: { holdCaptions: true } }, async ({ open, app, page }) => {
-    await open({ hash: '#/g/raft-first-election' });
-    assert.equal(await captionNumber(app), 1);
-    const seen = [await caption(app)];
-    // A user who presses Next has read the current caption.
-    await button(app, 'Next').click();
-    for (const go of [() => button(app, 'Next').click(), () => page.keyboard.press('Escape')
-      .then(() => page.evaluate(() => document.activeElement.blur()))
-      .then(() => page.keyboard.press('Space'))]) {
-      await eventually(async () => assert.equal(await captionNumber(app), seen.length + 1));
+journey('the run goes on slowly under each caption, and to the next one with Next',
+  { clock: { frameMs: 0 } }, async ({ open, app, page }) => {
+    await open({ hash: '#/g/raft-first-election', query: 'autoplay=1' });
+    const time = () => app().locator('#app').getAttribute('data-time').then(Number);
+    for (const index of [0, 1]) {
       await app().locator('.countdown').waitFor({ state: 'attached' });
-      seen.push(await caption(app));
-      const { step } = await state(app);
-      await playFor(page, 300);
-      assert.equal((await state(app)).step, step, 'the run stands still while a caption is read');
-      await go();
+      const before = await time();
+      await playFor(page, 1_500);
+      await eventually(async () => assert.ok((await time()) > before));
+      assert.equal(await captionNumber(app), index + 1);
+      await button(app, 'Next').click();
+      await eventually(async () => assert.equal(await captionNumber(app), index + 2));
     }
-    assert.equal(new Set(seen).size, 3, seen.join('\n'));
-    await eventually(async () => assert.equal(await captionNumber(app), 4));
   });
 
 test('a caption ends after its reading time, unless it waits for the reader',
@@ -173,8 +165,11 @@ test('a caption ends after its reading time, unless it waits for the reader',
     const here = await captionNumber(app);
     await playFor(page, 9_000);
     assert.equal(await captionNumber(app), here);
+    await page.evaluate(() => document.activeElement.blur());
+    await page.keyboard.press('Space');
+    await eventually(async () => assert.equal(await captionNumber(app), here + 1));
     await app().getByRole('switch', { name: 'Wait for me' }).click();
-    await eventually(async () => assert.ok(await captionNumber(app) > here));
+    await eventually(async () => assert.ok(await captionNumber(app) > here + 1));
     assert.equal((await state(app)).step > 0, true);
   });
 

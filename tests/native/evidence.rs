@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use interleave::draw::{Drawing, Element, Point, Shape, stage, still::Still};
-use interleave::lesson::evidence::{self, SCREENS};
+use interleave::lesson::evidence::{self, SCREENS, Screen};
 use interleave::lesson::moment::Moment;
 use interleave::lesson::read::read_full;
 use interleave::lesson::{FullLesson, Task, library};
@@ -70,6 +70,51 @@ fn every_step_names_its_evidence_and_has_something_on_its_stage() {
         ];
         faults.iter().filter(|(is_so, _)| *is_so).map(|(_, what)| what.to_string()).collect()
     });
+}
+
+/// The places of the cards in an element.
+fn cards(element: &Element) -> Vec<Point> {
+    match element.shape {
+        Shape::Group(at) if element.class.starts_with("node ") => vec![at],
+        _ => element.children.iter().flat_map(cards).collect(),
+    }
+}
+
+/// The screens on which a step has the same servers as the one before it, but in another order.
+fn rearranged(lesson: &FullLesson, place: usize) -> Vec<&'static str> {
+    let mut moments =
+        [place - 1, place].map(|place| Moment::of(lesson, place, false).expect("a moment"));
+    let [one, other] = moments.each_ref().map(|it| {
+        let lanes = stage::lanes(&it.scenario, &*it.run).into_iter();
+        let plans = lanes.map(|lane| stage::plan(&lane.staged(&it.staging, it.run.names()).parts));
+        (it.run.info().id, it.run.names().servers, Vec::from_iter(plans))
+    });
+    if one != other {
+        return Vec::new();
+    }
+    let swaps = |screen: &&Screen| {
+        let [old, new] = moments.each_mut().map(|it| {
+            let elements = it.stage(screen.stage, screen.presenting).elements;
+            Vec::from_iter(elements.iter().flat_map(cards).take(it.run.names().servers as usize))
+        });
+        crate::laboratory::changes_sides(&old, &new)
+    };
+    SCREENS.iter().filter(swaps).map(|screen| screen.name).collect()
+}
+
+/// Each step is laid out for what it names, and that can take another shape. The list should shrink.
+#[test]
+fn servers_change_sides_only_in_the_steps_of_the_golden_list() {
+    let mut golden = String::new();
+    for lesson in library::all_full().expect("every lesson can be read") {
+        for place in 1..lesson.steps.len() {
+            let screens = rearranged(&lesson, place).join(", ");
+            if !screens.is_empty() {
+                golden += &format!("{}, step {}: {screens}\n", lesson.id, place + 1);
+            }
+        }
+    }
+    crate::expected::file("golden/rearranged.txt").assert_eq(&golden);
 }
 
 #[test]

@@ -12,7 +12,6 @@ use interleave::player::query::Query;
 use interleave::player::scene::Selection::{self, Link, Message, Node, Region};
 use interleave::player::shell::Shell;
 use interleave::player::source::{action_line, open_text};
-use interleave::player::suggestions::suggestions;
 use interleave::view::{NodeId, SECOND};
 
 use crate::expected;
@@ -94,8 +93,8 @@ fn golden_menus_are_unchanged() {
         lab.apply(Command::SeekTime(SECOND));
         let scene = lab.scene().clone();
         _ = writeln!(golden, "# {}", lines.replace('\n', "\n# "));
-        let suggested = suggestions(&scene, lab.read().session());
-        list(&mut golden, &mut lab, "Suggestions", suggested);
+        let suggested = crate::verbs::as_choices(&mut lab);
+        list(&mut golden, &mut lab, "Verbs", suggested);
 
         let oldest = scene.flights.first().map(|flight| Message(flight.name));
         for what in subjects.iter().copied().chain(oldest) {

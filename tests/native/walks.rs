@@ -24,7 +24,6 @@ use interleave::player::shell::Shell;
 use interleave::player::source::open_text;
 use interleave::player::spacetime::Command as Diagram;
 use interleave::player::stage::{Plan, StageCommand};
-use interleave::player::suggestions::suggestions;
 use interleave::player::tuning::{Setting, dials};
 use interleave::sim::rng::Rng;
 use interleave::view::{MILLISECOND, NodeId};
@@ -148,7 +147,7 @@ impl Walker {
         }
         let (scene, subject) = (self.lab.scene().clone(), self.subject());
         let offers: Vec<Choice> = match self.rng.below(6) {
-            0 => suggestions(&scene, self.lab.read().session()),
+            0 => crate::verbs::as_choices(&mut self.lab),
             1 => return self.setting().map(Command::Tune),
             2 => {
                 let line =

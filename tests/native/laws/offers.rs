@@ -12,7 +12,6 @@ use interleave::player::scene::Selection;
 use interleave::player::shell::Shell;
 use interleave::player::source::{open_library, open_text};
 use interleave::player::stage::StageCommand;
-use interleave::player::suggestions::suggestions;
 use interleave::player::typing;
 use interleave::scenario::action::print_action;
 use interleave::sim::action::Action;
@@ -110,8 +109,8 @@ fn take(lab: &mut Lab, command: Command) -> Result<(), String> {
 
 fn offers(lab: &mut Lab) -> Vec<Choice> {
     let (scene, subjects) = (lab.scene().clone(), subjects(lab));
+    let mut list = crate::verbs::as_choices(lab);
     let reader = lab.read();
-    let mut list = suggestions(&scene, reader.session());
     for what in subjects {
         list.extend(choices(&scene, what));
         match what {

@@ -48,6 +48,7 @@ const SLOW: &[&str] = &[
     "own_code::workloads::",
     "processes_in_python",
     "reads_miss_the_latest_write_as_often",
+    "servers_change_sides_only_in_the_steps",
     "the_default_seeds_",
     "the_search_finds_every_flaw",
     "traces::a_clock_that_counts_every_event",

@@ -1,0 +1,203 @@
+//! What a reader sees while a run plays, and what the receiver of a link sees of it.
+
+use interleave::narration::pacing::reading_time;
+use interleave::player::command::Command;
+
+use interleave::player::lab::Lab;
+use interleave::scenario::{free_play, library, link, parse};
+use interleave::sim::rng::Rng;
+use interleave::sim::session::{Outcome, Session, Watch};
+use interleave::view::{MILLISECOND, SECOND};
+
+use crate::laboratory::{caption, open, random_fault, receive, take};
+
+const FRAME_MS: f64 = 100.0;
+
+fn of_library(id: &str) -> Lab {
+    open(library::find(id).expect(id).text)
+}
+
+/// Plays a frame. Returns true if a message has travelled or an event has happened in it.
+fn moves(lab: &mut Lab) -> bool {
+    let (step, shown) = (lab.scene().step, lab.read().shown());
+    lab.advance(FRAME_MS);
+    let travels = lab.scene().flights.iter().any(|it| it.due_at.is_some() && !it.held);
+    lab.scene().step != step || travels && lab.read().shown() > shown
+}
+
+#[test]
+fn a_free_play_starts_by_itself_and_keeps_moving() {
+    for play in &free_play::ALL {
+        let mut lab = of_library("ping-first");
+        lab.apply(Command::OpenText(play.text.to_string()));
+        assert_eq!(lab.read().source().warnings, [""; 0], "{}", play.subject);
+        assert!((0..10).any(|_| moves(&mut lab)), "{}: nothing in the first second", play.subject);
+        for start in [SECOND, 600 * SECOND] {
+            for _ in 0..1_000 {
+                assert!(
+                    (0..15).any(|_| moves(&mut lab)),
+                    "{} at {}us",
+                    play.subject,
+                    lab.scene().now
+                );
+            }
+            lab.apply(Command::SeekTime(lab.scene().now + start));
+            lab.apply(Command::Toggle);
+            assert!((0..15).any(|_| moves(&mut lab)), "{} has ended", play.subject);
+        }
+        assert_eq!(lab.scene().violation(), None, "{}", play.subject);
+    }
+}
+
+/// The run of a free play after ten seconds.
+fn played(subject: &str) -> Box<dyn Session> {
+    let play = free_play::ALL.iter().find(|play| play.subject == subject).expect(subject);
+    let mut run = parse(play.text).scenario.expect(subject).start(Watch::ALL).expect(subject);
+    run.run_to(10 * SECOND, u64::MAX);
+    run
+}
+
+#[test]
+fn simple_requests_are_writes_or_transactions_by_each_client() {
+    for (subject, cycle) in [("Raft", &["put"][..]), ("MVCC", &["read", "write", "commit"])] {
+        let run = played(subject);
+        for client in run.names().clients() {
+            let calls = Vec::from_iter(run.calls().into_iter().filter(|it| it.client == client));
+            assert!(calls.len() >= 5, "{calls:?}");
+            assert!(
+                calls
+                    .iter()
+                    .zip(cycle.iter().cycle())
+                    .all(|(call, word)| call.op.starts_with(word)),
+                "{calls:?}"
+            );
+        }
+    }
+}
+
+/// Paxos Made Simple, P2b: every later proposal has the chosen value.
+#[test]
+fn each_request_to_a_proposer_without_memory_takes_a_ballot_and_gets_the_chosen_value() {
+    let calls = played("Paxos").calls();
+    let mut answers = calls.iter().filter_map(|call| match &call.outcome {
+        Outcome::Done { out, at, .. } => Some((out, at - call.called_at)),
+        _ => None,
+    });
+    // The request, two phases and the answer are six messages of at least 60 ms.
+    assert!(
+        answers.clone().filter(|(_, took)| *took >= 360 * MILLISECOND).count() >= 7,
+        "{calls:?}"
+    );
+    assert!(answers.all(|(out, _)| out.ends_with('x')), "{calls:?}");
+}
+
+#[test]
+fn a_link_with_a_wrong_free_time_is_an_error() {
+    let read = |end: &str| link::free_time(&format!("(#/g/ping-first&t=1s{end})."));
+    assert_eq!(read(""), Ok(None));
+    assert_eq!(read("&free=0.4s"), Ok(Some(400 * MILLISECOND)));
+    assert!(read("&free=soon").is_err());
+}
+
+#[test]
+fn each_caption_of_the_library_is_read_in_full_and_a_link_shows_the_same() {
+    let (mut frames, mut still_frames, mut restless) = (0, 0, 0);
+    for entry in library::all() {
+        let (mut lab, mut friend) = (open(entry.text), open(entry.text));
+        lab.apply(Command::Watch);
+        let (says, mut still, mut longest) = (lab.scene().captions.all.clone(), 0, 0);
+        for (at, text) in says.iter() {
+            assert_eq!((lab.scene().now, &*caption(&lab)), (*at, &**text), "{}", entry.id);
+            if *at > 0 {
+                friend.apply(Command::SeekTime(*at));
+                let [seen, linked] = [&lab, &friend]
+                    .map(|it| (it.scene().step, it.scene().board.clone(), caption(it)));
+                assert_eq!(seen, linked, "{}", entry.id);
+            }
+            let mut ms = 0.0;
+            while lab.scene().playing && caption(&lab) == **text {
+                still = if moves(&mut lab) { 0 } else { still + 1 };
+                (ms, frames, longest) = (ms + FRAME_MS, frames + 1, longest.max(still));
+                still_frames += u32::from(still > 0);
+            }
+            assert!(ms >= f64::from(reading_time(text)), "{}: {ms} ms for {text}", entry.id);
+        }
+        restless += u32::from(longest <= 15);
+    }
+    println!("{still_frames} of {frames} frames are still; {restless} runs never rest for 1.5 s");
+}
+
+#[test]
+fn sender_and_receiver_read_the_same_caption_and_status_after_random_faults() {
+    let stories = library::all().iter().step_by(12).map(|entry| entry.text);
+    for (seed, text) in stories.chain(free_play::ALL.iter().map(|play| play.text)).enumerate() {
+        let (mut lab, mut rng) = (open(text), Rng::new(seed as u64));
+        for turn in 0..6 {
+            if turn % 3 == 1 && !lab.shell().composed {
+                let fault = random_fault(lab.scene().names, &mut rng);
+                take(&mut lab, &fault);
+            } else {
+                lab.apply(Command::SeekTime(lab.scene().now + rng.below(600) * MILLISECOND));
+            }
+            let mut friend = receive(&mut lab);
+            let [sent, received] =
+                [&mut lab, &mut friend].map(|it| (caption(it), it.read().outlooks()));
+            assert_eq!(sent, received, "at {}us of {}", friend.scene().now, lab.read().text());
+        }
+    }
+}
+
+#[test]
+fn a_link_to_a_dead_leader_does_not_tell_of_its_heartbeats() {
+    let mut lab = of_library("raft-first-election");
+    lab.apply(Command::SeekTime(400 * MILLISECOND));
+    let written = caption(&lab);
+    take(&mut lab, "crash n1");
+    let mut third = receive(&mut receive(&mut lab));
+    assert_eq!(caption(&third), "n1 crashes. Only what is on its disk remains.");
+    third.apply(Command::SeekTime(399 * MILLISECOND));
+    assert_eq!(caption(&third), written);
+}
+
+#[test]
+fn a_node_whose_links_are_all_released_is_connected_again() {
+    let mut lab = of_library("paxos-plain");
+    take(&mut lab, "isolate n2");
+    for other in ["n1", "n3", "n4", "n5", "c1"] {
+        take(&mut lab, &format!("release n2 <> {other}"));
+    }
+    assert_eq!(caption(&lab), "n2 is connected again.");
+}
+
+#[test]
+fn a_message_can_arrive_while_the_caption_of_a_verb_is_read() {
+    for (play, ms) in free_play::ALL.iter().flat_map(|play| [196, 1_250].map(|ms| (play, ms))) {
+        let mut lab = open(play.text);
+        lab.apply(Command::SeekTime(ms * MILLISECOND));
+        lab.apply(Command::Verb(0));
+        (0..40).for_each(|_| _ = moves(&mut lab));
+        let now = lab.scene().now;
+        assert!(now > (ms + 90) * MILLISECOND, "{} is at {now}us", play.subject);
+        lab.apply(Command::SeekTime(30 * SECOND));
+        lab.apply(Command::Turn(false));
+        assert_eq!(lab.scene().now, 29_500 * MILLISECOND);
+    }
+}
+
+#[test]
+fn a_caption_is_outdated_by_a_fault_or_by_the_run_beside() {
+    for id in ["quorum-store-cap", "zab-beside-multi-paxos"] {
+        let mut lab = of_library(id);
+        lab.apply(Command::SeekTime(500 * MILLISECOND));
+        assert!(lab.read().outdated_caption().is_some(), "{}", caption(&lab));
+    }
+}
+
+#[test]
+fn a_caption_is_marked_once_the_run_has_outdated_it() {
+    let mut lab = of_library("clocks-first");
+    for (ms, outdated) in [(448, None), (586, Some(447 * MILLISECOND))] {
+        lab.apply(Command::SeekTime(ms * MILLISECOND));
+        assert_eq!(lab.read().outdated_caption(), outdated, "{}", caption(&lab));
+    }
+}
