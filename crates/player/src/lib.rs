@@ -45,3 +45,4 @@ pub mod typing;
 pub mod menu;
 
 pub mod lab;
+pub mod links;

@@ -10,6 +10,7 @@ use super::side::Side;
 use super::{deferred, design};
 use crate::on_demand::{Part, part};
 use crate::player::lab::tune::TUNE;
+use crate::player::links;
 use crate::player::shell::Shell;
 use crate::ui::knobs::{Bottlenecks, Knobs};
 use crate::ui::stage::tools::tools;
@@ -39,7 +40,7 @@ static PART: Part<Render> = part!(controls, Render, render);
 /// Starts to load them at once. The result says whether they have arrived.
 pub fn load() -> impl Future<Output = bool> {
     PART.prefetch();
-    async { PART.load().await && TUNE.load().await }
+    async { PART.load().await && TUNE.load().await && links::PART.load().await }
 }
 
 /// Returns what stands at a place; nothing on a page that has not loaded the controls.

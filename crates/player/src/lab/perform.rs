@@ -7,6 +7,7 @@ use crate::analysis::{self, Jump};
 use crate::command::Command;
 use crate::effect::Effect;
 use crate::form::{FormCommand, Subject};
+use crate::links;
 use crate::panes::{Context, Dialog, MenuStyle, Tab};
 use crate::run::Player;
 use crate::scene::{Scene, Selection};
@@ -65,7 +66,7 @@ impl Lab {
 
             // Another run.
             Command::OpenText(text) => return self.open(source::open_text(&text)),
-            Command::OpenFragment(link) => return self.open(source::open_fragment(&link)),
+            Command::OpenFragment(link) => return self.open((links::get()?.open)(&link)),
             Command::OpenLibrary(id) => return self.open(source::open_library(&id)),
             Command::Repair(broken) => return self.open(Err(broken)),
             Command::Rerun(text) => return self.rerun(&text),

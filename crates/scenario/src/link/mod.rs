@@ -285,7 +285,17 @@ pub fn decode(link: &str) -> Result<Link, LinkError> {
     Ok(read(link)?.0)
 }
 
+/// Reads the target of a link, and returns it with the rest.
+type ReadTarget = fn(Kind, &str) -> Result<(Target, &str), LinkError>;
+
 fn read(link: &str) -> Result<(Link, Option<Fingerprint>), LinkError> {
+    read_with(link, read_target)
+}
+
+fn read_with(
+    link: &str,
+    read_target: ReadTarget,
+) -> Result<(Link, Option<Fingerprint>), LinkError> {
     if link.len() > MAX_DELIVERED {
         return Err(LinkError::TooLarge);
     }
@@ -318,7 +328,7 @@ pub fn is_link(text: &str) -> bool {
 
 /// Returns the id of the library's scenario that a link names.
 pub fn library_id(link: &str) -> Option<String> {
-    match decode(link).ok()?.target {
+    match read_with(link, read_name).ok()?.0.target {
         Target::Library(id) => Some(id),
         _ => None,
     }
@@ -326,7 +336,7 @@ pub fn library_id(link: &str) -> Option<String> {
 
 /// Returns the id of the lesson that a link names.
 pub fn lesson_id(link: &str) -> Option<String> {
-    match decode(link).ok()?.target {
+    match read_with(link, read_name).ok()?.0.target {
         Target::Lesson(id) => Some(id),
         _ => None,
     }
@@ -398,11 +408,7 @@ pub fn warning(link: &str, scenario: &FullScenario) -> Option<Warning> {
 /// Reads the target, and returns the text after it.
 fn read_target(kind: Kind, rest: &str) -> Result<(Target, &str), LinkError> {
     match kind {
-        Kind::Library => {
-            let (id, rest) = read_id(rest, |id| library::find(id).is_some())?;
-            Ok((Target::Library(id), rest))
-        }
-        Kind::Lesson => read_id(rest, |_| false).map(|(id, rest)| (Target::Lesson(id), rest)),
+        Kind::Library | Kind::Lesson => read_name(kind, rest),
         Kind::Text => {
             let (text, rest) = extract::split_text(rest);
             let mut text = unescape(&text)?;
@@ -426,6 +432,18 @@ fn read_target(kind: Kind, rest: &str) -> Result<(Target, &str), LinkError> {
                 _ => Err(LinkError::Garbled("its version is not a number")),
             }
         }
+    }
+}
+
+/// Reads a target that is an id. It needs no decompression, which the page loads on demand.
+fn read_name(kind: Kind, rest: &str) -> Result<(Target, &str), LinkError> {
+    match kind {
+        Kind::Library => {
+            let (id, rest) = read_id(rest, |id| library::find(id).is_some())?;
+            Ok((Target::Library(id), rest))
+        }
+        Kind::Lesson => read_id(rest, |_| false).map(|(id, rest)| (Target::Lesson(id), rest)),
+        _ => Err(LinkError::NoLink),
     }
 }
 

@@ -17,7 +17,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 
 use super::{Command, Store, storage};
-use crate::player::run::stored;
+use crate::player::links;
 use crate::player::script::ParsedScript;
 use crate::player::source::{self, OpenError, Opened};
 use crate::scenario::link;
@@ -118,7 +118,7 @@ pub fn text_of(fragment: &str) -> Option<String> {
     match storage::number(fragment) {
         Some(number) => Entry::read().text.or_else(|| storage::find(number)),
         None if fragment == TOO_LONG => Entry::read().text,
-        None => link::text_of(fragment),
+        None => (links::get()?.text_of)(fragment),
     }
 }
 
@@ -135,19 +135,15 @@ pub fn open(is_loaded: bool) -> Option<Result<Opened, OpenError>> {
     }
     // A bare `#` or `#/` names nothing.
     let linked = text.is_some() || !fragment.trim_start_matches(['#', '/']).is_empty();
-    let with_branches = |opened: Opened| match stored::open(&entry.branches) {
+    let links = links::get().filter(|_| linked && is_loaded)?;
+    let opened = stored_text(&fragment).and_then(|stored| match stored {
+        Some(text) => source::open_text(&text),
+        None => (links.open)(&fragment),
+    });
+    Some(opened.map(|opened| match (links.open_branches)(&entry.branches) {
         Some(all) => Opened { at: opened.at, ..all },
         None => opened,
-    };
-    (linked && is_loaded).then(|| open_fragment(&fragment).map(with_branches))
-}
-
-/// Opens a link, or the text that belongs to the present address.
-pub fn open_fragment(fragment: &str) -> Result<Opened, OpenError> {
-    match stored_text(fragment)? {
-        Some(text) => source::open_text(&text),
-        None => source::open_fragment(fragment),
-    }
+    }))
 }
 
 /// Returns the text that the browser keeps for a fragment. `None` for an ordinary link.
@@ -378,10 +374,11 @@ impl Store {
 
     /// Saves the run in the address at once.
     fn write_address(&self) {
+        let Some(links) = links::get() else { return };
         self.0.address.saved_at.set(browser::now_ms());
         self.0.address.unsaved.set(false);
         let draft = self.page().script.pending_draft().map(|script| script.text.to_string());
-        let (fragment, text) = match self.read(|run| run.share(true)) {
+        let (fragment, text) = match self.read(links.share) {
             Ok(shared) => (shared.fragment, None),
             Err(_) => {
                 let text = self.read(|run| run.text());
@@ -396,7 +393,7 @@ impl Store {
         if !browser::is_framed() && (draft.is_some() || Entry::read().draft.is_some()) {
             storage::save_draft(&fragment, draft.as_deref());
         }
-        let branches = self.read(|run| run.stored_branches());
+        let branches = self.read(|run| (links.store_branches)(run));
         Entry { text, draft, offered: false, branches }.write(&fragment);
         self.accept_address();
     }

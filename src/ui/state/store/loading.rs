@@ -13,6 +13,7 @@ use crate::on_demand::{Part, part};
 use crate::player::choices::STACKS;
 use crate::player::form::FormCommand;
 use crate::player::lab::forms::FORMS;
+use crate::player::links;
 use crate::player::panes::Dialog;
 use crate::player::script;
 use crate::player::shell::Notice;
@@ -100,7 +101,8 @@ pub async fn load_for_link(link: &str) -> bool {
         Some(id) => library::load_for(&id).await,
         None => true,
     };
-    has_text && load_for_text(&address::text_of(link).unwrap_or_default()).await
+    let can_read = link.is_empty() || links::PART.load().await;
+    has_text && can_read && load_for_text(&address::text_of(link).unwrap_or_default()).await
 }
 
 /// Returns true if only the library, which is not loaded, can know the scenario.
@@ -132,6 +134,10 @@ impl Store {
             && link::lesson_id(link).is_some()
         {
             return self.open_lesson(link.clone());
+        }
+
+        if matches!(command, Command::OpenFragment(_)) && links::get().is_none() {
+            return self.send_after("the link".to_string(), links::PART.load(), command);
         }
 
         let needs_forms = match command {
