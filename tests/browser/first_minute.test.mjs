@@ -3,7 +3,7 @@
 import { playFor, waitForAddress } from './clock.mjs';
 import { assert, eventually, journey, ready, test } from './support.mjs';
 
-const NEW_USER = { simple: true, clock: { frameMs: 0 }, permissions: ['clipboard-read', 'clipboard-write'] };
+const NEW_USER = { simple: true, clock: { frameMs: 0 } };
 const LAPTOP = { ...NEW_USER, viewport: { width: 1366, height: 768 } };
 const PHONE = { ...NEW_USER, viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 const EMBED = { ...NEW_USER, viewport: { width: 720, height: 480 } };
@@ -48,6 +48,8 @@ for (const [row, [subject, protocol, verb]] of SUBJECTS.entries()) {
   for (const [column, [input, device, press]] of INPUTS.entries()) {
     const define = row % INPUTS.length === column ? journey : test;
     define(`${subject} by ${input}: eight presses act, split, heal, go back and share`, device, async ({ page, server, fresh }) => {
+      // Tests that run at the same time share the real clipboard.
+      await page.addInitScript(() => { navigator.clipboard.writeText = async (link) => { globalThis.copied = link; }; });
       await page.goto(server.root);
       await ready(page);
       await press(button(page, subject));
@@ -70,7 +72,7 @@ for (const [row, [subject, protocol, verb]] of SUBJECTS.entries()) {
       await page.getByText('Copied.').waitFor();
 
       const friend = await fresh();
-      await friend.page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+      await friend.page.goto(await page.evaluate(() => globalThis.copied));
       await ready(friend.page);
       assert.deepEqual(await shown(friend.page), await shown(page));
     });
@@ -111,6 +113,13 @@ journey('a line across the graph splits it there, and a short one does nothing',
   }
   await page.locator('.heal').waitFor();
   assert.match(await text(page), /partition n1 n4 n5 c1 \| n2 n3$/m);
+});
+
+journey('on a phone, two runs have their own room and status', PHONE, async ({ open, page }) => {
+  await open({ hash: '#/g/quorum-store-cap&t=1200ms' });
+  const [first, second] = await page.locator('.stage').evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+  assert.ok(first.height >= 200 && first.bottom <= second.top, JSON.stringify([first, second]));
+  assert.equal(await page.locator('#outlook p:visible').count(), 2);
 });
 
 journey('a reload keeps the branches', { clock: { frameMs: 0 } }, async ({ open, page }) => {

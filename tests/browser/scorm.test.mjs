@@ -150,7 +150,7 @@ test('a second device resumes, and each task is one interaction', async (lecture
   assert.deepEqual(interactions(await third.reports('completed', '100')), interactions(end));
 });
 
-test('a new attempt in the same browser starts empty', async (lecturer) => {
+test('a new attempt in the same browser starts empty', { simple: true }, async (lecturer) => {
   const [files, student] = [await packageOf(lecturer), await lecturer.fresh()];
   const first = await launch(student, files);
   await predict(first.frame, RIGHT);
@@ -243,7 +243,7 @@ test('the student is told while the platform does not save', async (lecturer) =>
   assert.deepEqual(await student.axe(), []);
 });
 
-test('a course is one attempt with one score, and a second device resumes in its second lesson', async (lecturer) => {
+test('a course is one attempt with one score, and a second device resumes in its second lesson', { simple: true }, async (lecturer) => {
   const own = (text) => `\`\`\`\`lesson\n${text}\`\`\`\`\n`;
   const course = `---\ncourse: Leaders\n---\n\n${own(LESSON)}\n${own(LESSON.replace('Two leaders', 'Once more'))}`;
   const [files, student] = [await packageOf(lecturer, course, '#/course'), await lecturer.fresh()];

@@ -79,8 +79,9 @@ pub fn App(props: &AppProps) -> Html {
     let class = match (full, panels) {
         _ if lesson.is_some() => "app guided",
         (true, true) => "app",
-        // Like a frame, the simple laboratory fills its window and does not scroll.
-        (true, false) if !shell.details => "app embed alone",
+        // Like a frame, the simple laboratory fills its window and does not scroll. On a phone, two
+        // runs need more room than that.
+        (true, false) if !shell.details && !shell.pair => "app embed alone",
         (true, false) => "app alone",
         (false, true) => "app bare",
         (false, false) => "app embed",

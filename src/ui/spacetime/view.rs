@@ -157,9 +157,10 @@ fn Field(props: &FieldProps) -> Html {
     let foot = foot.map(|width| notices(view, f64::from(width) / scale));
     let mut lanes = Lanes::new(hosts.len(), &state.folded, (size.0 / scale, size.1 / scale));
     // The names take room from the canvas on the side that the direction chooses. So a canvas that is
-    // almost square would turn back and forth. So would that of a lesson, whose steps differ in height.
+    // almost square would turn back and forth. So would a stage whose height follows a caption or
+    // the step of a lesson.
     if let Some(field) = field.cast::<Element>().filter(|_| *fill) {
-        lanes.down = view.passage.is_none() && field.client_height() > field.client_width();
+        lanes.down = view.passage.is_none() && field.client_height() > field.client_width() * 6 / 5;
     }
     use_effect_with((live.clone(), lanes.clone(), scale), |(live, lanes, scale)| {
         live.lay_out(lanes.clone(), *scale);

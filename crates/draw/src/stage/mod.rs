@@ -247,7 +247,7 @@ fn areas(parts: &[StagePart], names: NodeNames, whole: Area) -> Vec<Area> {
     let (share, least) = match plan(parts.get(..1).unwrap_or_default()) {
         Some(Plan::Around) => (AROUND_SHARE, 440.0),
         // With a single server, the second picture is what happens inside it.
-        Some(_) if names.servers == 1 => (0.5, BOTH),
+        Some(_) if names.servers == 1 => (if width < 640.0 { 1.0 - SHARE } else { 0.5 }, BOTH),
         None if names.servers == 1 => (SHARE, BOTH),
         Some(_) => (NETWORK_SHARE, 520.0),
         None => (SHARE, 440.0),
@@ -265,6 +265,8 @@ fn areas(parts: &[StagePart], names: NodeNames, whole: Area) -> Vec<Area> {
                 Area { at: Point::new(first + GAP, 0.0), width: width - first - GAP, height };
             vec![Area { width: first, ..whole }, right]
         }
+        // A ring with its servers needs the whole height of a phone.
+        [StagePart::Around(_), ..] if height < least => vec![whole],
         [_, StagePart::Counts(_), ..] if height >= BOTH => vec![below(STRIP), strip(STRIP)],
         _ if height >= least => {
             let first = (height * share).round();

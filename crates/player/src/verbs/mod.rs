@@ -89,7 +89,8 @@ fn own_verbs(scene: &Scene, session: &dyn Session) -> Vec<Verb> {
         command.args.iter().all(|arg| !matches!(arg.kind, ArgKind::Word))
             || examples.any(|it| it.words[0] == command.id)
     };
-    let words = requests.chain(scene.info.commands.iter().filter(is_complete).map(|it| it.id));
+    let words = requests
+        .chain(scene.info.commands.iter().take(UNNAMED).filter(is_complete).map(|it| it.id));
     words.take(UNNAMED).map(|word| offered(scene, session, &title(word), word)).collect()
 }
 
