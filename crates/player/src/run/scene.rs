@@ -222,8 +222,8 @@ impl Player {
         let own = self.source.departure(self.session()) <= now;
         // A caption tells of all events of its instant. The first one introduces them.
         let is_complete = now == 0 || self.session_mut().next_at() != Some(now);
-        let written =
-            self.source.says.iter().rfind(|(at, _)| *at < now || *at == now && is_complete);
+        let written = self.source.says.iter().rfind(|(at, _)| *at <= now);
+        let written = written.filter(|(at, _)| *at < now || is_complete);
         let written =
             written.filter(|(at, _)| self.passage().is_none_or(|it| it.has_caption_at(*at)));
         if let Some((_, text)) = written.filter(|_| now < self.source.story_end(self.session())) {
