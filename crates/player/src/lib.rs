@@ -45,4 +45,3 @@ pub mod typing;
 pub mod menu;
 
 pub mod lab;
-pub mod links;

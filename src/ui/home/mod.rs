@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::components::verbs::Verbs;
 use super::hooks::browser;
 use super::state::store::{Command, Store, View, use_store};
-use crate::player::links;
+use crate::player::lab::links;
 use crate::player::panes::Dialog;
 use crate::scenario::free_play;
 

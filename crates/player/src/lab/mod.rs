@@ -3,6 +3,7 @@
 mod act;
 pub mod forms;
 mod frame;
+pub mod links;
 mod open;
 mod perform;
 mod reader;

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
+use super::links;
 use super::{Lab, forms, stage};
 use crate::analysis::{self, Jump};
 use crate::command::Command;
 use crate::effect::Effect;
 use crate::form::{FormCommand, Subject};
-use crate::links;
 use crate::panes::{Context, Dialog, MenuStyle, Tab};
 use crate::run::Player;
 use crate::scene::{Scene, Selection};

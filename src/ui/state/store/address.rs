@@ -17,7 +17,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 
 use super::{Command, Store, storage};
-use crate::player::links;
+use crate::player::lab::links;
 use crate::player::script::ParsedScript;
 use crate::player::source::{self, OpenError, Opened};
 use crate::scenario::link;

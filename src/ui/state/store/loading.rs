@@ -13,7 +13,7 @@ use crate::on_demand::{Part, part};
 use crate::player::choices::STACKS;
 use crate::player::form::FormCommand;
 use crate::player::lab::forms::FORMS;
-use crate::player::links;
+use crate::player::lab::links;
 use crate::player::panes::Dialog;
 use crate::player::script;
 use crate::player::shell::Notice;

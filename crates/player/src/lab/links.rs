@@ -1,7 +1,7 @@
 //! Reading and writing links. The home page starts without this code, which is mostly compression, so
 //! the rest of a first visit reaches it only through [`get`].
 
-use crate::lab::Reader;
+use super::reader::Reader;
 use crate::run::{Player, stored};
 use crate::source::{self, OpenError, Opened, Shared};
 #[cfg(target_arch = "wasm32")]
