@@ -95,7 +95,7 @@ test('a crash of each leader hits both, is one line, and its link replays', asyn
   await open({ hash: PAIR });
   const before = await roles(app);
   await more(app);
-  await button(app, 'Crash each leader').click();
+  await button(app, 'Crash the leader').click();
   const after = await roles(app);
   for (const lane of [0, 1]) {
     const down = (all) => all[lane].filter((role) => role.endsWith('false')).length;
