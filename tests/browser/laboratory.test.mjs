@@ -135,8 +135,8 @@ journey('a knob works by key, and the link keeps it', async ({ open, app, page }
 
 test('a choice among words is a list', async ({ open, app, page }) => {
   await open({ hash: '#/g/mvcc-lost-update' });
-  await app().getByRole('combobox', { name: 'Isolation level' }).selectOption({ label: 'serializable' });
-  await eventually(async () => assert.match(await text(page), /level=serializable/));
+  await app().getByRole('combobox', { name: 'Isolation level' }).selectOption({ label: 'snapshot' });
+  await eventually(async () => assert.match(await text(page), /level=snapshot/));
 });
 
 test('a knob works by touch, and undo takes it back', PHONE, async ({ open, app, page }) => {

@@ -143,7 +143,7 @@ const caption = (app) => app().locator('#narration p').innerText();
 journey('the run goes on slowly under each caption, and to the next one with Next',
   { clock: { frameMs: 0 } }, async ({ open, app, page }) => {
     await open({ hash: '#/g/raft-first-election', query: 'autoplay=1' });
-    const time = () => app().locator('#app').getAttribute('data-time').then(Number);
+    const time = () => app().locator('#clock').innerText().then(parseFloat);
     for (const index of [0, 1]) {
       await app().locator('.countdown').waitFor({ state: 'attached' });
       const before = await time();
