@@ -30,7 +30,9 @@ journey('a rung says chosen although no node has learned it', async ({ open, app
   const [head, ...cells] = (await rungs(app))[0];
   assert.equal(head, '1.1: x chosen');
   assert.equal(cells.filter((cell) => cell.includes('accepted x')).length, 2);
-  // The event reports the choice and is marked, but no node knows it.
+  // The status reports the choice at once, and the caption after all events of the instant. No node knows it.
+  await app().locator('#outlook').getByText(/x is chosen/).waitFor();
+  await app().locator('#scrubber').fill('141000');
   await app().locator('#narration').getByText(/chosen/).waitFor();
   for (const node of ['n1', 'n2', 'n3']) {
     await app().locator(`#focus-${node}`).click({ force: true });

@@ -92,7 +92,7 @@ test('a client is dragged by touch, and a node as well', PHONE,
   async ({ open, app, page, context }) => {
     await open({ hash: WRITING, query: RING });
     const finger = await touch(context, page);
-    for (const [name, dx, dy] of [['n4', -40, 30], ['c2', -30, -40]]) {
+    for (const [name, dx, dy] of [['n4', -40, 30], ['c2', -30, 40]]) {
       const from = await at(app, name);
       const to = { x: from.x + dx, y: from.y + dy };
       await finger.down(from);
@@ -169,7 +169,8 @@ test('a long press opens the menu, and a tap places the node', PHONE,
     await finger.up();
     await app().getByRole('menuitem', { name: /^Move to/ }).tap();
     await inHand(app, 'Click the new place of n3').waitFor();
-    const to = { x: from.x + 60, y: from.y + 24 };
+    // The browser would move a tap just beside the card onto it.
+    const to = { x: from.x - 30, y: from.y + 16 };
     await page.touchscreen.tap(to.x, to.y);
     await waitForPosition(app, 'n3', to, 4);
   });
