@@ -21,7 +21,7 @@ const LONGEST: usize = 3;
 pub struct CaptionProps {
     /// The text of this moment.
     pub caption: Option<scene::Caption>,
-    /// Its time, if the picture has moved on from what it says.
+    /// The time of the caption, if it no longer describes the picture.
     pub outdated: Option<Time>,
     /// Whether the run plays.
     pub playing: bool,
