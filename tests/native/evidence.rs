@@ -12,6 +12,8 @@ use interleave::scenario::{parse, parse_full};
 use interleave::sim::info::ParamKind;
 use interleave::sim::session::Watch;
 
+use crate::laboratory::changes_sides;
+
 const PHONE: (f64, f64) = SCREENS[0].stage;
 
 /// Runs `check` over every step of the course, and fails with all complaints at once.
@@ -80,10 +82,8 @@ fn cards(element: &Element) -> Vec<Point> {
     }
 }
 
-/// The screens on which a step has the same servers as the one before it, but in another order.
-fn rearranged(lesson: &FullLesson, place: usize) -> Vec<&'static str> {
-    let mut moments =
-        [place - 1, place].map(|place| Moment::of(lesson, place, false).expect("a moment"));
+/// The screens on which two moments of the same system have their nodes in different orders.
+fn rearranged(mut moments: [&mut Moment; 2]) -> Vec<String> {
     let [one, other] = moments.each_ref().map(|it| {
         let lanes = stage::lanes(&it.scenario, &*it.run).into_iter();
         let plans = lanes.map(|lane| stage::plan(&lane.staged(&it.staging, it.run.names()).parts));
@@ -92,29 +92,36 @@ fn rearranged(lesson: &FullLesson, place: usize) -> Vec<&'static str> {
     if one != other {
         return Vec::new();
     }
-    let swaps = |screen: &&Screen| {
+    let count = moments.iter().map(|it| it.run.names().all().count()).min().unwrap_or(0);
+    let swaps = |screen: &Screen| {
         let [old, new] = moments.each_mut().map(|it| {
             let elements = it.stage(screen.stage, screen.presenting).elements;
-            Vec::from_iter(elements.iter().flat_map(cards).take(it.run.names().servers as usize))
+            Vec::from_iter(elements.iter().flat_map(cards).take(count))
         });
-        crate::laboratory::changes_sides(&old, &new)
+        let listed = |all: &[Point]| {
+            Vec::from_iter(all.iter().map(|it| format!("{:.0},{:.0}", it.x, it.y))).join(" ")
+        };
+        changes_sides(&old, &new)
+            .then(|| format!("{}, from {} to {}", screen.name, listed(&old), listed(&new)))
     };
-    SCREENS.iter().filter(swaps).map(|screen| screen.name).collect()
+    let [mut short, ..] = SCREENS;
+    (short.name, short.stage.1) = ("on a short phone", 340.0);
+    SCREENS.iter().chain([&short]).filter_map(swaps).collect()
 }
 
-/// Each step is laid out for what it names, and that can take another shape. The list should shrink.
 #[test]
-fn servers_change_sides_only_in_the_steps_of_the_golden_list() {
-    let mut golden = String::new();
-    for lesson in library::all_full().expect("every lesson can be read") {
-        for place in 1..lesson.steps.len() {
-            let screens = rearranged(&lesson, place).join(", ");
-            if !screens.is_empty() {
-                golden += &format!("{}, step {}: {screens}\n", lesson.id, place + 1);
-            }
+fn no_node_changes_sides_from_step_to_step_or_with_an_answer() {
+    each_step(|lesson, place| {
+        let moment = |place, is_answered| Moment::of(lesson, place, is_answered).expect("a moment");
+        let (mut open, mut found) = (moment(place, false), Vec::new());
+        if place > 0 {
+            found.extend(rearranged([&mut moment(place - 1, false), &mut open]));
         }
-    }
-    crate::expected::file("golden/rearranged.txt").assert_eq(&golden);
+        if let Task::Predict(_) = lesson.steps[place].task {
+            found.extend(rearranged([&mut open, &mut moment(place, true)]));
+        }
+        found
+    });
 }
 
 #[test]

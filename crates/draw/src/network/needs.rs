@@ -70,6 +70,8 @@ pub struct Needs {
     /// True if an author has named the pictures, so that none may be left out.
     #[doc(hidden)]
     pub insists: bool,
+    /// True in a lesson, or if an author names the pictures: the nodes then keep one form.
+    pub(super) is_steady: bool,
     /// The pictures that the author has named, each with its least height and the one it would like.
     pub(crate) pictures: Vec<(&'static str, (f64, f64))>,
     /// The regions, each of which needs a frame.
@@ -101,6 +103,7 @@ impl Needs {
         let mut needs = Needs { open, insists: staging.insists(), regions, ..Needs::default() };
         let mut script = session.setup().script.iter().filter(|it| !it.recorded && until.is_none());
         needs.changes_network = script.any(|it| matches!(it.action, Action::Network(_)));
+        needs.is_steady = needs.insists || until.is_some();
         needs.shows_tally = staging.shown().any(|thing| thing.part == Part::Quorum);
         // The size of a part's card follows from its name.
         if !session.board().stacks.is_empty() {

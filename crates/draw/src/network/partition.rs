@@ -126,7 +126,7 @@ fn mirrored(places: &Places, sides: &Sides) -> Option<[Site; 2]> {
 #[doc(hidden)]
 pub fn cracks(places: &Places, sides: &Sides, beyond: f64) -> Vec<[Point; 2]> {
     if has_fences(places) {
-        return fences(places, sides);
+        return fences(places, sides, (FENCE, FENCE));
     }
     let (sites, mut cracks) = (sites(places, sides), Vec::new());
     for (own, site) in sites.iter().enumerate() {
@@ -141,15 +141,15 @@ pub fn cracks(places: &Places, sides: &Sides, beyond: f64) -> Vec<[Point; 2]> {
     cracks
 }
 
-/// A crack around each card that is not on the largest side.
-fn fences(places: &Places, sides: &Sides) -> Vec<[Point; 2]> {
+/// A crack around each card that is not on the largest side, at a distance across and down.
+fn fences(places: &Places, sides: &Sides, (x, y): (f64, f64)) -> Vec<[Point; 2]> {
     let mut members = members(sides);
     if let Some(largest) = (0..members.len()).rev().max_by_key(|side| members[*side].len()) {
         members.remove(largest);
     }
     let mut cracks = Vec::new();
     for node in members.concat() {
-        let Area { at, width, height } = places.rect(node).grown(FENCE);
+        let Area { at, width, height } = places.rect(node).inset([-x, -y, -x, -y]);
         let (right, below) = (at.moved(width, 0.0), at.moved(0.0, height));
         let across = at.moved(width, height);
         cracks.extend([[at, right], [right, across], [across, below], [below, at]]);
@@ -167,7 +167,12 @@ pub fn button(places: &Places, sides: &Sides) -> Option<Area> {
         distances.fold(BUTTON.0, f64::min) - at.distance(places.area.middle()) / 100.0
     };
     let mut best: Option<(f64, Point)> = None;
-    for [from, to] in cracks(places, sides, 0.0) {
+    // On a fence it would cover the card, so it touches that from outside.
+    let lines = match has_fences(places) {
+        true => fences(places, sides, (BUTTON.0 / 2.0 + FENCE, BUTTON.1 / 2.0 + FENCE)),
+        false => cracks(places, sides, 0.0),
+    };
+    for [from, to] in lines {
         for nth in 0..=SAMPLES {
             let at = inside.nearest(from.towards(to, f64::from(nth) / f64::from(SAMPLES)), 0.0);
             let room = clearance(at);

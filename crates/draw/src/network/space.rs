@@ -30,6 +30,11 @@ impl Space {
         self.taken.push(area);
     }
 
+    /// Lets others use an area that was taken.
+    pub(crate) fn release(&mut self, area: Area) {
+        self.taken.retain(|other| *other != area);
+    }
+
     /// Marks the texts of an element as used.
     pub fn take_texts(&mut self, element: &Element) {
         element.visit_texts(Point::default(), &mut |_, area| self.taken.push(area));

@@ -248,7 +248,7 @@ fn areas(parts: &[StagePart], names: NodeNames, whole: Area) -> Vec<Area> {
         Some(Plan::Around) => (AROUND_SHARE, 440.0),
         // With a single server, the second picture is what happens inside it.
         Some(_) if names.servers == 1 => (if width < 640.0 { 1.0 - SHARE } else { 0.5 }, BOTH),
-        None if names.servers == 1 => (SHARE, BOTH),
+        None if names.servers == 1 || names.all().count() == 2 => (SHARE, BOTH),
         Some(_) => (NETWORK_SHARE, 520.0),
         None => (SHARE, 440.0),
     };

@@ -24,7 +24,8 @@ const NUMBER: f64 = 290.0;
 
 type Pictures = Vec<(StagePart, Area)>;
 
-/// Lays out several pictures: the first division of the area in which the cards show what is pinned.
+/// Lays out several pictures: the first division of the area in which the cards keep their form and show
+/// what is pinned.
 pub(super) fn arrange(
     cluster: &Cluster,
     parts: &[StagePart],
@@ -55,7 +56,7 @@ pub(super) fn arrange(
         let height = whole.height - height.max(least).min(whole.height * 0.7);
         (Area { height, ..whole }, whole.inset([0.0, height, 0.0, 0.0]))
     });
-    let mut best: Option<(Fit, Layout)> = None;
+    let mut best: Option<((Fit, bool), Layout)> = None;
     for (area, rest) in beside.chain(below) {
         let layout =
             groups::network(cluster, frame(area, stacked(&panels, needs, rest)), arrangement);
@@ -67,7 +68,8 @@ pub(super) fn arrange(
                 cluster.names.all().filter_map(own).min().unwrap_or(Fit::Missing)
             }
         };
-        if fit == Fit::Whole {
+        let fit = (fit, !layout.is_makeshift);
+        if fit == (Fit::Whole, true) {
             return layout;
         }
         if best.as_ref().is_none_or(|(other, _)| fit > *other) {

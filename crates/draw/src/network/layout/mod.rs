@@ -226,7 +226,7 @@ pub struct Places {
     /// Always empty: a partition moves no node, so its sides have no areas of their own.
     pub islands: Vec<Area>,
     /// The area that the servers of [`Plan::Around`] stand around.
-    middle: Option<Area>,
+    pub(crate) middle: Option<Area>,
     pub(crate) nodes: Vec<Point>,
     /// For each node, the one whose card stands for it; empty if each has its own.
     pub(crate) shown: Vec<Option<NodeId>>,
@@ -244,6 +244,8 @@ pub struct Places {
     pub(crate) bends: Vec<((NodeId, NodeId), f64)>,
     /// True if the pictures have narrow margins, as those do that an author has named.
     pub(crate) insists: bool,
+    /// True if the nodes have left the form that they keep from step to step of a lesson.
+    pub(crate) is_makeshift: bool,
 }
 
 /// Below this width a network is laid out for a phone.
@@ -283,6 +285,7 @@ impl Places {
             arcs: 0.0,
             bends: Vec::new(),
             insists: cluster.needs.insists,
+            is_makeshift: false,
         }
     }
 

@@ -25,6 +25,8 @@ const WORDY: f64 = 96.0;
 const AROUND: (f64, f64) = (480.0, 220.0);
 /// The width that the picture keeps, unless its nodes would be narrower than a column.
 const MIDDLE: f64 = 340.0;
+/// The width of a grid of dots in a lesson, relative to its height. It leaves room for a plot.
+const STEADY_ASPECT: f64 = 2.0;
 
 impl Places {
     /// Places the nodes by a plan, or by the next best if it does not fit.
@@ -70,18 +72,20 @@ impl Places {
         let top = if cluster.needs.shows_tally { LABEL_HEIGHT } else { 0.0 };
         let area = self.area.inset([MARGIN, MARGIN + top, MARGIN, MARGIN]);
         let few = self.nodes.len() <= CARDS_MAX as usize;
-        let found = few.then(|| arrange::arrange(&cluster, area, strict)).flatten();
-        let Some((sizes, placement)) = found else { return self.stand_in_a_grid() };
-        self.cards = Some(sizes);
+        let found = few.then(|| arrange::arrange(&cluster, area, self.width, strict)).flatten();
+        let Some((sizes, placement)) = found else { return self.stand_in_a_grid(&cluster.needs) };
+        (self.cards, self.is_makeshift) = (Some(sizes), placement.is_makeshift);
         for (node, at) in placement.places {
             self.nodes[node.index()] = at;
         }
     }
 
     /// Dots in lines, each shifted against the one above it so that links do not coincide.
-    fn stand_in_a_grid(&mut self) {
+    fn stand_in_a_grid(&mut self, needs: &Needs) {
         let (area, count) = (self.area.grown(-MARGIN), self.nodes.len() as f64);
-        let columns = (count * area.width / area.height.max(1.0)).sqrt().round().max(1.0);
+        let aspect =
+            if needs.is_steady { STEADY_ASPECT } else { area.width / area.height.max(1.0) };
+        let columns = (count * aspect).sqrt().round().max(1.0);
         let lines = (count / columns).ceil();
         let pitch = (area.width / (columns + 0.5)).min(area.height / lines).min(84.0);
         self.radius = between(pitch * 0.38, 4.0, 20.0);

@@ -272,8 +272,18 @@ pub fn place<'a>(
     let waiting = Waiting::default();
     let (mut pills, words): (Vec<Pill<'a>>, Vec<&str>) =
         flights.map(|(it, words)| (Pill::new(it, scene, places, now, &waiting), words)).unzip();
+    // Messages cross the picture that the servers stand around. In motion, they may cover it for a moment.
+    let crossed = places.middle.filter(|_| pills.iter().any(|pill| pill.is_passing));
+    if let Some(middle) = crossed {
+        space.release(middle);
+    }
     pills.iter().for_each(|pill| space.take(pill.arrowhead()));
-    pills.iter_mut().zip(words).for_each(|(pill, words)| pill.say(words, &mut space, false));
+    for (nth, pill) in pills.iter_mut().enumerate() {
+        // There, a broadcast says its words only once.
+        if crossed.is_none() || words[nth].is_empty() || !words[..nth].contains(&words[nth]) {
+            pill.say(words[nth], &mut space, false);
+        }
+    }
     pills
 }
 

@@ -397,10 +397,7 @@ impl Protocol for AtomicCommit {
     }
 
     fn arrangement(&self, names: NodeNames) -> Arrangement {
-        match self.variant {
-            Variant::Consensus => Arrangement::Circle,
-            _ => Arrangement::star(COORDINATOR, names),
-        }
+        Arrangement::star(COORDINATOR, names)
     }
 
     fn remark(&self, servers: &Servers<'_, Self>) -> Option<Remark> {
