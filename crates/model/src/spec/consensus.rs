@@ -55,7 +55,8 @@ impl Service for Consensus {
     }
 
     fn shortcuts(key: &str, value: u64) -> Vec<Shortcut> {
-        let patterns = [("Propose {value}", "propose {value}")];
+        // A bare number would look like a ballot.
+        let patterns = [("Propose v{value}", "propose v{value}")];
         super::fill(&patterns, key, value)
     }
 

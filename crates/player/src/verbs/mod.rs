@@ -13,6 +13,7 @@ use interleave_model::spec::title;
 use interleave_model::types::NodeId;
 use interleave_model::view::Tone;
 use interleave_sim::action::{Action, Target};
+use interleave_sim::command;
 use interleave_sim::info::{ArgKind, CommandInfo, StagePart};
 use interleave_sim::load::Load;
 use interleave_sim::session::{Outcome, Session};
@@ -79,7 +80,7 @@ fn own_verbs(scene: &Scene, session: &dyn Session) -> Vec<Verb> {
     let has_clients = scene.names.clients > 0;
     if !session.verbs().is_empty() {
         let named = session.verbs().iter().filter(|verb| has_clients || is_command(verb.word));
-        return named.map(|verb| offered(scene, session, verb.label, verb.word)).collect();
+        return named.map(|verb| named_verb(scene, session, verb)).collect();
     }
     let requests = if has_clients { session.requests("x", 1) } else { Vec::new() };
     let requests = requests.iter().map(|request| &*request.words[0]);
@@ -92,6 +93,16 @@ fn own_verbs(scene: &Scene, session: &dyn Session) -> Vec<Verb> {
     let words = requests
         .chain(scene.info.commands.iter().take(UNNAMED).filter(is_complete).map(|it| it.id));
     words.take(UNNAMED).map(|word| offered(scene, session, &title(word), word)).collect()
+}
+
+fn named_verb(scene: &Scene, session: &dyn Session, verb: &command::Verb) -> Verb {
+    let offers = |node: &&SharedNode| {
+        node.up && session.commands(node.id).iter().any(|it| it.words[0] == verb.word)
+    };
+    if verb.spares_last && scene.nodes.iter().filter(offers).count() == 1 {
+        return Verb::new(verb.label, "One server has to stay.", None);
+    }
+    offered(scene, session, verb.label, verb.word)
 }
 
 /// The verb for a request or command that begins with `word`. It goes to the first client that is not

@@ -41,6 +41,8 @@ pub struct Client {
     /// The number of answered calls, and the last answer.
     answered: u64,
     answer: Option<Rc<str>>,
+    /// True while the user or the script leads its transaction, so that simple requests stay out of it.
+    pub(crate) is_steered: bool,
 }
 
 /// A call.
@@ -148,12 +150,18 @@ impl Client {
             ended: 0,
             answered: 0,
             answer: None,
+            is_steered: false,
         }
     }
 
     /// The client's node id.
     pub fn me(&self) -> NodeId {
         self.me
+    }
+
+    /// Returns true if it takes a simple request. In a transaction, each statement waits for the last.
+    pub(crate) fn takes_simple(&self) -> bool {
+        !self.is_steered && (self.gap == 0 || self.ended == self.calls.len())
     }
 
     /// Every call so far.

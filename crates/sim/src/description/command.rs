@@ -42,11 +42,17 @@ pub struct Verb {
     pub label: &'static str,
     /// The first word of the request or command: `put`.
     pub word: &'static str,
+    /// True if the last server that offers the command must not get it.
+    pub spares_last: bool,
 }
 
 impl Verb {
     pub const fn new(label: &'static str, word: &'static str) -> Verb {
-        Verb { label, word }
+        Verb { label, word, spares_last: false }
+    }
+
+    pub const fn sparing_last(self) -> Verb {
+        Verb { spares_last: true, ..self }
     }
 }
 

@@ -75,9 +75,13 @@ impl<S: Service> Callers<S> {
             true => LETTERS[arrival.key as usize - 1].to_string(),
             false => format!("k{}", arrival.key),
         };
-        let kinds = if S::INFO.promise.info().transactions { 3 } else { 1 };
         let examples = S::shortcuts(&key, 1 + arrival.number % 9);
-        let example = examples.get((self.clients.count(place(world, client)) % kinds) as usize)?;
+        let last = self.clients.client(place(world, client)).last_call();
+        let last = last.filter(|_| has_statements::<S>());
+        let done = last.and_then(|call| {
+            examples.iter().take(2).position(|it| call.op.starts_with(&it.words[0]))
+        });
+        let example = examples.get(done.map_or(0, |nth| nth + 1))?;
         S::parse(&Vec::from_iter(example.words.iter().map(String::as_str))).ok()
     }
 
@@ -96,7 +100,13 @@ impl<S: Service> Callers<S> {
         let mut pending = clients.pending_call(place);
         let (mut is_answered, mut is_error) = (false, false);
         match input {
-            Input::Submit(op, first) => clients.submit(place, (op, first), when, effects),
+            Input::Submit(op, first) => {
+                if is_simple(world) && has_statements::<S>() {
+                    clients.client_mut(place).is_steered =
+                        !matches!(&*S::print_op(&op), "commit" | "abort");
+                }
+                clients.submit(place, (op, first), when, effects);
+            }
             Input::Arrive(op, first) => {
                 begin_request(world, (node, clients.count(place)), record);
                 clients.arrive(place, (op, first), when, effects);
@@ -151,6 +161,11 @@ impl<S: Service> Callers<S> {
     }
 }
 
+/// Returns true if a transaction of the service takes several requests.
+fn has_statements<S: Service>() -> bool {
+    S::INFO.promise.info().transactions && S::INFO.ops.iter().any(|op| op.name == "commit")
+}
+
 /// The index of a client or a session among all of them.
 pub fn place(world: &World, client: NodeId) -> usize {
     (client.0 - world.names().servers) as usize
@@ -189,6 +204,11 @@ pub fn operation<S: Service>(arrival: Arrival, rng: &mut Rng) -> S::Op {
     S::parse(&words).unwrap_or(op)
 }
 
+/// Returns true if the requests of the load are simple. Their waiting times are not worth a note.
+fn is_simple(world: &World) -> bool {
+    world.traffic.as_ref().is_some_and(|traffic| traffic.arrivals.simple_keys().is_some())
+}
+
 /// Starts the latency and the patience of a call.
 fn begin_request(world: &mut World, (session, call): (NodeId, u64), record: &mut Record) {
     let (request, host) = (users::request_of(session, call), world.names().host(session));
@@ -196,7 +216,7 @@ fn begin_request(world: &mut World, (session, call): (NodeId, u64), record: &mut
     // A person's patience does not drift with the client's clock, and no client is slow.
     let patience = (Pace::Work, world.traffic().patience);
     world.core.set_timer_for((host, PATIENCE), request, patience);
-    if record.on {
+    if record.on && !is_simple(world) {
         let name = world.names().name(session);
         record.note("user_arrives", format!("{name} will wait for {}", Span(patience.1)));
     }
@@ -233,7 +253,7 @@ fn follow_request(
         traffic.pool.give_back(session);
     }
     world.core.cancel_timer_for(names.host(session), PATIENCE, request(call));
-    if record.on {
+    if record.on && (fate == Fate::TimedOut || !is_simple(world)) {
         let (id, what) = match fate {
             Fate::Answered => ("user_answered", "has the answer"),
             Fate::Refused => ("user_refused", "is refused"),

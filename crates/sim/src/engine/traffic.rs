@@ -84,9 +84,9 @@ impl Cluster {
             return world.traffic.as_mut()?.pool.take(names, &runs);
         }
         let clients = (0..names.clients as usize).map(|place| engine.callers().client(place));
-        let running = clients.filter(|client| runs(client.me()));
         // Clients take turns with simple requests.
         let takes_turns = world.traffic.as_ref()?.arrivals.simple_keys().is_some();
+        let running = clients.filter(|it| runs(it.me()) && (!takes_turns || it.takes_simple()));
         let load = |calls: u64, ended: u64| (calls - ended, takes_turns.then_some(calls));
         running.min_by_key(|client| load(client.calls().len(), client.ended())).map(|it| it.me())
     }

@@ -12,7 +12,7 @@ use interleave_sim::{Outlook, Prospect, Reach};
 const VERBS: &[Verb] = &[
     Verb::new("Write", "put"),
     Verb::new("Add server", "join"),
-    Verb::new("Remove server", "leave"),
+    Verb::new("Remove server", "leave").sparing_last(),
 ];
 
 pub(super) const DASHBOARD: Dashboard<ConsistentHashing> =
