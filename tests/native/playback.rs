@@ -17,12 +17,18 @@ fn of_library(id: &str) -> Lab {
     open(library::find(id).expect(id).text)
 }
 
+/// Returns true if a message is on its way in either run.
+fn has_traffic(lab: &Lab) -> bool {
+    let beside = lab.scene().beside.iter().flat_map(|it| it.flights.iter());
+    lab.scene().flights.iter().chain(beside).any(|it| it.due_at.is_some() && !it.held)
+}
+
 /// Plays a frame. Returns true if a message has travelled or an event has happened in it.
 fn moves(lab: &mut Lab) -> bool {
-    let (step, shown) = (lab.scene().step, lab.read().shown());
+    let steps = |lab: &Lab| (lab.scene().step, lab.scene().beside.as_ref().map(|it| it.step));
+    let (before, shown) = (steps(lab), lab.read().shown());
     lab.advance(FRAME_MS);
-    let travels = lab.scene().flights.iter().any(|it| it.due_at.is_some() && !it.held);
-    lab.scene().step != step || travels && lab.read().shown() > shown
+    steps(lab) != before || has_traffic(lab) && lab.read().shown() > shown
 }
 
 #[test]
@@ -75,6 +81,36 @@ fn simple_requests_are_writes_or_transactions_by_each_client() {
     }
 }
 
+#[test]
+fn simple_requests_stay_out_of_the_users_transaction_until_it_ends() {
+    let mut lab = open(free_play::ALL[4].text);
+    let mut after = |line: &str| {
+        lab.apply(Command::SeekTime(lab.scene().now + SECOND));
+        take(&mut lab, line);
+        let from = lab.scene().now;
+        lab.apply(Command::SeekTime(from + 2 * SECOND));
+        let calls = lab.read().session().calls().into_iter();
+        Vec::from_iter(
+            calls.filter(|it| it.client.0 == 1 && it.called_at >= from).map(|it| it.op.to_string()),
+        )
+    };
+    assert_eq!(after("c1 write z 7").last().map(String::as_str), Some("write z 7"));
+    let later = after("c1 commit");
+    assert!(later[0] == "commit" && later[1].starts_with("read"), "{later:?}");
+}
+
+#[test]
+fn a_client_waits_for_the_users_lock_with_a_single_statement() {
+    let mut lab = open(free_play::ALL[4].text);
+    lab.apply(Command::SeekTime(100 * MILLISECOND));
+    take(&mut lab, "c1 write x 7");
+    lab.apply(Command::SeekTime(20 * SECOND));
+    let mut calls = lab.read().session().calls();
+    calls.retain(|call| !matches!(call.outcome, Outcome::Done { .. }));
+    assert!(matches!(&calls[..], [call] if call.op.starts_with("write x")), "{calls:?}");
+    assert_eq!(lab.read().outlooks()[0].text, "Bob has to wait until Alice commits or aborts");
+}
+
 /// Paxos Made Simple, P2b: every later proposal has the chosen value.
 #[test]
 fn each_request_to_a_proposer_without_memory_takes_a_ballot_and_gets_the_chosen_value() {
@@ -99,14 +135,14 @@ fn a_link_with_a_wrong_free_time_is_an_error() {
     assert!(read("&free=soon").is_err());
 }
 
+/// A caption has to be read even if no message travels before the next one. The counts of those are printed.
 #[test]
-fn each_caption_of_the_library_is_read_in_full_and_a_link_shows_the_same() {
-    let (mut frames, mut still_frames, mut restless) = (0, 0, 0);
+fn each_caption_of_the_library_is_read_in_full_in_motion_and_a_link_shows_the_same() {
+    let (mut count, mut waits, mut stills, mut wrong) = (0, 0, 0, Vec::new());
     for entry in library::all() {
         let (mut lab, mut friend) = (open(entry.text), open(entry.text));
         lab.apply(Command::Watch);
-        let (says, mut still, mut longest) = (lab.scene().captions.all.clone(), 0, 0);
-        for (at, text) in says.iter() {
+        for (at, text) in lab.scene().captions.all.clone().iter() {
             assert_eq!((lab.scene().now, &*caption(&lab)), (*at, &**text), "{}", entry.id);
             if *at > 0 {
                 friend.apply(Command::SeekTime(*at));
@@ -114,17 +150,30 @@ fn each_caption_of_the_library_is_read_in_full_and_a_link_shows_the_same() {
                     .map(|it| (it.scene().step, it.scene().board.clone(), caption(it)));
                 assert_eq!(seen, linked, "{}", entry.id);
             }
-            let mut ms = 0.0;
+            let (mut ms, mut still, mut rests, mut travels, mut drains) =
+                (0.0, 0, false, false, true);
             while lab.scene().playing && caption(&lab) == **text {
+                travels |= has_traffic(&lab) && lab.read().shown() > *at as f64;
                 still = if moves(&mut lab) { 0 } else { still + 1 };
-                (ms, frames, longest) = (ms + FRAME_MS, frames + 1, longest.max(still));
-                still_frames += u32::from(still > 0);
+                rests |= still > 15;
+                drains &= still != 15 || shows_timer(&lab);
+                ms += FRAME_MS;
             }
-            assert!(ms >= f64::from(reading_time(text)), "{}: {ms} ms for {text}", entry.id);
+            let is_read = caption(&lab) == **text || ms >= f64::from(reading_time(text));
+            assert!(is_read, "{}: {ms} ms for {text}", entry.id);
+            wrong.extend((rests && travels).then(|| format!("{}: {text}", entry.id)));
+            count += 1;
+            waits += u32::from(rests && drains);
+            stills += u32::from(rests && !drains);
         }
-        restless += u32::from(longest <= 15);
     }
-    println!("{still_frames} of {frames} frames are still; {restless} runs never rest for 1.5 s");
+    println!("of {count} captions, {waits} wait for 1.5 s with a timer, and {stills} without");
+    assert_eq!(wrong, [""; 0], "they rest, although they have a message to show");
+}
+
+fn shows_timer(lab: &Lab) -> bool {
+    let mut nodes = lab.scene().board.cards.iter().zip(lab.scene().nodes.iter());
+    nodes.any(|(card, node)| node.timers.iter().any(|timer| Some(timer.name) == card.timer))
 }
 
 #[test]

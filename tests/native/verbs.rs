@@ -12,7 +12,7 @@ use interleave::scenario::{free_play, library};
 use interleave::sim::rng::Rng;
 use interleave::view::{MILLISECOND, SECOND};
 
-use crate::laboratory::{STAGES, changes_sides, open, random_fault, show, take};
+use crate::laboratory::{STAGES, caption, changes_sides, open, random_fault, show, take};
 
 /// The verbs that can be pressed.
 pub fn as_choices(lab: &mut Lab) -> Vec<Choice> {
@@ -76,6 +76,24 @@ fn three_crashes_of_five_stop_all_writes_and_a_restart_brings_them_back() {
     assert_eq!(status(&mut lab), "No write can commit: only 2 of 5 servers reach each other");
     press(&mut lab, "Restart");
     assert_eq!(status(&mut lab), "Writes wait for a leader: 3 of 5 servers can elect one");
+}
+
+#[test]
+fn the_last_server_of_a_ring_cannot_be_removed() {
+    let mut lab = open("interleave 1\nconsistent_hashing nodes=4 spares=0\n");
+    (0..6).for_each(|_| press(&mut lab, "Remove server"));
+    assert_eq!(lab.read().text().matches(" leave").count(), 3);
+}
+
+#[test]
+fn back_stops_at_an_earlier_action_of_the_user() {
+    let mut lab = open(free_play::ALL[1].text);
+    lab.apply(Command::SeekTime(160 * MILLISECOND));
+    press(&mut lab, "Split");
+    lab.apply(Command::SeekTime(400 * MILLISECOND));
+    assert!(caption(&lab).starts_with("Bob"), "{}", caption(&lab));
+    lab.apply(Command::Turn(false));
+    assert_eq!(lab.scene().now, 160 * MILLISECOND);
 }
 
 #[test]

@@ -50,8 +50,6 @@ const MAX_FLIGHTS: usize = 1_000;
 const SLOW_PART: f64 = 0.4;
 /// ... half of it within this many milliseconds of the usual pace, while the caption is most true.
 const SLOW_MS: f64 = 500.0;
-/// A quiet stretch gets this much of it, relative to one in which a message travels.
-const QUIET_WEIGHT: f64 = 0.02;
 
 /// Under load, a virtual millisecond takes this many of the reader's, ...
 const LOAD_PACE: f64 = 1.5;
@@ -106,17 +104,34 @@ fn travels(run: &dyn Session, until: Time, enough: &dyn Fn() -> bool) -> Vec<Tra
         .collect();
     let mut ahead = run.fork();
     let first = ahead.step_count() + 1;
-    let mut left = MAX_AHEAD;
+    let (mut left, mut calms) = (MAX_AHEAD, Vec::new());
     while left > 0 && !enough() && ahead.run_to(until, 1) >= 1 {
         left -= 1;
+        calms.pop_if(|at| *at == ahead.now());
+        if is_calm(&mut *ahead) && ahead.beside_mut().is_none_or(|it| is_calm(it)) {
+            calms.push(ahead.now());
+        }
     }
     sent(&mut *ahead, first, &mut list);
     if let (Some(beside), Some(now)) = (ahead.beside_mut(), run.beside()) {
         sent(beside, now.step_count() + 1, &mut list);
     }
+    // A message that is dropped or held on its way stops before it is due.
+    for travel in &mut list {
+        let calm = calms.get(calms.partition_point(|at| *at < travel.sent));
+        travel.due = calm.map_or(travel.due, |at| travel.due.min(*at));
+    }
     list.retain(|travel| travel.sent < travel.due);
     list.sort_short_by_key(|travel| travel.sent);
     list
+}
+
+/// Returns true if no message travels. Among many, some are assumed to.
+fn is_calm(run: &mut dyn Session) -> bool {
+    // A run finds out that a message is held when it looks for its next event.
+    run.next_at();
+    run.in_flight() <= FEW
+        && run.oldest_flights(FEW).iter().all(|it| it.held || it.due_at.is_none())
 }
 
 /// Adds the messages that a run has sent since event `first`.
@@ -147,8 +162,8 @@ struct Pace {
 }
 
 impl Pace {
-    /// Chooses the pace of a run up to a time. It looks ahead until `enough` is true. The span takes at
-    /// least `reading_ms`.
+    /// Chooses the pace of a run up to a time. It looks ahead until `enough` is true. If a message
+    /// travels, the span takes at least `reading_ms`.
     fn of(run: &dyn Session, to: Time, reading_ms: f64, enough: &dyn Fn() -> bool) -> Pace {
         let from = run.now();
         if !is_under_load(run) {
@@ -188,6 +203,29 @@ impl Pace {
         Pace { points }
     }
 
+    /// Spreads the events of a span without messages evenly over `reading_ms`.
+    fn by_events(run: &dyn Session, to: Time, reading_ms: f64, enough: &dyn Fn() -> bool) -> Pace {
+        let (mut ahead, mut times) = (run.fork(), vec![run.now()]);
+        while times.len() < MAX_AHEAD as usize && !enough() && ahead.run_to(to, 1) > 0 {
+            times.push(ahead.now());
+        }
+        times.push(to);
+        times.dedup();
+        let each = reading_ms / (times.len() - 1) as f64;
+        Pace {
+            points: times
+                .into_iter()
+                .enumerate()
+                .map(|(nth, at)| (nth as f64 * each, at))
+                .collect(),
+        }
+    }
+
+    /// How long the span takes, in the reader's milliseconds.
+    fn length(&self) -> f64 {
+        self.points.last().map_or(0.0, |(ms, _)| *ms)
+    }
+
     /// Returns the virtual time after `ms` of the reader's milliseconds.
     fn at(&self, ms: f64) -> f64 {
         let after = self.points.partition_point(|(point, _)| *point <= ms);
@@ -216,12 +254,12 @@ struct Stretch {
 fn slow_down(stretches: &mut [Stretch], reading_ms: f64) {
     let usual: f64 = stretches.iter().map(|stretch| stretch.ms).sum();
     let extra = (reading_ms - usual).max(reading_ms * SLOW_PART);
-    let weight = |stretch: &Stretch| stretch.ms * if stretch.is_quiet { QUIET_WEIGHT } else { 1.0 };
+    let moving = Vec::from_iter(stretches.iter_mut().filter(|stretch| !stretch.is_quiet));
     let spent = |ms: f64| ms / (ms + SLOW_MS);
-    let (all, mut passed) = (spent(stretches.iter().map(weight).sum()), 0.0);
-    for stretch in stretches {
+    let (all, mut passed) = (spent(moving.iter().map(|it| it.ms).sum()), 0.0);
+    for stretch in moving {
         let before = spent(passed);
-        passed += weight(stretch);
+        passed += stretch.ms;
         stretch.ms += extra * (spent(passed) - before) / all;
     }
 }
@@ -315,8 +353,7 @@ impl Narrator {
     /// Chooses a brisk pace from the present moment up to `end`, however far that is.
     pub fn hurry(&mut self, run: &dyn Session, end: Time, enough: &dyn Fn() -> bool) {
         let mut pace = Pace::of(run, end, 0.0, enough);
-        let usual = pace.points.last().map_or(0.0, |(ms, _)| *ms);
-        let part = HURRIED_PART.min(HURRIED_MS / usual);
+        let part = HURRIED_PART.min(HURRIED_MS / pace.length());
         pace.points.iter_mut().for_each(|(ms, _)| *ms *= part);
         (self.phase, self.reading) = (Phase::Pass { pace, ms: 0.0 }, None);
     }
@@ -358,10 +395,15 @@ impl Narrator {
             return Progress::Holds;
         }
         if let Phase::Ready = self.phase {
-            let rest = if end <= now + LAST { end } else { now + HORIZON };
+            let ahead = (now + HORIZON).max(run.next_at().unwrap_or(0));
+            let rest = if end <= now + LAST { end } else { ahead.min(end) };
             let to = caption.map_or(rest, |(at, _)| *at);
             let reading_ms = if self.reading.is_some() { unread } else { 0.0 };
-            self.phase = Phase::Pass { pace: Pace::of(run, to, reading_ms, enough), ms: 0.0 };
+            let mut pace = Pace::of(run, to, reading_ms, enough);
+            if caption.is_some() && pace.length().ceil() < reading_ms {
+                pace = Pace::by_events(run, to, reading_ms, enough);
+            }
+            self.phase = Phase::Pass { pace, ms: 0.0 };
         }
         let Phase::Pass { pace, ms: passed } = &mut self.phase else { return Progress::Holds };
         *passed += ms;

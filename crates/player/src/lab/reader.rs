@@ -109,7 +109,7 @@ impl Reader<'_> {
         runs.into_iter().flatten().map(retold).collect::<Option<_>>().unwrap_or_default()
     }
 
-    /// The time of the author's caption, if the run has since moved on from what the caption claims. Its
+    /// The time of the author's caption, if what it claims is no longer true. Its
     /// claims are the `expect at` lines of that time.
     pub fn outdated_caption(&self) -> Option<Time> {
         let (run, now) = (self.session(), self.session().now());

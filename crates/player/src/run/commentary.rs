@@ -61,7 +61,7 @@ impl Player {
 
         let steps = (1..=run.step_count()).rev();
         let mut instant = steps.map_while(|step| run.event(step).filter(|event| event.at == at));
-        let event = instant.find(|event| matches!(event.kind, EventKind::Action { .. }))?;
+        let event = instant.find(|event| matches!(&event.kind, EventKind::Action { action, .. } if !is_background(action)))?;
         let action = match reconnected(&*run) {
             Some(node) => format!("{} is connected again.", self.teller().name(node)),
             None if self.keeps_silent(&event) => String::new(),

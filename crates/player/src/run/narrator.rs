@@ -211,9 +211,13 @@ impl Player {
         let now = self.session().now();
         let mut times = self.held_captions().into_iter().map(|(at, _)| at);
         let earliest = self.source().free_play.map_or(0, |_| now.saturating_sub(FREE_STEP));
+        // Only the latest action has its captions yet, but each earlier one gets some too.
+        let unforeseen = self.source().departure(self.session())..now;
+        let actions = self.session().setup().script.iter().map(|done| done.moment.at);
+        let action = actions.filter(|at| unforeseen.contains(at) && !self.is_guided()).max();
         let found = match forward {
             true => times.find(|at| *at > now),
-            false => times.take_while(|at| *at < now).last().map(|at| at.max(earliest)),
+            false => times.take_while(|at| *at < now).last().max(action).map(|at| at.max(earliest)),
         };
         found.into_iter().for_each(|at| self.seek_time(at));
         found.is_some()
@@ -242,7 +246,9 @@ impl Player {
             }
         };
         self.carry = if let Progress::Passes(rest) = progress { rest } else { 0.0 };
-        let ended = progress == Progress::Ended;
+        // The last caption stays after the end, so only a loop or a lesson has to wait until it is read.
+        let is_idle = self.holds() && !self.waits_for_reader() && !self.looped && !self.is_guided();
+        let ended = progress == Progress::Ended || is_idle && self.next_held_caption().is_none();
         if ended {
             self.end();
         }
