@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use interleave::scenario::{Scenario, library, parse};
-use interleave::sim::action::Action;
+use interleave::sim::action::{Action, Target};
 use interleave::sim::rng::Rng;
 use interleave::sim::session::{Outcome, Session, Watch};
 use interleave::view::{MILLISECOND, NodeId, SECOND, Time};
@@ -126,6 +126,88 @@ fn the_status_agrees_with_a_request_at_every_caption_of_the_library() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+/// Each client of these stores asks only one server, and the status names one that is down.
+#[test]
+fn a_promise_with_an_exception_holds_through_the_other_servers() {
+    for store in ["quorum_store", "quorum_store sloppy=on", "atomic_register"] {
+        let mut promises = 0;
+        for down in 1..32_u32 {
+            let is_down = |node: &u32| down >> node & 1 == 1;
+            let crashes = (0..5).filter(is_down).map(|node| format!("at 1s crash n{}\n", node + 1));
+            let lines = format!("{store} nodes=5 clients=5\n{}", String::from_iter(crashes));
+            let run = run_at(&scenario(&lines), SECOND);
+            if run.outlook().expect("a status").text.contains(", but not through") {
+                promises += 1;
+                for client in run.names().clients() {
+                    let (mut fork, op) = (run.fork(), run.requests("fresh", 1).remove(0).words);
+                    fork.act(Action::Request { client, op }).expect("a valid request");
+                    let sent = fork.flights().into_iter().find(|it| it.name.from == client);
+                    let is_up = sent.is_some_and(|request| !is_down(&request.to.0));
+                    assert_eq!(is_answered(&*run, client), is_up, "{lines}");
+                }
+            }
+        }
+        assert!(promises >= 5, "{store}");
+    }
+}
+
+/// Returns true if a note appears, or a field of that name changes, once older messages have arrived.
+/// Meanwhile `sender` gets its first command.
+fn makes_progress(scenario: &Scenario, at: Time, sender: Option<NodeId>, sign: &str) -> bool {
+    let mut run = scenario.start_alone(Watch::ALL).expect("it starts");
+    let command = sender.map(|node| Action::Command {
+        target: Target::Node(node),
+        words: run.commands(node).remove(0).words,
+    });
+    run.run_to(at + 100 * MILLISECOND, u64::MAX);
+    let values = |run: &dyn Session| {
+        let fields = run.names().servers().flat_map(|node| run.node(node).view.fields);
+        Vec::from_iter(fields.filter(|field| field.name == sign).map(|field| field.value))
+    };
+    let (first, before) = (run.step_count() + 1, values(&*run));
+    if let Some(command) = command {
+        run.act(command).expect("a valid command");
+    }
+    run.run_to(at + 5 * SECOND, u64::MAX);
+    values(&*run) != before
+        || (first..=run.step_count())
+            .filter_map(|step| run.event(step))
+            .any(|event| event.notes.iter().any(|note| note.id == sign))
+}
+
+#[test]
+fn the_status_of_a_system_without_clients_agrees_with_its_progress() {
+    // The last three promise no further progress: their yes says who leads, or what is decided.
+    let systems = [
+        ("in_sync_replicas", Some(NodeId(0)), "acknowledged", true),
+        ("multi_leader", Some(NodeId(1)), "edit_ordered", true),
+        ("split_brain", None, "finished", true),
+        ("ben_or", None, "decided", false),
+        ("coordination", None, "leads", false),
+        ("election nodes=3", None, "leads", false),
+    ];
+    let mut wrong = Vec::new();
+    for (head, sender, sign, promises) in systems {
+        let (names, mut tried) = (run_at(&scenario(head), 0).names(), 0);
+        for seed in 0..crate::seeds(60) {
+            let (mut rng, ms) = (Rng::new(seed), seed % 2 * 700);
+            let faults =
+                (0..=seed % 7).map(|_| format!("at {ms}ms {}\n", random_fault(names, &mut rng)));
+            let lines = format!("{head}\n{}", String::from_iter(faults));
+            let (scenario, at) = (scenario(&lines), (ms + rng.below(900)) * MILLISECOND);
+            let outlook = run_at(&scenario, at).outlook().expect("a status");
+            if outlook.prospect == Prospect::No || promises && outlook.is_promise() {
+                tried += 1;
+                if makes_progress(&scenario, at, sender, sign) != outlook.is_promise() {
+                    wrong.push(format!("{lines}at {at}us: {}", outlook.text));
+                }
+            }
+        }
+        assert!(tried > 0, "{head} never says yes or no");
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n\n"));
 }
 
 /// The clocks have no clients. Their status promises that news gets from any process to any other.

@@ -46,12 +46,18 @@ pub fn for_clients(reach: Reach<'_>, servers: u64, outlook: Outlook) -> Outlook 
     let names = reach.names();
     let is_apart = |client: &NodeId| reach.peers(*client) & servers != servers;
     let apart: Vec<NodeId> = names.clients().filter(is_apart).collect();
-    let who = match apart[..] {
-        [] => return outlook,
-        [only] => reach.absence(only),
-        _ => format!("{} are cut off", listed(&apart, "client", names)),
+    let Some(&client) = apart.first() else { return outlook };
+    let missed = |client: &NodeId| servers & !reach.peers(*client);
+    let (who, whom) =
+        (listed(&apart, "client", names), listed(&nodes(missed(&client)), "server", names));
+    let why = match apart[..] {
+        [only] if reach.peers(only) == 0 => reach.absence(only),
+        _ if apart.iter().all(|it| missed(it) == missed(&client)) => {
+            format!("{who} cannot reach {whom}")
+        }
+        _ => format!("{who} cannot reach all of them"),
     };
-    outlook.but(&who)
+    outlook.but(&why)
 }
 
 /// A replicated log whose leader needs a quorum.
