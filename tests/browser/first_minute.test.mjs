@@ -115,6 +115,18 @@ journey('a line across the graph splits it there, and a short one does nothing',
   assert.match(await text(page), /partition n1 n4 n5 c1 \| n2 n3$/m);
 });
 
+journey('a finger draws a partition in the laboratory', PHONE, async ({ open, page }) => {
+  await open({ hash: '#/g/raft-first-election&t=400ms' });
+  const card = await page.locator('#node-n4').boundingBox();
+  const screen = await page.context().newCDPSession(page);
+  for (const [type, x] of [['touchStart', 8], ['touchMove', 120], ['touchMove', 380]]) {
+    await screen.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x, y: card.y - 30 }] });
+  }
+  await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await page.locator('.heal').waitFor();
+  assert.match(await text(page), /partition n1 n2 n5 c1 \| n3 n4$/m);
+});
+
 journey('on a phone, two runs have their own room and status', PHONE, async ({ open, page }) => {
   await open({ hash: '#/g/quorum-store-cap&t=1200ms' });
   const [first, second] = await page.locator('.stage').evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));

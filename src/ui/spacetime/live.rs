@@ -47,6 +47,8 @@ pub struct LiveDiagram {
     position: Cell<u64>,
     /// False once the reader has moved away from the present.
     follows: Cell<bool>,
+    /// Whether the run played in the last frame. The camera is one frame behind it.
+    was_playing: Cell<bool>,
     /// False once the reader has moved or zoomed.
     fits: Cell<bool>,
     /// The old camera, the new camera, and the start time of the transition.
@@ -82,6 +84,7 @@ impl LiveDiagram {
             fitted: Cell::new(None),
             position: Cell::new(0),
             follows: Cell::new(true),
+            was_playing: Cell::new(false),
             fits: Cell::new(true),
             transition: Cell::new(None),
             hovered: Cell::new(None),
@@ -205,12 +208,16 @@ impl LiveDiagram {
             return;
         }
         let moved = self.position.replace(view.position) != view.position;
-        let Some(now) = view.now.filter(|_| moved || player.playing()) else { return };
-        if !player.playing() {
+        let was_playing = self.was_playing.replace(player.playing());
+        let Some(now) = view.now.filter(|_| moved || was_playing || player.playing()) else {
+            return;
+        };
+        if moved && !player.playing() {
             self.follows.set(true);
         }
         let (x, length) = (diagram.moment(view.position, now), lanes.length());
-        if !self.follows.get() || (0.0..=length - END).contains(&x) {
+        let end = length - END - if player.source().free_play.is_some() { FREE_SCALE } else { 0.0 };
+        if !self.follows.get() || (0.0..=end).contains(&x) {
             return;
         }
         let head = player.session().head();
@@ -219,8 +226,8 @@ impl LiveDiagram {
             self.fit_run(diagram, lanes, player, head + head / 2);
             let start = if self.store.page().reduced_motion { 0.0 } else { browser::now_ms() };
             self.transition.set(Some((before, diagram.camera, start)));
-        } else if player.playing() {
-            diagram.camera.x -= x - length + END;
+        } else if player.playing() || !moved {
+            diagram.camera.x -= x - end;
         } else {
             (diagram.camera.anchor, diagram.camera.x) = (view.position.max(1), length * 0.6);
         }

@@ -262,16 +262,20 @@ impl Gestures {
                 let (stands, under) = (layout.at(node), self.under(at));
                 Grab::Node(node, Point { x: stands.x - under.x, y: stands.y - under.y })
             }
-            (Tool::None, None) if finger && camera.k <= 1.0 => Grab::Nothing,
             (Tool::None, None) if self.is_paper() => Grab::Paper,
+            (Tool::None, None) if finger && camera.k <= 1.0 => Grab::Nothing,
             (Tool::None, None) => Grab::Ground,
         };
         if grab == Grab::Pen {
             let _ = self.stage.set_pointer_capture(event.pointer_id());
             self.send(StageCommand::Draw(self.under(at)));
         } else if finger {
-            // Before the delay has passed, a finger scrolls the page.
-            self.grab.set(Grab::Nothing);
+            // Before the delay has passed, a finger scrolls the page, if that can scroll.
+            let draws = grab != Grab::Nothing
+                && self.is_paper()
+                && !browser::is_framed()
+                && !browser::scrolls();
+            self.grab.set(if draws { Grab::Paper } else { Grab::Nothing });
             let (gestures, press, target) = (self.clone(), self.press.get(), target.clone());
             let anchor = menu::pressed_at(event, &target);
             return browser::later(LONG_PRESS_MS, move || {
