@@ -105,6 +105,7 @@ fn a_client_waits_for_the_users_lock_with_a_single_statement() {
     lab.apply(Command::SeekTime(100 * MILLISECOND));
     take(&mut lab, "c1 write x 7");
     lab.apply(Command::SeekTime(20 * SECOND));
+    assert!(!caption(&lab).contains("no answer"), "{}", caption(&lab));
     let mut calls = lab.read().session().calls();
     calls.retain(|call| !matches!(call.outcome, Outcome::Done { .. }));
     assert!(matches!(&calls[..], [call] if call.op.starts_with("write x")), "{calls:?}");

@@ -150,7 +150,14 @@ fn waiting(run: &dyn Session, client: NodeId, timeout: &Event) -> Option<String>
         () if reached < names.servers => {
             format!(", which reaches only {reached} of {} servers", names.servers)
         }
-        () => String::new(),
+        // Nothing is broken, so the server may just be busy, or waiting for a lock.
+        () => {
+            return Some(format!(
+                "{} is still waiting for {} to answer.",
+                names.name(client),
+                server.name
+            ));
+        }
     };
     Some(format!("{} gets no answer from {}{why}.", names.name(client), server.name))
 }

@@ -108,7 +108,7 @@ fn travels(run: &dyn Session, until: Time, enough: &dyn Fn() -> bool) -> Vec<Tra
     while left > 0 && !enough() && ahead.run_to(until, 1) >= 1 {
         left -= 1;
         calms.pop_if(|at| *at == ahead.now());
-        if is_calm(&mut *ahead) && ahead.beside_mut().is_none_or(|it| is_calm(it)) {
+        if is_calm(&mut *ahead) && ahead.beside_mut().is_none_or(is_calm) {
             calms.push(ahead.now());
         }
     }

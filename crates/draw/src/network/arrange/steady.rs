@@ -111,5 +111,5 @@ fn diagonal(job: &Job<'_>, [one, other]: [NodeId; 2], area: Area) -> Option<Plac
     let size = job.sizes[0];
     let (x, y) = ((area.width - size.width) / 2.0, (area.height - size.height()) / 2.0);
     let places = vec![(one, area.middle().moved(-x, -y)), (other, area.middle().moved(x, y))];
-    (x >= 0.0 && y >= 0.0).then(|| Placement { places, cost: COSTS.1, is_makeshift: false })
+    (x >= 0.0 && y >= 0.0).then_some(Placement { places, cost: COSTS.1, is_makeshift: false })
 }
