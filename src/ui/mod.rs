@@ -102,8 +102,10 @@ pub fn main() {
     spawn_local(async {
         let has_lesson = author::is_wanted() || browser::element("lesson").is_some();
         let pane = has_lesson.then(lesson::loading::load);
-        let controls = (!home::is_here()).then(app::controls::load);
-        let interface = browser::is_framed().then(host::load);
+        let (query, _) = Query::parse_with(&browser::query(), browser::number);
+        let is_figure = !has_lesson && app::controls::is_plain_figure(&query);
+        let controls = (!home::is_here()).then(|| app::controls::load(!is_figure));
+        let interface = browser::is_framed().then(|| host::load(query.api));
         let is_loaded = author::is_wanted() || loading::load_for_link(&browser::fragment()).await;
         if let Some(pane) = pane
             && !pane.await

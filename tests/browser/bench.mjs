@@ -15,6 +15,7 @@ import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { FIRST_LOAD, isLater } from '../../xtask/later.mjs';
 import { callRates, HOSTILE, longestPause, refutation } from './bench_code.mjs';
+import { FIGURES_MAX, readFigures } from './figures.mjs';
 import * as go from './go_nodes.mjs';
 import { classOf, LESSON } from './hand_ins.mjs';
 import { dist, launch, library, project, serve } from './site.mjs';
@@ -142,31 +143,16 @@ async function visitor(browser, settings = {}) {
 
 // --- embeds -------------------------------------------------------------------------------------
 
-const EMBEDDED = ['raft-first-election', 'raft-split-vote', 'raft-figure-8', 'paxos-duel',
-  'raft-beside-multi-paxos', 'clocks-smaller-not-earlier', 'consistent-hashing-mod-n', 'mvcc-write-skew'];
-
-/** An article on another site with eight figures, read from top to bottom. */
 async function embeds(browser) {
-  const server = await serve({ compress: true, headers: { 'cache-control': 'max-age=600' } });
-  const directory = mkdtempSync(join(tmpdir(), 'interleave-'));
-  const figure = (id) =>
-    `<p><iframe src="${server.root}?embed=1#/g/${id}" width="720" height="480" loading="lazy"></iframe>`;
-  writeFileSync(join(directory, 'index.html'), EMBEDDED.map(figure).join('\n'));
-  const article = await serve({ directory });
   const { page, close } = await visitor(browser);
-  await page.goto(article.root, { timeout: 120_000 });
-  for (const frame of await page.locator('iframe').all()) {
-    await frame.scrollIntoViewIfNeeded();
-    await frame.contentFrame().locator('#app[data-status=paused]').waitFor();
-  }
-  row('Embeds', 'eight figures of six systems: downloaded', kb(server.sent()), '≤ 1.5 MB', server.sent() <= 1.5 * MB);
+  const bytes = await readFigures(page);
+  row('Embeds', 'eight figures of six systems: downloaded', kb(bytes), '≤ 1.5 MB', bytes <= FIGURES_MAX);
   const system = await browser.newBrowserCDPSession();
   const [before, seconds] = [await worked(system), 60];
   await page.waitForTimeout(seconds * 1_000);
   const percent = (((await worked(system)) - before) / seconds) * 100;
   row('Embeds', 'eight figures at rest: processor in the first minute', `${percent.toFixed(1)} %`, '≤ 1 %', percent <= 1);
-  await Promise.all([close(), server.close(), article.close()]);
-  rmSync(directory, { recursive: true });
+  await close();
 }
 
 // --- frames -------------------------------------------------------------------------------------

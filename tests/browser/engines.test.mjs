@@ -5,12 +5,13 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { FIRST_LOAD, isLater } from '../../xtask/later.mjs';
 import { waitForAddress } from './clock.mjs';
+import { FIGURES_MAX, readFigures } from './figures.mjs';
 import { library } from './site.mjs';
 import { assert, dist, test } from './support.mjs';
 
 /** The engines that the page has requested, in order. */
 const engines = (server) =>
-  server.requests.map((path) => path.match(/split_(?!controls|library|panels|diagram|lesson|pictures|glossary|host|files)(\w+)\.wasm$/)?.[1]).filter(Boolean);
+  server.requests.map((path) => path.match(/split_(?!controls|laboratory|library|panels|diagram|lesson|pictures|glossary|host|files)(\w+)\.wasm$/)?.[1]).filter(Boolean);
 
 const PING = 'interleave 1\nping nodes=3\nseed 1\nuntil 2s\n';
 
@@ -290,6 +291,21 @@ test('a figure runs without the interface to its page', { sandbox: 'allow-script
     await app().locator('.stage .node').first().waitFor();
     await app().getByRole('region', { name: 'Notice' }).getByText('could not connect to the page around it').waitFor();
   });
+
+test('eight figures in an article keep their budget', async ({ context, t }) => {
+  // A context of its own, because a route would switch off the browser's cache.
+  const page = await context.browser().newPage();
+  const bytes = await readFigures(page).finally(() => page.close());
+  t.diagnostic(`${bytes} bytes`);
+  assert.ok(bytes <= FIGURES_MAX, `${bytes} bytes`);
+});
+
+test('a figure loads the slider that its scenario names', { sandbox: 'allow-scripts' }, async ({ open, app, page }) => {
+  await open({ query: 'embed=1&api=1', hash: '#/g/raft-first-election' });
+  const scenario = 'interleave 1\nbalancing\nshow slider.load\n';
+  await page.evaluate((text) => globalThis.send({ ns: 'interleave', v: 1, type: 'load', scenario: text }), scenario);
+  await app().locator('.knobs').getByRole('slider').waitFor();
+});
 
 test('a node can be picked for a command without the forms', async ({ open, page, expectProblem }) => {
   expectProblem(/split_panels\.wasm: net::ERR_FAILED/);

@@ -71,6 +71,7 @@ pub fn App(props: &AppProps) -> Html {
     use_effect(browser::focus_new_menu);
     let is_loading = deferred::use_loading(store, shell)
         | deferred::use_diagram(store, shell)
+        | controls::use_sliders(store, view, shell)
         | design::use_loading(store, view, shell);
     let (query, is_home) = (&shell.query, home::is_here());
     let full = query.controls == Controls::Full && !shell.presenting;

@@ -16,6 +16,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{KeyboardEvent, MessageEvent, Window};
 
 use self::message::{get, limited, post_to, short};
+use self::requests::Answer;
 use self::updates::{Sent, Watched};
 use super::hooks::{browser, sandbox};
 use super::state::store::{Command, Store, loading};
@@ -51,16 +52,34 @@ static INTERFACE: Part<Interface> = part!(
         start: sandbox::watch_links,
         listen,
         changed: |host, scene| {
-            host.send_updates(scene);
+            if let Some(api) = API.get() {
+                (api.send_updates)(host, scene);
+            }
             host.send_height();
         },
     }
 );
 
+/// The functions that only a frame with `api=1` needs.
+#[derive(Clone, Copy)]
+struct Api {
+    execute: fn(&Rc<Host>, &str, &JsValue) -> Answer,
+    send_updates: fn(&Rc<Host>, &Scene),
+}
+
+static API: Part<Api> =
+    part!(host_api, Api, Api { execute: Host::execute, send_updates: Host::send_updates });
+
 /// Starts to load the interface at once. The result says whether it has arrived.
-pub fn load() -> impl Future<Output = bool> {
+pub fn load(has_api: bool) -> impl Future<Output = bool> {
     INTERFACE.prefetch();
-    async {
+    if has_api {
+        API.prefetch();
+    }
+    async move {
+        if has_api {
+            API.load().await;
+        }
         INTERFACE.load().await;
         INTERFACE.get().inspect(|interface| (interface.start)()).is_some()
     }
@@ -69,7 +88,7 @@ pub fn load() -> impl Future<Output = bool> {
 /// Starts listening to the embedding page. Only a frame has loaded the interface, and a figure works
 /// without it.
 pub fn attach(store: &Store) {
-    match INTERFACE.get() {
+    match INTERFACE.get().filter(|_| !store.query().api || API.get().is_some()) {
         Some(interface) => (interface.listen)(store),
         None if browser::is_framed() && store.query().api => {
             let why = "This figure could not connect to the page around it. Load the page again.";

@@ -5,9 +5,9 @@ use std::rc::Rc;
 use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
 
-use super::Host;
 use super::message::{Refusal, bad, get, limited, object, short, whole};
 use super::updates::{Watched, broken, state_of};
+use super::{API, Host};
 use crate::lesson::judge::Condition;
 use crate::player::command::{Highlight, WATCH_ONLY};
 use crate::player::query::{self, Kind, SPEED};
@@ -28,6 +28,9 @@ const LONGEST_LINE: u32 = 200;
 /// The longest list in a message.
 const MAX_LIST_LEN: u32 = 16;
 
+/// The value of an answer, or `None` if it has already been sent.
+pub(super) type Answer = Result<Option<JsValue>, Refusal>;
+
 impl Host {
     pub(super) fn respond(self: &Rc<Host>, data: &JsValue, id: JsValue) {
         match self.apply(data, &id) {
@@ -43,8 +46,8 @@ impl Host {
         self.post("error", &[("id", id), ("code", code.into()), ("msg", msg.into())]);
     }
 
-    /// Executes a request. Returns the value of the answer, or `None` if it has already been sent.
-    fn apply(self: &Rc<Host>, data: &JsValue, id: &JsValue) -> Result<Option<JsValue>, Refusal> {
+    /// Checks a request, and executes it if the frame allows that.
+    fn apply(self: &Rc<Host>, data: &JsValue, id: &JsValue) -> Answer {
         if get(data, "v").as_f64() != Some(1.0) {
             return Err(("version", "this page supports version 1".to_string()));
         }
@@ -58,10 +61,14 @@ impl Host {
             self.send_height();
             return Ok(None);
         }
-        if !self.store.query().api {
+        let Some(api) = API.get() else {
             return Err(("off", "the address of the frame must say `api=1`".to_string()));
-        }
-        match kind.as_str() {
+        };
+        (api.execute)(self, &kind, data)
+    }
+
+    pub(super) fn execute(self: &Rc<Host>, kind: &str, data: &JsValue) -> Answer {
+        match kind {
             "play" => self.play(true),
             "pause" => self.play(false),
             "step" => self.step(data)?,

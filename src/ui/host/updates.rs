@@ -105,7 +105,7 @@ impl Host {
 
     /// Sends what the embedding page has subscribed to.
     pub(super) fn send_updates(self: &Rc<Host>, scene: &Scene) {
-        if self.origin.borrow().is_none() || !self.store.query().api {
+        if self.origin.borrow().is_none() {
             return;
         }
         let wants = self.wants.get();
@@ -217,7 +217,7 @@ impl Host {
         // In a narrow frame, two runs stand below each other.
         let least = if self.store.scene().beside.is_some() { 560.0 } else { 240.0 };
         let mut height = (f64::from(width) * 0.5625).clamp(least, 560.0);
-        for part in [".top", ".frame-head", ".knobs", ".control-bar", ".side"] {
+        for part in [".top", ".frame-head", ".outlook", ".knobs", ".control-bar", ".side"] {
             let part = browser::first(part).and_then(|part| part.dyn_into::<HtmlElement>().ok());
             // Elements beside the stage do not add to the height.
             if let Some(part) = part.filter(|part| part.offset_left() == 0) {
