@@ -29,7 +29,7 @@ async function run(open, app, page, text) {
   await open({ query: 'motion=reduce' });
   await tab(app, 'Script');
   await app().locator('#script-text').fill(text);
-  await app().locator('#node-c2').waitFor();
+  await app().locator('#node-n5').waitFor({ state: 'detached' });
   await more(app);
   await app().locator('#speed').selectOption('1');
   await setFrameMs(page, 100);

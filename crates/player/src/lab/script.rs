@@ -10,6 +10,7 @@ use crate::panes::Tab;
 use crate::script::{Draft, Input, POPUP_LINES, ParsedScript, Popup, new_lines};
 use crate::shell::Notice;
 use crate::source;
+use interleave_scenario::limits::MAX_TIME;
 
 /// The pause in typing after which a text runs.
 const PAUSE_MS: f64 = 300.0;
@@ -30,7 +31,12 @@ impl Lab {
             Input::Write(text, caret, popup) => return self.write(text, caret, popup),
             Input::Debounced(version) if editor.version == version => {
                 editor.typing = None;
+                // Typing has paused the run. If it plays, the user has pressed Play since.
+                let plays = self.player.playing();
                 let message = self.run_draft();
+                if plays && !self.player.playing() {
+                    self.player.play_to(MAX_TIME);
+                }
                 self.effects.push(Effect::Save);
                 return message;
             }
@@ -65,6 +71,9 @@ impl Lab {
 
     /// Takes a changed text as the draft, which runs when typing pauses.
     fn write(&mut self, text: Rc<str>, caret: (u32, u32), popup: Option<Popup>) -> Option<String> {
+        if self.player.playing() {
+            self.player.pause();
+        }
         let editor = &mut self.shell.script;
         let choosing = std::mem::take(&mut editor.choosing);
         editor.popup = popup.filter(|_| !choosing);
@@ -189,6 +198,23 @@ mod tests {
         plain.seek_ms(450);
         edited.seek_ms(450);
         assert_ne!(edited.scene.digest, plain.scene.digest);
+    }
+
+    #[test]
+    fn typing_pauses_the_run_and_play_right_after_it_plays_the_new_text() {
+        for presses_play in [false, true] {
+            let (mut lab, text) = (at_250_ms(), format!("{SILENT}at 300ms crash n2\n"));
+            lab.send(Command::Toggle);
+            lab.apply(Command::Script(Input::Write(text.into(), (1, 1), None)));
+            assert!(!lab.scene.playing);
+            if presses_play {
+                lab.apply(Command::Toggle);
+            }
+            lab.send(Command::Script(Input::Debounced(lab.shell.script.version)));
+            lab.settle();
+            let expected = if presses_play { (500, false) } else { (250, true) };
+            assert_eq!((lab.ms(), lab.scene.nodes[1].up), expected);
+        }
     }
 
     #[test]
