@@ -190,6 +190,10 @@ fn the_status_of_a_system_without_clients_agrees_with_its_progress() {
     ];
     let mut wrong = Vec::new();
     for (head, sender, sign, promises) in systems {
+        // Without a delay, these three would be done before `makes_progress` starts to look.
+        let late = scenario(&format!("{head}\nat 0s pause all\nat 150ms resume all\n"));
+        let healthy = if promises { scenario(head) } else { late };
+        assert!(makes_progress(&healthy, 0, sender, sign), "{head} never shows `{sign}`");
         let (names, mut tried) = (run_at(&scenario(head), 0).names(), 0);
         for seed in 0..crate::seeds(60) {
             let (mut rng, ms) = (Rng::new(seed), seed % 2 * 700);
