@@ -6,11 +6,12 @@
 use super::narrator::LOOK_AHEAD_MS;
 use super::{MAX_RECOMPUTED, Player};
 use interleave_analysis::narration::commentary::{Commentary, is_background};
+use interleave_analysis::narration::pacing::Caption;
 use interleave_model::types::{NodeId, Time};
 use interleave_sim::action::{Action, Scheduled, Target};
 use interleave_sim::navigate;
-use interleave_sim::session::Session;
-use interleave_sim::trace::EventKind;
+use interleave_sim::session::{Outcome, Session};
+use interleave_sim::trace::{Event, EventKind};
 
 /// A run with its branch, the number of its actions, and the time of the one that is commented on.
 pub(super) type Subject = ((u32, u32), usize, Time);
@@ -73,8 +74,30 @@ impl Player {
             // Each caption takes seconds to read. A message has to arrive meanwhile, or the run seems stuck.
             let gap = run.setup().network.delay.mean() * 3 / 2;
             commentary.captions.dedup_by(|later, earlier| later.0 < earlier.0 + gap);
+            // Otherwise the client would seem to ask long after it has its answer.
+            let until = commentary.captions.get(1).map_or(commentary.until, |next| next.0 - gap);
+            if let Some(answer) = self.answer(&mut *run, &event, until) {
+                commentary.captions.insert(1, answer);
+            }
         }
         Some(commentary)
+    }
+
+    /// Runs ahead, and returns the caption for the answer to a request, if it comes by `until`.
+    fn answer(&mut self, run: &mut dyn Session, event: &Event, until: Time) -> Option<Caption> {
+        let EventKind::Action { action: Action::Request { client, op }, .. } = &event.kind else {
+            return None;
+        };
+        run.run_to(until, MAX_RECOMPUTED);
+        let mut calls = run.calls().into_iter();
+        let call = calls
+            .find(|it| it.client == *client && it.called_at >= event.at && it.op == op.join(" "))?;
+        let (at, answer) = match call.outcome {
+            Outcome::Done { out, at, .. } => (at, format!("the answer “{out}”")),
+            Outcome::Refused { at, .. } => (at, "a refusal".to_string()),
+            Outcome::Open | Outcome::Unknown { .. } => return None,
+        };
+        Some((at, format!("{} gets {answer}.", self.teller().name(*client)).into()))
     }
 }
 
