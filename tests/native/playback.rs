@@ -1,5 +1,7 @@
 //! What a reader sees while a run plays, and what the receiver of a link sees of it.
 
+use interleave::draw::network::logs::Logs;
+use interleave::draw::network::node::Node;
 use interleave::narration::pacing::reading_time;
 use interleave::player::command::Command;
 
@@ -100,6 +102,21 @@ fn simple_requests_stay_out_of_the_users_transaction_until_it_ends() {
 }
 
 #[test]
+fn a_client_of_a_free_play_no_longer_asks_when_it_has_its_answer() {
+    for (play, op) in [(0, "put z 7"), (4, "commit"), (4, "read x"), (4, "write z 7")] {
+        for ms in [2_100, 2_300, 3_450] {
+            let (mut lab, from) = (open(free_play::ALL[play].text), ms * MILLISECOND);
+            lab.apply(Command::SeekTime(from));
+            take(&mut lab, &format!("c1 {op}"));
+            let asks = caption(&lab);
+            assert!(asks.starts_with("Alice asks"), "{asks}");
+            lab.apply(Command::SeekTime(from + SECOND));
+            assert_ne!(caption(&lab), asks, "at {ms} ms");
+        }
+    }
+}
+
+#[test]
 fn a_client_waits_for_the_users_lock_with_a_single_statement() {
     let mut lab = open(free_play::ALL[4].text);
     lab.apply(Command::SeekTime(100 * MILLISECOND));
@@ -168,8 +185,39 @@ fn each_caption_of_the_library_is_read_in_full_in_motion_and_a_link_shows_the_sa
             stills += u32::from(rests && !drains);
         }
     }
-    println!("of {count} captions, {waits} wait for 1.5 s with a timer, and {stills} without");
     assert_eq!(wrong, [""; 0], "they rest, although they have a message to show");
+    assert!(
+        waits + stills <= 172 && stills <= 113,
+        "of {count} captions, {waits} rest for 1.5 s with a timer, and {stills} without"
+    );
+}
+
+#[test]
+fn a_node_that_is_not_drawn_again_has_the_same_picture_and_label() {
+    let mut spared = 0;
+    for entry in library::all().iter().step_by(6) {
+        let mut lab = open(entry.text);
+        if lab.shell().layouts[0].has_stacks() {
+            continue;
+        }
+        let nodes = |lab: &Lab| {
+            let (scene, layout) = (&lab.scene().staged, &lab.shell().layouts[0]);
+            let logs = Logs::new(scene, layout).map(std::rc::Rc::new);
+            Vec::from_iter(layout.drawn().map(|id| Node::new(scene, id, layout, logs.as_ref())))
+        };
+        for turn in 1..40 {
+            let before = nodes(&lab);
+            lab.apply(Command::SeekTime(turn * 25 * MILLISECOND));
+            for (old, new) in before.iter().zip(&nodes(&lab)) {
+                if old != new && old.looks_like(new) {
+                    let [old, new] = [old, new].map(|it| (it.elements(), it.label(), it.class()));
+                    assert!(old == new, "{}: {}", entry.id, new.1);
+                    spared += 1;
+                }
+            }
+        }
+    }
+    assert!(spared > 100, "{spared}");
 }
 
 fn shows_timer(lab: &Lab) -> bool {

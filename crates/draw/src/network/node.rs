@@ -82,21 +82,19 @@ impl Node {
         }
     }
 
-    /// Returns true if another node looks the same. Under load the state of a stack's first replica
-    /// changes with every frame, and its card far less often.
-    #[cfg(target_arch = "wasm32")]
+    /// Returns true if another node looks the same. A node's timers change with every heartbeat, and
+    /// under load the state of a stack's first replica with every frame; their cards far less often.
     #[doc(hidden)]
     pub fn looks_like(&self, other: &Node) -> bool {
-        let state =
-            |it: &Node| (it.snapshot.id, it.snapshot.up, it.snapshot.paused, it.snapshot.view.role);
-        match self.layout.has_stacks() {
-            true => {
-                self.layout == other.layout
-                    && self.face == other.face
-                    && state(self) == state(other)
-            }
-            false => self == other,
+        let (mine, theirs) = (&self.snapshot, &other.snapshot);
+        let state = |it: &NodeSnapshot| (it.id, it.up, it.paused, it.view.role);
+        if state(mine) != state(theirs) || self.layout != other.layout || self.face != other.face {
+            return false;
         }
+        if self.layout.has_stacks() || self == other {
+            return true;
+        }
+        mine.view == theirs.view && *self == Node { snapshot: mine.clone(), ..other.clone() }
     }
 
     /// The CSS classes for its kind and state.

@@ -15,13 +15,15 @@ const HEAVY_SCENE_MS: f64 = 90.0;
 
 /// A frame with this many events is dense.
 const DENSE: u64 = 32;
+/// So is one with this many messages in flight.
+const DENSE_FLIGHTS: usize = 500;
 
 /// What has changed in a frame.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Frame {
     /// There is a new scene.
     pub moved: bool,
-    /// The run plays so many events in a frame that nobody can read the cards of each.
+    /// So much happens in a frame that nobody can read the cards of each.
     pub is_dense: bool,
     /// The page around the run has changed.
     pub noted: bool,
@@ -77,7 +79,7 @@ impl Lab {
         let is_checking = self.analyzer.is_checking();
         Frame {
             moved: advance.changed,
-            is_dense,
+            is_dense: is_dense || playing && self.scene.flights.len() >= DENSE_FLIGHTS,
             noted: is_checking && self.advance_check(),
             // With reduced motion, the stage shows one state after the other without movement.
             paints: advance.changed || !playing || !self.shell.reduced_motion,

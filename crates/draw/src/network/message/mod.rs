@@ -135,12 +135,14 @@ const COMPARED: usize = 64;
 
 /// Adds a message to the heap that it belongs to, or begins another.
 pub fn heap<'a>(heaps: &mut Vec<MessageGroup<'a>>, flight: &'a Flight, at: Point, reach: f64) {
+    let near = reach * 1.5;
     let same = |heap: &&mut MessageGroup<'_>| {
-        let other = heap.flight;
-        (other.to == flight.to || other.name.from == flight.name.from)
+        let (other, x, y) = (heap.flight, heap.at.x - at.x, heap.at.y - at.y);
+        // Squares, because `hypot` is slow in Wasm.
+        x * x + y * y < near * near
+            && (other.to == flight.to || other.name.from == flight.name.from)
             && (other.generation, other.refusal) == (flight.generation, flight.refusal)
             && std::ptr::eq(other.kind, flight.kind)
-            && heap.at.distance(at) < reach * 1.5
     };
     match heaps.iter_mut().rev().take(COMPARED).find(same) {
         Some(heap) => heap.count += 1,
