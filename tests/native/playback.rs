@@ -117,6 +117,38 @@ fn a_client_of_a_free_play_no_longer_asks_when_it_has_its_answer() {
 }
 
 #[test]
+fn no_caption_says_that_a_client_waits_who_has_an_answer() {
+    let mut waits = 0;
+    // Bob's timeout, which repeats every two seconds, falls before, within and after the commit.
+    for ms in (4_000..6_400).step_by(30) {
+        let mut lab = open(free_play::ALL[4].text);
+        lab.apply(Command::SeekTime(220 * MILLISECOND));
+        take(&mut lab, "c1 write x 7");
+        lab.apply(Command::SeekTime(ms * MILLISECOND));
+        waits += u32::from(caption(&lab).contains("Bob is still waiting"));
+        take(&mut lab, "c1 commit");
+        lab.apply(Command::SeekTime((ms + 200) * MILLISECOND));
+        assert!(!caption(&lab).contains("waiting"), "at {ms} ms: {}", caption(&lab));
+    }
+    assert!(waits > 0);
+}
+
+#[test]
+fn a_free_play_returns_to_its_motto_only_while_the_system_works() {
+    for (play, line, returns) in
+        [(2, "n2 send n1", true), (4, "c1 commit", true), (4, "crash n1", false)]
+    {
+        let mut lab = open(free_play::ALL[play].text);
+        let motto = caption(&lab);
+        lab.apply(Command::SeekTime(2_280 * MILLISECOND));
+        take(&mut lab, line);
+        assert_ne!(caption(&lab), motto);
+        lab.apply(Command::SeekTime(3_300 * MILLISECOND));
+        assert_eq!(caption(&lab) == motto, returns, "{line}: {}", caption(&lab));
+    }
+}
+
+#[test]
 fn a_client_waits_for_the_users_lock_with_a_single_statement() {
     let mut lab = open(free_play::ALL[4].text);
     lab.apply(Command::SeekTime(100 * MILLISECOND));

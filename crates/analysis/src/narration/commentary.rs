@@ -117,6 +117,21 @@ pub fn is_background(action: &Action) -> bool {
     matches!(action, Action::Load(load) if load.simple == Some(true))
 }
 
+/// The time in which nearly any message arrives.
+#[doc(hidden)]
+pub fn moment(run: &dyn Session) -> Time {
+    run.setup().network.delay.mean() * 3 / 2
+}
+
+/// Returns true if a message reaches a client in a moment.
+fn hears_soon(run: &dyn Session, client: NodeId) -> bool {
+    let mut ahead = run.fork();
+    ahead.run_to(run.now() + moment(run), EVENTS as u64);
+    (run.step_count() + 1..=ahead.step_count())
+        .filter_map(|step| ahead.event(step))
+        .any(|event| event.node == Some(client) && matches!(event.kind, EventKind::Receive { .. }))
+}
+
 /// Ends the caption that says why a client waits.
 fn answered(run: &dyn Session, event: &Event, told: &[Topic]) -> Option<(Topic, String)> {
     let client = event.node.filter(|node| told.contains(&Topic::Waiting(*node)))?;
@@ -134,8 +149,11 @@ fn rival(run: &dyn Session, node: NodeId) -> Option<String> {
     Some(format!(" {} has not heard of this and still acts as {}.", old.name, new.role))
 }
 
-/// Says why a client has got no answer before its timeout.
+/// Says why a client has got no answer before its timeout, unless one is about to arrive.
 fn waiting(run: &dyn Session, client: NodeId, timeout: &Event) -> Option<String> {
+    if hears_soon(run, client) {
+        return None;
+    }
     let names = run.names();
     // The event that has set the timer has also sent the request.
     let asked = run.fork().event(timeout.cause?)?.sent.first()?.to;

@@ -3,9 +3,11 @@
 //! They follow from the run and its position, and not from how the user got there. So the receiver of a
 //! link reads what its sender has read.
 
+use std::rc::Rc;
+
 use super::narrator::LOOK_AHEAD_MS;
 use super::{MAX_RECOMPUTED, Player};
-use interleave_analysis::narration::commentary::{Commentary, is_background};
+use interleave_analysis::narration::commentary::{Commentary, is_background, moment};
 use interleave_analysis::narration::pacing::Caption;
 use interleave_model::types::{NodeId, Time};
 use interleave_sim::action::{Action, Scheduled, Target};
@@ -70,15 +72,15 @@ impl Player {
         };
         let mut commentary =
             Commentary::new(&*run, &action, &|| slice.is_longer_than(LOOK_AHEAD_MS));
-        if self.source.free_play.is_some() {
-            // Each caption takes seconds to read. A message has to arrive meanwhile, or the run seems stuck.
-            let gap = run.setup().network.delay.mean() * 3 / 2;
-            commentary.captions.dedup_by(|later, earlier| later.0 < earlier.0 + gap);
-            // Otherwise the client would seem to ask long after it has its answer.
-            let until = commentary.captions.get(1).map_or(commentary.until, |next| next.0 - gap);
-            if let Some(answer) = self.answer(&mut *run, &event, until) {
-                commentary.captions.insert(1, answer);
+        if let Some(motto) = self.motto() {
+            let captions = &mut commentary.captions;
+            if let Some(answer) = self.answer(&mut *run.fork(), &event, commentary.until) {
+                captions.insert(captions.partition_point(|(at, _)| *at < answer.0), answer);
             }
+            // Each caption takes seconds to read. A message has to arrive meanwhile, or the run seems stuck.
+            let gap = moment(&*run);
+            captions.dedup_by(|later, earlier| later.0 < earlier.0 + gap);
+            *captions = with_motto(&mut *run, captions, &motto.text);
         }
         Some(commentary)
     }
@@ -99,6 +101,22 @@ impl Player {
         };
         Some((at, format!("{} gets {answer}.", self.teller().name(*client)).into()))
     }
+}
+
+/// A system that works soon leaves a caption behind. Then a free play returns to its motto.
+fn with_motto(run: &mut dyn Session, captions: &[Caption], motto: &Rc<str>) -> Vec<Caption> {
+    let (life, mut all) = (5 * moment(run), Vec::new());
+    for (nth, (at, text)) in captions.iter().enumerate() {
+        all.push((*at, text.clone()));
+        if captions.get(nth + 1).is_some_and(|(next, _)| *next < at + life * 3 / 2) {
+            continue;
+        }
+        run.run_to(at + life, MAX_RECOMPUTED);
+        if run.outlook().is_some_and(|outlook| outlook.is_promise()) {
+            all.push((at + life, motto.clone()));
+        }
+    }
+    all
 }
 
 /// The node whose links the last actions have released one by one.

@@ -271,7 +271,7 @@ impl Player {
     }
 
     /// The opening caption of a free play, which holds at any time.
-    fn motto(&self) -> Option<Caption> {
+    pub(super) fn motto(&self) -> Option<Caption> {
         let (_, text) = self.source.says.first().filter(|_| self.source.free_play.is_some())?;
         Some(Caption { text: text.clone(), written: false })
     }
