@@ -23,7 +23,7 @@ const DENSE_FLIGHTS: usize = 500;
 pub struct Frame {
     /// There is a new scene.
     pub moved: bool,
-    /// So much happens in a frame that nobody can read the cards of each.
+    /// True if the frame has many events or messages. Only every second such frame renders the cards.
     pub is_dense: bool,
     /// The page around the run has changed.
     pub noted: bool,
