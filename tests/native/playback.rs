@@ -117,6 +117,18 @@ fn a_client_of_a_free_play_no_longer_asks_when_it_has_its_answer() {
 }
 
 #[test]
+fn a_free_play_tells_the_answer_to_a_request_when_it_arrives() {
+    let mut lab = open(free_play::ALL[4].text);
+    lab.apply(Command::SeekTime(2_300 * MILLISECOND));
+    take(&mut lab, "c1 commit");
+    // The request and its answer take 60 to 90 ms each.
+    lab.apply(Command::SeekTime(2_419 * MILLISECOND));
+    assert_eq!(caption(&lab), "Alice asks to commit the transaction.");
+    lab.apply(Command::SeekTime(2_480 * MILLISECOND));
+    assert_eq!(caption(&lab), "Alice gets the answer “ok”.");
+}
+
+#[test]
 fn no_caption_says_that_a_client_waits_who_has_an_answer() {
     let mut waits = 0;
     // Bob's timeout, which repeats every two seconds, falls before, within and after the commit.
