@@ -17,6 +17,8 @@ pub use {
 };
 
 mod compat;
+#[doc(hidden)]
+pub mod revisions;
 pub use compat::*;
 
 /// The listings of each family, in the order of [`Family::ALL`].

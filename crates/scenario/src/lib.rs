@@ -42,6 +42,7 @@ pub use syntax::unsupported::Unsupported;
 
 use interleave_blocks::warnings::{ROUND_TRIP, unless_longer};
 use interleave_catalog::Entry;
+use interleave_catalog::revisions::changes_no_run;
 use interleave_model::types::{NodeNames, Time};
 use interleave_sandbox::programs;
 use interleave_sim::full_verdict::is_promised;
@@ -254,6 +255,14 @@ impl Scenario {
     /// Explains to a user that a link was made with the [`Scenario::revision`] `old`.
     pub fn made_with(&self, old: u32) -> String {
         format!("{} The run may differ from the original.", self.revisions_since(old))
+    }
+
+    /// Returns true if no run has changed since the [`Scenario::revision`] `old`.
+    fn runs_as_in(&self, old: u32) -> bool {
+        self.lanes().zip([old & 0xffff, old >> 16]).all(|(lane, old)| {
+            let (info, revision) = (lane.entry.info, lane.own_revision());
+            revision == old || (revision == old + 1 && changes_no_run(info.id, info.revision))
+        })
     }
 
     /// Names the revision `old` of a link and the current one, in a sentence.

@@ -6,7 +6,7 @@
 //! and new links, and freezes runs with random faults for a protocol that has no link yet. It never
 //! records another digest for the same revision.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use interleave::fuzz;
 use interleave::protocols::{CATALOG, Entry};
@@ -27,8 +27,6 @@ struct Record {
     revision_under_load: u32,
     /// The digest of each run, by its name.
     digests: BTreeMap<String, String>,
-    /// The names of the runs with load. They are not stored.
-    loaded: BTreeSet<String>,
 }
 
 impl Record {
@@ -62,13 +60,9 @@ impl Record {
             return Err("its revision is lower than the recorded one".to_string());
         }
         for (name, digest) in &earlier.digests {
-            let is_revised = match self.loaded.contains(name) {
-                true => self.revision_under_load > earlier.revision_under_load,
-                false => self.revision > earlier.revision,
-            };
             match self.digests.get(name) {
                 None => return Err(format!("the link {name} is gone")),
-                Some(now) if now != digest && !is_revised => {
+                Some(now) if now != digest && self.revision == earlier.revision => {
                     let next = self.revision + 1;
                     return Err(format!("{name} runs differently; raise `revision` to {next}"));
                 }
@@ -87,7 +81,6 @@ fn records() -> BTreeMap<&'static str, Record> {
             let record = records.entry(lane.info.id).or_default();
             record.revision = lane.info.revision;
             record.revision_under_load = lane.info.revision + LOAD_REVISION;
-            record.loaded.extend(lane.has_load.then(|| format!("{name}{suffix}")));
             record.digests.insert(format!("{name}{suffix}"), format!("{:016x}", lane.digest));
         }
     };
@@ -156,13 +149,8 @@ fn another_digest_needs_a_higher_revision() {
 }
 
 #[test]
-fn the_revision_under_load_excuses_only_runs_with_load() {
-    let recorded = Record::parse("revision 2\nunder_load 2\naaaa plain\nbbbb loaded\n");
-    let follows = |text: &str| {
-        let record = Record { loaded: ["loaded".to_string()].into(), ..Record::parse(text) };
-        record.may_follow(&recorded).is_ok()
-    };
-    assert!(follows("revision 2\nunder_load 3\naaaa plain\ncccc loaded\n"));
-    assert!(!follows("revision 2\nunder_load 2\naaaa plain\ncccc loaded\n"));
-    assert!(!follows("revision 2\nunder_load 3\ncccc plain\nbbbb loaded\n"));
+fn the_revision_under_load_excuses_no_run() {
+    let recorded = Record::parse("revision 2\nunder_load 2\naaaa loaded\n");
+    let changed = Record::parse("revision 2\nunder_load 3\nbbbb loaded\n");
+    assert!(changed.may_follow(&recorded).is_err());
 }

@@ -14,13 +14,12 @@ use super::{RELEASES, links};
 pub struct Lane {
     pub info: &'static Info,
     pub digest: u64,
-    pub has_load: bool,
 }
 
 impl Lane {
     fn new(lane: &Scenario, digest: u64) -> Lane {
         let info = lane.entry.info;
-        Lane { info, digest, has_load: lane.own_revision() > info.revision }
+        Lane { info, digest }
     }
 }
 

@@ -36,6 +36,7 @@ const CODE_WEIGHT: usize = 4;
 const COMPARISON_WORK_MAX: usize = 4 * WORK_MAX;
 
 /// The digest of the first events of a run.
+#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fingerprint {
     events: u32,

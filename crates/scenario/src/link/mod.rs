@@ -41,8 +41,7 @@ use crate::syntax::lex::{Token, lex};
 use crate::syntax::units;
 use crate::{Document, FullScenario, Scenario, library, parse_full};
 use extract::{BREAK, Kind, Route};
-pub use fingerprint::Comparison;
-use fingerprint::Fingerprint;
+pub use fingerprint::{Comparison, Fingerprint};
 use interleave_catalog as catalog;
 use interleave_model::types::{Span, Time};
 
@@ -389,7 +388,7 @@ pub fn open_full(link: &str) -> Result<(FullScenario, Option<Position>), LinkErr
 /// Returns a warning if the run of a link is not known to be the one that was shared. `scenario`
 /// is the result of [`open_full`]. It is played only if the link is of another revision.
 pub fn warning(link: &str, scenario: &FullScenario) -> Option<Warning> {
-    let old = scenario.link_revision?;
+    let old = scenario.link_revision.filter(|old| !scenario.runs_as_in(*old))?;
     let fingerprint = read(link).ok().and_then(|(_, fingerprint)| fingerprint);
     let comparison = fingerprint.map_or(Comparison::Unknown, |it| it.compare(scenario));
     let revisions = scenario.revisions_since(old);

@@ -15,7 +15,7 @@ pub const INFO: Info = Info {
     summary: "A queue keeps each job until one of several consumers has done it, and hands it out \
               again after a timeout.",
     reference: "Amazon SQS Developer Guide; Hohpe and Woolf, Enterprise Integration Patterns, 2003",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 4, min: 3, max: 10 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,

@@ -23,7 +23,7 @@ pub const INFO: Info = Info {
     summary: "A balancer spreads requests over servers: in turn, by weight, by chance, by load or \
               by hash.",
     reference: "nginx's upstream module; Mitzenmacher, The Power of Two Choices (2001)",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 5, min: 3, max: 64 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,

@@ -18,7 +18,7 @@ pub const INFO: Info = Info {
     summary: "A registry lists the instances of a service, and health checks take out those that \
               fail.",
     reference: "Eureka's leases, the probes of Kubernetes, and Envoy's outlier detection",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 5, min: 3, max: 64 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,

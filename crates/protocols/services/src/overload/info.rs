@@ -18,7 +18,7 @@ pub const INFO: &Info = &Info {
     title: "Overload and retries",
     summary: "Timeouts and retries turn a short fault into a lasting outage, and six cures act against it.",
     reference: "Bronson et al., Metastable Failures in Distributed Systems, 2021, §2.1",
-    revision: 1,
+    revision: 2,
     servers: Count { default: 2, min: 2, max: 2 },
     clients: Count { default: 0, min: 0, max: 0 },
     params: Param::INFOS,
