@@ -4,7 +4,8 @@
 // that still have their hash. If anything else is in the way, it changes nothing.
 //
 // MkDocs, Jekyll and their like take every Markdown file below their sources for a page of their own.
-// The site works without the lessons' Markdown, so a copy has it only on request.
+// The site works without the lessons' Markdown, so a copy has it only on request. Once it is published,
+// pages may link to it, so an update keeps it.
 
 import { createHash } from 'node:crypto';
 import {
@@ -23,15 +24,18 @@ const FOREIGN = 'foreign';
  * Copies the site, or updates an earlier copy.
  * @param {string} site The folder of the built site.
  * @param {string} folder
- * @param {{ markdown?: boolean }} [options] Whether to copy the Markdown files too.
+ * @param {{ markdown?: boolean }} [options] Whether to copy the Markdown files too; by default, as before.
  * @returns {{ written: number, removed: number }} The numbers of files.
  */
-export function copy(site, folder, { markdown = false } = {}) {
+export function copy(site, folder, { markdown } = {}) {
   if (existsSync(folder) && !statSync(folder).isDirectory()) throw new Error(`${folder} is not a folder`);
   const before = readRecord(folder);
-  const files = filesIn(site).filter((file) => markdown || !file.endsWith('.md'));
-  const after = new Map(files.map((file) => [file, hash(join(site, file))]));
   const isOurs = (/** @type {string} */ file) => stateOf(folder, file) === before.get(file);
+  const hadMarkdown = [...before.keys()].some((file) => file.endsWith('.md') && isOurs(file));
+  // Markdown that was not asked for gives way to the owner's own.
+  const isKept = (/** @type {string} */ file) => hadMarkdown && isOurs(file);
+  const files = filesIn(site).filter((file) => !file.endsWith('.md') || (markdown ?? isKept(file)));
+  const after = new Map(files.map((file) => [file, hash(join(site, file))]));
 
   const changed = [...after.keys()].filter((file) => stateOf(folder, file) !== after.get(file));
   refuse(folder, changed.filter((file) => stateOf(folder, file) !== undefined && !isOurs(file)));

@@ -17,9 +17,10 @@ const HELP = `Interleave: a laboratory for distributed systems, as a static site
 
 interleave-site serve [--port ${PORT}]
     Serves the site to this computer only. Port 0 means any free port.
-interleave-site copy FOLDER [--markdown]
+interleave-site copy FOLDER [--markdown | --no-markdown]
     Copies the site into a folder, or updates an earlier copy. Your own files stay as they are.
     --markdown adds the lessons' source files, which MkDocs and Jekyll would take for pages.
+    An update keeps them, until --no-markdown removes them.
 
 Example:
   interleave-site copy course/lab
@@ -29,6 +30,7 @@ Exit: 0 success; 1 the port or the folder cannot be used; 2 invalid arguments.`;
 const OPTIONS = /** @type {const} */ ({
   port: { type: 'string' },
   markdown: { type: 'boolean' },
+  'no-markdown': { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean', short: 'V' },
 });
@@ -48,12 +50,14 @@ async function main(args) {
   if (command === 'serve') {
     if (words.length > 0) throw new UsageError(`\`${words[0]}\` is unexpected after \`serve\``);
     if (values.markdown) throw new UsageError('`serve` has no option `--markdown`');
+    if (values['no-markdown']) throw new UsageError('`serve` has no option `--no-markdown`');
     const port = await serve(SITE, portOf(values.port ?? String(PORT)));
     console.log(`Interleave is at http://${HOST}:${port}/ (Ctrl+C ends it)`);
   } else if (command === 'copy') {
     if (words.length !== 1 || !words[0]) throw new UsageError('`copy` needs one folder');
     if (values.port !== undefined) throw new UsageError('`copy` has no option `--port`');
-    const { written, removed } = copy(SITE, words[0], { markdown: values.markdown });
+    if (values.markdown && values['no-markdown']) throw new UsageError('`--markdown` and `--no-markdown` exclude each other');
+    const { written, removed } = copy(SITE, words[0], { markdown: values['no-markdown'] ? false : values.markdown });
     console.log(`Interleave ${version} is in ${words[0]}: ${written} files written, ${removed} removed`);
   } else {
     const wrong = command === undefined ? 'a command is missing' : `there is no command \`${command}\``;

@@ -118,12 +118,13 @@ test('the installed command copies a site that plays below any path', async ({ t
   await playFirstStep(t, `${host.root}week 1/lab/`);
 });
 
-test('a copy has Markdown only on request, because MkDocs would take it for pages', async () => {
+test('a copy has Markdown only on request, and an update keeps it', async () => {
   const course = folderWith({ 'lab/notes.md': 'mine' });
   const markdown = () => filesIn(join(course, 'lab')).filter((file) => file.endsWith('.md'));
-  await succeed(course, [await command(), 'copy', 'lab', '--markdown']);
-  assert.ok(markdown().includes('lessons/who-is-in-charge/lesson.md'));
-  await succeed(course, [await command(), 'copy', 'lab']);
+  for (const [flags, isPublished] of [[[], false], [['--markdown'], true], [[], true], [['--no-markdown'], false]]) {
+    await succeed(course, [await command(), 'copy', 'lab', ...flags]);
+    assert.equal(markdown().includes('lessons/who-is-in-charge/lesson.md'), isPublished, `${flags}`);
+  }
   assert.deepEqual(markdown(), ['notes.md']);
 });
 
