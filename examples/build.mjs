@@ -31,6 +31,7 @@ const EXAMPLES = {
     },
     look: beginLesson,
   },
+  sphinx: { site: '_build', build: (run) => run(program('sphinx-build'), '-W', '.', '_build') },
   quarto: { site: '.', needs: 'quarto', build: (run) => run('quarto', 'render', 'index.qmd') },
   docusaurus: {
     site: 'build',

@@ -15,6 +15,8 @@ const DEFAULTS = new URL(import.meta.url).searchParams;
 
 /** The elements that documentation tools generate for a code block marked `interleave`. */
 const BLOCKS = ['.language-interleave', '.highlight-interleave', 'pre.interleave', 'code.interleave'];
+/** What they add to its text: line numbers, and a button to copy it. */
+const EXTRAS = '.linenos, .lineno, .ln, .lnt, .rouge-gutter, .hljs-ln-numbers, button';
 
 /** The page of a lesson, and the fragment of a link to a lesson or a course. */
 const LESSON_PAGE = /(?<=^|\/)lessons\/[\w-]+(?=\/?([?#]|$))/;
@@ -145,9 +147,7 @@ export function render(root = document) {
     const inner = block.parentElement.closest(BLOCKS.join());
     const whole = block.matches('code') ? block.closest('pre') ?? block : block;
     if (inner || whole.hidden) continue;
-    // Some tools mark line breaks with elements, so only the rendered text has them.
-    const code = whole.querySelector('code') ?? whole;
-    figures.push(embed(whole, code.innerText));
+    figures.push(embed(whole, textOf(whole)));
   }
   for (const image of root.querySelectorAll('a > img:only-child')) {
     const link = image.parentElement;
@@ -156,6 +156,17 @@ export function render(root = document) {
     }
   }
   return figures;
+}
+
+/**
+ * Returns the text of a code block.
+ * @param {HTMLElement} block
+ * @returns {string}
+ */
+function textOf(block) {
+  for (const extra of block.querySelectorAll(EXTRAS)) extra.remove();
+  // Some tools mark line breaks with elements, so only the rendered text has them.
+  return (block.querySelector('code') ?? block).innerText;
 }
 
 /** Whether the page is dark behind an element. */

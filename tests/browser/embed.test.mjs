@@ -489,3 +489,14 @@ test('a lesson in a frame reports the outcome of its tasks', { sandbox: FRAMES.o
   const { Choices: written } = steps[outcome.step - 1].task.Predict.answers;
   assert.equal(outcome.answer, written?.findIndex(({ text }) => text === outcome.answerText) ?? 0);
 });
+
+test('the script leaves out the line numbers of Sphinx, inline and in a table', async ({ page, context, server }) => {
+  const lines = ['interleave 1', 'title "Numbered"', 'ping nodes=2'];
+  const inline = lines.map((line, at) => `<span class="linenos">${at + 1}</span>${line}\n`).join('');
+  const table = `<table><tr><td class="linenos"><pre>1\n2\n3</pre></td><td class="code"><pre>${lines.join('\n')}</pre></td></tr></table>`;
+  const blocks = [`<pre>${inline}</pre>`, table].map((it) => `<div class="highlight-interleave"><div class="highlight">${it}</div></div>`);
+  const body = `<!doctype html><link rel="icon" href="data:,"><script type="module" src="embed.js"></script>${blocks.join('')}`;
+  await context.route('**/notes.html', (route) => route.fulfill({ body, contentType: 'text/html' }));
+  await page.goto(`${server.root}notes.html`);
+  await page.locator('iframe[title^=Numbered]').nth(1).waitFor();
+});
