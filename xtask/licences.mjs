@@ -1,11 +1,14 @@
 // Writes `licences.txt`, the notices of everything that the page contains. Trunk runs this as a hook.
+// Given a native target, it prints those of the command line instead.
 
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { bundledPackages } from './bundles.mjs';
 
-const METADATA = ['metadata', '--locked', '--format-version=1', '--filter-platform=wasm32-unknown-unknown'];
+const [native] = process.argv.slice(2);
+const BUILD = native ? [`--filter-platform=${native}`, '--features=wasmtime'] : ['--filter-platform=wasm32-unknown-unknown'];
+const METADATA = ['metadata', '--locked', '--format-version=1', ...BUILD];
 
 const { packages, resolve } = JSON.parse(execFileSync('cargo', METADATA, { maxBuffer: 2 ** 28 }));
 const crates = new Map(packages.map((crate) => [crate.id, crate]));
@@ -23,7 +26,8 @@ function collect(id, found = new Set()) {
 
 /** The texts in the folder of a crate whose licence is not, or not only, a choice of Apache-2.0. */
 function notices({ name, license, manifest_path: manifest }) {
-  if (license.split(/ OR | ?\/ ?/).includes('Apache-2.0')) return [];
+  // The exception of Wasmtime's licence only waives conditions.
+  if (license.replace(' WITH LLVM-exception', '').split(/ OR | ?\/ ?/).includes('Apache-2.0')) return [];
   const folder = dirname(manifest);
   const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice)/i.test(file));
   if (!files.length) throw new Error(`${name} (${license}) has no licence file in ${folder}`);
@@ -46,7 +50,7 @@ function interpreter() {
 
 const own = packages.find((crate) => crate.name === 'interleave').id;
 const linked = [...collect(own)].map((id) => crates.get(id)).sort((a, b) => a.name.localeCompare(b.name));
-const scripts = [...bundledPackages(), ...interpreter()];
+const scripts = [...(native ? [] : bundledPackages()), ...interpreter()];
 const texts = [
   'Interleave contains the following software and typeface. Where a licence can be chosen, Apache-2.0\n' +
     'applies; its text comes first. The other licences follow.',
@@ -61,4 +65,5 @@ const texts = [
   `Inter\n\n${readFileSync('crates/draw/fonts/OFL.txt', 'utf8').trim()}`,
 ];
 const rule = `\n\n${'-'.repeat(80)}\n\n`;
-writeFileSync(join(process.env.TRUNK_STAGING_DIR, 'licences.txt'), `${texts.join(rule)}\n`);
+if (native) console.log(texts.join(rule));
+else writeFileSync(join(process.env.TRUNK_STAGING_DIR, 'licences.txt'), `${texts.join(rule)}\n`);

@@ -1,14 +1,13 @@
-# Publishes each commit of `main` that has passed CI on GitHub Pages. In the repository's settings,
-# Pages must have GitHub Actions as its source.
+# Publishes the site on GitHub Pages: by hand, and after each push to `main`. It does not wait for the
+# tests. docs/hosting.md lists the three steps that a fork needs.
 #
 # A deployment replaces the whole site. So the branch `versions` keeps the folder `v/`, which has a
 # copy of the page for each version in Cargo.toml, and every deployment includes it.
 name: pages
 
 on:
-  workflow_run:
-    workflows: [ci]
-    types: [completed]
+  workflow_dispatch:
+  push:
     branches: [main]
 
 permissions:
@@ -18,10 +17,8 @@ permissions:
 
 jobs:
   publish:
-    # A pull request from a fork may also have a branch called `main`, so the event must be a push.
-    if: github.event.workflow_run.conclusion == 'success' && github.event.workflow_run.event == 'push'
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     concurrency:
       group: pages
       cancel-in-progress: false
@@ -30,8 +27,6 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - uses: actions/checkout@v7
-        with:
-          ref: ${{ github.event.workflow_run.head_sha }}
       - uses: actions/setup-node@v7
         with:
           node-version: 22

@@ -5,6 +5,7 @@
 mod arguments;
 mod bench;
 mod mutants;
+mod package;
 mod page;
 mod release;
 mod run;
@@ -48,6 +49,12 @@ const COMMANDS: &[Command] = &[
         usage: "release FOLDER [--url URL] [--update]",
         summary: "build the page and publish it in a folder, beside all earlier versions",
         run: release::release,
+    },
+    Command {
+        name: "package",
+        usage: "package [--only site|program]",
+        summary: "leave a release's downloads in target/package/: the site, and this machine's program",
+        run: package::package,
     },
     Command {
         name: "bench",

@@ -48,6 +48,11 @@ pub fn run_for_page(suite: &mut Suite) {
 }
 
 pub fn run_more(suite: &mut Suite) {
+    if run::answers("actionlint", &["--version"]) {
+        suite.run("lints of the workflows", &mut command("actionlint", &[]));
+    } else {
+        suite.skip("lints of the workflows", "actionlint is not installed");
+    }
     let bench =
         "--manifest-path=benches/explore/Cargo.toml --target-dir=target/explore --all-targets";
     suite.run("lints of the search's benchmark", &mut clippy(nice_cargo, bench));

@@ -12,7 +12,7 @@ pub enum Part {
     Native,
     /// The main journeys through the page, in Chromium.
     Journeys,
-    /// The API docs, and the lints of the search's benchmark.
+    /// The API docs, and the lints of the workflows and of the search's benchmark.
     MoreLints,
     /// The release page with its budget, and what releases have promised of it.
     Release,
