@@ -58,9 +58,21 @@ fn may_be_value(text: &str) -> bool {
     let is_dated = lower.contains(char::is_numeric)
         && words.count() <= 2
         && !has_extension
-        && !lower.contains('(')
+        && !lower.contains(['(', '_', '@'])
+        && !is_name_with_id(&lower)
         && !is_identifier(&lower);
     !text.starts_with(char::is_alphabetic) || is_dated || TRUTH_VALUES.contains(&lower.as_str())
+}
+
+/// Returns true for a text in lower case such as `jan li, 2106`, and false for `may, 2026`.
+fn is_name_with_id(text: &str) -> bool {
+    let Some((name, id)) = text.rsplit_once(", ") else { return false };
+    // East Asian months have a sign of their own, and any other month is one word.
+    let is_east_asian = name.chars().all(|letter| letter >= '\u{3040}' && !"月월".contains(letter));
+    let is_no_date = id.len() > 4 || is_east_asian || (name.contains(' ') && !name.contains(','));
+    is_no_date
+        && !name.contains(char::is_numeric)
+        && id.bytes().all(|it| it.is_ascii_alphanumeric())
 }
 
 /// Returns true for a text in lower case such as `s1234567` or `group 7`, in Latin letters, whose
@@ -71,7 +83,8 @@ fn is_identifier(text: &str) -> bool {
     let is_calendar = word.len() >= 3 && CALENDAR.split(' ').any(|name| name.starts_with(word));
     // No day or year is that long.
     let is_long_number = rest.len() > 4 && rest.bytes().all(|byte| byte.is_ascii_digit());
-    text.chars().all(|letter| is_latin(letter) || " ,._-/@".contains(letter))
+    let is_accent = |letter: char| ('\u{300}'..'\u{370}').contains(&letter);
+    text.chars().all(|letter| is_latin(letter) || is_accent(letter) || " ,._-/@'’".contains(letter))
         && !CURRENCIES.contains(&word)
         && (!is_calendar || is_long_number)
 }
