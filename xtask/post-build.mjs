@@ -41,8 +41,8 @@ if (release) {
   packParts(folder);
   edit(`${name}/interleave.js`, minified);
   numberImports(join(folder, 'interleave_bg.wasm'), join(folder, 'interleave.js'));
-  const withoutComments = (/** @type {string} */ script) => script.replaceAll(/^ *(\/\/.*|\/\*[^]*?\*\/)\n/gm, '');
-  edit('index.html', (html) => html.replaceAll(/<script>[^]*?<\/script>/g, withoutComments));
+  const stripped = (/** @type {string} */ script) => script.replaceAll(/^ *(\/\/.*|\/\*[^]*?\*\/)\n|^ +/gm, '');
+  edit('index.html', (html) => html.replaceAll(/<script>[^]*?<\/script>/g, stripped));
 }
 
 // The worker's list contains neither the document and the worker itself nor files that only other
