@@ -5,6 +5,7 @@
 //! modules are the plain values that it is made of, in reading order.
 
 pub mod frame;
+pub mod site_address;
 pub mod query;
 
 pub mod describe;
